@@ -10,25 +10,32 @@ target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol
 # Trackers, account settings and statistics. Depends only on Qt Core.
 add_library(daybook_tracker STATIC
   statistics/dailyseries.cpp statistics/dailyseries.h
+  statistics/dailytotals.cpp statistics/dailytotals.h
   statistics/downsampler.cpp statistics/downsampler.h
+  statistics/fieldscale.cpp statistics/fieldscale.h
   statistics/figuretext.cpp statistics/figuretext.h
   statistics/meterseries.cpp statistics/meterseries.h
-  statistics/rational.cpp statistics/rational.h
   statistics/reading.h
   statistics/series.h
   statistics/statistics.cpp statistics/statistics.h
+  statistics/suspects.cpp statistics/suspects.h
   statistics/tally.cpp statistics/tally.h
   tracker/accountsettings.cpp tracker/accountsettings.h
   tracker/calendar.cpp tracker/calendar.h
   tracker/datepattern.cpp tracker/datepattern.h
+  tracker/rational.cpp tracker/rational.h
   tracker/tracker.cpp tracker/tracker.h
+  tracker/trackerfield.cpp tracker/trackerfield.h
   tracker/trackerlist.cpp tracker/trackerlist.h
+  tracker/trackermapping.cpp tracker/trackermapping.h
+  tracker/trackerrecord.cpp
   tracker/trackertemplates.cpp tracker/trackertemplates.h
+  tracker/unit.cpp tracker/unit.h
   tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h)
 target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_protocol Boost::headers)
 # Boost.Multiprecision is slow to compile, so changes to other files should not rebuild it.
-set_source_files_properties(statistics/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(tracker/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # File formats and the analysis of CSV files. Does not access the database.
 find_package(PkgConfig REQUIRED)

@@ -78,6 +78,7 @@ add_library(daybook_ui STATIC
   pages/pagearea.cpp pages/pagearea.h
   pages/periodselector.cpp pages/periodselector.h
   pages/sidebardrawer.cpp pages/sidebardrawer.h
+  pages/trackernotice.cpp pages/trackernotice.h
   presentation/accountstate.cpp presentation/accountstate.h
   presentation/entrytext.cpp presentation/entrytext.h
   presentation/errortext.cpp presentation/errortext.h
@@ -95,6 +96,7 @@ add_library(daybook_ui STATIC
   sidebar/sidebar.cpp sidebar/sidebar.h
   sidebar/sidebardelegate.cpp sidebar/sidebardelegate.h
   sidebar/sidebarmodel.cpp sidebar/sidebarmodel.h
+  trackers/mappingeditor.cpp trackers/mappingeditor.h
   trackers/trackeractions.cpp trackers/trackeractions.h
   trackers/trackerchoicedialog.cpp trackers/trackerchoicedialog.h
   trackers/trackerdialog.cpp trackers/trackerdialog.h

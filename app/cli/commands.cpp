@@ -64,13 +64,71 @@ Result<QString> readConfirmedPassword(const QString &prompt)
     return password;
 }
 
+Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const QString &name)
+{
+    const QList<Tracker> candidates = trackers.candidatesFor(name);
+    if (candidates.size() <= 1)
+        return candidates.isEmpty() ? std::nullopt : std::optional(candidates.first());
+    QString detail =
+        u"Several trackers are named '%1'. Use one of these keys instead of the name, or rename or merge the trackers:"_s
+            .arg(name);
+    for (const Tracker &tracker : candidates) {
+        const bool isKeyAmbiguous = foldTrackerKey(tracker.key) == foldTrackerKey(name);
+        detail +=
+            u" '%1' for %2;"_s.arg(isKeyAmbiguous ? tracker.id().toString() : tracker.key, tracker.title());
+    }
+    return Error{ErrorKind::InvalidArgument, detail.chopped(1) + u'.', u"AMBIGUOUS_TRACKER"_s};
+}
+
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
 {
-    const Tracker tracker = trackers.resolve(name);
-    if (tracker.latestEntryAt || (tracker.record && tracker.isListed()))
-        return tracker;
+    TRY_ASSIGN(const auto tracker, resolveTracker(trackers, name));
+    if (tracker && tracker->isInUse())
+        return *tracker;
+    if (tracker && tracker->mergedInto)
+        return Error{ErrorKind::NotFound, u"'%1' was merged into '%2'. Use that name."_s.arg(
+                                              name, trackers.forKey(*tracker->mergedInto).name)};
     return Error{ErrorKind::NotFound,
                  u"No tracker is named '%1'. Run 'daybook-cli tracker list' to see the names."_s.arg(name)};
+}
+
+Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments)
+{
+    const auto keyOf = [](const Tracker &tracker, const QString &name) -> Result<QString> {
+        for (const TrackerField &field : tracker.visibleFields()) {
+            if (foldTrackerKey(field.name) == foldTrackerKey(name) || field.key == name)
+                return field.key;
+        }
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"The tracker '%1' has no field '%2'. Run 'daybook-cli tracker list' to see the fields."_s.arg(
+                tracker.title(), name)};
+    };
+    for (const QString &assignment : assignments) {
+        TRY_ASSIGN(const QString from, keyOf(mapping.source, assignment.section(u'=', 0, 0)));
+        mapping.keys.remove(from);
+        if (const QString to = assignment.section(u'=', 1); !to.isEmpty()) {
+            TRY_ASSIGN(mapping.keys[from], keyOf(mapping.target, to));
+        }
+    }
+    if (const auto checked = mapping.check(); !checked)
+        return Error{ErrorKind::InvalidArgument,
+                     checked.error().detail + (mapping.isPossible()
+                                                   ? " Use 'daybook-cli tracker edit' with --spending."_L1
+                                                   : ""_L1),
+                     incompatibleTrackers};
+    if (!mapping.isAmbiguous || !assignments.isEmpty())
+        return mapping;
+    QStringList options;
+    for (const TrackerField &from : mapping.source.visibleFields()) {
+        const TrackerField *to = mapping.target.field(mapping.keys.value(from.key));
+        options += u"--map '%1=%2'"_s.arg(from.name, to ? to->name : QString());
+    }
+    return Error{
+        ErrorKind::InvalidArgument,
+        u"The fields of the trackers differ. Confirm or change where each value goes: %1. An empty name adds the field to '%2'."_s
+            .arg(options.join(u' '), mapping.target.title()),
+        incompatibleTrackers};
 }
 
 Error notSignedInError()

@@ -3,6 +3,7 @@
 #include "app/cli/commandline.h"
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
+#include "models/tracker/trackermapping.h"
 
 #include <DaybookSync/AccountManager>
 
@@ -39,8 +40,13 @@ Error incompleteRemovalError(Error cause);
 /// Reads a new password like readPassword(). On a terminal, the user must type it twice.
 Result<QString> readConfirmedPassword(const QString &prompt);
 
+/// Returns the only element of TrackerList::candidatesFor(), or no value if there is none. Fails and lists
+/// the keys if \p name is ambiguous.
+Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const QString &name);
 /// Returns the listed tracker that \p name resolves to. Fails with NotFound if there is none.
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name);
+/// Returns \p mapping with the \p assignments of `--map`. Fails if it is invalid, or ambiguous without them.
+Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments);
 
 /// Syncs like the `sync` command, but prints no summary and succeeds even if the pull is incomplete.
 Result<ExitCode> syncWithoutSummary(const CommandContext &context, int timeoutSeconds);

@@ -20,24 +20,25 @@ constexpr int listPageSize = 1000;
 constexpr auto keepBothHint = "Only entries can be kept twice. Use --keep with mine or theirs."_L1;
 
 constexpr const char *timeHelp =
-    R"(TIME is a date (2026-05-01), a local time ("2026-05-01 09:00"), or an RFC 3339
-time with an offset (2026-05-01T09:00:00+09:00).)";
+    R"(TIME is a date without a time (2026-05-01), a local time ("2026-05-01 09:00"), or
+an RFC 3339 time with an offset (2026-05-01T09:00:00+09:00).)";
 
 constexpr const char *valueHelp =
     R"(VALUE is a number with up to 3 decimals, or a duration such as 7:30. Separate the
-values of several fields with slashes or spaces, as in 120/80/64.
+values of several fields with slashes or spaces, as in 120/80/64. A number is in
+the stored unit of its field, unless it names another unit, as in 176.4lb.
 )";
 
 /// The arguments of `add` and `edit`.
 struct EntryArguments
 {
     QString entryId;
-    std::optional<QString> tracker; ///< a name for TrackerList::resolve()
+    std::optional<QString> tracker; ///< a name for resolveTracker()
     QStringList values;             ///< by field position; empty text keeps a value, and "-" removes it
     QStringList oldMeterReadings;   ///< has the same form as `values`
     bool allowsLowerReading = false;
     std::optional<OffsetDateTime> recordedAt;
-    bool isDateOnly = false; ///< `recordedAt` was given without a time, and is midnight
+    QStringList fieldAssignments; ///< see confirmMapping()
     std::optional<QString> note;
     QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
 };
@@ -48,8 +49,10 @@ Result<QStringList> parseValueList(const QString &text)
 {
     const QStringList values = splitValues(text);
     for (const QString &value : values) {
-        if (value != "-"_L1 && (!value.isEmpty() || values.size() == 1))
-            TRY(parseValueArgument({.key = {}, .isDuration = value.contains(u':')}, value));
+        const bool hasWord = std::ranges::any_of(value, [](QChar c) { return c.isLetter() || c.isSymbol(); });
+        if (value != "-"_L1 && !hasWord && (!value.isEmpty() || values.size() == 1))
+            TRY(parseValueArgument(
+                {.key = {}, .type = value.contains(u':') ? FieldType::Duration : FieldType::Number}, value));
     }
     return values;
 }
@@ -67,8 +70,10 @@ Result<OffsetDateTime> parseTime(const QString &text)
     if (!parsed)
         return expectedError(u"2026-05-01, '2026-05-01 09:00' or an RFC 3339 time"_s, text);
     const QDate date = parsed->date(DateOrder::YearFirst);
-    const QTime time = parsed->timeOfDay ? QTime::fromMSecsSinceStartOfDay(int(parsed->timeOfDay->count()))
-                                         : date.startOfDay().time();
+    if (date.isValid() && !parsed->timeOfDay)
+        return dateWithoutTime(date);
+    const QTime time =
+        QTime::fromMSecsSinceStartOfDay(int(parsed->timeOfDay.value_or(Milliseconds()).count()));
     if (date.isValid() && time.isValid()) {
         const Instant clockTime = clockTimeOf(date, Milliseconds(time.msecsSinceStartOfDay()));
         const QList<OffsetDateTime> times =
@@ -96,11 +101,7 @@ void setEntryHandler(Command command, Result<ExitCode> (*handler)(const CommandC
 
 void addFieldOptions(Command command, EntryArguments &arguments)
 {
-    command.addOption("--at", "TIME", "The time of the entry", arguments.recordedAt,
-                      [&arguments](const QString &text) {
-                          arguments.isDateOnly = !text.contains(u':');
-                          return parseTime(text);
-                      });
+    command.addOption("--at", "TIME", "The time of the entry", arguments.recordedAt, parseTime);
     addTrackerOption(command, "The tracker, up to 64 characters", arguments.tracker);
     command.addOption("--note", "TEXT", "The note, up to 2000 characters", arguments.note);
     for (const Field &field : additionalEntryFields()) {
@@ -123,7 +124,7 @@ void addFieldOptions(Command command, EntryArguments &arguments)
 /// Returns the records of all trackers and settings.
 Result<QList<Record>> otherRecords(const EntryStore &store)
 {
-    TRY_ASSIGN(const auto trackers, store.records(trackerCollection().name));
+    TRY_ASSIGN(const auto trackers, trackerRecords(store));
     TRY_ASSIGN(const auto settings, store.records(settingCollection().name));
     return trackers + settings;
 }
@@ -210,42 +211,26 @@ Result<void> assignValues(const Tracker &tracker, const QStringList &texts, bool
                 .arg(fields.size())};
     for (qsizetype i = 0; i < texts.size(); ++i) {
         const QString key = isOldMeter ? fields[i].replacedMeterKey() : fields[i].key;
-        if (texts[i] == "-"_L1 && (i > 0 || isOldMeter)) {
-            tracker.setValue(entry, key, std::nullopt);
+        if (isOldMeter && !texts[i].isEmpty() && tracker.aggregationOf(fields[i]) != TrackerKind::Meter)
+            return Error{
+                ErrorKind::InvalidArgument,
+                u"'%1' is not a meter. Omit --old-meter, or choose another tracker."_s.arg(fields[i].name)};
+        if (texts[i] == "-"_L1) {
+            TRY(tracker.setValue(entry, key, std::nullopt));
         } else if (!texts[i].isEmpty()) {
-            TRY_ASSIGN(const Decimal value, parseValueArgument(fields[i], texts[i]));
-            tracker.setValue(entry, key, value);
+            TRY_ASSIGN(const Quantity value, parseValueArgument(fields[i], texts[i]));
+            TRY(tracker.setValue(entry, key, value));
         }
     }
     return {};
 }
 
-/// Returns the first local time that belongs to the date of \p midnight if days start at \p dayStartHour.
-OffsetDateTime startOfAccountDay(const OffsetDateTime &midnight, int dayStartHour)
-{
-    // A daylight saving transition can skip the hour.
-    for (const int hour : {dayStartHour, dayStartHour + 1}) {
-        const auto times = resolveLocalTime(midnight.wallClock().addSecs(qint64(hour) * 3600));
-        if (!times.isEmpty())
-            return times.first();
-    }
-    return midnight;
-}
-
 /// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
-Result<Fields> withFieldOptions(const EntryStore &store, const Tracker &tracker, EntryFields entry,
-                                const EntryArguments &arguments)
+Result<Fields> withFieldOptions(const Tracker &tracker, EntryFields entry, const EntryArguments &arguments)
 {
-    if (!arguments.oldMeterReadings.isEmpty() && tracker.kind != TrackerKind::Meter)
-        return Error{ErrorKind::InvalidArgument,
-                     u"The tracker is not a meter. Omit --old-meter, or choose another tracker."_s};
     TRY(assignValues(tracker, arguments.values, false, entry));
     TRY(assignValues(tracker, arguments.oldMeterReadings, true, entry));
     entry.recordedAt = arguments.recordedAt.value_or(entry.recordedAt);
-    if (arguments.isDateOnly) {
-        TRY_ASSIGN(const AccountSettings settings, store.settings());
-        entry.recordedAt = startOfAccountDay(entry.recordedAt, settings.dayStartHour);
-    }
     entry.note = arguments.note.value_or(entry.note);
     Fields result = entry;
     for (const auto &[name, value] : arguments.additionalFields.asKeyValueRange())
@@ -254,15 +239,16 @@ Result<Fields> withFieldOptions(const EntryStore &store, const Tracker &tracker,
 }
 
 /// Fails if \p entry has a meter reading that is below the previous reading or above the next reading. Other
-/// unusual values are accepted, because a script cannot confirm them. \p id is null for a new entry.
-Result<void> checkMeterReading(const EntryStore &store, const Tracker &tracker, const EntryFields &entry,
-                               const RecordId &id)
+/// unusual values cause only a warning, because a script cannot confirm them. \p id is null for a new entry.
+Result<void> checkPlausibility(Console &console, const EntryStore &store, const Tracker &tracker,
+                               const EntryFields &entry, const RecordId &id)
 {
-    if (tracker.kind != TrackerKind::Meter)
-        return {};
+
     TRY_ASSIGN(const auto adjacent, store.adjacentEntries(tracker, entry.recordedAt, id));
     const auto unusual = findUnusualValue(tracker, entry, adjacent);
-    if (!unusual || unusual->reason == UnusualValue::Reason::FarFromPreviousValues)
+    if (unusual && !unusual->isOutOfOrder())
+        console.printWarning(unusual->question(QLocale::c()) + " If not, run 'daybook-cli edit'."_L1);
+    if (!unusual || !unusual->isOutOfOrder())
         return {};
     QString problem =
         u"%1 is below the previous reading, %2. If the meter was replaced, pass its last reading with --old-meter."_s;
@@ -285,7 +271,8 @@ Result<QList<Record>> matchingOtherRecords(const EntryStore &store, const EntryF
     const EntryFilter syncFilter{.sync = filter.sync, .errorCode = filter.errorCode};
     records.removeIf([&](const Record &record) {
         return !syncFilter.matches({record.id, {}, record.deleted, record.server, record.sync}) ||
-               (filter.trackerKey && record.id != Tracker::forKey(*filter.trackerKey).id());
+               (filter.trackerKey && record.id != Tracker::forKey(*filter.trackerKey).id() &&
+                record.fields.value(u"tracker"_s) != FieldValue(foldTrackerKey(*filter.trackerKey)));
     });
     return records;
 }
@@ -295,6 +282,8 @@ const Collection &collectionOf(const Revision &revision)
 {
     if (revision.fields.contains(EntryOrder::timeField))
         return entryCollection();
+    if (revision.fields.contains(u"field"_s))
+        return targetCollection();
     return Tracker::from(revision.fields) ? trackerCollection() : settingCollection();
 }
 
@@ -353,19 +342,25 @@ Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arg
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    const Tracker tracker = arguments.tracker ? trackers.resolve(*arguments.tracker) : trackers.forKey({});
-    if (arguments.values.value(0).isEmpty() && !tracker.defaultValue)
-        return Error{
-            ErrorKind::InvalidArgument,
-            arguments.values.isEmpty()
-                ? u"VALUE is required. Run 'daybook-cli add --help' for usage."_s
-                : u"The first value is required. Only later values can be omitted, as in 120//64."_s};
-    const EntryFields defaults{
-        tracker.defaultValue.value_or(Decimal()), withLocalOffset(context.clock.now()), tracker.key, {}};
-    TRY_ASSIGN(const Fields fields, withFieldOptions(*store, tracker, defaults, arguments));
+    const QString name = arguments.tracker.value_or(QString()).trimmed();
+    TRY_ASSIGN(const auto existing, resolveTracker(trackers, name));
+    const auto created =
+        existing ? std::nullopt
+                 : std::optional(newTracker({.name = name, .fields = Tracker::forKey({}).fields}));
+    const Tracker &tracker = existing ? *existing : *created;
+    const bool hasValues = !arguments.values.join(QString()).isEmpty();
+    if (!hasValues && !tracker.defaultValue && arguments.note.value_or(QString()).isEmpty())
+        return Error{ErrorKind::InvalidArgument,
+                     u"VALUE is required. Run 'daybook-cli add --help' for usage."_s};
+    EntryFields entry{{}, withLocalOffset(context.clock.now()), tracker.key, {}};
+    if (arguments.values.value(0).isEmpty())
+        TRY(tracker.setValue(entry, tracker.fields.first().key, tracker.defaultValue));
+    TRY_ASSIGN(const Fields fields, withFieldOptions(tracker, entry, arguments));
+    entry = trackers.followMerges(EntryFields::from(fields));
     if (!arguments.allowsLowerReading)
-        TRY(checkMeterReading(*store, tracker, EntryFields::from(fields), {}));
-    TRY_ASSIGN(const auto id, store->create(entryCollection().name, fields));
+        TRY(checkPlausibility(context.console, *store, created.value_or(trackers.forKey(entry.trackerKey)),
+                              entry, {}));
+    TRY_ASSIGN(const auto id, store->addEntry(entry, created));
     warnIfSignedOut(context, store->account());
     return reportChange(context, *store, id);
 }
@@ -378,32 +373,44 @@ void addAddCommand(Command parent)
                            "-12.5 --note Lunch --at \"2026-05-01 12:30\""},
                           valueHelp + std::string(timeHelp) + " The default is now.");
     EntryArguments &arguments = command.setHandler(runAdd, CommandKind::ChangesEntries);
-    command.addOption("VALUE", "", "Required unless the tracker has a default value", arguments.values,
+    command.addOption("VALUE", "", "Required unless there is a note or a default value", arguments.values,
                       parseValueList);
     addFieldOptions(command, arguments);
 }
 
 Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &arguments)
 {
-    const auto edit = [&arguments](EntryStore &store, const RecordId &id) -> Result<void> {
+    const auto edit = [&](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY(checkIsEntry(store, id));
         TRY_ASSIGN(const Entry entry, store.entry(id));
         TRY_ASSIGN(const TrackerList trackers, store.trackers());
         const Tracker source = trackers.forKey(entry.fields.trackerKey);
-        const Tracker tracker = arguments.tracker ? trackers.resolve(*arguments.tracker) : source;
+        Tracker tracker = source;
         EntryFields moved = entry.fields;
-        if (tracker.id() != source.id())
-            tracker.adopt(moved, source);
-        TRY_ASSIGN(const Fields fields, withFieldOptions(store, tracker, moved, arguments));
+        TRY_ASSIGN(const auto chosen,
+                   arguments.tracker ? resolveTracker(trackers, *arguments.tracker) : std::optional(source));
+        const bool isMove = !chosen || chosen->id() != source.id();
+        if (isMove) {
+            TRY_ASSIGN(
+                const TrackerMapping mapping,
+                confirmMapping(chosen ? TrackerMapping::propose(source, *chosen)
+                                      : TrackerMapping::toNewTracker(source, arguments.tracker->trimmed()),
+                               arguments.fieldAssignments));
+            const TrackerMapping complete = mapping.completed();
+            TRY_ASSIGN(moved, complete.apply(moved));
+            tracker = complete.target;
+        }
+        TRY_ASSIGN(const Fields fields, withFieldOptions(tracker, moved, arguments));
         // The user may have accepted a lower reading before, so a new note or label is not checked.
         const EntryFields edited = EntryFields::from(fields);
         const auto reading = [](const EntryFields &e) {
             return std::tie(e.value, e.values, e.recordedAt, e.trackerKey);
         };
         if (!arguments.allowsLowerReading && reading(edited) != reading(entry.fields))
-            TRY(checkMeterReading(store, tracker, edited, id));
+            TRY(checkPlausibility(context.console, store, tracker, edited, id));
         const auto baseVersion = entry.server ? std::optional(entry.server->version) : std::nullopt;
-        return store.update({id, entry.fields, baseVersion, fields});
+        return store.editEntry({id, entry.fields, baseVersion, fields},
+                               isMove ? std::optional(tracker) : std::nullopt);
     };
     return mutateRecord(context, arguments.entryId, edit);
 }
@@ -416,6 +423,7 @@ void addEditCommand(Command parent)
     EntryArguments &arguments = command.setHandler(runEdit, CommandKind::ChangesEntries);
     addEntryId(command, arguments.entryId).required();
     command.addOption("--value", "VALUE", "The values", arguments.values, parseValueList);
+    addMapOption(command, arguments.fieldAssignments);
     addFieldOptions(command, arguments);
 }
 
@@ -520,6 +528,8 @@ Result<ExitCode> runResolve(const CommandContext &context, const ResolutionArgum
         const auto conflict = findConflict(details);
         if (!conflict)
             return Error{ErrorKind::Stale, u"The entry is not in conflict."_s};
+        if (kept == KeptVersion::Both && canSeparate(*conflict))
+            return store.separateTracker(id);
         const auto resolution = makeResolution(*conflict, kept);
         if (!resolution)
             return Error{ErrorKind::InvalidArgument, keepBothHint};
@@ -564,7 +574,7 @@ Result<EntryOrder> parseOrder(const QString &text)
 
 struct ListArguments
 {
-    std::optional<QString> tracker; ///< a name for TrackerList::resolve()
+    std::optional<QString> tracker; ///< a name for resolveTracker()
     EntryFilter filter;
     EntryOrder order;
     bool reverse = false;
@@ -583,8 +593,10 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     EntryFilter filter = arguments.filter;
     filter.dayStartHour = settings.dayStartHour;
-    if (arguments.tracker)
-        filter.trackerKey = trackers.resolve(*arguments.tracker).key;
+    if (arguments.tracker) {
+        TRY_ASSIGN(const auto tracker, resolveTracker(trackers, *arguments.tracker));
+        filter.trackerKey = tracker ? tracker->key : *arguments.tracker;
+    }
     EntryOrder order = arguments.order;
     if (arguments.reverse)
         order.direction = order.direction == Qt::AscendingOrder ? Qt::DescendingOrder : Qt::AscendingOrder;

@@ -42,6 +42,8 @@ QJsonObject toJson(const Collection &collection, const Fields &fields)
             object[field.name] = *flag;
         else if (const auto *nested = std::get_if<JsonText>(&value))
             object[field.name] = QJsonDocument::fromJson('[' + nested->json + ']')[0];
+        else if (field.name == u"value" && field.type == Field::Decimal)
+            object[field.name] = QJsonValue();
         else if (fields.contains(field.name) ||
                  (collection.flatEndpoint && collection.flatEndpoint->fields.contains(field.name)))
             object[field.name] = formatFieldValue(value);
@@ -49,9 +51,21 @@ QJsonObject toJson(const Collection &collection, const Fields &fields)
     return object;
 }
 
-QString formatNumber(const TrackerField &field, const std::optional<Decimal> &value)
+/// Names the display unit if it is not the stored one, because a bare number means the stored unit.
+QString formatNumber(const TrackerField &field, const std::optional<Quantity> &value)
 {
-    return value ? formatValue(field, *value, QLocale::c()) : QString();
+    if (!value)
+        return {};
+    const bool isConverted = field.displayUnit() != field.storageUnit() && !field.isDuration();
+    return isConverted ? formatQuantity(field, *value, QLocale::c())
+                       : formatValue(field, *value, QLocale::c());
+}
+
+/// Returns \p value in the stored unit.
+QJsonValue toJsonOrNull(const TrackerField &field, const std::optional<Quantity> &value)
+{
+    const auto stored = value ? field.toStored(*value) : Result<Decimal>(Error());
+    return stored ? toJsonOrNull(*stored) : QJsonValue();
 }
 
 /// Returns the time, and the visible values in the form that `add` accepts.
@@ -60,24 +74,30 @@ QString formatTimeAndValues(const Tracker &tracker, const EntryFields &entry)
     QStringList numbers;
     for (const TrackerField &field : tracker.visibleFields())
         numbers += formatNumber(field, tracker.valueOf(entry, field.key));
-    while (numbers.last().isEmpty())
+    while (!numbers.isEmpty() && numbers.last().isEmpty())
         numbers.removeLast();
-    return u"%1  %2"_s.arg(entry.recordedAt.toRfc3339(), -25).arg(numbers.join(u'/'), 12);
+    return u"%1  %2"_s.arg(entry.recordedAt.toRfc3339().left(hasTimeOfDay(entry.recordedAt) ? -1 : 10), -25)
+        .arg(numbers.join(u'/'), 12);
 }
 
 /// Returns the tracker's name and the note, followed by `name=value` for additional fields and for values
 /// without a visible field. Each part is preceded by two spaces, and empty parts are omitted.
 QString formatDescription(const Tracker &tracker, const Fields &fields)
 {
-    EntryFields entry = EntryFields::from(fields);
-    QStringList parts = {tracker.name, entry.note};
+    const EntryFields entry = EntryFields::from(fields);
+    QStringList parts = {tracker.name.isEmpty() ? QString() : tracker.title(), entry.note};
     for (const Field &field : additionalEntryFields()) {
         if (fields.contains(field.name))
             parts += field.name + u'=' + formatFieldValue(fields.value(field.name));
     }
-    for (const TrackerField &field : tracker.visibleFields().mid(1))
-        entry.values.remove(field.key);
-    for (const auto &[key, value] : entry.values.asKeyValueRange())
+    for (const TrackerField &field : tracker.fields) {
+        for (const QString &key : {field.isHidden ? field.key : QString(), field.replacedMeterKey()}) {
+            if (const auto value = tracker.valueOf(entry, key))
+                parts += key + u'=' + value->toString();
+        }
+    }
+    const EntryValues undefined = tracker.undefinedValues(entry);
+    for (const auto &[key, value] : undefined.asKeyValueRange())
         parts += key + u'=' + value.toString();
     parts.removeAll(QString());
     return parts.isEmpty() ? QString() : "  "_L1 + toSingleLine(parts.join("  "_L1));
@@ -104,17 +124,27 @@ QStringList describeTracker(const Tracker &tracker)
             reminder->weekdays == Reminder().weekdays ? QStringList() : reminderDays(*reminder);
         heading += "reminder="_L1 + (QStringList(reminder->time.toString(u"HH:mm")) + days).join(u',');
     }
+    if (tracker.mergedInto)
+        heading += u"[merged]"_s;
     if (tracker.isArchived)
         heading += u"[archived]"_s;
     QStringList lines = {heading.join("  "_L1)};
     for (const TrackerField &field : tracker.visibleFields()) {
-        QString line = field.unit.isEmpty() ? field.name : u"%1 (%2)"_s.arg(field.name, field.unit);
-        if (field.isDuration || field.decimals)
-            line += field.isDuration ? u"  duration"_s : u"  decimals=%1"_s.arg(*field.decimals);
+        QString line = field.title();
+        if (field.type != FieldType::Number || field.decimals)
+            line += (field.type == FieldType::Number ? "  decimals="_L1 : "  "_L1) + field.format();
+        if (field.displayUnit() != field.storageUnit())
+            line += "  stored="_L1 + field.storageUnit();
+        if (tracker.aggregationOf(field) != tracker.kind || field.canRunBackward)
+            line += "  "_L1 +
+                    (field.canRunBackward ? u"net-meter"_s : trackerKindName(tracker.aggregationOf(field)));
+        if (!field.disputedUnit.isEmpty())
+            line += u"  [changed to %1 by version 1.0; set the unit with 'tracker edit']"_s.arg(
+                field.disputedUnit);
         if (field.hasTarget())
             line += u"  target=%1..%2"_s.arg(formatNumber(field, field.minimum),
                                              formatNumber(field, field.maximum));
-        if (field.hasTarget() && tracker.kind != TrackerKind::Measurement)
+        if (field.hasTarget() && !isAveraged(tracker.aggregationOf(field)))
             line += " per "_L1 + periodUnitName(tracker.targetPeriod);
         lines += line;
     }
@@ -132,6 +162,11 @@ QString formatFields(const Collection &collection, const Fields &fields, const T
     if (collection.name == settingCollection().name)
         return toSingleLine(
             u"setting  %1=%2"_s.arg(fields.get<QString>(u"name"_s), fields.get<QString>(u"value"_s)));
+    if (collection.name == targetCollection().name)
+        return toSingleLine(u"target  %1  %2=%3..%4  %5"_s.arg(
+            trackers.forKey(fields.get<QString>(u"tracker"_s)).title(), fields.get<QString>(u"field"_s),
+            fields.get<QString>(u"minimum"_s), fields.get<QString>(u"maximum"_s),
+            fields.get<QString>(u"from"_s)));
     const auto tracker = Tracker::from(fields);
     if (!tracker)
         return toSingleLine("tracker  "_L1 + tracker.error().detail);
@@ -216,6 +251,8 @@ QJsonObject toJson(const Record &record, const TrackerList &trackers)
     QJsonObject object = toJson(record.collection, record.fields);
     if (record.collection.name == entryCollection().name) {
         object[u"tracker"_s] = trackers.forKey(record.fields.get<QString>(u"category"_s)).name;
+        if (!hasTimeOfDay(record.fields.get<OffsetDateTime>(EntryOrder::timeField)))
+            object[u"dateOnly"_s] = true;
         object[u"clientEntryId"_s] = record.id.toString();
         object[u"entryId"_s] = record.server ? QJsonValue(record.server->serverId) : QJsonValue();
     } else {
@@ -236,11 +273,14 @@ QJsonObject toJson(const Tracker &tracker)
     for (const TrackerField &field : tracker.visibleFields())
         fields.append(QJsonObject{{u"key"_s, field.key},
                                   {u"name"_s, field.name},
-                                  {u"unit"_s, field.unit},
+                                  {u"unit"_s, field.storedUnit.isEmpty() ? field.unit : field.storedUnit},
+                                  {u"displayUnit"_s, field.unit},
+                                  {u"format"_s, field.format()},
+                                  {u"kind"_s, trackerKindName(tracker.aggregationOf(field))},
                                   {u"decimals"_s, field.decimals ? *field.decimals : QJsonValue()},
-                                  {u"duration"_s, field.isDuration},
-                                  {u"min"_s, toJsonOrNull(field.minimum)},
-                                  {u"max"_s, toJsonOrNull(field.maximum)}});
+                                  {u"duration"_s, field.isDuration()},
+                                  {u"min"_s, toJsonOrNull(field, field.minimum)},
+                                  {u"max"_s, toJsonOrNull(field, field.maximum)}});
     QJsonValue reminder;
     if (tracker.reminder)
         reminder = QJsonObject{{u"time"_s, tracker.reminder->time.toString(u"HH:mm")},
@@ -252,7 +292,7 @@ QJsonObject toJson(const Tracker &tracker)
             {u"kind"_s, trackerKindName(tracker.kind)},
             {u"fields"_s, fields},
             {u"targetPeriod"_s, periodUnitName(tracker.targetPeriod)},
-            {u"defaultValue"_s, toJsonOrNull(tracker.defaultValue)},
+            {u"defaultValue"_s, toJsonOrNull(tracker.fields.first(), tracker.defaultValue)},
             {u"reminder"_s, reminder},
             {u"archived"_s, tracker.isArchived},
             {u"latestEntryAt"_s, toJsonOrNull(tracker.latestEntryAt)},
@@ -273,9 +313,9 @@ QString toText(const Tracker &tracker, const EntryFields &entry)
     QString text;
     for (const TrackerField &field : tracker.fields) {
         const auto addLine = [&](const QString &key, QLatin1StringView remark) {
-            if (const QString number = formatNumber(field, tracker.valueOf(entry, key)); !number.isEmpty())
+            if (const auto value = tracker.valueOf(entry, key))
                 text += toSingleLine(u"  %1%2: %3"_s.arg(field.name, remark,
-                                                         withUnit(number, field.unit, QLocale::c()))) +
+                                                         formatQuantity(field, *value, QLocale::c()))) +
                         u'\n';
         };
         addLine(field.key, field.isHidden ? " (removed field)"_L1 : ""_L1);
@@ -295,7 +335,9 @@ QJsonObject toJson(const AccountSettings &settings)
 QString toText(const AccountSettings &settings)
 {
     const Calendar calendar(settings);
-    const auto origin = [](bool isSet) { return isSet ? ""_L1 : " (system)"_L1; };
+    const auto origin = [&settings](bool isSet) {
+        return isSet ? ""_L1 : settings.automaticWeekStart ? " (automatic)"_L1 : " (system)"_L1;
+    };
     return u"week start: %1%2\nday start: %3\ntime zone: %4%5\n"_s.arg(
         weekdayName(calendar.weekStart()), origin(settings.weekStart.has_value()),
         QTime(settings.dayStartHour, 0).toString(u"HH:mm"), QString::fromUtf8(calendar.timeZone().id()),

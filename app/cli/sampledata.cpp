@@ -69,8 +69,9 @@ private:
         EntryFields &entry = m_data.entries.emplaceBack();
         entry.recordedAt = withLocalOffset(Instant(Milliseconds(time.toMSecsSinceEpoch())));
         entry.trackerKey = tracker.key;
-        for (qsizetype i = 0; i < values.size(); ++i)
-            tracker.setValue(entry, tracker.fields[i].key, values[i]);
+        entry.value = values.first();
+        for (qsizetype i = 1; i < values.size(); ++i)
+            entry.values.insert(tracker.fields[i].key, values[i]);
         return entry;
     }
 

@@ -8,8 +8,6 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
 Result<QDate> parseDate(const QString &text)
 {
     if (const QDate date = QDate::fromString(text, u"yyyy-MM-dd"); date.isValid())
@@ -17,15 +15,18 @@ Result<QDate> parseDate(const QString &text)
     return expectedError(u"a date such as 2026-05-01"_s, text);
 }
 
-} // namespace
-
-Result<Decimal> parseValueArgument(const TrackerField &field, const QString &text)
+Result<Quantity> parseValueArgument(TrackerField field, const QString &text)
 {
+    field.unit = field.storedUnit.isEmpty() ? field.unit : field.storedUnit;
     if (text.contains(u','))
         return expectedError(u"a number without commas, such as 1250.5"_s, text);
-    if (const auto value = parseValue(field, text, QLocale::c()))
+    const auto value = parseValue(field, text, QLocale::c());
+    if (value || field.type == FieldType::CheckMark || field.type == FieldType::Rating)
         return value;
-    if (field.isDuration)
+    if (const QStringList units = field.convertibleUnits();
+        !units.isEmpty() && !field.isDuration() && !text.isEmpty() && text.back().isLetter())
+        return expectedError(u"a number, optionally with one of the units "_s + units.join(", "_L1), text);
+    if (field.isDuration())
         return expectedError(u"a duration such as 7:30"_s, text);
     // Decimal's own message writes the limit with commas.
     return Error{

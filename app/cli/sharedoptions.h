@@ -14,7 +14,9 @@ constexpr int defaultSyncTimeoutSeconds = 60;
 /// Parses a value of \p field. Fails with InvalidArgument.
 ///
 /// Ignores the locale and rejects commas, so that a script has the same effect on every system.
-Result<Decimal> parseValueArgument(const TrackerField &field, const QString &text);
+/// A number without a unit is in the stored unit, so that the display unit does not affect scripts.
+Result<Quantity> parseValueArgument(TrackerField field, const QString &text);
+Result<QDate> parseDate(const QString &text);
 Result<QString> parseServerOrigin(const QString &text);
 
 /// Adds `--tracker` and its former name, `--category`.
@@ -23,6 +25,13 @@ void addTrackerOption(Command command, const char *help, Target &name)
 {
     const Option tracker = command.addOption("--tracker", "NAME", help, name);
     command.addOption("--category", "NAME", "The same as --tracker", name).excludes(tracker);
+}
+
+/// Adds `--map`; see confirmMapping().
+inline void addMapOption(Command command, QStringList &assignments)
+{
+    command.addListOption("--map", "FROM=TO", "Assign a field to one of the other tracker", assignments,
+                          parseText);
 }
 
 /// Adds `--from` and `--to`.

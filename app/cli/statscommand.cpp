@@ -27,7 +27,7 @@ QList<StatsColumn> statsColumns(TrackerKind kind)
         columns = {{"mean"_L1, &FieldStatistics::mean},
                    {"min"_L1, &FieldStatistics::minimum},
                    {"max"_L1, &FieldStatistics::maximum}};
-    if (kind != TrackerKind::Measurement)
+    if (!isAveraged(kind))
         columns.append({"total"_L1, &FieldStatistics::total});
     return columns;
 }
@@ -53,7 +53,9 @@ QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
             json[column.name] = statsNumber(statistics.*column.member);
         if (statistics.total) // A JSON number keeps only 15 significant digits.
             json["exactTotal"_L1] = statistics.total->toString();
-        if (tracker.kind == TrackerKind::Measurement && fields[index].hasTarget())
+        if (statistics.dailyMean)
+            json["dailyMean"_L1] = statsNumber(statistics.dailyMean);
+        if (isAveraged(tracker.kind) && fields[index].hasTarget())
             json["target"_L1] = targetCountsJson(statistics.target);
         fieldsJson[fields[index].name] = json;
     }
@@ -81,11 +83,13 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
         json["streak"_L1] =
             QJsonObject{{"current"_L1, statistics.streak->current}, {"best"_L1, statistics.streak->best}};
     QJsonArray items;
+    QJsonArray suspects;
     switch (tracker.kind) {
     case TrackerKind::Measurement:
         for (size_t part = 0; part < dayPartNames.size(); ++part)
             json[dayPartNames[part]] = bucketJson(tracker, statistics.dayParts[part]);
         break;
+    case TrackerKind::DailyTotal: break;
     case TrackerKind::Amount:
         for (const LabelTotal &label : statistics.labels)
             items.append(QJsonObject{{"label"_L1, label.label},
@@ -95,9 +99,13 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
         json["labels"_L1] = items;
         break;
     case TrackerKind::Meter:
-        for (const Reading &reading : statistics.fallingReadings)
-            items.append(reading.id.toString());
+        for (const IrregularReading &irregular : statistics.irregularReadings) {
+            items.append(irregular.reading.id.toString());
+            if (irregular.verdict == MeterVerdict::Suspect)
+                suspects.append(items.last());
+        }
         json["fallingReadings"_L1] = items;
+        json["suspectReadings"_L1] = suspects;
         break;
     }
     return json;
@@ -127,9 +135,7 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
     const Tracker &tracker = statistics.tracker;
     const TrackerField field = tracker.visibleFields().at(index);
     const QList<StatsColumn> columns = statsColumns(tracker.kind);
-    QList<QStringList> rows{
-        {toSingleLine(field.unit.isEmpty() ? field.name : u"%1 (%2)"_s.arg(field.name, field.unit)),
-         u"count"_s}};
+    QList<QStringList> rows{{toSingleLine(field.title()), u"count"_s}};
     for (const StatsColumn &column : columns)
         rows.first().append(tracker.kind == TrackerKind::Meter ? "consumption"_L1 : column.name);
     const auto addRow = [&](const QString &title, const Bucket &bucket) {
@@ -170,7 +176,7 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
         for (const LabelTotal &label : statistics.labels)
             rows.append({hasName(label) ? toSingleLine(label.label) : u"(none)"_s,
                          QString::number(label.count),
-                         formatExact(tracker.fields.first(), label.total, QLocale::c()),
+                         formatExact(tracker.visibleFields().constFirst(), label.total, QLocale::c()),
                          formatPercentage(label.percentage, QLocale::c())});
         sections.append(alignedTable(rows));
     }
@@ -195,19 +201,35 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker));
     TRY_ASSIGN(const auto reader, RecordReader::open(store->handle()));
-    const StatisticsRequest request{
-        tracker.key, {{arguments.filter.from, arguments.filter.to}}, arguments.bucketUnit};
-    TRY_ASSIGN(const auto statistics, ReadingQuery(*reader).statistics(request, context.clock.now()));
-
-    for (const Reading &reading : statistics.fallingReadings)
-        context.console.printWarning(
-            u"The reading of %1 is lower than the previous one, so the consumption between them is unknown. "
-            "Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s.arg(
-                reading.recordedAt.toRfc3339(), reading.id.toString()));
     const bool isSplit = arguments.bucketUnit.has_value();
-    context.console.printResult(
-        statisticsJson(statistics, isSplit ? statistics.buckets : QList{statistics.overall}),
-        statisticsText(statistics, isSplit ? statistics.buckets : QList<Bucket>()));
+    QJsonObject json;
+    QStringList texts;
+    for (const QString &fieldKey : tracker.leadingFieldKeys()) {
+        const StatisticsRequest request{tracker.key,
+                                        {{arguments.filter.from, arguments.filter.to}},
+                                        arguments.bucketUnit,
+                                        fieldKey,
+                                        context.console.isJson()};
+        TRY_ASSIGN(const auto statistics, ReadingQuery(*reader).statistics(request, context.clock.now()));
+        for (const auto &[reading, field, verdict] : statistics.irregularReadings) {
+            const QString problem =
+                verdict == MeterVerdict::Suspect
+                    ? u"does not fit the others, and is left out"_s
+                    : u"is lower than the previous one, so the consumption between them is unknown"_s;
+            context.console.printWarning(
+                u"The reading of %1 %3. Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s
+                    .arg(reading.recordedAt.toRfc3339().left(hasTimeOfDay(reading.recordedAt) ? -1 : 10),
+                         reading.id.toString(), problem));
+        }
+        const QJsonObject part =
+            statisticsJson(statistics, isSplit ? statistics.buckets : QList{statistics.overall});
+        if (json.isEmpty())
+            json = part;
+        else
+            json["otherKinds"_L1] = json["otherKinds"_L1].toArray() + part;
+        texts += statisticsText(statistics, isSplit ? statistics.buckets : QList<Bucket>());
+    }
+    context.console.printResult(json, texts.join(u'\n'));
     return ExitCode::Success;
 }
 

@@ -126,7 +126,23 @@ Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arg
 {
     TRY_ASSIGN(const Account account, context.signedInAccount());
     TRY_ASSIGN(const auto store, context.openStore(account.id));
-    const Result<SyncRun> result = runUntilIdle(context, arguments);
+    // A failure must not prevent the sync, and the next run tries again.
+    const auto maintain = [&store] {
+        const auto isChanged = store->maintainDefinitions();
+        return isChanged && *isChanged;
+    };
+    maintain();
+    Result<SyncRun> result = runUntilIdle(context, arguments);
+    if (result && result->status.isPullComplete && arguments.faults.isEmpty() && maintain()) {
+        const ServiceStatus first = result->status;
+        result = runUntilIdle(context, arguments);
+        if (result) {
+            result->status.totalSent += first.totalSent;
+            result->status.totalReceived += first.totalReceived;
+            result->status.repairCount += first.repairCount;
+            result->status.reuploadedCount += first.reuploadedCount;
+        }
+    }
     context.notifyDataChanged();
     TRY_ASSIGN(SyncRun run, result);
     TRY_ASSIGN(run.queue, store->queueSummary());

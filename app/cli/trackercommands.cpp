@@ -15,7 +15,10 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr const char *definitionHelp =
-    R"(FIELD is NAME[:UNIT[:FORMAT]]. FORMAT is auto, duration, or 0 to 3 decimals.
+    R"(FIELD is NAME[:UNIT[:FORMAT]]. FORMAT is auto, 0 to 3 decimals, duration, check,
+rating5, or rating=Low,Medium,High. A new UNIT converts the display only.
+KIND is measurement, amount, daily-total or meter, and for a field also
+net-meter, which can run backward.
 RANGE is [NAME=]MIN..MAX. Either limit can be empty, and NAME defaults to the
 first field. TIME is 07:30, or 07:30,mon,thu for certain days. An empty RANGE,
 VALUE or TIME removes the setting.)";
@@ -25,18 +28,13 @@ VALUE or TIME removes the setting.)";
 /// Values are kept as text, because their syntax depends on the format of their field.
 struct TrackerOptions
 {
-    struct Format
-    {
-        std::optional<int> decimals = {};
-        bool isDuration = false;
-    };
 
     /// Adds a field, or changes the field with the same name.
     struct Field
     {
         QString name;
         std::optional<QString> unit = {};
-        std::optional<Format> format = {};
+        std::optional<QString> format = {};
     };
 
     struct Target
@@ -52,7 +50,11 @@ struct TrackerOptions
     QList<Field> fields;
     QList<std::pair<QString, QString>> renamedFields; ///< the current and the new name
     QStringList removedFields;
+    QList<std::pair<QString, QString>> fieldKinds; ///< the name of a field, and its kind
+    std::optional<int> spendingSign;
+    bool correctsUnits = false;
     QList<Target> targets;
+    std::optional<QDate> targetStart; ///< a null date means for all time
     std::optional<PeriodUnit> targetPeriod;
     std::optional<QString> defaultValue;             ///< empty text removes the default value
     std::optional<std::optional<Reminder>> reminder; ///< an empty inner value removes the reminder
@@ -72,17 +74,18 @@ Result<Tracker> parseTemplate(const QString &text)
 
 Result<TrackerOptions::Field> parseField(const QString &text)
 {
-    static const Choices<TrackerOptions::Format> formats = {
-        {"auto", {}}, {"duration", {.isDuration = true}}, {"0", {0}}, {"1", {1}}, {"2", {2}}, {"3", {3}}};
     const QStringList parts = text.split(u':');
     TrackerOptions::Field field{parts[0].trimmed()};
     if (field.name.isEmpty() || parts.size() > 3)
         return expectedError(u"NAME[:UNIT[:FORMAT]], such as Weight:kg:1"_s, text);
     if (parts.size() > 1)
         field.unit = parts[1].trimmed();
-    if (parts.size() > 2) {
-        TRY_ASSIGN(field.format, parseChoice(formats, parts[2]));
-    }
+    if (parts.size() > 2)
+        field.format = parts[2];
+    if (field.format && !TrackerField().setFormat(*field.format))
+        return expectedError(
+            u"the format auto, 0 to 3, duration, check, rating2 to rating10, or rating=WORD,WORD"_s,
+            *field.format);
     return field;
 }
 
@@ -91,6 +94,18 @@ Result<std::pair<QString, QString>> parseRenaming(const QString &text)
     if (const QString newName = text.section(u'=', 1).trimmed(); !newName.isEmpty())
         return std::pair(text.section(u'=', 0, 0), newName);
     return expectedError(u"the current and the new name, such as Value=Weight"_s, text);
+}
+
+Result<std::pair<QString, QString>> parseFieldKind(const QString &text)
+{
+    if (const QString kind = text.section(u'=', -1); trackerKindFromName(kind) || kind == "net-meter"_L1)
+        return std::pair(text.section(u'=', 0, -2), kind);
+    return expectedError(u"a field and a kind, such as Odometer=meter"_s, text);
+}
+
+Result<QDate> parseTargetStart(const QString &text)
+{
+    return text == "always"_L1 ? QDate() : parseDate(text);
 }
 
 Result<TrackerOptions::Target> parseTarget(const QString &text)
@@ -147,8 +162,13 @@ void addDefinitionOptions(Command command, TrackerOptions &options)
     command.addChoiceOption("--kind", "KIND", "Kind", options.kind,
                             Choices<TrackerKind>{{"measurement", TrackerKind::Measurement},
                                                  {"amount", TrackerKind::Amount},
+                                                 {"daily-total", TrackerKind::DailyTotal},
                                                  {"meter", TrackerKind::Meter}});
     command.addListOption("--field", "FIELD", "Add or change a field", options.fields, parseField);
+    command.addListOption("--field-kind", "NAME=KIND", "Set the kind of one field", options.fieldKinds,
+                          parseFieldKind);
+    command.addChoiceOption("--spending", "SIGN", "The sign of money spent", options.spendingSign,
+                            Choices<int>{{"positive", 1}, {"negative", -1}});
     command.addListOption("--target", "RANGE", "Set the target of a field", options.targets, parseTarget);
     command.addChoiceOption("--per", "PERIOD", "The period of a total's target", options.targetPeriod,
                             Choices<PeriodUnit>{{"day", PeriodUnit::Day},
@@ -167,14 +187,20 @@ TrackerField *findField(Tracker &tracker, const QString &name)
 {
     TrackerField *match = nullptr;
     for (TrackerField &field : tracker.fields) {
-        if (foldTrackerKey(field.name) == foldTrackerKey(name) && (!match || match->isHidden))
+        if ((foldTrackerKey(field.name) == foldTrackerKey(name) ||
+             (field.key == name && name.contains(randomKeySeparator))) &&
+            (!match || match->isHidden))
             match = &field;
     }
     return match;
 }
 
+/// An empty \p name means the first visible field.
 Result<TrackerField *> findVisibleField(Tracker &tracker, const QString &name)
 {
+    if (const auto first = std::ranges::find(tracker.fields, false, &TrackerField::isHidden);
+        name.isEmpty() && first != tracker.fields.end())
+        return &*first;
     if (TrackerField *field = findField(tracker, name); field && !field->isHidden)
         return field;
     QStringList names;
@@ -196,8 +222,6 @@ Result<void> applyFieldOptions(Tracker &tracker, const TrackerOptions &options)
     }
     for (const QString &name : options.removedFields) {
         TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, name));
-        if (field->key == tracker.fields.first().key)
-            return invalidDefinition(u"The first field cannot be removed. Use --rename-field instead."_s);
         field->isHidden = true;
     }
     for (const TrackerOptions::Field &option : options.fields) {
@@ -205,21 +229,35 @@ Result<void> applyFieldOptions(Tracker &tracker, const TrackerOptions &options)
             tracker.addField({.key = {}, .name = option.name});
         TrackerField *field = findField(tracker, option.name);
         field->isHidden = false;
-        field->unit = option.unit.value_or(field->unit);
-        if (option.format) {
-            field->decimals = option.format->decimals;
-            field->isDuration = option.format->isDuration;
+        if (option.unit) {
+            field->unit = *option.unit;
+            field->disputedUnit.clear();
         }
+        if (option.format)
+            field->setFormat(*option.format);
+        if (!options.correctsUnits && !field->accepts(field->unit))
+            return invalidDefinition(
+                u"'%1' is stored in %2, which cannot be converted to %3. If the numbers were meant as %3, add --correct-unit. Otherwise add another field."_s
+                    .arg(field->name, field->storedUnit, field->unit));
+    }
+    for (const auto &[name, kind] : options.fieldKinds) {
+        TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, name));
+        field->aggregation = trackerKindFromName(kind).value_or(TrackerKind::Meter);
+        field->canRunBackward = !trackerKindFromName(kind);
+    }
+    for (TrackerField &field : tracker.fields) {
+        if (isCurrency(field.unit))
+            field.spendingSign = options.spendingSign.value_or(field.spendingSign);
     }
     return {};
 }
 
 /// Parses \p text as a value of \p field. Empty text yields no value.
-Result<std::optional<Decimal>> parseOptionalValue(const TrackerField &field, const QString &text)
+Result<std::optional<Quantity>> parseOptionalValue(const TrackerField &field, const QString &text)
 {
     if (text.isEmpty())
-        return std::optional<Decimal>();
-    TRY_ASSIGN(const Decimal value, parseValueArgument(field, text));
+        return std::optional<Quantity>();
+    TRY_ASSIGN(const Quantity value, parseValueArgument(field, text));
     return std::optional(value);
 }
 
@@ -228,9 +266,7 @@ Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &option
 {
     TRY(applyFieldOptions(tracker, options));
     for (const TrackerOptions::Target &target : options.targets) {
-        TRY_ASSIGN(
-            TrackerField *const field,
-            findVisibleField(tracker, target.field.isEmpty() ? tracker.fields.first().name : target.field));
+        TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, target.field));
         TRY_ASSIGN(field->minimum, parseOptionalValue(*field, target.minimum));
         TRY_ASSIGN(field->maximum, parseOptionalValue(*field, target.maximum));
     }
@@ -309,17 +345,17 @@ Result<ExitCode> runTrackerAdd(const CommandContext &context, const TrackerOptio
         return invalidDefinition(u"The name is required. Run 'daybook-cli tracker add --help' for usage."_s);
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    if (const auto existing = trackers.findByName(name))
+    if (const auto existing = trackers.named(name); !existing.isEmpty())
         return Error{ErrorKind::InvalidArgument,
                      u"The tracker '%1' already exists. Run 'daybook-cli tracker edit' to change it."_s.arg(
-                         existing->name),
+                         existing.first().name),
                      duplicateTrackerName};
     Tracker definition = options.templateDefinition.value_or(Tracker::forKey(name));
     definition.name = name;
     if (!options.templateDefinition && !options.fields.isEmpty())
         definition.fields.clear();
     TRY_ASSIGN(definition, withTrackerOptions(definition, options));
-    const Tracker tracker = trackers.prepareNew(definition);
+    const Tracker tracker = newTracker(definition);
     TRY(store->saveTracker(tracker));
     return reportTracker(context, *store, tracker.key);
 }
@@ -355,9 +391,20 @@ Result<ExitCode> runTrackerList(const CommandContext &context)
 
 Result<ExitCode> runTrackerEdit(const CommandContext &context, const TrackerOptions &options)
 {
-    return changeTracker(context, options.name, [&options](Tracker tracker) {
-        return withTrackerOptions(std::move(tracker), options);
-    });
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const AccountSettings settings, store->settings());
+    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, options.name));
+    TRY_ASSIGN(const Tracker changed, withTrackerOptions(tracker, options));
+    if (options.correctsUnits) {
+        TRY_ASSIGN(const QString key, store->correctUnits(changed));
+        return reportTracker(context, *store, key);
+    }
+    const bool hasHadTarget = std::ranges::any_of(tracker.fields, &TrackerField::hasHadTarget);
+    TRY(store->saveTracker(changed,
+                           options.targetStart.value_or(
+                               hasHadTarget ? Calendar(settings).dayAt(context.clock.now()) : QDate())));
+    return reportTracker(context, *store, tracker.key);
 }
 
 void addTrackerEditCommand(Command parent)
@@ -371,6 +418,12 @@ void addTrackerEditCommand(Command parent)
     addDefinitionOptions(command, options);
     command.addListOption("--rename-field", "OLD=NEW", "Rename a field", options.renamedFields,
                           parseRenaming);
+    command.addOption(
+        "--target-from", "DATE",
+        "The first day of a changed target, or always\n(default: today; always for the first target)",
+        options.targetStart, parseTargetStart);
+    command.addFlag("--correct-unit", "Keep the numbers in the new unit: 80 kg becomes 80 lb",
+                    options.correctsUnits);
     command.addListOption("--remove-field", "NAME", "Hide a field and keep its values", options.removedFields,
                           parseText);
 }
@@ -379,6 +432,7 @@ struct TrackerNames
 {
     QString name;
     QString otherName; ///< the new name, or the target of a merge
+    QStringList fieldAssignments;
 };
 
 Result<ExitCode> runTrackerRename(const CommandContext &context, const TrackerNames &arguments)
@@ -424,13 +478,27 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
     TRY_ASSIGN(const Tracker source, findTracker(trackers, arguments.name));
     TRY_ASSIGN(const Tracker target, findTracker(trackers, arguments.otherName));
     TRY_ASSIGN(const qint64 count, countEntries(*store, source));
-    const auto merged = store->mergeTracker(source, target);
+    TRY_ASSIGN(const TrackerMapping mapping,
+               confirmMapping(TrackerMapping::propose(source, target), arguments.fieldAssignments));
+    const auto merged = store->mergeTracker(mapping);
     context.notifyDataChanged(); // A failed merge may have moved some entries.
     TRY(merged);
-    context.console.printResult({{u"moved"_s, count}},
-                                u"Moved %1 from %2 to %3.\n"_s.arg(formatEntryCount(count),
+    TRY_ASSIGN(const qint64 remaining, countEntries(*store, source));
+    if (remaining > 0)
+        context.console.printWarning(
+            u"%1 did not fit the fields of the target. Sync, and then merge again."_s.arg(
+                formatEntryCount(remaining)));
+    QString fields;
+    for (const TrackerField &from : source.visibleFields()) {
+        const TrackerField *to = target.field(mapping.keys.value(from.key));
+        fields +=
+            toSingleLine(u"  %1 -> %2"_s.arg(from.title(), to ? to->title() : u"a new field"_s)) + u'\n';
+    }
+    context.console.printResult({{u"moved"_s, count - remaining}},
+                                u"Moved %1 from %2 to %3.\n"_s.arg(formatEntryCount(count - remaining),
                                                                    toSingleLine(source.title()),
-                                                                   toSingleLine(target.title())));
+                                                                   toSingleLine(target.title())) +
+                                    fields);
     return ExitCode::Success;
 }
 
@@ -438,10 +506,12 @@ void addTrackerMergeCommand(Command parent)
 {
     const Command command =
         parent.addCommand("merge", "Move all entries to another tracker", {"Wieght Weight"},
-                          "Both trackers must have the same kind and units.");
+                          "Fields are matched by name, and units are converted. Later entries for NAME\n"
+                          "go to TARGET.");
     TrackerNames &arguments = command.setHandler(runTrackerMerge, CommandKind::ChangesEntries);
     addTrackerName(command, arguments.name);
     command.addOption("TARGET", "", "The tracker that remains", arguments.otherName).required();
+    addMapOption(command, arguments.fieldAssignments);
 }
 
 struct TrackerDeleteArguments
@@ -513,9 +583,9 @@ Result<ExitCode> runSettings(const CommandContext &context, const SettingsArgume
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const AccountSettings stored, store->settings());
-    const AccountSettings settings{arguments.weekStart.value_or(stored.weekStart),
-                                   arguments.dayStartHour.value_or(stored.dayStartHour),
-                                   arguments.timeZone.value_or(stored.timeZone)};
+    const AccountSettings settings{
+        arguments.weekStart.value_or(stored.weekStart), arguments.dayStartHour.value_or(stored.dayStartHour),
+        arguments.timeZone.value_or(stored.timeZone), stored.automaticWeekStart, stored.automaticTimeZone};
     if (settings != stored) {
         TRY(store->saveSettings(settings));
         context.notifyDataChanged();
@@ -557,7 +627,7 @@ Result<ExitCode> runSampleData(const CommandContext &context)
         if (stored.record)
             return reportSampleData(context.console, 0, 0);
         usedCount += stored.latestEntryAt ? 1 : 0;
-        definitions += trackers.prepareNew(definition).toChange();
+        definitions += definition.toChanges();
     }
     if (trackers.listed().size() > usedCount)
         return Error{ErrorKind::Rejected, u"Sample data can only be added to an empty account. Use --data "
@@ -567,7 +637,8 @@ Result<ExitCode> runSampleData(const CommandContext &context)
         TRY(addAtomically(context, store->account().id, sample.entries));
     TRY(store->apply(MutationKind::BulkInsert, definitions));
     context.notifyDataChanged();
-    return reportSampleData(context.console, definitions.size(), usedCount == 0 ? sample.entries.size() : 0);
+    return reportSampleData(context.console, sample.trackers.size(),
+                            usedCount == 0 ? sample.entries.size() : 0);
 }
 
 } // namespace

@@ -6,6 +6,7 @@
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/entryform.h"
+#include "ui/editor/entryinputs.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/entries/recentlydeleteddialog.h"
@@ -13,6 +14,7 @@
 #include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/pages/trackernotice.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 
@@ -37,6 +39,8 @@ QString revertedText(const QList<RecordChange> &changes, const TrackerList &trac
     if (count == 0) {
         const RecordChange &change = changes.first();
         const auto tracker = Tracker::from(change.before.value_or(Fields()));
+        if (change.collection == targetCollection().name)
+            return EntryController::tr("The target was changed back.");
         if (change.collection != trackerCollection().name || !tracker)
             return EntryController::tr("The settings were changed back.");
         const bool isRemoved = tracker->isHidden && !trackers.forKey(tracker->key).latestEntryAt;
@@ -114,6 +118,16 @@ void EntryController::connectForms()
 {
     PageArea &pages = m_window.pages();
     connect(&pages.entryPage().form(), &EntryForm::saveRequested, this, &EntryController::addFromForm);
+    connect(&pages.entryPage().notice(), &TrackerNotice::entryAnswered, this,
+            [this](const RecordId &id, TrackerNotice::EntryAnswer answer) {
+                const auto entry = store().entry(id);
+                if (!entry)
+                    m_window.showError(entry.error());
+                else if (answer == TrackerNotice::EntryAnswer::Delete)
+                    m_entryActions.confirmDeletion({*entry});
+                else
+                    openEditor(*entry, answer == TrackerNotice::EntryAnswer::ReplaceMeter);
+            });
     connect(&pages, &PageArea::quickAddRequested, this, &EntryController::addFromOverview);
     connect(&m_window.browser().detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
             [this](const RecordEdit &edit) {
@@ -137,6 +151,12 @@ void EntryController::connectEntryActions()
                 applyEdit(ids.size(),
                           [ids, label](EntryStore &target) { return target.setLabel(ids, label); });
             });
+    connect(
+        actions, &EntryActions::unitCorrectionRequested, this,
+        [this](const QList<RecordId> &ids, const Tracker &tracker, const QString &key, const QString &unit) {
+            applyEdit(ids.size(),
+                      [=](EntryStore &target) { return target.correctUnit(ids, tracker, key, unit); });
+        });
     connect(actions, &EntryActions::retryRequested, this,
             [this](const RecordId &id) { reportIfFailed(m_session.database().retry(id)); });
     connect(actions, &EntryActions::undoDeletionRequested, this,
@@ -174,7 +194,7 @@ void EntryController::connectBulkEdit()
 void EntryController::addFromForm(const EntryFields &fields)
 {
     EntryPage &page = m_window.pages().entryPage();
-    const auto id = store().addEntry(fields);
+    const auto id = store().addEntry(fields, page.form().trackerToSave());
     if (!reportIfFailed(id, page.form()))
         return;
     m_window.message().clear();
@@ -191,7 +211,7 @@ void EntryController::addFromOverview(const EntryFields &fields)
     page.entryAdded();
 }
 
-void EntryController::openEditor(const Entry &entry)
+void EntryController::openEditor(const Entry &entry, bool isMeterReplaced)
 {
     if (m_editor)
         return;
@@ -199,12 +219,14 @@ void EntryController::openEditor(const Entry &entry)
         new EntryEditDialog(entry, m_window.state().trackers(), this, *store().handle().clock, &m_window);
     m_editor.reset(editor);
     connect(editor, &EntryEditDialog::saveRequested, this, [this, editor](const RecordEdit &edit) {
-        if (!reportIfFailed(store().update(edit), *editor))
+        if (!reportIfFailed(store().editEntry(edit, editor->inputs().trackerToSave()), *editor))
             return;
         m_window.message().clear();
         editor->accept();
     });
     editor->open();
+    if (isMeterReplaced)
+        editor->inputs().startMeterReplacement();
 }
 
 void EntryController::openConflictDialog(const RecordConflict &conflict)
@@ -214,6 +236,10 @@ void EntryController::openConflictDialog(const RecordConflict &conflict)
     auto *dialog = new ConflictDialog(conflict, m_window.state().trackers(), &m_window);
     m_conflictDialog.reset(dialog);
     connect(dialog, &ConflictDialog::resolveRequested, this, &EntryController::resolveConflict);
+    connect(dialog, &ConflictDialog::separationRequested, this, [this](const RecordId &id) {
+        applyEdit(BulkEditJob::maxSynchronousEntries + 1,
+                  [id](EntryStore &target) { return target.separateTracker(id); });
+    });
     connect(dialog, &ConflictDialog::resolveAllRequested, this, &EntryController::resolveAllConflicts);
     dialog->open();
     dialog->setConflictCount(m_window.state().status().entryCounts.conflicts);
@@ -246,11 +272,12 @@ void EntryController::deleteEntries(const QList<RecordId> &ids)
     applyEdit(ids.size(), [ids](EntryStore &target) { return target.remove(ids); });
 }
 
-void EntryController::moveEntries(const QList<RecordId> &ids, const Tracker &target)
+void EntryController::moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings)
 {
     applyEdit(
-        ids.size(), [ids, target](EntryStore &entries) { return entries.moveEntries(ids, target); },
-        [this, count = static_cast<int>(ids.size()), title = target.title()](const Result<void> &result) {
+        ids.size(), [ids, mappings](EntryStore &entries) { return entries.moveEntries(ids, mappings); },
+        [this, count = static_cast<int>(ids.size()),
+         title = mappings.first().target.title()](const Result<void> &result) {
             if (reportIfFailed(result))
                 m_window.showSuccess(tr("%Ln entry(s) moved to “%1”.", nullptr, count).arg(title));
         });

@@ -66,12 +66,12 @@ private:
 
     void addFromForm(const EntryFields &fields);
     void addFromOverview(const EntryFields &fields);
-    void openEditor(const Entry &entry);
+    void openEditor(const Entry &entry, bool isMeterReplaced);
     void openConflictDialog(const RecordConflict &conflict);
     void resolveConflict(const ConflictResolution &resolution);
     void resolveAllConflicts(KeptVersion kept);
     void deleteEntries(const QList<RecordId> &ids);
-    void moveEntries(const QList<RecordId> &ids, const Tracker &target);
+    void moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
     void revert(UndoHistory::Direction direction);
     void showReverted(const QList<RecordChange> &changes, bool isUndo);
     void openRecentlyDeleted();

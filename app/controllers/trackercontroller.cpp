@@ -53,33 +53,43 @@ TrackerController::TrackerController(AccountSession &session, MainWindow &window
 void TrackerController::connectCommands()
 {
     const TrackerActions *actions = &m_window.trackerActions();
-    connect(actions, &TrackerActions::saveRequested, this,
-            [this](const Tracker &tracker) { finishRequest(m_session.store().saveTracker(tracker)); });
-    connect(actions, &TrackerActions::mergeRequested, this,
-            [this](const Tracker &source, const Tracker &target) {
-                applyToEntries(source, [source, target](EntryStore &store) {
-                    return store.mergeTracker(source, target);
-                });
-            });
+    connect(actions, &TrackerActions::saveRequested, this, [this](const Tracker &tracker, QDate targetStart) {
+        finishRequest(m_session.store().saveTracker(tracker, targetStart));
+    });
+    connect(actions, &TrackerActions::unitCorrectionRequested, this, [this](const Tracker &edited) {
+        const auto key = std::make_shared<std::optional<QString>>();
+        applyToEntries(
+            edited,
+            [edited, key](EntryStore &store) -> Result<void> {
+                TRY_ASSIGN(*key, store.correctUnits(edited));
+                return {};
+            },
+            key);
+    });
+    connect(actions, &TrackerActions::mergeRequested, this, [this](const TrackerMapping &mapping) {
+        applyToEntries(mapping.source, [mapping](EntryStore &store) { return store.mergeTracker(mapping); });
+    });
     connect(actions, &TrackerActions::deleteRequested, this, [this](const Tracker &tracker) {
         applyToEntries(tracker, [tracker](EntryStore &store) { return store.deleteTracker(tracker); });
     });
 }
 
-/// Runs \p edit, which changes all entries of \p tracker, in the background if there are many.
-void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit)
+/// Runs \p edit, which changes all entries of \p tracker, in the background if there are many. It can set \p
+/// keyToShow.
+void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit,
+                                       const std::shared_ptr<std::optional<QString>> &keyToShow)
 {
     const auto ids =
         m_session.store().entryIds({.trackerKey = tracker.key}, {}, BulkEditJob::maxSynchronousEntries + 1);
     if (!ids)
         return finishRequest(ids.error());
-    m_entries.applyEdit(ids->size(), edit, [this](const Result<void> &result) {
+    m_entries.applyEdit(ids->size(), edit, [this, keyToShow](const Result<void> &result) {
         m_loader.reload(); // A load that started during the edit would bring the tracker back.
-        finishRequest(result);
+        finishRequest(result, keyToShow ? *keyToShow : std::nullopt);
     });
 }
 
-void TrackerController::finishRequest(const Result<void> &result)
+void TrackerController::finishRequest(const Result<void> &result, const std::optional<QString> &keyToShow)
 {
     if (!result) {
         m_window.trackerActions().requestFailed(result.error());
@@ -87,7 +97,7 @@ void TrackerController::finishRequest(const Result<void> &result)
         return;
     }
     readTrackers();
-    m_window.trackerActions().requestSucceeded();
+    m_window.trackerActions().requestSucceeded(keyToShow);
 }
 
 void TrackerController::readTrackers()
@@ -113,6 +123,32 @@ void TrackerController::showOverview(const TrackerOverview &overview)
     showTrackers(overview.trackers, overview.settings);
     m_window.state().setSummaries(overview.summaries);
     m_window.state().setUnsyncedRecords(overview.unsyncedRecords);
+    maintainDefinitions(overview);
+}
+
+/// Tries once for each state of the trackers, because a failure or a conflict for the user would repeat.
+void TrackerController::maintainDefinitions(const TrackerOverview &overview)
+{
+    if (!m_session.store().needsMaintenance(overview.trackers, overview.settings))
+        return;
+    QList<std::optional<Record>> records;
+    bool hasConflict = false;
+    for (const Tracker &tracker : overview.trackers.listed()) {
+        records += tracker.record;
+        hasConflict = hasConflict || (tracker.record && tracker.record->sync.state == SyncState::Conflict);
+    }
+    if (std::exchange(m_maintainedRecords, records) == records)
+        return;
+    // Separating two trackers can change many entries.
+    const auto ids = hasConflict ? m_session.store().entryIds({}, {}, BulkEditJob::maxSynchronousEntries + 1)
+                                 : QList<RecordId>();
+    m_entries.applyEdit(
+        ids ? ids->size() : 0,
+        [](EntryStore &store) -> Result<void> {
+            TRY(store.maintainDefinitions());
+            return {};
+        },
+        [](const Result<void> &) {});
 }
 
 void TrackerController::showReadError(const Error &error)

@@ -36,8 +36,10 @@ Q_SIGNALS:
 
 private:
     void connectCommands();
-    void applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit);
-    void finishRequest(const Result<void> &result);
+    void applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit,
+                        const std::shared_ptr<std::optional<QString>> &keyToShow = {});
+    void finishRequest(const Result<void> &result, const std::optional<QString> &keyToShow = {});
+    void maintainDefinitions(const TrackerOverview &overview);
 
     void showTrackers(const TrackerList &trackers, const AccountSettings &settings);
     void showOverview(const TrackerOverview &overview);
@@ -51,6 +53,7 @@ private:
     StatisticsLoader m_loader;
     ReminderScheduler m_reminders;
     QDate m_today; ///< the day for which the statistics were last requested
+    QList<std::optional<Record>> m_maintainedRecords; ///< the trackers at the last maintainDefinitions()
     QTimer m_minuteTimer;
     bool m_areRemindersStarted = false;
 };

@@ -236,7 +236,8 @@ Result<QStringList> ScenarioRun::serverValues()
         if (change.deleted)
             values.remove(change.record.id);
         else if (change.collection.name == entryCollection().name)
-            values[change.record.id] = EntryFields::from(change.record.fields).value.toString();
+            values[change.record.id] =
+                EntryFields::from(change.record.fields).value.value_or(Decimal()).toString();
         return Result<void>();
     }));
     QStringList sorted = values.values();

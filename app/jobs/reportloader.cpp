@@ -1,6 +1,7 @@
 #include "app/jobs/reportloader.h"
 
 #include "models/entry/entryfilter.h"
+#include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
 
 #include <DaybookSync/RecordReader>
@@ -60,9 +61,16 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
     const ReadingQuery query(*reader, progress);
     QList<ReportSection> sections;
     int remaining = maxReportEntries;
+    // A tracker gets a section for each kind of its fields.
+    TRY_ASSIGN(const auto records, trackerRecords(*reader));
+    const TrackerList trackers(records, {});
+    QList<StatisticsRequest> parts;
     for (const QString &key : request.trackerKeys) {
-        TRY_ASSIGN(const auto statistics,
-                   query.statistics({key, reportPeriodOf(request.range, calendar)}, now));
+        for (const QString &fieldKey : trackers.forKey(key).leadingFieldKeys())
+            parts.append({key, reportPeriodOf(request.range, calendar), {}, fieldKey});
+    }
+    for (const StatisticsRequest &part : std::as_const(parts)) {
+        TRY_ASSIGN(const auto statistics, query.statistics(part, now));
         TRY_ASSIGN(const auto entries, readReportEntries(*reader, statistics, remaining + 1, progress));
         remaining -= static_cast<int>(entries.size());
         if (remaining < 0)

@@ -2,9 +2,11 @@
 
 #include "models/tracker/accountsettings.h"
 #include "models/tracker/trackerlist.h"
+#include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/objectreader.h"
 
 #include <QTimeZone>
+#include <QtEndian>
 
 namespace daybook::server {
 
@@ -18,6 +20,8 @@ struct ReadingRequest
 {
     EntryFields entry;
     bool hasTime = false;
+    QString unit = {}; ///< of `value`
+    Fields units = {}; ///< of `values`, by the same names
 };
 
 /// Rounds the number \p json to three fraction digits, because sensors send values such as 72.400001526. A
@@ -55,23 +59,32 @@ ReadingRequest readReadingRequest(ObjectReader &members)
     const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
     if (members.isValid() && (entry.trackerKey.isEmpty() || std::ranges::any_of(entry.trackerKey, isControl)))
         members.reject("tracker", u"must not be empty or contain control characters"_s);
+    entry.values = readValues(members);
+    entry.note = members.optionalText("note", maximumNoteCodePoints);
     if (const Result<Decimal> value = toRoundedDecimal(members.any("value")))
         entry.value = *value;
-    else
+    else if (members.any("value") || (entry.values.isEmpty() && entry.note.isEmpty()))
         members.reject("value", value.error().detail);
-    entry.values = readValues(members);
+    request.unit = members.optionalText("unit", maximumUnitCodePoints);
+    if (const JsonValue *units = members.any("units") ? members.object("units") : nullptr)
+        request.units = *fieldsFromJson({}, *units);
+    for (const auto &[name, unit] : std::as_const(request.units)) {
+        if (!entry.values.contains(name) ||
+            !Field{.name = name, .maximumCodePoints = maximumUnitCodePoints}.check(unit))
+            members.reject("units", u"must have a short text for members of \"values\""_s);
+    }
     request.hasTime = members.any("recordedAt") != nullptr;
     if (request.hasTime)
         entry.recordedAt = members.time("recordedAt");
     entry.label = members.optionalText("label", maximumLabelCodePoints);
-    entry.note = members.optionalText("note", maximumNoteCodePoints);
     return request;
 }
 
-/// Returns the current time in the time zone of the account, or else of the API token, or else in UTC.
+/// Returns the current time in the chosen time zone of the account, or else in that of the API token, or else
+/// in the automatic one, or else in UTC.
 OffsetDateTime currentTime(const DraftContext &context, const AccountSettings &settings)
 {
-    for (const QByteArray &id : {settings.timeZone, context.timeZone.toUtf8()}) {
+    for (const QByteArray &id : {settings.timeZone, context.timeZone.toUtf8(), settings.automaticTimeZone}) {
         // QTimeZone would interpret an ID that is not in its list as a file path.
         if (!QTimeZone::isTimeZoneIdAvailable(id))
             continue;
@@ -81,46 +94,106 @@ OffsetDateTime currentTime(const DraftContext &context, const AccountSettings &s
     return {context.now};
 }
 
-/// Returns \p values by the keys of the further fields of \p tracker. \p values may use names or keys.
-Decoded<EntryValues> resolveFieldNames(const Tracker &tracker, const EntryValues &values)
+/// The records of this collection remember which tracker a name first meant for a token. Clients do not sync
+/// them.
+const Collection &bindingCollection()
 {
-    const QList<TrackerField> fields = tracker.visibleFields().mid(1);
-    EntryValues resolved;
-    for (const auto &[name, value] : values.asKeyValueRange()) {
-        auto field = std::ranges::find(fields, foldTrackerKey(name), [](const TrackerField &candidate) {
-            return foldTrackerKey(candidate.name);
-        });
-        if (field == fields.end())
-            field = std::ranges::find(fields, name, &TrackerField::key);
-        // The error does not list the fields, because an add-only token must not read the tracker.
-        if (field == fields.end())
-            return validationFailed(
-                {{u"/values/"_s + name,
-                  u"is not a field of this tracker, or is its first field, which belongs in "
-                  "\"value\""_s}});
-        resolved.insert(field->key, value);
-    }
-    return resolved;
+    static const Collection collection{u"reading_targets"_s};
+    return collection;
 }
 
-Decoded<Fields> completeReading(const ReadingRequest &request, const DraftContext &context)
+/// Returns a tracker with the fields and units of \p request.
+Tracker trackerFor(const ReadingRequest &request, Random &random)
 {
-    const auto trackers = context.records(trackerCollection().name);
+    Tracker tracker = Tracker::forKey({});
+    tracker.name = request.entry.trackerKey;
+    tracker.color.clear();
+    tracker.fields.first().unit = request.unit;
+    for (const QString &name : request.entry.values.keys())
+        tracker.addField({.key = {}, .name = name, .unit = request.units.get<QString>(name)});
+    return newTracker(tracker, random);
+}
+
+/// Returns the tracker that the sender means. Adds the records that make it so to \p companions.
+Tracker bindTracker(const ReadingRequest &request, const DraftContext &context, const TrackerList &trackers,
+                    const QList<Record> &bindings, QList<Record> &companions)
+{
+    const QString &name = request.entry.trackerKey;
+    const RecordId id(
+        QUuid::createUuidV5(QUuid(context.accountId), context.sender + u'\n' + foldTrackerKey(name)));
+    if (const auto binding = std::ranges::find(bindings, id, &Record::id); binding != bindings.end())
+        return trackers.forKey(binding->fields.get<QString>(u"tracker"_s));
+    QList<Tracker> candidates = trackers.candidatesFor(name);
+    if (!trackers.forKey(name).record && context.isTextInUse(u"category"_s, name))
+        candidates += Tracker::forKey(name);
+    Tracker tracker = candidates.value(0);
+    if (candidates.size() != 1) {
+        // After a rollback of the server, the same sender must get the same key again.
+        SeededRandom random(qFromBigEndian<quint64>(id.uuid().data4));
+        tracker = trackerFor(request, random);
+        companions.append({trackerCollection(), tracker.id(), tracker.toFields()});
+        if (const Tracker stored = trackers.forKey(tracker.key); stored.record)
+            tracker = stored;
+    }
+    companions.append({bindingCollection(), id, {{u"tracker"_s, tracker.key}}});
+    return tracker;
+}
+
+/// Returns the entry of \p request with the keys and stored units of \p tracker. The errors do not describe
+/// the tracker, because an add-only token must not read it.
+Decoded<EntryFields> assignValues(const Tracker &tracker, const ReadingRequest &request)
+{
+    EntryFields entry = request.entry;
+    entry.trackerKey = tracker.key;
+    entry.value.reset();
+    entry.values.clear();
+    const auto assign = [&](const TrackerField &field, Decimal number, const QString &unit) {
+        return !tracker.valueOf(entry, field.key) && field.accepts(unit) &&
+               (unit.isEmpty() || !field.storageUnit().isEmpty()) &&
+               tracker.setValue(entry, field.key, Quantity(number, unit));
+    };
+    if (request.entry.value && !assign(tracker.fields.first(), *request.entry.value, request.unit))
+        return validationFailed({{u"/unit"_s, u"cannot be converted to the unit of this tracker"_s}});
+    for (const auto &[name, value] : request.entry.values.asKeyValueRange()) {
+        QList<TrackerField> fields = tracker.visibleFields();
+        fields.removeIf([folded = foldTrackerKey(name)](const TrackerField &field) {
+            return foldTrackerKey(field.name) != folded;
+        });
+        if (const TrackerField *field = tracker.field(name);
+            fields.size() != 1 && field && field->key == name && !field->isHidden)
+            fields = {*field};
+        if (fields.size() != 1)
+            return validationFailed(
+                {{u"/values/"_s + name, u"is not the name of exactly one field of this tracker"_s}});
+        if (!assign(fields.first(), value, request.units.get<QString>(name)))
+            return validationFailed(
+                {{u"/values/"_s + name, u"is given twice, or in a unit that this field cannot convert"_s}});
+    }
+    return entry;
+}
+
+Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const DraftContext &context)
+{
+    const auto records = context.records(trackerCollection().name);
     const auto settings = context.records(settingCollection().name);
-    if (!trackers || !settings)
+    const auto bindings = context.records(bindingCollection().name);
+    if (!records || !settings || !bindings)
         return validationFailed(
             {{u"/tracker"_s,
               u"cannot be looked up, because the account has too many trackers or settings; add the entry on a signed-in device"_s}});
-    EntryFields entry = request.entry;
-    const Tracker tracker = TrackerList(*trackers, {}).resolve(entry.trackerKey);
-    const Decoded<EntryValues> values = resolveFieldNames(tracker, entry.values);
-    if (const auto *problem = std::get_if<Problem>(&values))
+    const TrackerList trackers(*records, {});
+    CompletedDraft completed;
+    const Tracker tracker = bindTracker(request, context, trackers, *bindings, completed.companions);
+    const Decoded<EntryFields> assigned = assignValues(tracker, request);
+    if (const auto *problem = std::get_if<Problem>(&assigned))
         return *problem;
-    entry.trackerKey = tracker.key;
-    entry.values = std::get<EntryValues>(values);
+    if (const auto valid = tracker.record ? Result<void>() : tracker.checkEdit(); !valid)
+        return validationFailed({{u"/values"_s, valid.error().detail}});
+    EntryFields entry = trackers.followMerges(std::get<EntryFields>(assigned));
     if (!request.hasTime)
         entry.recordedAt = currentTime(context, AccountSettings::from(*settings));
-    return Fields(entry);
+    completed.fields = entry;
+    return completed;
 }
 
 } // namespace
@@ -134,6 +207,8 @@ Decoded<RecordDraft> decodeReadingRequest(const QByteArray &body)
     Fields requested = request.entry;
     if (!request.hasTime)
         requested.set(u"recordedAt"_s, {});
+    requested.set(u"unit"_s, request.unit)
+        .set(u"units"_s, request.units.isEmpty() ? FieldValue() : JsonText{encodeFields(request.units)});
     return RecordDraft{entryCollection(), requested,
                        [request](const DraftContext &context) { return completeReading(request, context); }};
 }

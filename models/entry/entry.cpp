@@ -12,10 +12,14 @@ namespace daybook {
 namespace {
 
 constexpr int valuesMergeGroup = 1;
+constexpr qint64 epochJulianDay = 2440588;
+constexpr Milliseconds timeOfDateOnly = std::chrono::days(1) - Milliseconds(2);
 
 Result<void> validateEntry(const Fields &fields)
 {
-    TRY(decodeEntryValues(fields.get<JsonText>(u"values"_s).json));
+    TRY_ASSIGN(const EntryValues values, decodeEntryValues(fields.get<JsonText>(u"values"_s).json));
+    if (values.isEmpty() && !fields.contains(u"value"_s) && !fields.contains(u"note"_s))
+        return Error{ErrorKind::InvalidArgument, u"an entry needs a value or a note"_s};
     return {};
 }
 
@@ -34,9 +38,28 @@ QString foldTrackerKey(const QString &trackerKey) { return foldCase(trackerKey);
 QDate entryDay(const OffsetDateTime &recordedAt, int dayStartHour)
 {
     using namespace std::chrono;
-    constexpr qint64 julianDayOfEpoch = 2440588;
+
     const auto day = floor<days>(recordedAt.instant + recordedAt.utcOffset - hours(dayStartHour));
-    return QDate::fromJulianDay(julianDayOfEpoch + day.time_since_epoch().count());
+    return QDate::fromJulianDay(epochJulianDay + day.time_since_epoch().count());
+}
+
+OffsetDateTime dateWithoutTime(QDate day, std::chrono::minutes utcOffset)
+{
+    return {Instant(std::chrono::days(day.toJulianDay() - epochJulianDay)) + timeOfDateOnly - utcOffset,
+            utcOffset};
+}
+
+OffsetDateTime dateWithoutTime(QDate day)
+{
+    const OffsetDateTime estimate =
+        dateWithoutTime(day, withLocalOffset(dateWithoutTime(day, {}).instant).utcOffset);
+    return dateWithoutTime(day, withLocalOffset(estimate.instant).utcOffset);
+}
+
+bool hasTimeOfDay(const OffsetDateTime &recordedAt)
+{
+    const Instant clockTime = recordedAt.instant + recordedAt.utcOffset;
+    return clockTime - std::chrono::floor<std::chrono::days>(clockTime) != timeOfDateOnly;
 }
 
 Result<EntryValues> decodeEntryValues(const QByteArray &json)
@@ -60,13 +83,14 @@ const Collection &entryCollection()
 {
     static const Collection collection{
         .name = u"entries"_s,
-        .fields =
-            {{.name = u"value"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = valuesMergeGroup},
-             {.name = u"recordedAt"_s, .type = Field::DateTime, .isRequired = true},
-             {.name = u"category"_s, .maximumCodePoints = maxTrackerKeyCodePoints},
-             {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
-             {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints},
-             {.name = u"values"_s, .type = Field::Json, .mergeGroup = valuesMergeGroup}},
+        .fields = {{.name = u"value"_s, .type = Field::Decimal, .mergeGroup = valuesMergeGroup},
+                   {.name = u"recordedAt"_s, .type = Field::DateTime, .isRequired = true},
+                   {.name = u"category"_s,
+                    .maximumCodePoints = maxTrackerKeyCodePoints,
+                    .mergeGroup = valuesMergeGroup},
+                   {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
+                   {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints},
+                   {.name = u"values"_s, .type = Field::Json, .mergeGroup = valuesMergeGroup}},
         .indexes = {{u"recordedAt"_s}, {u"category"_s, u"recordedAt"_s}},
         .validate = validateEntry,
         // Released clients depend on this list. New fields must not be added to it.
@@ -80,7 +104,8 @@ const Collection &entryCollection()
 EntryFields EntryFields::from(const Fields &fields)
 {
     const auto values = decodeEntryValues(fields.get<JsonText>(u"values"_s).json);
-    return {.value = fields.get<Decimal>(u"value"_s),
+    return {.value =
+                fields.contains(u"value"_s) ? std::optional(fields.get<Decimal>(u"value"_s)) : std::nullopt,
             .recordedAt = fields.get<OffsetDateTime>(u"recordedAt"_s),
             .trackerKey = fields.get<QString>(u"category"_s),
             .note = fields.get<QString>(u"note"_s),
@@ -90,8 +115,12 @@ EntryFields EntryFields::from(const Fields &fields)
 
 EntryFields::operator Fields() const
 {
-    return {{u"value"_s, value}, {u"recordedAt"_s, recordedAt}, {u"category"_s, trackerKey},
-            {u"note"_s, note},   {u"label"_s, label},           {u"values"_s, encodeEntryValues(values)}};
+    return {{u"value"_s, value ? *value : FieldValue()},
+            {u"recordedAt"_s, recordedAt},
+            {u"category"_s, trackerKey},
+            {u"note"_s, note},
+            {u"label"_s, label},
+            {u"values"_s, encodeEntryValues(values)}};
 }
 
 Entry Entry::from(const Record &record)

@@ -22,6 +22,15 @@ QString foldTrackerKey(const QString &trackerKey);
 /// hours.
 QDate entryDay(const OffsetDateTime &recordedAt, int dayStartHour);
 
+/// Returns the time of an entry that has only the date \p day. \p utcOffset is the local one on that day.
+///
+/// The time is 23:59:59.998, so that entryDay() returns \p day for every day start hour, in version 1.0 too.
+/// The last millisecond is avoided, because other programs use it for the end of a day.
+OffsetDateTime dateWithoutTime(QDate day, std::chrono::minutes utcOffset);
+OffsetDateTime dateWithoutTime(QDate day); ///< uses the offset of the system time zone
+/// Returns false if \p recordedAt is a dateWithoutTime().
+bool hasTimeOfDay(const OffsetDateTime &recordedAt);
+
 /// Returns the descriptor of the collection `entries`.
 const Collection &entryCollection();
 
@@ -31,15 +40,15 @@ using EntryValues = QMap<QString, Decimal>;
 /// Converts the JSON object in the field `values`. Fails with InvalidValue if a member is not a Decimal.
 Result<EntryValues> decodeEntryValues(const QByteArray &json);
 
-/// The editable fields of an entry.
+/// The editable fields of an entry. It needs a value or a note. See Tracker::valueOf().
 struct EntryFields
 {
-    Decimal value; ///< belongs to the primary field of the tracker
+    std::optional<Decimal> value; ///< belongs to the primary field of the tracker, and is in its stored unit
     OffsetDateTime recordedAt;
     QString trackerKey;      ///< the key of the tracker, in any case
     QString note;            ///< may contain line breaks
     QString label = {};      ///< distinguishes entries of one tracker, such as "fasting"
-    EntryValues values = {}; ///< merged as a unit with `value`
+    EntryValues values = {}; ///< merged as a unit with `value` and `trackerKey`
 
     /// Converts \p fields, ignoring those that entryCollection() does not describe.
     static EntryFields from(const Fields &fields);

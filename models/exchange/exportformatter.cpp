@@ -32,6 +32,11 @@ QByteArray encodeExportedTracker(const Tracker &tracker)
         if (field.type == Field::Json)
             fields.set(field.name, QString::fromUtf8(fields.get<JsonText>(field.name).json));
     }
+    QByteArrayList targets;
+    for (const RecordChange &change : tracker.targetRecords())
+        targets += encodeFields(change.after.value_or(Fields()));
+    if (!targets.isEmpty())
+        fields.set(targetCollection().name, QString::fromUtf8('[' + targets.join(',') + ']'));
     return encodeFields(fields);
 }
 
@@ -44,8 +49,15 @@ Result<Tracker> decodeExportedTracker(const QByteArray &json)
         if (field.type == Field::Json && std::holds_alternative<QString>(fields.value(field.name)))
             fields.set(field.name, JsonText{fields.get<QString>(field.name).toUtf8()});
     }
-    TRY_ASSIGN(fields, prepareFields(trackerCollection(), fields));
-    return Tracker::from(fields);
+    const QByteArray targetsJson = fields.get<QString>(targetCollection().name).toUtf8();
+    TRY_ASSIGN(const auto targets,
+               decodeFieldsList(targetCollection(), targetsJson.isEmpty() ? "[]" : targetsJson));
+    TRY_ASSIGN(fields, prepareFields(trackerCollection(), fields.set(targetCollection().name, {})));
+    TRY_ASSIGN(Tracker tracker, Tracker::from(fields));
+    tracker.record = Record{trackerCollection(), tracker.id(), fields};
+    for (const Fields &target : targets)
+        tracker.addTarget(target);
+    return tracker;
 }
 
 ExportFormatter::ExportFormatter(bool isJson, Content content, TrackerList trackers)
@@ -151,9 +163,10 @@ QByteArray ExportFormatter::toJsonText(const Record &entry) const
 {
     JsonWriter writer;
     const EntryFields fields = EntryFields::from(entry.fields);
-    writer.text("clientEntryId"_L1, entry.id.toString())
-        .number("value"_L1, fields.value)
-        .text("recordedAt"_L1, fields.recordedAt.toRfc3339())
+    writer.text("clientEntryId"_L1, entry.id.toString());
+    if (fields.value)
+        writer.number("value"_L1, *fields.value);
+    writer.text("recordedAt"_L1, fields.recordedAt.toRfc3339())
         .text("category"_L1, fields.trackerKey)
         .text("note"_L1, fields.note);
     Fields nested = entry.fields;
@@ -175,7 +188,7 @@ QByteArray ExportFormatter::toJsonText(const Record &entry) const
 QStringList ExportFormatter::toCells(const Record &entry, const Tracker &tracker) const
 {
     const EntryFields fields = EntryFields::from(entry.fields);
-    QStringList cells = {fields.recordedAt.toRfc3339(), fields.value.toString(),
+    QStringList cells = {fields.recordedAt.toRfc3339(), formatFieldValue(entry.fields.value(u"value"_s)),
                          escapeFormula(fields.trackerKey), escapeFormula(fields.note)};
     if (m_content == UnsyncedChanges)
         cells << changeType(entry) << entry.sync.errorCode << entry.id.toString()

@@ -38,10 +38,14 @@ void ImportedRowIndex::addRevision(const RecordId &id, const Fields &fields)
     const EntryFields entry = EntryFields::from(fields);
     const auto &[instant, offset] = entry.recordedAt;
     const Candidate candidate{id, entry.trackerKey, entry.note, entry.values};
-    m_byInstant.insert({entry.value.thousandths(), toEpochMilliseconds(instant)}, candidate);
+    m_byInstant.insert({entry.value.value_or(Decimal()).thousandths(), toEpochMilliseconds(instant)},
+                       candidate);
     m_usedTimes += {entry.trackerKey, toEpochMilliseconds(instant)};
-    if (!id.isDerived())
-        m_byClockTime.insert({entry.value.thousandths(), toEpochMilliseconds(instant + offset)}, candidate);
+    const Instant clockTime = instant + offset;
+    // Version 1.0 stored a date without a time as the start of the day.
+    if (!id.isDerived() || clockTime == std::chrono::floor<std::chrono::days>(clockTime))
+        m_byClockTime.insert({entry.value.value_or(Decimal()).thousandths(), toEpochMilliseconds(clockTime)},
+                             candidate);
 }
 
 Result<bool> ImportedRowIndex::takeSimilarEntry(const ImportedEntry &entry)
@@ -54,7 +58,8 @@ Result<bool> ImportedRowIndex::takeSimilarEntry(const ImportedEntry &entry)
     for (const auto &[candidates, time] :
          {std::pair(&m_byInstant, fields.recordedAt.instant), {&m_byClockTime, entry.source->clockTime}}) {
         const auto [begin, end] =
-            std::as_const(*candidates).equal_range({fields.value.thousandths(), toEpochMilliseconds(time)});
+            std::as_const(*candidates)
+                .equal_range({fields.value.value_or(Decimal()).thousandths(), toEpochMilliseconds(time)});
         const auto match = std::find_if(begin, end, [&](const Candidate &candidate) {
             return !m_matchedIds.contains(candidate.id) &&
                    candidate.fits(fields, text, entry.source->isMoney);
@@ -65,7 +70,7 @@ Result<bool> ImportedRowIndex::takeSimilarEntry(const ImportedEntry &entry)
         }
     }
     const qint64 instant = toEpochMilliseconds(fields.recordedAt.instant);
-    const qint64 value = fields.value.thousandths();
+    const qint64 value = fields.value.value_or(Decimal()).thousandths();
     const bool isSuspect = entry.source->isMoney ? m_byInstant.contains({value, instant}) ||
                                                        m_byInstant.contains({-value, instant})
                                                  : m_usedTimes.contains({fields.trackerKey, instant});

@@ -1,5 +1,6 @@
 #include "models/exchange/importer.h"
 
+#include "models/entry/fieldtext.h"
 #include "models/exchange/exportformatter.h"
 #include "models/exchange/importwriter.h"
 #include "models/exchange/savedimportoptions.h"
@@ -85,7 +86,7 @@ std::variant<ImportedEntry, SkippedRow> parseJsonEntry(const JsonElement &elemen
         return invalidJsonRow(element.line, members.problem().detail);
     if (change == "deleted"_L1)
         return SkippedRow{element.line, SkippedRow::Reason::ExportedDeletion,
-                          EntryFields::from(*fields).value.toString()};
+                          formatFieldValue(fields->value(u"value"_s))};
     return entry;
 }
 
@@ -151,7 +152,7 @@ private:
             const auto ids = m_store.entryIds({.trackerKey = trackerKey}, {}, maxPreviewEntries);
             const auto entries = readEntries(m_store, ids ? *ids : QList<RecordId>());
             return entries && std::ranges::any_of(*entries, [](const Entry &entry) {
-                       return entry.fields.value < Decimal();
+                       return entry.fields.value.value_or(Decimal()) < Decimal();
                    });
         };
         const double share = m_request.writeEntries ? analysisShare : 1 - analysisShare;
@@ -164,7 +165,12 @@ private:
         m_writer.setDerivedIds(csv.derivedIds());
         m_writer.setTrackerChanges(csv.trackerChanges());
         for (qsizetype i = 0; i < csv.entryCount(); ++i) {
-            const ImportedEntry entry = csv.entry(i);
+            const auto converted = csv.entry(i);
+            if (const auto *row = std::get_if<SkippedRow>(&converted)) {
+                append(*row);
+                continue;
+            }
+            const auto &entry = std::get<ImportedEntry>(converted);
             if (m_request.undoesImport && !entry.source)
                 return setUndoError();
             // The server would reject a row with too many columns of further values.
@@ -199,52 +205,85 @@ private:
         return !m_report.error && !m_report.isCanceled;
     }
 
-    /// Saves the definition in \p element, unless the account has a definition for its key.
+    /// Saves the definition in \p element, unless the account has it. If the account has another meaning for
+    /// its key, the definition and its entries get another key.
     void restoreTracker(const JsonElement &element)
     {
         auto tracker = decodeExportedTracker(element.text);
         if (!tracker)
             return append(invalidJsonRow(element.line, tracker.error().detail));
-        const Tracker existing = m_context.trackers.forKey(tracker->key);
-        if (m_report.error || existing.record)
+        Tracker existing = m_context.trackers.forKey(tracker->key);
+        if (existing.record && existing.contradicts(*tracker)) {
+            // A second import must find the same key.
+            SeededRandom random(QUuid::createUuidV5(existing.id().uuid(),
+                                                    encodeFieldValue(tracker->toFields().value(u"fields"_s)))
+                                    .data1);
+            existing = m_context.trackers.forKey(uniqueKey(tracker->name, random));
+            m_separatedKeys.insert(foldTrackerKey(std::exchange(tracker->key, existing.key)), existing.key);
+            m_report.notices +=
+                Importer::tr("“%1” has other units or fields in the file than in this account. Its new "
+                             "entries get a tracker of their own, which you can merge.")
+                    .arg(tracker->name);
+        }
+        QList<RecordChange> changes;
+        if (existing.record) {
+            const qsizetype count = existing.fields.size();
+            std::ranges::copy_if(tracker->fields.sliced(1), std::back_inserter(existing.fields),
+                                 [&](const TrackerField &field) { return !existing.field(field.key); });
+            if (existing.fields.size() > count)
+                changes = {existing.toChanges().first()};
+        } else {
+            tracker->isHidden = false;
+            const Fields fields = tracker->toFields();
+            changes = {
+                {tracker->id(), Fields(fields).set(u"hidden"_s, true), fields, trackerCollection().name}};
+            changes += tracker->targetRecords();
+        }
+        if (m_report.error || changes.isEmpty())
             return;
-        tracker->latestEntryAt = existing.latestEntryAt;
-        tracker->isHidden = false;
-        const auto isNameTaken = [&] {
-            const auto other = m_context.trackers.findByName(tracker->name);
-            return other && other->id() != tracker->id();
-        };
-        const QString name = tracker->name;
-        for (int counter = 2; isNameTaken(); ++counter)
-            tracker->name = fitTrackerName(name, u' ' + QString::number(counter));
-        const RecordChange change = tracker->toChange();
         if (m_request.writeEntries) {
-            if (const auto applied = m_store.apply(MutationKind::BulkInsert, {change}); !applied) {
+            if (const auto applied = m_store.apply(MutationKind::BulkInsert, changes); !applied) {
                 m_report.error = applied.error();
                 return;
             }
-            m_report.changes += change;
+            m_report.changes += changes;
         }
         ++m_report.restoredTrackers;
     }
 
+    void appendJsonEntry(const JsonElement &element)
+    {
+        auto parsed = parseJsonEntry(element);
+        if (auto *entry = std::get_if<ImportedEntry>(&parsed); entry && !m_separatedKeys.isEmpty()) {
+            const QString key = entry->fields.get<QString>(u"category"_s);
+            entry->fields.set(u"category"_s, m_separatedKeys.value(foldTrackerKey(key), key));
+        }
+        std::visit([this](const auto &row) { append(row); }, parsed);
+    }
+
+    /// Reads the file twice, because the definitions follow the entries whose meaning they determine.
     void importJson()
     {
         if (m_request.undoesImport)
             return setUndoError();
         JsonArraySplitter splitter;
-        while (!m_source.atEnd()) {
-            const QByteArray chunk = m_source.read(importChunkSize);
-            if (chunk.isEmpty())
+        for (const bool readsTrackers : {true, false}) {
+            splitter = {};
+            if (!m_source.seek(0))
                 return setReadError();
-            for (const JsonElement &element : splitter.read(chunk)) {
-                if (element.isTracker)
-                    restoreTracker(element);
-                else
-                    std::visit([this](const auto &parsed) { append(parsed); }, parseJsonEntry(element));
+            while (!m_source.atEnd()) {
+                const QByteArray chunk = m_source.read(importChunkSize);
+                if (chunk.isEmpty())
+                    return setReadError();
+                for (const JsonElement &element : splitter.read(chunk)) {
+                    if (element.isTracker && readsTrackers)
+                        restoreTracker(element);
+                    else if (!element.isTracker && !readsTrackers)
+                        appendJsonEntry(element);
+                }
+                if (!shouldContinue(readsTrackers ? 0 : double(m_source.pos()) / double(m_source.size())))
+                    return;
             }
-            if (!shouldContinue(double(m_source.pos()) / double(m_source.size())))
-                return;
         }
         flush();
         if (!splitter.isComplete())
@@ -289,10 +328,12 @@ private:
                                                                      : SkippedRow::Reason::Existing};
         if (m_report.skippedRows.size() < ImportReport::maxListedRows) {
             const EntryFields fields = EntryFields::from(entry.fields);
-            row.text = QStringList{fields.recordedAt.wallClock().toString(u"yyyy-MM-dd HH:mm"),
-                                   fields.value.toString(), fields.note}
-                           .join(u' ')
-                           .trimmed();
+            row.text =
+                QStringList{fields.recordedAt.wallClock().toString(
+                                hasTimeOfDay(fields.recordedAt) ? u"yyyy-MM-dd HH:mm"_s : u"yyyy-MM-dd"_s),
+                            formatFieldValue(entry.fields.value(u"value"_s)), fields.note}
+                    .join(u' ')
+                    .trimmed();
         }
         m_report.skip(row);
     }
@@ -327,7 +368,8 @@ private:
     QFile m_file;
     QIODevice &m_source; ///< refers to m_buffer or m_file
     ImportReport m_report;
-    QList<ImportedEntry> m_batch; ///< entries for the next transaction
+    QList<ImportedEntry> m_batch;            ///< entries for the next transaction
+    QHash<QString, QString> m_separatedKeys; ///< the keys that replace those of the file, by the folded key
 };
 
 /// Fails only if the import cannot start.
@@ -337,12 +379,11 @@ Result<ImportReport> openAndImport(const DatabaseHandle &database, const ImportR
     TRY_ASSIGN(const auto writer, ImportWriter::open(database, request.skipDuplicates));
     TRY_ASSIGN(const auto store, EntryStore::open(database));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const AccountSettings settings, store->settings());
+
     if (request.restoresDeleted)
         writer->restoreDeletedEntries();
-    ImportReport report = ImportRun(request, *writer, *store, {trackers, settings.dayStartHour},
-                                    SavedImportOptions(database), progress)
-                              .run();
+    ImportReport report =
+        ImportRun(request, *writer, *store, {trackers}, SavedImportOptions(database), progress).run();
     if (const auto synced = report.importedCount() + report.removed > 0 && request.writeEntries
                                 ? writer->flush()
                                 : Result<void>();

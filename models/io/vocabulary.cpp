@@ -319,23 +319,6 @@ bool isUnit(QStringView text)
            isUnit(divisor.startsWith(u"100") ? divisor.sliced(3) : divisor);
 }
 
-bool isCurrency(QStringView text)
-{
-    static const QSet<QString> codes = [] {
-        const QStringList list =
-            u"AED ARS AUD BGN BRL CAD CHF CLP CNY COP CZK DKK EGP EUR GBP HKD HUF IDR ILS INR ISK JPY KES "
-            u"KRW KZT MXN "
-            u"MYR NGN NOK NZD PEN PHP PKR PLN RON RSD RUB SAR SEK SGD THB TRY TWD UAH USD VND ZAR Eur eur "
-            u"usd gbp chf Euro euro EURO Euros euros Dollars dollars "
-            u"kr kr. Kr Fr. Ft Kč zł lei TL Rp Rs Rs. RM руб 원 円 元"_s.split(u' ');
-        return QSet(list.begin(), list.end());
-    }();
-    const auto isSymbol = [](QChar c) { return c.category() == QChar::Symbol_Currency; };
-    if (text.size() <= 4 && std::ranges::any_of(text, isSymbol))
-        return std::ranges::all_of(text, [&](QChar c) { return isSymbol(c) || c.isUpper(); });
-    return codes.contains(text.toString());
-}
-
 bool isSameUnit(const QString &a, const QString &b)
 {
     return a.compare(b, Qt::CaseInsensitive) == 0 ||

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "models/tracker/unit.h"
+
 #include <QString>
 
 // The words, units and markers that the import recognizes, in the most common languages.
@@ -79,8 +81,6 @@ struct ColumnName
 
 /// Returns true for a currency, a common unit, or a quotient of two units.
 bool isUnit(QStringView text);
-/// Returns true for a currency symbol or an ISO 4217 code.
-bool isCurrency(QStringView text);
 /// Returns true if \p a and \p b are spellings of the same unit, such as `lb` and `lbs`, or `€` and `EUR`.
 bool isSameUnit(const QString &a, const QString &b);
 

@@ -1,5 +1,6 @@
 #include "models/items/datetimeformat.h"
 
+#include "models/entry/entry.h"
 #include "models/tracker/datepattern.h"
 
 #include <QCoreApplication>
@@ -39,6 +40,8 @@ QString dayFormat(const QLocale &locale, bool withYear)
 QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale)
 {
     const QDateTime wallClock = recordedAt.wallClock();
+    if (!hasTimeOfDay(recordedAt))
+        return locale.toString(wallClock.date(), dateFormat(locale));
     const QString text =
         locale.toString(QDateTime(wallClock.date(), wallClock.time(), utcZone), dateTimeFormat(locale));
     return withOffset(text, recordedAt);
@@ -46,6 +49,8 @@ QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale)
 
 QString timeOfDayText(const OffsetDateTime &recordedAt, const QLocale &locale)
 {
+    if (!hasTimeOfDay(recordedAt))
+        return {};
     return withOffset(locale.toString(recordedAt.wallClock().time(), timeFormat(locale)), recordedAt);
 }
 

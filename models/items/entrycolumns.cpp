@@ -35,6 +35,8 @@ QString fieldText(int column, const EntryFields &entry)
     return formatFieldValue(Fields(entry).value(columnFields().at(column)), QLocale());
 }
 
+QString trackerTitle(const Tracker &tracker) { return tracker.name.isEmpty() ? QString() : tracker.title(); }
+
 /// Replaces line breaks with a return symbol.
 QString withVisibleLineBreaks(const QString &text)
 {
@@ -49,8 +51,9 @@ QString readingText(const Tracker &tracker, const TrackerField &field, const Ent
 {
     const auto value = tracker.valueOf(entry, field.key);
     const QString text = value ? formatValue(field, *value, locale) : QString();
-    const auto oldReading =
-        tracker.kind == TrackerKind::Meter ? tracker.valueOf(entry, field.replacedMeterKey()) : std::nullopt;
+    const auto oldReading = tracker.aggregationOf(field) == TrackerKind::Meter
+                                ? tracker.valueOf(entry, field.replacedMeterKey())
+                                : std::nullopt;
     return oldReading ? formatValue(field, *oldReading, locale) + u" → "_s + text : text;
 }
 
@@ -61,6 +64,26 @@ QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLo
     for (const TrackerField &field : fields)
         numbers += readingText(tracker, field, entry, locale);
     return joinValues(fields, numbers, locale);
+}
+
+QStringList otherValueTexts(const Tracker &tracker, const EntryFields &entry, bool includesHidden,
+                            const QLocale &locale)
+{
+    QStringList texts;
+    const auto add = [&](const QString &name, const QString &value) {
+        texts += EntryColumns::tr("%1: %2").arg(name, value);
+    };
+    for (const TrackerField &field : includesHidden ? tracker.fields : QList<TrackerField>()) {
+        if (const auto value = tracker.valueOf(entry, field.key); value && field.isHidden)
+            add(field.name, formatQuantity(field, *value, locale));
+        const bool isShown = !field.isHidden && tracker.aggregationOf(field) == TrackerKind::Meter;
+        if (const auto value = tracker.valueOf(entry, field.replacedMeterKey()); value && !isShown)
+            add(EntryColumns::tr("%1 (old meter)").arg(field.name), formatQuantity(field, *value, locale));
+    }
+    const EntryValues undefined = tracker.undefinedValues(entry);
+    for (const auto &[key, value] : undefined.asKeyValueRange())
+        add(key.section(randomKeySeparator, 0, 0), value.toUserText(locale));
+    return texts;
 }
 
 EntryColumns::EntryColumns(TrackerList trackers, const std::optional<QString> &key, Calendar calendar)
@@ -83,7 +106,6 @@ int EntryColumns::commonCount() { return static_cast<int>(columnFields().size())
 
 int EntryColumns::count() const { return commonCount() + std::max(static_cast<int>(m_fields.size()) - 1, 0); }
 
-/// Returns the field that \p column shows in the table of one tracker, or null.
 const TrackerField *EntryColumns::trackerField(int column) const
 {
     const int position = column == EntryTableModel::Value ? 0 : column - commonCount() + 1;
@@ -118,7 +140,7 @@ QString EntryColumns::title(int column) const
 QString EntryColumns::fullTitle(int column) const
 {
     const TrackerField *field = trackerField(column);
-    return field && !field->unit.isEmpty() ? tr("%1 (%2)").arg(field->name, field->unit) : title(column);
+    return field ? field->title() : title(column);
 }
 
 Qt::Alignment EntryColumns::alignment(int column) const
@@ -130,13 +152,14 @@ EntryOrder EntryColumns::order(int column, Qt::SortOrder direction) const
 {
     if (column < 0 || column >= count() || (column == EntryTableModel::Category && m_tracker))
         return {};
-    if (column >= commonCount())
-        return {EntryOrder::valuesPrefix + trackerField(column)->key, direction};
+    if (const TrackerField *field = trackerField(column);
+        field && field->key != m_tracker->fields.first().key)
+        return {EntryOrder::valuesPrefix + field->key, direction};
     EntryOrder order{columnFields().at(column), direction};
     if (column == EntryTableModel::Category) {
         for (const Tracker &tracker : m_trackers.listed()) {
             if (tracker.name != tracker.key)
-                order.trackerNames.insert(foldTrackerKey(tracker.key), tracker.name);
+                order.trackerNames.insert(foldTrackerKey(tracker.key), tracker.title());
         }
     }
     return order;
@@ -150,8 +173,9 @@ QString EntryColumns::text(int column, const EntryFields &entry, QDate today) co
     case EntryTableModel::Badge: return {};
     case EntryTableModel::Day: return dayText(m_calendar.dayOf(entry.recordedAt), today, QLocale());
     case EntryTableModel::Time: return timeOfDayText(entry.recordedAt, QLocale());
-    case EntryTableModel::Category: return trackerOf(entry).name;
+    case EntryTableModel::Category: return trackerTitle(trackerOf(entry));
     case EntryTableModel::Value: return readingsText(trackerOf(entry), entry, QLocale());
+    case EntryTableModel::Note: return withVisibleLineBreaks(noteText(entry));
     default: return withVisibleLineBreaks(fieldText(column, entry));
     }
 }
@@ -164,9 +188,24 @@ QString EntryColumns::fullText(int column, const EntryFields &entry) const
     case EntryTableModel::Day:
         return QLocale().toString(m_calendar.dayOf(entry.recordedAt), QLocale::LongFormat);
     case EntryTableModel::Time: return dateTimeText(entry.recordedAt, QLocale());
-    case EntryTableModel::Category: return trackerOf(entry).name;
+    case EntryTableModel::Category: return trackerTitle(trackerOf(entry));
+    case EntryTableModel::Note: return noteText(entry);
     default: return fieldText(column, entry);
     }
+}
+
+/// Precedes the note with the values that have no column, unless the user has removed their field and the row
+/// shows other values.
+QString EntryColumns::noteText(const EntryFields &entry) const
+{
+    if (entry.values.isEmpty() && entry.value && m_tracker && !m_tracker->fields.first().isHidden)
+        return entry.note;
+    const Tracker tracker = trackerOf(entry);
+    QStringList parts =
+        otherValueTexts(tracker, entry, readingsText(tracker, entry, QLocale()).isEmpty(), QLocale());
+    if (!entry.note.isEmpty())
+        parts += entry.note;
+    return parts.join(u" · "_s);
 }
 
 /// Returns one line for each value in the cell.
@@ -181,13 +220,11 @@ QString EntryColumns::describeValues(int column, const EntryFields &entry) const
             continue;
         QString line = withUnit(formatValue(field, *value), field.unit);
         const auto oldReading = tracker.valueOf(entry, field.replacedMeterKey());
-        if (tracker.kind == TrackerKind::Meter && oldReading)
+        if (tracker.aggregationOf(field) == TrackerKind::Meter && oldReading)
             line = tr("Meter replaced. The old meter ended at %1, and the new meter started at %2.")
                        .arg(withUnit(formatValue(field, *oldReading), field.unit), line);
-        else if (tracker.kind == TrackerKind::Measurement && field.compareWithTarget(*value) != 0)
-            line = (field.compareWithTarget(*value) < 0 ? tr("%1, below the target")
-                                                        : tr("%1, above the target"))
-                       .arg(line);
+        else if (const int comparison = compareWithTarget(tracker, field, entry); comparison != 0)
+            line = (comparison < 0 ? tr("%1, below the target") : tr("%1, above the target")).arg(line);
         lines += fields.size() > 1 ? tr("%1: %2").arg(field.name, line) : line;
     }
     return lines.join(u'\n');
@@ -199,11 +236,20 @@ int EntryColumns::compareWithTarget(int column, const EntryFields &entry) const
         return 0;
     const Tracker tracker = trackerOf(entry);
     for (const TrackerField &field : fieldsIn(column, tracker)) {
-        const auto value = tracker.valueOf(entry, field.key);
-        if (tracker.kind == TrackerKind::Measurement && value && field.compareWithTarget(*value) != 0)
-            return field.compareWithTarget(*value);
+        if (const int comparison = compareWithTarget(tracker, field, entry); comparison != 0)
+            return comparison;
     }
     return 0;
+}
+
+int EntryColumns::compareWithTarget(const Tracker &tracker, const TrackerField &field,
+                                    const EntryFields &entry) const
+{
+    const auto value = tracker.valueOf(entry, field.key);
+    if (!value || tracker.aggregationOf(field) != TrackerKind::Measurement ||
+        !(field.hasTarget() || field.hasHadTarget()))
+        return 0;
+    return field.asOf(m_calendar.dayOf(entry.recordedAt)).compareWithTarget(field.toDisplay(*value));
 }
 
 } // namespace daybook

@@ -15,6 +15,11 @@ QString readingText(const Tracker &tracker, const TrackerField &field, const Ent
 /// Joins the readingText() of all visible fields with their units.
 QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLocale &locale);
 
+/// Returns a text such as `Pulse: 64` for each value of \p entry that has no definition. If \p includesHidden
+/// is true, also for each other value that readingsText() omits.
+QStringList otherValueTexts(const Tracker &tracker, const EntryFields &entry, bool includesHidden,
+                            const QLocale &locale);
+
 /// Describes the columns of EntryTableModel, and formats their cells.
 class EntryColumns
 {
@@ -51,8 +56,12 @@ public:
     /// Returns -1 or 1 if a value in the cell is below or above the target of a measurement, and 0 otherwise.
     int compareWithTarget(int column, const EntryFields &entry) const;
 
-private:
+    /// Returns the field that \p column shows in the table of one tracker, or null.
     const TrackerField *trackerField(int column) const;
+
+private:
+    int compareWithTarget(const Tracker &tracker, const TrackerField &field, const EntryFields &entry) const;
+    QString noteText(const EntryFields &entry) const;
     Tracker trackerOf(const EntryFields &entry) const;
     QList<TrackerField> fieldsIn(int column, const Tracker &tracker) const;
     QString describeValues(int column, const EntryFields &entry) const;

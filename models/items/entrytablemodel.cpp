@@ -39,6 +39,12 @@ void EntryTableModel::setCalendar(const Calendar &calendar)
     setColumns(EntryColumns(m_columns.trackers(), m_filter.trackerKey, calendar));
 }
 
+void EntryTableModel::setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects)
+{
+    if (std::exchange(m_suspects, suspects) != suspects)
+        emitRowsChanged(0, rowCount() - 1);
+}
+
 void EntryTableModel::setColumns(const EntryColumns &columns)
 {
     const int oldCount = m_columns.count();
@@ -98,10 +104,15 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
     // The rows of the previous tracker remain until the scan has finished, but do not fit the new columns.
     if (!shown || ((isText || role == TargetRole) && !m_columns.appliesTo(shown->fields)))
         return {};
+    const TrackerField *field = m_columns.trackerField(index.column());
+    const bool isSuspect = field && m_suspects.contains({shown->id, field->key});
     switch (role) {
+    case SuspectRole: return isSuspect;
     case Qt::DisplayRole: return m_columns.text(index.column(), shown->fields, m_dateWatcher.today());
     case Qt::ToolTipRole:
-    case Qt::AccessibleTextRole: return m_columns.fullText(index.column(), shown->fields);
+    case Qt::AccessibleTextRole:
+        return (isSuspect ? tr("%1, suspect and left out of the figures") : QStringLiteral("%1"))
+            .arg(m_columns.fullText(index.column(), shown->fields));
     case TargetRole: return m_columns.compareWithTarget(index.column(), shown->fields);
     case EntryRole: return QVariant::fromValue(*shown);
     case IdRole: return QVariant::fromValue(shown->id);

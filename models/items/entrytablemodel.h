@@ -6,6 +6,8 @@
 
 #include <DaybookSync/AbstractRecordModel>
 
+#include <QSet>
+
 namespace daybook {
 
 /// A table of one account's entries that can be filtered and sorted.
@@ -24,6 +26,7 @@ public:
         IdRole,                   ///< daybook::RecordId
         SyncStatusRole,           ///< daybook::SyncStatus
         TargetRole,               ///< int: see EntryColumns::compareWithTarget()
+        SuspectRole,              ///< true if the cell has a suspect meter reading
     };
 
     /// \p source and \p clock must outlive the model.
@@ -34,6 +37,8 @@ public:
     void setTrackers(const TrackerList &trackers);
     /// Sets the rules for the day of an entry and for "Today". Does not change EntryFilter::dayStartHour.
     void setCalendar(const Calendar &calendar);
+    /// Marks the readings \p suspects, each of which is an entry with the key of a field.
+    void setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects);
     const EntryColumns &columns() const { return m_columns; }
     /// Returns the order. It reverts to the default if the sorted column disappears or shows another field.
     const EntryOrder &order() const { return m_order; }
@@ -54,6 +59,7 @@ private:
     const RecordSource &m_source;
     EntryFilter m_filter;
     EntryColumns m_columns;
+    QSet<std::pair<RecordId, QString>> m_suspects;
     int m_sortColumn = -1;
     EntryOrder m_order;
     /// The last result of entry(). A view requests many roles and columns of one row in succession.

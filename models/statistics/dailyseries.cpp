@@ -12,8 +12,17 @@ Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, con
         if (current == m_days.end() || current->first != day)
             current = m_days.try_emplace(m_days.end(), day, m_scales.size());
         for (size_t field = 0; field < m_scales.size(); ++field) {
-            if (const auto &value = reading.values[qsizetype(field)])
-                current->second[field].add(m_scales[field], *value);
+            const auto &value = reading.values[qsizetype(field)];
+            const FieldScale &scale = m_scales[field];
+            Tally &tally = current->second[field];
+            if (!value)
+                continue;
+            if (scale.field().type != FieldType::CheckMark)
+                tally.add(*value, scale.compareWithTarget(*value, day));
+            else if (const qint64 mark = *value > 0 ? scale.stepsPerUnit() : 0; mark > tally.maximum) {
+                tally = {};
+                tally.add(mark, scale.compareWithTarget(mark, day));
+            }
         }
         if (observe && observedDays.contains(day))
             observe(reading);
@@ -23,20 +32,27 @@ Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, con
 
 Bucket DailySeries::bucket(const DateRange &days) const
 {
-    Bucket bucket{.range = days, .isPartial = days.to >= m_today};
-    const qint64 elapsedDays = days.from.daysTo(std::min(days.to, m_today)) + 1;
+    Bucket bucket{.range = days, .isPartial = days.to >= m_history.to};
+    const qint64 elapsedDays =
+        std::max(days.from, m_history.from).daysTo(std::min(days.to, m_history.to)) + 1;
     for (size_t field = 0; field < m_scales.size(); ++field) {
         Tally tally;
-        for (auto day = m_days.lower_bound(days.from); day != m_days.end() && day->first <= days.to; ++day)
+        WideSum elapsedSum;
+        for (auto day = m_days.lower_bound(days.from); day != m_days.end() && day->first <= days.to; ++day) {
             tally.add(day->second[field]);
+            if (day->first <= m_history.to)
+                elapsedSum.add(day->second[field].sum);
+        }
         FieldStatistics statistics = tally.toStatistics(m_scales[field], m_kind);
         if (statistics.total && elapsedDays > 0)
-            statistics.dailyMean = *statistics.total / Rational(elapsedDays);
+            statistics.dailyMean =
+                elapsedSum.dividedBy(m_scales[field].stepsPerUnit()) / Rational(elapsedDays);
         else if (statistics.count == 0)
-            statistics.total.reset(); // A day in the future is unknown rather than 0.
+            statistics.total
+                .reset(); // A day before the first entry or in the future is unknown rather than 0.
         bucket.fields.append(statistics);
+        bucket.count = std::max(bucket.count, statistics.count);
     }
-    bucket.count = bucket.fields.first().count;
     return bucket;
 }
 
@@ -53,10 +69,9 @@ QList<MovingAverage> DailySeries::movingAverages(size_t field, const DateRange &
         auto next = m_days.lower_bound(window.isEmpty() ? firstDay : window.last().day.addDays(1));
         for (; next != m_days.end() && next->first <= day; ++next) {
             const Tally &tally = next->second[field];
-            if (tally.counts.total() == 0)
+            if (tally.count == 0)
                 continue;
-            window.append(
-                {next->first, tally.sum.dividedBy(tally.counts.total() * m_scales[field].stepsPerUnit())});
+            window.append({next->first, tally.sum.dividedBy(tally.count * m_scales[field].stepsPerUnit())});
             sum = sum + window.last().value;
         }
         if (!window.isEmpty())

@@ -22,7 +22,7 @@ void Downsampler::add(const Reading &reading)
     }
     m_candidates[1] = {m_count, reading.key};
     size_t index = 2;
-    for (const std::optional<Decimal> &value : reading.values) {
+    for (const std::optional<qint64> &value : reading.values) {
         Candidate &minimum = m_candidates[index++];
         Candidate &maximum = m_candidates[index++];
         if (value && (minimum.position == 0 || *value < minimum.value))

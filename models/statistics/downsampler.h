@@ -28,7 +28,7 @@ private:
     {
         qint64 position = 0; ///< in the series, starting at 1; 0 if the slice has no such reading
         qint64 key = 0;
-        Decimal value = {};
+        qint64 value = 0;
     };
 
     void finishSlice();

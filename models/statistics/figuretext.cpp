@@ -29,49 +29,18 @@ int pluralCount(qint64 count)
     return static_cast<int>(std::min<qint64>(count, std::numeric_limits<int>::max()));
 }
 
-QString localizedDigits(QStringView digits, const QLocale &locale)
-{
-    QString text;
-    for (const QChar digit : digits)
-        text += locale.toString(digit.digitValue());
-    return text;
-}
-
-QString groupedDigits(const QString &digits, const QLocale &locale)
-{
-    bool fits = false;
-    const qulonglong number = digits.toULongLong(&fits);
-    return fits ? locale.toString(number) : localizedDigits(digits, locale);
-}
-
 /// Returns the sign of \p value after rounding it for display.
 int displayedSign(const TrackerField &field, const Rational &value, int decimals)
 {
-    const bool isZero =
-        field.isDuration ? (value * Rational(60)).rounded().sign() == 0 : value.toString(decimals) == u"0";
-    return isZero ? 0 : value.sign();
+    return formatNumber(field, value, decimals, QLocale::c()) ==
+                   formatNumber(field, {}, decimals, QLocale::c())
+               ? 0
+               : value.sign();
 }
 
 QString formatMagnitude(const TrackerField &field, const Rational &value, int decimals, const QLocale &locale)
 {
-    if (field.isDuration) {
-        const Rational minutes = (value.abs() * Rational(60)).rounded();
-        // Rational cannot truncate. For whole minutes, round((minutes - 29.5) / 60) equals floor(minutes /
-        // 60).
-        const Rational hours = ((minutes - Rational(59, 2)) / Rational(60)).rounded();
-        const QString remainder = (minutes - hours * Rational(60)).toString(0).rightJustified(2, u'0');
-        return groupedDigits(hours.toString(0), locale) + u':' + localizedDigits(remainder, locale);
-    }
-    const QStringList parts = value.abs().toString(decimals, field.decimals.value_or(0)).split(u'.');
-    const QString whole = groupedDigits(parts.first(), locale);
-    return parts.size() == 1 ? whole : whole + locale.decimalPoint() + localizedDigits(parts.last(), locale);
-}
-
-QString formatWithDecimals(const TrackerField &field, const Rational &value, int decimals,
-                           const QLocale &locale)
-{
-    return (displayedSign(field, value, decimals) < 0 ? locale.negativeSign() : QString()) +
-           formatMagnitude(field, value, decimals, locale);
+    return formatNumber(field, value.abs(), decimals, locale);
 }
 
 /// Returns the fraction digits that formatRounded() uses for \p value.
@@ -106,9 +75,12 @@ QString formatTotal(TrackerKind kind, const TrackerField &field, const Rational 
 QString formatChange(TrackerKind kind, const TrackerField &field, const Rational &current,
                      const Rational &previous, const QLocale &locale)
 {
-    const Rational change = current - previous;
+    Rational change = current - previous;
+    if (field.isDuration() && kind != TrackerKind::Amount &&
+        std::max(current.abs(), previous.abs()) >= Rational(1))
+        change = (change * Rational(60)).rounded() / Rational(60);
     const int decimals = kind == TrackerKind::Amount
-                             ? maxFigureDecimals
+                             ? shownDecimals(field, change)
                              : roundedDecimals(field, std::max(current.abs(), previous.abs()));
     const QString magnitude = formatMagnitude(field, change, decimals, locale);
     const int sign = displayedSign(field, change, decimals);
@@ -194,11 +166,13 @@ QString periodCountText(PeriodUnit unit, qint64 count)
 /// Describes how far the measured \p value is from the target range.
 QString targetDistanceText(const TrackerField &field, const Rational &value, const QLocale &locale)
 {
-    const int comparison = compareWithTarget(field, value);
+    const int comparison = field.compareWithTarget(value);
     if (comparison == 0)
         return FigureText::tr("in target");
-    const Rational distance =
-        value - exactValue(field, (comparison < 0 ? field.minimum : field.maximum).value_or(Decimal()));
+    Rational distance =
+        value - field.toDisplay((comparison < 0 ? field.minimum : field.maximum).value_or(Decimal()));
+    if (field.isDuration() && distance.abs() >= Rational(1, 60) && value.abs() >= Rational(1))
+        distance = (distance * Rational(60)).rounded() / Rational(60);
     const QString text =
         quantityText(field, formatMagnitude(field, distance, roundedDecimals(field, value), locale), locale);
     return (comparison < 0 ? FigureText::tr("%1 below target") : FigureText::tr("%1 above target")).arg(text);
@@ -208,19 +182,19 @@ QString targetDistanceText(const TrackerField &field, const Rational &value, con
 QString targetProgressText(TrackerKind kind, const TrackerField &field, const Rational &total,
                            const QLocale &locale)
 {
-    const auto distanceTo = [&](const std::optional<Decimal> &limit) {
-        const Rational distance = (total - exactValue(field, limit.value_or(Decimal()))).abs();
+    const auto distanceTo = [&](const std::optional<Quantity> &limit) {
+        const Rational distance = (total - field.toDisplay(limit.value_or(Decimal()))).abs();
         return quantityText(field, formatTotal(kind, field, distance, locale), locale);
     };
-    const int comparison = compareWithTarget(field, total);
+    const int comparison = field.compareWithTarget(total);
     if (comparison < 0)
         return FigureText::tr("%1 to go").arg(distanceTo(field.minimum));
     if (comparison > 0)
         return FigureText::tr("%1 above target").arg(distanceTo(field.maximum));
-    if (!field.maximum || field.minimum > Decimal())
+    if (!field.maximum || field.hasPositiveMinimum())
         return FigureText::tr("target reached");
     return FigureText::tr("%1 left of %2")
-        .arg(distanceTo(field.maximum), exactQuantity(field, exactValue(field, *field.maximum), locale));
+        .arg(distanceTo(field.maximum), exactQuantity(field, field.toDisplay(*field.maximum), locale));
 }
 
 /// Creates the figures for one TrackerStatistics.
@@ -258,7 +232,7 @@ public:
         QList<Figure> figures{total(u"total"_s,
                                     isMeter ? FigureText::tr("Consumption") : FigureText::tr("Total"),
                                     m_statistics.overall)};
-        if (!m_statistics.fallingReadings.isEmpty())
+        if (!m_statistics.irregularReadings.isEmpty())
             figures << fallingReading();
         bool hasStreak = false;
         if (const auto index = targetFieldIndex(m_tracker)) {
@@ -267,7 +241,7 @@ public:
                 figures << targetProgress(*index);
             else if (counts.total() > 0)
                 figures << shareInTarget(counts, periodCountText(m_tracker.targetPeriod, counts.total()));
-            hasStreak = m_fields[*index].minimum > Decimal();
+            hasStreak = m_fields[*index].hasPositiveMinimum();
         }
         figures << (hasStreak ? streak() : dailyAverage());
         if (const auto &previous = m_statistics.previous) {
@@ -311,7 +285,10 @@ private:
 
     Figure mean(const QString &id, const QString &title, const Bucket &bucket) const
     {
-        return {id, title, roundedHeadline(bucket, &FieldStatistics::mean), readingCountText(bucket.count)};
+        const qint64 count = bucket.fields.first().count;
+        return {id, title, roundedHeadline(bucket, &FieldStatistics::mean),
+                m_tracker.kind == TrackerKind::DailyTotal ? periodCountText(PeriodUnit::Day, count)
+                                                          : readingCountText(count)};
     }
 
     Figure trend() const
@@ -404,7 +381,7 @@ private:
             figure.value = formatPercentage(static_cast<int>(percentage.rounded().toDouble()), m_locale);
         }
         figure.detail = targetProgressText(m_tracker.kind, field, *total, m_locale);
-        figure.isWarning = compareWithTarget(field, *total) > 0;
+        figure.isWarning = field.compareWithTarget(*total) > 0;
         return figure;
     }
 
@@ -425,11 +402,15 @@ private:
 
     Figure fallingReading() const
     {
-        const QDate day =
-            m_statistics.calendar.dayAt(m_statistics.fallingReadings.first().recordedAt.instant);
-        return {u"fallingReading"_s, FigureText::tr("Reading fell"),
+        const IrregularReading &first = m_statistics.irregularReadings.first();
+        const QDate day = m_statistics.calendar.dayOf(first.reading.recordedAt);
+        const bool isSuspect = first.verdict == MeterVerdict::Suspect;
+        return {u"fallingReading"_s,
+                isSuspect ? FigureText::tr("Suspect reading") : FigureText::tr("Reading fell"),
                 dateText(day, day.year() != m_statistics.today.year(), m_locale),
-                FigureText::tr("typo or replaced meter?"), true};
+                isSuspect ? FigureText::tr("left out of the figures")
+                          : FigureText::tr("typo or replaced meter?"),
+                true};
     }
 
     const TrackerStatistics &m_statistics;
@@ -445,15 +426,20 @@ void describeLatest(SummaryText &text, const Tracker &tracker, const Reading &la
     QStringList numbers;
     std::optional<int> comparison;
     for (const TrackerField &field : fields) {
-        const std::optional<Decimal> value = latest.values.value(numbers.size());
-        numbers.append(value ? formatExact(field, exactValue(field, *value), locale) : QString());
-        if (value && field.hasTarget() && tracker.kind == TrackerKind::Measurement &&
-            comparison.value_or(0) == 0) {
-            comparison = compareWithTarget(field, exactValue(field, *value));
-            text.target = targetDistanceText(field, exactValue(field, *value), locale);
+        const std::optional<qint64> steps = latest.values.value(numbers.size());
+        const Rational value = fromSteps(field, steps.value_or(0));
+        const bool isSymbol = field.type == FieldType::CheckMark || field.type == FieldType::Rating;
+        numbers.append(!steps     ? QString()
+                       : isSymbol ? formatValue(field, value, locale)
+                                  : formatNumber(field, value, shownDecimals(field, value), locale));
+        if (steps && field.hasTarget() && isAveraged(tracker.kind) && comparison.value_or(0) == 0) {
+            comparison = field.compareWithTarget(value);
+            text.target = targetDistanceText(field, value, locale);
         }
     }
-    text.value = joinValues(fields, numbers, locale);
+    text.value = latest.hasValues() && !numbers.join(QString()).isEmpty()
+                     ? joinValues(fields, numbers, locale)
+                     : unknownFigure();
     text.when = text.lastEntry;
     text.line = text.value + u" \u00b7 "_s + text.when;
 }
@@ -463,9 +449,9 @@ void describeTotal(SummaryText &text, const Tracker &tracker, const Rational &to
 {
     const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
     const QString number = formatTotal(tracker.kind, field, total, locale);
-    text.value = field.minimum && *field.minimum > Decimal()
+    text.value = field.hasPositiveMinimum()
                      ? FigureText::tr("%1 of %2")
-                           .arg(number, exactQuantity(field, exactValue(field, *field.minimum), locale))
+                           .arg(number, exactQuantity(field, field.toDisplay(*field.minimum), locale))
                      : quantityText(field, number, locale);
     text.when = runningPeriodText(tracker.targetPeriod);
     //: A total and its period, such as "186 kWh this month".
@@ -481,15 +467,14 @@ QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale 
     if (statistics.overall.fields.isEmpty())
         return {};
     const FigureBuilder builder(statistics, locale);
-    return statistics.tracker.kind == TrackerKind::Measurement ? builder.measurementFigures()
-                                                               : builder.totalFigures();
+    return isAveraged(statistics.tracker.kind) ? builder.measurementFigures() : builder.totalFigures();
 }
 
 bool hasMorningAndEvening(const TrackerStatistics &statistics)
 {
     const Tracker &tracker = statistics.tracker;
     if (tracker.kind != TrackerKind::Measurement || tracker.fields.isEmpty() ||
-        tracker.fields.first().isDuration)
+        tracker.visibleFields().constFirst().isDuration())
         return false;
     constexpr int minReadings = 3;
     const qint64 rarer =
@@ -498,8 +483,9 @@ bool hasMorningAndEvening(const TrackerStatistics &statistics)
            (rarer >= minReadings && rarer * 5 >= statistics.overall.count);
 }
 
-SummaryText summaryText(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale)
+SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary, const QLocale &locale)
 {
+    const Tracker tracker = definition.focusedOn();
     SummaryText text{unknownFigure()};
     if (!summary.latest) {
         text.when = text.line = FigureText::tr("No entries yet");
@@ -534,7 +520,9 @@ QString periodText(const Period &period, const QLocale &locale)
 
 QString targetText(const TrackerField &field, const QLocale &locale)
 {
-    const auto number = [&](Decimal limit) { return formatExact(field, exactValue(field, limit), locale); };
+    const auto number = [&](const Quantity &limit) {
+        return formatExact(field, field.toDisplay(limit), locale);
+    };
     if (field.minimum && field.maximum)
         return quantityText(field, number(*field.minimum) + u'\u2013' + number(*field.maximum), locale);
     if (field.minimum)
@@ -546,12 +534,17 @@ QString targetText(const TrackerField &field, const QLocale &locale)
 
 QString formatExact(const TrackerField &field, const Rational &value, const QLocale &locale)
 {
-    return formatWithDecimals(field, value, maxFigureDecimals, locale);
+    return formatNumber(
+        field, value,
+        field.displayUnit() == field.storageUnit() ? maxFigureDecimals : shownDecimals(field, value), locale);
 }
 
 QString formatRounded(const TrackerField &field, const Rational &value, const QLocale &locale)
 {
-    return formatWithDecimals(field, value, roundedDecimals(field, value), locale);
+    // The seconds of a mean are noise, unless the durations are short.
+    const bool omitsSeconds = field.isDuration() && value.abs() >= Rational(1);
+    return formatNumber(field, omitsSeconds ? (value * Rational(60)).rounded() / Rational(60) : value,
+                        roundedDecimals(field, value), locale);
 }
 
 QString formatPercentage(int percentage, const QLocale &locale)

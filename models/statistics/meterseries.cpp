@@ -2,67 +2,91 @@
 
 namespace daybook {
 
-Result<void> MeterSeries::read(ReadingSource &source, const DateRange &days, const DateRange &observedDays,
+Result<void> MeterSeries::read(ReadingSource &source, const DateRange &, const DateRange &observedDays,
                                const Observer &observe)
 {
     m_curves.resize(m_scales.size());
-    const TimeWindow window = TimeWindow::around(days);
-    TRY_ASSIGN(const auto before, findNeighbor(source, {.until = window.from}, Qt::DescendingOrder));
-    TRY_ASSIGN(const auto after, findNeighbor(source, {.from = window.until}, Qt::AscendingOrder));
     const TimeWindow observed = observe ? windowOf(observedDays) : TimeWindow();
-    return source.scan(before.value_or(window.from), after.value_or(window.until) + Milliseconds(1),
-                       Qt::AscendingOrder, [&](const Reading &reading) {
-                           add(reading);
-                           const Instant at = reading.recordedAt.instant;
-                           if (observe && at >= observed.from && at < observed.until)
-                               observe(reading);
-                           return true;
-                       });
-}
-
-/// Returns the instant up to which \p window must be read in \p order to find a value for every field.
-Result<std::optional<Instant>> MeterSeries::findNeighbor(ReadingSource &source, const TimeWindow &window,
-                                                         Qt::SortOrder order) const
-{
-    // Without a limit, a field that is never filled in would cause a scan of the whole history.
-    constexpr int maxReadings = 1000;
-    std::optional<Instant> neighbor;
-    std::vector<bool> isFound(m_scales.size());
-    int count = 0;
-    TRY(source.scan(window.from, window.until, order, [&](const Reading &reading) {
-        for (size_t field = 0; field < isFound.size(); ++field) {
-            if (!isFound[field] && reading.values[qsizetype(field)]) {
-                isFound[field] = true;
-                neighbor = reading.recordedAt.instant;
-            }
+    TRY(source.scan(Instant::min(), Instant::max(), Qt::AscendingOrder, [&](const Reading &reading) {
+        const Instant at = hasTimeOfDay(reading.recordedAt)
+                               ? reading.recordedAt.instant
+                               : m_calendar.startOf(m_calendar.dayOf(reading.recordedAt));
+        for (qsizetype field = 0; field < reading.values.size(); ++field) {
+            if (const auto &value = reading.values[field])
+                m_curves[size_t(field)].push_back({reading.key, at, *value, reading.replacedValues[field]});
         }
-        return ++count < maxReadings && std::find(isFound.begin(), isFound.end(), false) != isFound.end();
+        if (observe && at >= observed.from && at < observed.until)
+            observe(reading);
+        return true;
     }));
-    return neighbor;
+    for (size_t field = 0; field < m_curves.size(); ++field)
+        accumulate(field);
+    std::ranges::stable_sort(m_irregularities, {}, &Irregularity::at);
+    return {};
 }
 
-void MeterSeries::add(const Reading &reading)
+/// Judges the readings of each meter separately. A recorded replacement is never suspect. If the last
+/// reading of its old meter does not fit, it is a restart.
+std::vector<MeterVerdict> MeterSeries::judge(const Curve &curve)
 {
-    for (size_t field = 0; field < m_scales.size(); ++field) {
-        const auto &value = reading.values[qsizetype(field)];
-        if (!value)
-            continue;
-        const FieldScale &scale = m_scales[field];
-        Curve &curve = m_curves[field];
-        Point point{.key = reading.key, .at = reading.recordedAt.instant, .value = scale.steps(*value)};
-        if (!curve.empty()) {
-            const Point &previous = curve.back();
-            point.increase =
-                scale.steps(reading.replacedValues[qsizetype(field)].value_or(*value)) - previous.value;
-            point.consumption = previous.consumption;
-            point.covered = previous.covered;
-            if (point.increase >= 0) {
-                point.consumption.add(point.increase);
-                point.covered += point.at - previous.at;
-            }
+    std::vector<MeterVerdict> verdicts(curve.size());
+    std::vector<qint64> readings;
+    for (size_t index = 0; index <= curve.size(); ++index) {
+        const bool isEnd = index == curve.size();
+        if (isEnd || curve[index].replaced) {
+            const size_t first = index - readings.size();
+            if (!isEnd)
+                readings.push_back(curve[index].replaced.value_or(0));
+            const std::vector<MeterVerdict> judged = judgeMeterReadings(std::exchange(readings, {}));
+            for (size_t i = first; i < index; ++i)
+                verdicts[i] = curve[i].replaced ? verdicts[i] : judged[i - first];
+            if (!isEnd && judged.back() != MeterVerdict::Valid)
+                verdicts[index] = MeterVerdict::Restart;
         }
-        curve.push_back(point);
+        if (!isEnd)
+            readings.push_back(curve[index].value);
     }
+    return verdicts;
+}
+
+/// Orders the readings of \p field, removes the suspect ones, and computes the consumption.
+void MeterSeries::accumulate(size_t field)
+{
+    Curve &curve = m_curves[field];
+    const auto order = [](const Point &point) {
+        return std::tuple(point.at, point.replaced.value_or(point.value), point.value);
+    };
+    if (!std::ranges::is_sorted(curve, {}, order))
+        std::ranges::stable_sort(curve, {}, order);
+    const std::vector<MeterVerdict> verdicts =
+        m_scales[field].field().canRunBackward ? std::vector<MeterVerdict>(curve.size()) : judge(curve);
+    size_t validCount = 0;
+    qsizetype firstOpen = m_irregularities.size(); // The first whose next valid reading is still unknown.
+    for (size_t index = 0; index < verdicts.size(); ++index) {
+        Point point = curve[index];
+        const Point *previous = validCount > 0 ? &curve[validCount - 1] : nullptr;
+        if (verdicts[index] != MeterVerdict::Valid)
+            m_irregularities.append({point.key,
+                                     qsizetype(field),
+                                     verdicts[index],
+                                     point.at,
+                                     {previous ? previous->at : point.at, point.at}});
+        if (verdicts[index] == MeterVerdict::Suspect)
+            continue;
+        for (; firstOpen < m_irregularities.size(); ++firstOpen)
+            m_irregularities[firstOpen].affected.until = point.at;
+        if (previous) {
+            point.consumption = previous->consumption;
+            point.covered = previous->covered;
+        }
+        if (previous && verdicts[index] == MeterVerdict::Valid) {
+            point.increase = point.replaced.value_or(point.value) - previous->value;
+            point.consumption.add(*point.increase);
+            point.covered += point.at - previous->at;
+        }
+        curve[validCount++] = point;
+    }
+    curve.resize(validCount);
 }
 
 TimeWindow MeterSeries::windowOf(const DateRange &days) const
@@ -76,18 +100,20 @@ MeterSeries::Curve::const_iterator MeterSeries::firstPointFrom(const Curve &curv
                                 [at](const Point &point) { return point.at < at; });
 }
 
-/// Returns `consumption` and `covered` at the instant \p at. The cumulative consumption is rounded to whole
-/// steps, so the consumptions of adjacent ranges add up exactly.
-MeterSeries::Point MeterSeries::interpolate(const Curve &curve, Instant at)
+/// Returns `consumption` and `covered` at the instant \p at. The cumulative consumption is rounded to
+/// \p roundingSteps, so the consumptions of adjacent ranges add up exactly.
+MeterSeries::Point MeterSeries::interpolate(const Curve &curve, Instant at, qint64 roundingSteps)
 {
     const auto next = firstPointFrom(curve, at);
     if (next == curve.begin())
         return {};
     Point point = *std::prev(next);
-    if (next != curve.end() && next->increase >= 0) {
+    if (next != curve.end() && next->increase) {
         const Rational share((at - point.at).count(), (next->at - point.at).count());
         // The result is an integer below 2^53, which a double represents exactly.
-        point.consumption.add(static_cast<qint64>((Rational(next->increase) * share).rounded().toDouble()));
+        point.consumption.add(
+            static_cast<qint64>((Rational(*next->increase, roundingSteps) * share).rounded().toDouble()) *
+            roundingSteps);
         point.covered += at - point.at;
     }
     return point;
@@ -100,8 +126,8 @@ Bucket MeterSeries::bucket(const DateRange &days) const
     Bucket bucket{.range = days};
     for (size_t field = 0; field < m_scales.size(); ++field) {
         const Curve &curve = m_curves[field];
-        const Point start = interpolate(curve, window.from);
-        const Point end = interpolate(curve, window.until);
+        const Point start = interpolate(curve, window.from, m_scales[field].roundingSteps());
+        const Point end = interpolate(curve, window.until, m_scales[field].roundingSteps());
         const qint64 stepsPerUnit = m_scales[field].stepsPerUnit();
         const Rational total =
             end.consumption.dividedBy(stepsPerUnit) - start.consumption.dividedBy(stepsPerUnit);
@@ -109,7 +135,7 @@ Bucket MeterSeries::bucket(const DateRange &days) const
 
         FieldStatistics statistics{.count = firstPointFrom(curve, window.until) -
                                             firstPointFrom(curve, window.from)};
-        if (coveredMs > 0 || total.sign() > 0)
+        if (coveredMs > 0 || total.sign() != 0)
             statistics.total = total;
         if (coveredMs > 0)
             statistics.dailyMean = total * Rational(Milliseconds(std::chrono::days(1)).count(), coveredMs);
@@ -117,23 +143,19 @@ Bucket MeterSeries::bucket(const DateRange &days) const
         if (coveredMs < length.count() && (field == 0 || statistics.total))
             bucket.isPartial = true;
         bucket.fields.append(statistics);
+        bucket.count = std::max(bucket.count, statistics.count);
     }
-    bucket.count = bucket.fields.first().count;
     return bucket;
 }
 
-QList<qint64> MeterSeries::fallingKeys(const DateRange &days, qsizetype limit) const
+QList<MeterSeries::Irregularity> MeterSeries::irregularities(const DateRange &days, qsizetype limit) const
 {
     const TimeWindow window = windowOf(days);
-    QList<qint64> keys;
-    for (const Curve &curve : m_curves) {
-        for (auto point = firstPointFrom(curve, window.from); point != curve.end() && keys.size() < limit;
-             ++point) {
-            if (point->increase < 0 && std::prev(point)->at < window.until && !keys.contains(point->key))
-                keys.append(point->key);
-        }
-    }
-    return keys;
+    QList<Irregularity> found = m_irregularities;
+    found.removeIf([&window](const Irregularity &irregularity) {
+        return irregularity.affected.until < window.from || irregularity.affected.from >= window.until;
+    });
+    return found.mid(0, limit);
 }
 
 } // namespace daybook

@@ -1,43 +1,57 @@
 #pragma once
 
 #include "models/statistics/series.h"
+#include "models/statistics/suspects.h"
 
 namespace daybook {
 
-/// The Series of a meter. Keeps the cumulative consumption of each field at each reading, and interpolates
-/// linearly between the readings.
+/// The Series of a meter. Keeps the cumulative consumption of each field at each valid reading, and
+/// interpolates linearly between these readings.
+///
+/// Reads the whole history, because a reading can be suspect for a reason outside the requested days.
 class MeterSeries final : public Series
 {
 public:
+    /// A reading that is not MeterVerdict::Valid.
+    struct Irregularity
+    {
+        qint64 key = 0;
+        qsizetype field = 0;
+        MeterVerdict verdict = MeterVerdict::Suspect;
+        Instant at = {};
+        TimeWindow affected = {}; ///< between the adjacent valid readings
+    };
+
     using Series::Series;
 
     Result<void> read(ReadingSource &source, const DateRange &days, const DateRange &observedDays = {},
                       const Observer &observe = {}) override;
     Bucket bucket(const DateRange &days) const override;
 
-    /// Returns the keys of up to \p limit falling readings that leave a gap in \p days.
-    QList<qint64> fallingKeys(const DateRange &days, qsizetype limit) const;
+    /// Returns up to \p limit irregularities that affect \p days, oldest first.
+    QList<Irregularity> irregularities(const DateRange &days, qsizetype limit) const;
 
 private:
     struct Point
     {
         qint64 key = 0;
         Instant at = {};
-        qint64 value = 0;          ///< in the steps of the FieldScale, like `increase` and `consumption`
-        qint64 increase = 0;       ///< since the preceding point; negative if the reading has fallen
-        WideSum consumption = {};  ///< since the first point
+        qint64 value = 0;                    ///< in the steps of the FieldScale, like the next three members
+        std::optional<qint64> replaced = {}; ///< the last reading of the previous meter
+        std::optional<qint64> increase = {}; ///< since the preceding point; empty if it is unknown
+        WideSum consumption = {};            ///< since the first point
         Milliseconds covered = {}; ///< the time since the first point for which the consumption is known
     };
     using Curve = std::vector<Point>;
 
     static Curve::const_iterator firstPointFrom(const Curve &curve, Instant at);
-    static Point interpolate(const Curve &curve, Instant at);
+    static Point interpolate(const Curve &curve, Instant at, qint64 roundingSteps);
+    static std::vector<MeterVerdict> judge(const Curve &curve);
     TimeWindow windowOf(const DateRange &days) const;
-    Result<std::optional<Instant>> findNeighbor(ReadingSource &source, const TimeWindow &window,
-                                                Qt::SortOrder order) const;
-    void add(const Reading &reading);
+    void accumulate(size_t field);
 
     std::vector<Curve> m_curves; ///< by field
+    QList<Irregularity> m_irregularities;
 };
 
 } // namespace daybook

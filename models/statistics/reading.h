@@ -4,6 +4,7 @@
 
 #include <QVarLengthArray>
 
+#include <algorithm>
 #include <functional>
 
 namespace daybook {
@@ -11,7 +12,7 @@ namespace daybook {
 /// An entry with its values in the order of Tracker::visibleFields().
 struct Reading
 {
-    using Values = QVarLengthArray<std::optional<Decimal>, 4>;
+    using Values = QVarLengthArray<std::optional<qint64>, 4>; ///< in the steps of each FieldScale
 
     qint64 key = 0; ///< identifies the reading in its ReadingSource
     RecordId id = {};
@@ -22,8 +23,17 @@ struct Reading
     QString label = {};
     QString note = {};
 
+    bool hasValues() const { return std::ranges::any_of(values, &std::optional<qint64>::has_value); }
+
     bool operator==(const Reading &) const = default;
 };
+
+/// Returns the error for a value that FieldScale::fits() rejects.
+inline Error valueTooLargeError()
+{
+    return {ErrorKind::InvalidValue,
+            QStringLiteral("a value is too large for the display unit; choose a larger unit")};
+}
 
 /// Provides the readings of one tracker, so that statistics need not hold all of them in memory.
 class ReadingSource

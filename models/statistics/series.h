@@ -29,10 +29,11 @@ class Series
 public:
     using Observer = std::function<void(const Reading &)>;
 
-    Series(const Tracker &tracker, const Calendar &calendar, QDate today)
+    /// \p tracker is a Tracker::focusedOn() view. \p history lasts from its first entry to today.
+    Series(const Tracker &tracker, const Calendar &calendar, const DateRange &history)
         : m_kind(tracker.kind),
           m_calendar(calendar),
-          m_today(today)
+          m_history(history)
     {
         for (const TrackerField &field : tracker.visibleFields())
             m_scales.emplace_back(field);
@@ -53,7 +54,7 @@ public:
 protected:
     TrackerKind m_kind;
     Calendar m_calendar;
-    QDate m_today;
+    DateRange m_history;
     std::vector<FieldScale> m_scales;
 };
 

@@ -1,6 +1,7 @@
 #include "models/statistics/statistics.h"
 
 #include "models/statistics/dailyseries.h"
+#include "models/statistics/dailytotals.h"
 #include "models/statistics/downsampler.h"
 #include "models/statistics/meterseries.h"
 
@@ -15,7 +16,7 @@ namespace {
 /// Limits the days in which target periods are counted, so that an entry in the year 1 costs no time.
 constexpr int maxTargetHistoryDays = 10'000;
 constexpr int maxMovingAverages = 1'500;
-constexpr int maxFallingReadings = 100;
+constexpr int maxIrregularReadings = 1000;
 constexpr int sparklineReadings = 12;
 constexpr int sparklinePeriods = 8;
 
@@ -35,8 +36,9 @@ DateRange enclosingDays(const DateRange &a, const DateRange &b)
 
 QDate dayOfReading(const Reading &reading, const Tracker &tracker, const Calendar &calendar)
 {
-    return tracker.kind == TrackerKind::Meter ? calendar.dayAt(reading.recordedAt.instant)
-                                              : calendar.dayOf(reading.recordedAt);
+    return tracker.kind == TrackerKind::Meter && hasTimeOfDay(reading.recordedAt)
+               ? calendar.dayAt(reading.recordedAt.instant)
+               : calendar.dayOf(reading.recordedAt);
 }
 
 /// The instant and the day of the first or last reading.
@@ -64,11 +66,12 @@ Result<std::optional<OutermostReading>> findOutermostReading(ReadingSource &sour
     return outermost;
 }
 
-std::unique_ptr<Series> createSeries(const Tracker &tracker, const Calendar &calendar, QDate today)
+std::unique_ptr<Series> createSeries(const Tracker &tracker, const Calendar &calendar,
+                                     const DateRange &history)
 {
     if (tracker.kind == TrackerKind::Meter)
-        return std::make_unique<MeterSeries>(tracker, calendar, today);
-    return std::make_unique<DailySeries>(tracker, calendar, today);
+        return std::make_unique<MeterSeries>(tracker, calendar, history);
+    return std::make_unique<DailySeries>(tracker, calendar, history);
 }
 
 /// Replaces the unbounded limits of \p range with those of \p entryDays.
@@ -109,32 +112,55 @@ Bucket bucketOf(const Series &series, const Period &period, const DateRange &day
     return bucket;
 }
 
+/// Returns \p tracker with the targets that applied on \p day.
+Tracker withTargetsOf(QDate day, Tracker tracker)
+{
+    for (TrackerField &field : tracker.fields)
+        field = field.asOf(day);
+    const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
+    if (field.targetHistory.size() > 1)
+        tracker.targetPeriod = field.targetOn(day).period;
+    return tracker;
+}
+
 /// The result of one target period.
 struct TargetOutcome
 {
     DateRange days;
-    int comparison = 0;
+    std::optional<int> comparison; ///< empty if the period had no target
 };
 
 /// Compares the target periods that overlap \p days with the target. Omits a period whose result is still
-/// open: a partial period can only reach a minimum or exceed a maximum.
+/// open: a partial period can only reach a minimum or exceed a maximum. A period has the target of its last
+/// day.
 QList<TargetOutcome> targetOutcomes(const Series &series, const Tracker &tracker, const Calendar &calendar,
                                     const DateRange &days)
 {
     const qsizetype index = targetFieldIndex(tracker).value_or(0);
-    const TrackerField field = tracker.visibleFields().at(index);
+    const TrackerField current = tracker.visibleFields().at(index);
     QList<TargetOutcome> outcomes;
     for (const Period &period :
          periodsOverlapping(days, tracker.targetPeriod, calendar, maxTargetHistoryDays)) {
         const Bucket bucket = series.bucket(period.range);
         const std::optional<Rational> &total = bucket.fields.at(index).total;
-        if (!total)
+        const TrackerField field = current.asOf(period.range.to);
+        const bool hasOtherPeriod =
+            field.targetHistory.size() > 1 && field.targetOn(period.range.to).period != tracker.targetPeriod;
+        if (!field.hasTarget() || hasOtherPeriod)
+            outcomes.append({period.range, {}});
+        if (!total || !field.hasTarget() || hasOtherPeriod)
             continue;
-        const int comparison = compareWithTarget(field, *total);
-        if (!bucket.isPartial || comparison > 0 || (comparison == 0 && field.minimum > Decimal()))
+        const int comparison = field.compareWithTarget(*total);
+        if (!bucket.isPartial || comparison > 0 || (comparison == 0 && field.hasPositiveMinimum()))
             outcomes.append({period.range, comparison});
     }
     return outcomes;
+}
+
+/// The running period can still reach its minimum, but cannot get back below its maximum.
+bool endsStreak(const TargetOutcome &outcome, QDate today)
+{
+    return outcome.comparison != 0 && (outcome.comparison > 0 || !outcome.days.contains(today));
 }
 
 Streak streakOf(const QList<TargetOutcome> &outcomes, QDate today)
@@ -143,7 +169,7 @@ Streak streakOf(const QList<TargetOutcome> &outcomes, QDate today)
     for (const TargetOutcome &outcome : outcomes) {
         if (outcome.comparison == 0)
             streak.best = std::max(streak.best, ++streak.current);
-        else if (!outcome.days.contains(today))
+        else if (endsStreak(outcome, today))
             streak.current = 0;
     }
     return streak;
@@ -166,28 +192,34 @@ DateRange wholeTargetPeriods(const DateRange &days, const Tracker &tracker, cons
 class Breakdown
 {
 public:
-    Breakdown(TrackerKind kind, std::vector<FieldScale> scales) : m_kind(kind), m_scales(std::move(scales))
+    Breakdown(TrackerKind kind, std::vector<FieldScale> scales, int dayStartHour)
+        : m_kind(kind),
+          m_scales(std::move(scales)),
+          m_dayStartHour(dayStartHour)
     {
         m_dayParts.fill(std::vector<Tally>(m_scales.size()));
     }
 
     void add(const Reading &reading)
     {
-        if (m_kind == TrackerKind::Measurement)
+        if (isAveraged(m_kind))
             addMeasurement(reading);
-        else if (m_kind == TrackerKind::Amount)
-            m_labels[reading.label].add(m_scales.front(), reading.values.front().value_or(Decimal()));
+        else if (const auto &value = reading.values.front();
+                 value && m_kind == TrackerKind::Amount &&
+                 m_scales.front().field().type != FieldType::CheckMark)
+            m_labels[reading.label].add(*value);
     }
 
     void writeTo(TrackerStatistics &statistics) const
     {
         statistics.labels = labelTotals();
         statistics.readingsInTarget = m_readingsInTarget;
-        for (size_t part = 0; part < m_dayParts.size() && m_kind == TrackerKind::Measurement; ++part) {
+        for (size_t part = 0; part < m_dayParts.size() && isAveraged(m_kind); ++part) {
             Bucket &bucket = statistics.dayParts[part];
-            for (size_t field = 0; field < m_scales.size(); ++field)
+            for (size_t field = 0; field < m_scales.size(); ++field) {
                 bucket.fields.append(m_dayParts[part][field].toStatistics(m_scales[field], m_kind));
-            bucket.count = bucket.fields.first().count;
+                bucket.count = std::max(bucket.count, bucket.fields.last().count);
+            }
         }
     }
 
@@ -205,15 +237,17 @@ private:
     void addMeasurement(const Reading &reading)
     {
         std::vector<Tally> &tallies = m_dayParts[static_cast<size_t>(dayPartOf(reading.recordedAt))];
+        const QDate day = entryDay(reading.recordedAt, m_dayStartHour);
         std::optional<int> comparison; // Of the first value that is outside its target.
         for (size_t field = 0; field < m_scales.size(); ++field) {
             const auto &value = reading.values[qsizetype(field)];
             if (!value)
                 continue;
-            const FieldScale &scale = m_scales[field];
-            tallies[field].add(scale, *value);
-            if (scale.hasTarget() && comparison.value_or(0) == 0)
-                comparison = scale.compareWithTarget(scale.steps(*value));
+            const std::optional<int> own = m_scales[field].compareWithTarget(*value, day);
+            if (hasTimeOfDay(reading.recordedAt))
+                tallies[field].add(*value, own);
+            if (own && comparison.value_or(0) == 0)
+                comparison = own;
         }
         if (comparison)
             m_readingsInTarget.add(*comparison);
@@ -233,8 +267,7 @@ private:
         }
         QList<LabelTotal> totals;
         for (const auto &[spelling, tally] : std::as_const(groups))
-            totals.append(
-                {spelling, tally.counts.total(), tally.sum.dividedBy(m_scales.front().stepsPerUnit())});
+            totals.append({spelling, tally.count, tally.sum.dividedBy(m_scales.front().stepsPerUnit())});
         std::stable_sort(totals.begin(), totals.end(),
                          [](const LabelTotal &a, const LabelTotal &b) { return a.total > b.total; });
 
@@ -249,6 +282,7 @@ private:
 
     TrackerKind m_kind;
     std::vector<FieldScale> m_scales;
+    int m_dayStartHour;
     std::array<std::vector<Tally>, 3> m_dayParts;
     TargetCounts m_readingsInTarget;
     QHash<QString, Tally> m_labels;
@@ -286,42 +320,43 @@ void addTargetPeriods(TrackerStatistics &statistics, const Series &series, const
     statistics.streak = streakOf(outcomesOf(history), statistics.today);
     const DateRange &requested = statistics.period.range;
     for (const TargetOutcome &outcome : outcomesOf(commonDays(history, statistics.overall.range))) {
-        if (requested.contains(outcome.days.from) && requested.contains(outcome.days.to))
-            statistics.periodsInTarget.add(outcome.comparison);
+        if (outcome.comparison && requested.contains(outcome.days.from) &&
+            requested.contains(outcome.days.to))
+            statistics.periodsInTarget.add(*outcome.comparison);
     }
 }
 
 /// Returns the current streak. Reads more of the history only while the streak reaches back that far.
 Result<int> readCurrentStreak(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
-                              QDate today)
+                              const DateRange &wholeHistory)
 {
-    TRY_ASSIGN(const auto first, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
-    const DateRange history = recentDaysOf({first ? first->day : today, today});
+    const QDate today = wholeHistory.to;
+    const DateRange history = recentDaysOf(wholeHistory);
     for (qint64 dayCount = 32;; dayCount *= 4) {
         const DateRange days = commonDays(history, {today.addDays(-dayCount), today});
-        const auto series = createSeries(tracker, calendar, today);
+        const auto series = createSeries(tracker, calendar, wholeHistory);
         TRY(series->read(source, wholeTargetPeriods(days, tracker, calendar)));
         const QList<TargetOutcome> outcomes = targetOutcomes(*series, tracker, calendar, days);
         const bool isBroken =
-            std::any_of(outcomes.begin(), outcomes.end(), [today](const TargetOutcome &outcome) {
-                return outcome.comparison != 0 && !outcome.days.contains(today);
-            });
+            std::any_of(outcomes.begin(), outcomes.end(),
+                        [today](const TargetOutcome &outcome) { return endsStreak(outcome, today); });
         if (isBroken || days == history)
             return streakOf(outcomes, today).current;
     }
 }
 
-/// Sets the members of \p summary that apply only to amounts and meters, and `hasEntryToday`.
+/// Sets the members of \p summary that apply only to amounts and meters.
 Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, const Tracker &tracker,
                              const Calendar &calendar)
 {
     const QDate today = summary.today;
     const Period running = calendar.period(tracker.targetPeriod, today);
     const Period lastPoint = calendar.period(std::min(tracker.targetPeriod, PeriodUnit::Week), today);
-    const auto series = createSeries(tracker, calendar, today);
+    TRY_ASSIGN(const auto first, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
+    const DateRange history{first ? std::min(first->day, today) : today, today};
+    const auto series = createSeries(tracker, calendar, history);
     TRY(series->read(source, enclosingDays(running.range, {lastPoint.shifted(1 - sparklinePeriods).range.from,
                                                            lastPoint.range.to})));
-    summary.hasEntryToday = series->bucket({today, today}).count > 0;
 
     const qsizetype index = targetFieldIndex(tracker).value_or(0);
     for (int offset = 1 - sparklinePeriods; offset <= 0; ++offset) {
@@ -335,12 +370,12 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
     const TrackerField field = tracker.visibleFields().at(index);
     summary.total = series->bucket(running.range).fields.at(index).total;
     if (summary.total) {
-        summary.targetComparison = compareWithTarget(field, *summary.total);
+        summary.targetComparison = field.compareWithTarget(*summary.total);
         if (const auto limit = targetLimit(field); limit && limit->sign() > 0)
             summary.progress = (*summary.total / *limit).toDouble();
     }
-    if (field.minimum > Decimal()) {
-        TRY_ASSIGN(summary.streak, readCurrentStreak(source, tracker, calendar, today));
+    if (field.hasPositiveMinimum()) {
+        TRY_ASSIGN(summary.streak, readCurrentStreak(source, tracker, calendar, history));
     }
     return {};
 }
@@ -350,14 +385,14 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
 Result<QDate> findToday(ReadingSource &source, const Tracker &tracker, const Calendar &calendar, Instant now)
 {
     QDate today = calendar.dayAt(now);
-    TRY(source.scan(now - std::chrono::days(1), now + Milliseconds(1), Qt::DescendingOrder,
-                    [&](const Reading &reading) {
-                        const QDate day = dayOfReading(reading, tracker, calendar);
-                        if (day != calendar.dayAt(reading.recordedAt.instant) &&
-                            day == calendar.dayOf({now, reading.recordedAt.utcOffset}))
-                            today = day;
-                        return false;
-                    }));
+    TRY(source.scan(
+        now - std::chrono::days(1), now + Milliseconds(1), Qt::DescendingOrder, [&](const Reading &reading) {
+            const QDate day = dayOfReading(reading, tracker, calendar);
+            if (hasTimeOfDay(reading.recordedAt) && day != calendar.dayAt(reading.recordedAt.instant) &&
+                day == calendar.dayOf({now, reading.recordedAt.utcOffset}))
+                today = day;
+            return false;
+        }));
     return today;
 }
 
@@ -368,17 +403,9 @@ QList<int> TargetCounts::percentages() const
     return percentagesOf({Rational(below), Rational(within), Rational(above)});
 }
 
-Rational exactValue(const TrackerField &field, Decimal value)
+Rational fromSteps(const TrackerField &field, qint64 steps)
 {
-    const FieldScale scale(field);
-    return Rational(scale.steps(value), scale.stepsPerUnit());
-}
-
-int compareWithTarget(const TrackerField &field, const Rational &value)
-{
-    if (field.minimum && value < exactValue(field, *field.minimum))
-        return -1;
-    return field.maximum && value > exactValue(field, *field.maximum) ? 1 : 0;
+    return Rational(steps, FieldScale::stepsPerUnit(field));
 }
 
 std::optional<qsizetype> targetFieldIndex(const Tracker &tracker)
@@ -390,8 +417,8 @@ std::optional<qsizetype> targetFieldIndex(const Tracker &tracker)
 
 std::optional<Rational> targetLimit(const TrackerField &field)
 {
-    const std::optional<Decimal> limit = field.minimum > Decimal() ? field.minimum : field.maximum;
-    return limit ? std::optional(exactValue(field, *limit)) : std::nullopt;
+    const std::optional<Quantity> limit = field.hasPositiveMinimum() ? field.minimum : field.maximum;
+    return limit ? std::optional(field.toDisplay(*limit)) : std::nullopt;
 }
 
 /// Uses the largest remainder method. Of equal remainders, the first is rounded up.
@@ -418,11 +445,15 @@ QList<int> percentagesOf(const QList<Rational> &parts)
     return percentages;
 }
 
-Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker &tracker,
-                                            const Period &period, const Calendar &calendar, Instant now,
+Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracker &view, const Period &period,
+                                            const Calendar &calendar, Instant now,
                                             std::optional<PeriodUnit> bucketUnit)
 {
-    TRY_ASSIGN(const QDate today, findToday(source, tracker, calendar, now));
+    TRY_ASSIGN(const QDate today, findToday(entries, view, calendar, now));
+    const Tracker tracker =
+        period.range.to.isValid() && period.range.to < today ? withTargetsOf(period.range.to, view) : view;
+    DailyTotals totals(entries, calendar.dayStartHour());
+    ReadingSource &source = tracker.kind == TrackerKind::DailyTotal ? totals : entries;
     TRY_ASSIGN(const auto foundFirst, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
     TRY_ASSIGN(const auto foundLast, findOutermostReading(source, Qt::DescendingOrder, tracker, calendar));
     const OutermostReading first = foundFirst.value_or(OutermostReading{now, today});
@@ -445,19 +476,20 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker
                 QString::number(TrackerStatistics::maxBuckets), periodUnitName(statistics.bucketUnit))};
 
     const DateRange history{first.day, today};
-    const bool hasTargetPeriods = tracker.kind != TrackerKind::Measurement && targetFieldIndex(tracker);
+    const bool hasTargetPeriods = !isAveraged(tracker.kind) && targetFieldIndex(tracker);
     DateRange neededDays{days.from.addDays(-6), days.to}; // The 7-day average needs the preceding days.
     if (period.range.isBounded())
         neededDays = enclosingDays(neededDays, period.shifted(-1).range);
     if (hasTargetPeriods)
         neededDays = wholeTargetPeriods(enclosingDays(neededDays, recentDaysOf(history)), tracker, calendar);
 
-    const auto series = createSeries(tracker, calendar, today);
+    const auto series = createSeries(tracker, calendar, history);
     const TimeWindow window = TimeWindow::around(days);
     Downsampler downsampler(std::max(first.at, window.from), std::min(last.at, window.until));
-    Breakdown breakdown(tracker.kind, series->scales());
+    Breakdown breakdown(tracker.kind, series->scales(), calendar.dayStartHour());
     TRY(series->read(source, neededDays, days, [&](const Reading &reading) {
-        downsampler.add(reading);
+        if (reading.hasValues())
+            downsampler.add(reading);
         breakdown.add(reading);
     }));
     TRY_ASSIGN(statistics.points, source.readings(downsampler.finish()));
@@ -470,41 +502,52 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker
         addPreviousPeriod(statistics, *series);
     if (hasTargetPeriods)
         addTargetPeriods(statistics, *series, foundFirst ? history : DateRange{today.addDays(1), today});
-    if (tracker.kind == TrackerKind::Measurement)
+    if (isAveraged(tracker.kind))
         addMovingAverages(statistics, static_cast<const DailySeries &>(*series), {first.day, last.day});
     if (tracker.kind == TrackerKind::Meter) {
-        const QList<qint64> keys =
-            static_cast<const MeterSeries &>(*series).fallingKeys(days, maxFallingReadings);
-        TRY_ASSIGN(statistics.fallingReadings, source.readings(keys));
+        const auto found =
+            static_cast<const MeterSeries &>(*series).irregularities(days, maxIrregularReadings);
+        QList<qint64> keys;
+        for (const MeterSeries::Irregularity &irregularity : found)
+            keys += irregularity.key;
+        TRY_ASSIGN(const QList<Reading> readings, source.readings(keys));
+        for (qsizetype i = 0; i < readings.size(); ++i)
+            statistics.irregularReadings.append({readings[i], found[i].field, found[i].verdict});
     }
     return statistics;
 }
 
-Result<TrackerSummary> computeSummary(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
-                                      Instant now)
+Result<TrackerSummary> computeSummary(ReadingSource &entries, const Tracker &tracker,
+                                      const Calendar &calendar, Instant now)
 {
-    TRY_ASSIGN(const QDate today, findToday(source, tracker, calendar, now));
+    TRY_ASSIGN(const QDate today, findToday(entries, tracker, calendar, now));
     TrackerSummary summary{.today = today};
-    const bool isMeasurement = tracker.kind == TrackerKind::Measurement;
+    DailyTotals totals(entries, calendar.dayStartHour());
+    ReadingSource &source = tracker.kind == TrackerKind::DailyTotal ? totals : entries;
+    const TrackerField leading = tracker.visibleFields().constFirst();
+    // Without a limit, a field that is never filled in would cause a scan of the whole history.
+    int remaining = 1000;
     std::optional<qint64> latestKey;
+    bool hasValues = false;
     TRY(source.scan(Instant::min(), Instant::max(), Qt::DescendingOrder, [&](const Reading &reading) {
-        latestKey = latestKey.value_or(reading.key);
-        if (isMeasurement)
-            summary.sparkline.prepend(Rational(reading.values.front().value_or(Decimal())).toDouble());
-        return isMeasurement && summary.sparkline.size() < sparklineReadings;
+        if (!latestKey || (!hasValues && reading.hasValues()))
+            latestKey = reading.key;
+        hasValues = hasValues || reading.hasValues();
+        if (const auto &value = reading.values.front(); value && isAveraged(tracker.kind))
+            summary.sparkline.prepend(fromSteps(leading, *value).toDouble());
+        return --remaining > 0 &&
+               (isAveraged(tracker.kind) ? summary.sparkline.size() < sparklineReadings : !hasValues);
     }));
     if (latestKey) {
         TRY_ASSIGN(const QList<Reading> latest, source.readings({*latestKey}));
         summary.latest = latest.first();
         summary.latestDay = dayOfReading(latest.first(), tracker, calendar);
     }
-    if (!isMeasurement) {
+    if (!isAveraged(tracker.kind))
         TRY(summarizeTotals(summary, source, tracker, calendar));
-        return summary;
-    }
-    const TimeWindow window = TimeWindow::around({summary.today, summary.today});
-    TRY(source.scan(window.from, window.until, Qt::DescendingOrder, [&](const Reading &reading) {
-        summary.hasEntryToday = calendar.dayOf(reading.recordedAt) == summary.today;
+    const TimeWindow window = TimeWindow::around({today, today});
+    TRY(entries.scan(window.from, window.until, Qt::DescendingOrder, [&](const Reading &reading) {
+        summary.hasEntryToday = dayOfReading(reading, tracker, calendar) == today;
         return !summary.hasEntryToday;
     }));
     return summary;

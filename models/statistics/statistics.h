@@ -1,14 +1,15 @@
 #pragma once
 
-#include "models/statistics/rational.h"
 #include "models/statistics/reading.h"
+#include "models/statistics/suspects.h"
+#include "models/tracker/rational.h"
 
 #include <QHash>
 
 #include <array>
 
 // The rules are described in resources/docs/statistics.md. All lists "by field" have one element for each of
-// Tracker::visibleFields(). All numbers are in the unit of their field, which is hours for a duration.
+// Tracker::visibleFields(). All numbers are in the display unit of their field.
 
 namespace daybook {
 
@@ -31,13 +32,14 @@ struct TargetCounts
 /// The statistics of one field. A member is empty if it is unknown or does not apply to the tracker's kind.
 struct FieldStatistics
 {
-    qint64 count = 0;                       ///< the readings that have a value for the field
-    std::optional<Rational> mean = {};      ///< of the readings; not for meters
-    std::optional<Rational> minimum = {};   ///< not for meters
-    std::optional<Rational> maximum = {};   ///< not for meters
-    std::optional<Rational> total = {};     ///< the sum of an amount, or the consumption of a meter
-    std::optional<Rational> dailyMean = {}; ///< `total` per elapsed day, or per 24 covered hours for a meter
-    TargetCounts target = {};               ///< the values of a measurement, if the field has a target
+    qint64 count = 0;                     ///< the readings that have a value for the field
+    std::optional<Rational> mean = {};    ///< of the readings; not for meters
+    std::optional<Rational> minimum = {}; ///< not for meters
+    std::optional<Rational> maximum = {}; ///< not for meters
+    std::optional<Rational> total = {};   ///< the sum of an amount, or the consumption of a meter
+    std::optional<Rational> dailyMean =
+        {}; ///< the total per day from the first entry to today, or per 24 covered hours for a meter
+    TargetCounts target = {}; ///< the values of a measurement, if the field has a target
 
     bool operator==(const FieldStatistics &) const = default;
 };
@@ -50,7 +52,7 @@ struct Bucket
     /// True if `range` is only a part of `period`. Also true if the range has not ended yet or, for a meter,
     /// if the readings do not cover all of it.
     bool isPartial = false;
-    qint64 count = 0;                   ///< the number of readings
+    qint64 count = 0;                   ///< the number of readings of the field that has the most
     QList<FieldStatistics> fields = {}; ///< by field
 
     bool operator==(const Bucket &) const = default;
@@ -95,8 +97,20 @@ struct StatisticsRequest
     Period period = {};
     /// If empty, the unit follows the length of the period: days for a month, and months for a year.
     std::optional<PeriodUnit> bucketUnit = {};
+    QString fieldKey = {};        ///< see Tracker::focusedOn()
+    bool usesStoredUnits = false; ///< if true, ignores the display units
 
     bool operator==(const StatisticsRequest &) const = default;
+};
+
+/// A meter reading that needs the user's attention.
+struct IrregularReading
+{
+    Reading reading;
+    qsizetype field = 0; ///< the index in Tracker::visibleFields()
+    MeterVerdict verdict = MeterVerdict::Suspect;
+
+    bool operator==(const IrregularReading &) const = default;
 };
 
 /// The statistics of one tracker for one period.
@@ -104,6 +118,7 @@ struct TrackerStatistics
 {
     static constexpr int maxBuckets = 10'000;
 
+    /// The Tracker::focusedOn() view, with the targets that applied at the end of the period.
     Tracker tracker = {};
     Calendar calendar{};
     QDate today = {};
@@ -117,7 +132,7 @@ struct TrackerStatistics
     /// The readings to draw, oldest first. More than about 1,000 readings are downsampled.
     QList<Reading> points = {};
 
-    // Measurements only:
+    // Measurements and daily totals only. The readings of a daily total are the sums of its days.
     std::array<Bucket, 3> dayParts = {}; ///< by DayPart; only `count` and `fields` are set
     /// Counts readings. A reading is within the target if all of its values that have a target are.
     TargetCounts readingsInTarget = {};
@@ -137,9 +152,7 @@ struct TrackerStatistics
     std::optional<Streak> streak = {}; ///< independent of `period`
 
     // Meters only:
-    /// Up to 100 readings that are lower than the preceding reading and affect this period. The consumption
-    /// between the two readings is unknown.
-    QList<Reading> fallingReadings = {};
+    QList<IrregularReading> irregularReadings = {}; ///< up to 1,000 that affect this period, oldest first
 
     const Bucket &dayPart(DayPart part) const { return dayParts[static_cast<size_t>(part)]; }
 
@@ -169,10 +182,8 @@ struct TrackerSummary
 /// Summaries by Tracker::key, in its exact spelling.
 using TrackerSummaries = QHash<QString, TrackerSummary>;
 
-/// Returns \p value as statistics use it: a duration is rounded to whole minutes.
-Rational exactValue(const TrackerField &field, Decimal value);
-/// Returns -1 if \p value is below the target range of \p field, 1 if it is above, and 0 otherwise.
-int compareWithTarget(const TrackerField &field, const Rational &value);
+/// Returns \p steps, an element of Reading::values, in the display unit of \p field.
+Rational fromSteps(const TrackerField &field, qint64 steps);
 /// Returns the index of the first visible field that has a target. Progress and streaks refer to this field.
 std::optional<qsizetype> targetFieldIndex(const Tracker &tracker);
 /// Returns the limit against which progress is measured: the minimum if it is positive, or else the maximum.
@@ -180,14 +191,16 @@ std::optional<Rational> targetLimit(const TrackerField &field);
 /// Returns the shares of \p parts, which add up to 100 if any part is positive. Other parts get 0.
 QList<int> percentagesOf(const QList<Rational> &parts);
 
-/// Computes the statistics of \p tracker from \p source. See StatisticsRequest for \p bucketUnit.
+/// Computes the statistics of \p tracker, which is a Tracker::focusedOn() view, from \p source. See
+/// StatisticsRequest for \p bucketUnit.
 ///
 /// Fails with InvalidArgument if the period ends before it starts or has more than
 /// TrackerStatistics::maxBuckets buckets, and with any error of \p source.
 Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker &tracker,
                                             const Period &period, const Calendar &calendar, Instant now,
                                             std::optional<PeriodUnit> bucketUnit = {});
-/// Computes the summary of \p tracker. Scans only recent readings and those of the current streak.
+/// Computes the summary of the view \p tracker. Except for a meter, scans only recent readings and those of
+/// the current streak.
 Result<TrackerSummary> computeSummary(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
                                       Instant now);
 

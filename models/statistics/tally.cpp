@@ -2,13 +2,14 @@
 
 namespace daybook {
 
-void Tally::add(const FieldScale &scale, Decimal value)
+void Tally::add(qint64 steps, std::optional<int> targetComparison)
 {
-    const qint64 steps = scale.steps(value);
+    ++count;
     sum.add(steps);
     minimum = std::min(minimum, steps);
     maximum = std::max(maximum, steps);
-    counts.add(scale.compareWithTarget(steps));
+    if (targetComparison)
+        target.add(*targetComparison);
 }
 
 void Tally::add(const Tally &other)
@@ -16,14 +17,15 @@ void Tally::add(const Tally &other)
     sum.add(other.sum);
     minimum = std::min(minimum, other.minimum);
     maximum = std::max(maximum, other.maximum);
-    counts.below += other.counts.below;
-    counts.within += other.counts.within;
-    counts.above += other.counts.above;
+    count += other.count;
+    target.below += other.target.below;
+    target.within += other.target.within;
+    target.above += other.target.above;
 }
 
 FieldStatistics Tally::toStatistics(const FieldScale &scale, TrackerKind kind) const
 {
-    FieldStatistics statistics{.count = counts.total()};
+    FieldStatistics statistics{.count = count};
     if (statistics.count > 0) {
         statistics.mean = sum.dividedBy(statistics.count * scale.stepsPerUnit());
         statistics.minimum = Rational(minimum, scale.stepsPerUnit());
@@ -31,8 +33,8 @@ FieldStatistics Tally::toStatistics(const FieldScale &scale, TrackerKind kind) c
     }
     if (kind == TrackerKind::Amount)
         statistics.total = sum.dividedBy(scale.stepsPerUnit());
-    else if (scale.hasTarget())
-        statistics.target = counts;
+    else
+        statistics.target = target;
     return statistics;
 }
 

@@ -8,7 +8,8 @@ namespace daybook {
 
 const Schema &daybookSchema()
 {
-    static const Schema schema{{entryCollection(), trackerCollection(), settingCollection()}};
+    static const Schema schema{
+        {entryCollection(), trackerCollection(), settingCollection(), targetCollection()}};
     return schema;
 }
 

@@ -11,28 +11,58 @@ namespace {
 /// Keeps labels() fast enough for the GUI thread.
 constexpr int maxRecentEntries = 2000;
 
-/// Returns the change that hides \p tracker. A tracker without a record needs none, because it disappears
-/// with its entries.
-QList<RecordChange> changesToHide(Tracker tracker)
+/// Returns \p value, which is a value of \p field, with the same number in \p unit.
+std::optional<Quantity> relabeled(std::optional<Quantity> value, const TrackerField &field,
+                                  const QString &unit)
 {
-    tracker.isHidden = true;
-    return tracker.record ? QList{tracker.toChange()} : QList<RecordChange>();
+    if (value)
+        value->unit = unitSymbol(unit) == unitSymbol(field.storageUnit()) ? QString() : unitSymbol(unit);
+    return value;
 }
 
-/// Returns the tracker of \p entries that has the most visible fields, preferring trackers with a record.
-Tracker trackerWithMostFields(const TrackerList &trackers, const QList<Entry> &entries)
+/// Gives the numbers of \p field in \p entry the unit \p unit. The tracker changes from \p before to \p
+/// after.
+Result<void> relabel(EntryFields &entry, const Tracker &before, const Tracker &after,
+                     const TrackerField &field, const QString &unit)
 {
-    QMap<QString, Tracker> sources;
-    for (const Entry &entry : entries) {
-        if (!sources.contains(entry.fields.trackerKey))
-            sources.insert(entry.fields.trackerKey, trackers.forKey(entry.fields.trackerKey));
-    }
-    Tracker widest = Tracker::forKey({});
-    for (const Tracker &source : std::as_const(sources)) {
-        if (!widest.record || source.visibleFields().size() > widest.visibleFields().size())
-            widest = source;
-    }
-    return widest;
+    for (const QString &key : {field.key, field.replacedMeterKey()})
+        TRY(after.setValue(entry, key, relabeled(before.valueOf(entry, key), field, unit)));
+    return {};
+}
+
+Tracker mergedTracker(const TrackerMapping &mapping)
+{
+    Tracker source = mapping.source;
+    source.isHidden = true;
+    source.mergedInto = mapping.target.key;
+    source.mergedFields = mapping.keys;
+    return source;
+}
+
+/// Returns \p fields with the stored units that a record of version 1.0 lacks.
+Fields withStoredUnits(const Fields &fields)
+{
+    auto tracker = Tracker::from(fields);
+    if (!tracker)
+        return fields;
+    tracker->record = Record{trackerCollection(), tracker->id(), fields};
+    return Fields(fields).set(u"storedUnits"_s, tracker->toFields().value(u"storedUnits"_s));
+}
+
+bool lacksStoredUnits(const Tracker &tracker)
+{
+    const QByteArray stored =
+        tracker.record ? tracker.record->fields.get<JsonText>(u"storedUnits"_s).json : QByteArray();
+    const auto isMissing = [&stored](const TrackerField &field) {
+        return !field.storedUnit.isEmpty() && !field.key.contains(randomKeySeparator) &&
+               !stored.contains(encodeFieldValue(field.key) + ':');
+    };
+    return tracker.record && std::ranges::any_of(tracker.fields, isMissing);
+}
+
+bool isInConflict(const Tracker &tracker)
+{
+    return tracker.record && tracker.record->sync.state == SyncState::Conflict;
 }
 
 } // namespace
@@ -44,9 +74,29 @@ Result<std::unique_ptr<EntryStore>> EntryStore::open(const DatabaseHandle &datab
     return store;
 }
 
-Result<RecordId> EntryStore::addEntry(const EntryFields &fields)
+Result<RecordId> EntryStore::addEntry(const EntryFields &fields, const std::optional<Tracker> &tracker)
 {
-    return create(entryCollection().name, fields);
+    if (!tracker)
+        return create(entryCollection().name, fields);
+    RecordId id;
+    TRY(transaction([&]() -> Result<void> {
+        TRY_ASSIGN(const auto changes, changesToSave(*tracker));
+        TRY(apply(MutationKind::Add, changes));
+        TRY_ASSIGN(id, create(entryCollection().name, fields));
+        return {};
+    }));
+    return id;
+}
+
+Result<void> EntryStore::editEntry(const RecordEdit &edit, const std::optional<Tracker> &tracker)
+{
+    if (!tracker)
+        return update(edit);
+    return transaction([&]() -> Result<void> {
+        TRY_ASSIGN(const auto changes, changesToSave(*tracker));
+        TRY(apply(MutationKind::Edit, changes));
+        return update(edit);
+    });
 }
 
 Result<Entry> EntryStore::entry(const RecordId &id) const
@@ -71,88 +121,273 @@ Result<QList<Entry>> EntryStore::entries(const EntryFilter &filter, const EntryO
 
 Result<TrackerList> EntryStore::trackers() const
 {
-    TRY_ASSIGN(const auto stored, records(trackerCollection().name));
+    TRY_ASSIGN(const auto stored, trackerRecords(*this));
     TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(*this));
     return TrackerList(stored, trackerKeys);
 }
 
-Result<void> EntryStore::saveTracker(const Tracker &tracker)
+/// Returns no changes for a tracker that is as it was read, so that a category without a record stays so.
+Result<QList<RecordChange>> EntryStore::changesToSave(const Tracker &tracker) const
+{
+    const bool isNew = !tracker.record && !tracker.latestEntryAt && !tracker.key.isEmpty();
+    Tracker original = Tracker::forKey(tracker.key);
+    original.latestEntryAt = tracker.latestEntryAt;
+    if (!isNew && tracker.toFields() ==
+                      (tracker.record ? withStoredUnits(tracker.record->fields) : original.toFields()))
+        return QList<RecordChange>();
+    TRY(tracker.checkEdit());
+    return tracker.toChanges();
+}
+
+Result<void> EntryStore::saveTracker(const Tracker &tracker, QDate targetStart)
 {
     // Reading all trackers is unnecessary for most changes.
-    const bool isNameUnchanged = tracker.record && !tracker.record->fields.get<bool>(u"hidden"_s) &&
-                                 tracker.record->fields.get<QString>(u"name"_s) == tracker.name;
-    if (!isNameUnchanged) {
+    const QString storedName =
+        tracker.record ? tracker.record->fields.get<QString>(u"name"_s) : Tracker::forKey(tracker.key).name;
+    if (!tracker.isInUse() || foldTrackerKey(storedName) != foldTrackerKey(tracker.name)) {
         TRY_ASSIGN(const auto all, trackers());
-        if (const auto other = all.findByName(tracker.name); other && other->id() != tracker.id())
+        if (std::ranges::any_of(all.named(tracker.name),
+                                [&tracker](const Tracker &other) { return other.id() != tracker.id(); }))
             return Error{ErrorKind::InvalidArgument, u"another tracker has this name"_s,
                          duplicateTrackerName};
     }
+    TRY(tracker.checkEdit());
     Tracker listed = tracker;
-    listed.isHidden = false;
-    return apply(tracker.isListed() && (tracker.record || tracker.latestEntryAt) ? MutationKind::Edit
-                                                                                 : MutationKind::Add,
-                 {listed.toChange()});
+    listed.isHidden = tracker.isHidden && tracker.mergedInto; // Only the user's answer ends a merge.
+    return apply(tracker.isInUse() ? MutationKind::Edit : MutationKind::Add, listed.toChanges(targetStart));
 }
 
-Result<void> EntryStore::mergeTracker(const Tracker &source, const Tracker &target)
+Result<QString> EntryStore::correctUnits(const Tracker &edited)
 {
-    if (!source.canMergeInto(target))
-        return Error{ErrorKind::InvalidArgument,
-                     u"the trackers must be different, and have the same kind and units"_s,
-                     incompatibleTrackers};
-    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = source.key}));
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) { target.adopt(fields, source); }));
-    return applyInBatches(MutationKind::Edit, changesToHide(source) + edits);
+    TRY_ASSIGN(const auto all, trackers());
+    const Tracker stored = all.forKey(edited.key);
+    Tracker corrected = edited;
+    QList<TrackerField> relabeledFields;
+    bool isReplaced = false;
+    for (TrackerField &field : corrected.fields) {
+        const TrackerField *old = stored.field(field.key);
+        if (!old || old->unit == field.unit || old->storedUnit.isEmpty())
+            continue;
+        if (field.unit.isEmpty() || !field.accepts(field.unit)) {
+            field.storedUnit = field.unit;
+            isReplaced = true;
+        }
+        const auto correct = [&](std::optional<Quantity> &value, const std::optional<Quantity> &before) {
+            if (value == before || field.storedUnit == field.unit)
+                value = relabeled(value, field, field.unit);
+        };
+        correct(field.minimum, old->minimum);
+        correct(field.maximum, old->maximum);
+        if (field.key == stored.fields.first().key)
+            correct(corrected.defaultValue, stored.defaultValue);
+        for (Target &target : field.targetHistory)
+            target = {target.from, relabeled(target.minimum, field, field.unit),
+                      relabeled(target.maximum, field, field.unit), target.period};
+        relabeledFields += field;
+    }
+    for (TrackerField &field : corrected.fields) { // The user may have edited the current target too.
+        const Target current{field.targetHistory.isEmpty() ? QDate() : field.targetHistory.takeLast().from,
+                             field.minimum, field.maximum, corrected.targetPeriod};
+        field.targetHistory += current;
+    }
+
+    const Tracker target = isReplaced ? newTracker(corrected, *handle().random) : corrected;
+    TRY(target.checkEdit());
+    Tracker withHistory = target;
+    withHistory.fields = corrected.fields;
+    QList<RecordChange> changes{target.toChanges().first()};
+    changes += withHistory.targetRecords(isReplaced ? nullptr : &stored);
+    if (isReplaced)
+        changes += mergedTracker(TrackerMapping::identity(stored, target)).toChanges();
+    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = edited.key}));
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &entry) -> Result<void> {
+                   entry.trackerKey = isReplaced ? target.key : entry.trackerKey;
+                   for (const TrackerField &field : std::as_const(relabeledFields))
+                       TRY(relabel(entry, stored, target, field, field.unit));
+                   return {};
+               }));
+    TRY(applyInBatches(MutationKind::Edit, changes + edits));
+    return target.key;
+}
+
+Result<void> EntryStore::correctUnit(const QList<RecordId> &ids, const Tracker &tracker,
+                                     const QString &fieldKey, const QString &unit)
+{
+    const TrackerField *field = tracker.field(fieldKey);
+    if (!field || field->storageUnit().isEmpty() || !field->accepts(unit))
+        return Error{ErrorKind::InvalidValue, u"the field cannot convert %1"_s.arg(unit)};
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &entry) {
+                   return foldTrackerKey(entry.trackerKey) == foldTrackerKey(tracker.key)
+                              ? relabel(entry, tracker, tracker, *field, unit)
+                              : Result<void>();
+               }));
+    return applyInBatches(MutationKind::Edit, edits);
+}
+
+Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping)
+{
+    TRY(mapping.check());
+    TrackerMapping complete = mapping.completed(*handle().random);
+    complete.target.isHidden =
+        false; // Another device may have merged the trackers in the opposite direction.
+    TRY_ASSIGN(auto changes, changesToSave(complete.target));
+    if (!mapping.source.key.isEmpty() || mapping.source.record) {
+        Tracker source = mergedTracker(complete);
+        if (source.key.isEmpty()) // A later entry without a tracker has nothing to do with the target.
+            source.mergedInto.reset();
+        changes += source.toChanges();
+    }
+    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = mapping.source.key}));
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&complete](EntryFields &entry) -> Result<void> {
+                   if (const auto moved = complete.apply(entry))
+                       entry = *moved;
+                   return {};
+               }));
+    return applyInBatches(MutationKind::Edit, changes + edits);
 }
 
 Result<void> EntryStore::deleteTracker(const Tracker &tracker)
 {
     TRY_ASSIGN(const auto ids, entryIds({.trackerKey = tracker.key}));
-    QList<RecordChange> changes = changesToHide(tracker);
+    Tracker hidden = tracker;
+    hidden.isHidden = true;
+    // A tracker without a record disappears with its entries.
+    QList<RecordChange> changes = tracker.record ? hidden.toChanges() : QList<RecordChange>();
     for (const RecordId &id : ids)
         changes.append({id, Fields(), std::nullopt, entryCollection().name});
     return applyInBatches(MutationKind::Delete, changes);
 }
 
-Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const Tracker &target)
+Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings)
 {
-    TRY_ASSIGN(const auto all, trackers());
-    Tracker destination = all.forKey(target.key);
+    if (mappings.isEmpty())
+        return {};
+    Tracker target = mappings.first().target;
+    QHash<QString, TrackerMapping> bySource;
     QList<RecordChange> changes;
-    if (!destination.latestEntryAt && (!destination.record || destination.isHidden)) {
-        TRY_ASSIGN(const auto moved, readEntries(*this, ids));
-        const Tracker source = trackerWithMostFields(all, moved);
-        // Without any record, the default definition applies to both trackers.
-        if (!target.key.isEmpty() && (source.record || destination.record)) {
-            destination = all.prepareNew({.name = target.name,
-                                          .kind = source.kind,
-                                          .fields = source.fields,
-                                          .targetPeriod = source.targetPeriod,
-                                          .defaultValue = source.defaultValue});
-            changes += destination.toChange();
+    for (TrackerMapping mapping : mappings) {
+        TRY(mapping.check());
+        for (TrackerField &field : target.fields) { // Each mapping can have an answer about the target.
+            if (const TrackerField *answered = mapping.target.field(field.key);
+                answered && field.spendingSign == 0)
+                field.spendingSign = answered->spendingSign;
         }
+        mapping.target = target;
+        target =
+            bySource.insert(foldTrackerKey(mapping.source.key), mapping.completed(*handle().random))->target;
+        TRY_ASSIGN(const auto answers, changesToSave(mapping.source));
+        changes += answers;
     }
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &fields) {
-                   destination.adopt(fields, all.forKey(fields.trackerKey));
+    TRY_ASSIGN(const auto targetChanges, changesToSave(target));
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&bySource](EntryFields &entry) -> Result<void> {
+                   if (const auto mapping = bySource.constFind(foldTrackerKey(entry.trackerKey));
+                       mapping != bySource.cend()) {
+                       TRY_ASSIGN(entry, mapping->apply(entry));
+                   }
+                   return {};
                }));
-    return applyInBatches(MutationKind::Edit, changes + edits);
+    return applyInBatches(MutationKind::Edit, targetChanges + changes + edits);
+}
+
+Result<void> EntryStore::separateTracker(const RecordId &id)
+{
+    return transaction([&]() -> Result<void> {
+        TRY_ASSIGN(const Record conflicting, record(id));
+        TRY_ASSIGN(const Tracker local, Tracker::from(conflicting.fields));
+        const Tracker separate = newTracker(local, *handle().random);
+        TRY_ASSIGN(const auto all, entries({.trackerKey = local.key}));
+        QList<RecordChange> changes = separate.toChanges();
+        for (const Entry &entry : all) {
+            TRY_ASSIGN(const bool isOwn, entry.server ? isCreatedHere(entry.id) : Result<bool>(true));
+            if (isOwn)
+                changes.append({entry.id, entry.fields, Fields(entry.fields).set(u"category"_s, separate.key),
+                                entryCollection().name});
+        }
+        TRY(apply(MutationKind::Edit, changes));
+        return resolve(conflicting, KeptVersion::Remote);
+    });
+}
+
+bool EntryStore::needsMaintenance(const TrackerList &trackers, const AccountSettings &settings) const
+{
+    return !account().isLocalOnly() &&
+           std::ranges::any_of(trackers.listed(), [&settings](const Tracker &tracker) {
+               return (tracker.record && !settings.automaticWeekStart) || isInConflict(tracker) ||
+                      lacksStoredUnits(tracker);
+           });
+}
+
+/// Resolves a conflict between two independent creations of the record \p id if the user need not decide.
+Result<bool> EntryStore::settleConflict(const RecordId &id)
+{
+    TRY_ASSIGN(const RecordDetails stored, details(id));
+    const auto conflict = findConflict(stored);
+    if (!conflict || !conflict->local || !conflict->remote)
+        return false;
+    const auto local = Tracker::from(*conflict->local);
+    const auto remote = Tracker::from(*conflict->remote);
+    if (!local || !remote)
+        TRY(resolve(stored.record, KeptVersion::Remote));
+    else if (withStoredUnits(*conflict->local) == withStoredUnits(*conflict->remote))
+        TRY(resolveConflict({id, conflict->serverVersion, withStoredUnits(*conflict->local), {}}));
+    else if (canSeparate(*conflict) && local->contradicts(*remote))
+        TRY(separateTracker(id));
+    else
+        return false;
+    return true;
+}
+
+Result<bool> EntryStore::maintainDefinitions()
+{
+    TRY_ASSIGN(const TrackerList all, trackers());
+    TRY_ASSIGN(const AccountSettings stored, settings());
+    const RecordChange automatic = AccountSettings::automaticChange();
+    QList<RecordId> conflicts;
+    if (const auto setting = record(automatic.id); setting && setting->sync.state == SyncState::Conflict)
+        conflicts += automatic.id;
+    QList<RecordChange> changes;
+    for (const Tracker &tracker : needsMaintenance(all, stored) ? all.listed() : QList<Tracker>()) {
+        if (isInConflict(tracker))
+            conflicts += tracker.id();
+        else if (tracker.record && lacksStoredUnits(tracker))
+            changes.append({tracker.id(), tracker.record->fields, withStoredUnits(tracker.record->fields),
+                            trackerCollection().name});
+    }
+    if (needsMaintenance(all, stored) && !stored.automaticWeekStart)
+        changes += automatic;
+    bool isChanged = !changes.isEmpty();
+    if (isChanged) {
+        UndoHistory history = takeUndoHistory();
+        const Result<void> applied = apply(MutationKind::Edit, changes);
+        takeUndoHistory();
+        restoreUndoHistory(std::move(history));
+        TRY(applied);
+    }
+    for (const RecordId &id : std::as_const(conflicts)) {
+        TRY_ASSIGN(const bool isSettled, settleConflict(id));
+        isChanged = isChanged || isSettled;
+    }
+    return isChanged;
 }
 
 Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &label)
 {
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&label](EntryFields &fields) { fields.label = label; }));
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&label](EntryFields &fields) {
+                   fields.label = label;
+                   return Result<void>();
+               }));
     return applyInBatches(MutationKind::Edit, edits);
 }
 
 /// Returns the changes that \p edit makes to the entries \p ids.
 Result<QList<RecordChange>> EntryStore::editsOf(const QList<RecordId> &ids,
-                                                const std::function<void(EntryFields &)> &edit) const
+                                                const std::function<Result<void>(EntryFields &)> &edit) const
 {
     TRY_ASSIGN(const auto stored, readEntries(*this, ids));
     QList<RecordChange> changes;
     for (const Entry &entry : stored) {
         EntryFields edited = entry.fields;
-        edit(edited);
+        TRY(edit(edited));
         if (edited != entry.fields)
             changes.append({entry.id, entry.fields, edited, entryCollection().name});
     }
@@ -202,10 +437,13 @@ Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, cons
         }
     };
     TRY_ASSIGN(const auto earlier, nearest(Qt::DescendingOrder));
-    if (tracker.kind != TrackerKind::Meter)
-        return AdjacentEntries{earlier, {}};
+    const Instant now = handle().clock->now();
+    if (std::ranges::none_of(tracker.fields, [&tracker](const TrackerField &field) {
+            return tracker.aggregationOf(field) == TrackerKind::Meter;
+        }))
+        return AdjacentEntries{earlier, {}, now};
     TRY_ASSIGN(const auto later, nearest(Qt::AscendingOrder));
-    return AdjacentEntries{earlier, later};
+    return AdjacentEntries{earlier, later, now};
 }
 
 Result<AccountSettings> EntryStore::settings() const
@@ -218,6 +456,13 @@ Result<void> EntryStore::saveSettings(const AccountSettings &settings)
 {
     TRY_ASSIGN(const auto stored, records(settingCollection().name));
     return apply(MutationKind::Edit, settings.changesTo(stored));
+}
+
+Result<QList<Record>> trackerRecords(const RecordReader &reader)
+{
+    TRY_ASSIGN(const auto trackers, reader.records(trackerCollection().name));
+    TRY_ASSIGN(const auto targets, reader.records(targetCollection().name));
+    return trackers + targets;
 }
 
 Result<QMap<QString, Instant>> trackerKeysInUse(const RecordReader &reader)

@@ -4,6 +4,7 @@
 #include "models/store/daybookschema.h"
 #include "models/tracker/calendar.h"
 #include "models/tracker/trackerlist.h"
+#include "models/tracker/trackermapping.h"
 #include "models/tracker/unusualvalue.h"
 
 #include <DaybookSync/DatabaseHandle>
@@ -24,8 +25,11 @@ public:
     /// Opens the database like RecordStore::open(). Its schema must contain the collection `entries`.
     static Result<std::unique_ptr<EntryStore>> open(const DatabaseHandle &database);
 
-    /// Adds an entry and returns its id. See RecordStore::create().
-    Result<RecordId> addEntry(const EntryFields &fields);
+    /// Adds an entry and returns its id. See RecordStore::create(). If \p tracker is new or edited, it is
+    /// saved in the same transaction.
+    Result<RecordId> addEntry(const EntryFields &fields, const std::optional<Tracker> &tracker = {});
+    /// Applies \p edit, and saves \p tracker like addEntry().
+    Result<void> editEntry(const RecordEdit &edit, const std::optional<Tracker> &tracker);
     Result<Entry> entry(const RecordId &id) const; ///< includes entries whose deletion is pending
 
     /// Returns the ids of the first \p limit entries that match \p filter.
@@ -37,20 +41,45 @@ public:
 
     /// Returns the trackers that have a record or entries. The cost is proportional to their number.
     Result<TrackerList> trackers() const;
-    /// Saves \p tracker, which must come from trackers() or TrackerList::prepareNew(). Changes that another
-    /// device made to other members meanwhile are kept.
+    /// Saves \p tracker, which must come from trackers() or newTracker(). Changes that another device made to
+    /// other members meanwhile are kept. A changed target applies from \p targetStart, or for all time if
+    /// that is null.
     ///
-    /// Fails with InvalidArgument if the definition is invalid, and with the code duplicateTrackerName if
-    /// another listed tracker has the name.
-    Result<void> saveTracker(const Tracker &tracker);
-    /// Moves all entries of \p source to \p target and hides \p source, as one undo step.
+    /// Fails with InvalidArgument if the definition is invalid. The code is duplicateTrackerName if the
+    /// tracker takes the name of another listed tracker.
+    Result<void> saveTracker(const Tracker &tracker, QDate targetStart = {});
+    /// Saves \p edited, and declares that the numbers in its entries, targets and default value were meant in
+    /// the display units that it changes: 80 kg becomes 80 lb. It is one undo step.
     ///
-    /// Fails with the code incompatibleTrackers unless Tracker::canMergeInto() is true.
-    Result<void> mergeTracker(const Tracker &source, const Tracker &target);
+    /// If such a unit cannot be converted, a new tracker replaces \p edited, because entries that arrive
+    /// later must keep their unit. \returns the key of the tracker that has the entries.
+    Result<QString> correctUnits(const Tracker &edited);
+    /// Declares that the entries \p ids of \p tracker have their numbers for \p fieldKey in \p unit, as one
+    /// undo step. Fails with InvalidValue if the field cannot convert \p unit.
+    Result<void> correctUnit(const QList<RecordId> &ids, const Tracker &tracker, const QString &fieldKey,
+                             const QString &unit);
+    /// Moves the entries of the source of \p mapping to its target, and records that in the source, as one
+    /// undo step. Entries that TrackerMapping::apply() rejects stay in the source. Fails like
+    /// TrackerMapping::check().
+    Result<void> mergeTracker(const TrackerMapping &mapping);
     /// Deletes the entries of \p tracker and hides it, as one undo step.
     Result<void> deleteTracker(const Tracker &tracker);
-    /// Moves the entries \p ids to \p target as one undo step. See Tracker::adopt().
-    Result<void> moveEntries(const QList<RecordId> &ids, const Tracker &target);
+    /// Moves those of the entries \p ids that belong to a source of \p mappings to their common target, as
+    /// one undo step. Fails like TrackerMapping::check() and TrackerMapping::apply(), and then changes
+    /// nothing.
+    Result<void> moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
+    /// Resolves the conflict of the tracker record \p id, which two devices have created independently, by
+    /// keeping both. A new tracker gets the local definition and the entries that originate from this device.
+    Result<void> separateTracker(const RecordId &id);
+
+    /// Returns true if maintainDefinitions() may have work to do in an account with \p trackers and \p
+    /// settings.
+    bool needsMaintenance(const TrackerList &trackers, const AccountSettings &settings) const;
+    /// Makes the changes that keep values unambiguous among the devices of an account, without an undo step.
+    /// See "Maintenance" in trackers.md. Call it before a sync, and after trackers have changed.
+    /// \returns true if it has changed a record.
+    Result<bool> maintainDefinitions();
+
     /// Sets the label of the entries \p ids as one undo step. An empty \p label removes it.
     Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
     /// Returns up to \p limit labels of the newest entries of the tracker \p key, most frequent first.
@@ -68,9 +97,13 @@ private:
     EntryStore() = default;
 
     Result<QList<RecordChange>> editsOf(const QList<RecordId> &ids,
-                                        const std::function<void(EntryFields &)> &edit) const;
+                                        const std::function<Result<void>(EntryFields &)> &edit) const;
+    Result<QList<RecordChange>> changesToSave(const Tracker &tracker) const;
+    Result<bool> settleConflict(const RecordId &id);
 };
 
+/// Returns the records of trackerCollection() and targetCollection(), as TrackerList needs them.
+Result<QList<Record>> trackerRecords(const RecordReader &reader);
 /// Returns every category that an entry has, including the empty one, with the time of its newest entry.
 Result<QMap<QString, Instant>> trackerKeysInUse(const RecordReader &reader);
 

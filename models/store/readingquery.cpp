@@ -48,11 +48,14 @@ ReadingQuery::ReadingQuery(const RecordReader &reader, Progress progress)
 
 Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &request, Instant now) const
 {
-    TRY_ASSIGN(const auto trackerRecords, m_reader.records(trackerCollection().name));
+    TRY_ASSIGN(const auto definitions, trackerRecords(m_reader));
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
     TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(m_reader));
     const QStringList spellings = spellingsByTracker(trackerKeys).value(foldTrackerKey(request.trackerKey));
-    const Tracker tracker = TrackerList(trackerRecords, {}).forKey(request.trackerKey);
+    Tracker tracker =
+        TrackerList(definitions, trackerKeys).forKey(request.trackerKey).focusedOn(request.fieldKey);
+    for (TrackerField &field : tracker.fields)
+        field.unit = request.usesStoredUnits ? field.storedUnit : field.unit;
     ReadingScanner source(m_reader, tracker, spellings, m_progress);
     return computeStatistics(source, tracker, request.period, Calendar(AccountSettings::from(settingRecords)),
                              now, request.bucketUnit);
@@ -60,11 +63,11 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
 
 Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 {
-    TRY_ASSIGN(const auto trackerRecords, m_reader.records(trackerCollection().name));
+    TRY_ASSIGN(const auto definitions, trackerRecords(m_reader));
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
     TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(m_reader));
-    TrackerOverview overview{TrackerList(trackerRecords, trackerKeys), AccountSettings::from(settingRecords)};
-    for (const Record &record : trackerRecords + settingRecords) {
+    TrackerOverview overview{TrackerList(definitions, trackerKeys), AccountSettings::from(settingRecords)};
+    for (const Record &record : definitions + settingRecords) {
         if (isUnsynced(record.sync.state))
             overview.unsyncedRecords.append(record);
     }
@@ -72,8 +75,14 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
     const QHash<QString, QStringList> spellings = spellingsByTracker(trackerKeys);
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
-        ReadingScanner source(m_reader, tracker, spellings.value(foldTrackerKey(tracker.key)), m_progress);
-        TRY_ASSIGN(overview.summaries[tracker.key], computeSummary(source, tracker, calendar, now));
+        const Tracker view = tracker.focusedOn();
+        ReadingScanner source(m_reader, view, spellings.value(foldTrackerKey(tracker.key)), m_progress);
+        const auto summary = computeSummary(source, view, calendar, now);
+        if (summary)
+            overview.summaries[tracker.key] = *summary;
+        else if (summary.error().kind !=
+                 ErrorKind::InvalidValue) // The tracker's own page explains that error.
+            return summary.error();
     }
     return overview;
 }

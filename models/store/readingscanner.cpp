@@ -69,17 +69,18 @@ Result<Decimal> parseCanonicalNumber(std::string_view text)
 ReadingScanner::ReadingScanner(const RecordReader &reader, const Tracker &tracker, QStringList spellings,
                                Progress progress)
     : m_reader(reader),
-      m_kind(tracker.kind),
+      m_tracker(tracker),
       m_spellings(std::move(spellings)),
       m_progress(std::move(progress))
 {
     for (const TrackerField &field : tracker.visibleFields()) {
-        if (m_fieldCount > 0)
-            m_members.push_back({encodeFieldValue(field.key).toStdString(), m_fieldCount, false});
-        if (m_kind == TrackerKind::Meter)
-            m_members.push_back(
-                {encodeFieldValue(field.replacedMeterKey()).toStdString(), m_fieldCount, true});
-        ++m_fieldCount;
+        const auto index = qsizetype(m_scales.size());
+        if (field.key != tracker.fields.first().key)
+            m_members.push_back({encodeFieldValue(field.key).toStdString(), index, false});
+        if (tracker.kind == TrackerKind::Meter)
+            m_members.push_back({encodeFieldValue(field.replacedMeterKey()).toStdString(), index, true});
+        m_scales.emplace_back(field);
+        m_readsMembers = m_readsMembers || !m_members.empty() || dimensionOf(field.storageUnit());
     }
 }
 
@@ -87,9 +88,9 @@ ReadingScanner::ReadingScanner(const RecordReader &reader, const Tracker &tracke
 /// before it returns the first, and Qt SQL cannot interrupt that.
 Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit)
 {
-    const bool hasLabel = m_kind == TrackerKind::Amount;
+    const bool hasLabel = m_tracker.kind == TrackerKind::Amount;
     QStringList fields{EntryOrder::timeField, u"value"_s};
-    if (!m_members.empty())
+    if (m_readsMembers)
         fields += u"values"_s;
     if (hasLabel)
         fields += u"label"_s;
@@ -148,8 +149,8 @@ Result<QList<Reading>> ReadingScanner::readings(const QList<qint64> &keys)
 Reading ReadingScanner::emptyReading() const
 {
     Reading reading;
-    reading.values.resize(m_fieldCount);
-    reading.replacedValues.resize(m_kind == TrackerKind::Meter ? m_fieldCount : 0);
+    reading.values.resize(qsizetype(m_scales.size()));
+    reading.replacedValues.resize(m_tracker.kind == TrackerKind::Meter ? qsizetype(m_scales.size()) : 0);
     return reading;
 }
 
@@ -158,15 +159,35 @@ Result<void> ReadingScanner::readValues(const RecordCursor &row, Reading &readin
 {
     reading.key = row.key();
     reading.recordedAt = cursorValue<OffsetDateTime>(row, TimeField);
-    reading.values.front() = cursorValue<Decimal>(row, ValueField);
-    if (m_members.empty())
-        return {};
-    std::fill(reading.values.begin() + 1, reading.values.end(), std::nullopt);
-    std::fill(reading.replacedValues.begin(), reading.replacedValues.end(), std::nullopt);
-    const auto *members = std::get_if<JsonText>(&row.value(FirstOptionalField));
-    if (!members)
-        return {};
-    return parseMembers({members->json.constData(), static_cast<size_t>(members->json.size())}, reading);
+    std::ranges::fill(reading.values, std::nullopt);
+    std::ranges::fill(reading.replacedValues, std::nullopt);
+    if (const auto *value = std::get_if<Decimal>(&row.value(ValueField));
+        value && !m_tracker.fields.first().isHidden)
+        reading.values.front() = m_scales.front().storedSteps(*value);
+    const auto *members = m_readsMembers ? std::get_if<JsonText>(&row.value(FirstOptionalField)) : nullptr;
+    if (members && members->json.contains(typedUnitSeparator.toLatin1()))
+        readTypedValues(row, reading);
+    else if (members)
+        TRY(parseMembers({members->json.constData(), static_cast<size_t>(members->json.size())}, reading));
+    const auto fits = [](const std::optional<qint64> &steps) { return FieldScale::fits(steps.value_or(0)); };
+    return std::ranges::all_of(reading.values, fits) && std::ranges::all_of(reading.replacedValues, fits)
+               ? Result<void>()
+               : valueTooLargeError();
+}
+
+/// Reads an entry that has a number in another unit than the stored one.
+void ReadingScanner::readTypedValues(const RecordCursor &row, Reading &reading) const
+{
+    const EntryFields entry = EntryFields::from(
+        {{u"value"_s, row.value(ValueField)}, {u"values"_s, row.value(FirstOptionalField)}});
+    for (qsizetype index = 0; const FieldScale &scale : m_scales) {
+        if (const auto value = m_tracker.valueOf(entry, scale.field().key))
+            reading.values[index] = scale.steps(*value);
+        if (const auto value = m_tracker.valueOf(entry, scale.field().replacedMeterKey());
+            value && !reading.replacedValues.isEmpty())
+            reading.replacedValues[index] = scale.steps(*value);
+        ++index;
+    }
 }
 
 /// Relies on the canonical form of \p json, such as `{"diastolic":80,"pulse":64}`. A general JSON parser
@@ -193,7 +214,8 @@ Result<void> ReadingScanner::parseMembers(std::string_view json, Reading &readin
         if (member != m_members.end()) {
             // Like decodeEntryValues(), treat `null` as an absent value.
             if (const auto number = parseCanonicalNumber(json.substr(numberStart, numberEnd - numberStart)))
-                (member->isReplaced ? reading.replacedValues : reading.values)[member->field] = *number;
+                (member->isReplaced ? reading.replacedValues : reading.values)[member->field] =
+                    m_scales[size_t(member->field)].storedSteps(*number);
         }
         keyStart = numberEnd + 1;
     }

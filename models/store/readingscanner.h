@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/statistics/fieldscale.h"
 #include "models/statistics/reading.h"
 
 #include <DaybookSync/Result>
@@ -14,8 +15,8 @@ class RecordReader;
 class ReadingScanner final : public ReadingSource
 {
 public:
-    /// \p spellings are the categories that belong to \p tracker. A scan fails with Canceled if \p progress
-    /// cancels it.
+    /// \p tracker is a Tracker::focusedOn() view, and \p spellings are its categories. A scan fails with
+    /// Canceled if \p progress cancels it.
     ReadingScanner(const RecordReader &reader, const Tracker &tracker, QStringList spellings,
                    Progress progress);
 
@@ -34,11 +35,13 @@ private:
 
     Reading emptyReading() const;
     Result<void> readValues(const RecordCursor &row, Reading &reading) const;
+    void readTypedValues(const RecordCursor &row, Reading &reading) const;
     Result<void> parseMembers(std::string_view json, Reading &reading) const;
 
     const RecordReader &m_reader;
-    TrackerKind m_kind;
-    qsizetype m_fieldCount = 0;
+    Tracker m_tracker;
+    std::vector<FieldScale> m_scales; ///< by visible field
+    bool m_readsMembers = false;      ///< the JSON object `values` can affect a reading
     QStringList m_spellings;
     Progress m_progress;
     std::vector<Member> m_members;

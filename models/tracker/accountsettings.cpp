@@ -1,5 +1,7 @@
 #include "models/tracker/accountsettings.h"
 
+#include <QTimeZone>
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {
@@ -27,14 +29,19 @@ QMap<QString, QString> settingTexts(const AccountSettings &settings)
         {u"timeZone"_s, QString::fromUtf8(settings.timeZone)}};
 }
 
-/// A chosen value replaces the default. Two different choices are a conflict.
-std::optional<Fields> mergeCreatedSettings(const Fields &local, const Fields &remote)
+constexpr QLatin1StringView automaticSetting("automatic");
+
+/// The automatic setting is its own merge base, so the record that reaches the server first is kept.
+Fields implicitSetting(const Fields &fields)
 {
-    if (!local.contains(u"value"_s))
-        return remote;
-    return remote.contains(u"value"_s)
-               ? std::nullopt
-               : std::optional(Fields(remote).set(u"value"_s, local.value(u"value"_s)));
+    return fields.get<QString>(u"name"_s) == automaticSetting ? fields : Fields(fields).set(u"value"_s, {});
+}
+
+std::optional<Qt::DayOfWeek> parseDayOfWeek(const QString &text)
+{
+    const int day = text.toInt();
+    return day >= Qt::Monday && day <= Qt::Sunday ? std::optional(static_cast<Qt::DayOfWeek>(day))
+                                                  : std::nullopt;
 }
 
 } // namespace
@@ -45,7 +52,7 @@ const Collection &settingCollection()
         .name = u"settings"_s,
         .fields = {{.name = u"name"_s, .isRequired = true, .maximumCodePoints = 64},
                    {.name = u"value"_s, .maximumCodePoints = 256}},
-        .mergeCreates = mergeCreatedSettings};
+        .implicitState = implicitSetting};
     return collection;
 }
 
@@ -54,12 +61,23 @@ AccountSettings AccountSettings::from(const QList<Record> &records)
     const auto text = [&records](const QString &name) {
         return storedSetting(records, name).get<QString>(u"value"_s);
     };
-    AccountSettings settings{.timeZone = text(u"timeZone"_s).toUtf8()};
-    if (const int day = text(u"weekStart"_s).toInt(); day >= Qt::Monday && day <= Qt::Sunday)
-        settings.weekStart = static_cast<Qt::DayOfWeek>(day);
+    const QString automatic = text(automaticSetting);
+    AccountSettings settings{.weekStart = parseDayOfWeek(text(u"weekStart"_s)),
+                             .timeZone = text(u"timeZone"_s).toUtf8(),
+                             .automaticWeekStart = parseDayOfWeek(automatic.section(u' ', 0, 0)),
+                             .automaticTimeZone = automatic.section(u' ', 1).toUtf8()};
     if (const int hour = text(u"dayStartHour"_s).toInt(); hour > 0 && hour < 24)
         settings.dayStartHour = hour;
     return settings;
+}
+
+RecordChange AccountSettings::automaticChange()
+{
+    const Fields before = storedSetting({}, automaticSetting);
+    const QString value =
+        u"%1 %2"_s.arg(QLocale().firstDayOfWeek()).arg(QString::fromUtf8(QTimeZone::systemTimeZoneId()));
+    return {settingId(automaticSetting), before, Fields(before).set(u"value"_s, value),
+            settingCollection().name};
 }
 
 QList<RecordChange> AccountSettings::changesTo(const QList<Record> &records) const

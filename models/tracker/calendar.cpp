@@ -52,13 +52,14 @@ Period Period::shifted(int count) const
 
 Calendar::Calendar(const AccountSettings &settings) : m_settings(settings)
 {
-    if (!settings.timeZone.isEmpty())
-        m_timeZone = QTimeZone(settings.timeZone);
+    if (const QByteArray id = settings.timeZone.isEmpty() ? settings.automaticTimeZone : settings.timeZone;
+        !id.isEmpty())
+        m_timeZone = QTimeZone(id);
 }
 
 Qt::DayOfWeek Calendar::weekStart() const
 {
-    return m_settings.weekStart.value_or(QLocale().firstDayOfWeek());
+    return m_settings.weekStart.value_or(m_settings.automaticWeekStart.value_or(QLocale().firstDayOfWeek()));
 }
 
 QTimeZone Calendar::timeZone() const

@@ -2,8 +2,6 @@
 
 #include "models/entry/fieldtext.h"
 
-#include <DaybookSync/Collection>
-
 #include <QCoreApplication>
 #include <QRegularExpression>
 
@@ -16,183 +14,18 @@ namespace {
 /// The UUIDv5 namespace of tracker ids. It must never change.
 constexpr QUuid trackerNamespace(0x3e8d7a41, 0xc25b, 0x4b19, 0x9f, 0x60, 0xa4, 0x0b, 0x6e, 0x27, 0xd8, 0x53);
 
-enum TrackerMergeGroup { DefinitionGroup = 1, ReminderGroup };
-
-const QStringList &trackerKindNames()
-{
-    static const QStringList names{u"measurement"_s, u"amount"_s, u"meter"_s};
-    return names;
-}
-
-Error trackerError(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
-
-template<typename T>
-FieldValue presentOrAbsent(const std::optional<T> &value)
-{
-    return value ? FieldValue(*value) : FieldValue();
-}
-
-FieldValue trueOrAbsent(bool flag) { return flag ? FieldValue(true) : FieldValue(); }
-
-FieldValue wholeNumber(int number) { return *Decimal::fromThousandths(qint64(number) * 1000); }
-
-std::optional<Decimal> optionalDecimal(const Fields &fields, const QString &name)
-{
-    return fields.contains(name) ? std::optional(fields.get<Decimal>(name)) : std::nullopt;
-}
-
-/// Returns the field \p name, or fails unless it is a whole number from \p minimum to \p maximum.
-Result<int> numberInRange(const Fields &fields, const QString &name, int minimum, int maximum)
-{
-    const qint64 thousandths = fields.get<Decimal>(name).thousandths();
-    if (thousandths % 1000 != 0 || thousandths / 1000 < minimum || thousandths / 1000 > maximum)
-        return trackerError(u"%1 must be a whole number from %2 to %3"_s.arg(name).arg(minimum).arg(maximum));
-    return static_cast<int>(thousandths / 1000);
-}
-
-Result<TrackerField> decodeTrackerField(const Fields &values)
-{
-    static const Collection members{
-        .name = {},
-        .fields = {
-            {.name = u"key"_s, .isRequired = true, .maximumCodePoints = 2 * maximumTrackerNameCodePoints},
-            {.name = u"name"_s, .isRequired = true, .maximumCodePoints = maximumTrackerNameCodePoints},
-            {.name = u"unit"_s, .maximumCodePoints = maximumUnitCodePoints},
-            {.name = u"decimals"_s, .type = Field::Decimal},
-            {.name = u"duration"_s, .type = Field::Boolean},
-            {.name = u"minimum"_s, .type = Field::Decimal},
-            {.name = u"maximum"_s, .type = Field::Decimal},
-            {.name = u"hidden"_s, .type = Field::Boolean}}};
-    TRY(members.check(values));
-    TrackerField field{.key = values.get<QString>(u"key"_s),
-                       .name = values.get<QString>(u"name"_s),
-                       .unit = values.get<QString>(u"unit"_s),
-                       .isDuration = values.get<bool>(u"duration"_s),
-                       .minimum = optionalDecimal(values, u"minimum"_s),
-                       .maximum = optionalDecimal(values, u"maximum"_s),
-                       .isHidden = values.get<bool>(u"hidden"_s)};
-    if (values.contains(u"decimals"_s)) {
-        TRY_ASSIGN(field.decimals, numberInRange(values, u"decimals"_s, 0, 3));
-    }
-    if (field.maximum && field.minimum > field.maximum)
-        return trackerError(u"the minimum of a target must not exceed its maximum"_s);
-    return field;
-}
-
-Result<QList<TrackerField>> decodeTrackerFields(const JsonText &text)
-{
-    const auto objects = decodeFieldsList({}, text.json);
-    if (!objects || objects->isEmpty())
-        return trackerError(u"a tracker needs at least one field"_s);
-    QList<TrackerField> fields;
-    for (const Fields &object : *objects) {
-        TRY_ASSIGN(const TrackerField field, decodeTrackerField(object));
-        if (std::ranges::find(fields, field.key, &TrackerField::key) != fields.end())
-            return trackerError(u"two fields have the same key"_s);
-        fields += field;
-    }
-    if (fields.first().isHidden)
-        return trackerError(u"the first field cannot be removed"_s);
-    if (std::ranges::count(fields, false, &TrackerField::isHidden) > maximumTrackerFields)
-        return trackerError(u"a tracker can have at most %1 fields"_s.arg(maximumTrackerFields));
-    return fields;
-}
-
-JsonText encodeTrackerFields(const QList<TrackerField> &fields)
-{
-    QByteArrayList objects;
-    for (const TrackerField &field : fields)
-        objects +=
-            encodeFields({{u"key"_s, field.key},
-                          {u"name"_s, field.name},
-                          {u"unit"_s, field.unit},
-                          {u"decimals"_s, field.decimals ? wholeNumber(*field.decimals) : FieldValue()},
-                          {u"duration"_s, trueOrAbsent(field.isDuration)},
-                          {u"minimum"_s, presentOrAbsent(field.minimum)},
-                          {u"maximum"_s, presentOrAbsent(field.maximum)},
-                          {u"hidden"_s, trueOrAbsent(field.isHidden)}});
-    return {'[' + objects.join(',') + ']'};
-}
-
-Result<void> validateTracker(const Fields &fields)
-{
-    TRY(Tracker::from(fields));
-    return {};
-}
-
-/// Keeps each local choice for which the server still has the default, and otherwise adopts the server's.
-std::optional<Fields> mergeCreatedTrackers(const Fields &localFields, const Fields &remoteFields)
-{
-    const auto local = Tracker::from(localFields);
-    const auto remote = Tracker::from(remoteFields);
-    if (!local || !remote || local->kind != remote->kind ||
-        !std::ranges::equal(local->visibleFields(), remote->visibleFields(), {}, &TrackerField::unit,
-                            &TrackerField::unit))
-        return std::nullopt;
-    const Fields defaults = Tracker::forKey(local->key).toFields();
-    Fields merged = trackerCollection().merge(defaults, remoteFields, localFields);
-    merged.set(u"hidden"_s, trueOrAbsent(local->isHidden && remote->isHidden));
-
-    // The targets are part of the definition, which merges as a unit.
-    const auto hasTarget = [](const Tracker &tracker) {
-        return std::ranges::any_of(tracker.fields, &TrackerField::hasTarget);
-    };
-    const bool keepsLocal = hasTarget(*local) && !hasTarget(*remote);
-    for (const QString &name : trackerCollection().mergeUnit(u"fields"_s))
-        merged.set(name, (keepsLocal ? localFields : remoteFields).value(name));
-    // Entries have their values under the field keys of both definitions.
-    QList<TrackerField> fields = (keepsLocal ? local : remote)->fields;
-    for (const TrackerField &field : (keepsLocal ? remote : local)->fields.sliced(1)) {
-        if (std::ranges::find(fields, field.key, &TrackerField::key) != fields.end())
-            continue;
-        fields += field;
-        merged.set(u"fields"_s, encodeTrackerFields(fields));
-    }
-    return merged;
-}
-
-/// Returns \p key, followed by a counter if \p isTaken returns true for it.
-template<typename IsTaken>
-QString unusedFieldKey(const QString &key, const IsTaken &isTaken)
-{
-    QString candidate = key;
-    for (int counter = 2; isTaken(candidate); ++counter)
-        candidate = key + u'_' + QString::number(counter);
-    return candidate;
-}
-
 } // namespace
 
-const Collection &trackerCollection()
+QString uniqueKey(const QString &readablePart, Random &random)
 {
-    static const Collection collection{
-        .name = u"trackers"_s,
-        .fields =
-            {{.name = u"key"_s, .maximumCodePoints = maxTrackerKeyCodePoints},
-             {.name = u"name"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
-             {.name = u"color"_s, .isRequired = true, .maximumCodePoints = 7},
-             {.name = u"kind"_s, .isRequired = true, .maximumCodePoints = 32, .mergeGroup = DefinitionGroup},
-             {.name = u"fields"_s, .type = Field::Json, .isRequired = true, .mergeGroup = DefinitionGroup},
-             {.name = u"targetPeriod"_s,
-              .isRequired = true,
-              .maximumCodePoints = 32,
-              .mergeGroup = DefinitionGroup},
-             {.name = u"defaultValue"_s, .type = Field::Decimal},
-             {.name = u"reminderTime"_s, .maximumCodePoints = 5, .mergeGroup = ReminderGroup},
-             {.name = u"reminderDays"_s, .type = Field::Decimal, .mergeGroup = ReminderGroup},
-             {.name = u"archived"_s, .type = Field::Boolean},
-             {.name = u"hidden"_s, .type = Field::Boolean}},
-        .validate = validateTracker,
-        .mergeCreates = mergeCreatedTrackers};
-    return collection;
+    const QString digits = QString::number(random.next64() >> 24U, 32).rightJustified(8, u'0');
+    return fitTrackerName(readablePart, randomKeySeparator + digits);
 }
 
-QString trackerKindName(TrackerKind kind) { return trackerKindNames().at(static_cast<int>(kind)); }
-
-std::optional<TrackerKind> trackerKindFromName(const QString &name)
+QString fitTrackerName(const QString &text, const QString &suffix)
 {
-    const qsizetype index = trackerKindNames().indexOf(name);
-    return index < 0 ? std::nullopt : std::optional(static_cast<TrackerKind>(index));
+    const auto maxLength = static_cast<size_t>(maximumTrackerNameCodePoints - suffix.size());
+    return QString::fromStdU32String(text.toStdU32String().substr(0, maxLength)) + suffix;
 }
 
 const QStringList &trackerColors()
@@ -202,86 +35,24 @@ const QStringList &trackerColors()
     return colors;
 }
 
-int TrackerField::compareWithTarget(Decimal value) const
-{
-    if (minimum && value < *minimum)
-        return -1;
-    return maximum && value > *maximum ? 1 : 0;
-}
-
 Tracker Tracker::forKey(const QString &trackerKey)
 {
+    // The record of a unique key can arrive after its entries.
+    static const QRegularExpression randomPart(uR"((?<=.)~[0-9a-v]{8}\z)"_s);
     Tracker tracker{.key = trackerKey, .name = trackerKey, .fields = {{u"value"_s, fieldTitle(u"value"_s)}}};
+    if (trackerKey.contains(randomKeySeparator))
+        tracker.name.remove(randomPart);
     tracker.color = trackerColors().at(tracker.id().uuid().data1 % trackerColors().size());
     return tracker;
-}
-
-Result<Tracker> Tracker::from(const Fields &fields)
-{
-    static const QRegularExpression colorPattern(uR"(\A#[0-9a-fA-F]{6}\z)"_s);
-    Tracker tracker{.key = fields.get<QString>(u"key"_s),
-                    .name = fields.get<QString>(u"name"_s),
-                    .color = fields.get<QString>(u"color"_s),
-                    .defaultValue = optionalDecimal(fields, u"defaultValue"_s),
-                    .isArchived = fields.get<bool>(u"archived"_s),
-                    .isHidden = fields.get<bool>(u"hidden"_s)};
-    if (tracker.name.isEmpty() && !tracker.key.isEmpty())
-        return trackerError(u"the name is required"_s);
-    if (!colorPattern.match(tracker.color).hasMatch())
-        return trackerError(u"the color must have the form #rrggbb"_s);
-    const auto kind = trackerKindFromName(fields.get<QString>(u"kind"_s));
-    if (!kind)
-        return trackerError(u"the kind must be measurement, amount or meter"_s);
-    tracker.kind = *kind;
-    const auto targetPeriod = periodUnitFromName(fields.get<QString>(u"targetPeriod"_s));
-    if (!targetPeriod || targetPeriod == PeriodUnit::Year)
-        return trackerError(u"the target period must be day, week or month"_s);
-    tracker.targetPeriod = *targetPeriod;
-    TRY_ASSIGN(tracker.fields, decodeTrackerFields(fields.get<JsonText>(u"fields"_s)));
-    if (fields.contains(u"reminderTime"_s)) {
-        Reminder reminder{QTime::fromString(fields.get<QString>(u"reminderTime"_s), Qt::ISODate)};
-        if (!reminder.time.isValid())
-            return trackerError(u"the time of the reminder must have the form HH:MM"_s);
-        TRY_ASSIGN(reminder.weekdays, numberInRange(fields, u"reminderDays"_s, 1, Reminder().weekdays));
-        tracker.reminder = reminder;
-    }
-    return tracker;
-}
-
-Fields Tracker::toFields() const
-{
-    // A newer version may have added members to the field definitions, so keep the stored JSON unless the
-    // user has changed them.
-    JsonText definitions = record ? record->fields.get<JsonText>(u"fields"_s) : JsonText();
-    if (const auto stored = decodeTrackerFields(definitions); !stored || *stored != fields)
-        definitions = encodeTrackerFields(fields);
-    return {{u"key"_s, key},
-            {u"name"_s, name},
-            {u"color"_s, color},
-            {u"kind"_s, trackerKindName(kind)},
-            {u"fields"_s, definitions},
-            {u"targetPeriod"_s, periodUnitName(targetPeriod)},
-            {u"defaultValue"_s, presentOrAbsent(defaultValue)},
-            {u"reminderTime"_s, reminder ? reminder->time.toString(u"HH:mm"_s) : QString()},
-            {u"reminderDays"_s, reminder ? wholeNumber(reminder->weekdays) : FieldValue()},
-            {u"archived"_s, trueOrAbsent(isArchived)},
-            {u"hidden"_s, trueOrAbsent(isHidden)}};
-}
-
-RecordChange Tracker::toChange() const
-{
-    // Undoing the first change hides the record instead of deleting it, because another device may have
-    // created it too.
-    Tracker initial = latestEntryAt ? forKey(key) : *this;
-    initial.isHidden = true;
-    return {id(), record ? record->fields : initial.toFields(), toFields(), trackerCollection().name};
 }
 
 RecordId Tracker::id() const { return RecordId(QUuid::createUuidV5(trackerNamespace, foldTrackerKey(key))); }
 
 QString Tracker::title() const
 {
-    return name.isEmpty() ? QCoreApplication::translate("Tracker", "No Tracker") : name;
+    if (name.isEmpty())
+        return QCoreApplication::translate("Tracker", "No Tracker");
+    return namesakeNumber > 0 ? u"%1 (%2)"_s.arg(name, QString::number(namesakeNumber)) : name;
 }
 
 QList<TrackerField> Tracker::visibleFields() const
@@ -291,74 +62,141 @@ QList<TrackerField> Tracker::visibleFields() const
     return visible;
 }
 
-void Tracker::addField(TrackerField field)
+const TrackerField *Tracker::field(const QString &fieldKey) const
 {
-    // Keys contain no punctuation, so they need no escaping in JSON and cannot equal a replacedMeterKey().
-    static const QRegularExpression separators(uR"([^\p{L}\p{N}\p{M}]+)"_s);
-    const QString words = foldTrackerKey(field.name).split(separators, Qt::SkipEmptyParts).join(u'_');
-    field.key = unusedFieldKey(words.isEmpty() ? u"value"_s : words, [this](const QString &candidate) {
-        return std::ranges::find(fields, candidate, &TrackerField::key) != fields.end();
+    const auto found = std::ranges::find_if(fields, [&fieldKey](const TrackerField &candidate) {
+        return fieldKey.startsWith(candidate.key) &&
+               (fieldKey == candidate.key || fieldKey == candidate.replacedMeterKey());
     });
+    return found == fields.end() ? nullptr : &*found;
+}
+
+void Tracker::addField(TrackerField field, Random &random)
+{
+    // The readable part has no punctuation, so the key cannot equal that of a replaced meter or a typed
+    // number.
+    static const QRegularExpression separators(uR"([^\p{L}\p{N}\p{M}]+)"_s);
+    QString words = foldTrackerKey(field.name).split(separators, Qt::SkipEmptyParts).join(u'_');
+    if (words.isEmpty())
+        words = u"value"_s;
+    field.key = record || latestEntryAt ? uniqueKey(words, random) : words;
+    for (int counter = 2; this->field(field.key); ++counter)
+        field.key = words + u'_' + QString::number(counter);
+    field.targetHistory.clear();
     fields += field;
 }
 
-std::optional<Decimal> Tracker::valueOf(const EntryFields &entry, const QString &fieldKey) const
+bool Tracker::contradicts(const Tracker &other) const
 {
-    if (fieldKey == fields.first().key)
-        return entry.value;
-    const auto value = entry.values.constFind(fieldKey);
-    return value == entry.values.cend() ? std::nullopt : std::optional(*value);
+    const auto isSameUnit = [](const TrackerField &a, const TrackerField &b) {
+        const auto conversion = conversionBetween(a.storageUnit(), b.storageUnit());
+        return conversion && conversion->isIdentity();
+    };
+    // The implicit definition says nothing about its values.
+    const auto isImplicit = [](const Tracker &tracker) { return tracker.fields.first().key == u"value"; };
+    const bool hasSamePrimary =
+        fields.first().key == other.fields.first().key || isImplicit(*this) || isImplicit(other);
+    return !hasSamePrimary || !isSameUnit(fields.first(), other.fields.first()) ||
+           std::ranges::any_of(fields, [&](const TrackerField &own) {
+               const TrackerField *theirs = other.field(own.key);
+               return theirs && (!isSameUnit(own, *theirs) || own.spendingSign * theirs->spendingSign < 0);
+           });
 }
 
-void Tracker::setValue(EntryFields &entry, const QString &fieldKey, std::optional<Decimal> value) const
+bool canSeparate(const RecordConflict &conflict)
 {
+    return conflict.collection.name == trackerCollection().name && !conflict.base &&
+           !conflict.isRaisedByRepair && conflict.local && conflict.remote &&
+           !conflict.local->get<QString>(u"key"_s).contains(randomKeySeparator);
+}
+
+TrackerKind Tracker::aggregationOf(const TrackerField &field) const
+{
+    return field.aggregation.value_or(field.type == FieldType::CheckMark ? TrackerKind::Amount
+                                      : field.type == FieldType::Rating  ? TrackerKind::Measurement
+                                                                         : kind);
+}
+
+Tracker Tracker::focusedOn(const QString &fieldKey) const
+{
+    const QList<TrackerField> visible = visibleFields();
+    if (visible.isEmpty())
+        return *this;
+    const auto found = std::ranges::find(visible, fieldKey, &TrackerField::key);
+    const TrackerField &leading = found == visible.end() ? visible.first() : *found;
+    Tracker view = *this;
+    view.kind = aggregationOf(leading);
+    bool isReached = false;
+    for (TrackerField &field : view.fields) {
+        isReached = isReached || field.key == leading.key;
+        field.isHidden = field.isHidden || !isReached || aggregationOf(field) != view.kind;
+    }
+    return view;
+}
+
+QStringList Tracker::leadingFieldKeys() const
+{
+    QStringList keys;
+    QList<TrackerKind> kinds;
+    for (const TrackerField &field : visibleFields()) {
+        if (!kinds.contains(aggregationOf(field)))
+            keys += field.key;
+        kinds += aggregationOf(field);
+    }
+    return keys;
+}
+
+std::optional<Quantity> Tracker::valueOf(const EntryFields &entry, const QString &fieldKey) const
+{
+    const auto member = entry.values.constFind(fieldKey);
+    const std::optional<Decimal> stored = fieldKey == fields.first().key  ? entry.value
+                                          : member == entry.values.cend() ? std::nullopt
+                                                                          : std::optional(*member);
+    if (!stored || entry.values.isEmpty())
+        return stored;
+    const QString prefix = fieldKey + typedUnitSeparator;
+    for (auto typed = entry.values.lowerBound(prefix);
+         typed != entry.values.cend() && typed.key().startsWith(prefix); ++typed) {
+        // A client that does not know typed numbers may have changed the stored number since.
+        const Quantity value(*typed, typed.key().sliced(prefix.size()));
+        const TrackerField *definition = field(fieldKey);
+        if (const auto converted = definition ? definition->toStored(value) : Result<Decimal>(Error());
+            converted && *converted == *stored)
+            return value;
+    }
+    return stored;
+}
+
+Result<void> Tracker::setValue(EntryFields &entry, const QString &fieldKey,
+                               const std::optional<Quantity> &value) const
+{
+    const TrackerField definition = field(fieldKey) ? *field(fieldKey) : TrackerField{fieldKey};
+    std::optional<Decimal> stored;
+    if (value) {
+        TRY_ASSIGN(stored, definition.toStored(*value));
+    }
+    const QString prefix = fieldKey + typedUnitSeparator;
+    entry.values.removeIf(
+        [&prefix](const EntryValues::iterator &member) { return member.key().startsWith(prefix); });
     if (fieldKey == fields.first().key)
-        entry.value = value.value_or(entry.value);
-    else if (value)
-        entry.values.insert(fieldKey, *value);
+        entry.value = stored;
+    else if (stored)
+        entry.values.insert(fieldKey, *stored);
     else
         entry.values.remove(fieldKey);
+    if (stored && !value->unit.isEmpty() && *stored != value->number)
+        entry.values.insert(prefix + unitSymbol(value->unit), value->number);
+    return {};
 }
 
-bool Tracker::canMergeInto(const Tracker &target) const
+EntryValues Tracker::undefinedValues(const EntryFields &entry) const
 {
-    const QList<TrackerField> own = visibleFields();
-    const QList<TrackerField> others = target.visibleFields();
-    const auto haveMatchingUnits = [](const TrackerField &a, const TrackerField &b) {
-        return a.unit.isEmpty() || b.unit.isEmpty() || a.unit == b.unit;
-    };
-    return id() != target.id() && (kind == target.kind || !record) && own.size() <= others.size() &&
-           std::equal(own.begin(), own.end(), others.begin(), haveMatchingUnits);
-}
-
-bool Tracker::hasSameStructure(const Tracker &other) const
-{
-    return kind == other.kind && std::ranges::equal(visibleFields(), other.visibleFields(),
-                                                    [](const TrackerField &a, const TrackerField &b) {
-                                                        return a.key == b.key && a.unit == b.unit;
-                                                    });
-}
-
-void Tracker::adopt(EntryFields &entry, const Tracker &source) const
-{
-    if (source.id() == id())
-        return;
-    EntryValues remaining = std::exchange(entry.values, {});
-    const auto move = [&](const QString &from, const QString &to) {
-        if (remaining.contains(from))
-            entry.values.insert(to, remaining.take(from));
-    };
-    const QList<TrackerField> sourceFields = source.visibleFields();
-    const QList<TrackerField> targetFields = visibleFields();
-    for (qsizetype i = 0; i < std::min(sourceFields.size(), targetFields.size()); ++i) {
-        move(sourceFields[i].key, targetFields[i].key);
-        move(sourceFields[i].replacedMeterKey(), targetFields[i].replacedMeterKey());
-    }
-    for (const QStringList valueKeys = remaining.keys(); const QString &valueKey : valueKeys)
-        move(valueKey, unusedFieldKey(valueKey, [&entry](const QString &candidate) {
-                 return entry.values.contains(candidate);
-             }));
-    entry.trackerKey = key;
+    EntryValues values = entry.values;
+    values.removeIf([this](const EntryValues::iterator &member) {
+        return member.key().contains(typedUnitSeparator) ||
+               (field(member.key()) && member.key() != fields.first().key);
+    });
+    return values;
 }
 
 } // namespace daybook

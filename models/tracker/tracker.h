@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/entry/entry.h"
-#include "models/tracker/calendar.h"
+#include "models/tracker/trackerfield.h"
 
 #include <QTime>
 
@@ -16,43 +16,9 @@ constexpr int maximumUnitCodePoints = 16;
 inline constexpr QLatin1StringView duplicateTrackerName{"DUPLICATE_TRACKER_NAME"};
 inline constexpr QLatin1StringView incompatibleTrackers{"INCOMPATIBLE_TRACKERS"};
 
-/// Returns the descriptor of the collection `trackers`.
+/// Return the descriptors of the collections `trackers` and `targets`. See trackers.md.
 const Collection &trackerCollection();
-
-enum class TrackerKind {
-    Measurement, ///< values are averaged, and a day without entries is unknown
-    Amount,      ///< values are summed, and a day without entries is 0
-    Meter,       ///< the differences between readings are summed
-};
-
-/// Returns `measurement`, `amount` or `meter`, as used in records and on the command line.
-QString trackerKindName(TrackerKind kind);
-std::optional<TrackerKind> trackerKindFromName(const QString &name);
-
-/// Describes one value of a tracker's entries.
-struct TrackerField
-{
-    QString key; ///< never changes and is never reused; see Tracker::addField()
-    QString name = {};
-    QString unit = {};
-    /// The minimum number of fraction digits to display, from 0 to 3. If empty, trailing zeros are omitted.
-    std::optional<int> decimals = {};
-    bool isDuration = false; ///< the value is in hours, and is displayed and summed in whole minutes
-    /// The inclusive target range. It applies to each value of a measurement, and to the total of each
-    /// Tracker::targetPeriod otherwise.
-    std::optional<Decimal> minimum = {};
-    std::optional<Decimal> maximum = {};
-    bool isHidden = false; ///< the user has removed the field; entries keep their values
-
-    bool hasTarget() const { return minimum || maximum; }
-    /// Returns -1 if \p value is below the target range, 1 if it is above, and 0 otherwise.
-    int compareWithTarget(Decimal value) const;
-    /// Returns the key in EntryFields::values for the last reading of a replaced meter. The field's ordinary
-    /// value in that entry is the first reading of the new meter.
-    QString replacedMeterKey() const { return key + QLatin1StringView(":replaced"); }
-
-    bool operator==(const TrackerField &) const = default;
-};
+const Collection &targetCollection();
 
 /// The time at which the user wants to be reminded if the day has no entry yet.
 struct Reminder
@@ -71,60 +37,107 @@ struct Reminder
 /// are hidden instead of deleted.
 struct Tracker
 {
-    QString key =
-        {}; ///< the category of the entries; never changes, and is empty for entries without a category
+    /// The category of the entries. It never changes, and is empty for entries without a category.
+    QString key = {};
     QString name = {};
-    QString color = {}; ///< `#rrggbb`
-    TrackerKind kind = TrackerKind::Measurement;
-    /// Includes hidden fields. The first field is the primary field, which is required and never hidden.
+    QString color = {};                          ///< `#rrggbb`
+    TrackerKind kind = TrackerKind::Measurement; ///< the default for the fields; see aggregationOf()
+    /// Includes hidden fields. The first field is the primary field, which owns EntryFields::value.
     QList<TrackerField> fields = {};
     PeriodUnit targetPeriod = PeriodUnit::Day; ///< Day, Week or Month
-    std::optional<Decimal> defaultValue = {};  ///< the primary value of a one-click entry
+    std::optional<Quantity> defaultValue = {}; ///< the primary value of a one-click entry
     std::optional<Reminder> reminder = {};
     bool isArchived = false;
     bool isHidden = false; ///< merged or deleted; see isListed()
+    /// The key of the tracker into which this hidden tracker was merged. See TrackerMapping::recorded().
+    std::optional<QString> mergedInto = {};
+    QMap<QString, QString> mergedFields = {}; ///< the keys of the fields in `mergedInto`, by their keys here
+    QStringList distinctFrom = {};            ///< the keys of namesakes that the user does not want to merge
 
     std::optional<Record> record = {}; ///< the stored state with its sync status; the merge base for an edit
     std::optional<Instant> latestEntryAt = {}; ///< empty if the tracker has no entries
+    /// Distinguishes listed trackers with the same name in title(). It is never stored, and is 0 for the
+    /// first.
+    int namesakeNumber = 0;
 
     /// Returns the tracker that applies to \p trackerKey while it has no record.
     static Tracker forKey(const QString &trackerKey);
     /// Converts \p fields of trackerCollection(). Fails with InvalidArgument and names the problem if they
-    /// are invalid.
+    /// are invalid. Ignores the options of fields that it does not understand.
     static Result<Tracker> from(const Fields &fields);
+    /// Adds the target that \p stored, a record of targetCollection(), describes. Ignores invalid records.
+    void addTarget(const Fields &stored);
+    /// Returns the fields of `record` with the changes of this tracker, except for changes of targets.
     Fields toFields() const;
-    /// Returns the change for RecordStore::apply() that stores this tracker.
-    RecordChange toChange() const;
+    /// Returns the changes for RecordStore::apply() that store this tracker. The first is for its own record.
+    ///
+    /// A changed target applies from \p targetStart, or for all time if that is null.
+    QList<RecordChange> toChanges(QDate targetStart = {}) const;
+    /// Returns the changes that store each TrackerField::targetHistory. \p stored is this tracker with the
+    /// targets
+    /// that are stored now, or null if it has none beyond those of toFields().
+    QList<RecordChange> targetRecords(const Tracker *stored = nullptr) const;
+    /// Checks the rules that only a local edit must satisfy. A merge with another device's edit may break
+    /// them.
+    Result<void> checkEdit() const;
 
     /// Returns the UUIDv5 of the folded key, which is the same on all devices.
     RecordId id() const;
-    /// Returns `name`, or a translated placeholder for entries without a category.
+    /// Returns `name` with its `namesakeNumber`, or a translated placeholder for entries without a category.
     QString title() const;
     /// Returns false for a hidden tracker, unless it has entries. Archived trackers are listed.
     bool isListed() const { return !isHidden || latestEntryAt; }
-    QList<TrackerField> visibleFields() const; ///< the primary field first
-    /// Appends \p field with a new key that is derived from its name.
-    void addField(TrackerField field);
+    /// Returns true if the tracker has entries, or a record that is not hidden.
+    bool isInUse() const { return latestEntryAt || (record && !isHidden); }
+    QList<TrackerField> visibleFields() const;
+    /// Returns the field \p fieldKey, or null. The key can be a TrackerField::replacedMeterKey().
+    const TrackerField *field(const QString &fieldKey) const;
+    /// Appends \p field with a new key. If the tracker has a record or entries, the key has a random part,
+    /// because another device may add a field at the same time.
+    void addField(TrackerField field, Random &random = systemRandom());
 
-    /// Returns the value of the field \p fieldKey in \p entry. The key can be a
-    /// TrackerField::replacedMeterKey().
-    std::optional<Decimal> valueOf(const EntryFields &entry, const QString &fieldKey) const;
-    /// Sets or removes the value of the field \p fieldKey in \p entry. The primary value cannot be removed.
-    void setValue(EntryFields &entry, const QString &fieldKey, std::optional<Decimal> value) const;
+    /// Returns true if the values of an entry mean something else in \p other: they have another unit or
+    /// field.
+    bool contradicts(const Tracker &other) const;
 
-    /// Returns true if both trackers have the same kind, and each visible field has the unit of the visible
-    /// field at its position in \p target. A field without a unit matches any unit, and a tracker without a
-    /// record any kind.
-    bool canMergeInto(const Tracker &target) const;
-    /// Returns true if \p other has the same kind, and visible fields with the same keys and units.
-    bool hasSameStructure(const Tracker &other) const;
-    /// Moves \p entry from \p source to this tracker. Values are assigned to the visible fields by position.
-    /// No value is dropped.
-    void adopt(EntryFields &entry, const Tracker &source) const;
+    /// Returns how the values of \p field are combined. Unless the field specifies that, check marks are
+    /// summed, ratings are averaged, and other fields follow `kind`.
+    TrackerKind aggregationOf(const TrackerField &field) const;
+    /// Returns the view of this tracker that statistics need: its `kind` applies to all visible fields.
+    ///
+    /// The view starts with the field \p fieldKey, or with the first visible field if the key is not visible.
+    /// It hides the earlier fields and those with another aggregation. Never save a view.
+    Tracker focusedOn(const QString &fieldKey = {}) const;
+    /// Returns the key of the first visible field of each aggregation. Their views cover all visible fields.
+    QStringList leadingFieldKeys() const;
+
+    /// Returns the value of the field \p fieldKey in \p entry as it was typed; see field().
+    std::optional<Quantity> valueOf(const EntryFields &entry, const QString &fieldKey) const;
+    /// Sets or removes the value of the field \p fieldKey in \p entry. Fails like TrackerField::toStored().
+    ///
+    /// The entry gets the number in the stored unit, and also the typed number if its unit differs.
+    Result<void> setValue(EntryFields &entry, const QString &fieldKey,
+                          const std::optional<Quantity> &value) const;
+    /// Returns the values of \p entry that belong to no field, such as to a field that has not arrived yet.
+    EntryValues undefinedValues(const EntryFields &entry) const;
 
     bool operator==(const Tracker &) const = default;
 };
 
+/// Returns true if \p conflict is between two trackers that devices have created independently under one key,
+/// as version 1.0 does for equal names.
+bool canSeparate(const RecordConflict &conflict);
+
+/// Separates the random part of the key of a tracker or a field from its readable part.
+inline constexpr QChar randomKeySeparator = u'~';
+/// In a key of EntryFields::values, separates the key of a field from the unit of a typed number.
+inline constexpr QChar typedUnitSeparator = u'@';
+
+/// Returns \p readablePart, shortened as necessary, followed by 40 random bits.
+QString uniqueKey(const QString &readablePart, Random &random);
+/// Returns \p text followed by the short \p suffix. Shortens \p text so that the result is a valid key or
+/// name.
+QString fitTrackerName(const QString &text, const QString &suffix = {});
 /// Returns the colors that new trackers get, as `#rrggbb`.
 const QStringList &trackerColors();
 

@@ -1,5 +1,6 @@
 #include "models/tracker/trackerlist.h"
 
+#include "models/tracker/trackermapping.h"
 #include "sync/core/textsearch.h"
 
 #include <QHash>
@@ -11,50 +12,40 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Makes the names of the listed \p trackers unique, because offline devices can give two trackers the same
-/// name. A tracker that is named after its key keeps the name.
-void numberDuplicateNames(QMap<QString, Tracker> &trackers)
+/// Makes the titles of the listed \p trackers unique. The order of the keys is the same on all devices.
+void numberNamesakes(QMap<QString, Tracker> &trackers)
 {
-    QSet<QString> names;
-    QList<Tracker *> renamed;
-    for (const auto &[key, tracker] : trackers.asKeyValueRange()) {
-        if (!tracker.isListed())
-            continue;
-        if (!tracker.record || foldTrackerKey(tracker.name) == key)
-            names.insert(key);
-        else
-            renamed.append(&tracker);
-    }
-    // Each numbered name is tried only once. A longer number can shorten different names to the same text, so
-    // each count of digits is a separate series, identified by its first name.
-    QHash<QString, int> triedCounts;
-    for (Tracker *tracker : std::as_const(renamed)) {
-        const auto numbered = [name = tracker->name](int number) {
-            return fitTrackerName(name, u" (%1)"_s.arg(number));
-        };
-        bool isTaken = names.contains(foldTrackerKey(tracker->name));
-        for (int first = 2, end = 10; isTaken; first = end, end *= 10) {
-            for (int &tried = triedCounts[foldTrackerKey(numbered(first))]; isTaken && first + tried < end;
-                 ++tried) {
-                tracker->name = numbered(first + tried);
-                isTaken = names.contains(foldTrackerKey(tracker->name));
-            }
+    QSet<QString> titles;
+    QList<Tracker *> namesakes;
+    for (const bool isMerged : {false, true}) {
+        for (Tracker &tracker : trackers) {
+            if (!tracker.isListed() || tracker.mergedInto.has_value() != isMerged)
+                continue;
+            const QString name = foldTrackerKey(tracker.name);
+            if (titles.contains(name))
+                namesakes += &tracker;
+            titles += name;
         }
-        names.insert(foldTrackerKey(tracker->name));
+    }
+    QHash<QString, int> lastNumbers;
+    for (Tracker *tracker : std::as_const(namesakes)) {
+        int &number = lastNumbers[foldTrackerKey(tracker->name)];
+        do
+            tracker->namesakeNumber = number = std::max(number, 1) + 1;
+        while (titles.contains(foldTrackerKey(tracker->title())) && !tracker->name.isEmpty());
     }
 }
 
 } // namespace
 
-QString fitTrackerName(const QString &text, const QString &suffix)
-{
-    const auto maxLength = static_cast<size_t>(maximumTrackerNameCodePoints - suffix.size());
-    return QString::fromStdU32String(text.toStdU32String().substr(0, maxLength)) + suffix;
-}
-
 TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Instant> &trackerKeys)
 {
+    QList<Fields> targets;
     for (const Record &record : records) {
+        if (!record.deleted && record.collection.name == targetCollection().name) {
+            targets += record.fields;
+            continue;
+        }
         // A record whose id does not match its key was not written by Daybook, and would shadow the real
         // record.
         auto tracker = Tracker::from(record.fields);
@@ -69,16 +60,19 @@ TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Insta
             tracker = Tracker::forKey(trackerKey);
         tracker.latestEntryAt = std::max(tracker.latestEntryAt.value_or(latestEntryAt), latestEntryAt);
     }
-    numberDuplicateNames(m_trackers);
-    QMultiMap<QString, Tracker> byName;
+    for (const Fields &target : std::as_const(targets)) {
+        if (const auto tracker = m_trackers.find(target.get<QString>(u"tracker"_s));
+            tracker != m_trackers.end())
+            tracker->addTarget(target);
+    }
+    numberNamesakes(m_trackers);
+    QMultiMap<std::pair<QString, int>, Tracker> byName;
     for (const Tracker &tracker : std::as_const(m_trackers)) {
         if (tracker.isListed())
-            byName.insert(foldText(tracker.name), tracker);
+            byName.insert({foldText(tracker.name), tracker.namesakeNumber}, tracker);
     }
     m_listed = byName.values();
 }
-
-QList<Tracker> TrackerList::listed() const { return m_listed; }
 
 Tracker TrackerList::forKey(const QString &trackerKey) const
 {
@@ -86,7 +80,7 @@ Tracker TrackerList::forKey(const QString &trackerKey) const
     return tracker == m_trackers.cend() ? Tracker::forKey(trackerKey) : *tracker;
 }
 
-std::optional<Tracker> TrackerList::findByName(const QString &name) const
+QList<Tracker> TrackerList::named(const QString &name) const
 {
     const QString folded = foldTrackerKey(name);
     // The sort key ignores more differences than foldTrackerKey(), so a range of trackers can have the same
@@ -95,36 +89,75 @@ std::optional<Tracker> TrackerList::findByName(const QString &name) const
     const auto first =
         std::partition_point(m_listed.begin(), m_listed.end(),
                              [&sortKey](const Tracker &listed) { return foldText(listed.name) < sortKey; });
+    QList<Tracker> found;
     for (auto tracker = first; tracker != m_listed.end() && foldText(tracker->name) == sortKey; ++tracker) {
         if (foldTrackerKey(tracker->name) == folded)
-            return *tracker;
+            found += *tracker;
     }
-    return std::nullopt;
+    return found;
 }
 
-Tracker TrackerList::resolve(const QString &name) const
+std::optional<Tracker> TrackerList::findByTitle(const QString &title) const
 {
-    const auto named = findByName(name);
-    return named ? *named : forKey(name);
+    for (const QString &name : {title, title.left(title.lastIndexOf(" ("_L1))}) {
+        for (const Tracker &tracker : named(name)) {
+            if (name.isEmpty() || foldTrackerKey(tracker.title()) == foldTrackerKey(title))
+                return tracker;
+        }
+    }
+    return {};
 }
 
-Tracker TrackerList::prepareNew(Tracker definition) const
+QList<Tracker> TrackerList::candidatesFor(const QString &name) const
 {
-    for (int counter = 1;; ++counter) {
-        const QString suffix = counter == 1 ? QString() : u' ' + QString::number(counter);
-        const Tracker holder = forKey(fitTrackerName(definition.name, suffix));
-        // A category without a record gets the definition if the user has entered its name.
-        const bool isAvailable = holder.record ? !holder.isListed() && holder.hasSameStructure(definition)
-                                               : counter == 1 || !holder.latestEntryAt;
-        if (!isAvailable)
-            continue;
-        definition.key = holder.key;
-        definition.record = holder.record;
-        definition.latestEntryAt = holder.latestEntryAt;
-        if (definition.color.isEmpty())
-            definition.color = holder.color;
-        return definition;
+    const QString folded = foldTrackerKey(name);
+    QList<Tracker> found = named(name);
+    found.removeIf([](const Tracker &tracker) { return tracker.mergedInto.has_value(); });
+    if (!found.isEmpty())
+        return found;
+    const auto id = RecordId::fromString(name);
+    for (const Tracker &tracker : m_trackers) {
+        if ((tracker.mergedInto && foldTrackerKey(tracker.name) == folded) || (id && tracker.id() == id))
+            found += tracker;
     }
+    if (found.isEmpty() && (m_trackers.contains(folded) || name.isEmpty()))
+        found += forKey(name);
+    return found;
+}
+
+EntryFields TrackerList::followMerges(EntryFields entry) const
+{
+    const EntryFields original = entry;
+    QList<RecordId> visited;
+    for (Tracker source = forKey(entry.trackerKey); source.mergedInto; source = forKey(entry.trackerKey)) {
+        if (visited.contains(source.id()))
+            return original;
+        visited += source.id();
+        const auto moved = TrackerMapping::recorded(source, forKey(*source.mergedInto)).apply(entry);
+        if (!moved)
+            break;
+        entry = *moved;
+    }
+    return entry;
+}
+
+Tracker newTracker(Tracker definition, Random &random)
+{
+    Tracker tracker{.key = uniqueKey(definition.name, random),
+                    .name = definition.name,
+                    .color = definition.color.isEmpty() ? Tracker::forKey(definition.name).color
+                                                        : definition.color,
+                    .kind = definition.kind,
+                    .fields = std::move(definition.fields),
+                    .targetPeriod = definition.targetPeriod,
+                    .defaultValue = definition.defaultValue,
+                    .reminder = definition.reminder,
+                    .isArchived = definition.isArchived};
+    for (TrackerField &field : tracker.fields) {
+        field.targetHistory.clear();
+        field.disputedUnit.clear();
+    }
+    return tracker;
 }
 
 } // namespace daybook

@@ -4,34 +4,31 @@
 
 namespace daybook {
 
-/// Returns \p text followed by the short \p suffix. Shortens \p text so that the result is a valid key or
-/// name.
-QString fitTrackerName(const QString &text, const QString &suffix = {});
-
 /// A snapshot of the trackers of one account. Implicitly shared.
 class TrackerList
 {
 public:
     TrackerList() = default;
-    /// Combines \p records of trackerCollection() with \p trackerKeys, which maps each category in use to the
-    /// time of its newest entry.
+    /// Combines \p records of trackerCollection() and targetCollection() with \p trackerKeys, which maps each
+    /// category in use to the time of its newest entry.
     TrackerList(const QList<Record> &records, const QMap<QString, Instant> &trackerKeys);
 
     /// Returns the trackers for which Tracker::isListed() is true, including archived ones, sorted by name.
-    QList<Tracker> listed() const;
+    QList<Tracker> listed() const { return m_listed; }
     /// Returns the tracker of entries with \p trackerKey. It is Tracker::forKey() if the list has none.
     Tracker forKey(const QString &trackerKey) const;
-    /// Returns the listed tracker whose name is \p name, ignoring case.
-    std::optional<Tracker> findByName(const QString &name) const;
-    /// Returns the tracker that the user means by typing \p name: the listed tracker with that name, or else
-    /// the tracker with that key, which need not exist yet.
-    Tracker resolve(const QString &name) const;
-    /// Returns \p definition with the key under which it can be saved as a new tracker.
+    /// Returns the listed trackers whose name is \p name, ignoring case.
+    QList<Tracker> named(const QString &name) const;
+    /// Returns the listed tracker whose Tracker::title() is \p title, ignoring case.
+    std::optional<Tracker> findByTitle(const QString &title) const;
+    /// Returns the trackers that a script can mean by \p name. More than one means that it is ambiguous.
     ///
-    /// The key is the name, followed by a counter if a renamed tracker has that key. A hidden tracker without
-    /// entries gives up its key only to a definition with the same kind and units, because other devices may
-    /// still have entries for it.
-    Tracker prepareNew(Tracker definition) const;
+    /// These are the listed trackers with that name, or else the merged trackers with that name, or else the
+    /// tracker with that key or id.
+    QList<Tracker> candidatesFor(const QString &name) const;
+    /// Moves \p entry along the recorded merges of its tracker. It stays where it is if they form a cycle,
+    /// and stops at a merge that has no place for one of its values.
+    EntryFields followMerges(EntryFields entry) const;
 
     bool operator==(const TrackerList &other) const { return m_trackers == other.m_trackers; }
 
@@ -39,5 +36,8 @@ private:
     QMap<QString, Tracker> m_trackers; ///< by folded key
     QList<Tracker> m_listed;
 };
+
+/// Returns \p definition as a new tracker with a unique key, and with a color if it has none.
+Tracker newTracker(Tracker definition, Random &random = systemRandom());
 
 } // namespace daybook

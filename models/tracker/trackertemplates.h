@@ -12,7 +12,7 @@ struct TrackerTemplate
     /// `gas`, `water`, `sleep`, `habit` or `custom`.
     QString id;
     QString description; ///< one translated line
-    Tracker tracker;     ///< has translated names and no key; see TrackerList::prepareNew()
+    Tracker tracker;     ///< has translated names and no key; see newTracker()
 };
 
 /// Returns the templates in the order of their ids above. The currency and the unit of weight follow \p

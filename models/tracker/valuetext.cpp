@@ -8,54 +8,189 @@ namespace daybook {
 
 namespace {
 
-QString formatDuration(Decimal hours, const QLocale &locale)
+constexpr QStringView checkMark = u"✓";
+constexpr int poundsPerStone = 14;
+
+Error valueError(const QString &detail) { return {ErrorKind::InvalidValue, detail}; }
+
+QString localizedDigits(QStringView digits, const QLocale &locale)
 {
-    const qint64 minutes = (std::abs(hours.thousandths()) * 60 + 500) / 1000;
-    QLocale digits = locale;
-    digits.setNumberOptions(QLocale::OmitGroupSeparator);
-    return (hours.thousandths() < 0 && minutes > 0 ? locale.negativeSign() : QString()) +
-           digits.toString(minutes / 60) + u':' + digits.toString(minutes % 60 / 10) +
-           digits.toString(minutes % 10);
+    QString text;
+    for (const QChar digit : digits)
+        text += locale.toString(digit.digitValue());
+    return text;
 }
 
-Result<Decimal> parseDuration(const QString &text, const QLocale &locale)
+QString groupedDigits(const QString &digits, const QLocale &locale)
 {
-    const QStringList parts = text.split(u':');
-    const auto hours = Decimal::fromUserText(parts.first(), locale);
-    const auto minutes = Decimal::fromUserText(parts.last(), locale);
-    if (parts.size() != 2 || !hours || hours->thousandths() % 1000 != 0 || !minutes ||
-        parts.last().size() != 2 ||
-        !std::ranges::all_of(parts.last(), [](QChar digit) { return digit.isDigit(); }) ||
-        minutes->thousandths() >= 60'000)
-        return Error{ErrorKind::InvalidValue, u"a duration must be hours and minutes, such as 7:30"_s};
+    bool fits = false;
+    const qulonglong number = digits.toULongLong(&fits);
+    return fits ? locale.toString(number) : localizedDigits(digits, locale);
+}
+
+/// Localizes the JSON number \p plain, which has no sign.
+QString localizedNumber(const QString &plain, const QLocale &locale)
+{
+    const QStringList parts = plain.split(u'.');
+    const QString whole = groupedDigits(parts.first(), locale);
+    return parts.size() == 1 ? whole : whole + locale.decimalPoint() + localizedDigits(parts.last(), locale);
+}
+
+/// Subtracts the whole multiples of \p size from \p number, which is not negative, and returns their count.
+Rational takeMultiples(Rational &number, int size)
+{
+    Rational count = (number / Rational(size)).rounded();
+    if (count * Rational(size) > number)
+        count = count - Rational(1);
+    number = number - count * Rational(size);
+    return count;
+}
+
+QString formatDuration(const Rational &magnitude, const QLocale &locale)
+{
+    Rational seconds = (magnitude * Rational(3600)).rounded();
+    const auto twoDigits = [&locale](const Rational &number) {
+        return u':' + localizedDigits(number.toString(0).rightJustified(2, u'0'), locale);
+    };
+    QString text = localizedNumber(takeMultiples(seconds, 3600).toString(0), locale);
+    text += twoDigits(takeMultiples(seconds, 60));
+    return seconds.sign() == 0 ? text : text + twoDigits(seconds);
+}
+
+QString formatStones(const Rational &magnitude, int maxDecimals, const QLocale &locale)
+{
+    const Rational exact = magnitude * Rational(poundsPerStone);
+    const Rational factor(maxDecimals == 3 ? 100 : 10);
+    Rational pounds = (exact * factor).rounded() / factor;
+    const Rational stones = takeMultiples(pounds, poundsPerStone);
+    return localizedNumber(stones.toString(0), locale) + " st "_L1 +
+           localizedNumber(pounds.toString(), locale);
+}
+
+Result<Quantity> parseDuration(const TrackerField &field, const QString &text, const QLocale &locale)
+{
+    const Error invalid = valueError(u"a duration must be hours and minutes, such as 7:30"_s);
+    QStringList parts = text.split(u':');
+    const QString hoursText = parts.takeFirst();
+    const auto hours = Decimal::fromUserText(hoursText, locale);
     // The sign of "-0:30" is lost in the hours, so append a digit to find it.
-    const auto signedHours = Decimal::fromUserText(parts.first() + u'1', locale);
+    const auto signedHours = Decimal::fromUserText(hoursText + u'1', locale);
     const int sign = signedHours && signedHours->thousandths() < 0 ? -1 : 1;
-    return Decimal::fromThousandths(hours->thousandths() + sign * ((minutes->thousandths() + 30) / 60));
+    if (parts.size() > 2 || !hours || hours->thousandths() % 1000 != 0)
+        return invalid;
+    Rational value(*hours);
+    for (qint64 divisor = 1; const QString &part : std::as_const(parts)) {
+        const auto number = Decimal::fromUserText(part, locale);
+        if (part.size() != 2 || !std::ranges::all_of(part, [](QChar digit) { return digit.isDigit(); }) ||
+            !number || number->thousandths() >= 60'000)
+            return invalid;
+        value = value + Rational(*number) * Rational(sign, divisor *= 60);
+    }
+    // Three fraction digits identify each minute of an hour, but not each second.
+    const bool isPlain =
+        field.displayed({}).unit.isEmpty() && (value * Rational(60)).rounded() == value * Rational(60);
+    const Rational number =
+        isPlain ? value : conversionBetween(field.displayUnit(), u"s"_s).value_or(UnitConversion())(value);
+    TRY_ASSIGN(const Decimal rounded, Decimal::fromJsonNumber(number.toString().toStdString()));
+    return Quantity(rounded, isPlain ? QString() : u"s"_s);
+}
+
+Result<Quantity> parseSymbol(const TrackerField &field, const QString &text, const QLocale &locale)
+{
+    const bool isRating = field.type == FieldType::Rating;
+    for (int point = isRating ? 1 : 0; point <= (isRating ? field.ratingWords.size() : 1); ++point) {
+        const Decimal number = *Decimal::fromThousandths(qint64(point) * 1000);
+        const QStringList spellings{number.toString(), number.toUserText(locale),
+                                    formatValue(field, number, locale),
+                                    isRating     ? field.ratingWords.at(point - 1)
+                                    : point == 1 ? u"x"_s
+                                                 : QString()};
+        if (!text.isEmpty() && spellings.contains(text, Qt::CaseInsensitive))
+            return Quantity(number);
+    }
+    return valueError(isRating
+                          ? u"a rating must be a whole number from 1 to %1"_s.arg(field.ratingWords.size())
+                          : u"a check mark must be x, 1 or 0"_s);
+}
+
+/// Returns no value unless \p text is a number followed by a unit that \p field accepts.
+std::optional<Quantity> parseWithUnit(const TrackerField &field, const QString &text, const QLocale &locale)
+{
+    static const QRegularExpression stones(uR"(\A(\d{1,9}) ?st ?(\d[\d.,]*)(?: ?lbs?)?\z)"_s);
+    static const QRegularExpression numberAndUnit(uR"(\A([^\p{L}°℃℉]*\d) ?([\p{L}°℃℉].*)\z)"_s);
+    const QRegularExpressionMatch compound = stones.match(text);
+    const QRegularExpressionMatch match = compound.hasMatch() ? compound : numberAndUnit.match(text);
+    const QString unit = compound.hasMatch() ? u"lb"_s : unitSymbol(match.captured(2));
+    auto number = Decimal::fromUserText(match.captured(compound.hasMatch() ? 2 : 1), locale);
+    if (number && compound.hasMatch())
+        number = number->thousandths() < poundsPerStone * 1000
+                     ? Decimal::fromThousandths(number->thousandths() +
+                                                match.captured(1).toLongLong() * poundsPerStone * 1000)
+                     : Error();
+    if (!number || !dimensionOf(field.storageUnit()) || !field.accepts(unit))
+        return {};
+    return Quantity(*number, unit == unitSymbol(field.storageUnit()) ? QString() : unit);
 }
 
 } // namespace
 
-QString formatValue(const TrackerField &field, Decimal value, const QLocale &locale)
+QString formatNumber(const TrackerField &field, const Rational &value, int maxDecimals, const QLocale &locale)
 {
-    if (field.isDuration)
-        return formatDuration(value, locale);
-    QString text = value.toUserText(locale);
-    int digitCount = 3;
-    for (qint64 rest = value.thousandths(); digitCount > 0 && rest % 10 == 0; rest /= 10)
-        --digitCount;
-    if (digitCount == 0 && field.decimals > 0)
-        text += locale.decimalPoint();
-    return text + locale.zeroDigit().repeated(field.decimals.value_or(0) - digitCount);
+    const auto format = [&](const Rational &magnitude) {
+        if (field.isDuration())
+            return formatDuration(magnitude, locale);
+        return field.unit == stonesAndPounds
+                   ? formatStones(magnitude, maxDecimals, locale)
+                   : localizedNumber(magnitude.toString(maxDecimals, field.decimals.value_or(0)), locale);
+    };
+    const QString text = format(value.abs());
+    return value.sign() < 0 && text != format({}) ? locale.negativeSign() + text : text;
+}
+
+int shownDecimals(const TrackerField &field, const Rational &value)
+{
+    // A value from statistics has six fraction digits.
+    const Rational typed = value * Rational(field.unit == stonesAndPounds ? poundsPerStone : 1);
+    if (typed.toString(field.unit == stonesAndPounds ? 4 : 6) == typed.toString(3))
+        return 3;
+    const Rational threshold(field.decimals ? 100 : 1000);
+    int decimals = 0;
+    for (Rational scaled = value.abs(); decimals < 3 && scaled < threshold; ++decimals)
+        scaled = scaled * Rational(10);
+    return std::max(decimals, field.decimals.value_or(2));
+}
+
+QString formatValue(const TrackerField &field, const Rational &value, const QLocale &locale)
+{
+    if (field.type == FieldType::CheckMark && (value.sign() == 0 || value == Rational(1)))
+        return value.sign() == 0 ? u"✗"_s : checkMark.toString();
+    QLocale ungrouped = locale;
+    ungrouped.setNumberOptions(QLocale::OmitGroupSeparator);
+    const QString number = formatNumber(field, value, shownDecimals(field, value), ungrouped);
+    const QString word =
+        field.ratingWords.isEmpty() ? QString() : field.ratingWords.value(value.toString().toInt() - 1);
+    return word.isEmpty() ? number : number + u' ' + word;
+}
+
+QString formatValue(const TrackerField &field, const Quantity &value, const QLocale &locale)
+{
+    return formatValue(field, field.toDisplay(value), locale);
+}
+
+QString formatQuantity(const TrackerField &field, const Quantity &value, const QLocale &locale)
+{
+    return withUnit(formatValue(field, value, locale), field.unit, locale);
 }
 
 QString withUnit(const QString &number, const QString &unit, const QLocale &locale)
 {
     if (unit.isEmpty())
         return number;
-    const bool isCurrency =
+    if (unit == stonesAndPounds)
+        return number + " lb"_L1;
+    const bool isSymbol =
         std::ranges::any_of(unit, [](QChar c) { return c.category() == QChar::Symbol_Currency; });
-    if (!isCurrency || !locale.toCurrencyString(1, unit).startsWith(unit))
+    if (!isSymbol || !locale.toCurrencyString(1, unit).startsWith(unit))
         return number + u' ' + unit;
     const qsizetype signLength = !number.isEmpty() && u"+-−"_s.contains(number.front()) ? 1 : 0;
     return QString(number).insert(signLength, unit);
@@ -91,17 +226,29 @@ bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale)
     return locale.decimalPoint() != u'.' && text.contains(pattern);
 }
 
-Result<Decimal> parseValue(const TrackerField &field, const QString &text, const QLocale &locale)
+Result<Quantity> parseValue(const TrackerField &field, const QString &text, const QLocale &locale)
 {
-    if (field.isDuration && mayBeHoursAndMinutes(text, locale))
-        return Error{ErrorKind::InvalidValue, u"write a duration with a colon or a decimal separator"_s};
-    return field.isDuration && text.contains(u':') ? parseDuration(text.trimmed(), locale)
-                                                   : Decimal::fromUserText(text, locale);
+    const QString trimmed = text.trimmed();
+    if (field.type == FieldType::CheckMark || field.type == FieldType::Rating)
+        return parseSymbol(field, trimmed, locale);
+    if (field.isDuration() && mayBeHoursAndMinutes(text, locale))
+        return valueError(u"write a duration with a colon or a decimal separator"_s);
+    const auto number = Decimal::fromUserText(text, locale);
+    const std::optional<Quantity> withOwnUnit = number ? std::nullopt : parseWithUnit(field, trimmed, locale);
+    Result<Quantity> value = number ? Result<Quantity>(field.displayed(*number)) : number.error();
+    if (withOwnUnit)
+        value = *withOwnUnit;
+    else if (field.isDuration() && text.contains(u':'))
+        value = parseDuration(field, trimmed, locale);
+    if (value)
+        TRY(field.toStored(*value));
+    return value;
 }
 
 QStringList splitValues(const QString &text)
 {
-    static const QRegularExpression separator(uR"(\s*[/;]\s*|\s+)"_s);
+    static const QRegularExpression separator(
+        uR"(\s*;\s*|\s*(?:(?<!\p{L})/|/(?![dD]?[lL]\b))\s*|(?<!st)\s+(?![\s\p{L}°℃℉]))"_s);
     return text.trimmed().split(separator);
 }
 
@@ -128,19 +275,20 @@ Result<void> parseValues(const Tracker &tracker, const QString &text, EntryField
     if (meanings.size() > 1)
         return Error{ErrorKind::InvalidValue, u"write either %1"_s.arg(meanings.join(" or "_L1))};
     // With one field, a space can be a group separator in any locale.
-    const QStringList texts =
-        fields.size() == 1 && !text.contains(u'/') ? QStringList{text} : splitValues(meanings.first());
+    const QStringList texts = fields.size() == 1 && (!text.contains(u'/') || splitValues(text).size() == 1)
+                                  ? QStringList{text}
+                                  : splitValues(meanings.first());
     if (texts.size() > fields.size())
         return Error{
             ErrorKind::InvalidValue,
             u"%1 values were given, but the tracker has only %2"_s.arg(texts.size()).arg(fields.size())};
     EntryFields parsed = entry;
     for (qsizetype i = 0; i < fields.size(); ++i) {
-        std::optional<Decimal> value;
-        if (i == 0 || !texts.value(i).isEmpty()) {
+        std::optional<Quantity> value;
+        if (!texts.value(i).isEmpty() || (i == 0 && texts.join(QString()).isEmpty())) {
             TRY_ASSIGN(value, parseValue(fields.at(i), texts.at(i), locale));
         }
-        tracker.setValue(parsed, fields.at(i).key, value);
+        TRY(tracker.setValue(parsed, fields.at(i).key, value));
     }
     entry = parsed;
     return {};

@@ -4,9 +4,20 @@
 
 namespace daybook {
 
-/// Formats \p value without its unit, such as `12.50` or `7:20`. Never drops digits of a number, and uses no
-/// group separators, so parseValue() accepts the result.
-QString formatValue(const TrackerField &field, Decimal value, const QLocale &locale = {});
+/// Formats \p value, which is in the display unit of \p field, without that unit and with up to \p
+/// maxDecimals fraction digits, such as `1,204.50`, `7:20` or `12 st 8`. Groups digits if \p locale does.
+QString formatNumber(const TrackerField &field, const Rational &value, int maxDecimals,
+                     const QLocale &locale);
+/// Returns the fraction digits to display for one \p value: all digits of a number that may have been typed,
+/// and at least three significant digits of a converted number.
+int shownDecimals(const TrackerField &field, const Rational &value);
+
+/// Formats \p value in the display unit but without it, such as `12.50`, `7:20` or `✓`. Uses no group
+/// separators, so parseValue() accepts the result.
+QString formatValue(const TrackerField &field, const Quantity &value, const QLocale &locale = {});
+QString formatValue(const TrackerField &field, const Rational &value, const QLocale &locale = {});
+/// Formats \p value like formatValue(), followed by the display unit.
+QString formatQuantity(const TrackerField &field, const Quantity &value, const QLocale &locale = {});
 
 /// Adds \p unit to the formatted \p number, such as `71.8 kg`. A currency symbol is placed as \p locale
 /// requires.
@@ -22,12 +33,14 @@ QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLo
 /// Returns true for a text such as `7.30`, which can mean 7:30 or 7.3 hours if \p locale has a decimal comma.
 bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale);
 
-/// Parses user input. A duration is `1:30` or a number of hours. Fails with InvalidValue, also if a duration
-/// is ambiguous.
-Result<Decimal> parseValue(const TrackerField &field, const QString &text, const QLocale &locale = {});
+/// Parses user input. A number is in the display unit, unless a compatible unit follows it, as in `176.4 lb`
+/// and `12 st 8`. A duration can be `1:30` or `0:32:15`. A rating can be one of its words.
+///
+/// Fails with InvalidValue, also if a duration is ambiguous.
+Result<Quantity> parseValue(const TrackerField &field, const QString &text, const QLocale &locale = {});
 
 /// Splits \p text, such as `120/80 64`, into the texts of consecutive fields. The separators are slashes,
-/// semicolons and spaces. Two adjacent slashes skip a field.
+/// semicolons and spaces. Two adjacent slashes skip a field. A unit stays with its number.
 QStringList splitValues(const QString &text);
 
 /// Returns true if \p text contains a space and \p locale groups digits with spaces.
@@ -40,7 +53,7 @@ bool mayGroupDigits(const QString &text, const QLocale &locale);
 QStringList possibleMeanings(const QString &text, qsizetype fieldCount, const QLocale &locale);
 
 /// Replaces the visible values of \p entry with those in \p text. Fails with InvalidValue if a value is
-/// invalid or ambiguous, if the primary value is missing, or if there are more values than fields.
+/// invalid or ambiguous, if there is no value, or if there are more values than fields.
 Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
                          const QLocale &locale = {});
 

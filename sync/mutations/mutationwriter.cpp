@@ -234,7 +234,7 @@ Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transa
     if (stored && !stored->deleted)
         return edit(transaction, {change.id, *change.before, serverVersion(*stored), *change.after});
     const Collection *collection = m_context.schema.find(change.collection);
-    if (!collection || !collection->mergeCreates)
+    if (!collection || !collection->implicitState)
         return Error{ErrorKind::NotFound,
                      errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
 
@@ -242,7 +242,7 @@ Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transa
     TRY_ASSIGN(const Fields fields, prepareFields(*collection, *change.after));
     TRY_ASSIGN(const bool isRestored, restore(transaction, *collection, {change.id, fields}, stored, false));
     if (!isRestored)
-        TRY(add(transaction, *collection, change.id, fields, RecordOrigin::Copied));
+        TRY(add(transaction, *collection, change.id, fields, RecordOrigin::Derived));
     return UndoableChange({change.id, change.before, fields, collection->name});
 }
 
@@ -291,6 +291,11 @@ Result<void> MutationWriter::write(Transaction &transaction, const Record &befor
     // The user cannot see undescribed fields, so overriding the server's side must not change them.
     if (mutation.fields && existsOnServer(before.server) && mutation.resolvesConflict)
         mutation.fields = before.collection.withUnknownFields(*mutation.fields, before.server->fields);
+
+    if (mutation.fields)
+        mutation.fields = withKeptKeys(before.collection, *mutation.fields, before.fields);
+    if (mutation.fields && existsOnServer(before.server) && mutation.resolvesConflict)
+        mutation.fields = withKeptKeys(before.collection, *mutation.fields, before.server->fields);
 
     TRY(saveRevisions(transaction, before, mutation));
     const bool localOnly = m_context.account.isLocalOnly();

@@ -216,7 +216,8 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
         return corruptRowError(u"an operation refers to a missing record"_s);
     const std::optional<ServerState> &remote = record->server;
     TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(operation.recordId));
-    const bool adoptsRemote = operation.yieldsToServer && remote && unfinished.size() == 1;
+    const bool adoptsRemote =
+        operation.yieldsToServer && remote && unfinished.size() == 1 && !record->collection.implicitState;
     if (adoptsRemote || isSatisfiedBy(operation, remote)) {
         const qint64 version = remote ? remote->version : 0;
         TRY(markDone(transaction, operation, version));
@@ -328,9 +329,11 @@ Result<void> Reconciler::merge(Transaction &transaction, const Operation &confli
     if (record.deleted || !existsOnServer(record.server))
         return {};
     const Fields &remote = record.server->fields;
-    if (conflicting.type == OperationType::Create && record.collection.mergeCreates) {
-        const auto merged = record.collection.mergeCreates(record.fields, remote);
-        return merged ? applyMerge(transaction, record, *merged) : Result<void>();
+    // Any other create may upload a state that has descended from the server's state, or the reverse.
+    if (conflicting.yieldsToServer && record.collection.implicitState) {
+        const MergeResult merged = mergeFields(
+            record.collection, record.collection.implicitState(record.fields), record.fields, remote);
+        return merged.isConflictFree() ? applyMerge(transaction, record, merged.fields) : Result<void>();
     }
     if (conflicting.type != OperationType::Update || !conflicting.base)
         return {};

@@ -6,6 +6,8 @@
 #include <QCryptographicHash>
 #include <QtEndian>
 
+#include <limits>
+
 namespace daybook {
 
 namespace {
@@ -25,7 +27,9 @@ void appendWithLength(QByteArray &bytes, const QByteArray &part)
 
 void appendTopLevelField(QByteArray &bytes, const Field &spec, const Fields &fields)
 {
-    if (spec.type == Field::Decimal)
+    if (omitsDecimal(spec, fields)) // No Decimal has this value.
+        appendBigEndian(bytes, std::numeric_limits<qint64>::min());
+    else if (spec.type == Field::Decimal)
         appendBigEndian(bytes, fields.get<Decimal>(spec.name).thousandths());
     else if (spec.type == Field::DateTime)
         appendBigEndian(bytes, toEpochMilliseconds(fields.get<OffsetDateTime>(spec.name).instant));

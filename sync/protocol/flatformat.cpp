@@ -41,6 +41,11 @@ bool hasNestedFields(const Collection &collection, const Fields &values)
                        [&names](const auto &value) { return !names.contains(value.first); });
 }
 
+bool omitsDecimal(const Field &spec, const Fields &values)
+{
+    return spec.type == Field::Decimal && !spec.isRequired && !values.contains(spec.name);
+}
+
 Fields afterFlatRequest(const Collection &collection, const Fields &values, Fields stored)
 {
     for (const QString &name : flatFieldNames(collection))

@@ -24,6 +24,9 @@ Fields flatFields(const Collection &collection, const Fields &values);
 /// Returns the part of \p values that is sent in the JSON member `fields`.
 Fields nestedFields(const Collection &collection, Fields values);
 bool hasNestedFields(const Collection &collection, const Fields &values);
+/// Returns true if \p values lacks the top-level field \p spec, and only sparseSchemaVersion can express
+/// that.
+bool omitsDecimal(const Field &spec, const Fields &values);
 /// Returns the state after a request of flatSchemaVersion has sent \p values for the record \p stored. Such a
 /// request leaves the nested fields unchanged.
 Fields afterFlatRequest(const Collection &collection, const Fields &values, Fields stored);

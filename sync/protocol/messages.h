@@ -16,6 +16,8 @@ namespace daybook {
 constexpr int flatSchemaVersion = 1;
 /// The `schemaVersion` of a request body with the member `fields`.
 constexpr int nestedSchemaVersion = 2;
+/// Extends nestedSchemaVersion for a FlatEndpoint: the body can omit a top-level decimal that is optional.
+constexpr int sparseSchemaVersion = 3;
 /// Length limits in Unicode code points.
 constexpr int maximumUsernameCodePoints = 64;
 constexpr int maximumDisplayNameCodePoints = 64;

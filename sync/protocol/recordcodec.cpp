@@ -21,7 +21,7 @@ FieldValue readTopLevelField(ObjectReader &members, const Field &spec)
     }
 }
 
-/// Top-level members are always present. An absent field is written as empty text, zero or the Unix epoch.
+/// An absent field is written as empty text, zero or the Unix epoch.
 FieldValue topLevelValue(const Fields &fields, const Field &spec)
 {
     switch (spec.type) {
@@ -33,24 +33,29 @@ FieldValue topLevelValue(const Fields &fields, const Field &spec)
 
 } // namespace
 
-Fields readFields(ObjectReader &members, const Collection &collection, bool allowsNestedFields)
+Fields readFields(ObjectReader &members, const Collection &collection, int schemaVersion)
 {
     Fields fields;
-    const bool isOmitted = collection.flatEndpoint && (!allowsNestedFields || !members.any(member::fields));
+    const bool isOmitted =
+        collection.flatEndpoint && (schemaVersion < nestedSchemaVersion || !members.any(member::fields));
     if (const JsonValue *object = isOmitted ? nullptr : members.object(member::fields))
         fields = *fieldsFromJson(collection, *object);
     for (const QString &name : flatFieldNames(collection)) {
         if (fields.contains(name))
             members.reject(member::fields, u"must not contain the top-level member %1"_s.arg(name));
-        fields.set(name, readTopLevelField(members, *collection.field(name)));
+        const Field &spec = *collection.field(name);
+        if (schemaVersion < sparseSchemaVersion || !omitsDecimal(spec, {}) || members.any(name))
+            fields.set(name, readTopLevelField(members, spec));
     }
     return fields;
 }
 
 void writeFields(JsonWriter &writer, const Collection &collection, const Fields &fields)
 {
-    for (const QString &name : flatFieldNames(collection))
-        writer.rawJson(name, encodeFieldValue(topLevelValue(fields, *collection.field(name))));
+    for (const QString &name : flatFieldNames(collection)) {
+        if (const Field &spec = *collection.field(name); !omitsDecimal(spec, fields))
+            writer.rawJson(name, encodeFieldValue(topLevelValue(fields, spec)));
+    }
     if (!collection.flatEndpoint || hasNestedFields(collection, fields))
         writer.rawJson(member::fields, encodeFields(nestedFields(collection, fields)));
 }

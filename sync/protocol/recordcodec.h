@@ -7,9 +7,10 @@ namespace daybook {
 class JsonWriter;
 class ObjectReader;
 
-/// Reads the fields of a record, which have the same form in requests, responses and problems. Reads the
-/// member `fields` only if \p allowsNestedFields is true.
-Fields readFields(ObjectReader &members, const Collection &collection, bool allowsNestedFields = true);
+/// Reads the fields of a record, which have the same form in requests, responses and problems. Only requests
+/// have a \p schemaVersion.
+Fields readFields(ObjectReader &members, const Collection &collection,
+                  int schemaVersion = sparseSchemaVersion);
 /// Writes the top-level fields, and the member `fields` unless a FlatEndpoint has no nested fields.
 void writeFields(JsonWriter &writer, const Collection &collection, const Fields &fields);
 

@@ -41,9 +41,15 @@ RecordRequest makeRecordRequest(const Collection &collection, OperationType type
                                 const Fields &fields, const Fields &base)
 {
     RecordRequest request{type, id, type == OperationType::Delete ? Fields() : fields};
+    const bool isSparse = type != OperationType::Delete &&
+                          std::ranges::any_of(flatFieldNames(collection), [&](const QString &name) {
+                              return omitsDecimal(*collection.field(name), fields);
+                          });
+    if (isSparse)
+        request.schemaVersion = sparseSchemaVersion;
     if (!collection.flatEndpoint || (type == OperationType::Update && hasNestedFields(collection, base)))
         return request;
-    if (hasNestedFields(collection, request.fields))
+    if (isSparse || hasNestedFields(collection, request.fields))
         request.ifNoFields = type == OperationType::Update;
     else
         request.schemaVersion = flatSchemaVersion;
@@ -69,14 +75,15 @@ Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, Operati
 {
     return decodeRequest(body, [&](ObjectReader &members) {
         RecordRequest request{type, {}};
-        request.schemaVersion = members.schemaVersion(
-            collection.flatEndpoint ? flatSchemaVersion : nestedSchemaVersion, nestedSchemaVersion);
-        const bool isNested = request.schemaVersion == nestedSchemaVersion;
+        request.schemaVersion = collection.flatEndpoint
+                                    ? members.schemaVersion(flatSchemaVersion, sparseSchemaVersion)
+                                    : members.schemaVersion(nestedSchemaVersion, nestedSchemaVersion);
+        const bool isNested = request.schemaVersion >= nestedSchemaVersion;
         if (type == OperationType::Create)
             request.id = members.recordId(idMember(collection));
         else if (collection.flatEndpoint && isNested && members.any(ifNoFieldsMember))
             request.ifNoFields = members.boolean(ifNoFieldsMember);
-        request.fields = readFields(members, collection, isNested);
+        request.fields = readFields(members, collection, request.schemaVersion);
         return request;
     });
 }

@@ -64,7 +64,7 @@ Operation makeOperation(const Record &record, Random &random, Instant now)
 
 bool isKnownPayload(const Operation &operation)
 {
-    return operation.payloadVersion == flatSchemaVersion || operation.payloadVersion == nestedSchemaVersion;
+    return operation.payloadVersion >= flatSchemaVersion && operation.payloadVersion <= sparseSchemaVersion;
 }
 
 bool isReadable(const Operation &operation)

@@ -56,11 +56,12 @@ Result<void> checkDescriptor(const Collection &collection)
         return {};
     for (const QString &name : collection.flatEndpoint->fields) {
         const Field *field = collection.field(name);
-        const bool isRequiredScalar = field && field->isRequired && field->scale == Field::defaultScale &&
-                                      (field->type == Field::Decimal || field->type == Field::DateTime);
-        if (!isRequiredScalar && !(field && field->type == Field::Text && !field->isRequired))
+        const bool isScalar =
+            field && field->scale == Field::defaultScale &&
+            (field->type == Field::Decimal || (field->type == Field::DateTime && field->isRequired));
+        if (!isScalar && !(field && field->type == Field::Text && !field->isRequired))
             return descriptorError(collection, name,
-                                   "a top-level field must be optional text, or a required decimal or time");
+                                   "a top-level field must be optional text, a decimal, or a required time");
     }
     return {};
 }

@@ -118,6 +118,9 @@ struct DAYBOOKSYNC_EXPORT Field
     int maximumCodePoints = 2000; ///< applies to a Text, and to each element of a TextSet
     int mergeGroup = 0;           ///< fields with the same nonzero group are merged as a unit
     int scale = defaultScale;     ///< the number of fraction digits of a Decimal
+    /// If true, a Map never loses a key: an edit, an undo and the resolution of a conflict keep the members
+    /// that they would remove.
+    bool keepsKeys = false;
 
     /// Returns true if \p value is present and is a value of this type.
     bool accepts(const FieldValue &value) const;
@@ -180,10 +183,10 @@ struct DAYBOOKSYNC_EXPORT Collection
     /// An optional check for rules that involve several fields. It can be called in any thread.
     Result<void> (*validate)(const Fields &) = nullptr;
     std::optional<FlatEndpoint> flatEndpoint = {};
-    /// An optional function that combines two records which two devices created with the same id; see
-    /// RecordStore::apply(). If it is null or returns no value, differing records are a conflict. It can be
-    /// called in any thread.
-    std::optional<Fields> (*mergeCreates)(const Fields &local, const Fields &remote) = nullptr;
+    /// Set this function if the ids are derived from a natural key, so that two devices can create the same
+    /// record with RecordStore::apply(). It returns the state that applies while the record with \p fields
+    /// does not exist, which is the merge base of such creations. It can be called in any thread.
+    Fields (*implicitState)(const Fields &fields) = nullptr;
 
     /// Returns the description of the field \p fieldName, or null if there is none.
     const Field *field(const QString &fieldName) const;

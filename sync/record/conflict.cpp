@@ -55,7 +55,7 @@ std::optional<RecordConflict> findConflict(const RecordDetails &details)
 
 std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict, KeptVersion kept)
 {
-    if (kept == KeptVersion::Both && conflict.collection.mergeCreates)
+    if (kept == KeptVersion::Both && conflict.collection.implicitState)
         return {};
     // With a copy, restoring the deleted original would double the record.
     if (kept == KeptVersion::Both && !conflict.remote)

@@ -42,6 +42,13 @@ Members splitMembers(const FieldValue &value)
     return members;
 }
 
+FieldValue joinMembers(const Field &field, const Members &members)
+{
+    const QByteArray content = QByteArrayList(members.cbegin(), members.cend()).join(',');
+    const JsonText joined{field.type == Field::Map ? '{' + content + '}' : '[' + content + ']'};
+    return members.isEmpty() ? FieldValue() : joined;
+}
+
 /// Returns true if \p field is merged by member, and the three values are absent or have its type.
 bool isMergedByMember(const Field *field, std::initializer_list<Fields> states)
 {
@@ -71,9 +78,7 @@ void mergeMembers(const Field &field, const Fields &base, const Fields &remote, 
         else
             members.insert(key, theirs);
     }
-    const QByteArray content = QByteArrayList(members.cbegin(), members.cend()).join(',');
-    const JsonText merged{field.type == Field::Map ? '{' + content + '}' : '[' + content + ']'};
-    result.fields.set(field.name, members.isEmpty() ? FieldValue() : merged);
+    result.fields.set(field.name, joinMembers(field, members));
     if (hasConflict)
         result.conflicts.append(field.name);
 }
@@ -101,6 +106,18 @@ MergeResult mergeFields(const Collection &collection, const Fields &base, const 
             result.conflicts.append(name);
     }
     return result;
+}
+
+Fields withKeptKeys(const Collection &collection, Fields fields, const Fields &other)
+{
+    for (const Field &field : collection.fields) {
+        if (!field.keepsKeys || !isMergedByMember(&field, {fields, other}))
+            continue;
+        Members members = splitMembers(other.value(field.name));
+        members.insert(splitMembers(fields.value(field.name)));
+        fields.set(field.name, joinMembers(field, members));
+    }
+    return fields;
 }
 
 } // namespace daybook

@@ -23,4 +23,7 @@ struct MergeResult
 MergeResult mergeFields(const Collection &collection, const Fields &base, const Fields &local,
                         const Fields &remote);
 
+/// Returns \p fields with the members of \p other that it lacks, in each map that has Field::keepsKeys.
+Fields withKeptKeys(const Collection &collection, Fields fields, const Fields &other);
+
 } // namespace daybook

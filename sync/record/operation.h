@@ -159,7 +159,8 @@ struct Operation
     /// after a server rollback, and the resolution of a conflict with a deletion.
     bool mayExistOnServer = false;
     /// True for the create of a record with a derived id, which also sets `mayExistOnServer`. If the create
-    /// conflicts and the user has not changed the record, the record adopts the server state.
+    /// conflicts and the user has not changed the record, the record adopts the server state. If the
+    /// collection has Collection::implicitState, both sides are merged instead.
     bool yieldsToServer = false;
 
     bool operator==(const Operation &) const = default;

@@ -150,7 +150,7 @@ enum class KeptVersion {
 /// KeptVersion::Local and KeptVersion::Remote apply only to the conflicting fields, and the other changes of
 /// both sides are merged. They apply to the whole record if the merged record would be invalid.
 ///
-/// Returns no value for KeptVersion::Both if the collection has Collection::mergeCreates, because a record
+/// Returns no value for KeptVersion::Both if the collection has Collection::implicitState, because a record
 /// with a natural key cannot exist twice.
 DAYBOOKSYNC_EXPORT std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict,
                                                                     KeptVersion kept);

@@ -138,7 +138,7 @@ ServerResponse Service::Private::configResponse() const
         for (const Field &field : flat->fields)
             if (field.type == Field::Text && flatFieldNames(*flat).contains(field.name))
                 config.maximumCodePoints.insert(field.name, field.maximumCodePoints);
-    config.schemaVersions = {flatSchemaVersion, nestedSchemaVersion};
+    config.schemaVersions = {flatSchemaVersion, nestedSchemaVersion, sparseSchemaVersion};
     config.serverTime = clock.now();
     config.registrationOpen = options.registrationOpen;
     return jsonResponse(200, encodeConfig(config));

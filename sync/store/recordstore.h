@@ -123,7 +123,7 @@ public:
     /// RecordChange::before is the merge base. If it is empty, the record is created; its id must be null or
     /// unused. An empty RecordChange::after deletes the record.
     ///
-    /// Fails with NotFound if a record is missing, unless its collection has Collection::mergeCreates. The
+    /// Fails with NotFound if a record is missing, unless its collection has Collection::implicitState. The
     /// ids of such a collection are derived from a natural key, so the record is created with its id, and
     /// `before` is the default state to which undo() returns it.
     Result<void> apply(MutationKind kind, const QList<RecordChange> &changes);

@@ -172,7 +172,7 @@ void TestImporter::r30_usesOneDateAndDecimalFormatPerFile()
     QCOMPARE(report.preview, preview.preview);
     QStringList storedRows;
     for (const EntryFields &fields : storedFields(paths()))
-        storedRows += fields.recordedAt.toRfc3339() + QLatin1Char(' ') + fields.value.toString();
+        storedRows += fields.recordedAt.toRfc3339() + QLatin1Char(' ') + fields.value->toString();
     QCOMPARE(storedRows, QStringList({QStringLiteral("2022-06-29T00:00:00+02:00 7"),
                                       QStringLiteral("2026-04-03T00:00:00+02:00 45.85"),
                                       QStringLiteral("2026-04-13T00:00:00+02:00 1234.56")}));
@@ -240,7 +240,7 @@ void TestImporter::exportRoundTrips()
             fields.label = (*arbitraryFields()).trackerKey;
             for (const QString &key : {u"이완기"_s, u"reading:replaced"_s}) {
                 if (*gen::arbitrary<bool>())
-                    fields.values[key] = (*arbitraryFields()).value;
+                    fields.values[key] = *(*arbitraryFields()).value;
             }
             RC_ASSERT(store->addEntry(fields).has_value());
         }
@@ -471,7 +471,7 @@ void TestImporter::signOutExportLosesNoChanges()
                                            unwrap(exportUnsynced(paths(), account, file, ExistingFile::Fail)),
                                            InFlightPolicy::Keep));
     QCOMPARE(storedFields(paths()), QList{fields});
-    QVERIFY(unwrap(fixture.store->trackers()).findByName(u"Unsynced"_s));
+    QVERIFY(unwrap(fixture.store->trackers()).findByTitle(u"Unsynced"_s));
     QCOMPARE(runImport(paths(), file).changed, 1);
     QCOMPARE(storedFields(paths()), QList{fieldsWith(120)});
 }

@@ -66,7 +66,7 @@ public:
         const auto entry = store().entry(id);
         if (!entry || entry->deleted)
             return {};
-        const QString text = entry->fields.value.toString() + QLatin1Char(' ') + entry->fields.note;
+        const QString text = entry->fields.value->toString() + QLatin1Char(' ') + entry->fields.note;
         return entry->sync.state == SyncState::Conflict ? text + QStringLiteral(" conflict") : text;
     }
     /// Returns true if the queue is empty.

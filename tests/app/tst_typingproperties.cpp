@@ -27,7 +27,7 @@ QTime pickTime() { return QTime(0, 0).addSecs(pick(24 * 60) * 60); }
 
 Decimal pickValue(const TrackerField &field)
 {
-    if (field.isDuration)
+    if (field.isDuration())
         return *Decimal::fromThousandths((pick(6000) * 1000 + 30) / 60);
     const qint64 factor = QList{1, -1, 10, 1000, 999'999'999}.at(pick(5));
     return *Decimal::fromThousandths(pick(1'000'000) * factor);
@@ -66,7 +66,7 @@ private Q_SLOTS:
             "TZ",
             QString::asprintf("Etc/GMT%+d", QDateTime::currentDateTimeUtc().time().hour() - 12).toLatin1());
         qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
-        m_tracker.addField({.key = {}, .name = u"Duration"_s, .isDuration = true});
+        m_tracker.addField({.key = {}, .name = u"Duration"_s, .type = FieldType::Duration});
         m_tracker.addField({.key = {}, .name = u"Price"_s, .decimals = 2});
         m_tracker.defaultValue = testtrackers::number("1");
         m_tracker.reminder = Reminder{QTime(20, 0)};
@@ -282,7 +282,7 @@ private:
         QStringList texts;
         for (const TrackerField &field : std::as_const(m_tracker.fields)) {
             const Decimal value = pickValue(field);
-            m_tracker.setValue(fields, field.key, value);
+            unwrap(m_tracker.setValue(fields, field.key, value));
             texts += formatValue(field, value);
         }
         typeInto(name, texts.join(u'/'));

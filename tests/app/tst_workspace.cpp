@@ -45,7 +45,7 @@ private Q_SLOTS:
         QCOMPARE(error->text(), m_diskFullText);
         QCOMPARE(value->text(), u"1.5"_s);
         QTest::keyClick(value, Qt::Key_Return);
-        QCOMPARE(allEntries(*m_fixture->store).first().fields.value.thousandths(), 1500);
+        QCOMPARE(allEntries(*m_fixture->store).first().fields.value->thousandths(), 1500);
         QVERIFY(!error->isVisible() && value->text().isEmpty() && value->hasFocus());
     }
 
@@ -90,7 +90,7 @@ private Q_SLOTS:
         driver().clickMessageBoxButton(QMessageBox::RejectRole);
         save->click();
         WAIT_VERIFY(!editor);
-        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).fields.value.thousandths(), 1500);
+        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).fields.value->thousandths(), 1500);
     }
 
     void conflictDialogStaysOpenUntilResolved()
@@ -104,7 +104,7 @@ private Q_SLOTS:
         WindowDriver::click(*dialog, "saveButton");
         QVERIFY(!message->text().contains(u"already")); // The user's own resolution is no outside change.
         WAIT_VERIFY(!dialog);
-        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).fields.value.thousandths(), 3000);
+        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).fields.value->thousandths(), 3000);
     }
 
     void conflictDialogFollowsOutsideChanges()

@@ -44,7 +44,7 @@ ServerCluster::Entries ServerCluster::fetchEntries(const TestUser &user) const
         for (const RemoteChange &change : page.changes)
             entries.insert(
                 change.record.id.toString(),
-                {change.record.version, EntryFields::from(change.record.fields).value.thousandths()});
+                {change.record.version, EntryFields::from(change.record.fields).value->thousandths()});
     } while (page.hasMore);
     return entries;
 }

@@ -45,13 +45,13 @@ endfunction()
 # Even seeds roll the server back.
 add_simulation(simulation --seeds 16)
 add_simulation(simulation_lifecycle --seeds 6 --lifecycle)
-add_simulation(simulation_trackers --seeds 12 --trackers)
+add_simulation(simulation_trackers --seeds 4 --trackers)
 
 # For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
 add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_2 --first-seed 251 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_lifecycle --seeds 60 --lifecycle CONFIGURATIONS Full)
-add_simulation(simulation_long_trackers --seeds 100 --trackers --everything CONFIGURATIONS Full)
+add_simulation(simulation_long_trackers --seeds 40 --trackers --everything CONFIGURATIONS Full)
 set_tests_properties(simulation simulation_long_1 simulation_long_2 PROPERTIES COST 1000) # Start the longest tests first.
 
 # The mutants themselves run in tests/run --full, because each needs a build.

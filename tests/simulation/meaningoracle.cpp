@@ -38,7 +38,7 @@ void MeaningOracle::recordEntry(const ShownEntry &typed)
 {
     allowTracker(typed.note, typed.trackerColor);
     for (const auto &[fieldName, text] : typed.values)
-        allowValue(typed.note, fieldName, text);
+        m_entries[typed.note].values[firstWord(fieldName)] += text;
 }
 
 void MeaningOracle::allowTracker(const QString &note, const QString &trackerColor)
@@ -46,9 +46,10 @@ void MeaningOracle::allowTracker(const QString &note, const QString &trackerColo
     m_entries[note].trackerColors += trackerColor;
 }
 
-void MeaningOracle::allowValue(const QString &note, const QString &fieldName, const QString &text)
+void MeaningOracle::allowUnit(const QString &note, const QString &fieldName, const QString &unit)
 {
-    m_entries[note].values[firstWord(fieldName)] += text;
+    QStringList &texts = m_entries[note].values[firstWord(fieldName)];
+    texts += firstWord(texts.value(0)) + u' ' + unit;
 }
 
 QString MeaningOracle::check(const ShownEntry &shown) const
@@ -62,11 +63,10 @@ QString MeaningOracle::check(const ShownEntry &shown) const
             return u"%1 shows %2 as %3, but the user typed \"%4\" there"_s.arg(shown.note, text, fieldName,
                                                                                allowed.join(" or "_L1));
     }
-    return shown.values.size() == meaning.values.size()
-               ? QString()
-               : u"%1 shows %2 of %3 values"_s.arg(shown.note)
-                     .arg(shown.values.size())
-                     .arg(meaning.values.size());
+    return shown.values.size() == meaning.values.size() ? QString()
+                                                        : u"%1 shows %2 of %3 values"_s.arg(shown.note)
+                                                              .arg(shown.values.size())
+                                                              .arg(meaning.values.size());
 }
 
 QString MeaningOracle::checkCompleteness(const QStringList &notes) const

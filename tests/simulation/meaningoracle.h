@@ -25,8 +25,8 @@ public:
     /// Allows the entry \p note in another tracker. Its earlier trackers stay allowed, because an undo or a
     /// conflict can return it there.
     void allowTracker(const QString &note, const QString &trackerColor);
-    /// Allows the value of \p fieldName in the entry \p note to be \p text.
-    void allowValue(const QString &note, const QString &fieldName, const QString &text);
+    /// Allows the typed number of \p fieldName in the entry \p note to have \p unit.
+    void allowUnit(const QString &note, const QString &fieldName, const QString &unit);
     void allowDeletion(const QString &note) { m_entries[note].mayBeDeleted = true; }
 
     /// Returns the violation, or an empty string if \p shown has a meaning that a user gave it.

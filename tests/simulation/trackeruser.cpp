@@ -73,6 +73,8 @@ TrackerUser::TrackerUser(const DatabaseHandle &database, MeaningOracle &oracle, 
         return !tracker.visibleFields().isEmpty() && save(tracker);
     });
     onTracker("change unit", 3, [this](const Tracker &tracker) { return changeUnit(tracker); });
+    onTracker("correct unit", 1, [this](const Tracker &tracker) { return correctUnit(tracker); });
+    m_actions.add("maintain", 1, [this] { return unwrap(m_store->maintainDefinitions()); });
     onTracker("merge", 4, [this](const Tracker &tracker) { return move(tracker, true); });
     onTracker("move", 3, [this](const Tracker &tracker) { return move(tracker, false); });
     onTracker("delete", 1, [this](const Tracker &tracker) { return deleteTracker(tracker); });
@@ -111,28 +113,29 @@ bool TrackerUser::createTracker()
         tracker = {.name = type == 4 ? u"Expenses"_s : u"Power"_s, .kind = TrackerKind::Amount};
         const QList<QStringList> names{{u"Day"_s, u"Night"_s}, {u"Night"_s, u"Day"_s}, {u"Amount"_s}};
         for (const QString &name : names.at(type - 2))
-            tracker.addField({.key = {}, .name = name});
+            tracker.addField({.key = {}, .name = name, .spendingSign = type == 4 ? 1 : 0});
     }
     for (TrackerField &field : tracker.fields)
         field.unit = pick(unitsByField().value(field.name));
     tracker.color = u"#%1"_s.arg(randomInt(0x1000000), 6, 16, QChar(u'0'));
     m_trace.log(u"creates %1 %2"_s.arg(tracker.name, tracker.color));
-    return save(unwrap(m_store->trackers()).prepareNew(tracker));
+    return save(newTracker(tracker, m_random));
 }
 
 bool TrackerUser::addEntry(const Tracker &tracker)
 {
-    EntryFields entry{.value = {}, .recordedAt = {m_clock.now()},
+    EntryFields entry{.value = {},
+                      .recordedAt = {m_clock.now()},
                       .trackerKey = tracker.key,
                       .note = QString::number(m_random.next64(), 36)};
     MeaningOracle::ShownEntry typed{entry.note, tracker.color, {}};
     QSet<QString> meanings; // Two devices can add fields with the same meaning.
     for (const TrackerField &field : tracker.visibleFields()) {
-        if (meanings.contains(meaningOf(field)) || (randomInt(4) == 0 && !meanings.isEmpty()))
+        if (meanings.contains(meaningOf(field)) || randomInt(4) == 0)
             continue;
         meanings += meaningOf(field);
         const QString text = QString::number(randomInt(900'000) / 1000.0 + 50, 'f', 3);
-        tracker.setValue(entry, field.key, unwrap(parseValue(field, text, QLocale::c())));
+        unwrap(tracker.setValue(entry, field.key, unwrap(parseValue(field, text, QLocale::c()))));
         typed.values.emplaceBack(field.name, shownValue(field, text));
     }
     m_trace.log(u"adds %1: %2"_s.arg(entry.note, QString::fromUtf8(encodeFields(entry))));
@@ -146,7 +149,7 @@ bool TrackerUser::addField(Tracker tracker)
     const QString name = pick(unitsByField().keys());
     if (std::ranges::find(tracker.fields, name, meaningOf) != tracker.fields.end())
         return false;
-    tracker.addField({.key = {}, .name = name, .unit = pick(unitsByField().value(name))});
+    tracker.addField({.key = {}, .name = name, .unit = pick(unitsByField().value(name))}, m_random);
     return save(tracker);
 }
 
@@ -159,11 +162,41 @@ bool TrackerUser::changeUnit(Tracker tracker)
     return save(tracker);
 }
 
+bool TrackerUser::correctUnit(Tracker tracker)
+{
+    const Tracker before = tracker;
+    TrackerField &field = tracker.fields[randomInt(tracker.fields.size())];
+    const QString oldUnit = std::exchange(field.unit, pick(unitsByField().value(meaningOf(field))));
+    const QList<Entry> entries = entriesOf(tracker);
+    if (field.unit == oldUnit || std::ranges::any_of(entries, [&](const Entry &entry) {
+            return !tracker.undefinedValues(entry.fields).isEmpty();
+        }))
+        return false;
+    unwrap(m_store->correctUnits(tracker));
+    for (const Entry &entry : entries) {
+        if (before.valueOf(entry.fields, field.key))
+            m_oracle.allowUnit(entry.fields.note, field.name, field.unit);
+    }
+    return true;
+}
+
 bool TrackerUser::move(const Tracker &source, bool isMerge)
 {
     const Tracker target = randomTracker().value_or(source);
     QList<Entry> entries = entriesOf(source);
-    if (!source.canMergeInto(target))
+    // The user assigns each field to the first free field with its meaning, where the names do not show that.
+    TrackerMapping mapping = TrackerMapping::propose(source, target);
+    if (mapping.isAmbiguous) {
+        mapping.keys.clear();
+        for (const TrackerField &from : source.fields) {
+            const auto isFree = [&](const TrackerField &to) {
+                return meaningOf(to) == meaningOf(from) && !mapping.keys.values().contains(to.key);
+            };
+            if (const auto to = std::ranges::find_if(target.fields, isFree); to != target.fields.end())
+                mapping.keys.insert(from.key, to->key);
+        }
+    }
+    if (!mapping.check())
         return false;
     if (!isMerge)
         entries = entries.mid(randomInt(entries.size() + 1));
@@ -171,11 +204,12 @@ bool TrackerUser::move(const Tracker &source, bool isMerge)
     for (const Entry &entry : std::as_const(entries))
         ids += entry.id;
     m_trace.log(u"moves %1 entries to %2"_s.arg(ids.size()).arg(target.color));
-    if (!(isMerge ? m_store->mergeTracker(source, target) : m_store->moveEntries(ids, target)))
+    if (!(isMerge ? m_store->mergeTracker(mapping) : m_store->moveEntries(ids, {mapping})))
         return false;
     for (const Entry &entry : std::as_const(entries)) {
         m_oracle.allowTracker(entry.fields.note, target.color);
-        if (unwrap(m_store->entry(entry.id)).fields.trackerKey != target.key)
+        if (unwrap(m_store->entry(entry.id)).fields.trackerKey != target.key &&
+            source.undefinedValues(entry.fields).isEmpty())
             m_trace.fail(entry.fields.note + " was not moved"_L1);
     }
     return true;
@@ -208,7 +242,8 @@ bool TrackerUser::restoreDeletedEntries()
 
 bool TrackerUser::resolveFailures()
 {
-    qint64 count = unwrap(m_store->resolveAllConflicts(pick<KeptVersion>({KeptVersion::Local, KeptVersion::Remote})));
+    qint64 count =
+        unwrap(m_store->resolveAllConflicts(pick<KeptVersion>({KeptVersion::Local, KeptVersion::Remote})));
     for (const FailureGroup &group : unwrap(m_store->failureGroups()))
         count += unwrap(m_store->retryRejectedChanges(group.errorCode));
     return count > 0;
@@ -219,7 +254,7 @@ void TrackerUser::checkEntries()
     const TrackerList trackers = unwrap(m_store->trackers());
     for (const Entry &entry : unwrap(m_store->entries())) {
         const Tracker tracker = trackers.forKey(entry.fields.trackerKey);
-        if (!tracker.record)
+        if (!tracker.record || !tracker.undefinedValues(entry.fields).isEmpty())
             continue;
         if (const QString violation = m_oracle.check(shownEntry(tracker, entry.fields)); !violation.isEmpty())
             m_trace.fail(violation);

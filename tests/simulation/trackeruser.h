@@ -31,6 +31,7 @@ private:
     bool addEntry(const Tracker &tracker);
     bool addField(Tracker tracker);
     bool changeUnit(Tracker tracker);
+    bool correctUnit(Tracker tracker);
     bool move(const Tracker &source, bool isMerge);
     bool deleteTracker(const Tracker &tracker);
     bool revert(UndoHistory::Direction direction);

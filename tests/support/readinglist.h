@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/statistics/fieldscale.h"
 #include "models/statistics/reading.h"
 
 #include <algorithm>
@@ -20,9 +21,13 @@ public:
                             .label = entry.fields.label,
                             .note = entry.fields.note};
             for (const TrackerField &field : fields) {
-                reading.values.append(tracker.valueOf(entry.fields, field.key));
+                const auto stepsOf = [&](const QString &key) {
+                    const auto value = tracker.valueOf(entry.fields, key);
+                    return value ? std::optional(FieldScale(field).steps(*value)) : std::nullopt;
+                };
+                reading.values.append(stepsOf(field.key));
                 if (tracker.kind == TrackerKind::Meter)
-                    reading.replacedValues.append(tracker.valueOf(entry.fields, field.replacedMeterKey()));
+                    reading.replacedValues.append(stepsOf(field.replacedMeterKey()));
             }
             m_readings.append(reading);
         }

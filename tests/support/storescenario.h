@@ -161,7 +161,7 @@ inline QString describeEntry(const StoreFixture &fixture, const RecordId &id)
     const auto entry = fixture.store->entry(id);
     if (!entry)
         return QStringLiteral("gone");
-    const QString value = entry->deleted ? QStringLiteral("deleted") : entry->fields.value.toString();
+    const QString value = entry->deleted ? QStringLiteral("deleted") : entry->fields.value->toString();
     return value + QLatin1Char(' ') + stateNames.value(entry->sync.state);
 }
 

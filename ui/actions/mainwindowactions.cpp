@@ -111,6 +111,9 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                  Qt::CTRL | Qt::Key_M)),
       changeLabel(createAction(window, "", Menus::tr("Change &Label…"),
                                Menus::tr("Change the label of the selected entries"), Qt::CTRL | Qt::Key_L)),
+      correctUnit(
+          createAction(window, "", Menus::tr("Correct the Un&it…"),
+                       Menus::tr("Keep the numbers of the selected entries, but give them another unit"))),
       resolveConflict(createAction(window, "conflict", Menus::tr("Resolve &Conflict…"),
                                    Menus::tr("Compare both versions and choose which to keep"),
                                    Qt::CTRL | Qt::Key_J)),
@@ -205,6 +208,7 @@ void MainWindowActions::setObjectNames() const
     settings->setObjectName(u"settingsAction"_s);
     moveToTracker->setObjectName(u"moveToTrackerAction"_s);
     changeLabel->setObjectName(u"changeLabelAction"_s);
+    correctUnit->setObjectName(u"correctUnitAction"_s);
     undo->setObjectName(u"undoAction"_s);
     redo->setObjectName(u"redoAction"_s);
     copyEntries->setObjectName(u"copyEntriesAction"_s);
@@ -264,7 +268,7 @@ void MainWindowActions::addMenus(QMainWindow *window)
             {{newEntry}, {importEntries, exportEntries, report}, {backUp, restore}, {quit}});
     addMenu(Menus::tr("&Edit"), {{undo, redo, recentlyDeleted},
                                  {copyEntries, pasteEntries},
-                                 {edit, moveToTracker, changeLabel, remove, undoDeletion},
+                                 {edit, moveToTracker, changeLabel, correctUnit, remove, undoDeletion},
                                  {find},
                                  {settings}});
     addMenu(Menus::tr("Vie&w"), {QList<QAction *>(pages.begin(), pages.end()) << sidebar,
@@ -310,7 +314,7 @@ void MainWindowActions::updateForSelection(int count, const std::optional<Availa
 {
     const bool canEdit = !available || available->canEdit;
     edit->setEnabled(count == 1 && canEdit);
-    for (QAction *action : {remove, moveToTracker, changeLabel})
+    for (QAction *action : {remove, moveToTracker, changeLabel, correctUnit})
         action->setEnabled(count > 0 && canEdit);
     undoDeletion->setEnabled(available && available->canUndoDeletion);
     copyEntries->setEnabled(count > 0);

@@ -44,6 +44,7 @@ struct MainWindowActions
     QAction *recentlyDeleted;
     QAction *moveToTracker;
     QAction *changeLabel;
+    QAction *correctUnit;
     QAction *resolveConflict;
     QAction *retry;
     QAction *sendAsNew;

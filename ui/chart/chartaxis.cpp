@@ -61,10 +61,10 @@ QList<AxisTick> valueAxisTicks(double lowest, double highest, AxisScale scale, i
     for (int i = 0; first + i <= std::ceil(to / step); ++i) {
         const double units = (first + i) * step;
         const double value = units / factor;
-        const QString text =
-            std::abs(value) >= 1e13 ? locale.toString(value, 'g', 14)
-            : isDuration ? formatExact({.key = {}, .isDuration = true}, Rational(qRound64(units), 60), locale)
-                         : locale.toString(value, 'f', decimals);
+        const QString text = std::abs(value) >= 1e13 ? locale.toString(value, 'g', 14)
+                             : isDuration            ? formatExact({.key = {}, .type = FieldType::Duration},
+                                                                   Rational(qRound64(units), 60), locale)
+                                                     : locale.toString(value, 'f', decimals);
         ticks.append({value, text});
     }
     return ticks;

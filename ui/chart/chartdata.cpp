@@ -18,7 +18,8 @@ ChartData::ChartData(TrackerStatistics statistics, const QHash<QString, bool> &i
     for (qsizetype i = 0; i < m_definitions.size(); ++i) {
         const TrackerField &field = m_definitions[i];
         const TrackerField &primary = m_definitions.first();
-        if (isShown.value(field.key, field.unit == primary.unit && field.isDuration == primary.isDuration))
+        if (isShown.value(field.key,
+                          field.unit == primary.unit && field.isDuration() == primary.isDuration()))
             m_fields.append(i);
     }
     if (m_statistics.tracker.kind == TrackerKind::Amount && m_statistics.overall.count == 0)
@@ -28,7 +29,7 @@ ChartData::ChartData(TrackerStatistics statistics, const QHash<QString, bool> &i
         const auto valueOf = [&](qsizetype field) -> std::optional<double> {
             if (!hasBars()) {
                 const auto value = m_statistics.points.at(source).values[field];
-                return value ? std::optional(exactValue(definition(field), *value).toDouble()) : std::nullopt;
+                return value ? std::optional(fromSteps(definition(field), *value).toDouble()) : std::nullopt;
             }
             const Bucket &bucket = m_statistics.buckets.at(source);
             const auto &total = bucket.fields[field].total;
@@ -96,7 +97,9 @@ QStringList ChartData::itemText(qsizetype item, const QLocale &locale) const
     }
     const Reading &point = m_statistics.points[source];
     for (qsizetype i = 0; i < m_definitions.size(); ++i)
-        numbers += point.values[i] ? formatValue(definition(i), *point.values[i], locale) : QString();
+        numbers += point.values[i]
+                       ? formatValue(definition(i), fromSteps(definition(i), *point.values[i]), locale)
+                       : QString();
     QStringList lines{dateTimeText(point.recordedAt, locale), joinValues(m_definitions, numbers, locale)};
     QStringList remarks{point.label, point.note.simplified()};
     remarks.removeAll(QString());
@@ -150,6 +153,8 @@ QString ChartData::caption() const
         parts += tr("Line: 7-day average");
     if (hasBars())
         parts += barCaption();
+    if (!m_statistics.irregularReadings.isEmpty())
+        parts += tr("⚠ Suspect or falling reading");
     if (std::ranges::any_of(m_fields, [this](qsizetype field) { return hasTarget(field); }))
         parts += hasBars() ? tr("Dashed: target") : tr("Band: target");
     const auto isPartialBar = [this](const ChartItem &item) {

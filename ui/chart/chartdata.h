@@ -33,7 +33,7 @@ public:
     const TrackerField &definition(qsizetype field) const { return m_definitions[field]; }
     /// Returns the color of \p field, adjusted to the background of \p palette.
     QColor color(qsizetype field, const QPalette &palette) const;
-    bool hasBars() const { return m_statistics.tracker.kind != TrackerKind::Measurement; }
+    bool hasBars() const { return !isAveraged(m_statistics.tracker.kind); }
     bool hasAverages() const { return !hasBars() && m_items.size() > 1; }
     /// Returns true if \p field has a target that is comparable with the points or bars.
     bool hasTarget(qsizetype field) const;

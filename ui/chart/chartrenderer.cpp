@@ -1,5 +1,6 @@
 #include "ui/chart/chartrenderer.h"
 
+#include "sync/widgets/support/themedicon.h"
 #include "ui/widgets/painting.h"
 
 #include <QPainter>
@@ -20,7 +21,7 @@ QList<double> targetLimitsOf(const TrackerField &field)
     QList<double> limits;
     for (const auto &limit : {field.minimum, field.maximum}) {
         if (limit)
-            limits += exactValue(field, *limit).toDouble();
+            limits += field.toDisplay(*limit).toDouble();
     }
     return limits;
 }
@@ -72,7 +73,7 @@ QList<AxisTick> ChartRenderer::createValueTicks() const
     bool areDurations = true;
     for (qsizetype series = 0; series < m_data.fields().size(); ++series) {
         const qsizetype field = m_data.fields()[series];
-        areDurations = areDurations && m_data.definition(field).isDuration;
+        areDurations = areDurations && m_data.definition(field).isDuration();
         const auto [lowest, highest] = valueRange(series);
         if (lowest > highest)
             continue;
@@ -134,7 +135,8 @@ qreal ChartRenderer::itemX(const ChartItem &item) const
     const Calendar &calendar = m_data.statistics().calendar;
     const OffsetDateTime &recordedAt = m_data.statistics().points[item.source].recordedAt;
     const QTime time = recordedAt.wallClock().time().addSecs(calendar.dayStartHour() * -3600);
-    return dayX(calendar.dayOf(recordedAt), time.msecsSinceStartOfDay() / 86'400'000.0);
+    return dayX(calendar.dayOf(recordedAt),
+                hasTimeOfDay(recordedAt) ? time.msecsSinceStartOfDay() / 86'400'000.0 : 0.5);
 }
 
 /// Returns the position of \p value, limited to the plot area.
@@ -196,6 +198,7 @@ void ChartRenderer::paint(QPainter &painter) const
                 (this->*paintLayer)(painter, series);
         }
     }
+    paintIrregularReadings(painter);
     painter.restore();
 }
 
@@ -239,7 +242,42 @@ void ChartRenderer::paintTarget(QPainter &painter, qsizetype series) const
     const auto [lowest, highest] = valueRange(series);
     if (!m_data.hasTarget(field) || lowest > highest)
         return;
-    const TrackerField &definition = m_data.definition(field);
+    // Each run of buckets shows the target that applied on their last days.
+    const QList<Bucket> &buckets = m_data.statistics().buckets;
+    const auto targetOf = [&](qsizetype bucket) {
+        return m_data.definition(field).asOf(buckets[bucket].period.range.to);
+    };
+    for (qsizetype first = 0, last = 0; first < buckets.size(); first = ++last) {
+        while (last + 1 < buckets.size() && targetOf(last + 1) == targetOf(first))
+            ++last;
+        const qreal left = first == 0 ? m_plot.left() : bucketX(first) - bucketWidth() / 2;
+        const qreal right =
+            last + 1 == buckets.size() ? m_plot.right() : bucketX(last + 1) - bucketWidth() / 2;
+        if (targetOf(first).hasTarget())
+            paintTargetBetween(painter, series, targetOf(first), left, right);
+    }
+}
+
+void ChartRenderer::paintIrregularReadings(QPainter &painter) const
+{
+    const TrackerStatistics &statistics = m_data.statistics();
+    painter.setPen(severityColor(Severity::Warning, m_palette));
+    for (qsizetype bucket = 0; bucket < statistics.buckets.size(); ++bucket) {
+        const auto isInBucket = [&](const IrregularReading &irregular) {
+            return statistics.buckets[bucket].range.contains(
+                statistics.calendar.dayOf(irregular.reading.recordedAt));
+        };
+        if (std::ranges::any_of(statistics.irregularReadings, isInBucket))
+            painter.drawText(
+                QRectF(bucketX(bucket) - m_lineHeight, m_plot.top(), 2 * m_lineHeight, m_lineHeight),
+                Qt::AlignCenter | Qt::TextDontClip, QStringLiteral("⚠"));
+    }
+}
+
+void ChartRenderer::paintTargetBetween(QPainter &painter, qsizetype series, const TrackerField &definition,
+                                       qreal left, qreal right) const
+{
+    const auto [lowest, highest] = valueRange(series);
     const QList<double> limits = targetLimitsOf(definition);
     if (!m_data.hasBars()) {
         // With several fields, an open side ends near the field's values, so that the bands do not overlap.
@@ -248,15 +286,14 @@ void ChartRenderer::paintTarget(QPainter &painter, qsizetype series) const
             definition.maximum ? valueY(limits.last()) : valueY(std::max(highest, limits.first())) - margin;
         const qreal bottom =
             definition.minimum ? valueY(limits.first()) : valueY(std::min(lowest, limits.last())) + margin;
-        painter.fillRect(QRectF(m_plot.left(), top, m_plot.width(), bottom - top) & m_plot,
-                         seriesColor(series, 0.08F));
+        painter.fillRect(QRectF(left, top, right - left, bottom - top) & m_plot, seriesColor(series, 0.08F));
     }
     painter.setPen(m_data.hasBars() ? QPen(seriesColor(series), 1.5, Qt::DashLine, Qt::FlatCap)
                                     : QPen(seriesColor(series, 0.3F), 1, Qt::SolidLine, Qt::FlatCap));
     for (const double limit : limits) {
         const qreal y = std::floor(valueY(limit)) + 0.5;
         if (limit >= m_valueTicks.first().position && limit <= m_valueTicks.last().position)
-            painter.drawLine(QPointF(m_plot.left(), y), QPointF(m_plot.right(), y));
+            painter.drawLine(QPointF(left, y), QPointF(right, y));
     }
 }
 

@@ -41,6 +41,9 @@ private:
     QList<AxisTick> createValueTicks() const;
     void paintAxes(QPainter &painter) const;
     void paintTarget(QPainter &painter, qsizetype series) const;
+    void paintTargetBetween(QPainter &painter, qsizetype series, const TrackerField &definition, qreal left,
+                            qreal right) const;
+    void paintIrregularReadings(QPainter &painter) const;
     void paintPoints(QPainter &painter, qsizetype series) const;
     void paintAverage(QPainter &painter, qsizetype series) const;
     void paintBars(QPainter &painter, qsizetype series) const;

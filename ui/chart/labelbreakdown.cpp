@@ -97,7 +97,7 @@ void LabelBreakdown::setStatistics(const TrackerStatistics &statistics, const QC
     while (count() > rowCount)
         delete item(count() - 1);
     for (int row = 0; row < rowCount; ++row) {
-        const TrackerField &field = statistics.tracker.fields.first();
+        const TrackerField field = statistics.tracker.visibleFields().constFirst();
         const LabelTotal &label = statistics.labels[row];
         const QString total = withUnit(formatExact(field, label.total, locale()), field.unit, locale());
         const QString text =

@@ -86,17 +86,17 @@ ConflictGrid::Row ConflictGrid::createRow()
 
 void ConflictGrid::createFieldRows()
 {
-    QHash<int, qsizetype> rowOfGroup;
+    QStringList covered;
     QWidget *previous = m_deletionRow.server;
     for (const Field &field : std::as_const(m_conflict.collection.fields)) {
-        if (field.mergeGroup == 0 || !rowOfGroup.contains(field.mergeGroup)) {
-            rowOfGroup[field.mergeGroup] = m_fieldRows.size();
-            const Row &row = m_fieldRows.emplaceBack(createRow());
-            // New widgets would follow the buttons of the dialog in the tab order.
-            for (QWidget *button : {row.local, row.server})
-                setTabOrder(std::exchange(previous, button), button);
-        }
-        m_fieldRows[rowOfGroup[field.mergeGroup]].fields += field.name;
+        if (covered.contains(field.name))
+            continue;
+        Row &row = m_fieldRows.emplaceBack(createRow());
+        row.fields = conflictUnit(m_conflict.collection, field.name);
+        covered += row.fields;
+        // New widgets would follow the buttons of the dialog in the tab order.
+        for (QWidget *button : {row.local, row.server})
+            setTabOrder(std::exchange(previous, button), button);
     }
     m_grid->setRowStretch(m_grid->rowCount(), 1);
 }
@@ -239,11 +239,22 @@ std::optional<Fields> ConflictGrid::selectedFields() const
     if (isDeleteConflict())
         return m_deletionRow.local->isChecked() ? m_conflict.local : m_conflict.remote;
     Fields fields = *m_conflict.remote;
+    const QStringList conflicts = m_conflict.conflictingFields();
     for (const Row &row : m_fieldRows) {
-        if (!row.isActive || !row.local->isChecked())
+        if (!row.isActive)
             continue;
+        // A row with a conflict can also have changes that merge, such as the fields that both sides have
+        // added.
+        const bool isLocal = row.local->isChecked();
+        const bool hasConflict = std::ranges::find_first_of(row.fields, conflicts) != row.fields.end();
+        const auto merged =
+            hasConflict ? makeResolution(m_conflict, isLocal ? KeptVersion::Local : KeptVersion::Remote)
+                        : std::nullopt;
+        const Fields chosen = merged && merged->fields ? *merged->fields
+                              : isLocal                ? *m_conflict.local
+                                                       : *m_conflict.remote;
         for (const QString &field : row.fields)
-            fields.set(field, m_conflict.local->value(field));
+            fields.set(field, chosen.value(field));
     }
     return fields;
 }

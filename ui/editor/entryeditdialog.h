@@ -27,6 +27,7 @@ public:
 
     const RecordId &entryId() const { return m_entry.id; }
     void showError(const QString &text);
+    EntryInputs &inputs() const { return *m_inputs; }
     /// Returns true if any input differs from its initial value.
     bool hasUnsavedChanges() const;
 

@@ -76,9 +76,11 @@ void EntryForm::showDraft(const Draft &draft)
 
 void EntryForm::submit(const QString &values)
 {
-    showDraft({.texts = {{u"value"_s, values}}});
+    showDraft({.texts = {{m_inputs->firstValueName(), values}}});
     save();
 }
+
+std::optional<Tracker> EntryForm::trackerToSave() const { return m_inputs->trackerToSave(); }
 
 void EntryForm::clear()
 {

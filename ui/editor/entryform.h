@@ -44,6 +44,7 @@ public:
     /// Discards the visible input and all drafts. Call this when the account changes.
     void reset();
     void showError(const QString &text);
+    std::optional<Tracker> trackerToSave() const; ///< see EntryInputs::trackerToSave()
     /// Returns true if the visible input or a draft has a value, a label or a note.
     bool hasUnsavedChanges() const;
 

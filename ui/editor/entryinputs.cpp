@@ -3,6 +3,7 @@
 #include "models/entry/entryorder.h"
 #include "models/entry/fieldtext.h"
 #include "models/tracker/valuetext.h"
+#include "sync/core/text.h"
 #include "sync/widgets/support/flowlayout.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/widgetutils.h"
@@ -15,6 +16,7 @@
 #include <QCheckBox>
 #include <QKeyEvent>
 #include <QLabel>
+#include <QRegularExpression>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -125,22 +127,26 @@ void EntryInputs::createValueInputs(QList<ValueInput> &inputs, QWidget *predeces
     }
 }
 
+QString EntryInputs::inputName(const QString &fieldKey) const
+{
+    return fieldKey == m_tracker.fields.first().key ? u"value"_s : EntryOrder::valuesPrefix + fieldKey;
+}
+
 QList<EntryInputs::BoundInput> EntryInputs::boundInputs() const
 {
-    const bool isReplacement = m_tracker.kind == TrackerKind::Meter && m_replacedCheckBox->isChecked();
+
     QList<BoundInput> values;
     QList<BoundInput> oldMeterValues;
     for (qsizetype position = 0; position < m_fields.size(); ++position) {
         TrackerField field = m_fields[position];
-        if (isReplacement) {
+        if (isMeter(field) && m_replacedCheckBox->isChecked()) {
             TrackerField oldMeter = field;
             oldMeter.key = field.replacedMeterKey();
             oldMeter.name = tr("%1 (old meter)").arg(field.name);
             oldMeterValues += {m_oldMeterInputs[position], oldMeter, EntryOrder::valuesPrefix + oldMeter.key};
             field.name = tr("%1 (new meter)").arg(field.name);
         }
-        values += {m_valueInputs[position], field,
-                   position == 0 ? u"value"_s : EntryOrder::valuesPrefix + field.key};
+        values += {m_valueInputs[position], field, inputName(field.key)};
     }
     return values + oldMeterValues;
 }
@@ -148,6 +154,8 @@ QList<EntryInputs::BoundInput> EntryInputs::boundInputs() const
 void EntryInputs::setTrackers(const TrackerList &trackers)
 {
     m_trackers = trackers;
+    if (m_newTracker && trackers.forKey(m_newTracker->key).record)
+        m_newTracker.reset();
     m_chooser->setSuggestions(activeTrackerNames(trackers));
     updateTracker();
 }
@@ -162,22 +170,15 @@ void EntryInputs::setTracker(const std::optional<Tracker> &tracker)
 void EntryInputs::setEntry(const Entry &entry)
 {
     m_entry = entry;
+    m_sourceValues = m_shownValues = entry.fields;
     const Tracker tracker = m_trackers.forKey(entry.fields.trackerKey);
-    QMap<QString, QString> texts{{u"category"_s, tracker.name}, {u"label"_s, entry.fields.label}};
-    for (const TrackerField &field : tracker.visibleFields()) {
-        for (const QString &key : {field.key, field.replacedMeterKey()}) {
-            const bool isPrimary = key == tracker.fields.first().key;
-            if (const auto value = tracker.valueOf(entry.fields, key))
-                texts[isPrimary ? u"value"_s : EntryOrder::valuesPrefix + key] =
-                    formatValue(field, *value, locale());
-        }
-    }
-    m_initialTexts = texts;
-    setTexts(texts);
-    for (QList<ValueInput> *inputs : {&m_valueInputs, &m_oldMeterInputs}) {
-        for (ValueInput &input : *inputs)
-            input.initialText = input.edit->text();
-    }
+    m_initialTexts = {{u"category"_s, tracker.name.isEmpty() ? QString() : tracker.title()},
+                      {u"label"_s, entry.fields.label}};
+    m_tracker = tracker;
+    m_fields = tracker.visibleFields();
+    updateInputs();
+    setTexts(m_initialTexts);
+    showEntryValues();
     int nameWidth = fontMetrics().horizontalAdvance(tracker.name);
     for (const QString &name : activeTrackerNames(m_trackers))
         nameWidth = std::max(nameWidth, fontMetrics().horizontalAdvance(name));
@@ -188,25 +189,107 @@ void EntryInputs::setEntry(const Entry &entry)
     m_valueInputs.first().edit->selectAll();
 }
 
-/// Shows the fields of the fixed or chosen tracker. If the user has chosen a different tracker, the first
-/// typed value stays in the first input, and so on.
+/// Shows m_shownValues in the inputs.
+void EntryInputs::showEntryValues()
+{
+    const auto hasOldReading = [this](const TrackerField &field) {
+        return isMeter(field) && m_tracker.valueOf(m_shownValues, field.replacedMeterKey());
+    };
+    m_replacedCheckBox->setChecked(std::ranges::any_of(m_fields, hasOldReading));
+    QMap<QString, QString> texts;
+    for (const BoundInput &bound : boundInputs()) {
+        if (const auto value = m_tracker.valueOf(m_shownValues, bound.field.key))
+            texts[bound.name] = formatValue(bound.field, *value, locale());
+    }
+    setValueTexts(texts);
+    for (QList<ValueInput> *inputs : {&m_valueInputs, &m_oldMeterInputs}) {
+        for (ValueInput &input : *inputs)
+            input.initialText = input.edit->text();
+    }
+}
+
+Tracker EntryInputs::chosenTracker()
+{
+    if (m_fixedTracker)
+        return *m_fixedTracker;
+    if (m_entry && m_chooser->text() == m_initialTexts.value(u"category"_s))
+        return m_trackers.forKey(m_entry->fields.trackerKey);
+    const QString name = removeUnstorableCharacters(m_chooser->text()).trimmed();
+    if (const auto titled = m_trackers.findByTitle(name); titled || name.isEmpty())
+        return titled.value_or(m_trackers.forKey({}));
+    if (!m_newTracker || m_newTracker->name != name)
+        m_newTracker =
+            TrackerMapping::toNewTracker(
+                m_entry ? m_trackers.forKey(m_entry->fields.trackerKey) : Tracker::forKey({}), name)
+                .target;
+    return *m_newTracker;
+}
+
+std::optional<Tracker> EntryInputs::trackerToSave() const
+{
+    return m_mapping || (m_newTracker && m_newTracker->key == m_tracker.key) ? std::optional(m_tracker)
+                                                                             : std::nullopt;
+}
+
+/// Shows the edited entry as it will be in \p target, so that each value keeps its field and its quantity.
+void EntryInputs::moveEntry(const Tracker &target)
+{
+    const Tracker source = m_trackers.forKey(m_entry->fields.trackerKey);
+    const TrackerMapping back = m_mapping ? m_mapping->reversed() : TrackerMapping::identity(source, source);
+    for (const auto &[input, field, name] : boundInputs()) { // Keep what the user has typed so far.
+        const auto value = parseValue(field, input.edit->text(), locale());
+        const TrackerField &shown = *m_tracker.field(field.key);
+        const TrackerField *own = source.field(back.keys.value(shown.key));
+        if (own && input.edit->text() != input.initialText && (value || input.edit->text().isEmpty()))
+            std::ignore =
+                source.setValue(m_sourceValues, field.key == shown.key ? own->key : own->replacedMeterKey(),
+                                value ? std::optional(back.convert(shown, *value)) : std::nullopt);
+    }
+    const TrackerMapping proposed = m_newTracker && m_newTracker->key == target.key
+                                        ? TrackerMapping::identity(source, target)
+                                        : TrackerMapping::propose(source, target);
+    const TrackerMapping complete = proposed.completed();
+    const auto moved = complete.apply(m_sourceValues);
+    const bool isMove = source.id() != target.id();
+    const bool canMove = isMove && moved && !proposed.isAmbiguous && proposed.check();
+    m_moveProblem = isMove && !canMove ? tr("The fields or units of “%1” differ. Use Edit > Move to Tracker "
+                                            "to choose where each value goes.")
+                                             .arg(target.title())
+                                       : QString();
+    m_mapping = canMove ? std::optional(complete) : std::nullopt;
+    m_tracker = canMove ? complete.target : source;
+    m_shownValues = canMove ? *moved : m_sourceValues;
+    m_fields = m_tracker.visibleFields();
+    updateInputs();
+    showEntryValues();
+}
+
+/// Shows the fields of the fixed or chosen tracker. In a new entry, the first typed value stays in the first
+/// input if the user chooses a different tracker, and so on.
 void EntryInputs::updateTracker()
 {
-    const QMap<QString, QString> typed = texts();
-    const Tracker previous = m_tracker;
-    if (m_fixedTracker)
-        m_tracker = *m_fixedTracker;
-    else if (m_entry && m_chooser->text() == m_initialTexts.value(u"category"_s)) // Names can be ambiguous.
-        m_tracker = m_trackers.forKey(m_entry->fields.trackerKey);
-    else
-        m_tracker = m_trackers.resolve(m_chooser->text().trimmed());
-
-    const bool isSameTracker = !m_fields.isEmpty() && m_tracker.id() == previous.id();
+    const Tracker chosen = chosenTracker();
+    if (m_entry) {
+        if (chosen.id() != m_tracker.id() || !m_moveProblem.isEmpty())
+            moveEntry(chosen);
+        return;
+    }
+    const QMap<QString, QString> shown = texts();
+    QMap<QString, QString> typed = shown;
+    const bool isSameTracker = !m_fields.isEmpty() && chosen.id() == m_tracker.id();
+    m_tracker = chosen;
     const QList<TrackerField> oldFields = std::exchange(m_fields, m_tracker.visibleFields());
-    for (const TrackerField &field : oldFields) {
-        const bool isRemoved = std::ranges::find(m_fields, field.key, &TrackerField::key) == m_fields.end();
-        if (isSameTracker && isRemoved && typed.contains(EntryOrder::valuesPrefix + field.key))
+    for (const TrackerField &field : isSameTracker ? oldFields : QList<TrackerField>()) {
+        const auto current = std::ranges::find(std::as_const(m_fields), field.key, &TrackerField::key);
+        const auto text = typed.find(inputName(field.key));
+        if (text == typed.end())
+            continue;
+        if (current == m_fields.cend())
             m_fields += field;
+        else if (!field.unit.isEmpty() && current->unit != field.unit &&
+                 Decimal::fromUserText(*text, locale()))
+            *text +=
+                u' ' + field.unit; // Another device has changed the display unit while the user was typing.
     }
     updateInputs();
     if (isSameTracker && texts() != typed)
@@ -215,27 +298,47 @@ void EntryInputs::updateTracker()
 
 void EntryInputs::updateInputs()
 {
-    const bool isMeter = m_tracker.kind == TrackerKind::Meter;
+    const bool hasMeter =
+        std::ranges::any_of(m_fields, [this](const TrackerField &field) { return isMeter(field); });
     createValueInputs(m_valueInputs, m_chooser, u"Value"_s);
-    if (isMeter)
+    if (hasMeter)
         createValueInputs(m_oldMeterInputs, m_replacedCheckBox, u"ReplacedValue"_s);
-    m_replacedCheckBox->parentWidget()->setVisible(isMeter);
+    m_replacedCheckBox->parentWidget()->setVisible(hasMeter);
 
     QList<QWidget *> boundEdits;
     for (const auto &[input, field, name] : boundInputs()) {
         input.caption->setText(
             fontMetrics().elidedText(field.name, Qt::ElideMiddle, fontMetrics().averageCharWidth() * 30));
-        input.edit->setAccessibleName(field.unit.isEmpty() ? field.name
-                                                           : tr("%1 (%2)").arg(field.name, field.unit));
+        input.edit->setAccessibleName(field.title());
         input.edit->setUnit(field.unit);
+        QStringList choices;
+        for (int point = 1; point <= (field.type == FieldType::CheckMark ? 1 : field.ratingWords.size());
+             ++point)
+            choices += formatValue(field, Rational(point), locale());
+        input.edit->setChoices(choices);
         if (name == u"value" && m_tracker.defaultValue)
             input.edit->setPlaceholderText(formatValue(field, *m_tracker.defaultValue, locale()));
+        else if (field.type == FieldType::Rating)
+            input.edit->setPlaceholderText(u"1–%L1"_s.arg(choices.size()));
         else
-            input.edit->setPlaceholderText(field.isDuration ? tr("h:mm") : QString());
+            input.edit->setPlaceholderText(field.isDuration()              ? tr("h:mm")
+                                           : field.unit == stonesAndPounds ? u"12st8"_s
+                                                                           : QString());
         boundEdits += input.edit;
     }
     for (const ValueInput &input : m_valueInputs + m_oldMeterInputs)
         input.edit->parentWidget()->setVisible(boundEdits.contains(input.edit));
+}
+
+void EntryInputs::startMeterReplacement(const QString &fieldKey)
+{
+    const auto field = std::ranges::find_if(std::as_const(m_fields), [&](const TrackerField &other) {
+        return isMeter(other) && (fieldKey.isEmpty() || other.key == fieldKey);
+    });
+    if (field == m_fields.cend())
+        return;
+    m_replacedCheckBox->setChecked(true);
+    m_oldMeterInputs[field - m_fields.cbegin()].edit->setFocus();
 }
 
 QMap<QString, QString> EntryInputs::texts() const
@@ -295,7 +398,7 @@ bool EntryInputs::eventFilter(QObject *watched, QEvent *event)
 /// Moves the focus to the next value if \p typed is a separator. Returns true if the key was handled.
 bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
 {
-    if (typed.isEmpty())
+    if (typed.isEmpty() || (typed == u" " && m_fields.value(position).type == FieldType::CheckMark))
         return false;
     const bool isSecondSlash = std::exchange(m_lastTyped, typed) == u"/" && typed == u"/";
     if (position < 0 || m_fields.size() < 2 || (typed != u"/" && typed != u";" && typed != u" "))
@@ -304,7 +407,10 @@ bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
     const QLineEdit *edit = m_valueInputs[position].edit;
     if ((edit->text().isEmpty() || edit->selectedText() == edit->text()) && !isSecondSlash)
         return true;
-    if (position + 1 == m_fields.size() || mayGroupDigits(edit->text() + typed, locale()))
+    // A space can also precede the pounds in "12 st 8", and a slash can belong to a unit.
+    if (position + 1 == m_fields.size() || edit->text().endsWith("st"_L1) ||
+        (typed == u"/" && edit->text().contains(QRegularExpression(u"(mg|mmol)$"_s))) ||
+        mayGroupDigits(edit->text() + typed, locale()))
         return false;
     m_valueInputs[position + 1].edit->setFocus(Qt::TabFocusReason);
     return true;
@@ -360,13 +466,14 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
         m_inputs.value(field, this)->setFocus();
         return std::nullopt;
     };
-    EntryFields entry = m_entry ? m_entry->fields : EntryFields();
-    if (const Tracker source = m_trackers.forKey(entry.trackerKey);
-        !m_entry || source.id() != m_tracker.id()) {
-        if (m_entry)
-            m_tracker.adopt(entry, source);
-        otherTexts[u"category"_s] = m_tracker.key;
-    }
+    if (!m_moveProblem.isEmpty())
+        return showError(u"category"_s, m_moveProblem);
+    EntryFields entry = m_shownValues;
+    if (!m_entry)
+        entry.trackerKey = m_tracker.key;
+    if (const auto name = validateTexts({}, {{u"category"_s, m_tracker.name}}, locale());
+        std::holds_alternative<FieldError>(name))
+        return showError(u"category"_s, std::get<FieldError>(name).text);
     if (m_label->text() != m_initialTexts.value(u"label"_s))
         otherTexts[u"label"_s] = m_label->text().trimmed();
     if (!distributeTexts() || !readValues(entry))
@@ -377,6 +484,12 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
     const auto result = validateTexts(entry, otherTexts, locale());
     if (const auto *error = std::get_if<FieldError>(&result))
         return showError(error->field, error->text);
+    if (const auto &saved = std::get<EntryFields>(result);
+        !saved.value && saved.values.isEmpty() && saved.note.trimmed().isEmpty()) {
+        showValueError(m_valueInputs.first().edit,
+                       std::get<FieldError>(validateValue(m_fields.first(), {}, locale())));
+        return {};
+    }
     if (!confirmValues(entry))
         return {};
     m_message->clear();
@@ -386,18 +499,20 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
 /// Writes the changed values to \p entry. Shows an error and returns false if a value is invalid.
 bool EntryInputs::readValues(EntryFields &entry)
 {
-    const bool isMeter = m_tracker.kind == TrackerKind::Meter;
+    // validateValue() has checked that the field can store each value.
+    const auto set = [&](const QString &key, const std::optional<Quantity> &value) {
+        std::ignore = m_tracker.setValue(entry, key, value);
+    };
     for (const TrackerField &field : std::as_const(m_fields)) {
-        if (isMeter && !m_replacedCheckBox->isChecked())
-            m_tracker.setValue(entry, field.replacedMeterKey(), {});
+        if (isMeter(field) && !m_replacedCheckBox->isChecked())
+            set(field.replacedMeterKey(), {});
     }
     for (const auto &[input, field, name] : boundInputs()) {
         const QString text = input.edit->text();
-        const bool isPrimary = name == u"value";
-        if (m_entry && text == input.initialText) // The text of a duration is rounded.
+        if (m_entry && text == input.initialText) // The text of a duration or a converted value is rounded.
             continue;
-        if (text.trimmed().isEmpty() && (!isPrimary || m_tracker.defaultValue)) {
-            m_tracker.setValue(entry, field.key, isPrimary ? m_tracker.defaultValue : std::nullopt);
+        if (text.trimmed().isEmpty()) {
+            set(field.key, name == u"value" && !m_entry ? m_tracker.defaultValue : std::nullopt);
             continue;
         }
         const auto result = validateValue(field, text, locale());
@@ -405,15 +520,24 @@ bool EntryInputs::readValues(EntryFields &entry)
             showValueError(input.edit, *error);
             return false;
         }
-        m_tracker.setValue(entry, field.key, std::get<Decimal>(result));
+        set(field.key, std::get<Quantity>(result));
     }
-    const auto hasOldReading = [&](const TrackerField &field) {
+    if (!m_replacedCheckBox->isChecked() || m_replacedCheckBox->parentWidget()->isHidden())
+        return true;
+    const auto isReplaced = [&](const TrackerField &field) {
         return m_tracker.valueOf(entry, field.replacedMeterKey()).has_value();
     };
-    if (isMeter && m_replacedCheckBox->isChecked() && std::ranges::none_of(m_fields, hasOldReading)) {
+    if (std::ranges::none_of(m_fields, isReplaced)) {
         m_message->showError(tr("Enter the last reading of the old meter."));
-        m_oldMeterInputs.first().edit->setFocus();
+        startMeterReplacement();
         return false;
+    }
+    for (qsizetype position = 0; position < m_fields.size(); ++position) {
+        if (isReplaced(m_fields[position]) && !m_tracker.valueOf(entry, m_fields[position].key)) {
+            m_message->showError(tr("Enter the first reading of the new meter."));
+            m_valueInputs[position].edit->setFocus();
+            return false;
+        }
     }
     return true;
 }
@@ -421,8 +545,9 @@ bool EntryInputs::readValues(EntryFields &entry)
 /// Compares the new values of \p entry with the adjacent entries. Returns false after asking a question.
 bool EntryInputs::confirmValues(const EntryFields &entry)
 {
-    const bool isUnchanged =
-        m_entry && entry.value == m_entry->fields.value && entry.values == m_entry->fields.values;
+    const bool isUnchanged = m_entry && entry.value == m_entry->fields.value &&
+                             entry.values == m_entry->fields.values &&
+                             entry.recordedAt == m_entry->fields.recordedAt;
     if (!m_lookup || isUnchanged || texts() == m_questionedTexts)
         return true;
     const auto unusual = findUnusualValue(
@@ -449,13 +574,12 @@ bool EntryInputs::confirmValues(const EntryFields &entry)
             return;
         }
         m_message->clear();
-        m_replacedCheckBox->setChecked(true);
-        m_oldMeterInputs[positionOf(edit)].edit->setFocus();
+        startMeterReplacement(m_fields.at(positionOf(edit)).key);
     };
     QStringList choices{saveText};
     if (mayBeReplacement)
         choices.prepend(tr("Yes, It Was Replaced"));
-    m_message->showQuestion(confirmationQuestion(*unusual, locale()), choices, edit);
+    m_message->showQuestion(unusual->question(locale()), choices, edit);
     // Enter must mean "yes", so focus the first button if the question is about a replacement.
     (mayBeReplacement ? edit->nextInFocusChain() : edit)->setFocus();
     return false;

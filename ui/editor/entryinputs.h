@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
+#include "models/tracker/trackermapping.h"
 
 #include <QWidget>
 
@@ -63,6 +64,15 @@ public:
     /// instead, and the next call accepts that value.
     std::optional<EntryFields> validate(const Result<OffsetDateTime> &recordedAt,
                                         QMap<QString, QString> otherTexts);
+    /// Returns the tracker that must be saved together with the result of validate(): a tracker whose name
+    /// the user
+    /// has typed, or one that needs further fields for the edited entry.
+    std::optional<Tracker> trackerToSave() const;
+    /// Returns the key in texts() of the first value.
+    QString firstValueName() const { return boundInputs().constFirst().name; }
+    /// Shows and focuses the inputs for the last readings of the old meter.
+    void startMeterReplacement(const QString &fieldKey = {});
+
     void focusFirstValue();
     InlineMessage &message() const { return *m_message; }
 
@@ -93,7 +103,15 @@ private:
     QWidget *createCell(QWidget *input, const QString &text = {}, int stretch = 0);
     void createValueInputs(QList<ValueInput> &inputs, QWidget *predecessor, const QString &objectName);
     QList<BoundInput> boundInputs() const;
+    Tracker chosenTracker();
     void updateTracker();
+    void moveEntry(const Tracker &target);
+    void showEntryValues();
+    QString inputName(const QString &fieldKey) const;
+    bool isMeter(const TrackerField &field) const
+    {
+        return m_tracker.aggregationOf(field) == TrackerKind::Meter;
+    }
     void updateInputs();
     void setValueTexts(const QMap<QString, QString> &texts);
 
@@ -120,9 +138,14 @@ private:
     const EntryLookup *m_lookup = nullptr;
     TrackerList m_trackers;
     std::optional<Tracker> m_fixedTracker;
-    Tracker m_tracker;            ///< m_fixedTracker, or the tracker in the chooser
-    QList<TrackerField> m_fields; ///< the fields that have an input
+    Tracker m_tracker;                   ///< m_fixedTracker, or the tracker in the chooser
+    QList<TrackerField> m_fields;        ///< the fields that have an input
+    std::optional<Tracker> m_newTracker; ///< for a typed name; keeps its key until m_trackers has it
     std::optional<Entry> m_entry;
+    EntryFields m_sourceValues;              ///< the edited entry in its own tracker
+    EntryFields m_shownValues;               ///< m_sourceValues in m_tracker
+    std::optional<TrackerMapping> m_mapping; ///< set if the edited entry moves to m_tracker
+    QString m_moveProblem;                   ///< explains why the entry cannot move to the chosen tracker
     QMap<QString, QString> m_initialTexts;
     QMap<QString, QString> m_questionedTexts;            ///< the result of texts() at the last question
     std::function<void(const QString &)> m_handleChoice; ///< handles the buttons of the current message

@@ -55,7 +55,12 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
     const QList<Decimal> candidates = Decimal::parseCandidates(text, locale);
     if (text.trimmed().isEmpty())
         return {u"value"_s, EntryValidation::tr("Enter a value.")};
-    if (field.isDuration && mayBeHoursAndMinutes(text, locale))
+    if (field.type == FieldType::CheckMark)
+        return {u"value"_s, EntryValidation::tr("Type x to check “%1”, or leave it empty.").arg(field.name)};
+    if (field.type == FieldType::Rating)
+        return {u"value"_s, EntryValidation::tr("Enter a whole number from 1 to %1 for “%2”.")
+                                .arg(locale.toString(field.ratingWords.size()), field.name)};
+    if (field.isDuration() && mayBeHoursAndMinutes(text, locale))
         return ambiguousValueError(
             text, {text.trimmed().replace(u'.', u':'), text.trimmed().replace(u'.', locale.decimalPoint())});
     if (candidates.size() == 2)
@@ -70,8 +75,14 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
     }
     // The unit of a duration matters: "90 min" is not 90 hours.
     if (const auto unitless = Decimal::parseCandidates(withoutUnit(text), locale);
-        unitless.size() == 1 && !field.isDuration) {
+        unitless.size() == 1 && !field.isDuration()) {
         const QString suggestion = unitless.first().toUserText(locale);
+        // Dropping another unit would change the quantity.
+        const QString typedUnit = QString(text).remove(withoutUnit(text)).trimmed();
+        if (const auto conversion = conversionBetween(typedUnit, field.unit);
+            !conversion || !conversion->isIdentity())
+            return {u"value"_s, EntryValidation::tr("“%1” cannot be converted to %2. Enter the value in %2.")
+                                    .arg(text.trimmed().left(40), field.unit)};
         return {u"value"_s,
                 EntryValidation::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
                 {suggestion}};
@@ -81,7 +92,7 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
                 EntryValidation::tr(
                     "“%1” has more values than the tracker has fields. Enter one number in each field.")
                     .arg(text.trimmed().left(40))};
-    if (field.isDuration)
+    if (field.isDuration())
         return {u"value"_s,
                 EntryValidation::tr("“%1” is not a duration. Enter hours and minutes, for example 1:30.")
                     .arg(text.trimmed().left(40))};
@@ -98,8 +109,8 @@ FieldError ambiguousValueError(const QString &text, const QStringList &meanings)
             meanings};
 }
 
-std::variant<Decimal, FieldError> validateValue(const TrackerField &field, const QString &text,
-                                                const QLocale &locale)
+std::variant<Quantity, FieldError> validateValue(const TrackerField &field, const QString &text,
+                                                 const QLocale &locale)
 {
     if (const auto value = parseValue(field, text, locale))
         return *value;
@@ -127,28 +138,6 @@ validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, con
         fields.set(field.name, *value);
     }
     return EntryFields::from(fields);
-}
-
-QString confirmationQuestion(const UnusualValue &unusual, const QLocale &locale)
-{
-    QString text;
-    switch (unusual.reason) {
-    case UnusualValue::Reason::BelowPreviousReading:
-        text = unusual.isOldMeter
-                   ? EntryValidation::tr("%1 is below the previous reading, %2. Is it correct?")
-                   : EntryValidation::tr("%1 is below the previous reading, %2. Was the meter replaced?");
-        break;
-    case UnusualValue::Reason::AboveNextReading:
-        text = EntryValidation::tr("%1 is above the next reading, %2. Is it correct?");
-        break;
-    case UnusualValue::Reason::FarFromPreviousValues:
-        text = EntryValidation::tr("%1 is far from the previous value, %2. Is it correct?");
-        break;
-    }
-    const auto format = [&](Decimal number) {
-        return withUnit(formatValue(unusual.field, number, locale), unusual.field.unit, locale);
-    };
-    return text.arg(format(unusual.value), format(unusual.adjacentValue));
 }
 
 } // namespace daybook

@@ -18,8 +18,8 @@ struct FieldError
 FieldError ambiguousValueError(const QString &text, const QStringList &meanings);
 
 /// Converts \p text to a value of \p field.
-std::variant<Decimal, FieldError> validateValue(const TrackerField &field, const QString &text,
-                                                const QLocale &locale);
+std::variant<Quantity, FieldError> validateValue(const TrackerField &field, const QString &text,
+                                                 const QLocale &locale);
 
 /// Returns \p entry with the optional fields in \p texts replaced, or the first error. The keys of \p texts
 /// are names in entryCollection().
@@ -27,8 +27,5 @@ std::variant<Decimal, FieldError> validateValue(const TrackerField &field, const
 /// Characters that cannot be stored are removed. Text that is too long is rejected, not truncated.
 std::variant<EntryFields, FieldError>
 validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, const QLocale &locale);
-
-/// Returns the question that asks the user to confirm \p unusual.
-QString confirmationQuestion(const UnusualValue &unusual, const QLocale &locale);
 
 } // namespace daybook

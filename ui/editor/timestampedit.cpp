@@ -1,9 +1,11 @@
 #include "ui/editor/timestampedit.h"
 
+#include "models/entry/entry.h"
 #include "models/items/datetimeformat.h"
 #include "sync/widgets/support/themedicon.h"
 #include "ui/editor/datetimeedit.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QHBoxLayout>
 #include <QKeyEvent>
@@ -21,7 +23,7 @@ TypedDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
 {
     const QDateTime wallClock = recordedAt.wallClock();
     const QTime time = wallClock.time();
-    return {wallClock.date(), QTime(time.hour(), time.minute())};
+    return {wallClock.date(), hasTimeOfDay(recordedAt) ? QTime(time.hour(), time.minute()) : QTime()};
 }
 
 } // namespace
@@ -34,7 +36,8 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
                               [&clock] { return withLocalOffset(clock.now()).wallClock().date(); })),
       m_offset(new QLabel),
       m_occurrence(new QComboBox),
-      m_nowButton(new QToolButton)
+      m_nowButton(new QToolButton),
+      m_noTime(new QCheckBox(tr("No time")))
 {
     m_edit->setAccessibleName(tr("Time"));
     connect(m_edit, &QLineEdit::textChanged, this, [this] { setFollowingClock(false); });
@@ -50,10 +53,17 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     m_presets->addItem(tr("Earlier Today"), 0);
     m_presets->addItem(tr("Yesterday"), 1);
     m_presets->addItem(tr("Other Day"), 0);
+    m_presets->addItem(tr("Date Without Time"), 0);
     connect(m_presets, &QComboBox::activated, this, [this](int index) {
         if (index > 0)
             startEditing(m_presets->itemData(index).toInt());
+        if (index == m_presets->count() - 1) {
+            setHasTime(false);
+            m_edit->selectAll();
+        }
     });
+    m_noTime->setObjectName(u"noTimeCheckBox"_s);
+    connect(m_noTime, &QCheckBox::clicked, this, [this](bool isChecked) { setHasTime(!isChecked); });
     m_presets->installEventFilter(this);
 
     m_nowButton->setIcon(themedIcon("waiting"_L1));
@@ -71,6 +81,7 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     row->addWidget(m_offset);
     row->addWidget(m_occurrence);
     row->addWidget(m_nowButton);
+    row->addWidget(m_noTime);
 }
 
 bool TimestampEdit::eventFilter(QObject *watched, QEvent *event)
@@ -85,7 +96,8 @@ bool TimestampEdit::eventFilter(QObject *watched, QEvent *event)
     // A character that selects no preset is the start of a date or time.
     const QString text = key->text();
     if (text.isEmpty() || !text.front().isLetterOrNumber() ||
-        m_presets->findText(text, Qt::MatchStartsWith) > 0)
+        (m_presets->findText(text, Qt::MatchStartsWith) > 0 &&
+         m_presets->findText(text, Qt::MatchStartsWith) < m_presets->count() - 1))
         return false;
     startEditing(0);
     m_edit->insert(text);
@@ -98,6 +110,13 @@ void TimestampEdit::startEditing(int daysAgo)
     m_edit->setDate(m_edit->date().addDays(-daysAgo));
     m_edit->setFocus();
     m_edit->selectAll();
+}
+
+void TimestampEdit::setHasTime(bool hasTime)
+{
+    const QTime time =
+        toEditorDateTime(hasTimeOfDay(m_initial) ? m_initial : withLocalOffset(m_clock.now())).time;
+    m_edit->setValue({m_edit->value().value_or(m_edit->previousValue()).date, hasTime ? time : QTime()});
 }
 
 TimestampEdit::Draft TimestampEdit::draft() const
@@ -132,6 +151,7 @@ void TimestampEdit::setFollowingClock(bool isFollowing)
     setFocusProxy(shown);
     hidden->hide();
     m_nowButton->setVisible(m_canFollowClock && !isFollowing);
+    m_noTime->setHidden(m_canFollowClock); // A preset has the same effect.
     updateCandidates();
 }
 
@@ -153,11 +173,14 @@ void TimestampEdit::display(const OffsetDateTime &recordedAt)
 QList<OffsetDateTime> TimestampEdit::candidatesFor(const TypedDateTime &typed) const
 {
     const bool isUnchanged = typed == toEditorDateTime(m_initial);
+    if (typed.time.isNull())
+        return {isUnchanged ? m_initial : dateWithoutTime(typed.date)};
     const QDateTime wallClock(typed.date, typed.time, utcZone);
     const auto offset = typed.utcOffset.value_or(m_initial.utcOffset);
     QList<OffsetDateTime> candidates{
         OffsetDateTime{fromEpochMilliseconds(wallClock.toMSecsSinceEpoch()) - offset, offset}};
-    if (!typed.utcOffset && hasLocalOffset(m_initial)) // An unedited time keeps its seconds.
+    if (!typed.utcOffset &&
+        (hasLocalOffset(m_initial) || !hasTimeOfDay(m_initial))) // An unedited time keeps its seconds.
         candidates = resolveLocalTime(isUnchanged ? m_initial.wallClock() : wallClock);
     return isUnchanged && candidates.size() < 2 ? QList{m_initial} : candidates;
 }
@@ -167,7 +190,8 @@ void TimestampEdit::updateCandidates()
     const auto typed = m_edit->value();
     if (!typed) // The selected occurrence must survive the incomplete texts during an edit.
         return;
-    const bool isLocalZone = hasLocalOffset(m_initial);
+    const bool isLocalZone = hasLocalOffset(m_initial) || !hasTimeOfDay(m_initial) || typed->time.isNull();
+    m_noTime->setChecked(typed->time.isNull());
     m_candidates = candidatesFor(*typed);
 
     const bool isAmbiguous = m_candidates.size() == 2;

@@ -6,6 +6,7 @@
 
 #include <QWidget>
 
+class QCheckBox;
 class QComboBox;
 class QLabel;
 class QToolButton;
@@ -18,7 +19,7 @@ class DateTimeEdit;
 ///
 /// The widget either follows the clock or shows a given time. An unedited time keeps
 /// its milliseconds and UTC offset. If a time occurs twice at the end of daylight saving time, the user can
-/// select the occurrence.
+/// select the occurrence. The time can also be a dateWithoutTime().
 class TimestampEdit final : public QWidget
 {
     Q_OBJECT
@@ -52,6 +53,7 @@ protected:
 private:
     void display(const OffsetDateTime &recordedAt);
     void startEditing(int daysAgo);
+    void setHasTime(bool hasTime);
     QList<OffsetDateTime> candidatesFor(const TypedDateTime &typed) const;
     void updateCandidates();
     void setFollowingClock(bool isFollowing);
@@ -62,6 +64,7 @@ private:
     QLabel *m_offset;
     QComboBox *m_occurrence; ///< Selects an element of m_candidates.
     QToolButton *m_nowButton;
+    QCheckBox *m_noTime;
     bool m_isFollowingClock = false;
     bool m_canFollowClock = false;
     OffsetDateTime m_initial;

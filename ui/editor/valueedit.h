@@ -15,6 +15,9 @@ public:
     using QLineEdit::QLineEdit;
 
     void setUnit(const QString &unit);
+    /// Adds a button that offers the texts \p choices, or removes it if there are none. A single choice is a
+    /// check mark, which the button and the space bar toggle.
+    void setChoices(const QStringList &choices);
     QSize sizeHint() const override;
 
 protected:
@@ -22,7 +25,11 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void choose();
+
     QString m_unit;
+    QStringList m_choices;
+    QAction *m_chooseAction = nullptr;
 };
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #include "ui/entries/entryactions.h"
 
+#include "models/tracker/valuetext.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/details/syncdetailspanel.h"
@@ -9,11 +10,15 @@
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/presentation/entrytext.h"
+#include "ui/trackers/mappingeditor.h"
 #include "ui/trackers/trackerdialog.h"
+#include "ui/widgets/dialogsize.h"
 #include "ui/widgets/prompts.h"
 
 #include <QAction>
 #include <QClipboard>
+#include <QComboBox>
+#include <QFormLayout>
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLocale>
@@ -43,18 +48,6 @@ QString textProblem(const QString &name, const QString &text)
     return error ? error->text : QString();
 }
 
-/// Returns the names of the visible fields of \p sources that have no field at their position in \p target.
-QStringList unmatchedFieldNames(const QList<Tracker> &sources, const Tracker &target)
-{
-    QStringList names;
-    for (const Tracker &source : sources) {
-        for (const TrackerField &field : source.visibleFields().mid(target.visibleFields().size()))
-            names += field.name;
-    }
-    names.removeDuplicates();
-    return names;
-}
-
 } // namespace
 
 EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &browser, const EntryLookup *lookup,
@@ -70,6 +63,7 @@ EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &brows
     connectAction(actions.remove, [this] { remove(); });
     connectAction(actions.moveToTracker, [this] { moveToTracker(); });
     connectAction(actions.changeLabel, [this] { changeLabel(); });
+    connectAction(actions.correctUnit, [this] { correctUnit(); });
     connectAction(actions.undoDeletion, [this] { emitForShownRecord(&EntryActions::undoDeletionRequested); });
     connectAction(actions.copyEntries, [this] { copyEntries(); });
     connectAction(actions.resolveConflict, [this] { resolveConflict(); });
@@ -107,7 +101,8 @@ TrackerList EntryActions::trackers() const
 
 /// Opens a dialog that passes the entered text to \p submit. If \p submit returns an error message, the
 /// dialog shows it and stays open.
-void EntryActions::askForText(const TextPrompt &prompt, const std::function<QString(const QString &)> &submit)
+QLineEdit *EntryActions::askForText(const TextPrompt &prompt,
+                                    const std::function<QString(const QString &)> &submit)
 {
     auto *dialog = new TrackerDialog(prompt.title, prompt.acceptText, m_browser.window());
     dialog->setObjectName(u"bulkEditDialog"_s);
@@ -124,6 +119,8 @@ void EntryActions::askForText(const TextPrompt &prompt, const std::function<QStr
     hint->setForegroundRole(QPalette::PlaceholderText);
     for (QWidget *widget : QWidgetList{label, edit, hint})
         dialog->addWidget(widget);
+    if (prompt.details)
+        dialog->addWidget(prompt.details);
     label->setBuddy(edit);
     connect(dialog, &TrackerDialog::submitted, this, [dialog, edit, submit] {
         const QString problem = submit(TrackerDialog::cleanText(*edit));
@@ -136,6 +133,7 @@ void EntryActions::askForText(const TextPrompt &prompt, const std::function<QStr
     });
     edit->setFocus();
     dialog->open();
+    return edit;
 }
 
 void EntryActions::moveToTracker()
@@ -156,26 +154,112 @@ void EntryActions::moveToTracker()
         for (const QString &trackerKey : std::as_const(trackerKeys))
             sources += trackers().forKey(trackerKey);
     }
-    const auto submit = [this, ids, sources, warnedName = QString()](const QString &name) mutable {
+    std::ranges::sort(sources, {}, &Tracker::title);
+    auto *editor = new MappingEditor;
+    const auto submit = [this, ids, editor](const QString &name) {
         QString problem = name.isEmpty() ? tr("Choose a tracker.") : textProblem(u"category"_s, name);
         if (!problem.isEmpty())
             return problem;
-        const Tracker target = trackers().resolve(name);
-        const bool exists = target.latestEntryAt || (target.record && !target.isHidden);
-        const QStringList hidden = exists ? unmatchedFieldNames(sources, target) : QStringList();
-        if (!hidden.isEmpty() && std::exchange(warnedName, name) != name)
-            return tr("“%1” has no fields for these values: %2. They will be kept, but will not appear in "
-                      "columns, charts or statistics. Choose another tracker, or click Move again.")
-                .arg(target.title(), hidden.join(", "_L1));
-        Q_EMIT moveRequested(ids, exists ? target : Tracker::forKey(name));
-        return QString();
+        const auto mappings = editor->mappings();
+        if (mappings && !mappings->isEmpty())
+            Q_EMIT moveRequested(ids, *mappings);
+        return mappings ? QString() : mappings.error().detail;
     };
-    askForText({tr("Move to Tracker"), tr("&Move"),
-                tr("Move %Ln entry(s) &to:", nullptr, static_cast<int>(ids.size())),
-                tr("Choose a tracker, or type a name to create one with the same fields. The values keep "
-                   "their order and are not converted."),
-                activeTrackerNames(trackers())},
-               submit);
+    const QLineEdit *edit = askForText(
+        {tr("Move to Tracker"),
+         tr("&Move"),
+         tr("Move %Ln entry(s) &to:", nullptr, static_cast<int>(ids.size())),
+         tr("Choose a tracker, or type a name to create one with the same fields. Units are converted."),
+         activeTrackerNames(trackers()),
+         {},
+         editor},
+        submit);
+    connect(edit, &QLineEdit::textChanged, editor, [edit, editor, sources, all = trackers()] {
+        const QString name = TrackerDialog::cleanText(*edit);
+        std::optional<Tracker> target = all.findByTitle(name);
+        QList<TrackerMapping> mappings;
+        const auto widest = std::ranges::max_element(sources, {}, [](const Tracker &source) {
+            return std::pair(source.fields.size(), source.record.has_value());
+        });
+        if (!target && widest != sources.end()) {
+            mappings += TrackerMapping::toNewTracker(*widest, name);
+            target = mappings.first().target;
+        }
+        for (const Tracker &source : sources) {
+            if (source.id() != target->id() &&
+                (mappings.isEmpty() || source.id() != mappings.first().source.id()))
+                mappings += TrackerMapping::propose(source, *target);
+        }
+        editor->setMappings(name.isEmpty() ? QList<TrackerMapping>() : mappings);
+        if (auto *dialog = qobject_cast<QDialog *>(editor->window()))
+            growToFit(*dialog);
+    });
+}
+
+/// Lets the user declare that the numbers of the selected entries were meant in another unit.
+void EntryActions::correctUnit()
+{
+    const int count = m_browser.table().selectedCount();
+    const QList<Entry> entries = count > maxEntriesPerAction ? QList<Entry>() : m_browser.selectedEntries();
+    const Tracker tracker = trackers().forKey(entries.value(0).fields.trackerKey);
+    QList<TrackerField> fields = tracker.visibleFields();
+    fields.removeIf(
+        [](const TrackerField &field) { return field.convertibleUnits().isEmpty() || field.isDuration(); });
+    const auto isInTracker = [&tracker](const Entry &entry) {
+        return foldTrackerKey(entry.fields.trackerKey) == foldTrackerKey(tracker.key);
+    };
+    if (entries.isEmpty() || fields.isEmpty() || !std::ranges::all_of(entries, isInTracker)) {
+        Q_EMIT failed(tr("Select up to %L1 entries of one tracker whose unit can be converted. To correct "
+                         "another unit, edit the tracker.")
+                          .arg(maxEntriesPerAction));
+        return;
+    }
+    auto *dialog = new TrackerDialog(tr("Correct the Unit"), tr("C&orrect"), m_browser.window());
+    m_dialog.reset(dialog);
+    auto *fieldBox = new QComboBox;
+    auto *unitBox = new QComboBox;
+    unitBox->setObjectName(u"unitComboBox"_s);
+    QLabel *preview = createWrappingLabel();
+    preview->setObjectName(u"previewLabel"_s);
+    auto *contents = new QWidget;
+    auto *form = new QFormLayout(contents);
+    form->setContentsMargins({});
+    form->addRow(tr("&Field:"), fieldBox);
+    form->addRow(tr("The &numbers were meant as:"), unitBox);
+    form->addRow(preview);
+    form->setRowVisible(fieldBox, fields.size() > 1);
+    dialog->addWidget(contents);
+    connect(fieldBox, &QComboBox::currentIndexChanged, dialog, [unitBox, fields](int index) {
+        unitBox->clear();
+        unitBox->addItems(fields.at(index).convertibleUnits());
+        unitBox->setCurrentText(unitSymbol(fields.at(index).unit));
+    });
+    connect(unitBox, &QComboBox::currentTextChanged, dialog, [=](const QString &unit) {
+        constexpr qsizetype maxLines = 8;
+        TrackerField typed = fields.at(fieldBox->currentIndex());
+        QStringList lines{tr("%Ln entry(s) selected:", nullptr, count)};
+        for (qsizetype i = 0; i < entries.size() && lines.size() <= maxLines; ++i) {
+            if (const auto value = tracker.valueOf(entries[i].fields, typed.key)) {
+                const QString number = value->number.toUserText(QLocale());
+                lines += tr("%1 becomes %2")
+                             .arg(withUnit(number, value->unit.isEmpty() ? typed.storedUnit : value->unit),
+                                  number + u' ' + unit);
+            }
+        }
+        preview->setText(lines.join(u'\n') + (entries.size() > maxLines ? u"\n…"_s : QString()));
+    });
+    for (const TrackerField &field : std::as_const(fields))
+        fieldBox->addItem(field.name, field.key);
+    connect(dialog, &TrackerDialog::submitted, this, [=, this] {
+        QList<RecordId> ids;
+        for (const Entry &entry : entries)
+            ids += entry.id;
+        dialog->accept();
+        Q_EMIT unitCorrectionRequested(ids, tracker, fieldBox->currentData().toString(),
+                                       unitBox->currentText());
+    });
+    unitBox->setFocus();
+    dialog->open();
 }
 
 void EntryActions::changeLabel()
@@ -203,7 +287,7 @@ void EntryActions::edit()
     if (m_browser.conflict())
         resolveConflict();
     else if (const auto entry = m_browser.selectedEntry(); entry && !entry->deleted)
-        Q_EMIT editorRequested(*entry);
+        Q_EMIT editorRequested(*entry, false);
 }
 
 void EntryActions::resolveConflict()
@@ -235,8 +319,12 @@ void EntryActions::remove()
     }
     QList<Entry> entries = selectedEntries();
     entries.removeIf([](const Entry &entry) { return entry.deleted; });
-    if (entries.isEmpty())
-        return;
+    if (!entries.isEmpty())
+        confirmDeletion(entries);
+}
+
+void EntryActions::confirmDeletion(const QList<Entry> &entries)
+{
     QList<RecordId> ids;
     for (const Entry &entry : entries)
         ids.append(entry.id);

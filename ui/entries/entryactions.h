@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
+#include "models/tracker/trackermapping.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/RecordDetails>
@@ -8,6 +9,8 @@
 #include <QObject>
 
 #include <functional>
+
+class QLineEdit;
 
 namespace daybook {
 
@@ -30,16 +33,21 @@ public:
                  QObject *parent = nullptr);
     /// Asks whether to discard the unsynced changes of \p record, and then emits discardRequested().
     void confirmDiscard(const Record &record);
+    /// Asks whether to delete \p entries, and then emits deleteRequested().
+    void confirmDeletion(const QList<Entry> &entries);
 
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::RecordId> &ids);
-    void moveRequested(const QList<daybook::RecordId> &ids, const daybook::Tracker &target);
+    void moveRequested(const QList<daybook::RecordId> &ids, const QList<daybook::TrackerMapping> &mappings);
+    /// Requests EntryStore::correctUnit().
+    void unitCorrectionRequested(const QList<daybook::RecordId> &ids, const daybook::Tracker &tracker,
+                                 const QString &fieldKey, const QString &unit);
     void labelChangeRequested(const QList<daybook::RecordId> &ids, const QString &label);
     void retryRequested(const daybook::RecordId &id);
     void undoDeletionRequested(const daybook::RecordId &id);
     void sendAsNewRequested(const daybook::RecordId &id);
     void discardRequested(const daybook::RecordId &id);
-    void editorRequested(const daybook::Entry &entry);
+    void editorRequested(const daybook::Entry &entry, bool isMeterReplaced);
     void conflictDialogRequested(const daybook::RecordConflict &conflict);
     void failed(const QString &reason); ///< \p reason is a message for the user.
 
@@ -53,12 +61,14 @@ private:
         QString hint;
         QStringList suggestions;
         QString initialText = {};
+        QWidget *details = nullptr; ///< appears below the hint
     };
 
     TrackerList trackers() const;
-    void askForText(const TextPrompt &prompt, const std::function<QString(const QString &)> &submit);
+    QLineEdit *askForText(const TextPrompt &prompt, const std::function<QString(const QString &)> &submit);
     void moveToTracker();
     void changeLabel();
+    void correctUnit();
     void emitForShownRecord(void (EntryActions::*signal)(const RecordId &));
     void edit();
     void resolveConflict();

@@ -217,6 +217,12 @@ EntryFilter EntryBrowser::filter() const
 
 EntryOrder EntryBrowser::order() const { return m_model ? m_model->order() : EntryOrder(); }
 
+void EntryBrowser::setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects)
+{
+    if (m_model)
+        m_model->setSuspectReadings(suspects);
+}
+
 void EntryBrowser::resetSearch()
 {
     const QSignalBlocker blocker(m_failureSummary);

@@ -46,6 +46,8 @@ public:
     EntryOrder order() const;
     /// Clears the search and the selected failure cause. Takes effect with the next setScope().
     void resetSearch();
+    /// See EntryTableModel::setSuspectReadings().
+    void setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects);
     void focusSearch();
     /// Focuses the table, or selects a row in the list of trackers and settings if that is visible.
     void focusList();

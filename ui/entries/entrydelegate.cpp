@@ -38,10 +38,11 @@ QString EntryDelegate::cellText(const QModelIndex &index)
 {
     QString text = index.data().toString();
     const int comparison = index.data(EntryTableModel::TargetRole).toInt();
-    if (comparison == 0)
+    const bool isSuspect = index.data(EntryTableModel::SuspectRole).toBool();
+    if (comparison == 0 && !isSuspect)
         return text;
     // Place the symbol on the ragged side, so that the numbers stay aligned.
-    const QChar symbol = comparison < 0 ? u'▼' : u'▲';
+    const QChar symbol = isSuspect ? u'⚠' : comparison < 0 ? u'▼' : u'▲';
     const bool isNumber = index.data(Qt::TextAlignmentRole).value<Qt::Alignment>().testFlag(Qt::AlignRight);
     return isNumber ? text.prepend(u' ').prepend(symbol) : text.append(u' ').append(symbol);
 }
@@ -55,7 +56,8 @@ int EntryDelegate::fractionWidth(const QString &number, const QFontMetrics &metr
 void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     SyncBadgeDelegate::initStyleOption(option, index);
-    if (index.data(EntryTableModel::TargetRole).toInt() != 0) {
+    if (index.data(EntryTableModel::TargetRole).toInt() != 0 ||
+        index.data(EntryTableModel::SuspectRole).toBool()) {
         option->text = cellText(index);
         option->palette.setColor(QPalette::Text, severityColor(Severity::Warning, option->palette));
     }

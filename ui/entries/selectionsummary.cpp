@@ -84,7 +84,7 @@ bool SelectionSummary::addEntries(const QList<Entry> &entries)
             return false;
         for (qsizetype i = 0; i < fields.size(); ++i) {
             if (const auto value = m_tracker->valueOf(entry.fields, fields[i].key))
-                m_totals[i] = {m_totals[i].sum + exactValue(fields[i], *value), m_totals[i].count + 1};
+                m_totals[i] = {m_totals[i].sum + fields[i].toDisplay(*value), m_totals[i].count + 1};
         }
     }
     return true;
@@ -107,7 +107,7 @@ void SelectionSummary::showSummary(bool hasTotals)
         }
         parts += tr("Sum %1").arg(joinValues(fields, sums, locale()));
         // The label elides its end, so the more useful figure comes first.
-        parts.insert(m_tracker->kind == TrackerKind::Amount ? 2 : 1,
+        parts.insert(m_tracker->focusedOn().kind == TrackerKind::Amount ? 2 : 1,
                      tr("Mean %1").arg(joinValues(fields, means, locale())));
     }
     setText(parts.join(u"  ·  "_s));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/rational.h"
+#include "models/tracker/rational.h"
 #include "models/tracker/tracker.h"
 #include "sync/widgets/support/elidedlabel.h"
 

@@ -148,14 +148,14 @@ void ImportResultView::showSeries(const QList<ImportSeries> &series)
         SeriesControls &controls = m_controls[row];
         if (!m_chosenTrackers.contains(controls.series)) {
             const QSignalBlocker blocker(controls.tracker);
-            controls.tracker->setText(tracker.name);
+            controls.tracker->setText(tracker.name.isEmpty() ? QString() : tracker.title());
         }
         controls.tracker->setPlaceholderText(tracker.title());
         controls.kind->setCurrentIndex(static_cast<int>(tracker.kind));
         controls.isNewTracker = series[row].isNewTracker;
         QStringList fields;
         for (const TrackerField &field : tracker.visibleFields())
-            fields += field.unit.isEmpty() ? field.name : u"%1 (%2)"_s.arg(field.name, field.unit);
+            fields += field.title();
         const QString names = fields.join(", "_L1);
         QTreeWidgetItem *item = m_seriesList->topLevelItem(row);
         item->setText(SeriesCountColumn, locale().toString(series[row].entryCount));
@@ -172,7 +172,7 @@ void ImportResultView::addSeriesRow(const QString &series)
     auto *kind = new QComboBox;
     kind->setObjectName(u"kindCombo"_s);
     kind->setAccessibleName(tr("Kind of %1").arg(series));
-    kind->addItems({tr("Measurement"), tr("Amount"), tr("Meter")}); // in the order of TrackerKind
+    kind->addItems(trackerKindTexts());
     connect(tracker, &QLineEdit::textChanged, this, [this, series](const QString &text) {
         m_chosenTrackers[series] = text;
         Q_EMIT choicesChanged();

@@ -16,6 +16,7 @@
 #include "ui/mainwindow/trayicon.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/pages/trackernotice.h"
 #include "ui/presentation/errortext.h"
 #include "ui/presentation/theme.h"
 #include "ui/sidebar/sidebar.h"
@@ -73,7 +74,7 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
 
     new ScreenFitter(this);
     new ActivationGuard(this);
-    m_trackerActions = new TrackerActions(m_state, this);
+    m_trackerActions = new TrackerActions(clock, m_state, this);
     m_banners = new BannerArea(m_state, m_actions);
     m_message = &m_banners->message();
     m_pages = new PageArea(clock, m_state, m_actions, m_banners);
@@ -327,6 +328,11 @@ void MainWindow::connectTrackerActions()
     sidebar->addActions(m_trackerActions->currentTrackerActions());
     connect(sidebar, &Sidebar::newTrackerRequested, m_trackerActions->newAction(), &QAction::trigger);
     connect(m_pages, &PageArea::templateChosen, m_trackerActions, &TrackerActions::createFromTemplate);
+    const TrackerNotice *notice = &m_pages->entryPage().notice();
+    connect(notice, &TrackerNotice::mergeRequested, m_trackerActions, &TrackerActions::mergeInto);
+    connect(notice, &TrackerNotice::saveRequested, m_trackerActions, &TrackerActions::saveAnswer);
+    connect(notice, &TrackerNotice::unitChangeRequested, m_trackerActions,
+            [this](const Tracker &edited) { m_trackerActions->saveEdited(edited, {}); });
     connect(m_trackerActions, &TrackerActions::showTrackerRequested, this, &MainWindow::showTracker);
     connect(m_trackerActions, &TrackerActions::succeeded, m_message, &InlineMessage::showSuccess);
     connect(m_trackerActions, &TrackerActions::failed, m_message, &InlineMessage::showError);

@@ -119,10 +119,10 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     m_target->setToolTip(plainToolTip(texts.target));
     m_streak->setText(texts.streak);
     m_sparklineArea->setVisible(m_summary.sparkline.size() > 1);
-    const bool hasTarget = targetFieldIndex(tracker).has_value();
+    const bool hasTarget = targetFieldIndex(tracker.focusedOn()).has_value();
     m_target->setVisible(hasTarget);
     m_streak->setVisible(hasTarget && !texts.streak.isEmpty());
-    m_progressArea->setVisible(hasTarget && tracker.kind != TrackerKind::Measurement);
+    m_progressArea->setVisible(hasTarget && !isAveraged(tracker.focusedOn().kind));
     updateInput();
     update();
 }
@@ -173,9 +173,9 @@ void TrackerCard::submit()
 {
     EntryFields fields{};
     fields.trackerKey = m_tracker.key;
-    if (text().isEmpty() && m_tracker.defaultValue)
-        fields.value = *m_tracker.defaultValue;
-    else if (!parseValues(m_tracker, text(), fields, locale()))
+    const bool addsDefault = text().isEmpty() && m_tracker.defaultValue;
+    if (!(addsDefault ? m_tracker.setValue(fields, m_tracker.fields.first().key, m_tracker.defaultValue)
+                      : parseValues(m_tracker, text(), fields, locale())))
         return showError(invalidInputText());
     Q_EMIT addRequested(fields);
 }

@@ -10,12 +10,14 @@
 #include "ui/entries/entrytableview.h"
 #include "ui/overview/figuretiles.h"
 #include "ui/pages/periodselector.h"
+#include "ui/pages/trackernotice.h"
 #include "ui/widgets/painting.h"
 
 #include <DaybookSync/SyncBadgeDelegate>
 
 #include <QAction>
 #include <QBoxLayout>
+#include <QComboBox>
 #include <QPushButton>
 #include <QSplitter>
 #include <QToolButton>
@@ -68,6 +70,8 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_chartButton(createHeaderButton("chartButton", {}, actions.chart)),
       m_reportButton(createHeaderButton("reportButton", tr("Report…"), actions.report)),
       m_exportButton(createHeaderButton("exportButton", tr("Export…"), actions.exportEntries)),
+      m_fieldBox(new QComboBox),
+      m_notice(new TrackerNotice),
       m_form(new EntryForm(clock)),
       m_tiles(new FigureTiles),
       m_splitter(new QSplitter(Qt::Vertical)),
@@ -80,6 +84,8 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     connect(&state, &AccountState::calendarChanged, m_periodSelector, &PeriodSelector::setCalendar);
     connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryPage::updateHeader);
     connect(m_periodSelector, &PeriodSelector::periodChanged, this, &EntryPage::applyPeriod);
+    connect(m_fieldBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
+    connect(m_browser, &EntryBrowser::detailsRequested, m_notice, &TrackerNotice::setSelectedEntry);
     connect(m_badgeButton, &QToolButton::clicked, this, [this] {
         if (const auto record = unsyncedTrackerRecord())
             Q_EMIT trackerBadgeClicked(*record);
@@ -109,6 +115,11 @@ void EntryPage::setupUi()
     m_title->setObjectName(u"pageTitle"_s);
     m_badgeButton->setObjectName(u"trackerBadgeButton"_s);
     m_badgeButton->setAutoRaise(true);
+    m_fieldBox->setObjectName(u"fieldComboBox"_s);
+    m_fieldBox->setAccessibleName(tr("Field for the figures and the chart"));
+    m_fieldBox->setToolTip(m_fieldBox->accessibleName());
+    m_fieldBox->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_notice->setObjectName(u"trackerNotice"_s);
     m_chartButton->setIcon(m_actions.chart->icon());
     m_chartButton->setAccessibleName(tr("Chart"));
     m_chartButton->setCheckable(true);
@@ -117,6 +128,7 @@ void EntryPage::setupUi()
     header->addWidget(m_title);
     header->addWidget(m_badgeButton);
     header->addStretch(1);
+    header->addWidget(m_fieldBox);
     header->addWidget(m_periodSelector);
     header->addSpacing(fontMetrics().height() / 2);
     header->addWidget(m_chartButton);
@@ -143,6 +155,7 @@ void EntryPage::setupUi()
     column->addLayout(header);
     column->addWidget(periodError);
     column->addWidget(m_form);
+    column->addWidget(m_notice);
     column->addWidget(m_tiles);
     column->addWidget(m_splitter, 1);
 }
@@ -172,6 +185,9 @@ void EntryPage::setDestination(const Destination &destination)
     // Blank tiles reserve their space, so that the table does not move when the statistics arrive.
     m_tiles->setFigures(QList<Figure>(m_tracker ? 4 : 0));
     m_form->setTracker(m_tracker);
+    m_notice->setTracker(m_tracker, m_state.trackers());
+    m_fieldBox->clear();
+    updateFieldBox();
     m_form->setHidden(isSyncPage());
     m_periodSelector->setHidden(isSyncPage());
     m_browser->resetSearch();
@@ -191,7 +207,21 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
         return;
     m_tracker = trackers.forKey(m_tracker->key);
     m_form->setTracker(m_tracker);
-    updateHeader();
+    m_notice->setTracker(m_tracker, trackers);
+    updateFieldBox();
+    updateSections();
+}
+
+void EntryPage::updateFieldBox()
+{
+    const bool hasSeveralKinds = m_tracker && m_tracker->leadingFieldKeys().size() > 1;
+    const QList<TrackerField> fields = hasSeveralKinds ? m_tracker->visibleFields() : QList<TrackerField>();
+    const QVariant selected = m_fieldBox->currentData();
+    m_fieldBox->clear();
+    for (const TrackerField &field : fields)
+        m_fieldBox->addItem(field.name, field.key);
+    m_fieldBox->setCurrentIndex(std::max(m_fieldBox->findData(selected), 0));
+    m_fieldBox->setVisible(hasSeveralKinds);
 }
 
 void EntryPage::setStatistics(const TrackerStatistics &statistics)
@@ -200,6 +230,13 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
         return;
     m_tiles->setFigures(summaryFigures(statistics));
     m_chart->setStatistics(statistics);
+    m_notice->setStatistics(statistics);
+    QSet<std::pair<RecordId, QString>> suspects;
+    for (const auto &[reading, field, verdict] : statistics.irregularReadings) {
+        if (verdict == MeterVerdict::Suspect)
+            suspects.insert({reading.id, statistics.tracker.visibleFields().at(field).key});
+    }
+    m_browser->setSuspectReadings(suspects);
     updateSections(); // The figures determine the height of the tiles.
 }
 
@@ -270,7 +307,7 @@ Period EntryPage::initialPeriod() const
         return {};
     // Meters are read too rarely for a monthly view.
     const PeriodUnit defaultUnit =
-        m_tracker->kind == TrackerKind::Meter ? PeriodUnit::Year : PeriodUnit::Month;
+        m_tracker->focusedOn().kind == TrackerKind::Meter ? PeriodUnit::Year : PeriodUnit::Month;
     const Instant instant = std::min(m_clock.now(), m_tracker->latestEntryAt.value_or(m_clock.now()));
     return m_state.calendar().period(m_lastUnits.value(m_tracker->id(), defaultUnit),
                                      m_state.calendar().dayAt(instant));
@@ -280,7 +317,11 @@ std::optional<Record> EntryPage::unsyncedTrackerRecord() const
 {
     if (!m_tracker)
         return {};
-    const auto record = std::ranges::find(m_state.unsyncedRecords(), m_tracker->id(), &Record::id);
+    const auto record = std::ranges::find_if(m_state.unsyncedRecords(), [this](const Record &other) {
+        return other.id == m_tracker->id() ||
+               (other.collection.name == targetCollection().name &&
+                other.fields.get<QString>(u"tracker"_s) == foldTrackerKey(m_tracker->key));
+    });
     return record == m_state.unsyncedRecords().end() ? std::nullopt : std::optional(*record);
 }
 
@@ -296,8 +337,10 @@ void EntryPage::applyPeriod()
         action->setEnabled(period().range.isBounded());
     m_actions.goToMonth->setEnabled(m_tracker || m_destination.page == Destination::Page::AllEntries);
     updateHeader();
-    Q_EMIT statisticsRequested(m_tracker ? std::optional(StatisticsRequest{m_tracker->key, period()})
-                                         : std::nullopt);
+    Q_EMIT statisticsRequested(m_tracker
+                                   ? std::optional(StatisticsRequest{
+                                         m_tracker->key, period(), {}, m_fieldBox->currentData().toString()})
+                                   : std::nullopt);
 }
 
 void EntryPage::updateHeader()
@@ -337,7 +380,8 @@ void EntryPage::updateSections()
     const int browserHeight = (m_actions.syncDetails->isChecked() ? 21 : 12) * line;
     const int spareHeight = area.height() - m_periodSelector->sizeHint().height() -
                             preferredHeight(*m_form, area.width()) - preferredHeight(*m_tiles, area.width()) -
-                            3 * spacing - browserHeight;
+                            3 * spacing - browserHeight -
+                            (m_notice->isHidden() ? 0 : preferredHeight(*m_notice, area.width()) + spacing);
     m_hasRoomForBoth = spareHeight >= 11 * line;
     const bool showsChart = m_tracker && (m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable);
     m_tiles->setVisible(m_tracker && (showsChart || spareHeight >= 0));

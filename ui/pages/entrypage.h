@@ -5,6 +5,7 @@
 
 #include <QWidget>
 
+class QComboBox;
 class QLabel;
 class QPushButton;
 class QSplitter;
@@ -17,6 +18,7 @@ class EntryForm;
 class FigureTiles;
 class PeriodSelector;
 class TrackerChart;
+class TrackerNotice;
 struct MainWindowActions;
 
 /// Shows the entries of one tracker with its figures and its chart, or All Entries, Not Synced, Errors or
@@ -45,6 +47,7 @@ public:
     void focusSearch();
 
     const Period &period() const;
+    TrackerNotice &notice() { return *m_notice; }
     EntryForm &form() { return *m_form; }
     EntryBrowser &browser() { return *m_browser; }
 
@@ -73,6 +76,7 @@ private:
     bool isSyncPage() const;
     Period initialPeriod() const;
     std::optional<Record> unsyncedTrackerRecord() const;
+    void updateFieldBox();
     void applyPeriod();
     void updateHeader();
     void updateSections();
@@ -87,6 +91,8 @@ private:
     QPushButton *m_chartButton;
     QPushButton *m_reportButton;
     QPushButton *m_exportButton;
+    QComboBox *m_fieldBox; ///< selects the field of the figures if the fields differ in kind
+    TrackerNotice *m_notice;
     EntryForm *m_form;
     FigureTiles *m_tiles;
     QSplitter *m_splitter;

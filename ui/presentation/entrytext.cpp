@@ -29,6 +29,8 @@ QString spreadsheetTime(const OffsetDateTime &time)
 {
     const QDateTime wallClock = time.wallClock();
     const QTime timeOfDay = wallClock.time();
+    if (!hasTimeOfDay(time))
+        return wallClock.date().toString(Qt::ISODate);
     const QList<OffsetDateTime> localTimes = resolveLocalTime(wallClock);
     if (localTimes.isEmpty() || localTimes.first() != time)
         return time.toRfc3339();
@@ -42,31 +44,26 @@ QString titledLine(const QString &title, const QString &text)
     return EntryText::tr("%1: %2").arg(title, text);
 }
 
-/// Returns a line for each value of \p entry that belongs to no visible field of \p tracker.
-QStringList hiddenValueLines(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
-{
-    EntryValues values = entry.values;
-    for (const TrackerField &field : tracker.visibleFields()) {
-        if (field.key != tracker.fields.first().key)
-            values.remove(field.key);
-        if (tracker.kind == TrackerKind::Meter)
-            values.remove(field.replacedMeterKey());
-    }
-    QStringList lines;
-    for (const auto &[key, value] : values.asKeyValueRange()) {
-        const auto known = std::ranges::find(tracker.fields, key, &TrackerField::key);
-        const TrackerField field = known == tracker.fields.end() ? TrackerField{key, key} : *known;
-        lines += titledLine(field.name, withUnit(formatValue(field, value, locale), field.unit, locale));
-    }
-    return lines;
-}
-
 QString fieldDefinitionText(const TrackerField &field, const QLocale &locale)
 {
-    QStringList parts{field.unit.isEmpty() ? field.name
-                                           : EntryText::tr("%1 (%2)").arg(field.name, field.unit)};
-    if (field.isDuration)
+    QStringList parts{field.title()};
+    if (field.displayUnit() != field.storageUnit())
+        parts += EntryText::tr("stored in %1").arg(field.storageUnit());
+    if (field.aggregation)
+        parts += trackerKindTexts().at(static_cast<int>(*field.aggregation));
+    if (field.canRunBackward)
+        parts += EntryText::tr("can run backward");
+    if (field.spendingSign != 0)
+        parts += field.spendingSign > 0 ? EntryText::tr("spending is positive")
+                                        : EntryText::tr("spending is negative");
+    if (field.isDuration())
         parts += EntryText::tr("duration");
+    else if (field.type == FieldType::CheckMark)
+        parts += EntryText::tr("check mark");
+    else if (field.type == FieldType::Rating)
+        parts += (EntryText::tr("rating from 1 to %1").arg(field.ratingWords.size()) + u' ' +
+                  field.ratingWords.join(u' '))
+                     .trimmed();
     else if (field.decimals)
         parts += EntryText::tr("%n decimal place(s)", nullptr, *field.decimals);
     if (field.hasTarget())
@@ -76,19 +73,24 @@ QString fieldDefinitionText(const TrackerField &field, const QLocale &locale)
     return parts.join(u", "_s);
 }
 
+QString targetPeriodText(PeriodUnit unit)
+{
+    return QStringList{EntryText::tr("Daily target"), EntryText::tr("Weekly target"),
+                       EntryText::tr("Monthly target")}
+        .value(static_cast<int>(unit));
+}
+
 QString definitionText(const Tracker &tracker, const QLocale &locale)
 {
-    // In the order of TrackerKind and PeriodUnit.
+    // In the order of TrackerKind.
     const QStringList kinds{EntryText::tr("Measurement (averaged)"), EntryText::tr("Amount (added up)"),
-                            EntryText::tr("Meter (consumption)")};
-    const QStringList periods{EntryText::tr("Daily target"), EntryText::tr("Weekly target"),
-                              EntryText::tr("Monthly target")};
+                            EntryText::tr("Meter (consumption)"), EntryText::tr("Daily total (averaged)")};
     QStringList lines{kinds.value(static_cast<int>(tracker.kind))};
     for (const TrackerField &field : tracker.fields)
         lines += fieldDefinitionText(field, locale);
     const bool hasTarget = std::ranges::any_of(tracker.fields, &TrackerField::hasTarget);
-    if (tracker.targetPeriod != PeriodUnit::Day || (hasTarget && tracker.kind != TrackerKind::Measurement))
-        lines += periods.value(static_cast<int>(tracker.targetPeriod));
+    if (tracker.targetPeriod != PeriodUnit::Day || (hasTarget && !isAveraged(tracker.kind)))
+        lines += targetPeriodText(tracker.targetPeriod);
     return lines.join(u'\n');
 }
 
@@ -102,10 +104,34 @@ QString reminderText(const Reminder &reminder, const QLocale &locale)
     return parts.join(u", "_s);
 }
 
+/// Returns true for the members of a tracker record that definitionText() describes together.
+bool isDefinitionMember(const QString &name)
+{
+    const Field *field = trackerCollection().field(name);
+    return (field && field->type == Field::Map && name != u"mergedFields") ||
+           QStringList{u"kind"_s, u"dailyTotal"_s, u"fields"_s, u"targetPeriod"_s}.contains(name);
+}
+
+QString targetRecordText(const Fields &fields, const TrackerList &trackers, const QLocale &locale)
+{
+    const Tracker tracker = trackers.forKey(fields.get<QString>(u"tracker"_s));
+    const TrackerField *known = tracker.field(fields.get<QString>(u"field"_s));
+    TrackerField field = known ? *known : TrackerField();
+    field.minimum = Quantity::fromString(fields.get<QString>(u"minimum"_s));
+    field.maximum = Quantity::fromString(fields.get<QString>(u"maximum"_s));
+    QStringList parts{titledLine(field.name, fieldText(targetText(field, locale), locale))};
+    if (const auto period = periodUnitFromName(fields.get<QString>(u"period"_s));
+        period && !isAveraged(tracker.aggregationOf(field)))
+        parts += targetPeriodText(*period);
+    if (const QDate from = QDate::fromString(fields.get<QString>(u"from"_s), Qt::ISODate); from.isValid())
+        parts += periodText({{from, {}}}, locale);
+    return parts.join(u", "_s);
+}
+
 QString trackerFieldText(const Fields &fields, const QString &name, const QLocale &locale)
 {
     const auto tracker = Tracker::from(fields);
-    if (tracker && name == u"kind")
+    if (tracker && isDefinitionMember(name))
         return definitionText(*tracker, locale);
     if (tracker && tracker->reminder && name == u"reminderTime")
         return reminderText(*tracker->reminder, locale);
@@ -138,7 +164,25 @@ QStringList activeTrackerNames(const TrackerList &trackers)
     QStringList names;
     for (const Tracker &tracker : trackers.listed()) {
         if (!tracker.isArchived && !tracker.name.isEmpty())
-            names += tracker.name;
+            names += tracker.title();
+    }
+    return names;
+}
+
+QStringList trackerKindTexts()
+{
+    return QStringList{EntryText::tr("Measurement"), EntryText::tr("Amount"), EntryText::tr("Meter"),
+                       EntryText::tr("Daily total")};
+}
+
+QStringList conflictUnit(const Collection &collection, const QString &name)
+{
+    if (collection.name != trackerCollection().name || !isDefinitionMember(name))
+        return collection.mergeUnit(name);
+    QStringList names;
+    for (const Field &field : collection.fields) {
+        if (isDefinitionMember(field.name))
+            names += field.name;
     }
     return names;
 }
@@ -168,20 +212,21 @@ QString fieldText(const FieldValue &value, const QLocale &locale)
 
 QString recordFieldTitle(const Collection &collection, const QString &name)
 {
+    if (collection.name == targetCollection().name)
+        return name == u"period" ? EntryText::tr("Target") : QString();
     if (collection.name != trackerCollection().name)
         return name == u"values" ? QString() : fieldTitle(name);
     const QMap<QString, QString> titles{{u"key"_s, EntryText::tr("Original name")},
                                         {u"name"_s, EntryText::tr("Name")},
                                         {u"color"_s, EntryText::tr("Color")},
                                         {u"kind"_s, EntryText::tr("Kind and fields")},
-                                        {u"fields"_s, {}},
-                                        {u"targetPeriod"_s, {}},
+
                                         {u"defaultValue"_s, EntryText::tr("Default value")},
                                         {u"reminderTime"_s, EntryText::tr("Reminder")},
-                                        {u"reminderDays"_s, {}},
+
                                         {u"archived"_s, EntryText::tr("Archived")},
                                         {u"hidden"_s, EntryText::tr("Deleted or merged")}};
-    return titles.value(name, name);
+    return titles.value(name, collection.field(name) ? QString() : name);
 }
 
 QString recordFieldText(const Collection &collection, const Fields &fields, const QString &name,
@@ -189,6 +234,8 @@ QString recordFieldText(const Collection &collection, const Fields &fields, cons
 {
     if (collection.name == trackerCollection().name)
         return trackerFieldText(fields, name, locale);
+    if (collection.name == targetCollection().name)
+        return targetRecordText(fields, trackers, locale);
     if (collection.name == settingCollection().name && name == u"value")
         return settingValueText(fields, locale);
     if (name != u"category" && name != u"value")
@@ -196,8 +243,8 @@ QString recordFieldText(const Collection &collection, const Fields &fields, cons
     const EntryFields entry = EntryFields::from(fields);
     const Tracker tracker = trackers.forKey(entry.trackerKey);
     if (name == u"category")
-        return fieldText(tracker.name, locale);
-    return (QStringList{readingsText(tracker, entry, locale)} + hiddenValueLines(tracker, entry, locale))
+        return fieldText(tracker.name.isEmpty() ? QString() : tracker.title(), locale);
+    return (QStringList{readingsText(tracker, entry, locale)} + otherValueTexts(tracker, entry, true, locale))
         .join(u'\n');
 }
 
@@ -206,23 +253,34 @@ QString recordTitle(const Record &record)
     const auto name = record.fields.get<QString>(u"name"_s);
     if (record.collection.name == trackerCollection().name)
         return EntryText::tr("Tracker “%1”").arg(Tracker{.name = name}.title());
+    if (record.collection.name == targetCollection().name)
+        return EntryText::tr("Target of a tracker");
     if (record.collection.name != settingCollection().name)
         return EntryText::tr("Record in “%1”").arg(record.collection.name);
-    const QMap<QString, QString> titles{{u"weekStart"_s, EntryText::tr("Week starts on")},
-                                        {u"dayStartHour"_s, EntryText::tr("Day starts at")},
-                                        {u"timeZone"_s, EntryText::tr("Time zone")}};
+    const QMap<QString, QString> titles{
+        {u"weekStart"_s, EntryText::tr("Week starts on")},
+        {u"dayStartHour"_s, EntryText::tr("Day starts at")},
+        {u"timeZone"_s, EntryText::tr("Time zone")},
+        {u"automatic"_s, EntryText::tr("Automatic week start and time zone")}};
     return EntryText::tr("Setting “%1”").arg(titles.value(name, name));
 }
 
 QString headlineText(const Collection &collection, const Fields &fields, const TrackerList &trackers,
                      const QLocale &locale)
 {
+    if (collection.name == targetCollection().name)
+        return EntryText::tr("Target of “%1”")
+            .arg(trackers.forKey(fields.get<QString>(u"tracker"_s)).title());
     if (!holdsEntries(collection))
         return recordTitle({collection, {}, fields});
     const EntryFields entry = EntryFields::from(fields);
     const Tracker tracker = trackers.forKey(entry.trackerKey);
-    const QString values = readingsText(tracker, entry, locale);
-    return tracker.name.isEmpty() ? values : titledLine(tracker.name, values);
+    QString values = readingsText(tracker, entry, locale);
+    if (values.isEmpty())
+        values =
+            (otherValueTexts(tracker, entry, true, locale) + QStringList(entry.note.simplified().left(40)))
+                .constFirst();
+    return tracker.name.isEmpty() ? values : titledLine(tracker.title(), values);
 }
 
 QString recordedAtText(const Collection &collection, const Fields &fields, const QLocale &locale)
@@ -241,7 +299,7 @@ QStringList detailLines(const Collection &collection, const Fields &fields, cons
     if (holdsEntries(collection)) {
         const EntryFields entry = EntryFields::from(fields);
         omitted = {u"value"_s, u"category"_s, u"recordedAt"_s};
-        lines = hiddenValueLines(trackers.forKey(entry.trackerKey), entry, locale);
+        lines = otherValueTexts(trackers.forKey(entry.trackerKey), entry, true, locale);
     }
     for (const Field &field : collection.fields) {
         const QString title = recordFieldTitle(collection, field.name);
@@ -284,7 +342,9 @@ QString clipboardText(const QList<Entry> &entries, const TrackerList &trackers, 
     QString text = toCsvRow(titles, QLatin1Char('\t'));
     for (const Entry &entry : entries) {
         Fields fields = entry.fields;
-        fields.set(u"category"_s, trackers.forKey(entry.fields.trackerKey).name);
+        fields.set(u"category"_s, trackers.forKey(entry.fields.trackerKey).name.isEmpty()
+                                      ? QString()
+                                      : trackers.forKey(entry.fields.trackerKey).title());
         for (const auto &[key, value] : entry.fields.values.asKeyValueRange())
             fields.set(valueColumnPrefix + key, value);
         QStringList cells = {spreadsheetTime(entry.fields.recordedAt)};

@@ -13,6 +13,9 @@ namespace daybook {
 
 /// Returns false for all other collections, such as trackers and settings.
 bool holdsEntries(const Collection &collection);
+/// Returns the fields of \p collection for which the user chooses a side together with the field \p name.
+QStringList conflictUnit(const Collection &collection, const QString &name);
+QStringList trackerKindTexts(); ///< in the order of TrackerKind
 /// Returns the names of the trackers that the user can choose for an entry. Omits archived trackers.
 QStringList activeTrackerNames(const TrackerList &trackers);
 

@@ -77,6 +77,7 @@ ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportS
         m_footers.resize(pageCount(), footer.join(u" · "_s));
         names += statistics.tracker.title();
     }
+    names.removeDuplicates();
     m_title = (names.size() > 3 ? tr("Report") : names.join(u", "_s)) + u" – "_s +
               periodText(sections.first().statistics.period, m_locale);
 }

@@ -1,6 +1,7 @@
 #include "ui/report/reporttables.h"
 
 #include "models/items/datetimeformat.h"
+#include "models/statistics/fieldscale.h"
 #include "models/statistics/figuretext.h"
 #include "models/tracker/valuetext.h"
 #include "sync/widgets/support/themedicon.h"
@@ -67,9 +68,9 @@ int commonDecimals(const ReportSection &section, const TrackerField &field)
 {
     int decimals = 0;
     for (const EntryFields &entry : section.entries) {
-        const qint64 value =
-            section.statistics.tracker.valueOf(entry, field.key).value_or(Decimal()).thousandths();
-        decimals = std::max(decimals, value % 10 != 0 ? 3 : value % 100 != 0 ? 2 : value % 1000 != 0 ? 1 : 0);
+        if (const auto value = section.statistics.tracker.valueOf(entry, field.key))
+            decimals =
+                std::max(decimals, int(formatValue(field, *value, QLocale::c()).section(u'.', 1).size()));
     }
     return decimals;
 }
@@ -132,10 +133,10 @@ PageTable dayPartTable(const ChartData &chart, const QLocale &locale)
             return {};
         const QString mean = formatRounded(chart.definition(field), *values.mean, locale);
         if (values.count == parts[row].count)
-            return markedCell(mean, compareWithTarget(chart.definition(field), *values.mean));
+            return markedCell(mean, chart.definition(field).compareWithTarget(*values.mean));
         //: An average and the number of values, such as "64 (n = 12)"
         return markedCell(ReportTables::tr("%1 (n = %2)").arg(mean, locale.toString(values.count)),
-                          compareWithTarget(chart.definition(field), *values.mean));
+                          chart.definition(field).compareWithTarget(*values.mean));
     });
     return table;
 }
@@ -154,7 +155,8 @@ PageTable periodTotalTable(const ChartData &chart, const QLocale &locale)
         const auto &total = bucket.fields[field].total;
         if (!total)
             return {};
-        const int comparison = chart.hasTarget(field) ? compareWithTarget(definition, *total) : 0;
+        const int comparison =
+            chart.hasTarget(field) ? definition.asOf(bucket.period.range.to).compareWithTarget(*total) : 0;
         // A partial period can still reach its minimum.
         return markedCell(chart.totalText(field, *total, locale),
                           bucket.isPartial ? std::max(comparison, 0) : comparison);
@@ -216,12 +218,26 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
         const auto value = tracker.valueOf(section.entries[row], field.key);
         if (!value)
             return {};
-        const QString text = formatExact(field, exactValue(field, *value), locale);
+        const Rational number = field.toDisplay(*value);
+        const QString text = field.type == FieldType::Number
+                                 ? formatNumber(field, number, shownDecimals(field, number), locale)
+                                 : formatValue(field, number, locale);
+        const auto isSuspect = [&](const IrregularReading &irregular) {
+            return irregular.verdict == MeterVerdict::Suspect && irregular.field == index &&
+                   irregular.reading.recordedAt == section.entries[row].recordedAt &&
+                   irregular.reading.values[index] == FieldScale(field).steps(*value);
+        };
+        if (std::ranges::any_of(section.statistics.irregularReadings, isSuspect))
+            return {ReportTables::tr("%1 (suspect)").arg(text)};
         const auto replaced = tracker.valueOf(section.entries[row], field.replacedMeterKey());
         if (replaced && tracker.kind == TrackerKind::Meter)
             return {ReportTables::tr("%1, then new meter at %2")
-                        .arg(formatExact(field, exactValue(field, *replaced), locale), text)};
-        return markedCell(text, chart.hasBars() ? 0 : compareWithTarget(field, exactValue(field, *value)));
+                        .arg(formatExact(field, field.toDisplay(*replaced), locale), text)};
+        return markedCell(text,
+                          tracker.kind == TrackerKind::Measurement
+                              ? field.asOf(section.statistics.calendar.dayOf(section.entries[row].recordedAt))
+                                    .compareWithTarget(number)
+                              : 0);
     });
     const auto addTextColumn = [&](const QString &title, QString EntryFields::*text) {
         if (std::ranges::all_of(section.entries, &QString::isEmpty, text))

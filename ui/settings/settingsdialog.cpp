@@ -155,6 +155,12 @@ void SettingsDialog::addAccountRows(QFormLayout &form)
 void SettingsDialog::setAccountSettings(const AccountSettings &account)
 {
     const AccountSettings edited = editedAccountSettings();
+    if (account.automaticWeekStart) {
+        m_weekStart->setItemText(
+            0, tr("Account default (%1)").arg(locale().standaloneDayName(*account.automaticWeekStart)));
+        m_timeZone->setItemText(0,
+                                tr("Account default (%1)").arg(QString::fromUtf8(account.automaticTimeZone)));
+    }
     if (edited.weekStart == m_account.weekStart)
         m_weekStart->setCurrentIndex(account.weekStart ? *account.weekStart : 0);
     if (edited.dayStartHour == m_account.dayStartHour)
@@ -183,7 +189,8 @@ AccountSettings SettingsDialog::editedAccountSettings() const
 {
     const int day = m_weekStart->currentIndex();
     return {day > 0 ? std::optional(static_cast<Qt::DayOfWeek>(day)) : std::nullopt, enteredHour(*m_dayStart),
-            m_timeZone->currentData().toByteArray()};
+            m_timeZone->currentData().toByteArray(), m_account.automaticWeekStart,
+            m_account.automaticTimeZone};
 }
 
 void SettingsDialog::save()

@@ -1,10 +1,13 @@
 #include "ui/trackers/trackeractions.h"
 
 #include "models/tracker/trackertemplates.h"
+#include "models/tracker/valuetext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/trackers/mappingeditor.h"
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
+#include "ui/widgets/prompts.h"
 
 #include <QAction>
 #include <QLabel>
@@ -25,7 +28,7 @@ QString fieldsWithUnits(const Tracker &tracker)
 {
     QStringList parts;
     for (const TrackerField &field : tracker.visibleFields())
-        parts << (field.unit.isEmpty() ? field.name : u"%1 (%2)"_s.arg(field.name, field.unit));
+        parts << field.title();
     return parts.join(u", ");
 }
 
@@ -38,10 +41,11 @@ QString joinFirstNames(const QStringList &names)
 
 } // namespace
 
-TrackerActions::TrackerActions(const AccountState &state, QWidget *window)
+TrackerActions::TrackerActions(const Clock &clock, const AccountState &state, QWidget *window)
     : QObject(window),
       m_window(window),
       m_separator(new QAction(this)),
+      m_clock(clock),
       m_state(state)
 {
     const auto createAction = [this](const QString &objectName, const QString &text,
@@ -110,14 +114,14 @@ void TrackerActions::closeDialogs()
     m_completion.reset();
 }
 
-void TrackerActions::requestSucceeded()
+void TrackerActions::requestSucceeded(const std::optional<QString> &keyToShow)
 {
     const std::optional<Completion> completion = std::exchange(m_completion, std::nullopt);
     if (!completion)
         return;
     m_dialog.reset();
-    if (completion->keyToShow)
-        Q_EMIT showTrackerRequested(*completion->keyToShow);
+    if (const auto key = keyToShow ? keyToShow : completion->keyToShow)
+        Q_EMIT showTrackerRequested(*key);
     if (!completion->text.isEmpty())
         Q_EMIT succeeded(completion->text);
 }
@@ -147,12 +151,8 @@ void TrackerActions::chooseTemplate()
 void TrackerActions::createFromTemplate(const QString &templateId)
 {
     for (const TrackerTemplate &item : trackerTemplates()) {
-        if (item.id != templateId)
-            continue;
-        if (templateId == customTemplateId || m_state.trackers().findByName(item.tracker.name))
+        if (item.id == templateId)
             editTemplate(templateId, item.tracker);
-        else
-            create(item.tracker);
     }
 }
 
@@ -162,17 +162,83 @@ void TrackerActions::editTemplate(const QString &templateId, Tracker definition)
         definition.name.clear();
         definition.color = trackerColors()[m_state.trackers().listed().size() % trackerColors().size()];
     }
-    auto *dialog = new TrackerEditDialog(definition, true, m_window);
+    auto *dialog = new TrackerEditDialog(definition, true, {}, m_window);
     connect(dialog, &TrackerEditDialog::saveRequested, this, &TrackerActions::create);
     openDialog(dialog);
 }
 
 void TrackerActions::edit()
 {
-    auto *dialog = new TrackerEditDialog(currentTracker(), false, m_window);
-    connect(dialog, &TrackerEditDialog::saveRequested, this,
-            [this](const Tracker &tracker) { save(tracker, {}); });
+    auto *dialog =
+        new TrackerEditDialog(currentTracker(), false, m_state.calendar().dayAt(m_clock.now()), m_window);
+    connect(dialog, &TrackerEditDialog::saveRequested, this, &TrackerActions::saveEdited);
     openDialog(dialog);
+}
+
+void TrackerActions::saveEdited(const Tracker &edited, QDate targetStart)
+{
+    const Tracker stored = m_state.trackers().forKey(edited.key);
+    const Tracker original = edited.record ? *Tracker::from(edited.record->fields) : stored;
+    const Reading latest = m_state.summaries().value(stored.key).latest.value_or(Reading());
+    QStringList converted;
+    QStringList corrected;
+    bool canConvert = true;
+    for (const TrackerField &field : edited.fields) {
+        const TrackerField *old = original.field(field.key);
+        const auto conversion =
+            old && !field.unit.isEmpty() ? conversionBetween(old->unit, field.unit) : std::nullopt;
+        if (!old || old->storedUnit.isEmpty() || (conversion && conversion->isIdentity()) ||
+            (field.isDuration() && field.unit.isEmpty()))
+            continue;
+        canConvert = canConvert && !field.unit.isEmpty() && field.accepts(field.unit);
+        const bool isLeading = field.key == stored.visibleFields().constFirst().key && latest.values.value(0);
+        const auto number = Decimal::fromJsonNumber(
+            fromSteps(*old, isLeading ? latest.values.value(0).value_or(0) : 0).toString().toStdString());
+        const Quantity example(isLeading && number ? *number : *Decimal::fromThousandths(10'000),
+                               old->storedUnit);
+        TrackerField typed = *old;
+        typed.unit = typed.storedUnit;
+        const Quantity shown = old->displayed(example.number);
+        const auto inStoredUnit = old->toStored(shown);
+        const Decimal storedNumber = inStoredUnit ? *inStoredUnit : example.number;
+        converted += tr("%1 is shown as %2").arg(formatQuantity(*old, shown), formatQuantity(field, shown));
+        corrected += tr("%1 becomes %2")
+                         .arg(formatQuantity(typed, storedNumber),
+                              withUnit(formatValue(typed, storedNumber), field.unit));
+    }
+    const auto correct = [this, edited] {
+        m_completion = Completion();
+        Q_EMIT unitCorrectionRequested(edited);
+    };
+    if (corrected.isEmpty() || (!stored.latestEntryAt && canConvert))
+        return save(edited, {}, targetStart);
+    if (!stored.latestEntryAt)
+        return correct();
+
+    QWidget *parent = m_dialog && m_dialog->isVisible() ? m_dialog.get() : m_window;
+    auto *box = new QMessageBox(QMessageBox::Question, tr("Change Unit"),
+                                tr("What does the new unit mean for the existing entries?"),
+                                QMessageBox::Cancel, parent);
+    const QString correction =
+        tr("Correct the Unit keeps the numbers of all existing entries: %1.").arg(corrected.join(u", "_s));
+    box->setInformativeText(canConvert
+                                ? tr("Convert keeps the quantities: %1.").arg(converted.join(u", "_s)) +
+                                      u"\n\n"_s + correction
+                                : correction + u"\n\n"_s +
+                                      tr("Daybook cannot convert these units. To record both, cancel and add "
+                                         "a field or a tracker."));
+    if (canConvert) {
+        QPushButton *convertButton = box->addButton(tr("Con&vert"), QMessageBox::AcceptRole);
+        convertButton->setObjectName(u"convertButton"_s);
+        box->setDefaultButton(convertButton);
+        connect(convertButton, &QPushButton::clicked, this, [=, this] { save(edited, {}, targetStart); });
+    } else {
+        box->setDefaultButton(QMessageBox::Cancel);
+    }
+    QPushButton *correctButton = box->addButton(tr("C&orrect the Unit"), QMessageBox::DestructiveRole);
+    correctButton->setObjectName(u"correctButton"_s);
+    connect(correctButton, &QPushButton::clicked, this, correct);
+    openPrompt(box);
 }
 
 void TrackerActions::rename()
@@ -200,38 +266,48 @@ void TrackerActions::rename()
     openDialog(dialog);
 }
 
-void TrackerActions::merge()
+void TrackerActions::mergeInto(const std::optional<QString> &targetKey)
 {
     const Tracker source = currentTracker();
+    QList<Tracker> targets = m_state.trackers().listed();
+    if (targetKey) { // The target of an earlier merge can be hidden.
+        targets.removeIf(
+            [&](const Tracker &target) { return foldTrackerKey(target.key) == foldTrackerKey(*targetKey); });
+        targets.prepend(m_state.trackers().forKey(*targetKey));
+    }
     QList<TrackerChoiceDialog::Choice> choices;
-    QStringList otherKind;
-    QStringList otherUnits;
-    for (const Tracker &target : m_state.trackers().listed()) {
-        if (target.id() == source.id())
-            continue;
-        if (source.canMergeInto(target))
+    QStringList incompatible;
+    for (const Tracker &target : std::as_const(targets)) {
+        if (TrackerMapping::propose(source, target).isPossible() || (targetKey && choices.isEmpty()))
             choices.append({target.key, target, fieldsWithUnits(target)});
-        else
-            (target.kind == source.kind ? otherUnits : otherKind).append(target.title());
+        else if (target.id() != source.id())
+            incompatible += target.title();
     }
     const QString prompt =
         choices.isEmpty()
-            ? tr("No other tracker has the same kind and units as “%1”. To merge it, first edit the trackers "
-                 "so that they match.")
+            ? tr("No other tracker has fields and units that suit “%1”.")
             : tr("Choose the tracker that receives all entries of “%1”. You can undo the merge.");
     auto *dialog = new TrackerChoiceDialog(tr("Merge Tracker"), tr("&Merge"), prompt.arg(source.title()),
                                            choices, m_window);
-    if (!otherKind.isEmpty())
-        dialog->addNote(tr("Not offered because the kind differs: %1").arg(joinFirstNames(otherKind)));
-    if (!otherUnits.isEmpty())
+    auto *editor = new MappingEditor;
+    dialog->addWidget(editor);
+    if (!incompatible.isEmpty())
         dialog->addNote(
-            tr("Not offered because the fields or units differ: %1").arg(joinFirstNames(otherUnits)));
-    connect(dialog, &TrackerDialog::submitted, this, [this, dialog, key = source.key] {
-        // Another device may have changed the trackers since the dialog was opened.
-        const Tracker from = m_state.trackers().forKey(key);
-        const Tracker to = m_state.trackers().forKey(dialog->choice().id);
-        m_completion = {tr("“%1” was merged into “%2”.").arg(from.title(), to.title()), to.key};
-        Q_EMIT mergeRequested(from, to);
+            tr("Not offered because the kinds or units differ: %1").arg(joinFirstNames(incompatible)));
+    const auto showMapping = [dialog, editor, source] {
+        editor->setMappings({TrackerMapping::propose(source, dialog->choice().tracker)});
+    };
+    connect(dialog, &TrackerChoiceDialog::choiceChanged, editor, showMapping);
+    if (!choices.isEmpty())
+        showMapping();
+    connect(dialog, &TrackerDialog::submitted, this, [this, dialog, editor] {
+        const auto mappings = editor->mappings();
+        if (!mappings)
+            return dialog->showError(mappings.error());
+        const TrackerMapping &mapping = mappings->first();
+        m_completion = {tr("“%1” was merged into “%2”.").arg(mapping.source.title(), mapping.target.title()),
+                        mapping.target.key};
+        Q_EMIT mergeRequested(mapping);
     });
     openDialog(dialog);
 }
@@ -271,19 +347,14 @@ void TrackerActions::confirmDeletion()
 
 void TrackerActions::create(const Tracker &definition)
 {
-    // The store would accept the name of a category that has no record yet, and redefine that tracker.
-    if (m_state.trackers().findByName(definition.name)) {
-        requestFailed({ErrorKind::InvalidArgument, definition.name, duplicateTrackerName});
-        return;
-    }
-    const Tracker tracker = m_state.trackers().prepareNew(definition);
+    const Tracker tracker = newTracker(definition);
     save(tracker, {.keyToShow = tracker.key});
 }
 
-void TrackerActions::save(const Tracker &tracker, const Completion &completion)
+void TrackerActions::save(const Tracker &tracker, const Completion &completion, QDate targetStart)
 {
     m_completion = completion;
-    Q_EMIT saveRequested(tracker);
+    Q_EMIT saveRequested(tracker, targetStart);
 }
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/trackermapping.h"
 #include "ui/presentation/accountstate.h"
 #include "ui/widgets/dialogpointer.h"
 
@@ -18,8 +19,9 @@ class TrackerActions final : public QObject
     Q_OBJECT
 
 public:
-    /// \p window becomes the parent of this object and of the dialogs. \p state must outlive this object.
-    TrackerActions(const AccountState &state, QWidget *window);
+    /// \p window becomes the parent of this object and of the dialogs. \p clock and \p state must outlive
+    /// this object.
+    TrackerActions(const Clock &clock, const AccountState &state, QWidget *window);
 
     QAction *newAction() const { return m_newAction; }
     /// Returns the actions that apply to the current tracker, in menu order and with separators.
@@ -28,9 +30,13 @@ public:
     /// Selects the tracker to which the actions apply. Without \p key, only newAction() is enabled.
     void setCurrentTracker(const std::optional<QString> &key);
 
-    /// Requests to save the template \p templateId as a new tracker, without a dialog. Opens the editor
-    /// instead for the template `custom`, or if a tracker with the template's name exists.
+    /// Opens the editor for a new tracker from the template \p templateId.
     void createFromTemplate(const QString &templateId);
+    /// Opens the dialog that merges the current tracker, with the tracker \p targetKey selected.
+    void mergeInto(const std::optional<QString> &targetKey);
+    /// Requests to save \p edited. If it changes a unit, first asks what that means for the existing entries.
+    void saveEdited(const Tracker &edited, QDate targetStart);
+    void saveAnswer(const Tracker &tracker) { save(tracker, {}); } ///< requests to save without a dialog
 
     /// Returns true if the editor is open and has input that has not been saved.
     bool hasUnsavedChanges() const;
@@ -39,15 +45,16 @@ public:
 
 public Q_SLOTS:
     /// Closes the dialog that made the request, and emits showTrackerRequested() and succeeded() as needed.
-    /// Update AccountState::trackers() first.
-    void requestSucceeded();
+    /// Update AccountState::trackers() first. \p keyToShow replaces the tracker that the request has named.
+    void requestSucceeded(const std::optional<QString> &keyToShow = {});
     /// Shows \p error in the dialog that made the request. Emits failed() if no dialog is open.
     void requestFailed(const daybook::Error &error);
 
 Q_SIGNALS:
     /// Requests EntryStore::saveTracker(). A new tracker already has its key.
-    void saveRequested(const daybook::Tracker &tracker);
-    void mergeRequested(const daybook::Tracker &source, const daybook::Tracker &target);
+    void saveRequested(const daybook::Tracker &tracker, QDate targetStart);
+    void unitCorrectionRequested(const daybook::Tracker &edited); ///< requests EntryStore::correctUnits()
+    void mergeRequested(const daybook::TrackerMapping &mapping);
     void deleteRequested(const daybook::Tracker &tracker); ///< already confirmed by the user
 
     /// Emitted after the tracker \p key was created, or another tracker was merged into it.
@@ -70,11 +77,11 @@ private:
     void editTemplate(const QString &templateId, Tracker definition);
     void edit();
     void rename();
-    void merge();
+    void merge() { mergeInto({}); }
     void toggleArchived();
     void confirmDeletion();
     void create(const Tracker &definition);
-    void save(const Tracker &tracker, const Completion &completion);
+    void save(const Tracker &tracker, const Completion &completion, QDate targetStart = {});
 
     QWidget *m_window;
     QAction *m_newAction = nullptr;
@@ -85,6 +92,7 @@ private:
     QAction *m_deleteAction = nullptr;
     QAction *m_separator;
 
+    const Clock &m_clock;
     const AccountState &m_state;
     std::optional<QString> m_currentKey;
     DialogPointer<QDialog> m_dialog;

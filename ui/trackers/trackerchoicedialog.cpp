@@ -47,6 +47,7 @@ TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &ac
     m_list->setHidden(choices.isEmpty());
     m_list->setFocus();
     acceptButton().setEnabled(!choices.isEmpty());
+    connect(m_list, &QTreeWidget::currentItemChanged, this, &TrackerChoiceDialog::choiceChanged);
     connect(m_list, &QTreeWidget::doubleClicked, &acceptButton(), &QPushButton::click);
 
     const int rowCount = static_cast<int>(choices.size());

@@ -29,6 +29,9 @@ public:
     /// Returns the selected choice. The list must not be empty.
     const Choice &choice() const;
 
+Q_SIGNALS:
+    void choiceChanged();
+
 protected:
     void showEvent(QShowEvent *event) override;
 

@@ -62,7 +62,7 @@ QString TrackerDialog::describe(const Error &error)
     if (error.code == duplicateTrackerName)
         return tr("Another tracker has this name. Choose a different name, or merge the two trackers.");
     if (error.code == incompatibleTrackers)
-        return tr("The trackers differ in kind or units. Edit one of them, then try again.");
+        return error.detail;
     if (error.kind == ErrorKind::Stale || error.kind == ErrorKind::NotFound)
         return tr("The tracker has changed or has a conflict. Resolve any conflict, then try again.");
     return errorText(error);

@@ -32,6 +32,8 @@ QString kindExplanation(TrackerKind kind)
     case TrackerKind::Measurement:
         return TrackerEditDialog::tr("Values are averaged, as for weight or blood pressure.");
     case TrackerKind::Amount: return TrackerEditDialog::tr("Values are added up, as for expenses or habits.");
+    case TrackerKind::DailyTotal:
+        return TrackerEditDialog::tr("Each day is added up, and the days are averaged, as for sleep.");
     case TrackerKind::Meter: break;
     }
     return TrackerEditDialog::tr("You enter meter readings, and Daybook calculates the consumption.");
@@ -63,10 +65,11 @@ QLabel *createBuddyLabel(const QString &text, QWidget *buddy)
 
 } // namespace
 
-TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, QWidget *parent)
+TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, QDate today, QWidget *parent)
     : TrackerDialog(isNew ? tr("New Tracker") : tr("Edit Tracker"), isNew ? tr("C&reate") : tr("&Save"),
                     parent),
       m_tracker(tracker),
+      m_today(today),
       m_scrollArea(new QScrollArea)
 {
     auto *contents = new QWidget;
@@ -139,7 +142,7 @@ void TrackerEditDialog::addNameAndKind()
 
     m_kind = new QComboBox;
     m_kind->setObjectName(u"kindComboBox"_s);
-    m_kind->addItems({tr("Measurement"), tr("Amount"), tr("Meter")}); // in the order of TrackerKind
+    m_kind->addItems(trackerKindTexts());
     m_kind->setCurrentIndex(static_cast<int>(m_tracker.kind));
     m_kindNote = createEditorNote();
     auto *kindRow = new QHBoxLayout;
@@ -163,6 +166,11 @@ void TrackerEditDialog::addFieldsAndTarget(bool isNew)
     m_targetPeriod->addItems({tr("Day"), tr("Week"), tr("Month")}); // in the order of PeriodUnit
     m_targetPeriod->setCurrentIndex(static_cast<int>(m_tracker.targetPeriod));
     m_form->addRow(tr("Target &period:"), m_targetPeriod);
+
+    m_appliesToPast = new QCheckBox(tr("Apply the changed target to past periods too"));
+    m_appliesToPast->setObjectName(u"pastTargetCheckBox"_s);
+    m_appliesToPast->setChecked(std::ranges::none_of(m_tracker.fields, &TrackerField::hasHadTarget));
+    m_form->addRow(QString(), m_appliesToPast);
 }
 
 void TrackerEditDialog::addReminder()
@@ -208,6 +216,10 @@ void TrackerEditDialog::addMoreOptions()
     m_defaultValue->setMaximumWidth(fontMetrics().averageCharWidth() * 16);
     if (m_tracker.defaultValue)
         m_defaultValue->setText(formatValue(m_tracker.fields.first(), *m_tracker.defaultValue, locale()));
+    connect(m_fields, &TrackerFieldsEditor::primaryFieldChanged, this,
+            [this](const TrackerField &before, const TrackerField &after) {
+                TrackerFieldsEditor::followField(*m_defaultValue, m_tracker.defaultValue, before, after);
+            });
     QLabel *note = createEditorNote();
     note->setText(tr("Lets you add an entry with one click."));
     m_defaultValue->setAccessibleDescription(note->text());
@@ -240,9 +252,15 @@ void TrackerEditDialog::updateRows()
         kindNote += u' ' + tr("The values of existing entries stay unchanged.");
     m_kindNote->setText(kindNote);
     m_kind->setAccessibleDescription(kindNote);
-    const bool isMeasurement = kind == TrackerKind::Measurement;
+    m_fields->setKind(kind);
+    const bool isMeasurement = !m_fields->hasTotals();
+    const bool isPeriodChanged = m_targetPeriod->currentIndex() != static_cast<int>(m_tracker.targetPeriod);
+    m_form->setRowVisible(m_appliesToPast,
+                          m_tracker.latestEntryAt && (isPeriodChanged || m_fields->isTargetChanged()));
     m_targetNote->setText(
-        isMeasurement
+        isMeasurement && kind == TrackerKind::DailyTotal
+            ? tr("The target is optional and applies to the total of each day. Set one limit or both.")
+        : isMeasurement
             ? tr("The target is optional and applies to each value. Set one limit or both.")
             : tr("The target is optional and applies to the total of each period. Set a minimum for a "
                  "goal, or a maximum for a budget."));
@@ -320,7 +338,8 @@ void TrackerEditDialog::save()
     if (!defaultValue)
         return fail(m_defaultValueError, m_defaultValue, defaultValue.error().detail);
     tracker.defaultValue = *defaultValue;
-    Q_EMIT saveRequested(tracker);
+    Q_EMIT saveRequested(tracker,
+                         m_appliesToPast->isChecked() || !m_tracker.latestEntryAt ? QDate() : m_today);
 }
 
 } // namespace daybook

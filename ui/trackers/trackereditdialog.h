@@ -22,14 +22,15 @@ class TrackerEditDialog final : public TrackerDialog
     Q_OBJECT
 
 public:
-    TrackerEditDialog(const Tracker &tracker, bool isNew, QWidget *parent = nullptr);
+    /// A changed target starts on \p today, unless the user applies it to the past.
+    TrackerEditDialog(const Tracker &tracker, bool isNew, QDate today, QWidget *parent = nullptr);
 
     bool hasUnsavedChanges() const { return m_isEdited; }
     void showError(const Error &error) override;
 
 Q_SIGNALS:
     /// Emitted if the input is valid. \p tracker has the key and the record of the initial tracker.
-    void saveRequested(const daybook::Tracker &tracker);
+    void saveRequested(const daybook::Tracker &tracker, QDate targetStart);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -45,6 +46,7 @@ private:
     void save();
 
     Tracker m_tracker;
+    QDate m_today;
     bool m_isEdited = false;
     QScrollArea *m_scrollArea;
     QFormLayout *m_form = nullptr;
@@ -56,6 +58,7 @@ private:
     TrackerFieldsEditor *m_fields = nullptr;
     QLabel *m_targetNote = nullptr;
     QComboBox *m_targetPeriod = nullptr;
+    QCheckBox *m_appliesToPast = nullptr;
     QCheckBox *m_reminder = nullptr;
     DateTimeEdit *m_reminderTime = nullptr;
     QWidget *m_weekdayRow = nullptr;

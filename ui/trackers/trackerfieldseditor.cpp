@@ -6,9 +6,12 @@
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/entryvalidation.h"
+#include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
+#include "ui/presentation/entrytext.h"
 #include "ui/trackers/trackerdialog.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QGridLayout>
 #include <QLabel>
@@ -33,9 +36,22 @@ enum FieldGridColumn {
     FieldGridWidth
 };
 
-// The item data of the format box is the number of decimals, or one of these values.
-constexpr int automaticFormat = -1;
-constexpr int durationFormat = -2;
+/// The item data of the format box is a TrackerField::format(), or this text.
+constexpr QLatin1StringView ratingFormat("rating");
+
+QString optionalValueText(const TrackerField &field, const std::optional<Quantity> &value,
+                          const QLocale &locale)
+{
+    return value ? formatValue(field, *value, locale) : QString();
+}
+
+/// A limit counts check marks, and can lie between two ratings.
+TrackerField asLimit(TrackerField field)
+{
+    if (field.type == FieldType::CheckMark || field.type == FieldType::Rating)
+        field.setFormat(u"auto"_s);
+    return field;
+}
 
 } // namespace
 
@@ -78,27 +94,34 @@ void TrackerFieldsEditor::showAllOptions()
 void TrackerFieldsEditor::addRow(const TrackerField &field)
 {
     const qsizetype index = m_rows.size();
-    const auto limitText = [&](const std::optional<Decimal> &limit) {
-        return limit ? formatValue(field, *limit, locale()) : QString();
+    const auto limitText = [&](const std::optional<Quantity> &limit) {
+        return optionalValueText(asLimit(field), limit, locale());
     };
-    const Row row{.field = field,
-                  .name = new QLineEdit(field.name),
-                  .unit = new QLineEdit(field.unit),
-                  .minimum = new ValueEdit(limitText(field.minimum)),
-                  .maximum = new ValueEdit(limitText(field.maximum)),
-                  .format = new QComboBox,
-                  .removeButton = new QToolButton,
-                  .removedNote = createWrappingLabel(),
-                  .restoreButton = createIconButton("undo"_L1, tr("Restore"), tr("Show this field again")),
-                  .error = new InlineMessage};
+    auto *unit = new SuggestionEdit;
+    unit->setText(field.unit);
+    unit->setSuggestions(field.convertibleUnits());
+    Row row{.field = field,
+            .name = new QLineEdit(field.name),
+            .unit = unit,
+            .minimum = new ValueEdit(limitText(field.minimum)),
+            .maximum = new ValueEdit(limitText(field.maximum)),
+            .format = new QComboBox,
+            .removeButton = new QToolButton,
+            .removedNote = createWrappingLabel(),
+            .restoreButton = createIconButton("undo"_L1, tr("Restore"), tr("Show this field again")),
+            .error = new InlineMessage,
+            .shown = field};
 
-    row.format->addItem(tr("Automatic"), automaticFormat);
-    row.format->addItem(tr("Whole number"), 0);
+    row.format->addItem(tr("Automatic"), u"auto"_s);
+    row.format->addItem(tr("Whole number"), u"0"_s);
     for (int decimals = 1; decimals <= 3; ++decimals)
-        row.format->addItem(tr("%n decimal(s)", nullptr, decimals), decimals);
-    row.format->addItem(tr("Duration"), durationFormat);
+        row.format->addItem(tr("%n decimal(s)", nullptr, decimals), QString::number(decimals));
+    row.format->addItem(tr("Duration"), u"duration"_s);
+    row.format->addItem(tr("Check mark"), u"check"_s);
+    row.format->addItem(tr("Rating"), ratingFormat);
     row.format->setCurrentIndex(
-        row.format->findData(field.isDuration ? durationFormat : field.decimals.value_or(automaticFormat)));
+        row.format->findData(field.type == FieldType::Rating ? ratingFormat : field.format()));
+    addOptions(row);
     row.removeButton->setIcon(themedIcon("close"_L1));
     row.removeButton->setAutoRaise(true);
     row.removeButton->setToolTip(tr("Remove field"));
@@ -107,8 +130,8 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
     row.removedNote->setObjectName(u"removedFieldLabel"_s);
     row.error->setObjectName(u"fieldMessage"_s);
 
-    // Each field has three grid rows: the controls, the note about its removal, and the error.
-    const int gridRow = static_cast<int>(1 + 3 * index);
+    // Each field has four grid rows: the controls, the note about its removal, the options, and the error.
+    const int gridRow = static_cast<int>(1 + 4 * index);
     QWidget *previous = m_rows.isEmpty() ? nullptr : m_rows.last().restoreButton;
     const auto addControl = [&](QWidget *control, const QString &objectName, const QString &accessibleName,
                                 int column, int rowOffset = 0) {
@@ -126,19 +149,107 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
     addControl(row.maximum, u"maximumEdit"_s, tr("Target maximum"), FieldMaximum);
     addControl(row.format, u"formatComboBox"_s, tr("Format"), FieldFormat);
     addControl(row.removeButton, u"removeFieldButton"_s, tr("Remove field"), FieldRemove);
+    for (QWidget *option : QWidgetList{row.kind, row.canRunBackward, row.spendingSign, row.ratingScale})
+        option->setAccessibleDescription(field.name);
+    m_grid->addWidget(row.options, gridRow + 2, FieldName, 1, FieldGridWidth);
+    for (QWidget *option : QWidgetList{row.kind, row.canRunBackward, row.spendingSign, row.ratingScale})
+        setTabOrder(std::exchange(previous, option), option);
     addControl(row.restoreButton, u"restoreFieldButton"_s, tr("Restore"), FieldFormat, 1);
     m_grid->addWidget(row.removedNote, gridRow + 1, FieldName, 1, FieldFormat);
-    m_grid->addWidget(row.error, gridRow + 2, FieldName, 1, FieldGridWidth);
+    m_grid->addWidget(row.error, gridRow + 3, FieldName, 1, FieldGridWidth);
 
     for (QLineEdit *edit : {row.name, row.unit, row.minimum, row.maximum}) {
         edit->setPlaceholderText(edit == row.name ? tr("Name") : tr("None"));
         connect(edit, &QLineEdit::textEdited, row.error, &InlineMessage::clear);
         connect(edit, &QLineEdit::textEdited, this, &TrackerFieldsEditor::edited);
     }
-    connect(row.format, &QComboBox::currentIndexChanged, this, &TrackerFieldsEditor::edited);
+    const auto handleChange = [this, index] { handleFormatChange(index); };
+    connect(row.unit, &QLineEdit::textChanged, this, handleChange);
+    connect(row.ratingScale, &QLineEdit::textChanged, this, handleChange);
+    connect(row.ratingScale, &QLineEdit::textEdited, row.error, &InlineMessage::clear);
+    connect(row.canRunBackward, &QCheckBox::toggled, this, handleChange);
+    for (const QComboBox *box : {row.format, row.kind, row.spendingSign})
+        connect(box, &QComboBox::currentIndexChanged, this, handleChange);
     connect(row.removeButton, &QToolButton::clicked, this, [this, index] { setRowHidden(index, true); });
     connect(row.restoreButton, &QPushButton::clicked, this, [this, index] { setRowHidden(index, false); });
     m_rows.append(row);
+}
+
+void TrackerFieldsEditor::addOptions(Row &row)
+{
+    const TrackerField &field = row.field;
+    row.kind = new QComboBox;
+    row.kind->setObjectName(u"fieldKindComboBox"_s);
+    row.kind->setAccessibleName(tr("Kind of this field"));
+    row.kind->addItem(tr("Default kind"));
+    row.kind->addItems(trackerKindTexts());
+    row.kind->setCurrentIndex(field.aggregation ? static_cast<int>(*field.aggregation) + 1 : 0);
+    row.canRunBackward = new QCheckBox(tr("Can run backward"));
+    row.canRunBackward->setObjectName(u"canRunBackwardCheckBox"_s);
+    row.canRunBackward->setChecked(field.canRunBackward);
+    row.spendingSign = new QComboBox;
+    row.spendingSign->setObjectName(u"spendingSignComboBox"_s);
+    row.spendingSign->setAccessibleName(tr("Sign of spending"));
+    row.spendingSign->addItem(tr("Spending is positive"), 1);
+    row.spendingSign->addItem(tr("Spending is negative"), -1);
+    row.spendingSign->setPlaceholderText(row.spendingSign->accessibleName());
+    row.spendingSign->setCurrentIndex(row.spendingSign->findData(field.spendingSign));
+    const bool hasWords = !field.ratingWords.join(QString()).isEmpty();
+    row.ratingScale =
+        new QLineEdit(hasWords ? field.ratingWords.join(u", "_s)
+                               : QString::number(field.ratingWords.isEmpty() ? 5 : field.ratingWords.size()));
+    row.ratingScale->setObjectName(u"ratingScaleEdit"_s);
+    row.ratingScale->setAccessibleName(
+        tr("The highest rating, or a word for each rating, separated by commas"));
+    row.ratingScale->setPlaceholderText(row.ratingScale->accessibleName());
+    row.ratingScale->setToolTip(row.ratingScale->accessibleName());
+    row.options = new QWidget;
+    auto *layout = new QHBoxLayout(row.options);
+    layout->setContentsMargins(fontMetrics().height(), 0, 0, fontMetrics().height() / 3);
+    for (QWidget *option : QWidgetList{row.kind, row.canRunBackward, row.spendingSign})
+        layout->addWidget(option);
+    layout->addWidget(row.ratingScale, 1);
+    layout->addStretch();
+}
+
+void TrackerFieldsEditor::followField(QLineEdit &edit, const std::optional<Quantity> &stored,
+                                      const TrackerField &before, const TrackerField &after)
+{
+    if (edit.text() == optionalValueText(before, stored, edit.locale()))
+        edit.setText(optionalValueText(after, stored, edit.locale()));
+}
+
+void TrackerFieldsEditor::handleFormatChange(qsizetype index)
+{
+    Row &row = m_rows[index];
+    const TrackerField before = std::exchange(row.shown, withFormat(row));
+    followField(*row.minimum, row.field.minimum, asLimit(before), asLimit(row.shown));
+    followField(*row.maximum, row.field.maximum, asLimit(before), asLimit(row.shown));
+    if (index == 0)
+        Q_EMIT primaryFieldChanged(before, row.shown);
+    updateRows();
+    Q_EMIT edited();
+}
+
+void TrackerFieldsEditor::setKind(TrackerKind kind)
+{
+    if (std::exchange(m_kind, kind) != kind)
+        updateRows();
+}
+
+bool TrackerFieldsEditor::hasTotals() const
+{
+    return std::ranges::any_of(m_rows, [this](const Row &row) {
+        return !row.field.isHidden && !isAveraged(Tracker{.kind = m_kind}.aggregationOf(row.shown));
+    });
+}
+
+bool TrackerFieldsEditor::isTargetChanged() const
+{
+    return std::ranges::any_of(m_rows, [this](const Row &row) {
+        return row.minimum->text() != optionalValueText(asLimit(row.shown), row.field.minimum, locale()) ||
+               row.maximum->text() != optionalValueText(asLimit(row.shown), row.field.maximum, locale());
+    });
 }
 
 void TrackerFieldsEditor::setRowHidden(qsizetype index, bool isHidden)
@@ -173,13 +284,19 @@ void TrackerFieldsEditor::updateRows()
         m_grid->setColumnStretch(column, 2);
     for (const Row &row : std::as_const(m_rows)) {
         const bool isShown = !row.field.isHidden;
-        const bool isPrimary = &row == &m_rows.constFirst();
+
         const bool offersRestore = !isShown && isRestorable(row) && m_showsAllOptions;
         row.name->setVisible(isShown && showsNames);
         for (QLineEdit *edit : {row.unit, row.minimum, row.maximum})
             edit->setVisible(isShown);
         row.format->setVisible(isShown && m_showsAllOptions);
-        row.removeButton->setVisible(isShown && m_showsAllOptions && !isPrimary);
+        row.removeButton->setVisible(isShown && m_showsAllOptions && visibleCount > 1);
+        const TrackerKind kind = Tracker{.kind = m_kind}.aggregationOf(row.shown);
+        row.options->setVisible(isShown && m_showsAllOptions);
+        row.kind->setVisible(visibleCount > 1 || row.shown.aggregation);
+        row.canRunBackward->setVisible(kind == TrackerKind::Meter);
+        row.spendingSign->setVisible(kind == TrackerKind::Amount && isCurrency(row.shown.unit));
+        row.ratingScale->setVisible(row.format->currentData() == QString(ratingFormat));
         row.removedNote->setVisible(offersRestore);
         row.restoreButton->setVisible(offersRestore);
         row.restoreButton->setEnabled(hasRoom);
@@ -189,31 +306,43 @@ void TrackerFieldsEditor::updateRows()
 TrackerField TrackerFieldsEditor::withFormat(const Row &row)
 {
     TrackerField field = row.field;
-    const int format = row.format->currentData().toInt();
-    field.isDuration = format == durationFormat;
-    if (!field.isDuration)
-        field.decimals = format == automaticFormat ? std::nullopt : std::optional(format);
+    const QString scale = TrackerDialog::cleanText(*row.ratingScale);
+    const QString format = row.format->currentData().toString();
+    field.setFormat(format != ratingFormat ? format
+                    : scale.contains(u',') ? format + u'=' + scale
+                                           : format + scale);
+    field.unit = TrackerDialog::cleanText(*row.unit);
+    const int kind = row.kind->currentIndex() - 1;
+    field.aggregation = kind < 0 ? std::nullopt : std::optional(static_cast<TrackerKind>(kind));
+    field.canRunBackward = row.canRunBackward->isChecked();
+    field.spendingSign = row.spendingSign->currentData().toInt();
+    if (field.unit != row.field.unit)
+        field.disputedUnit.clear();
     return field;
 }
 
-Result<std::optional<Decimal>> TrackerFieldsEditor::parseOptional(const QLineEdit &edit,
-                                                                  const TrackerField &field,
-                                                                  const std::optional<Decimal> &stored)
+Result<std::optional<Quantity>> TrackerFieldsEditor::parseOptional(const QLineEdit &edit,
+                                                                   const TrackerField &field,
+                                                                   const std::optional<Quantity> &stored)
 {
     const QString text = edit.text().trimmed();
     const QLocale locale = edit.locale();
     if (text.isEmpty())
-        return std::optional<Decimal>();
+        return std::optional<Quantity>();
     if (stored && text == formatValue(field, *stored, locale))
         return stored;
-    const auto value = validateValue(field, text, locale);
+    // If the unit cannot be converted, the user is about to correct it, and the numbers stay.
+    TrackerField typed = field;
+    if (!field.accepts(field.unit))
+        typed.storedUnit.clear();
+    const auto value = validateValue(typed, text, locale);
     if (const auto *error = std::get_if<FieldError>(&value))
         return Error{ErrorKind::InvalidValue, error->text};
-    return std::optional(std::get<Decimal>(value));
+    return std::optional(std::get<Quantity>(value));
 }
 
 /// Returns the field that \p row describes, or shows an error.
-std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row, const QStringList &usedNames) const
+std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row) const
 {
     const auto fail = [&row](QLineEdit *edit, const QString &text) {
         row.error->showError(text);
@@ -223,22 +352,34 @@ std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row, const Q
     };
     TrackerField field = withFormat(row);
     field.name = TrackerDialog::cleanText(*row.name);
-    field.unit = TrackerDialog::cleanText(*row.unit);
+    if (row.format->currentData() == QString(ratingFormat) &&
+        !TrackerField().setFormat(ratingFormat +
+                                  (row.ratingScale->text().contains(u',') ? u"="_s : QString()) +
+                                  TrackerDialog::cleanText(*row.ratingScale)))
+        return fail(
+            row.ratingScale,
+            tr("Enter a number from 2 to %1, or 2 to %1 words separated by commas.").arg(maximumRating));
     if (const QString problem = TrackerDialog::nameProblem(field.name); !problem.isEmpty())
         return fail(row.name, problem);
-    if (usedNames.contains(field.name, Qt::CaseInsensitive))
+    // Two devices may have added fields with the same name.
+    const bool isRenamed = field.name != row.field.name;
+    const auto hasName = [&](const Row &other) {
+        return &other != &row && !other.field.isHidden &&
+               TrackerDialog::cleanText(*other.name).compare(field.name, Qt::CaseInsensitive) == 0;
+    };
+    if (isRenamed && std::ranges::any_of(m_rows, hasName))
         return fail(row.name, tr("Another field has this name. Choose a different name."));
     if (field.unit.toUcs4().size() > maximumUnitCodePoints)
         return fail(row.unit,
                     tr("The unit is too long. Shorten it to %1 characters.").arg(maximumUnitCodePoints));
     for (const auto &[edit, limit] :
          {std::pair(row.minimum, &field.minimum), std::pair(row.maximum, &field.maximum)}) {
-        const auto value = parseOptional(*edit, field, *limit);
+        const auto value = parseOptional(*edit, asLimit(field), *limit);
         if (!value)
             return fail(edit, value.error().detail);
         *limit = *value;
     }
-    if (field.minimum && field.maximum && *field.minimum > *field.maximum)
+    if (field.minimum && field.maximum && field.toDisplay(*field.minimum) > field.toDisplay(*field.maximum))
         return fail(row.minimum, tr("The minimum is above the maximum. Correct or clear one of them."));
     return field;
 }
@@ -248,7 +389,7 @@ bool TrackerFieldsEditor::applyTo(Tracker &tracker)
     for (const Row &row : std::as_const(m_rows))
         row.error->clear();
     tracker.fields.clear();
-    QStringList names;
+
     // New fields are the last rows, so addField() sees all existing keys.
     for (const Row &row : std::as_const(m_rows)) {
         if (row.field.isHidden) {
@@ -256,10 +397,10 @@ bool TrackerFieldsEditor::applyTo(Tracker &tracker)
                 tracker.fields.append(row.field);
             continue;
         }
-        const std::optional<TrackerField> field = readRow(row, names);
+        const std::optional<TrackerField> field = readRow(row);
         if (!field)
             return false;
-        names.append(field->name);
+
         if (field->key.isEmpty())
             tracker.addField(*field);
         else

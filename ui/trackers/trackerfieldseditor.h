@@ -4,6 +4,7 @@
 
 #include <QWidget>
 
+class QCheckBox;
 class QComboBox;
 class QGridLayout;
 class QLabel;
@@ -28,6 +29,9 @@ public:
 
     /// Also shows the formats, and the controls that add, remove and restore fields.
     void showAllOptions();
+    void setKind(TrackerKind kind); ///< sets the default of the fields
+    bool hasTotals() const;         ///< true if a visible field is an amount or a meter
+    bool isTargetChanged() const;
     /// Replaces the fields of \p tracker. If the input is invalid, shows an error, focuses its control and
     /// returns false.
     bool applyTo(Tracker &tracker);
@@ -35,11 +39,17 @@ public:
     /// Parses the text of \p edit in the format of \p field. Empty text yields no value. The \p stored value
     /// is kept if its text is unchanged, because durations are displayed rounded. The error's detail is a
     /// message for the user.
-    static Result<std::optional<Decimal>> parseOptional(const QLineEdit &edit, const TrackerField &field,
-                                                        const std::optional<Decimal> &stored);
+    static Result<std::optional<Quantity>> parseOptional(const QLineEdit &edit, const TrackerField &field,
+                                                         const std::optional<Quantity> &stored);
+
+    /// Shows \p stored in \p edit as a value of \p after, unless the user has changed its text for \p before.
+    static void followField(QLineEdit &edit, const std::optional<Quantity> &stored,
+                            const TrackerField &before, const TrackerField &after);
 
 Q_SIGNALS:
     void edited();
+    void primaryFieldChanged(const daybook::TrackerField &before,
+                             const daybook::TrackerField &after); ///< in its unit or format
 
 private:
     struct Row
@@ -50,21 +60,30 @@ private:
         QLineEdit *minimum = nullptr;
         QLineEdit *maximum = nullptr;
         QComboBox *format = nullptr;
+        QWidget *options = nullptr; ///< holds the next four controls
+        QComboBox *kind = nullptr;
+        QCheckBox *canRunBackward = nullptr;
+        QComboBox *spendingSign = nullptr;
+        QLineEdit *ratingScale = nullptr;
         QToolButton *removeButton = nullptr;
         QLabel *removedNote = nullptr;
         QPushButton *restoreButton = nullptr;
         InlineMessage *error = nullptr;
+        TrackerField shown = {}; ///< has the unit and format in which the limits are displayed
     };
 
     void addRow(const TrackerField &field);
+    void addOptions(Row &row);
+    void handleFormatChange(qsizetype index);
     void setRowHidden(qsizetype index, bool isHidden);
     void updateRows();
     bool isRestorable(const Row &row) const { return m_isStored && !row.field.key.isEmpty(); }
     static TrackerField withFormat(const Row &row);
-    std::optional<TrackerField> readRow(const Row &row, const QStringList &usedNames) const;
+    std::optional<TrackerField> readRow(const Row &row) const;
 
     bool m_isStored;
     bool m_showsAllOptions = false;
+    TrackerKind m_kind = TrackerKind::Measurement;
     QList<Row> m_rows;
     QGridLayout *m_grid;
     QLabel *m_nameHeading;

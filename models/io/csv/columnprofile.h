@@ -84,7 +84,7 @@ struct ColumnProfile
     qint64 zeros = 0;
     qint64 negatives = 0;
     qint64 fractions = 0;
-    qint64 creditMarks = 0;        ///< see Quantity::isMarkedAsCredit
+    qint64 creditMarks = 0;        ///< see NumberCell::isMarkedAsCredit
     qint64 codes = 0;              ///< cells that look like an account number or another identifier
     qint64 unreadableNumbers = 0;  ///< cells that contain a decimal number, but cannot be parsed
     qint64 largestPlainNumber = 0; ///< in thousandths; excludes numbers with an ambiguous separator

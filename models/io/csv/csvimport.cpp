@@ -4,6 +4,7 @@
 #include "models/io/csv/tablereader.h"
 #include "models/io/csvformat.h"
 #include "models/io/textencoding.h"
+#include "models/tracker/unusualvalue.h"
 
 #include <QCryptographicHash>
 
@@ -78,7 +79,7 @@ bool CsvImport::parse(const QByteArray &bytes, const Progress &progress)
     const auto tableCount = double(m_tables.size());
     for (const MappedTable &mapped : std::as_const(m_tables)) {
         auto source =
-            TableReader(mapped, m_options, m_context.dayStartHour, m_report)
+            TableReader(mapped, m_options, m_report)
                 .read({[&](const Progress::Value &value) {
                            std::ignore = progress.report(
                                {.fraction =
@@ -92,6 +93,7 @@ bool CsvImport::parse(const QByteArray &bytes, const Progress &progress)
     m_report.notices.removeDuplicates();
     m_targets = m_planner.plan(m_builder.series(), m_report);
     checkSigns();
+    checkPlausibility();
     QStringList chosenNames = chosen.trackers.keys();
     chosenNames += chosen.kinds.keys();
     for (const QString &name : std::as_const(chosenNames)) {
@@ -246,21 +248,64 @@ void CsvImport::completeFormat()
 void CsvImport::checkSigns()
 {
     m_report.invertsSigns = m_options.invertsSigns.value_or(false);
-    for (qsizetype i = 0; i < m_report.series.size() && !m_options.invertsSigns && !m_report.question; ++i) {
+    for (qsizetype i = 0; i < m_report.series.size() && !m_report.question; ++i) {
         const SourceSeries &source = m_builder.series()[i];
         const ImportSeries &series = m_report.series[i];
+        const TrackerField &field = series.tracker.fields.first();
+        if (series.tracker.aggregationOf(field) != TrackerKind::Amount ||
+            source.negativeCount * 2 <= source.entryCount)
+            continue;
         const bool isChosen = !m_options.trackers.value(source.name, m_options.tracker).isEmpty();
-        if (isChosen && !series.isNewTracker && series.tracker.kind == TrackerKind::Amount &&
-            source.negativeCount * 2 > source.entryCount &&
-            !(m_context.hasNegativeValues && m_context.hasNegativeValues(series.tracker.key)))
+        if (!m_options.invertsSigns && field.spendingSign > 0 && m_report.series.size() == 1) {
+            m_report.invertsSigns = true;
+            m_report.notices +=
+                tr("The signs are reversed, because spending is positive in the tracker “%1”.")
+                    .arg(series.tracker.title());
+        } else if (!m_options.invertsSigns && !series.isNewTracker &&
+                   (field.spendingSign > 0 ||
+                    (isChosen && field.spendingSign == 0 &&
+                     !(m_context.hasNegativeValues && m_context.hasNegativeValues(series.tracker.key))))) {
             m_report.question = {ImportQuestion::Topic::Sign,
                                  tr("Most amounts in the file are negative, so they would lower the totals "
                                     "of the tracker “%1”.")
                                      .arg(series.tracker.name)};
+        } else if (field.spendingSign == 0 && (series.isNewTracker || m_options.invertsSigns)) {
+            m_planner.setSpendingSign(series.tracker.key, m_report.invertsSigns ? 1 : -1);
+        }
     }
 }
 
-ImportedEntry CsvImport::entry(qsizetype index) const
+/// Adds a notice about the values that findUnusualValue() questions, compared with the file's earlier values.
+void CsvImport::checkPlausibility()
+{
+    constexpr qsizetype maxCheckedEntries = 5000;
+    constexpr qsizetype maxEarlierEntries = 10;
+    constexpr qsizetype maxQuestions = 5;
+    QList<std::pair<qsizetype, Entry>> entries; // With their indexes.
+    for (qsizetype i = 0; i < std::min(entryCount(), maxCheckedEntries); ++i) {
+        const ImportSeries &series = m_report.series.at(m_builder.entries().at(i).series);
+        const auto converted =
+            series.tracker.kind == TrackerKind::Amount ? Result<EntryFields>(Error()) : valuesOf(i);
+        if (converted)
+            entries.emplaceBack(i, Entry{{}, *converted, false, {}, {}});
+    }
+    std::ranges::stable_sort(entries, {},
+                             [](const auto &entry) { return entry.second.fields.recordedAt.instant; });
+    QList<AdjacentEntries> adjacent(m_report.series.size());
+    for (qsizetype count = 0; const auto &[index, entry] : std::as_const(entries)) {
+        const SourceEntry &source = m_builder.entries().at(index);
+        QList<Entry> &earlier = adjacent[source.series].earlier;
+        const auto unusual = findUnusualValue(m_report.series.at(source.series).tracker, entry.fields,
+                                              adjacent[source.series]);
+        if (unusual && ++count <= maxQuestions)
+            m_report.notices += tr("Line %1: %2").arg(source.row->line).arg(unusual->question(QLocale()));
+        earlier.prepend(entry);
+        earlier.resize(std::min(earlier.size(), maxEarlierEntries));
+    }
+}
+
+/// Returns the time, the tracker and the values of the entry at \p index.
+Result<EntryFields> CsvImport::valuesOf(qsizetype index) const
 {
     const auto &[row, seriesIndex, derivedId] = m_builder.entries().at(index);
     const SourceSeries &series = m_builder.series().at(seriesIndex);
@@ -268,11 +313,33 @@ ImportedEntry CsvImport::entry(qsizetype index) const
     EntryFields fields{
         .value = {}, .recordedAt = row->recordedAt, .trackerKey = target.trackerKey, .note = {}};
     for (qsizetype i = 0; i < target.keys.size(); ++i) {
-        if (const auto &value = row->values[series.fields[i].measurement])
-            (target.keys[i].isEmpty() ? fields.value : fields.values[target.keys[i]]) =
-                *Decimal::fromThousandths(value->number.thousandths() * (m_report.invertsSigns ? -1 : 1));
+        const auto &value = row->values[series.fields[i].measurement];
+        if (!value)
+            continue;
+        const Decimal number =
+            *Decimal::fromThousandths(value->number.thousandths() * (m_report.invertsSigns ? -1 : 1));
+        const QString &key = target.keys[i];
+        const Tracker &tracker = m_report.series.at(seriesIndex).tracker;
+        if (!target.units.value(i).isEmpty())
+            TRY(tracker.setValue(fields, key.isEmpty() ? tracker.fields.first().key : key,
+                                 Quantity(number, target.units[i])));
+        else if (key.isEmpty())
+            fields.value = number;
+        else
+            fields.values[key] = number;
     }
-    ImportedEntry entry{fields,   row->exportedId.value_or(derivedId), row->baseVersion, target.keys, {},
+    return fields;
+}
+
+std::variant<ImportedEntry, SkippedRow> CsvImport::entry(qsizetype index) const
+{
+    const auto &[row, seriesIndex, derivedId] = m_builder.entries().at(index);
+    const SourceSeries &series = m_builder.series().at(seriesIndex);
+    const SeriesTarget &target = m_targets.at(seriesIndex);
+    const auto fields = valuesOf(index);
+    if (!fields)
+        return SkippedRow{row->line, SkippedRow::Reason::InvalidValue};
+    ImportedEntry entry{*fields,  row->exportedId.value_or(derivedId), row->baseVersion, target.keys, {},
                         row->line};
     entry.valueKeys->removeAll(QString());
     for (const auto &[name, value] : row->textFields)

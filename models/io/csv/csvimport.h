@@ -15,7 +15,6 @@ namespace daybook {
 struct ImportContext
 {
     TrackerList trackers = {};
-    int dayStartHour = 0;
     QDate today = QDate::currentDate();
     /// Returns true if a recent entry of the given category has a negative value. Can be null.
     std::function<bool(const QString &)> hasNegativeValues = {};
@@ -41,7 +40,7 @@ public:
     bool parse(const QByteArray &bytes, const Progress &progress);
 
     qsizetype entryCount() const { return m_builder.entries().size(); }
-    ImportedEntry entry(qsizetype index) const; ///< in the order of the file
+    std::variant<ImportedEntry, SkippedRow> entry(qsizetype index) const; ///< in the order of the file
     QSet<RecordId> derivedIds() const;
     /// Returns the changes that the trackers need before they receive entries, by category.
     QHash<QString, RecordChange> trackerChanges() const { return m_planner.changes(); }
@@ -59,6 +58,8 @@ private:
     void mapTables();
     void completeFormat();
     void checkSigns();
+    void checkPlausibility();
+    Result<EntryFields> valuesOf(qsizetype index) const;
     bool fail(const QString &message);
 
     ImportOptions m_options;

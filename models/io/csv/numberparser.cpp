@@ -80,7 +80,7 @@ int takeExponent(QStringView &text)
 
 } // namespace
 
-std::optional<Quantity> parseQuantity(QStringView text, QChar decimalPoint)
+std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
 {
     text = text.trimmed();
     const auto *begin = std::ranges::find_if(text, [](QChar c) { return c.isDigit(); });
@@ -99,7 +99,7 @@ std::optional<Quantity> parseQuantity(QStringView text, QChar decimalPoint)
 
     QStringView prefix(text.begin(), begin);
     QStringView suffix(end, text.end());
-    Quantity quantity{.value = {}, .fractionDigits = digits->values.size() - digits->integerCount};
+    NumberCell quantity{.value = {}, .fractionDigits = digits->values.size() - digits->integerCount};
     digits->integerCount += takeExponent(suffix);
     // A dash after the decimal point, as in "12.-", stands for zero cents.
     if (suffix.startsWith(decimalPoint) && quantity.fractionDigits == 0)

@@ -10,7 +10,7 @@ namespace daybook {
 inline constexpr std::array<QChar, 2> allDecimalPoints = {u'.', u','};
 
 /// A number from an imported file.
-struct Quantity
+struct NumberCell
 {
     Decimal value;
     QStringView unit = {};         ///< a view into the parsed text; may be a word that isUnit() rejects
@@ -24,7 +24,7 @@ struct Quantity
 ///
 /// Accepts group separators, an exponent, a unit after the number, and a currency on either side. The number
 /// is negative if it has a leading or trailing minus sign, is in parentheses, or ends in `DR`.
-std::optional<Quantity> parseQuantity(QStringView text, QChar decimalPoint);
+std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint);
 
 /// Returns true if \p text is a number with either decimal point, and has a known unit or none.
 bool isNumberText(QStringView text);

@@ -501,7 +501,7 @@ void RoleDetector::detectTracker()
     if (m_options.tracker.isEmpty()) {
         assign(findFree([&](const ColumnProfile &column) {
                    const auto isExisting = [this](QStringView text) {
-                       return m_trackers.findByName(text.toString()).has_value();
+                       return m_trackers.findByTitle(text.toString()).has_value();
                    };
                    return hasTerm(column, Term::Tracker) ||
                           (hasTerm(column, Term::Category) && isNameColumn(column) &&

@@ -114,11 +114,23 @@ bool SeriesField::hasNameOf(const TrackerField &field) const
             (field.key == definition.key || standardKey(Phrase(field.name)) == definition.key));
 }
 
+std::optional<QString> SeriesField::unitIn(const TrackerField &field) const
+{
+    const QString own = definition.isDuration() ? u"h"_s : definition.unit;
+    if (field.storageUnit().isEmpty() || isSameUnit(own, field.storageUnit()))
+        return QString();
+    if (own.isEmpty() || isSameUnit(own, field.displayUnit()))
+        return field.displayed({}).unit;
+    const QStringList units = field.convertibleUnits();
+    const auto unit =
+        std::ranges::find_if(units, [&own](const QString &other) { return isSameUnit(own, other); });
+    return unit == units.end() ? std::nullopt : std::optional(*unit);
+}
+
 bool SeriesField::hasUnitOf(const TrackerField &field) const
 {
-    const QString own = definition.isDuration ? u"h"_s : definition.unit;
-    const QString other = field.isDuration ? u"h"_s : field.unit;
-    return own.isEmpty() || other.isEmpty() || isSameUnit(own, other);
+    const auto unit = unitIn(field);
+    return unit && (unit->isEmpty() || unit == field.displayed({}).unit);
 }
 
 std::optional<Tracker> findTrackerForField(const TrackerList &trackers, const SeriesField &field)
@@ -142,8 +154,8 @@ void SeriesBuilder::add(const SourceTable &table)
         for (const QList<qsizetype> &group : groups) {
             // A row that lacks the primary value of an existing tracker starts a series with the other
             // values.
-            const auto first =
-                std::ranges::find_if(group, [&row](qsizetype i) { return row.values[i].has_value(); });
+            const auto first = std::ranges::find_if(
+                group, [&](qsizetype i) { return row.values[i] || table.isDaybookFormat; });
             if (first == group.end())
                 continue;
             // Values in different units must never share a series.
@@ -158,11 +170,12 @@ void SeriesBuilder::add(const SourceTable &table)
                                                                           first == groups.first().begin()));
             SourceSeries &series = m_series[index];
             ++series.entryCount;
-            series.negativeCount += row.values[*first]->number < Decimal() ? 1 : 0;
+            series.negativeCount += row.values[*first] && row.values[*first]->number < Decimal() ? 1 : 0;
             for (SeriesField &field : series.fields) {
                 if (const auto &value = row.values[field.measurement]) {
                     ++field.valueCount;
-                    field.definition.isDuration |= value->isDuration;
+                    if (value->isDuration)
+                        field.definition.type = FieldType::Duration;
                 }
             }
             rises.resize(m_series.size() - firstSeries);
@@ -176,7 +189,7 @@ void SeriesBuilder::add(const SourceTable &table)
             [&table](const SeriesField &field) { return field.valueCount == 0 && !table.isDaybookFormat; });
         const SeriesField &primary = series.fields.first();
         series.canBeMeter = rises[i - firstSeries].canBeMeter();
-        series.canBeHours = primary.definition.isDuration || !primary.definition.unit.isEmpty() ||
+        series.canBeHours = primary.definition.isDuration() || !primary.definition.unit.isEmpty() ||
                             rises[i - firstSeries].maximum() <= 24'000;
         const SourceMeasurement &measurement = table.measurements[primary.measurement];
         const Phrase phrase =
@@ -258,7 +271,7 @@ qsizetype SeriesBuilder::addSeries(const SourceTable &table, const SourceRow &ro
     const TrackerField &primary = series.fields.first().definition;
     const bool isUndescribed = table.measurements[measurements.first()].phrase.words() == " value "_L1 &&
                                primary.unit.isEmpty() && measurements.size() == 1 &&
-                               !row.values[measurements.first()]->isDuration;
+                               !row.values[measurements.first()].value_or(SourceValue()).isDuration;
     QString title =
         primary.key == "systolic"_L1 && !table.isDaybookFormat ? tr("Blood Pressure") : primary.name;
     if (!title.isEmpty() && title.isLower())

@@ -17,7 +17,11 @@ struct SeriesField
 
     /// Returns true if \p field has the name or the meaning of this field. Ignores the units.
     bool hasNameOf(const TrackerField &field) const;
-    /// Returns true if this field's values can be stored in \p field without conversion.
+    /// Returns the Quantity::unit that this field's values have in \p field, or no value if it cannot convert
+    /// them.
+    /// Values without a unit are in its display unit.
+    std::optional<QString> unitIn(const TrackerField &field) const;
+    /// Returns true if this field's values are in the stored unit or the display unit of \p field.
     bool hasUnitOf(const TrackerField &field) const;
 };
 

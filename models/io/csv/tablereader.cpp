@@ -38,13 +38,12 @@ bool holdsNumbers(ColumnRole role)
 
 } // namespace
 
-TableReader::TableReader(const MappedTable &mapped, const ImportOptions &options, int dayStartHour,
-                         ImportReport &report)
+TableReader::TableReader(const MappedTable &mapped, const ImportOptions &options, ImportReport &report)
     : m_mapped(mapped),
       m_options(options),
       m_report(report),
       m_decimalPoint(*report.format.decimalPoint),
-      m_times(mapped, report.format, dayStartHour),
+      m_times(mapped, report.format),
       m_timedColumns(mapped.timedColumns())
 {
     m_timedColumns.removeIf([&mapped](int column) { return mapped.roles[column] != ColumnRole::Value; });
@@ -254,9 +253,12 @@ void TableReader::readRow(qsizetype index)
         if (const auto error = readValue(row, i, source.values[i]))
             return skip(row, error->reason, error->column);
     }
-    if (m_mapped.isDaybookFormat && !source.values.first())
+    const bool hasValue = std::ranges::any_of(source.values, &std::optional<SourceValue>::has_value);
+    // Only an export shows that the user wanted an entry with nothing but a note.
+    if (m_mapped.isDaybookFormat && !hasValue &&
+        !(source.exportedId && source.textFields.contains(u"note"_s)))
         return skip(row, SkipReason::InvalidValue, m_sources.first().column);
-    if (std::ranges::none_of(source.values, &std::optional<SourceValue>::has_value))
+    if (!m_mapped.isDaybookFormat && !hasValue)
         return skip(row, SkipReason::NoValues);
     if (isSubtotal(row, source))
         return skip(row, SkipReason::Summary);
@@ -298,7 +300,7 @@ std::optional<SkipReason> TableReader::reasonForUndatedRow(const CsvRow &row) co
          !isInside && &row == table.rows.last() ? m_sources : QList<ValueSource>()) {
         const auto valueIn = [&](const CsvRow *other) {
             return parseQuantity(other->cell(source.column), m_decimalPoint)
-                .value_or(Quantity())
+                .value_or(NumberCell())
                 .value.thousandths();
         };
         double remainder = double(valueIn(&row));
@@ -417,7 +419,7 @@ std::optional<TableReader::CellError> TableReader::readAmount(const CsvRow &row,
     return std::nullopt;
 }
 
-std::optional<Quantity> TableReader::readQuantity(QStringView text, int column)
+std::optional<NumberCell> TableReader::readQuantity(QStringView text, int column)
 {
     const auto quantity = parseQuantity(text, m_decimalPoint);
     const bool hasValidUnit =

@@ -18,8 +18,7 @@ class TableReader
 public:
     /// The format in \p report must have a decimal point and a date order. The reader adds skipped rows,
     /// notices and any question to \p report.
-    TableReader(const MappedTable &mapped, const ImportOptions &options, int dayStartHour,
-                ImportReport &report);
+    TableReader(const MappedTable &mapped, const ImportOptions &options, ImportReport &report);
 
     /// Returns no value if \p progress cancels the task.
     std::optional<SourceTable> read(const Progress &progress);
@@ -55,7 +54,7 @@ private:
     std::optional<CellError> readValue(const CsvRow &row, qsizetype measurement,
                                        std::optional<SourceValue> &value);
     std::optional<CellError> readAmount(const CsvRow &row, std::optional<SourceValue> &value);
-    std::optional<Quantity> readQuantity(QStringView text, int column);
+    std::optional<NumberCell> readQuantity(QStringView text, int column);
     std::optional<CellError> readText(const CsvRow &row, SourceRow &source) const;
     void readExportColumns(const CsvRow &row, SourceRow &source) const;
     void append(const CsvRow &row, const WrittenTime &time, SourceRow source);

@@ -25,10 +25,10 @@ QString zoneInColumnName(const QString &name)
 
 } // namespace
 
-TimeColumnReader::TimeColumnReader(const MappedTable &mapped, const CsvFormat &format, int dayStartHour)
+TimeColumnReader::TimeColumnReader(const MappedTable &mapped, const CsvFormat &format)
     : m_mapped(mapped),
       m_dateOrder(*format.dateOrder),
-      m_dayStartHour(dayStartHour),
+
       m_dateColumn(mapped.columnOf(ColumnRole::Time)),
       m_timeOfDayColumn(mapped.columnOf(ColumnRole::TimeOfDay)),
       m_zoneColumn(mapped.columnOf(ColumnRole::Zone)),
@@ -120,7 +120,7 @@ std::optional<OffsetDateTime> TimeColumnReader::resolve(const WrittenTime &time,
         return std::nullopt;
     m_previousTimes[series] = result->instant;
     // Applications write UTC regardless of the local time zone, so the offset 0 is not displayed.
-    if (result->utcOffset != 0min || m_mapped.isDaybookFormat)
+    if (result->utcOffset != 0min || m_mapped.isDaybookFormat || time.isDateOnly)
         return result;
     const auto isUtc = [](const QString &name) { return parseUtcOffset(name) == 0min; };
     m_hasConvertedUtc |= time.utcOffset || isUtc(zoneName);
@@ -131,14 +131,18 @@ std::optional<OffsetDateTime> TimeColumnReader::resolve(const WrittenTime &time,
 std::optional<OffsetDateTime> TimeColumnReader::resolveIn(TimeResolver &zone, const WrittenTime &time,
                                                           const QString &series)
 {
-    const Instant clockTime = time.clockTime + std::chrono::hours(time.isDateOnly ? m_dayStartHour : 0);
+    const Instant clockTime = time.clockTime;
+    if (time.isDateOnly) {
+        const QDate day = entryDay({clockTime}, 0);
+        return dateWithoutTime(day, zone.at(clockTime + 12h).utcOffset);
+    }
     QList<OffsetDateTime> candidates = zone.resolve(clockTime);
     // The start of a day can fall into the gap when daylight saving time begins.
     if (candidates.isEmpty() && time.clockTime == std::chrono::floor<std::chrono::days>(time.clockTime))
         candidates = zone.resolve(clockTime + 1h);
     if (candidates.isEmpty())
         return std::nullopt;
-    if (candidates.size() == 1 || time.isDateOnly)
+    if (candidates.size() == 1)
         return candidates.first();
     const auto previous = m_previousTimes.constFind(series);
     const bool hasPrevious = previous != m_previousTimes.cend();

@@ -19,8 +19,8 @@ struct WrittenTime
 class TimeColumnReader
 {
 public:
-    /// \p format must have a date order. A date without a time of day means \p dayStartHour.
-    TimeColumnReader(const MappedTable &mapped, const CsvFormat &format, int dayStartHour);
+    /// \p format must have a date order.
+    TimeColumnReader(const MappedTable &mapped, const CsvFormat &format);
 
     /// Returns the time of the row with \p index in CsvTable::rows, or no value if it is invalid.
     const std::optional<WrittenTime> &writtenTime(qsizetype index) const { return m_times.at(index); }
@@ -49,7 +49,7 @@ private:
 
     const MappedTable &m_mapped;
     DateOrder m_dateOrder;
-    int m_dayStartHour;
+
     int m_dateColumn;
     int m_timeOfDayColumn;
     int m_zoneColumn;

@@ -9,15 +9,11 @@ namespace {
 /// Appends \p field to \p tracker. Keeps the key of \p field if it has one that is unused.
 void appendField(Tracker &tracker, const TrackerField &field)
 {
-    if (field.key.isEmpty() || std::ranges::count(tracker.fields, field.key, &TrackerField::key) > 0)
+    if (field.key.isEmpty() || tracker.isInUse() ||
+        std::ranges::count(tracker.fields, field.key, &TrackerField::key) > 0)
         tracker.addField(field);
     else
         tracker.fields += field;
-}
-
-bool isInUse(const Tracker &tracker)
-{
-    return tracker.latestEntryAt || (tracker.record && !tracker.isHidden);
 }
 
 } // namespace
@@ -35,13 +31,18 @@ QList<SeriesTarget> TrackerPlanner::plan(const QList<SourceSeries> &series, Impo
         }
         if (!m_options.trackers.contains(source.name))
             undirected += source.name;
-        const auto target = chosen.isEmpty() ? std::nullopt : assign(source, chosen);
+        const auto target = chosen.isEmpty() ? std::nullopt : assign(source, chosen, true);
         if (!target && !chosen.isEmpty() && !report.question)
             report.question = {
                 ImportQuestion::Topic::Tracker,
                 tr("The fields or units of “%1” do not match the tracker “%2”.").arg(source.name, chosen),
                 {},
                 {source.name}};
+        if (chosen.isEmpty() && m_trackers.named(source.trackerName).size() > 1 && !report.question)
+            report.question = {ImportQuestion::Topic::Tracker,
+                               tr("Several trackers are named “%1”.").arg(source.trackerName),
+                               {},
+                               {source.name}};
         targets += target ? *target : suggest(source);
     }
     if (!m_options.tracker.isEmpty() && undirected.size() > 1)
@@ -57,7 +58,7 @@ QList<SeriesTarget> TrackerPlanner::plan(const QList<SourceSeries> &series, Impo
     for (qsizetype i = 0; i < series.size(); ++i) {
         const Tracker current = m_trackers.forKey(targets[i].trackerKey);
         report.series += {series[i].name, byKey.value(targets[i].trackerKey, current),
-                          !isInUse(current) && !current.key.isEmpty(), series[i].entryCount};
+                          !current.isInUse() && !current.key.isEmpty(), series[i].entryCount};
     }
     return targets;
 }
@@ -66,10 +67,28 @@ QHash<QString, RecordChange> TrackerPlanner::changes() const
 {
     QHash<QString, RecordChange> result;
     for (const Tracker &tracker : m_planned) {
-        if (tracker.toFields() != m_trackers.forKey(tracker.key).toFields())
-            result.insert(tracker.key, tracker.toChange());
+        if (!tracker.isInUse() || tracker.toFields() != m_trackers.forKey(tracker.key).toFields())
+            result.insert(tracker.key, tracker.toChanges().first());
     }
     return result;
+}
+
+void TrackerPlanner::setSpendingSign(const QString &trackerKey, int sign)
+{
+    for (Tracker &tracker : m_planned) {
+        if (tracker.key == trackerKey && isCurrency(tracker.fields.first().unit))
+            tracker.fields.first().spendingSign = sign;
+    }
+}
+
+/// Returns the tracker that has the title or the key \p name, or else a tracker that is not in use.
+Tracker TrackerPlanner::resolve(const QString &name) const
+{
+    const QList<Tracker> candidates = m_trackers.candidatesFor(name);
+    const bool isKey = name.contains(randomKeySeparator) && candidates.size() == 1;
+    if (const auto titled = m_trackers.findByTitle(name); titled || isKey)
+        return titled.value_or(candidates.value(0));
+    return Tracker::forKey(name);
 }
 
 SeriesTarget TrackerPlanner::suggest(const SourceSeries &series)
@@ -80,7 +99,7 @@ SeriesTarget TrackerPlanner::suggest(const SourceSeries &series)
     const SeriesField &primary = series.fields.first();
     QStringList candidates = {name};
     if (const auto similar = series.isNamedByFile ? std::nullopt : findTrackerForField(m_trackers, primary))
-        candidates.insert(isInUse(m_trackers.resolve(name)) ? 1 : 0, similar->name);
+        candidates.insert(resolve(name).isInUse() ? 1 : 0, similar->title());
     if (!primary.definition.unit.isEmpty())
         candidates += fitTrackerName(name, u" (%1)"_s.arg(primary.definition.unit));
     for (int counter = 2;;) {
@@ -88,11 +107,12 @@ SeriesTarget TrackerPlanner::suggest(const SourceSeries &series)
             candidates += fitTrackerName(name, u" (%1)"_s.arg(counter++));
         // The name alone does not show whether the numbers are meter readings or hours.
         const QString candidate = candidates.takeFirst();
-        const Tracker current = m_trackers.resolve(candidate);
-        if (isInUse(current) && ((current.kind == TrackerKind::Meter && !series.canBeMeter) ||
-                                 (current.fields.first().isDuration && !series.canBeHours)))
+        const Tracker current = resolve(candidate);
+        if (current.isInUse() &&
+            ((current.aggregationOf(current.fields.first()) == TrackerKind::Meter && !series.canBeMeter) ||
+             (current.fields.first().isDuration() && !series.canBeHours)))
             continue;
-        if (const auto target = assign(series, candidate))
+        if (const auto target = assign(series, candidate, false))
             return *target;
     }
 }
@@ -103,7 +123,7 @@ SeriesTarget TrackerPlanner::targetForDaybookFormat(const SourceSeries &series,
 {
     const QString name = chosenName.isEmpty() ? series.trackerName : chosenName;
     const bool isKey = name.isEmpty() || (chosenName.isEmpty() && series.table->hasTrackerKeys);
-    const QString key = isKey ? name : m_trackers.resolve(name).key;
+    const QString key = isKey ? name : resolve(name).key;
     // The spelling of the file is kept if it selects the same tracker, so that the content stays comparable.
     SeriesTarget target{foldTrackerKey(key) == foldTrackerKey(name) ? name : key, {}};
     for (const SeriesField &field : series.fields)
@@ -112,21 +132,25 @@ SeriesTarget TrackerPlanner::targetForDaybookFormat(const SourceSeries &series,
 }
 
 /// Returns no value if the tracker exists and does not suit \p series.
-std::optional<SeriesTarget> TrackerPlanner::assign(const SourceSeries &series, const QString &trackerName)
+std::optional<SeriesTarget> TrackerPlanner::assign(const SourceSeries &series, const QString &trackerName,
+                                                   bool converts)
 {
-    const Tracker current = m_trackers.resolve(trackerName);
-    const QString name = isInUse(current) ? current.name : trackerName;
+    const Tracker current = resolve(trackerName);
+    const QString name = current.isInUse() ? current.title() : trackerName;
     if (const auto planned = m_planned.constFind(foldTrackerKey(name)); planned != m_planned.cend())
-        return extend(series, *planned);
-    return current.record && isInUse(current) ? extend(series, current) : define(series, current, name);
+        return extend(series, *planned, converts);
+    return current.record && current.isInUse() ? extend(series, current, converts)
+                                               : define(series, current, name);
 }
 
 /// Plans the definition of a new tracker, or of a category that has entries but no definition yet.
 SeriesTarget TrackerPlanner::define(const SourceSeries &series, const Tracker &current, const QString &name)
 {
-    Tracker tracker{.name = name,
+    Tracker tracker{.key = current.key,
+                    .name = current.isInUse() ? current.name : name,
+                    .color = current.color,
                     .kind =
-                        m_options.kinds.value(series.name, isInUse(current) ? current.kind : series.kind)};
+                        m_options.kinds.value(series.name, current.isInUse() ? current.kind : series.kind)};
     for (const SeriesField &field : series.fields)
         appendField(tracker, field.definition);
     // A column named "Value" adds nothing to the default definition.
@@ -140,7 +164,11 @@ SeriesTarget TrackerPlanner::define(const SourceSeries &series, const Tracker &c
     if (tracker.kind != TrackerKind::Measurement &&
         (series.kind == TrackerKind::Meter || series.fields.first().definition.decimals))
         tracker.targetPeriod = PeriodUnit::Month;
-    tracker = m_trackers.prepareNew(tracker);
+    if (current.isInUse()) // Other devices know the entries' values by the key of the implicit field.
+        tracker.fields.first().key = current.fields.first().key;
+    else
+        tracker = newTracker(tracker);
+    tracker.latestEntryAt = current.latestEntryAt;
     m_planned.insert(foldTrackerKey(name), tracker);
     SeriesTarget target{tracker.key, {QString()}};
     for (const TrackerField &field : tracker.fields.sliced(1))
@@ -149,7 +177,7 @@ SeriesTarget TrackerPlanner::define(const SourceSeries &series, const Tracker &c
 }
 
 /// Matches the fields of \p series with those of \p tracker by name, and plans to add the others.
-std::optional<SeriesTarget> TrackerPlanner::extend(const SourceSeries &series, Tracker tracker)
+std::optional<SeriesTarget> TrackerPlanner::extend(const SourceSeries &series, Tracker tracker, bool converts)
 {
     QList<qsizetype> positions(series.fields.size(), -1);
     for (const bool requiresSameName : {true, false}) {
@@ -174,13 +202,16 @@ std::optional<SeriesTarget> TrackerPlanner::extend(const SourceSeries &series, T
             positions[i] = tracker.fields.size();
             appendField(tracker, series.fields[i].definition);
         }
-        if (!series.fields[i].hasUnitOf(tracker.fields[positions[i]]))
+        const TrackerField &field = tracker.fields.at(positions[i]);
+        const auto unit = series.fields[i].unitIn(field);
+        if (!unit || (!converts && !series.fields[i].hasUnitOf(field)))
             return std::nullopt;
+        target.units += *unit;
         target.keys += positions[i] == 0 ? QString() : tracker.fields[positions[i]].key;
     }
     if (tracker.visibleFields().size() > maximumTrackerFields)
         return std::nullopt;
-    m_planned.insert(foldTrackerKey(tracker.name), tracker);
+    m_planned.insert(foldTrackerKey(tracker.title()), tracker);
     return target;
 }
 

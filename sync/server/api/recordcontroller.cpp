@@ -7,6 +7,7 @@
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/onceresponder.h"
 #include "sync/server/common/response.h"
+#include "sync/server/records/recordcommands.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QCryptographicHash>
@@ -183,7 +184,7 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
         .collection = draft.collection,
         .request = {.id = recordId},
         .fingerprint = QCryptographicHash::hash(encodeFields(draft.requested), QCryptographicHash::Sha256)};
-    const RecordRepository records(transaction, m_schema, actor.id);
+    RecordRepository records(transaction, m_schema, actor.id);
     // Unless the gate replays the response, this problem avoids a conflict that would reveal the record.
     if (records.find(recordId))
         return gate(transaction, actor)
@@ -191,15 +192,29 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
                                         u"A reading with this Idempotency-Key was already "
                                         "added. Use a new key for a new reading."_s})
             .response;
-    const Decoded<Fields> fields = draft.complete(
-        {m_clock.now(), actor.timeZone, [&records](const QString &name) { return records.all(name); }});
+    const Decoded<CompletedDraft> completed = draft.complete(
+        {m_clock.now(), actor.timeZone, [&records](const QString &name) { return records.all(name); },
+         actor.account.accountId, actor.sessionName,
+         [&](const QString &field, const QString &text) {
+             return records.containsText(draft.collection.name, field, text);
+         }});
     // A retry is replayed even if the draft can no longer be completed.
-    if (const auto *problem = std::get_if<Problem>(&fields))
+    if (const auto *problem = std::get_if<Problem>(&completed))
         return gate(transaction, actor).execute(operation, *problem).response;
-    operation.request.fields = std::get<Fields>(fields);
-    return gate(transaction, actor)
-        .execute(operation, checkRecordRequest(draft.collection, operation.request))
-        .response;
+    operation.request.fields = std::get<CompletedDraft>(completed).fields;
+    const ServerResponse response =
+        gate(transaction, actor)
+            .execute(operation, checkRecordRequest(draft.collection, operation.request))
+            .response;
+    for (const Record &companion : std::get<CompletedDraft>(completed).companions) {
+        records.lock();
+        if (records.find(recordId) && !records.find(companion.id))
+            executeOperation(
+                records,
+                {operationId, companion.collection, {.id = companion.id, .fields = companion.fields}, {}},
+                m_clock.now());
+    }
+    return response;
 }
 
 /// Queues \p handler so that writes with the same access token run in arrival order.

@@ -15,6 +15,19 @@ struct DraftContext
     /// Returns the ID and fields of the account's records in a collection without a FlatEndpoint, or nothing
     /// if the collection is too large for one request.
     std::function<std::optional<QList<Record>>(const QString &collection)> records;
+    QString accountId;
+    QString sender; ///< the name of the API token or device, which outlives a change of the secret
+    /// Returns true if a record of the draft's collection has \p text in \p field, ignoring the case of ASCII
+    /// letters. Reads all records of the account.
+    std::function<bool(const QString &field, const QString &text)> isTextInUse;
+};
+
+/// The records that a RecordDraft adds.
+struct CompletedDraft
+{
+    Fields fields;
+    /// Records of other collections, which are added in the same transaction unless their IDs are in use.
+    QList<Record> companions = {};
 };
 
 /// A request to add a record whose ID and remaining fields the server fills in. It lets a client without a
@@ -25,8 +38,8 @@ struct RecordDraft
     /// The content of the request. The fingerprint covers only this content, so that a retry is recognized
     /// although it would get another ID and time.
     Fields requested;
-    /// Returns all fields of the new record, or a 422 problem. Runs on a database thread.
-    std::function<Decoded<Fields>(const DraftContext &)> complete;
+    /// Returns the new records, or a 422 problem. Runs on a database thread.
+    std::function<Decoded<CompletedDraft>(const DraftContext &)> complete;
 };
 
 /// Decodes the body of `POST /v1/readings`.

@@ -87,6 +87,17 @@ std::optional<QList<Record>> RecordRepository::all(const QString &collection) co
     return records;
 }
 
+bool RecordRepository::containsText(const QString &collection, const QString &field,
+                                    const QString &text) const
+{
+    const QString member = QString::fromUtf8(encodeFieldValue(field) + ':' + encodeFieldValue(text));
+    return m_transaction
+        .execute("SELECT 1 FROM records WHERE actor_id = ? AND collection = ? AND deleted = 0"
+                 " AND replace(lower(fields), lower(?), '') <> lower(fields) LIMIT 1",
+                 {m_actorId, collection, member})
+        .next();
+}
+
 ChangedRecords RecordRepository::changedAfter(qint64 number, ChangeRange skipped,
                                               const QStringList &collections, int limit) const
 {

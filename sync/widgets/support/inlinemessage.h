@@ -13,7 +13,7 @@ class IconLabel;
 /// Shows an error or a confirmation inside a form and announces it to screen readers.
 ///
 /// The widget is hidden while it has no message.
-class InlineMessage final : public QWidget
+class InlineMessage : public QWidget
 {
     Q_OBJECT
 

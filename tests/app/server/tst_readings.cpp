@@ -39,7 +39,7 @@ private Q_SLOTS:
         const auto addRow = [](const char *name, const QByteArray &body, const QByteArray &expected) {
             QTest::newRow(name) << body << expected;
         };
-        addRow("new tracker", weight, "Weight 72.4 2026-01-13T17:00:00+09:00");
+        addRow("new tracker", weight, "Weight~ 72.4 2026-01-13T17:00:00+09:00");
         addRow("renamed tracker", R"({"tracker":" blood pressure","value":120})",
                "bp 120 2026-01-13T17:00:00+09:00");
         addRow("all members",
@@ -52,7 +52,7 @@ private Q_SLOTS:
         addRow("sensor float", R"({"tracker":"bp","value":72.400001525878906,"values":{"pulse":-1e-9}})",
                "bp 72.4 2026-01-13T17:00:00+09:00 pulse=0");
         addRow("largest value", R"({"tracker":"x","value":999999999999.999})",
-               "x 999999999999.999 2026-01-13T17:00:00+09:00");
+               "x~ 999999999999.999 2026-01-13T17:00:00+09:00");
         addRow("value out of range", R"({"tracker":"Weight","value":1e999})", "/value");
         addRow("control character", R"({"tracker":"a\nb","value":1})", "/tracker");
         addRow("values is an array", R"({"tracker":"bp","value":1,"values":[1]})", "/values");
@@ -61,7 +61,11 @@ private Q_SLOTS:
         addRow("values are not numbers", R"({"tracker":"bp","value":1,"values":{"pulse":"high"}})",
                "/values");
         addRow("hidden field", R"({"tracker":"bp","value":1,"values":{"old":1}})", "/values/old");
-        addRow("unknown member", R"({"tracker":"Weight","value":1,"unit":"kg"})", "/unit");
+        addRow("unknown member", R"({"tracker":"Weight","value":1,"weight":1})", "/weight");
+addRow("incompatible unit", R"({"tracker":"bp","value":1,"unit":"kg"})", "/unit");
+addRow("unit without a value", R"({"tracker":"bp","value":1,"units":{"pulse":"bpm"}})", "/units");
+addRow("first field twice", R"({"tracker":"bp","value":1,"values":{"systolic":2}})", "/values/systolic");
+addRow("empty first field", R"({"tracker":"bp","values":{"pulse":64}})", "bp - 2026-01-13T17:00:00+09:00 pulse=64");
     }
 
     void fillsInEntry()
@@ -232,8 +236,64 @@ private Q_SLOTS:
         QCOMPARE(post("k2", weight).status, 201);
     }
 
+void tokenStaysWithItsTracker()
+{
+Tracker first = weightTracker(u"first"_s, u"kg"_s);
+QCOMPARE(store(trackerCollection(), first.id(), first.toFields()), 201);
+QCOMPARE(post("1", R"({"tracker":"Weight","value":176.4,"unit":"lb"})").status, 201);
+first.name = u"Baby"_s;
+QCOMPARE(replace(first, 1), 200);
+const Tracker second = weightTracker(u"second"_s, u"lb"_s);
+QCOMPARE(store(trackerCollection(), second.id(), second.toFields()), 201);
+QCOMPARE(post("2", R"({"tracker":"weight","value":4})").status, 201);
+
+first.isHidden = true;
+first.mergedInto = second.key;
+first.mergedFields = {{u"value"_s, u"value"_s}};
+QCOMPARE(replace(first, 2), 200);
+QCOMPARE(post("3", R"({"tracker":"Weight","value":5})").status, 201);
+QStringList stored = entries().replaceInStrings(u" 2026-01-13T17:00:00+09:00"_s, QString());
+stored.sort();
+QCOMPARE(stored, QStringList({u"first 4"_s, u"first 80.014 value@lb=176.4"_s, u"second 11.023 value@kg=5"_s}));
+}
+
+void ambiguousNameGetsSeparateTracker()
+{
+for (const Tracker &tracker : {weightTracker(u"first"_s, u"kg"_s), weightTracker(u"second"_s, u"lb"_s)})
+QCOMPARE(store(trackerCollection(), tracker.id(), tracker.toFields()), 201);
+QCOMPARE(post("1", weight).status, 201);
+QCOMPARE(post("2", weight).status, 201);
+QCOMPARE(entries(), QStringList(2, u"Weight~ 72.4 2026-01-13T17:00:00+09:00"_s));
+QCOMPARE(std::ranges::count(m_fixture->records(), trackerCollection().name, [](const OwnedRecord &owned) { return owned.record.collection.name; }), 4);
+}
+
+void continuesCategoryWithoutRecord()
+{
+const EntryFields earlier{Decimal(), *OffsetDateTime::fromRfc3339("2026-01-01T00:00:00Z"), u"WEIGHT"_s, {}};
+QCOMPARE(store(entryCollection(), RecordId(QUuid::createUuid()), earlier), 201);
+QCOMPARE(post("1", weight).status, 201);
+QVERIFY(entries().contains(u"Weight 72.4 2026-01-13T17:00:00+09:00"_s));
+}
+
 private:
-    ServerResponse send(const QByteArray &method, const QByteArray &target, const QByteArray &body = {})
+static Tracker weightTracker(const QString &key, const QString &unit)
+{
+Tracker tracker = Tracker::forKey(key);
+tracker.name = u"Weight"_s;
+tracker.fields[0].unit = unit;
+return tracker;
+}
+
+int replace(const Tracker &tracker, int version)
+{
+const QByteArray body = encodeRecordRequest(trackerCollection(), {OperationType::Update, tracker.id(), tracker.toFields()});
+ServerRequest request = authenticated(jsonRequest("PUT", path::record(trackerCollection(), tracker.id()), body), m_ann);
+request.headers.emplaceBack("Idempotency-Key", "replace" + QByteArray::number(version));
+request.headers.emplaceBack("If-Match", '"' + QByteArray::number(version) + '"');
+return m_fixture->send(request).status;
+}
+
+ServerResponse send(const QByteArray &method, const QByteArray &target, const QByteArray &body = {})
     {
         return m_fixture->send(authenticated(jsonRequest(method, target, body), m_ann));
     }
@@ -273,7 +333,7 @@ private:
             if (owned.record.collection.name != entryCollection().name)
                 continue;
             const EntryFields entry = EntryFields::from(owned.record.resource.fields);
-            QStringList parts = {entry.trackerKey, entry.value.toString(), entry.recordedAt.toRfc3339()};
+            QStringList parts = {entry.trackerKey.contains(u'~') ? entry.trackerKey.chopped(8) : entry.trackerKey, entry.value ? entry.value->toString() : u"-"_s, entry.recordedAt.toRfc3339()};
             for (const auto &[key, value] : entry.values.asKeyValueRange())
                 parts.append(key + u'=' + value.toString());
             lines.append((parts << entry.label << entry.note).join(u' ').trimmed());

@@ -222,7 +222,7 @@ QStringList InProcessSystem::entryViolations() const
             syncedRows += QStringLiteral("%1 %2 %3")
                               .arg(entry.id.toString())
                               .arg(entry.server->version)
-                              .arg(entry.fields.value.thousandths());
+                              .arg(entry.fields.value->thousandths());
     }
     const QStringList serverRows =
         queryEntries(server, QStringLiteral("SELECT id, version, value FROM entries WHERE NOT deleted"))

@@ -79,7 +79,7 @@ private Q_SLOTS:
             QCOMPARE(system.client.summary().unfinished(), 0);
             const auto entry = store.entry(id);
             const QString local =
-                entry && !entry->deleted ? QString::number(entry->fields.value.thousandths()) : QString();
+                entry && !entry->deleted ? QString::number(entry->fields.value->thousandths()) : QString();
             const QString query = QStringLiteral("SELECT value FROM entries WHERE NOT deleted AND id = '%1'");
             QCOMPARE(local, queryEntries(system.server, query.arg(id.toString())));
             QVERIFY(system.client.passesIntegrityCheck());

@@ -90,7 +90,7 @@ private:
         QStringList values;
         const QList<Entry> entries = allEntries(*device.store);
         for (const Entry &entry : entries)
-            values.append(entry.fields.value.toString());
+            values.append(entry.fields.value->toString());
         return values;
     }
 
@@ -177,8 +177,8 @@ void TestRobustnessDevices::r20_concurrentEditsConflict()
     syncLaptop();
     QCOMPARE(m_laptop->syncState(id), SyncState::Conflict);
     const Entry conflicting = m_laptop->store->entry(id).value();
-    QCOMPARE(conflicting.fields.value.toString(), QStringLiteral("72"));
-    QCOMPARE(EntryFields::from(conflicting.server->fields).value.toString(), QStringLiteral("71"));
+    QCOMPARE(conflicting.fields.value->toString(), QStringLiteral("72"));
+    QCOMPARE(EntryFields::from(conflicting.server->fields).value->toString(), QStringLiteral("71"));
 
     QVERIFY(keepsLocal ? m_laptop->store->sendAsNew(id) : m_laptop->store->discardChange(id));
     syncLaptop();
@@ -205,7 +205,7 @@ void TestRobustnessDevices::r20_mergesEditsOfDifferentFields()
     for (const SyncFixture *device : {&m_system->client, m_laptop.get()}) {
         const Entry entry = device->store->entry(id).value();
         QCOMPARE(entry.sync.state, SyncState::Synced);
-        QCOMPARE(entry.fields.value.toString(), QStringLiteral("71"));
+        QCOMPARE(entry.fields.value->toString(), QStringLiteral("71"));
         QCOMPARE(entry.fields.note, QStringLiteral("after breakfast"));
     }
 }

@@ -415,7 +415,7 @@ void TestRobustnessTime::r22_editWhileInFlightIsSent()
     QCOMPARE(lastExchange.reply.status, 200);
     QVERIFY(m_system->client.clock.now() - lastExchange.respondedAt <
             100ms); // Synced only after the last response.
-    QCOMPARE(m_system->client.store->entry(id).value().fields.value.thousandths(), 72'000);
+    QCOMPARE(m_system->client.store->entry(id).value().fields.value->thousandths(), 72'000);
     QCOMPARE(m_system->client.summary().unfinished(), 0);
 }
 

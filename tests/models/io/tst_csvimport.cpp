@@ -29,7 +29,7 @@ QStringList describeImport(const QByteArray &bytes, const ImportOptions &options
     }
     QStringList lines;
     for (qsizetype i = 0; i < csv.entryCount(); ++i) {
-        const EntryFields entry = EntryFields::from(csv.entry(i).fields);
+        const EntryFields entry = EntryFields::from(std::get<ImportedEntry>(csv.entry(i)).fields);
         const auto series =
             std::ranges::find(report.series, foldTrackerKey(entry.trackerKey),
                               [](const ImportSeries &other) { return foldTrackerKey(other.tracker.key); });
@@ -39,12 +39,12 @@ QStringList describeImport(const QByteArray &bytes, const ImportOptions &options
             if (const auto value = tracker.valueOf(entry, field.key))
                 values += u"%1 %2 %3"_s
                               .arg(tracker.fields.size() > 1 ? field.name : QString(), value->toString(),
-                                   field.isDuration ? u"hours"_s : field.unit)
+                                   field.isDuration() ? u"hours"_s : field.unit)
                               .trimmed();
         }
-        // The usual year, and midnight and the offset of the winter in Berlin are omitted.
+        // The usual year, midnight and the offset of the winter in Berlin are omitted, like a missing time.
         QString line =
-            entry.recordedAt.toRfc3339().remove(u"2026-"_s).remove(u"+01:00"_s).remove(u"T00:00:00"_s);
+            entry.recordedAt.toRfc3339().remove(u"T23:59:59.998"_s).remove(u"2026-"_s).remove(u"+01:00"_s).remove(u"T00:00:00"_s);
         line += u" %1%2: %3"_s.arg(tracker.name,
                                    QStringList{{}, u" (amount)"_s, u" (meter)"_s}.at(int(tracker.kind)),
                                    values.join(", "_L1));
@@ -62,7 +62,7 @@ QList<RecordId> derivedIds(const QByteArray &bytes, const ImportOptions &options
     CsvImport csv(options, {}, report);
     QList<RecordId> ids;
     for (qsizetype i = 0, count = csv.parse(bytes, {}) ? csv.entryCount() : 0; i < count; ++i)
-        ids += *csv.entry(i).id;
+        ids += *std::get<ImportedEntry>(csv.entry(i)).id;
     return ids;
 }
 
@@ -77,7 +77,7 @@ TrackerList trackersWith(const QList<std::pair<QString, QList<TrackerField>>> &d
         records += {trackerCollection(), tracker.id(), tracker.toFields()};
     }
     for (const TrackerTemplate &predefined : trackerTemplates(QLocale::c())) {
-        const Tracker tracker = TrackerList().prepareNew(predefined.tracker);
+        const Tracker tracker = newTracker(predefined.tracker);
         if (QStringList{u"gas"_s, u"sleep"_s, u"expenses"_s}.contains(predefined.id))
             records += {trackerCollection(), tracker.id(), tracker.toFields()};
     }
@@ -375,7 +375,7 @@ void TestCsvImport::usesExistingTrackers()
 
 void TestCsvImport::usesLocalZoneAndDayStart()
 {
-    QCOMPARE(describeImport("2026-02-03,1\n", {}, {.dayStartHour = 4}).first(), u"02-03T04:00:00 : 1"_s);
+    QCOMPARE(describeImport("2026-02-03,1\n").first(), u"02-03 : 1"_s);
     const auto zone = qScopeGuard([] { qputenv("TZ", "Europe/Berlin"); });
     qputenv("TZ", "Asia/Seoul");
     QVERIFY(describeImport(sampleFile(u"scale-utc-times.csv"_s)).first().startsWith(u"02-14T07:10:00+09:00"));

@@ -55,8 +55,8 @@ struct Scenario
         EntryFields fields{{}, timeOf(entry.section(u' ', 0, 0)), {}, {}, entry.section(u' ', 2)};
         QVERIFY(parseValues(tracker, values.section(u'>', -1), fields, QLocale::c()));
         if (values.contains(u'>'))
-            tracker.setValue(fields, tracker.fields[0].replacedMeterKey(),
-                             decimal(qPrintable(values.section(u'>', 0, 0))));
+            QVERIFY(tracker.setValue(fields, tracker.fields[0].replacedMeterKey(),
+                                     decimal(qPrintable(values.section(u'>', 0, 0)))));
         entries.append({{}, fields, false, {}, {}});
     }
 
@@ -250,10 +250,150 @@ private Q_SLOTS:
     void reportsFallingReadingInAffectedPeriods()
     {
         const Scenario meter(u"gas"_s, u"01-01 10, 02-10 50, 03-10 5, 05-01 9"_s);
-        QCOMPARE(meter.month(1).fallingReadings.size(), 0);
-        QCOMPARE(meter.month(2).fallingReadings.value(0).recordedAt, timeOf(u"03-10"_s));
-        QCOMPARE(meter.month(3).fallingReadings.size(), 1);
-        QCOMPARE(meter.month(4).fallingReadings.size(), 0);
+        QCOMPARE(meter.month(1).irregularReadings.size(), 0);
+        QCOMPARE(meter.month(2).irregularReadings.value(0).reading.recordedAt, timeOf(u"03-10"_s));
+        QCOMPARE(meter.month(3).irregularReadings.size(), 1);
+        QCOMPARE(meter.month(4).irregularReadings.size(), 0);
+    }
+
+    void leavesOutSuspectReadings_data()
+    {
+        QTest::addColumn<QString>("readings"); // one per day
+        QTest::addColumn<QString>("consumption");
+        QTest::addColumn<QString>("irregular"); // a reading that is not suspect has a question mark
+        const auto row = [](const char *readings, const char *consumption, const char *irregular) {
+            QTest::newRow(readings) << QString::fromLatin1(readings) << QString::fromLatin1(consumption)
+                                    << QString::fromLatin1(irregular);
+        };
+        row("1000 1100 120 1300", "300", "120");
+        row("1000 1100 0 0 0 1300", "300", "0 0 0");
+        row("1000 9100 1200 1300", "300", "9100");
+        row("1000 1100 120", "100*", "120");
+        row("1000 9100 1200", "-*", "9100 1200");
+        row("5300 5400 3 163 320", "417*", "3?");
+        row("18000 18100 0 18120 18300", "300", "0");
+        row("1000 1100 1090 1200", "200", "1100 1090");
+        row("1100 0 1200 0 1300", "200", "0 0");
+        row("0 1000 1100 0 0 0 1300", "1300", "0 0 0");
+        row("18000 18100 1815 1820 18300", "300", "1815 1820");
+        row("100 200 3 110 220", "317*", "3?");
+        row("5400 3 163 9163 320 480", "477*", "3? 9163");
+        row("5300 5400>3 163", "260", "");
+        row("5300 5400 5350>3 163", "160*", "5400 3?");
+    }
+
+    void leavesOutSuspectReadings()
+    {
+        QFETCH(QString, readings);
+        Scenario meter(u"electricity"_s);
+        for (const QString &reading : readings.split(u' '))
+            meter.add(u"03-%1 %2"_s.arg(10 + meter.entries.size()).arg(reading));
+        const QDate last = day("03-08").addDays(meter.entries.size());
+        const TrackerStatistics all = *meter.compute({{day("03-10"), last}});
+        QTEST(text(all.overall.fields[0].total) + (all.overall.isPartial ? u"*"_s : QString()),
+              "consumption");
+        QStringList irregular;
+        for (const auto &[reading, field, verdict] : meter.month(3).irregularReadings)
+            irregular += text(fromSteps(meter.tracker.fields[0], *reading.values[field])) +
+                         (verdict == MeterVerdict::Suspect ? QString() : u"?"_s);
+        QTEST(irregular.join(u' '), "irregular");
+        for (const Bucket &bucket : all.buckets) // The selected period has no influence.
+            QCOMPARE(meter.compute({bucket.range})->overall.fields[0].total, bucket.fields[0].total);
+    }
+
+    void meterCanRunBackward()
+    {
+        Scenario solar(u"electricity"_s, u"03-01 5000, 03-02 4900, 03-03 4950, 03-04 4800"_s);
+        solar.tracker.fields[0].canRunBackward = true;
+        QCOMPARE(text(solar.month(3).overall.fields[0].total), u"-200");
+        QVERIFY(solar.month(3).irregularReadings.isEmpty());
+    }
+
+    void ordersMeterReadingsOfEqualTimeByValue()
+    {
+        const Scenario meter(u"gas"_s, u"03-01 10, 03-02 30, 03-02 20, 03-03 40"_s);
+        QCOMPARE(text(meter.month(3).overall.fields[0].total), u"30");
+        QVERIFY(meter.month(3).irregularReadings.isEmpty());
+    }
+
+    void dateWithoutTimeHasNoTimeOfDay()
+    {
+        for (const QString &id : {u"gas"_s, u"weight"_s}) {
+            Scenario scenario(id, u"03-01 100, 04-01 131"_s);
+            scenario.calendar = Calendar({Qt::Monday, 4, "America/New_York"});
+            for (Entry &entry : scenario.entries)
+                entry.fields.recordedAt =
+                    dateWithoutTime(entryDay(entry.fields.recordedAt, 0), std::chrono::hours(9));
+            const TrackerStatistics march = scenario.month(3);
+            QCOMPARE(text(id == u"gas" ? march.overall.fields[0].total : march.overall.fields[0].mean),
+                     id == u"gas" ? u"31" : u"100");
+            QVERIFY(std::ranges::all_of(march.dayParts, [](const Bucket &part) { return part.count == 0; }));
+        }
+    }
+
+    void averagesDailyTotals()
+    {
+        Scenario sleep(u"sleep"_s, u"03-01 7:30, 03-02 8:00, 03-04T07:00 6:30, 03-04T15:00 1:30"_s);
+        sleep.tracker.fields[0].minimum = decimal("7.75");
+        const TrackerStatistics march = sleep.month(3);
+        QCOMPARE(summaryFigures(march, english).first().value, u"7:50");
+        QCOMPARE(march.readingsInTarget, (TargetCounts{1, 2, 0}));
+        QCOMPARE(summaryText(sleep.tracker, sleep.summary(), english).value, u"8:00");
+    }
+
+    void dailyAverageCoversDaysFromFirstEntryToToday()
+    {
+        Scenario expenses(u"expenses"_s, u"12-31 500"_s);
+        for (int date = 20; date <= 29; ++date)
+            expenses.add(u"12-%1 30"_s.arg(date));
+        expenses.now = u"12-29T12:00"_s;
+        QCOMPARE(text(expenses.month(12).overall.fields[0].dailyMean), u"30");
+        QCOMPARE(text(expenses.compute({{day("01-01"), day("12-31")}})->overall.fields[0].dailyMean), u"30");
+    }
+
+    void pastPeriodsKeepTheirTarget()
+    {
+        Scenario habit(u"habit"_s);
+        for (int date = 10; date < 20; ++date)
+            habit.add(u"03-%1 5"_s.arg(date));
+        TrackerField &field = habit.tracker.fields[0];
+        field.minimum = decimal("10");
+        field.targetHistory = {{{}, decimal("5")}, {day("03-20"), field.minimum}};
+        habit.now = u"03-20T12:00"_s;
+        QCOMPARE(habit.month(3).streak, (Streak{10, 10}));
+        habit.now = u"03-21T12:00"_s;
+        QCOMPARE(habit.month(3).streak, (Streak{0, 10}));
+    }
+
+    void exceededMaximumEndsStreakAtOnce()
+    {
+        Scenario habit(u"habit"_s, u"03-01 1, 03-02 2, 03-03 3"_s);
+        habit.tracker.fields[0].maximum = decimal("2");
+        habit.now = u"03-03T12:00"_s;
+        QCOMPARE(habit.month(3).streak, (Streak{0, 2}));
+        QCOMPARE(habit.summary().streak, 0);
+    }
+
+    void checkMarkCountsOncePerDay()
+    {
+        Scenario habit(u"habit"_s, u"03-01 1, 03-01 1, 03-02 0, 03-03 1, 03-03 0"_s);
+        habit.tracker.fields[0].type = FieldType::CheckMark;
+        QCOMPARE(text(habit.month(3).overall.fields[0].total), u"2");
+    }
+
+    void displayUnitChangesNoResult()
+    {
+        Scenario water(u"habit"_s);
+        for (int glass = 0; glass < 8; ++glass)
+            water.add(u"03-01 250"_s);
+        for (const QString &unit : unitsOf(Dimension::Volume)) {
+            water.tracker.fields[0] = {.key = u"count"_s,
+                                       .unit = unit,
+                                       .minimum = decimal("2000"),
+                                       .maximum = decimal("2000"),
+                                       .storedUnit = u"mL"_s};
+            QCOMPARE(water.month(3).streak->best, 1);
+        }
     }
 
     void meterFieldsHaveTheirOwnNeighbors()
@@ -456,7 +596,7 @@ private Q_SLOTS:
         QCOMPARE(formatExact(money, Rational(-2469, 2), QLocale(QLocale::German)), u"-1.234,50");
         QCOMPARE(formatRounded({.key = {}, .decimals = 0}, Rational(2, 3), english), u"0.67");
         QCOMPARE(formatRounded({}, Rational(407, 3), english), u"135.7");
-        const TrackerField duration{.key = {}, .isDuration = true};
+        const TrackerField duration{.key = {}, .type = FieldType::Duration};
         QCOMPARE(formatExact(duration, Rational(-1, 2), english), u"-0:30");
         QCOMPARE(formatExact(duration, Rational(1999, 1000), english), u"2:00");
         QCOMPARE(formatExact(duration, Rational(), english), u"0:00");

@@ -40,7 +40,7 @@ private:
     {
         QList<qint64> result;
         for (const Entry &entry : entries)
-            result.append(entry.fields.value.thousandths() / 1000);
+            result.append(entry.fields.value->thousandths() / 1000);
         return result;
     }
 

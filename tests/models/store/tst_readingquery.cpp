@@ -119,10 +119,10 @@ private:
     static Instant now() { return fieldsWith(0).recordedAt.instant + 2000h; }
     static TrackerStatistics withoutKeys(TrackerStatistics statistics)
     {
-        for (QList<Reading> *readings : {&statistics.points, &statistics.fallingReadings}) {
-            for (Reading &reading : *readings)
-                reading.key = 0;
-        }
+        for (Reading &reading : statistics.points)
+            reading.key = 0;
+        for (IrregularReading &irregular : statistics.irregularReadings)
+            irregular.reading.key = 0;
         return statistics;
     }
 

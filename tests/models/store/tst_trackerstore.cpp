@@ -19,19 +19,28 @@ Tracker definition(const QString &templateId, const QString &name)
 
 struct Fixture : StoreFixture
 {
-    Tracker tracker(const QString &name) const { return unwrap(store->trackers()).resolve(name); }
+    Tracker tracker(const QString &name) const
+    {
+        return unwrap(store->trackers()).candidatesFor(name).value(0, Tracker::forKey(name));
+    }
+
+    TrackerMapping mapping(const QString &from, const QString &to) const
+    {
+        return TrackerMapping::propose(tracker(from), tracker(to));
+    }
 
     Tracker create(const Tracker &definition)
     {
-        const Tracker prepared = unwrap(store->trackers()).prepareNew(definition);
+        const Tracker prepared = newTracker(definition);
         unwrap(store->saveTracker(prepared));
         return unwrap(store->trackers()).forKey(prepared.key);
     }
 
-    RecordId addValues(const QString &trackerKey, const QString &text)
+    RecordId addValues(const QString &name, const QString &text)
     {
-        EntryFields fields = fieldsWith(0, {}, trackerKey, Milliseconds(++entryCount));
-        unwrap(parseValues(tracker(trackerKey), text, fields, QLocale::c()));
+        EntryFields fields =
+            fieldsWith(0, {}, tracker(name).record ? tracker(name).key : name, Milliseconds(++entryCount));
+        unwrap(parseValues(tracker(name), text, fields, QLocale::c()));
         return unwrap(store->addEntry(fields));
     }
 
@@ -43,7 +52,7 @@ struct Fixture : StoreFixture
             QStringList values;
             for (const Entry &entry : unwrap(store->entries({.trackerKey = listed.key})))
                 values.prepend(formatValues(listed, entry.fields, QLocale::c()));
-            parts += u"%1[%2]"_s.arg(listed.name, values.join(u"; "_s));
+            parts += u"%1[%2]"_s.arg(listed.title(), values.join(u"; "_s));
         }
         return parts.join(u' ');
     }
@@ -85,11 +94,10 @@ private Q_SLOTS:
         renamed.name = u"Dog"_s;
         unwrap(f.store->saveTracker(renamed));
         QCOMPARE(f.operations(id), u"C:pending"_s);
-        QCOMPARE(f.create(definition(u"weight"_s, u"weight"_s)).key, u"weight 2"_s);
+        QVERIFY(f.create(definition(u"weight"_s, u"weight"_s)).key.startsWith(u"weight~"));
         QCOMPARE(f.summary(), u"Dog[70] weight[]"_s);
 
-        const auto duplicate =
-            f.store->saveTracker(unwrap(f.store->trackers()).prepareNew(definition(u"gas"_s, u"DOG"_s)));
+        const auto duplicate = f.store->saveTracker(newTracker(definition(u"gas"_s, u"DOG"_s)));
         QVERIFY(!duplicate);
         QCOMPARE(duplicate.error().code, duplicateTrackerName);
 
@@ -114,9 +122,13 @@ private Q_SLOTS:
         f.addValues(u"Cuff"_s, u"120/80"_s);
         f.addValues(u"Pressure"_s, u"130/85 64"_s);
         const QString separate = f.summary();
-        QCOMPARE(f.store->mergeTracker(pressure, cuff).error().code, incompatibleTrackers);
+        TrackerMapping mapping = TrackerMapping::propose(cuff, pressure);
+        QVERIFY(mapping.isAmbiguous);
+        mapping.keys = {{u"upper"_s, u"systolic"_s}, {u"lower"_s, u"pulse"_s}};
+        QCOMPARE(f.store->mergeTracker(mapping).error().code, incompatibleTrackers);
+        mapping.keys[u"lower"_s] = u"diastolic"_s;
 
-        unwrap(f.store->mergeTracker(cuff, pressure));
+        unwrap(f.store->mergeTracker(mapping));
         const QString merged = u"Pressure[120/80 mmHg; 130/85 mmHg, 64 bpm]"_s;
         QCOMPARE(f.summary(), merged);
         unwrap(f.store->deleteTracker(pressure));
@@ -133,8 +145,9 @@ private Q_SLOTS:
     void hiddenTrackerReappearsWithItsDefinition()
     {
         Fixture f;
-        unwrap(f.store->deleteTracker(f.create(definition(u"blood-pressure"_s, u"Pressure"_s))));
-        f.addValues(u"Pressure"_s, u"120/80"_s);
+        const Tracker pressure = f.create(definition(u"blood-pressure"_s, u"Pressure"_s));
+        unwrap(f.store->deleteTracker(pressure));
+        f.addValues(pressure.key, u"120/80"_s);
         QCOMPARE(f.summary(), u"Pressure[120/80 mmHg]"_s);
     }
 
@@ -146,33 +159,156 @@ private Q_SLOTS:
         while (ids.size() <= recordsPerTransaction)
             ids += f.addValues(u"Pressure"_s, u"120/80 64"_s);
         const EntryValues values = unwrap(f.store->entry(ids.last())).fields.values;
-        unwrap(f.store->moveEntries(ids, Tracker::forKey(u"Other"_s)));
+        unwrap(
+            f.store->moveEntries(ids, {TrackerMapping::toNewTracker(f.tracker(u"Pressure"_s), u"Other"_s)}));
         unwrap(f.store->setLabel(ids, u"left"_s));
-        QCOMPARE(unwrap(f.store->labels(u"Other"_s, 5)), QStringList{u"left"_s});
+        QCOMPARE(unwrap(f.store->labels(f.tracker(u"Other"_s).key, 5)), QStringList{u"left"_s});
         QCOMPARE(unwrap(f.store->entry(ids.last())).fields.values, values);
         unwrap(f.store->undo());
         unwrap(f.store->undo());
-        QCOMPARE(unwrap(f.store->entryIds({.trackerKey = u"Pressure"_s})).size(), ids.size());
+        QCOMPARE(unwrap(f.store->entryIds({.trackerKey = f.tracker(u"Pressure"_s).key})).size(), ids.size());
     }
 
-    void moveCreatesNewTargetWithDefinitionOfSource()
+    void movesValuesByName_data()
+    {
+        QTest::addColumn<QString>("sourceFields");
+        QTest::addColumn<QString>("values");
+        QTest::addColumn<QString>("targetFields");
+        QTest::addColumn<QString>("result"); // starts with a question mark if the user must confirm it
+        const auto row = [](const char *name, const char *source, const char *values, const char *target,
+                            const char *result) {
+            QTest::newRow(name) << QString::fromUtf8(source) << QString::fromUtf8(values)
+                                << QString::fromUtf8(target) << QString::fromUtf8(result);
+        };
+        row("other order", "Day:kWh Night:kWh", "1/2", "Night:kWh Day:kWh", "2/1 kWh");
+        row("converted", "Weight:lb", "220.462", "Weight:kg", "100.00 kg");
+        row("further field", "Weight:kg Fat:%", "80/20", "Weight:kg", "80 kg, 20 %");
+        row("empty first field", "Fat:%", "20", "Weight:kg Fat:%", "20 %");
+        row("undescribed source", "Value:", "80", "Weight:kg", "80 kg");
+        row("other name", "Mass:kg", "80", "Weight:kg", "?80 kg");
+        row("unit would be lost", "Weight:kg", "80", "Weight:", "?80");
+        row("other currency", "Amount:USD:1", "5", "Amount:EUR:1", "refused");
+        row("other quantity", "Weight:kg", "80", "Distance:km", "refused");
+        row("other sign of spending", "Amount:EUR:-1", "-5", "Amount:€:1", "€5");
+        row("unknown sign of spending", "Amount:EUR", "-5", "Amount:EUR:1", "refused");
+    }
+
+    void movesValuesByName()
+    {
+        QFETCH(QString, sourceFields);
+        QFETCH(QString, values);
+        QFETCH(QString, targetFields);
+        Fixture f;
+        for (const auto &[name, fields] :
+             {std::pair(u"From"_s, sourceFields), std::pair(u"To"_s, targetFields)}) {
+            Tracker tracker{.name = name,
+                            .kind = fields.startsWith(u"Amount") ? TrackerKind::Amount
+                                                                 : TrackerKind::Measurement};
+            for (const QString &field : fields.split(u' '))
+                tracker.addField({.key = {},
+                                  .name = field.section(u':', 0, 0),
+                                  .unit = field.section(u':', 1, 1),
+                                  .spendingSign = field.section(u':', 2).toInt()});
+            f.create(tracker);
+        }
+        const RecordId id = f.addValues(u"From"_s, values);
+        const QString before = f.summary();
+        const TrackerMapping mapping = f.mapping(u"From"_s, u"To"_s);
+        const bool isMoved = bool(f.store->moveEntries({id}, {mapping}));
+        Tracker target = f.tracker(u"To"_s);
+        target.fields[0].decimals = sourceFields.endsWith(u"lb") ? std::optional(2) : std::nullopt;
+        const QString shown =
+            formatValues(target, unwrap(f.store->entry(id)).fields, QLocale(QLocale::English));
+        QTEST(!isMoved ? u"refused"_s : mapping.isAmbiguous ? u'?' + shown : shown, "result");
+        if (isMoved)
+            unwrap(f.store->undo());
+        QCOMPARE(f.summary(), before);
+    }
+
+    void correctingUnitKeepsNumbersOfListedEntries()
     {
         Fixture f;
-        f.create(definition(u"blood-pressure"_s, u"Pressure"_s));
-        const RecordId weight = f.addValues(f.create(definition(u"weight"_s, u"Weight"_s)).key, u"70"_s);
-        const RecordId pressure = f.addValues(u"Pressure"_s, u"120/80 64"_s);
+        Tracker weight = definition(u"weight"_s, u"Weight"_s);
+        weight.fields[0].maximum = *Decimal::fromThousandths(75'000);
+        weight = f.create(weight);
+        const RecordId id = f.addValues(u"Weight"_s, u"80"_s);
+        f.addValues(u"Weight"_s, u"176.4"_s);
+        weight = f.tracker(u"Weight"_s);
         const QString before = f.summary();
-        unwrap(f.store->moveEntries({weight, pressure}, Tracker::forKey(u"Old"_s)));
-        QCOMPARE(f.summary(), u"Old[70 mmHg; 120/80 mmHg, 64 bpm] Pressure[] Weight[]"_s);
+        unwrap(f.store->correctUnit({id}, weight, u"weight"_s, u"g"_s));
+        QCOMPARE(f.summary(), u"Weight[0.08 kg; 176.4 kg]"_s);
         unwrap(f.store->undo());
-        QCOMPARE(f.summary(), before);
 
-        // The hidden record that the undo has left must not determine the fields.
-        unwrap(f.store->moveEntries({weight}, Tracker::forKey(u"Old"_s)));
-        QCOMPARE(f.tracker(u"Old"_s).fields, f.tracker(u"Weight"_s).fields);
-        unwrap(f.store->moveEntries({pressure}, f.tracker(u"Old"_s)));
-        QCOMPARE(f.tracker(u"Old"_s).fields, f.tracker(u"Weight"_s).fields);
-        QCOMPARE(unwrap(f.store->entry(pressure)).fields.values.size(), 2);
+        for (const auto &[unit, expected] :
+             {std::pair(u"lb"_s, u"Weight[80.0 lb; 176.4 lb; 2.20 lb]"_s),
+              std::pair(u"cm"_s, u"Weight[80.0 cm; 176.4 cm] Weight (2)[1.0 kg]"_s)}) {
+            Tracker edited = weight;
+            edited.fields[0].unit = unit;
+            const QString key = unwrap(f.store->correctUnits(edited));
+            const TrackerField field = f.tracker(key).fields.first();
+            QCOMPARE(formatQuantity(field, *field.maximum, QLocale::c()), "75.0 "_L1 + unit);
+            unwrap(f.store->addEntry({*Decimal::fromThousandths(1000),
+                                      {f.clock.now() + std::chrono::hours(24)},
+                                      weight.key,
+                                      {}})); // From another device.
+            QCOMPARE(f.summary(), expected);
+            unwrap(f.store->undo());
+            unwrap(f.store->undo());
+            QCOMPARE(f.summary(), before);
+        }
+    }
+
+    void undoOfAddedFieldKeepsItsDefinition()
+    {
+        Fixture f;
+        Tracker weight = f.create(definition(u"weight"_s, u"Weight"_s));
+        weight.addField({.key = {}, .name = u"Waist"_s, .unit = u"cm"_s});
+        unwrap(f.store->saveTracker(weight));
+        unwrap(f.store->undo());
+        const TrackerField waist = f.tracker(u"Weight"_s).fields.last();
+        QVERIFY(waist.isHidden);
+        QCOMPARE(waist.title(), u"Waist (cm)"_s);
+        unwrap(f.store->redo());
+        QCOMPARE(f.tracker(u"Weight"_s).visibleFields().size(), 2);
+    }
+
+    void keepsTargetsOfThePast()
+    {
+        Fixture f;
+        f.create(definition(u"habit"_s, u"Habit"_s));
+        const auto change = [&f](int minimum, QDate start) {
+            Tracker habit = f.tracker(u"Habit"_s);
+            habit.fields[0].minimum = *Decimal::fromThousandths(minimum * 1000);
+            unwrap(f.store->saveTracker(habit, start));
+        };
+        const auto minimums = [&f] {
+            QString text;
+            for (int day = 1; day <= 4; ++day)
+                text += f.tracker(u"Habit"_s).fields[0].asOf({2026, 1, day}).minimum->toString();
+            return text;
+        };
+        change(2, {2026, 1, 2});
+        change(3, {2026, 1, 4});
+        QCOMPARE(minimums(), u"1223"_s);
+        change(4, {});
+        QCOMPARE(minimums(), u"4444"_s);
+        unwrap(f.store->undo());
+        QCOMPARE(minimums(), u"1223"_s);
+    }
+
+    void unitChangeOfVersion1IsDisputed()
+    {
+        Fixture f;
+        const Tracker weight = f.create(definition(u"weight"_s, u"Weight"_s));
+        f.addValues(u"Weight"_s, u"80"_s);
+        const Fields stored = weight.record->fields;
+        const JsonText relabeled{stored.get<JsonText>(u"fields"_s).json.replace("kg", "lb")};
+        unwrap(f.store->update({weight.id(), stored, {}, Fields(stored).set(u"fields"_s, relabeled)}));
+        QCOMPARE(f.summary(), u"Weight[80.0 kg]"_s);
+        Tracker disputed = f.tracker(u"Weight"_s);
+        QCOMPARE(std::exchange(disputed.fields[0].disputedUnit, {}), u"lb"_s);
+        unwrap(f.store->saveTracker(disputed));
+        QCOMPARE(f.tracker(u"Weight"_s).record->fields, stored);
     }
 
     void sortsByFurtherValueAndFiltersByDayStart()
@@ -187,39 +323,42 @@ private Q_SLOTS:
         QCOMPARE(unwrap(f.store->entryIds({.from = day, .to = day, .dayStartHour = 18})).size(), 0);
     }
 
-    void mergesConcurrentCreates_data()
+    void mergesDefinitionsOfCategoryAgainstItsDefault_data()
     {
         QTest::addColumn<Fields>("remote");
         QTest::addColumn<SyncState>("state");
-        QTest::addColumn<QString>("color");
-        const auto row = [](const char *name, SyncState state, const char *color, void (*change)(Tracker &)) {
-            Tracker remote = TrackerList().prepareNew(definition(u"weight"_s, u"WEIGHT"_s));
-            remote.color = u"#000001"_s;
+        QTest::addColumn<QString>("definition");
+        const auto row = [](const char *name, SyncState state, const char *definition,
+                            void (*change)(Tracker &)) {
+            Tracker remote = Tracker::forKey(u"Weight"_s);
+            remote.latestEntryAt = Instant();
             change(remote);
-            QTest::newRow(name) << remote.toFields() << state << QString::fromLatin1(color);
+            QTest::newRow(name) << remote.toFields() << state << QString::fromLatin1(definition);
         };
-        row("the server has no target", SyncState::Pending, "#000001", [](Tracker &) {});
-        row("the server has a target", SyncState::Synced, "#000001",
-            [](Tracker &t) { t.fields[0].minimum = Decimal(); });
-        row("hidden on the server", SyncState::Pending, "#000001", [](Tracker &t) { t.isHidden = true; });
-        row("other unit", SyncState::Conflict, "#000002", [](Tracker &t) { t.fields[0].unit = u"lb"_s; });
-        row("other kind", SyncState::Conflict, "#000002", [](Tracker &t) { t.kind = TrackerKind::Amount; });
+        row("renamed", SyncState::Pending, "Mine: Value (kg)", [](Tracker &t) { t.name = u"Mine"_s; });
+        row("further field", SyncState::Pending, "Weight: Value (kg), Fat",
+            [](Tracker &t) { t.addField({.key = {}, .name = u"Fat"_s}); });
+        row("same unit", SyncState::Synced, "Weight: Value (kg)",
+            [](Tracker &t) { t.fields[0].unit = u"kg"_s; });
+        row("other unit", SyncState::Conflict, "Weight: Value (kg)",
+            [](Tracker &t) { t.fields[0].unit = u"lb"_s; });
     }
 
-    void mergesConcurrentCreates()
+    void mergesDefinitionsOfCategoryAgainstItsDefault()
     {
         QFETCH(Fields, remote);
         Fixture f;
-        Tracker local = definition(u"weight"_s, u"Weight"_s);
-        local.color = u"#000002"_s;
-        local.fields[0].maximum = Decimal();
-        f.create(local);
+        Tracker local = Tracker::forKey(u"Weight"_s);
+        local.latestEntryAt = Instant();
+        local.fields[0].unit = u"kg"_s;
+        unwrap(f.store->saveTracker(local));
         f.respondWithConflict(remote);
-        const QList<Tracker> listed = unwrap(f.store->trackers()).listed();
-        QCOMPARE(listed.size(), 1);
-        QTEST(listed.first().record.value().sync.state, "state");
-        QTEST(listed.first().color, "color");
-        QVERIFY(listed.first().fields.first().hasTarget());
+        const Tracker merged = unwrap(f.store->trackers()).forKey(local.key);
+        QStringList fields;
+        for (const TrackerField &field : merged.visibleFields())
+            fields += field.title();
+        QTEST(merged.record.value().sync.state, "state");
+        QTEST(merged.name + ": "_L1 + fields.join(", "_L1), "definition");
         QCOMPARE(f.integrityViolations(), QString());
     }
 
@@ -230,7 +369,9 @@ private Q_SLOTS:
         f.acknowledge(f.lease(), makeServerState(1, tracker.toFields()));
         unwrap(f.store->remove({tracker.id()}));
         f.acknowledge(f.lease(), makeServerState(2, {}, true));
-        f.create(definition(u"gas"_s, u"Gas"_s));
+        Tracker again = tracker;
+        again.record.reset();
+        unwrap(f.store->saveTracker(again));
         QCOMPARE(f.summary(), u"Gas[]"_s);
         QCOMPARE(f.lastOperation(tracker.id()).baseVersion, 2);
         QCOMPARE(f.integrityViolations(), QString());

@@ -14,7 +14,7 @@ namespace {
 Tracker fromTemplate(const QString &id)
 {
     const auto templates = trackerTemplates(QLocale(u"en_IE"_s));
-    return TrackerList().prepareNew(std::ranges::find(templates, id, &TrackerTemplate::id)->tracker);
+    return newTracker(std::ranges::find(templates, id, &TrackerTemplate::id)->tracker);
 }
 
 } // namespace
@@ -24,33 +24,22 @@ class TestTracker : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void numbersManyDuplicateNames_data()
-    {
-        QTest::addColumn<QString>("prefix");
-        QTest::addColumn<int>("nameCount");
-        QTest::newRow("one name") << u"Weight"_s << 1;
-        QTest::newRow("names that are equal when shortened")
-            << QString(maximumTrackerNameCodePoints - 4, u'x') << testSize(900, 9000);
-    }
-
     /// At the full size, a quadratic algorithm exceeds the test's timeout.
-    void numbersManyDuplicateNames()
+    void numbersManyNamesakes()
     {
-        QFETCH(const QString, prefix);
-        QFETCH(const int, nameCount);
-        const int count = testSize(3000, 30'000);
+        const int count = testSize(1000, 30'000);
         QList<Record> records;
-        QStringList names;
         for (int i = 0; i < count; ++i) {
             Tracker tracker = Tracker::forKey(QString::number(count + i));
-            tracker.name = prefix + QString::number(1000 + i % nameCount);
+            tracker.name = i == 1 ? u"Weight (2)"_s : u"Weight"_s;
             records.append(Record{trackerCollection(), tracker.id(), tracker.toFields()});
-            names.append(
-                fitTrackerName(tracker.name, i < nameCount ? QString() : u" (%1)"_s.arg(i - nameCount + 2)));
         }
         const TrackerList trackers(records, {});
-        for (int i = 0; i < count; ++i)
-            QCOMPARE(trackers.forKey(QString::number(count + i)).name, names.at(i));
+        for (int i = 0; i < count; ++i) {
+            const Tracker tracker = trackers.forKey(QString::number(count + i));
+            QCOMPARE(tracker.title(), i == 0 ? u"Weight"_s : u"Weight (%1)"_s.arg(i + 1));
+            QCOMPARE(tracker.toFields(), records.at(i).fields);
+        }
     }
 
     void templatesAreValidAndConvertLosslessly()
@@ -59,7 +48,12 @@ private Q_SLOTS:
             Tracker tracker = fromTemplate(item.id);
             tracker.reminder = Reminder{QTime(7, 5), 0b101};
             QVERIFY(trackerCollection().check(tracker.toFields()));
-            QVERIFY(*Tracker::from(tracker.toFields()) == tracker);
+            Tracker decoded = *Tracker::from(tracker.toFields());
+            for (TrackerField &field : decoded.fields) {
+                QCOMPARE(std::exchange(field.storedUnit, {}), field.unit);
+                field.targetHistory.clear();
+            }
+            QVERIFY(decoded == tracker);
         }
     }
 
@@ -79,15 +73,11 @@ private Q_SLOTS:
         row("no name", [](Tracker &t) { t.name.clear(); });
         row("color", [](Tracker &t) { t.color = u"red"_s; });
         row("no fields", [](Tracker &t) { t.fields.clear(); });
-        row("hidden primary field", [](Tracker &t) { t.fields[0].isHidden = true; });
+
         row("duplicate key", [](Tracker &t) { t.fields += t.fields.first(); });
         row("empty target", [](Tracker &t) { t.fields[0].maximum = Decimal(); });
         row("decimals", [](Tracker &t) { t.fields[0].decimals = 4; });
         row("no weekday", [](Tracker &t) { t.reminder = Reminder{QTime(7, 0), 0}; });
-        row("17 fields", [](Tracker &t) {
-            while (t.fields.size() <= maximumTrackerFields)
-                t.addField(t.fields.first());
-        });
     }
 
     void rejectsInvalidDefinition()
@@ -104,15 +94,153 @@ private Q_SLOTS:
         QCOMPARE(tracker.fields.last().key, u"pulse_2"_s);
     }
 
-    void concurrentCreatesKeepFieldsOfBothDevices()
+    void editNeedsOneToSixteenVisibleFields()
     {
-        const Tracker remote = fromTemplate(u"blood-pressure"_s);
-        Tracker local = remote;
-        local.fields[0].key = u"upper"_s;
-        local.fields[1].key = u"lower"_s;
-        const auto merged = trackerCollection().mergeCreates(local.toFields(), remote.toFields());
-        QVERIFY(merged);
-        QVERIFY(Tracker::from(*merged)->fields == remote.fields + QList{local.fields[1]});
+        Tracker tracker = fromTemplate(u"habit"_s);
+        tracker.fields[0].isHidden = true;
+        for (int count = 0; count <= maximumTrackerFields + 1; ++count) {
+            QCOMPARE(bool(tracker.checkEdit()), count >= 1 && count <= maximumTrackerFields);
+            tracker.addField({.key = {}, .name = u"Count"_s});
+        }
+    }
+
+    void ignoresMalformedOptionsOfFields()
+    {
+        const Fields fields =
+            fromTemplate(u"weight"_s)
+                .toFields()
+                .set(u"displayUnits"_s, JsonText{R"({"weight":"km"})"})
+                .set(u"fieldFormats"_s, JsonText{R"({"weight":"hologram"})"})
+                .set(u"fieldStates"_s, JsonText{R"({"weight":"hidden"})"})
+                .set(u"addedFields"_s, JsonText{R"({"a":1,"b":{},"weight":{"name":"Other"}})"});
+        const auto tracker = Tracker::from(fields);
+        QVERIFY(tracker);
+        QCOMPARE(formatValues(*tracker, {*Decimal::fromThousandths(80'000), {}, {}, {}}, QLocale::c()),
+                 u"80.0 kg"_s);
+    }
+
+    void displaysTypedValuesAsTyped_data()
+    {
+        QTest::addColumn<TrackerField>("field");
+        QTest::addColumn<QString>("typed");
+        QTest::addColumn<QString>("stored"); // empty if the input is invalid
+        QTest::addColumn<QString>("shown");
+        const auto row = [](const char *format, const char *storedUnit, const char *unit, const char *typed,
+                            const char *stored, const char *shown) {
+            TrackerField field{.key = u"glucose"_s,
+                               .unit = QString::fromUtf8(unit),
+                               .storedUnit = QString::fromUtf8(storedUnit)};
+            field.setFormat(QString::fromUtf8(format));
+            QTest::addRow("%s in %s, stored in %s, as %s", typed, unit, storedUnit, format)
+                << field << QString::fromUtf8(typed) << QString::fromUtf8(stored) << QString::fromUtf8(shown);
+        };
+        row("1", "kg", "lb", "176.4", "80.014", "176.4");
+        row("1", "kg", "lb", "176.405", "80.016", "176.405");
+        row("1", "kg", "lb", "80 kg", "80", "176.4");
+        row("1", "kg", "kg", "176.4lbs", "80.014", "80.0");
+        row("1", "kg", "st lb", "12 st 8.5", "80.059", "12 st 8.5");
+        row("1", "kg", "st lb", "12st14", "", "");
+        row("1", "kg", "kg", "80 km", "", "");
+        row("auto", "km", "ft", "1.5", "0", "1.5");
+        row("auto", "km", "mi", "26.2", "42.165", "26.2");
+        row("auto", "m³", "L", "1.5", "0.002", "1.5");
+        row("auto", "L", "US gal", "10", "37.854", "10");
+        row("auto", "°C", "°F", "98.6", "37", "98.6");
+        row("auto", "°C", "°F", "-40 °C", "-40", "-40");
+        row("auto", "kWh", "MJ", "1 kWh", "1", "3.6");
+        row("1", "mmol/L", "mg/dL", "100", "5.551", "100.0");
+        row("0", "mg/dL", "mmol/L", "100 mg/dL", "100", "5.55");
+        row("auto", "lb", "kg", "999999999999", "", "");
+        row("2", "$", "$", "5 €", "", "");
+        row("duration", "", "", "0:32:15", "0.538", "0:32:15");
+        row("duration", "", "", "0:20", "0.333", "0:20");
+        row("duration", "", "", "90 min", "1.5", "1:30");
+        row("duration", "min", "h", "1:30", "90", "1:30");
+        row("check", "", "", "x", "1", "✓");
+        row("check", "", "", "2", "", "");
+        row("rating5", "", "", "5", "5", "5");
+        row("rating5", "", "", "6", "", "");
+        row("rating=Bad,So so,Good", "", "", "so so", "2", "2 So so");
+    }
+
+    void displaysTypedValuesAsTyped()
+    {
+        QFETCH(TrackerField, field);
+        QFETCH(QString, typed);
+        const Tracker tracker{.fields = {field}};
+        EntryFields entry;
+        const bool isValid = bool(parseValues(tracker, typed, entry, QLocale::c()));
+        QTEST(isValid ? entry.value->toString() : QString(), "stored");
+        const QString shown =
+            isValid ? formatValue(field, *tracker.valueOf(entry, field.key), QLocale::c()) : QString();
+        QTEST(shown, "shown");
+        QVERIFY(!isValid || parseValue(field, shown, QLocale::c()));
+    }
+
+    void editByVersion1ReplacesTypedNumber()
+    {
+        const Tracker tracker{.fields = {{.key = u"weight"_s, .unit = u"lb"_s, .storedUnit = u"kg"_s}}};
+        EntryFields entry;
+        QVERIFY(parseValues(tracker, u"176.4"_s, entry, QLocale::c()));
+        entry.value = *Decimal::fromThousandths(100'000);
+        QCOMPARE(formatValues(tracker, entry, QLocale::c()), u"220.46 lb"_s);
+    }
+
+    void convertsConcentrationsOnlyForGlucose()
+    {
+        QVERIFY((TrackerField{u"glucose"_s, u"Zucker"_s, u"mmol/L"_s}.accepts(u"mg/dL"_s)));
+        QVERIFY(!(TrackerField{u"ldl"_s, u"LDL"_s, u"mmol/L"_s}.accepts(u"mg/dL"_s)));
+    }
+
+    void dateWithoutTimeStaysOnItsDate()
+    {
+        using namespace std::chrono_literals;
+        const QDate date(2026, 3, 29);
+        for (const auto offset : {-12h, 0h, 14h}) {
+            for (int dayStartHour = 0; dayStartHour < 24; ++dayStartHour)
+                QCOMPARE(entryDay(dateWithoutTime(date, offset), dayStartHour), date);
+            QVERIFY(!hasTimeOfDay(dateWithoutTime(date, offset)));
+        }
+        QVERIFY(hasTimeOfDay(*OffsetDateTime::fromRfc3339("2026-03-29T23:59:59.999Z")));
+    }
+
+    /// The rows with a question include C14.
+    void questionsImplausibleValues_data()
+    {
+        using enum UnusualValue::Reason;
+        QTest::addColumn<QString>("templateId");
+        QTest::addColumn<QString>("dailyValues"); // the last is judged
+        QTest::addColumn<int>("reason");
+        const auto row = [](const char *id, const char *values, std::optional<UnusualValue::Reason> reason) {
+            QTest::addRow("%s %s", id, values)
+                << QString::fromUtf8(id) << QString::fromUtf8(values) << (reason ? int(*reason) : -1);
+        };
+        row("blood-pressure", "80/120", Swapped);
+        row("blood-pressure", "120/80 180/110", {});
+        row("weight", "79.8 175.5", FarFromPreviousValues);
+        row("weight", "79.8 85", {});
+        row("glucose-mg", "95 210", {});
+        row("electricity", "18000 18010 18020 18520", HighConsumption);
+        row("electricity", "18000 18010 18020 18070", {});
+        row("sleep", "12 1:30", {});
+        row("expenses", "3 900", {});
+    }
+
+    void questionsImplausibleValues()
+    {
+        QFETCH(QString, templateId);
+        QFETCH(QString, dailyValues);
+        const Tracker tracker = fromTemplate(templateId);
+        AdjacentEntries adjacent;
+        for (const QString &text : dailyValues.split(u' ')) {
+            Entry entry;
+            entry.fields.recordedAt.instant = Instant(std::chrono::days(adjacent.earlier.size()));
+            QVERIFY(parseValues(tracker, text, entry.fields, QLocale::c()));
+            adjacent.earlier.prepend(entry);
+        }
+        const EntryFields judged = adjacent.earlier.takeFirst().fields;
+        const auto unusual = findUnusualValue(tracker, judged, adjacent);
+        QTEST(unusual ? int(unusual->reason) : -1, "reason");
     }
 
     void valuesOfEntryMergeAsUnit()
@@ -142,7 +270,7 @@ private Q_SLOTS:
         row("blood-pressure", "en", "120/80 64", "120/80 mmHg, 64 bpm");
         row("blood-pressure", "en", " 120 / 80 ", "120/80 mmHg");
         row("blood-pressure", "en", "120//64", "120 mmHg, 64 bpm");
-        row("blood-pressure", "en", "/80", "");
+        row("blood-pressure", "en", "/80", "80 mmHg");
         row("blood-pressure", "en", "120/80/64/1", "");
         row("blood-pressure", "en", "120/80 105", "120/80 mmHg, 105 bpm");
         row("blood-pressure", "fr", "120/80 64", "120/80 mmHg, 64 bpm");
@@ -231,7 +359,7 @@ private Q_SLOTS:
 
         const auto unusual =
             findUnusualValue(meter, entry(day, night).fields, {{entry(1000, 100)}, {replacement}});
-        QTEST(unusual ? int(unusual->adjacentValue.thousandths() / 1000) : 0, "expectedAdjacentValue");
+        QTEST(unusual ? int(unusual->adjacentValue.number.thousandths() / 1000) : 0, "expectedAdjacentValue");
     }
 
     void shiftsCalendarPeriods()

@@ -93,7 +93,7 @@ void TestConflictResolution::resolvesConflict()
     QTEST(describeEntry(fixture(), id), "localState");
     QList<qint64> values;
     for (const Revision &revision : fixture().history(id))
-        values.append(EntryFields::from(revision.fields).value.thousandths() / 1000);
+        values.append(EntryFields::from(revision.fields).value->thousandths() / 1000);
     QCOMPARE(values, revisionValues);
 }
 

@@ -297,7 +297,7 @@ void TestUndo::neverOverwritesOtherProcess()
     const UndoState undoStateBefore = fixture().store->undoState();
     play(fixture(), id, undo);
     QCOMPARE(fixture().operations(id), before);
-    QCOMPARE(unwrap(fixture().store->entry(id)).fields.value.toString(), QStringLiteral("7"));
+    QCOMPARE(unwrap(fixture().store->entry(id)).fields.value->toString(), QStringLiteral("7"));
     QVERIFY(fixture().store->undoState() != undoStateBefore); // The mutation was dropped from the history.
 }
 
@@ -427,7 +427,7 @@ void TestUndo::worksInLocalOnlyAccount()
     const auto store = unwrap(EntryStore::open(fixture().handle().withAccount(local.id)));
     const auto value = [&](const RecordId &id) {
         const auto entry = store->entry(id);
-        return entry ? entry->fields.value.toString() : QStringLiteral("gone");
+        return entry ? entry->fields.value->toString() : QStringLiteral("gone");
     };
     const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
     unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));

@@ -139,7 +139,7 @@ void TestMessages::absentAndNullStringsAreEmpty()
         const auto *request = std::get_if<RecordRequest>(&decodedRequest);
         QVERIFY(request);
         QCOMPARE(request->fields.names(), QStringList({u"recordedAt"_s, u"value"_s}));
-        QCOMPARE(EntryFields::from(request->fields).value.thousandths(), 120'000);
+        QCOMPARE(EntryFields::from(request->fields).value->thousandths(), 120'000);
     }
 }
 

@@ -19,7 +19,7 @@ QByteArray escapedJsonString(const QString &text)
 QByteArray alternativeEncoding(const EntryFields &fields, int exponent, int offset)
 {
     const OffsetDateTime recordedAt{fields.recordedAt.instant, std::chrono::minutes(offset)};
-    const qint64 thousandths = fields.value.thousandths();
+    const qint64 thousandths = fields.value->thousandths();
     QByteArray digits = QByteArray::number(thousandths);
     if (thousandths != 0) // JSON does not allow leading zeros.
         digits +=

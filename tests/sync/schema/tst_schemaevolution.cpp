@@ -111,7 +111,7 @@ private:
             const auto text = [&record](const QString &name) {
                 return record.fields.contains(name) ? record.fields.get<QString>(name) : u"-"_s;
             };
-            entries.append(u"%1 %2 %3"_s.arg(EntryFields::from(record.fields).value.toString(),
+            entries.append(u"%1 %2 %3"_s.arg(EntryFields::from(record.fields).value->toString(),
                                              text(u"color"_s), text(u"label"_s)));
         }
         entries.sort();
@@ -125,7 +125,7 @@ private:
         if (step == u"open" || step == u"edit" || step == u"color")
             m_opened = unwrap(store.record(m_id));
         if (step == u"edit" || step == u"save")
-            save("value", fieldsWith(++m_value).value);
+            save("value", *fieldsWith(++m_value).value);
         else if (step == u"color")
             save("color", u"red"_s);
         else if (step == u"delete")
@@ -157,7 +157,8 @@ private:
             state = makeServerState(
                 state.version + 1, withField(state.fields, "label", step == u"relabel" ? u"b"_s : QString()));
         } else if (step == u"change") {
-            state = makeServerState(state.version + 1, withField(state.fields, "value", fieldsWith(9).value));
+            state =
+                makeServerState(state.version + 1, withField(state.fields, "value", *fieldsWith(9).value));
         } else if (step == u"remote-delete") {
             state = makeServerState(state.version + 1, {}, true);
         } else if (step == u"lose") {

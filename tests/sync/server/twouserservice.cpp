@@ -180,7 +180,7 @@ QString TwoUserService::entries() const
         lines.append(QStringLiteral("%1 %2 %3%4")
                          .arg(username)
                          .arg(record.resource.version)
-                         .arg(EntryFields::from(record.resource.fields).value.thousandths())
+                         .arg(EntryFields::from(record.resource.fields).value->thousandths())
                          .arg(QLatin1StringView(record.deleted ? " deleted" : "")));
     return lines.join(QStringLiteral("; "));
 }

@@ -158,7 +158,7 @@ void TestConcurrentMutations::lastMutationWins()
         QCOMPARE(localValue(id), value);
     SortedValues localValues;
     for (const Entry &entry : unwrap(m_fixture.store->entries({}, {}, 10'000)))
-        localValues.push_back(entry.fields.value.thousandths());
+        localValues.push_back(entry.fields.value->thousandths());
     std::sort(localValues.begin(), localValues.end());
     QCOMPARE(m_server.liveValues(), localValues);
 }

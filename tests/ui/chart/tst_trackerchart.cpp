@@ -76,7 +76,7 @@ private Q_SLOTS:
         QFETCH(QList<qint64>, values);
         for (const auto kind : {TrackerKind::Measurement, TrackerKind::Amount, TrackerKind::Meter}) {
             Tracker definition = tracker(kind);
-            definition.fields[0].isDuration = kind == TrackerKind::Amount;
+            definition.fields[0].type = kind == TrackerKind::Amount ? FieldType::Duration : FieldType::Number;
             definition.fields[0].maximum = *Decimal::fromThousandths(1000);
             ChartView view;
             view.resize(400, 150);

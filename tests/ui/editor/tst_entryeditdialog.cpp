@@ -206,7 +206,7 @@ private Q_SLOTS:
                                  {u"old"_s, number("98")},
                                  {u"unknown"_s, number("7")}};
         Tracker tracker = bloodPressure();
-        tracker.fields.first().isDuration = true; // 1.234 hours are not a whole number of minutes.
+        tracker.fields.first().type = FieldType::Duration; // 1.234 hours are not a whole number of minutes.
         open({tracker});
         QCOMPARE(childNamed<QLineEdit>(*m_editor, "editorCategory")->text(), tracker.name);
         childNamed<QLineEdit>(*m_editor, "editorValue2")->setText(u"85"_s);

@@ -78,7 +78,7 @@ private Q_SLOTS:
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
         const EntryFields fields = saved();
-        QCOMPARE(fields.value.thousandths(), 72'500);
+        QCOMPARE(fields.value->thousandths(), 72'500);
         QCOMPARE(fields.trackerKey, QStringLiteral("Mood"));
         QCOMPARE(fields.label, u"calm"_s);
         QCOMPARE(fields.note, QStringLiteral("  after breakfast "));
@@ -290,7 +290,7 @@ private Q_SLOTS:
     void acceptsDurationAndDefaultValue()
     {
         Tracker sleep = simple("Sleep");
-        sleep.fields.first().isDuration = true;
+        sleep.fields.first().type = FieldType::Duration;
         sleep.defaultValue = number("8");
         m_form->setTracker(sleep);
         press(Qt::Key_Return);
@@ -480,7 +480,7 @@ private Q_SLOTS:
             press(Qt::Key_Tab);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().value.thousandths(), thousandths);
+        QCOMPARE(saved().value->thousandths(), thousandths);
         QVERIFY(!error()->isVisible());
     }
 
@@ -494,7 +494,7 @@ private Q_SLOTS:
         press(Qt::Key_Tab);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().value.thousandths(), 72'400);
+        QCOMPARE(saved().value->thousandths(), 72'400);
     }
 
     void suggestsValueWithoutUnit_data()
@@ -525,7 +525,7 @@ private Q_SLOTS:
         press(Qt::Key_Tab);
         press(Qt::Key_Return);
         QCOMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().value.toUserText(QLocale::c()), suggestion);
+        QCOMPARE(saved().value->toUserText(QLocale::c()), suggestion);
     }
 
     void escapeHidesError()
@@ -551,7 +551,7 @@ private Q_SLOTS:
         m_form->setLocale(QLocale(QLocale::German, QLocale::Germany));
         value()->setText(QStringLiteral("93,5"));
         press(Qt::Key_Return);
-        QCOMPARE(saved().value.thousandths(), 93'500);
+        QCOMPARE(saved().value->thousandths(), 93'500);
     }
 
 private:

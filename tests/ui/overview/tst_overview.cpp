@@ -209,7 +209,7 @@ private Q_SLOTS:
         tracker.addField({{}, u"Pulse"_s});
         tracker.defaultValue = *Decimal::fromThousandths(110'000);
         Entry previous{};
-        previous.fields.value = *tracker.defaultValue;
+        previous.fields.value = tracker.defaultValue->number;
         FixedLookup lookup;
         lookup.entries.fill(previous, 5);
         AccountState accountState;
@@ -221,7 +221,7 @@ private Q_SLOTS:
         connect(&page, &OverviewPage::addEntryRequested, this, [&](const EntryFields &fields) {
             QCOMPARE(fields.trackerKey, tracker.key);
             QCOMPARE(fields.recordedAt.instant, m_clock.now());
-            outcome = {u"add"_s, fields.value.toString()};
+            outcome = {u"add"_s, fields.value->toString()};
             for (const Decimal value : fields.values)
                 outcome += value.toString();
             page.entryAdded();

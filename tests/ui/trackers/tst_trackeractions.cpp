@@ -9,6 +9,7 @@
 #include <QComboBox>
 #include <QDialog>
 #include <QLineEdit>
+#include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QToolButton>
@@ -25,10 +26,11 @@ struct Fixture
 {
     explicit Fixture(const QString &currentKey = u"Blood Pressure"_s)
     {
-        for (const TrackerTemplate &item : trackerTemplates(QLocale(QLocale::English, QLocale::Ireland))) {
+        for (TrackerTemplate &item : trackerTemplates(QLocale(QLocale::English, QLocale::Ireland))) {
+            item.tracker.key = item.tracker.name;
             if (QStringList{u"blood-pressure"_s, u"weight"_s, u"glucose-mg"_s, u"expenses"_s}.contains(
                     item.id))
-                store(TrackerList().prepareNew(item.tracker));
+                store(item.tracker);
         }
         actions->setCurrentTracker(currentKey);
         QObject::connect(actions, &TrackerActions::saveRequested, actions,
@@ -86,7 +88,7 @@ struct Fixture
 
     AccountState state;
     QWidget window;
-    TrackerActions *actions = new TrackerActions(state, &window);
+    TrackerActions *actions = new TrackerActions(systemClock(), state, &window);
     QList<Record> records;
     QList<Tracker> saved;
 };
@@ -116,29 +118,63 @@ private Q_SLOTS:
         f.click("acceptButton");
 
         QCOMPARE(f.saved.size(), 1);
-        QCOMPARE(f.saved[0].key, u"Nights"_s);
-        QCOMPARE(f.saved[0].fields[0].minimum->thousandths(), 7500);
+        QVERIFY(f.saved[0].key.startsWith(u"Nights~"));
+        QCOMPARE(f.saved[0].fields[0].minimum->number.thousandths(), 7500);
         QCOMPARE(f.saved[0].reminder->weekdays, 0x3f);
         f.actions->requestFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(f.errorNames(), {u"errorMessage"_s});
         f.click("acceptButton");
         f.actions->requestSucceeded();
         QVERIFY(!f.dialog());
-        QCOMPARE(shown.first().first().toString(), u"Nights"_s);
+        QCOMPARE(shown.first().first().toString(), f.saved.last().key);
     }
 
-    void templateNeedsEditorOnlyIfNameIsTaken()
+    void templateShowsNameForEditing()
     {
         Fixture f;
-        f.actions->createFromTemplate(u"habit"_s);
-        QVERIFY(!f.dialog());
-        QCOMPARE(f.saved.size(), 1);
-
         f.actions->createFromTemplate(u"weight"_s);
-        f.type("nameEdit", u"SCALE"_s);
+        QCOMPARE(f.control<QLineEdit>("nameEdit")->selectedText(),
+                 QCoreApplication::translate("TrackerTemplates", "Weight"));
+        QVERIFY(f.saved.isEmpty());
         f.click("acceptButton");
+        f.actions->requestFailed({ErrorKind::InvalidArgument, {}, duplicateTrackerName});
         QCOMPARE(f.errorNames(), {u"nameMessage"_s});
-        QCOMPARE(f.saved.size(), 1);
+    }
+
+    void asksWhatNewUnitMeans_data()
+    {
+        QTest::addColumn<QString>("unit");
+        QTest::addColumn<QByteArray>("button");
+        QTest::addColumn<QString>("effect");
+        QTest::addColumn<QString>("outcome");
+        QTest::newRow("convert") << u"lb"_s << "convertButton"_ba << u"22.0 lb"_s << u"saved lb"_s;
+        QTest::newRow("correct") << u"lb"_s << "correctButton"_ba << u"10.0 lb"_s << u"corrected lb"_s;
+        QTest::newRow("incompatible") << u"cm"_s << "correctButton"_ba << u"10.0 cm"_s << u"corrected cm"_s;
+        QTest::newRow("cancel") << u"lb"_s << QByteArray() << u"10.0 kg"_s << QString();
+    }
+
+    void asksWhatNewUnitMeans()
+    {
+        QFETCH(QString, unit);
+        QFETCH(QByteArray, button);
+        QFETCH(QString, effect);
+        Fixture f(u"Weight"_s);
+        f.state.setTrackers(TrackerList(f.records, {{u"Weight"_s, Instant()}}));
+        QString outcome;
+        connect(f.actions, &TrackerActions::saveRequested, this,
+                [&](const Tracker &tracker) { outcome = "saved "_L1 + tracker.fields[0].unit; });
+        connect(f.actions, &TrackerActions::unitCorrectionRequested, this,
+                [&](const Tracker &tracker) { outcome = "corrected "_L1 + tracker.fields[0].unit; });
+        f.action("editTrackerAction")->trigger();
+        f.type("unitEdit", unit);
+        f.click("acceptButton");
+        auto *box = f.dialog()->findChild<QMessageBox *>();
+        QVERIFY(box);
+        VERIFY_CONTAINS(box->informativeText(), effect);
+        QCOMPARE(box->findChild<QPushButton *>(u"convertButton"_s) != nullptr, unit == u"lb");
+        (button.isEmpty() ? box->button(QMessageBox::Cancel) : childNamed<QPushButton>(*box, button))
+            ->click();
+        QTEST(outcome, "outcome");
     }
 
     void invalidInputStaysAtField_data()
@@ -182,7 +218,7 @@ private Q_SLOTS:
         Tracker naps = Tracker::forKey(u"Naps"_s);
         naps.color = u"#123456"_s;
         naps.kind = TrackerKind::Amount;
-        naps.fields = {{u"a"_s, u"A"_s, {}, 2, true, inexactMinutes},
+        naps.fields = {{u"a"_s, u"A"_s, {}, 2, FieldType::Duration, inexactMinutes},
                        {.key = u"b"_s, .name = u"B"_s, .isHidden = true}};
         naps.targetPeriod = PeriodUnit::Week;
         naps.defaultValue = inexactMinutes;
@@ -200,7 +236,7 @@ private Q_SLOTS:
         Fixture f;
         f.action("editTrackerAction")->trigger();
         f.click("moreOptionsButton");
-        QVERIFY(f.control<QToolButton>("removeFieldButton", 0)->isHidden());
+
         f.type("fieldNameEdit", u"Upper"_s);
         f.click("removeFieldButton", 2);
         VERIFY_CONTAINS(visibleChildren<QLabel>(*f.dialog(), "removedFieldLabel").first()->text(), u"Pulse");
@@ -243,14 +279,15 @@ private Q_SLOTS:
         Fixture f(u"Weight"_s);
         QStringList keys;
         connect(f.actions, &TrackerActions::mergeRequested, this,
-                [&keys](const Tracker &source, const Tracker &target) { keys << source.key << target.key; });
+                [&keys](const TrackerMapping &mapping) { keys << mapping.source.key << mapping.target.key; });
         f.action("mergeTrackerAction")->trigger();
         QCOMPARE(f.control<QTreeWidget>("choiceList")->topLevelItemCount(), 1);
-        VERIFY_CONTAINS(f.control<QLabel>("noteLabel", 0)->text(), u"Expenses");
-        VERIFY_CONTAINS(f.control<QLabel>("noteLabel", 1)->text(), u"Blood Pressure", u"Glucose");
+        VERIFY_CONTAINS(f.control<QLabel>("noteLabel", 0)->text(), u"Expenses", u"Blood Pressure",
+                        u"Glucose");
         f.click("acceptButton");
         QCOMPARE(keys, QStringList({u"Weight"_s, u"Scale"_s}));
 
+        f.state.setTrackers(TrackerList(f.records, {}));
         f.actions->setCurrentTracker(u"Expenses"_s);
         f.action("mergeTrackerAction")->trigger();
         QVERIFY(!f.control<QPushButton>("acceptButton")->isEnabled());

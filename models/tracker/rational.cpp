@@ -1,4 +1,4 @@
-#include "models/statistics/rational.h"
+#include "models/tracker/rational.h"
 
 #include <boost/multiprecision/cpp_int.hpp>
 

@@ -1,0 +1,122 @@
+#pragma once
+
+#include "models/tracker/calendar.h"
+#include "models/tracker/unit.h"
+
+namespace daybook {
+
+/// How the values of a period are combined. See statistics.md.
+enum class TrackerKind {
+    Measurement, ///< values are averaged, and a day without entries is unknown
+    Amount,      ///< values are summed, and a day without entries is 0
+    Meter,       ///< the differences between readings are summed
+    DailyTotal,  ///< the sums of the days are averaged, and a day without entries is unknown
+};
+
+/// Returns true if a period shows a mean, and false if it shows a total.
+constexpr bool isAveraged(TrackerKind kind)
+{
+    return kind == TrackerKind::Measurement || kind == TrackerKind::DailyTotal;
+}
+
+/// Returns `measurement`, `amount`, `meter` or `daily-total`, as used in records and on the command line.
+QString trackerKindName(TrackerKind kind);
+std::optional<TrackerKind> trackerKindFromName(const QString &name);
+
+/// Determines how a value is typed and displayed. Every value is stored as a number.
+enum class FieldType {
+    Number,
+    Duration,  ///< displayed as `7:30` or `0:32:15`; in hours unless the field has another unit of time
+    CheckMark, ///< 1 if checked and 0 otherwise; counts once per day
+    Rating,    ///< a whole number from 1 to the size of TrackerField::ratingWords
+};
+
+constexpr int maximumRating = 10;
+
+/// The target of one field from a certain day. Both limits are inclusive.
+struct Target
+{
+    QDate from = {}; ///< null for the target that applies from the beginning
+    std::optional<Quantity> minimum = {};
+    std::optional<Quantity> maximum = {};
+    PeriodUnit period = PeriodUnit::Day;
+
+    bool operator==(const Target &) const = default;
+};
+
+/// Describes one value of a tracker's entries.
+struct TrackerField
+{
+    QString key; ///< never changes and is never reused; see Tracker::addField()
+    QString name = {};
+    QString unit = {}; ///< the display unit; must be compatible with `storedUnit`
+    /// The minimum number of fraction digits to display, from 0 to 3. If empty, trailing zeros are omitted.
+    std::optional<int> decimals = {};
+    FieldType type = FieldType::Number;
+    /// The current target range. It applies to each value of a measurement, to each daily total, and
+    /// otherwise to the total of each Tracker::targetPeriod.
+    std::optional<Quantity> minimum = {};
+    std::optional<Quantity> maximum = {};
+    bool isHidden = false; ///< the user has removed the field; entries keep their values
+
+    /// The unit of the numbers in the entries. It never changes once it is set. While it is empty, `unit`
+    /// applies, and saving the tracker sets it.
+    QString storedUnit = {};
+    /// The unit with which a device of version 1.0 has relabeled the field, until the user has said what that
+    /// means. Clear it to restore the label.
+    QString disputedUnit = {};
+    std::optional<TrackerKind> aggregation = {}; ///< see Tracker::aggregationOf()
+    bool canRunBackward = false;                 ///< no fall of this meter is suspect
+    int spendingSign = 0; ///< of money: 1 if spending is positive, -1 if it is negative, 0 if that is unknown
+    QStringList ratingWords = {}; ///< one for each point of a rating; they can be empty
+    /// The stored targets, oldest first; the last is the current one. Empty if the field is not stored yet.
+    QList<Target> targetHistory = {};
+
+    /// Returns the name with the display unit, such as `Weight (kg)`.
+    QString title() const;
+    bool isDuration() const { return type == FieldType::Duration; }
+    /// Returns `auto`, `0` to `3`, `duration`, `check`, `rating5`, or a rating with words such as
+    /// `rating=Low,Medium,High`, as used in records and on the command line.
+    QString format() const;
+    /// Sets `type`, `decimals` and `ratingWords`. Returns false and changes nothing if \p text is invalid.
+    bool setFormat(const QString &text);
+
+    /// Return the units in which numbers are stored and displayed. Unlike the members, they are never empty
+    /// for a duration.
+    QString storageUnit() const;
+    QString displayUnit() const;
+    /// Returns true if a number in \p other can be converted for this field. Only a field for glucose
+    /// converts between mmol/L and mg/dL, because the factor depends on the substance.
+    bool accepts(const QString &other) const;
+    /// Returns the units that accepts() allows, or an empty list if the field's unit is not convertible.
+    QStringList convertibleUnits() const;
+
+    /// Returns \p value in the display unit. A duration in the stored unit is rounded to sixtieths, because
+    /// 0:20 is stored as 0.333.
+    Rational toDisplay(const Quantity &value) const;
+    /// Returns \p value in the stored unit, rounded to thousandths. Fails with InvalidValue if its unit is
+    /// incompatible or the result is out of range.
+    Result<Decimal> toStored(const Quantity &value) const;
+    /// Returns \p number as a quantity in the display unit.
+    Quantity displayed(Decimal number) const;
+
+    bool hasTarget() const { return minimum || maximum; }
+    bool hasPositiveMinimum() const { return minimum && toDisplay(*minimum).sign() > 0; }
+    /// Returns true if the field has a stored target, or has ever had one.
+    bool hasHadTarget() const;
+    Target targetOn(QDate day) const; ///< `targetHistory` must not be empty
+    /// Returns this field with the target that applied on \p day.
+    TrackerField asOf(QDate day) const;
+    /// Returns -1 if \p value, which is in the display unit, is below the target range, 1 if it is above, and
+    /// 0 otherwise. Differences of up to targetTolerance come from conversions, and are ignored.
+    int compareWithTarget(const Rational &value) const;
+    static constexpr qint64 targetToleranceMillionths = 400;
+
+    /// Returns the key in EntryFields::values for the last reading of a replaced meter. The field's ordinary
+    /// value in that entry is the first reading of the new meter.
+    QString replacedMeterKey() const { return key + QLatin1StringView(":replaced"); }
+
+    bool operator==(const TrackerField &) const = default;
+};
+
+} // namespace daybook

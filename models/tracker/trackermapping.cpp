@@ -1,0 +1,235 @@
+#include "models/tracker/trackermapping.h"
+
+#include "models/entry/fieldtext.h"
+#include "models/tracker/trackerlist.h"
+
+#include <QSet>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+Error mappingError(const QString &sentence)
+{
+    return {ErrorKind::InvalidArgument, sentence, incompatibleTrackers};
+}
+
+/// Returns true if \p field is that of a tracker for which the user has only typed a name.
+bool isUndescribed(const Tracker &tracker, const TrackerField &field)
+{
+    return tracker.fields.size() == 1 && field.name == fieldTitle(u"value"_s) &&
+           field.storageUnit().isEmpty() && field.type == FieldType::Number &&
+           tracker.aggregationOf(field) == TrackerKind::Measurement;
+}
+
+} // namespace
+
+TrackerMapping TrackerMapping::propose(const Tracker &source, const Tracker &target)
+{
+    const bool isRecorded =
+        source.mergedInto && foldTrackerKey(*source.mergedInto) == foldTrackerKey(target.key);
+    TrackerMapping mapping = isRecorded ? recorded(source, target) : TrackerMapping{source, target};
+    const auto unassigned = [&mapping](const auto &isCandidate) {
+        QList<TrackerField> fields = mapping.target.fields;
+        const QStringList used = mapping.keys.values();
+        fields.removeIf([&](const TrackerField &to) { return used.contains(to.key) || !isCandidate(to); });
+        std::ranges::stable_sort(fields, {}, &TrackerField::isHidden);
+        return fields;
+    };
+    QList<TrackerField> sources = source.fields;
+    std::ranges::stable_sort(sources, {}, &TrackerField::isHidden);
+    for (const TrackerField &from : std::as_const(sources)) {
+        // Only two visible fields can prevent the move by being incompatible.
+        const QList<TrackerField> namesakes = unassigned([&](const TrackerField &to) {
+            return foldTrackerKey(to.name) == foldTrackerKey(from.name) &&
+                   (mapping.isCompatible(from, to) || (!from.isHidden && !to.isHidden));
+        });
+        if (mapping.keys.contains(from.key) || namesakes.isEmpty())
+            continue;
+        mapping.keys.insert(from.key, namesakes.first().key);
+        mapping.isAmbiguous |= namesakes.size() > 1 && !namesakes.at(1).isHidden;
+    }
+    for (const TrackerField &from : source.visibleFields()) {
+        if (mapping.keys.contains(from.key))
+            continue;
+        const QList<TrackerField> others = unassigned([](const TrackerField &to) { return !to.isHidden; });
+        // If no other field has matched, the trackers may have nothing in common.
+        if (mapping.keys.isEmpty() && !others.isEmpty() &&
+            (source.visibleFields().size() == 1 || target.visibleFields().size() == 1)) {
+            mapping.keys.insert(from.key, others.first().key);
+            mapping.isAmbiguous = !isUndescribed(source, from) || others.size() > 1;
+        } else {
+            mapping.isAmbiguous |=
+                mapping.keys.isEmpty() || std::ranges::any_of(others, [&](const TrackerField &to) {
+                    return mapping.isCompatible(from, to);
+                });
+        }
+    }
+    for (const auto &[from, to] : mapping.keys.asKeyValueRange()) // The values would lose their unit.
+        mapping.isAmbiguous |=
+            !source.field(from)->storageUnit().isEmpty() && target.field(to)->storageUnit().isEmpty();
+    return mapping;
+}
+
+TrackerMapping TrackerMapping::recorded(const Tracker &source, const Tracker &target)
+{
+    TrackerMapping mapping{source, target};
+    for (const auto &[from, to] : source.mergedFields.asKeyValueRange()) {
+        if (source.field(from) && target.field(to) &&
+            target.field(to)->accepts(source.field(from)->storageUnit()))
+            mapping.keys.insert(from, to);
+    }
+    return mapping;
+}
+
+bool TrackerMapping::isCompatible(const TrackerField &from, const TrackerField &to) const
+{
+    // A meter reading is no amount, and a rating is no check mark, even without a unit.
+    const auto category = [](const Tracker &tracker, const TrackerField &field) {
+        const TrackerKind kind = tracker.aggregationOf(field);
+        return std::tuple(kind == TrackerKind::DailyTotal ? TrackerKind::Measurement : kind,
+                          field.ratingWords.size());
+    };
+    return isUndescribed(source, from) ||
+           (to.accepts(from.storageUnit()) &&
+            (isUndescribed(target, to) || category(source, from) == category(target, to)));
+}
+
+bool TrackerMapping::needsSpendingSigns(const TrackerField &from) const
+{
+    const TrackerField *to = target.field(keys.value(from.key));
+    // A new tracker is a copy of the source, and has its convention.
+    return to && (target.record || target.latestEntryAt) && isCurrency(from.unit) && isCurrency(to->unit) &&
+           target.aggregationOf(*to) == TrackerKind::Amount;
+}
+
+Result<void> TrackerMapping::check() const
+{
+    if (source.id() == target.id())
+        return mappingError(
+            tr("The entries are already in “%1”. Choose another tracker.").arg(target.title()));
+    QSet<QString> used;
+    qsizetype addedCount = 0;
+    for (const TrackerField &from : source.fields) {
+        const TrackerField *to = target.field(keys.value(from.key));
+        addedCount += !from.isHidden && (!to || to->isHidden) ? 1 : 0;
+        if (!to)
+            continue;
+        if (used.contains(to->key))
+            return mappingError(
+                tr("Two fields are assigned to “%1”. Choose another field for one of them.").arg(to->name));
+        used += to->key;
+        if (!isCompatible(from, *to))
+            return mappingError(tr("“%1” cannot become “%2”, because their units or kinds differ. Choose "
+                                   "another tracker or field.")
+                                    .arg(from.title(), to->title()));
+        if (needsSpendingSigns(from) && (from.spendingSign == 0 || to->spendingSign == 0))
+            return mappingError(tr("Specify whether spending is positive or negative in “%1”.")
+                                    .arg((from.spendingSign == 0 ? source : target).title()));
+    }
+    if (target.visibleFields().size() + addedCount > maximumTrackerFields)
+        return mappingError(
+            tr("“%1” would have too many fields. Remove some fields first.").arg(target.title()));
+    return {};
+}
+
+bool TrackerMapping::isPossible() const
+{
+    TrackerMapping answered = *this;
+    for (Tracker *tracker : {&answered.source, &answered.target}) {
+        for (TrackerField &field : tracker->fields)
+            field.spendingSign = 1;
+    }
+    return bool(answered.check());
+}
+
+TrackerMapping TrackerMapping::toNewTracker(const Tracker &source, const QString &name, Random &random)
+{
+    return identity(source, newTracker({.name = name,
+                                        .kind = source.kind,
+                                        .fields = source.fields,
+                                        .targetPeriod = source.targetPeriod,
+                                        .defaultValue = source.defaultValue},
+                                       random));
+}
+
+TrackerMapping TrackerMapping::identity(const Tracker &source, const Tracker &target)
+{
+    TrackerMapping mapping{source, target};
+    for (const TrackerField &field : source.fields)
+        mapping.keys.insert(field.key, field.key);
+    return mapping;
+}
+
+TrackerMapping TrackerMapping::reversed() const
+{
+    TrackerMapping mapping{target, source};
+    for (const auto &[from, to] : keys.asKeyValueRange())
+        mapping.keys.insert(to, from);
+    return mapping;
+}
+
+TrackerMapping TrackerMapping::completed(Random &random) const
+{
+    TrackerMapping mapping = *this;
+    for (const TrackerField &from : source.fields) {
+        const auto to = std::ranges::find(mapping.target.fields, keys.value(from.key), &TrackerField::key);
+        if (to != mapping.target.fields.end()) {
+            to->isHidden = to->isHidden && from.isHidden;
+            continue;
+        }
+        TrackerField added = from;
+        added.disputedUnit.clear();
+        if (source.aggregationOf(from) != target.aggregationOf(from))
+            added.aggregation = source.aggregationOf(from);
+        mapping.target.addField(added, random);
+        mapping.keys.insert(from.key, mapping.target.fields.last().key);
+    }
+    return mapping;
+}
+
+Quantity TrackerMapping::convert(const TrackerField &from, Quantity value) const
+{
+    const TrackerField *to = target.field(keys.value(from.key));
+    if (!to)
+        return value;
+    if (from.storageUnit().isEmpty()) // The user has probably read the number from the same display.
+        value = to->displayed(value.number);
+    else if (to->storageUnit().isEmpty())
+        value = *from.toStored(value);
+    else if (value.unit.isEmpty() && from.storageUnit() != to->storageUnit())
+        value.unit = from.storageUnit();
+    if (from.spendingSign * to->spendingSign < 0)
+        value.number = *Decimal::fromThousandths(-value.number.thousandths());
+    return value;
+}
+
+Result<EntryFields> TrackerMapping::apply(const EntryFields &entry) const
+{
+    EntryFields moved = entry;
+    moved.trackerKey = target.key;
+    moved.value.reset();
+    moved.values = source.undefinedValues(entry);
+    const Error homeless = mappingError(
+        tr("An entry has a value for which “%1” has no field. Sync, then try again.").arg(target.title()));
+    if (std::any_of(moved.values.keyBegin(), moved.values.keyEnd(), [this](const QString &key) {
+            return key.contains(randomKeySeparator) || target.field(key);
+        }))
+        return homeless;
+    for (const TrackerField &from : source.fields) {
+        const TrackerField *to = target.field(keys.value(from.key));
+        for (const bool isOldMeter : {false, true}) {
+            const auto value = source.valueOf(entry, isOldMeter ? from.replacedMeterKey() : from.key);
+            if (value && !to)
+                return homeless;
+            if (value)
+                TRY(target.setValue(moved, isOldMeter ? to->replacedMeterKey() : to->key,
+                                    convert(from, *value)));
+        }
+    }
+    return moved;
+}
+
+} // namespace daybook

@@ -1,0 +1,162 @@
+#include "ui/trackers/mappingeditor.h"
+
+#include "models/tracker/valuetext.h"
+#include "sync/widgets/support/widgetutils.h"
+
+#include <QComboBox>
+#include <QFormLayout>
+#include <QLabel>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Limits the height of the dialog. An entry of a further tracker moves only if its fields are unambiguous.
+constexpr qsizetype maxMappingRows = 2 * maximumTrackerFields;
+
+bool needsSpendingSign(const Tracker &tracker, const TrackerField &field)
+{
+    return field.spendingSign == 0 && isCurrency(field.unit) &&
+           tracker.aggregationOf(field) == TrackerKind::Amount;
+}
+
+QLabel *createPlainLabel(const QString &text)
+{
+    auto *label = new QLabel(text);
+    label->setTextFormat(Qt::PlainText);
+    return label;
+}
+
+} // namespace
+
+MappingEditor::MappingEditor(QWidget *parent) : QWidget(parent), m_form(new QFormLayout(this))
+{
+    m_form->setContentsMargins({});
+    hide();
+}
+
+void MappingEditor::setMappings(const QList<TrackerMapping> &mappings)
+{
+    m_mappings = mappings;
+    m_rows.clear();
+    while (m_form->rowCount() > 0)
+        m_form->removeRow(0);
+    bool hasMoney = false;
+    for (qsizetype index = 0; index < mappings.size(); ++index) {
+        const TrackerMapping &mapping = mappings.at(index);
+        const QList<TrackerField> fields = mapping.source.visibleFields();
+        if (m_rows.size() >= maxMappingRows)
+            break;
+        for (const TrackerField &from : fields)
+            addFieldRow(index, from);
+        const auto isMoney = [&mapping](const TrackerField &from) {
+            return mapping.needsSpendingSigns(from);
+        };
+        if (std::ranges::any_of(mapping.source.fields, isMoney)) {
+            hasMoney = true;
+            addSignRow(mapping.source);
+        }
+    }
+    if (hasMoney)
+        addSignRow(mappings.first().target);
+    if (std::ranges::any_of(mappings, &TrackerMapping::isAmbiguous)) {
+        QLabel *note = createWrappingLabel();
+        note->setText(tr("The fields differ. Check where each value goes."));
+        m_form->insertRow(0, note);
+    }
+    updateEffects();
+    setHidden(mappings.isEmpty());
+}
+
+void MappingEditor::addFieldRow(qsizetype mapping, const TrackerField &from)
+{
+    const TrackerMapping &shown = m_mappings.at(mapping);
+    auto *box = new QComboBox;
+    box->setObjectName(u"targetFieldComboBox"_s);
+    for (const TrackerField &to : shown.target.fields) {
+        if (shown.keys.value(from.key) == to.key || (!to.isHidden && shown.isCompatible(from, to)))
+            box->addItem(to.title(), to.key);
+    }
+    box->addItem(tr("New field “%1”").arg(from.name), QString());
+    box->setCurrentIndex(box->findData(shown.keys.value(from.key)));
+    const QString name =
+        m_mappings.size() > 1 ? tr("%1: %2").arg(shown.source.title(), from.title()) : from.title();
+    box->setAccessibleName(tr("Field for %1").arg(name));
+    QLabel *effect = createPlainLabel({});
+    effect->setObjectName(u"effectLabel"_s);
+    effect->setForegroundRole(QPalette::PlaceholderText);
+    auto *row = new QHBoxLayout;
+    row->addWidget(box);
+    row->addWidget(effect, 1);
+    m_form->addRow(createPlainLabel(name + u" →"_s), row);
+    m_rows.append({mapping, from.key, effect});
+    connect(box, &QComboBox::currentIndexChanged, this, [this, box, mapping, key = from.key] {
+        if (const QString to = box->currentData().toString(); to.isEmpty())
+            m_mappings[mapping].keys.remove(key);
+        else
+            m_mappings[mapping].keys.insert(key, to);
+        updateEffects();
+    });
+}
+
+/// Asks for the sign of spending if \p tracker does not record it yet.
+void MappingEditor::addSignRow(const Tracker &tracker)
+{
+    QStringList keys;
+    for (const TrackerField &field : tracker.fields) {
+        if (needsSpendingSign(tracker, field))
+            keys += field.key;
+    }
+    if (keys.isEmpty())
+        return;
+    auto *box = new QComboBox;
+    box->setObjectName(u"spendingSignComboBox"_s);
+    box->addItem(tr("Positive numbers"), 1);
+    box->addItem(tr("Negative numbers, as in a bank statement"), -1);
+    box->setPlaceholderText(tr("Choose…"));
+    box->setCurrentIndex(-1);
+    box->setAccessibleName(tr("Spending in “%1”:").arg(tracker.title()));
+    m_form->addRow(createPlainLabel(box->accessibleName()), box);
+    connect(box, &QComboBox::currentIndexChanged, this, [this, box, keys, id = tracker.id()] {
+        for (TrackerMapping &mapping : m_mappings) {
+            Tracker &answered = mapping.source.id() == id ? mapping.source : mapping.target;
+            for (TrackerField &field : answered.fields) {
+                if (answered.id() == id && keys.contains(field.key))
+                    field.spendingSign = box->currentData().toInt();
+            }
+        }
+        updateEffects();
+    });
+}
+
+void MappingEditor::updateEffects()
+{
+    for (const Row &row : std::as_const(m_rows)) {
+        const TrackerMapping &mapping = m_mappings.at(row.mapping);
+        const TrackerField &from = *mapping.source.field(row.key);
+        const TrackerField *to = mapping.target.field(mapping.keys.value(row.key));
+        const Quantity example =
+            from.displayed(*Decimal::fromThousandths(from.spendingSign < 0 ? -10'000 : 10'000));
+        const QString before = formatQuantity(from, example, locale());
+        const QString after = to ? formatQuantity(*to, mapping.convert(from, example), locale()) : before;
+        row.effect->setText(to && !mapping.isCompatible(from, *to) ? tr("The units or kinds differ.")
+                            : before == after                      ? QString()
+                                                                   : tr("%1 becomes %2").arg(before, after));
+    }
+}
+
+Result<QList<TrackerMapping>> MappingEditor::mappings() const
+{
+    for (qsizetype index = 0; index < m_mappings.size(); ++index) {
+        TRY(m_mappings.at(index).check());
+        if (m_mappings.at(index).isAmbiguous && index > m_rows.last().mapping)
+            return Error{ErrorKind::InvalidArgument,
+                         tr("The entries belong to too many different trackers. Select fewer entries."),
+                         incompatibleTrackers};
+    }
+    return m_mappings;
+}
+
+} // namespace daybook
