@@ -279,6 +279,13 @@
             <numerusform>&amp;Label for %Ln entries:</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) selected:</source>
+        <translation>
+            <numerusform>%Ln entry selected:</numerusform>
+            <numerusform>%Ln entries selected:</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryBrowser</name>

@@ -350,6 +350,10 @@
         <source>Outlined bars: incomplete periods</source>
         <translation>윤곽선 막대: 불완전한 기간</translation>
     </message>
+    <message>
+        <source>⚠ Suspect or falling reading</source>
+        <translation>⚠ 의심스럽거나 감소한 지침</translation>
+    </message>
 </context>
 <context>
     <name>CsvImport</name>
@@ -396,6 +400,14 @@
     <message>
         <source>Most amounts in the file are negative, so they would lower the totals of the tracker “%1”.</source>
         <translation>파일의 금액 대부분이 음수이므로 “%1” 트래커의 합계가 줄어듭니다.</translation>
+    </message>
+    <message>
+        <source>The signs are reversed, because spending is positive in the tracker “%1”.</source>
+        <translation>트래커 “%1”에서는 지출이 양수이므로 부호를 반대로 바꿉니다.</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>%1행: %2</translation>
     </message>
 </context>
 <context>
@@ -479,10 +491,6 @@
         <translation>날짜</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
         <source>Meter replaced. The old meter ended at %1, and the new meter started at %2.</source>
         <translation>계량기를 교체했습니다. 이전 계량기의 마지막 지침은 %1, 새 계량기의 첫 지침은 %2입니다.</translation>
     </message>
@@ -498,16 +506,16 @@
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
+    <message>
+        <source>%1 (old meter)</source>
+        <translation>%1(이전 계량기)</translation>
+    </message>
 </context>
 <context>
     <name>EntryText</name>
     <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
     </message>
     <message>
         <source>duration</source>
@@ -659,6 +667,66 @@
         <source>Record in “%1”</source>
         <translation>“%1”의 레코드</translation>
     </message>
+    <message>
+        <source>stored in %1</source>
+        <translation>%1 단위로 저장</translation>
+    </message>
+    <message>
+        <source>can run backward</source>
+        <translation>역회전 가능</translation>
+    </message>
+    <message>
+        <source>spending is positive</source>
+        <translation>지출은 양수</translation>
+    </message>
+    <message>
+        <source>spending is negative</source>
+        <translation>지출은 음수</translation>
+    </message>
+    <message>
+        <source>check mark</source>
+        <translation>체크 표시</translation>
+    </message>
+    <message>
+        <source>rating from 1 to %1</source>
+        <translation>1~%1 평점</translation>
+    </message>
+    <message>
+        <source>Daily total (averaged)</source>
+        <translation>일일 합계(평균)</translation>
+    </message>
+    <message>
+        <source>Measurement</source>
+        <translation>측정값</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>수량</translation>
+    </message>
+    <message>
+        <source>Meter</source>
+        <translation>계량기</translation>
+    </message>
+    <message>
+        <source>Daily total</source>
+        <translation>일일 합계</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>Target of a tracker</source>
+        <translation>트래커의 목표</translation>
+    </message>
+    <message>
+        <source>Automatic week start and time zone</source>
+        <translation>자동 주 시작 요일 및 시간대</translation>
+    </message>
+    <message>
+        <source>Target of “%1”</source>
+        <translation>“%1”의 목표</translation>
+    </message>
 </context>
 <context>
     <name>EntryValidation</name>
@@ -705,20 +773,16 @@
         <translation>“%1”은(는) 올바른 시간이 아닙니다. 1:30처럼 시간과 분을 입력하세요.</translation>
     </message>
     <message>
-        <source>%1 is far from the previous value, %2. Is it correct?</source>
-        <translation>입력한 값(%1)이 이전 값(%2)과 크게 다릅니다. 올바른 값입니까?</translation>
+        <source>Type x to check “%1”, or leave it empty.</source>
+        <translation>“%1”을(를) 체크하려면 x를 입력하고, 아니면 비워 두세요.</translation>
     </message>
     <message>
-        <source>%1 is below the previous reading, %2. Is it correct?</source>
-        <translation>입력한 지침(%1)이 이전 지침(%2)보다 작습니다. 올바른 값입니까?</translation>
+        <source>Enter a whole number from 1 to %1 for “%2”.</source>
+        <translation>“%2”에 1부터 %1까지의 정수를 입력하세요.</translation>
     </message>
     <message>
-        <source>%1 is below the previous reading, %2. Was the meter replaced?</source>
-        <translation>입력한 지침(%1)이 이전 지침(%2)보다 작습니다. 계량기를 교체했습니까?</translation>
-    </message>
-    <message>
-        <source>%1 is above the next reading, %2. Is it correct?</source>
-        <translation>입력한 지침(%1)이 다음 지침(%2)보다 큽니다. 올바른 값입니까?</translation>
+        <source>“%1” cannot be converted to %2. Enter the value in %2.</source>
+        <translation>“%1”은(는) %2(으)로 환산할 수 없습니다. 값을 %2 단위로 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -1503,6 +1567,14 @@
         <source>compared with part of %1</source>
         <translation>%1 일부 기간 대비</translation>
     </message>
+    <message>
+        <source>Suspect reading</source>
+        <translation>의심스러운 지침</translation>
+    </message>
+    <message>
+        <source>left out of the figures</source>
+        <translation>통계에서 제외됨</translation>
+    </message>
 </context>
 <context>
     <name>Importer</name>
@@ -1529,6 +1601,10 @@
     <message>
         <source>Some new entries have the same time as an existing entry. If the file was edited after an earlier import, check them for duplicates. Entries affected: %L1.</source>
         <translation>일부 새 기록의 시간이 기존 기록과 같습니다. 이전에 가져온 후 파일을 수정했다면 중복 여부를 확인하세요. 해당 기록: %L1개.</translation>
+    </message>
+    <message>
+        <source>“%1” has other units or fields in the file than in this account. Its new entries get a tracker of their own, which you can merge.</source>
+        <translation>파일의 “%1”은(는) 이 계정과 단위나 필드가 다릅니다. 새 기록은 별도의 트래커에 저장되며, 나중에 병합할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -2008,6 +2084,14 @@
         <source>Restore entries that were deleted in the last 30 days</source>
         <translation>최근 30일 동안 삭제된 기록 복원</translation>
     </message>
+    <message>
+        <source>Correct the Un&amp;it…</source>
+        <translation>단위 정정(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Keep the numbers of the selected entries, but give them another unit</source>
+        <translation>선택한 기록의 숫자는 그대로 두고 단위만 바꿉니다</translation>
+    </message>
 </context>
 <context>
     <name>PasswordError</name>
@@ -2018,6 +2102,37 @@
     <message>
         <source>The passwords do not match. Enter the same password in both fields.</source>
         <translation>비밀번호가 일치하지 않습니다. 두 입력란에 같은 비밀번호를 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>Plausibility</name>
+    <message>
+        <source>%1 is below the previous reading, %2. Is it correct?</source>
+        <translation>입력한 지침(%1)이 이전 지침(%2)보다 작습니다. 올바른 값입니까?</translation>
+    </message>
+    <message>
+        <source>%1 is below the previous reading, %2. Was the meter replaced?</source>
+        <translation>입력한 지침(%1)이 이전 지침(%2)보다 작습니다. 계량기를 교체했습니까?</translation>
+    </message>
+    <message>
+        <source>%1 is above the next reading, %2. Is it correct?</source>
+        <translation>입력한 지침(%1)이 다음 지침(%2)보다 큽니다. 올바른 값입니까?</translation>
+    </message>
+    <message>
+        <source>%1 is far from the previous value, %2. Is it correct?</source>
+        <translation>입력한 값(%1)이 이전 값(%2)과 크게 다릅니다. 올바른 값입니까?</translation>
+    </message>
+    <message>
+        <source>%1 means far more consumption than usual since the previous reading, %2. Is it correct?</source>
+        <translation>입력한 지침(%1)은 이전 지침(%2) 이후의 사용량이 평소보다 훨씬 많다는 뜻입니다. 올바른 값입니까?</translation>
+    </message>
+    <message>
+        <source>The first value, %1, is below the second, %2. Are they in the right order?</source>
+        <translation>첫 번째 값(%1)이 두 번째 값(%2)보다 작습니다. 순서가 맞습니까?</translation>
+    </message>
+    <message>
+        <source>The date is more than a month in the future. Is it correct?</source>
+        <translation>날짜가 한 달 넘게 미래입니다. 올바른 날짜입니까?</translation>
     </message>
 </context>
 <context>
@@ -2454,6 +2569,10 @@
     <message>
         <source>Note</source>
         <translation>메모</translation>
+    </message>
+    <message>
+        <source>%1 (suspect)</source>
+        <translation>%1(의심)</translation>
     </message>
 </context>
 <context>
@@ -3029,6 +3148,33 @@
     </message>
 </context>
 <context>
+    <name>TrackerMapping</name>
+    <message>
+        <source>The entries are already in “%1”. Choose another tracker.</source>
+        <translation>기록이 이미 “%1”에 있습니다. 다른 트래커를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Two fields are assigned to “%1”. Choose another field for one of them.</source>
+        <translation>두 필드가 “%1”에 지정되었습니다. 그중 하나에는 다른 필드를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” cannot become “%2”, because their units or kinds differ. Choose another tracker or field.</source>
+        <translation>단위나 종류가 달라서 “%1”을(를) “%2”(으)로 옮길 수 없습니다. 다른 트래커나 필드를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Specify whether spending is positive or negative in “%1”.</source>
+        <translation>“%1”에서 지출이 양수인지 음수인지 지정하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” would have too many fields. Remove some fields first.</source>
+        <translation>“%1”의 필드가 너무 많아집니다. 먼저 필드를 몇 개 제거하세요.</translation>
+    </message>
+    <message>
+        <source>An entry has a value for which “%1” has no field. Sync, then try again.</source>
+        <translation>“%1”에 해당 필드가 없는 값이 기록에 있습니다. 동기화한 후 다시 시도하세요.</translation>
+    </message>
+</context>
+<context>
     <name>TrackerPlanner</name>
     <message>
         <source>The fields or units of “%1” do not match the tracker “%2”.</source>
@@ -3037,6 +3183,10 @@
     <message>
         <source>The file has several series, which cannot share one tracker: %1.</source>
         <translation>파일에 여러 계열이 있어 하나의 트래커에 함께 넣을 수 없습니다: %1.</translation>
+    </message>
+    <message>
+        <source>Several trackers are named “%1”.</source>
+        <translation>이름이 “%1”인 트래커가 여러 개 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -3821,6 +3971,10 @@ Last error: %2</source>
         <source>To resolve all conflicts, select the same version in each row.</source>
         <translation>모든 충돌을 해결하려면 각 행에서 같은 버전을 선택하세요.</translation>
     </message>
+    <message>
+        <source>Your version will become a separate tracker, with the entries that were added on this device.</source>
+        <translation>내 버전은 이 기기에서 추가한 기록과 함께 별도의 트래커가 됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ConflictGrid</name>
@@ -4550,12 +4704,38 @@ If you have moved the database, quit and put it back in this folder:
         <translation>기본값으로 되돌립니다. 기록은 삭제되지 않습니다.</translation>
     </message>
     <message>
-        <source>“%1” has no fields for these values: %2. They will be kept, but will not appear in columns, charts or statistics. Choose another tracker, or click Move again.</source>
-        <translation>“%1”에는 다음 값에 해당하는 필드가 없습니다: %2. 값은 보관되지만 열, 차트, 통계에는 표시되지 않습니다. 다른 트래커를 선택하거나 이동을 한 번 더 클릭하세요.</translation>
+        <source>Choose a tracker, or type a name to create one with the same fields. Units are converted.</source>
+        <translation>트래커를 선택하거나, 이름을 입력하여 필드가 같은 트래커를 만드세요. 단위는 환산됩니다.</translation>
     </message>
     <message>
-        <source>Choose a tracker, or type a name to create one with the same fields. The values keep their order and are not converted.</source>
-        <translation>트래커를 선택하거나, 이름을 입력하여 같은 필드를 가진 트래커를 만드세요. 값의 순서는 유지되며 단위는 변환되지 않습니다.</translation>
+        <source>Select up to %L1 entries of one tracker whose unit can be converted. To correct another unit, edit the tracker.</source>
+        <translation>단위를 환산할 수 있는 트래커 하나에서 기록을 %L1개까지 선택하세요. 다른 단위를 정정하려면 트래커를 편집하세요.</translation>
+    </message>
+    <message>
+        <source>Correct the Unit</source>
+        <translation>단위 정정</translation>
+    </message>
+    <message>
+        <source>C&amp;orrect</source>
+        <translation>정정(&amp;O)</translation>
+    </message>
+    <message>
+        <source>&amp;Field:</source>
+        <translation>필드(&amp;F):</translation>
+    </message>
+    <message>
+        <source>The &amp;numbers were meant as:</source>
+        <translation>숫자의 실제 단위(&amp;N):</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) selected:</source>
+        <translation>
+            <numerusform>기록 %Ln개 선택됨:</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 becomes %2</source>
+        <translation>%1 → %2</translation>
     </message>
 </context>
 <context>
@@ -4689,6 +4869,10 @@ Sign in to sync your entries with other devices.</source>
         <source>Redo</source>
         <translation>다시 실행</translation>
     </message>
+    <message>
+        <source>The target was changed back.</source>
+        <translation>목표를 되돌렸습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryEditDialog</name>
@@ -4751,10 +4935,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>%1(새 계량기)</translation>
     </message>
     <message>
-        <source>%1 (%2)</source>
-        <translation>%1 (%2)</translation>
-    </message>
-    <message>
         <source>h:mm</source>
         <translation>시:분</translation>
     </message>
@@ -4769,6 +4949,14 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Yes, It Was Replaced</source>
         <translation>예, 교체했습니다</translation>
+    </message>
+    <message>
+        <source>The fields or units of “%1” differ. Use Edit &gt; Move to Tracker to choose where each value goes.</source>
+        <translation>“%1”은(는) 필드나 단위가 다릅니다. 편집 &gt; 트래커로 이동에서 각 값을 옮길 위치를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the first reading of the new meter.</source>
+        <translation>새 계량기의 첫 지침을 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -4804,6 +4992,17 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>A change to this tracker has not been synced. %1</source>
         <translation>이 트래커의 변경 사항이 동기화되지 않았습니다. %1</translation>
+    </message>
+    <message>
+        <source>Field for the figures and the chart</source>
+        <translation>통계와 차트에 표시할 필드</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::EntryTableModel</name>
+    <message>
+        <source>%1, suspect and left out of the figures</source>
+        <translation>%1, 의심스러워 통계에서 제외됨</translation>
     </message>
 </context>
 <context>
@@ -5389,18 +5588,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>%1의 종류</translation>
     </message>
     <message>
-        <source>Measurement</source>
-        <translation>측정값</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>합산</translation>
-    </message>
-    <message>
-        <source>Meter</source>
-        <translation>계량기</translation>
-    </message>
-    <message>
         <source>Skipped (%L1)</source>
         <translation>건너뜀(%L1)</translation>
     </message>
@@ -5562,6 +5749,53 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The tracker that you are editing has not been saved.</source>
         <translation>편집 중인 트래커가 저장되지 않았습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::MappingEditor</name>
+    <message>
+        <source>The fields differ. Check where each value goes.</source>
+        <translation>필드가 다릅니다. 각 값을 옮길 위치를 확인하세요.</translation>
+    </message>
+    <message>
+        <source>New field “%1”</source>
+        <translation>새 필드 “%1”</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Field for %1</source>
+        <translation>%1의 필드</translation>
+    </message>
+    <message>
+        <source>Positive numbers</source>
+        <translation>양수</translation>
+    </message>
+    <message>
+        <source>Negative numbers, as in a bank statement</source>
+        <translation>은행 거래 내역처럼 음수</translation>
+    </message>
+    <message>
+        <source>Choose…</source>
+        <translation>선택…</translation>
+    </message>
+    <message>
+        <source>Spending in “%1”:</source>
+        <translation>“%1”의 지출:</translation>
+    </message>
+    <message>
+        <source>The units or kinds differ.</source>
+        <translation>단위나 종류가 다릅니다.</translation>
+    </message>
+    <message>
+        <source>%1 becomes %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>The entries belong to too many different trackers. Select fewer entries.</source>
+        <translation>기록이 속한 트래커가 너무 많습니다. 기록을 더 적게 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -6513,6 +6747,10 @@ Last error: %2 %3</source>
         <source>The day must start at a full hour. Choose a time from the list.</source>
         <translation>하루는 정시에 시작해야 합니다. 목록에서 시간을 선택하세요.</translation>
     </message>
+    <message>
+        <source>Account default (%1)</source>
+        <translation>계정 기본값(%1)</translation>
+    </message>
 </context>
 <context>
     <name>daybook::Sidebar</name>
@@ -7365,6 +7603,14 @@ Select a single entry to see its sync details.</source>
         <source>This time does not exist because the clocks move forward. Choose another time.</source>
         <translation>일광 절약 시간 전환으로 존재하지 않는 시간입니다. 다른 시간을 선택하세요.</translation>
     </message>
+    <message>
+        <source>No time</source>
+        <translation>시간 없음</translation>
+    </message>
+    <message>
+        <source>Date Without Time</source>
+        <translation>시간 없는 날짜</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TokenSecretDialog</name>
@@ -7464,10 +7710,6 @@ Select a single entry to see its sync details.</source>
         <translation>이름(&amp;N):</translation>
     </message>
     <message>
-        <source>No other tracker has the same kind and units as “%1”. To merge it, first edit the trackers so that they match.</source>
-        <translation>“%1” 트래커와 종류와 단위가 같은 트래커가 없습니다. 병합하려면 먼저 트래커를 편집하여 서로 맞추세요.</translation>
-    </message>
-    <message>
         <source>Choose the tracker that receives all entries of “%1”. You can undo the merge.</source>
         <translation>“%1”의 모든 기록을 받을 트래커를 선택하세요. 병합은 실행 취소할 수 있습니다.</translation>
     </message>
@@ -7478,14 +7720,6 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>&amp;Merge</source>
         <translation>병합(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Not offered because the kind differs: %1</source>
-        <translation>종류가 달라 제외됨: %1</translation>
-    </message>
-    <message>
-        <source>Not offered because the fields or units differ: %1</source>
-        <translation>필드나 단위가 달라 제외됨: %1</translation>
     </message>
     <message>
         <source>“%1” was merged into “%2”.</source>
@@ -7518,6 +7752,50 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Edit &gt; Recently Deleted restores the entries for 30 days. To keep them, archive the tracker instead.</source>
         <translation>30일 동안은 편집 &gt; 최근 삭제한 기록에서 복원할 수 있습니다. 기록을 유지하려면 트래커를 보관하세요.</translation>
+    </message>
+    <message>
+        <source>%1 is shown as %2</source>
+        <translation>%1을(를) %2(으)로 표시</translation>
+    </message>
+    <message>
+        <source>%1 becomes %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>Change Unit</source>
+        <translation>단위 변경</translation>
+    </message>
+    <message>
+        <source>What does the new unit mean for the existing entries?</source>
+        <translation>새 단위를 기존 기록에 어떻게 적용할까요?</translation>
+    </message>
+    <message>
+        <source>Correct the Unit keeps the numbers of all existing entries: %1.</source>
+        <translation>단위 정정은 모든 기존 기록의 숫자를 유지합니다: %1.</translation>
+    </message>
+    <message>
+        <source>Convert keeps the quantities: %1.</source>
+        <translation>환산은 실제 양을 유지합니다: %1.</translation>
+    </message>
+    <message>
+        <source>Daybook cannot convert these units. To record both, cancel and add a field or a tracker.</source>
+        <translation>Daybook은 이 단위들을 환산할 수 없습니다. 둘 다 기록하려면 취소하고 필드나 트래커를 추가하세요.</translation>
+    </message>
+    <message>
+        <source>Con&amp;vert</source>
+        <translation>환산(&amp;V)</translation>
+    </message>
+    <message>
+        <source>C&amp;orrect the Unit</source>
+        <translation>단위 정정(&amp;O)</translation>
+    </message>
+    <message>
+        <source>No other tracker has fields and units that suit “%1”.</source>
+        <translation>“%1”에 맞는 필드와 단위를 가진 다른 트래커가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Not offered because the kinds or units differ: %1</source>
+        <translation>종류나 단위가 달라서 제외됨: %1</translation>
     </message>
 </context>
 <context>
@@ -7564,10 +7842,6 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Another tracker has this name. Choose a different name, or merge the two trackers.</source>
         <translation>같은 이름의 트래커가 있습니다. 다른 이름을 입력하거나 두 트래커를 병합하세요.</translation>
-    </message>
-    <message>
-        <source>The trackers differ in kind or units. Edit one of them, then try again.</source>
-        <translation>두 트래커의 종류나 단위가 다릅니다. 한쪽을 편집한 후 다시 시도하세요.</translation>
     </message>
     <message>
         <source>The tracker has changed or has a conflict. Resolve any conflict, then try again.</source>
@@ -7619,18 +7893,6 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>&amp;Name:</source>
         <translation>이름(&amp;N):</translation>
-    </message>
-    <message>
-        <source>Measurement</source>
-        <translation>측정값</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>합산</translation>
-    </message>
-    <message>
-        <source>Meter</source>
-        <translation>계량기</translation>
     </message>
     <message>
         <source>&amp;Kind:</source>
@@ -7699,6 +7961,18 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Select at least one day, or turn off the reminder.</source>
         <translation>요일을 하나 이상 선택하거나 미리 알림을 끄세요.</translation>
+    </message>
+    <message>
+        <source>Each day is added up, and the days are averaged, as for sleep.</source>
+        <translation>수면처럼 하루의 값을 더한 뒤 날짜별 평균을 냅니다.</translation>
+    </message>
+    <message>
+        <source>Apply the changed target to past periods too</source>
+        <translation>변경한 목표를 지난 기간에도 적용</translation>
+    </message>
+    <message>
+        <source>The target is optional and applies to the total of each day. Set one limit or both.</source>
+        <translation>목표는 선택 사항이며 하루의 합계에 적용됩니다. 한계를 하나 또는 둘 다 설정하세요.</translation>
     </message>
 </context>
 <context>
@@ -7784,6 +8058,101 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>The minimum is above the maximum. Correct or clear one of them.</source>
         <translation>최솟값이 최댓값보다 큽니다. 둘 중 하나를 고치거나 지우세요.</translation>
+    </message>
+    <message>
+        <source>Check mark</source>
+        <translation>체크 표시</translation>
+    </message>
+    <message>
+        <source>Rating</source>
+        <translation>평점</translation>
+    </message>
+    <message>
+        <source>Kind of this field</source>
+        <translation>이 필드의 종류</translation>
+    </message>
+    <message>
+        <source>Default kind</source>
+        <translation>기본 종류</translation>
+    </message>
+    <message>
+        <source>Can run backward</source>
+        <translation>역회전 가능</translation>
+    </message>
+    <message>
+        <source>Sign of spending</source>
+        <translation>지출의 부호</translation>
+    </message>
+    <message>
+        <source>Spending is positive</source>
+        <translation>지출은 양수</translation>
+    </message>
+    <message>
+        <source>Spending is negative</source>
+        <translation>지출은 음수</translation>
+    </message>
+    <message>
+        <source>The highest rating, or a word for each rating, separated by commas</source>
+        <translation>최고 평점, 또는 쉼표로 구분한 평점별 단어</translation>
+    </message>
+    <message>
+        <source>Enter a number from 2 to %1, or 2 to %1 words separated by commas.</source>
+        <translation>2부터 %1까지의 숫자나, 쉼표로 구분한 단어 2~%1개를 입력하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerNotice</name>
+    <message>
+        <source>A device with Daybook 1.0 has changed the unit of “%1” from %2 to %3. All numbers still count as %2. If that device has added numbers in %3, select those entries and choose Edit &gt; Correct the Unit.</source>
+        <translation>Daybook 1.0을 쓰는 기기가 “%1”의 단위를 %2에서 %3(으)로 바꿨습니다. 모든 숫자는 여전히 %2(으)로 계산됩니다. 그 기기에서 %3 단위로 숫자를 추가했다면 해당 기록을 선택하고 편집 &gt; 단위 정정을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Keep %1</source>
+        <translation>%1 유지</translation>
+    </message>
+    <message>
+        <source>Change to %1…</source>
+        <translation>%1(으)로 변경…</translation>
+    </message>
+    <message>
+        <source>This tracker was merged into “%1”, but these entries have arrived since.</source>
+        <translation>이 트래커는 “%1”에 병합되었지만, 그 후에 이 기록들이 도착했습니다.</translation>
+    </message>
+    <message>
+        <source>Move Entries…</source>
+        <translation>기록 이동…</translation>
+    </message>
+    <message>
+        <source>Keep Separate</source>
+        <translation>따로 보관</translation>
+    </message>
+    <message>
+        <source>The reading %1 of %2 does not fit the others, and is left out of the figures.</source>
+        <translation>%2의 지침(%1)이 다른 지침과 맞지 않아 통계에서 제외됩니다.</translation>
+    </message>
+    <message>
+        <source>The reading %1 of %2 is below the previous one, so the consumption between them is unknown. Was the meter replaced?</source>
+        <translation>%2의 지침(%1)이 이전 지침보다 작아 그 사이의 사용량을 알 수 없습니다. 계량기를 교체했습니까?</translation>
+    </message>
+    <message>
+        <source>Correct…</source>
+        <translation>정정…</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>삭제…</translation>
+    </message>
+    <message>
+        <source>Meter Was Replaced…</source>
+        <translation>계량기 교체됨…</translation>
+    </message>
+    <message>
+        <source>“%1” has the same name. Merge the trackers if they record the same thing, or rename one of them.</source>
+        <translation>“%1”의 이름이 같습니다. 같은 대상을 기록한다면 트래커를 병합하고, 아니면 하나의 이름을 바꾸세요.</translation>
+    </message>
+    <message>
+        <source>Merge…</source>
+        <translation>병합…</translation>
     </message>
 </context>
 <context>
@@ -7974,6 +8343,17 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>The guide does not contain this text. Try another word.</source>
         <translation>설명서에 이 내용이 없습니다. 다른 영어 단어로 검색하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ValueEdit</name>
+    <message>
+        <source>Check or uncheck</source>
+        <translation>체크 또는 해제</translation>
+    </message>
+    <message>
+        <source>Show ratings</source>
+        <translation>평점 표시</translation>
     </message>
 </context>
 <context>

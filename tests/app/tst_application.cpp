@@ -44,6 +44,7 @@ private Q_SLOTS:
     void initTestCase();
     void init();
     void cleanup();
+    void signOutAbortsRequestAndClearsWindow_data();
     void signOutAbortsRequestAndClearsWindow();
     void discardCompletesBeforeExit();
     void lateResponseAffectsOnlyItsAccount();
@@ -131,6 +132,14 @@ void TestApplication::cleanup()
     QVERIFY(store && checkIntegrity(**store, daybookSchema()).value().isClean());
 }
 
+void TestApplication::signOutAbortsRequestAndClearsWindow_data()
+{
+    QTest::addColumn<QString>("page");
+    QTest::newRow("tracker page") << QStringLiteral("private-tracker");
+    QTest::newRow("page of a tracker that is not listed") << QStringLiteral("private-other");
+    QTest::newRow("all entries") << QString();
+}
+
 void TestApplication::signOutAbortsRequestAndClearsWindow()
 {
     signIn(QStringLiteral("ana"));
@@ -138,6 +147,8 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     QTest::keyClicks(childNamed<QLineEdit>(window(), "searchEdit"), QStringLiteral("private"));
     const QString account = accountText(current());
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
+    driver().addEntry(QStringLiteral("1"), QStringLiteral("private-tracker"));
+    WAIT_VERIFY(store().settings()->automaticWeekStart && store().queueSummary()->unfinished() == 0);
     m_server->suspend();
     driver().addEntry(QStringLiteral("0"), QStringLiteral("private-tracker"),
                       QStringLiteral("private-second"));
@@ -146,15 +157,17 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("4711"));
     QVERIFY(allVisibleText().contains(account));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
-    window().showTracker(QStringLiteral("private-tracker"));
+    QFETCH(const QString, page);
+    if (!page.isEmpty())
+        window().showTracker(page.endsWith(u"other") ? page : driver().trackerKey(page));
     WAIT_VERIFY(allVisibleText().contains(QStringLiteral("private-second")));
 
     driver().signOut();
     for (QLineEdit *line : window().findChildren<QLineEdit *>())
-        line->undo();                            // The next user could press Ctrl+Z.
-    const QString screenText = allVisibleText(); // Read before any event is processed.
+        line->undo();                                             // The next user could press Ctrl+Z.
+    const QStringList screenText = allVisibleText().split(u'\n'); // Read before any event is processed.
     for (const QString &text : {QStringLiteral("private"), QStringLiteral("4711"), account})
-        QVERIFY2(!screenText.contains(text), qPrintable(screenText));
+        QCOMPARE(screenText.filter(text).join(u'|'), QString());
     QVERIFY(!driver().action("undoAction").isEnabled());
     const auto connection = openDatabase(paths().databasePath(), daybookSchema());
     QVERIFY(connection.has_value());
@@ -344,7 +357,7 @@ void TestApplication::signOutDialogStartsSync()
     signIn(QStringLiteral("ana"));
     WAIT_VERIFY(m_application->database().status().isPullComplete);
     // The sync service is not notified of a change through another connection.
-    QVERIFY(EntryStore::open(store().handle()).value()->addEntry({}));
+    QVERIFY(EntryStore::open(store().handle()).value()->addEntry({Decimal(), {}, {}, {}}));
     QCOMPARE(store().queueSummary().value().unfinished(), 1);
     driver().trigger("signOutAction");
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
@@ -490,7 +503,7 @@ void TestApplication::trackerPageUpdatesAndSurvivesRestart()
     };
     driver().addEntry(QStringLiteral("7.5"), key);
     WAIT_VERIFY(allVisibleText().count(key) >= 2); // In the table and the sidebar.
-    window().showTracker(key);
+    window().showTracker(driver().trackerKey(key));
     WAIT_COMPARE(average(), QStringLiteral("7.5"));
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("9.5"));
     WindowDriver::click(window(), "quickEntrySaveButton");
@@ -502,7 +515,7 @@ void TestApplication::trackerPageUpdatesAndSurvivesRestart()
     QVERIFY(settings.open(QIODevice::ReadOnly) && !settings.readAll().contains("Secret"));
     m_application = std::make_unique<Application>(paths());
     QVERIFY(m_application->start());
-    QCOMPARE(window().currentPage(), Destination::forTracker(key));
+    QCOMPARE(window().currentPage(), Destination::forTracker(driver().trackerKey(key)));
     WAIT_COMPARE(average(), QStringLiteral("8.5"));
 }
 

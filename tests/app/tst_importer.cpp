@@ -173,9 +173,9 @@ void TestImporter::r30_usesOneDateAndDecimalFormatPerFile()
     QStringList storedRows;
     for (const EntryFields &fields : storedFields(paths()))
         storedRows += fields.recordedAt.toRfc3339() + QLatin1Char(' ') + fields.value->toString();
-    QCOMPARE(storedRows, QStringList({QStringLiteral("2022-06-29T00:00:00+02:00 7"),
-                                      QStringLiteral("2026-04-03T00:00:00+02:00 45.85"),
-                                      QStringLiteral("2026-04-13T00:00:00+02:00 1234.56")}));
+    QCOMPARE(storedRows, QStringList({QStringLiteral("2022-06-29T23:59:59.998+02:00 7"),
+                                      QStringLiteral("2026-04-03T23:59:59.998+02:00 45.85"),
+                                      QStringLiteral("2026-04-13T23:59:59.998+02:00 1234.56")}));
     const ImportReport secondReport = runImport(paths(), file);
     QCOMPARE(secondReport.added, 0);
     QCOMPARE(secondReport.duplicates, 3);
@@ -389,7 +389,7 @@ void TestImporter::jsonRestoresTrackers()
     const TrackerList restored = unwrap(target->trackers());
     QVERIFY(restored.forKey(u"a"_s).toFields() == unwrap(source->trackers()).forKey(u"a"_s).toFields());
     QCOMPARE(restored.forKey(u"b"_s).name, u"cc"_s);
-    QCOMPARE(restored.forKey(u"c"_s).name, u"cc 2"_s);
+    QCOMPARE(restored.named(u"cc"_s).size(), 2);
     QCOMPARE(runImport(paths("other"), path("all.json")).importedCount(), 0);
 }
 
@@ -596,7 +596,7 @@ void TestImporter::remembersOptionsPerHeaderAndAccount()
     // The saved date order applies only if the file is ambiguous.
     for (const char *row : {"03/03/2026,1,2", "03/04/2026,1,2", "15/03/2026,1,2"}) {
         const EntryFields entry = runImport(paths(), write(header + row)).preview.value(0);
-        QVERIFY2(entry.trackerKey == u"Spirit" && entry.values.isEmpty() &&
+        QVERIFY2(entry.trackerKey.startsWith(u"Spirit~") && entry.values.isEmpty() &&
                      entry.recordedAt.wallClock().date().month() == 3,
                  row);
     }
@@ -700,14 +700,16 @@ void TestImporter::cliImportsAndExports()
                      QStringLiteral("Food")});
     QVERIFY2(result.exitCode == 4 && result.json().value(QLatin1String("bad")).toInt() == 1,
              result.description());
-    QCOMPARE(storedFields(paths()).value(0).trackerKey, QStringLiteral("Food"));
+    QVERIFY(storedFields(paths()).value(0).trackerKey.startsWith(u"Food~"));
     QCOMPARE(storedFields(paths()).value(0).recordedAt.toRfc3339(),
-             QStringLiteral("2026-03-04T00:00:00+01:00"));
+             QStringLiteral("2026-03-04T23:59:59.998+01:00"));
 
     const QStringList exporting = {QStringLiteral("export"), path("out.csv")};
     QCOMPARE(installation.runCli(exporting).exitCode, 0);
+    const QByteArray key = storedFields(paths()).value(0).trackerKey.toUtf8();
     QCOMPARE(withoutIds(read("out.csv")),
-             QByteArray("recordedAt,value,category,note\r\n2026-03-04T00:00:00+01:00,45.85,Food,\r\n"));
+             "recordedAt,value,category,note,tracker\r\n2026-03-04T23:59:59.998+01:00,45.85," + key +
+                 ",,Food\r\n");
     QCOMPARE(installation.runCli(exporting).exitCode, 2); // The file already exists.
     QCOMPARE(run("import nowhere.csv").exitCode, 2);
     QCOMPARE(run("import x --column size=2").exitCode, 2);

@@ -66,6 +66,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, name);
         QFETCH(Qt::Key, key);
         activate(childNamed<QWidget>(window(), name), key, 2);
+        acceptEditor();
         QCOMPARE(store().trackers()->listed().size(), 1);
         QCOMPARE(entryCount(), 0);
     }
@@ -161,7 +162,17 @@ private:
     EntryStore &store() { return m_application->session()->store(); }
     qsizetype entryCount() { return store().entryIds()->size(); }
     QWidget *activeWindow() { return KeyboardDriver(window()).focusWidget()->window(); }
-    void createHabit() { WindowDriver::click(*activeWindow(), "habitTemplate"); }
+    void createHabit()
+    {
+        WindowDriver::click(*activeWindow(), "habitTemplate");
+        acceptEditor();
+    }
+
+    void acceptEditor()
+    {
+        WindowDriver::click(*window().findChild<QDialog *>(), "acceptButton");
+        WAIT_VERIFY(!window().findChild<QDialog *>());
+    }
 
     void type(QByteArrayView text)
     {
@@ -178,10 +189,10 @@ private:
         const QPoint position = widget->mapToGlobal(widget->rect().center());
         for (int i = 0; i < count; ++i) {
             QWindow *target = activeWindow()->windowHandle();
-            if (key == mouse)
-                QTest::mouseClick(target, Qt::LeftButton, {}, target->mapFromGlobal(position));
-            else
+            if (key != mouse)
                 QTest::keyClick(target, key);
+            else if (target->geometry().contains(position)) // A modal dialog blocks other clicks.
+                QTest::mouseClick(target, Qt::LeftButton, {}, target->mapFromGlobal(position));
         }
     }
 

@@ -111,7 +111,7 @@ private Q_SLOTS:
         pause();
         RecordId last;
         for (int i = 0; i < QueueRequest::pageSize + 10; ++i)
-            last = session().store().addEntry({}).value();
+            last = session().store().addEntry({Decimal(), {}, {}, {}}).value();
         WAIT_COMPARE(queue().rowCount(), QueueRequest::pageSize);
         window().selectEntries({last});
         WAIT_COMPARE(relatedRows(queue()).size(), 1);
@@ -139,7 +139,7 @@ private Q_SLOTS:
         constexpr int count = 20; // Enough for a batch
         QList<RecordId> ids;
         for (int i = 0; i < count; ++i)
-            ids.append(session().store().addEntry({}).value());
+            ids.append(session().store().addEntry({Decimal(), {}, {}, {}}).value());
         pause();
         QVERIFY(session().store().setLabel(ids, u"edited"_s));
         const QSignalSpy hits(&database(), &Database::faultHit);
@@ -287,7 +287,7 @@ private Q_SLOTS:
         WindowDriver(second).setWorkingOffline(true);
         for (Application *application : {m_application.get(), &second}) {
             // The question must not depend on the throttled update of the window.
-            QVERIFY(second.session()->store().addEntry({}));
+            QVERIFY(second.session()->store().addEntry({Decimal(), {}, {}, {}}));
             QVERIFY(!application->window().close());
             WindowDriver(*application).clickMessageBoxButton(QMessageBox::RejectRole);
         }
@@ -355,7 +355,7 @@ private:
     RecordId add(const QString &note) const
     {
         driver().showAllEntries();
-        return session().store().addEntry({{}, {m_application->clock().now()}, {}, note}).value();
+        return session().store().addEntry({Decimal(), {m_application->clock().now()}, {}, note}).value();
     }
 
     /// Pauses after all changes are synced, and waits until the sync service has handled the request.

@@ -282,7 +282,7 @@ private:
         QStringList texts;
         for (const TrackerField &field : std::as_const(m_tracker.fields)) {
             const Decimal value = pickValue(field);
-            unwrap(m_tracker.setValue(fields, field.key, value));
+            RC_ASSERT(bool(m_tracker.setValue(fields, field.key, value)));
             texts += formatValue(field, value);
         }
         typeInto(name, texts.join(u'/'));
@@ -312,15 +312,25 @@ private:
     {
         const QList<RecordId> before = *store().entryIds();
         keyboard().press(Qt::Key_Return);
+        confirmFutureDate();
         QList<RecordId> added = *store().entryIds();
         added.removeIf([&before](const RecordId &id) { return before.contains(id); });
         RC_ASSERT(added.size() == 1);
         return *store().entry(added.first());
     }
 
+    void confirmFutureDate()
+    {
+        const QString question = QCoreApplication::translate(
+            "Plausibility", "The date is more than a month in the future. Is it correct?");
+        if (driver().showsText(question))
+            keyboard().press(Qt::Key_Return);
+    }
+
     void submitDialog()
     {
         keyboard().press(Qt::Key_Return);
+        confirmFutureDate();
         RC_ASSERT(!driver().dialog<QDialog>());
         WAIT_VERIFY(!window().findChild<QDialog *>());
     }

@@ -46,6 +46,12 @@ public:
         return nullptr;
     }
 
+    /// Returns the key of the tracker with the title \p name.
+    QString trackerKey(const QString &name) const
+    {
+        return m_application.session()->store().trackers()->findByTitle(name).value().key;
+    }
+
     /// Returns true if a visible label has exactly this \p text.
     bool showsText(const QString &text) const
     {

@@ -221,7 +221,7 @@ int runImport(const QStringList &arguments)
     EventLoopMonitor monitor;
     QTimer saves;
     QObject::connect(&saves, &QTimer::timeout, &application, [&] {
-        if (const auto saved = application.session()->store().addEntry({}); !saved)
+        if (const auto saved = application.session()->store().addEntry({Decimal(), {}, {}, {}}); !saved)
             QApplication::exit(fail(saved.error()));
         else if (!dialog->isImporting())
             QApplication::exit(dialog->isFinished() ? EXIT_SUCCESS : EXIT_FAILURE);

@@ -78,7 +78,7 @@ private Q_SLOTS:
                 ":2,'fields':{'label':'" + QByteArray(65, 'l') + "'},");
         invalid("/fields/label", "label is not a string", ":1,", ":2,'fields':{'label':1},");
         invalid("/fields", "top-level field in nested fields", ":1,", ":2,'fields':{'note':'n'},");
-        row("unknown version", "'schemaVersion':1", "'schemaVersion':3", 422, "SCHEMA_VERSION_UNSUPPORTED");
+        row("unknown version", "'schemaVersion':1", "'schemaVersion':4", 422, "SCHEMA_VERSION_UNSUPPORTED");
         row("not an object", validBody.constData(), "[]", 422, "VALIDATION_FAILED");
         row("body too large", validBody.constData(), QByteArray(64 * 1024 + 1, ' '), 413,
             "PAYLOAD_TOO_LARGE");
@@ -91,6 +91,7 @@ private Q_SLOTS:
         valid("longest category", "'c'", '\'' + QByteArray("\360\237\230\200").repeated(64) + '\'');
         valid("longest note", "'n'", '\'' + QByteArray("\360\237\230\200").repeated(2000) + '\'');
         valid("version 2 without nested fields", ":1,", ":2,");
+        valid("version 3 with a value", ":1,", ":3,");
         valid("unknown nested field", ":1,", ":2,'fields':{'place':{'x':[1]}},");
         valid("required members only", ",'category':'c','note':'n'", "");
     }

@@ -93,6 +93,8 @@ QJsonValue withOpaqueValues(const QJsonValue &recorded, const QJsonValue &actual
             object[name] = withOpaqueValues(recorded[name], actual[name], replacements, name);
         return object;
     }
+    if (key == "changeNumber"_L1) // The first reading of a token now also stores the tracker that it means.
+        return recorded.toInt() + 1;
     if (!recorded.isString() || actual.toString().isEmpty())
         return recorded;
     if (random.contains(key) && !replacements.contains(recorded.toString()))
@@ -254,7 +256,7 @@ private Q_SLOTS:
     {
         const QJsonArray exchanges = jsonFixture(u"exchanges.json"_s).array();
         QVERIFY(exchanges.size() > 30);
-        QMap<QString, QString> replacements;
+        QMap<QString, QString> replacements{{u"skip=47-65"_s, u"skip=48-66"_s}}; // See withOpaqueValues().
         for (const QJsonValue &exchange : exchanges) {
             const server::RawResponse response = send(exchange["request"_L1], replacements);
             QJsonValue expected = exchange["response"_L1];

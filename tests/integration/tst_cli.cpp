@@ -62,7 +62,7 @@ void TestCli::rejectsInvalidInput_data()
     row("long category",
         {QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--category"),
          QString(65, QLatin1Char('x'))},
-        1, "category");
+        1, "65 characters");
     row("long note",
         {QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--note"),
          QString(2001, QLatin1Char('x'))},
@@ -144,7 +144,7 @@ void TestCli::addsEditsAndDeletes()
     QVERIFY2(editResult.exitCode == 0, editResult.description());
     QCOMPARE(editResult.json().value(QLatin1String("note")).toString(), QStringLiteral("after a run"));
     QCOMPARE(editResult.json().value(QLatin1String("value")).toDouble(), -70.25);
-    QCOMPARE(editResult.json().value(QLatin1String("category")).toString(), QStringLiteral("Weight (kg)"));
+    QCOMPARE(editResult.json().value(QLatin1String("tracker")).toString(), QStringLiteral("Weight (kg)"));
 
     QCOMPARE(client.runCli({QStringLiteral("delete"), id}).exitCode, 0);
     const ProcessResult listResult = client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
@@ -260,7 +260,7 @@ void TestCli::sortsListAndFiltersByDate()
                                        .value(QLatin1String("entries"))
                                        .toArray();
         for (const auto &entry : entries)
-            text += entry.toObject().value(QLatin1String("category")).toString();
+            text += entry.toObject().value(QLatin1String("tracker")).toString();
         return text.toLatin1();
     };
     QCOMPARE(trackerKeys("--sort time"), "CbA");

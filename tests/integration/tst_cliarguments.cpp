@@ -91,7 +91,7 @@ private Q_SLOTS:
         const auto row = [](const char *text, const char *expected) {
             QTest::newRow(text) << QString::fromLatin1(text) << QString::fromLatin1(expected);
         };
-        row("2026-05-01", "2026-05-01T00:00:00+02:00");
+        row("2026-05-01", "2026-05-01T23:59:59.998+02:00"); // A date without a time.
         row("2026-05-01 09:00", "2026-05-01T09:00:00+02:00");
         row("2026-01-13T09:10:30", "2026-01-13T09:10:30+01:00");
         row("2026-05-01 09:00-05:00", "2026-05-01T09:00:00-05:00");

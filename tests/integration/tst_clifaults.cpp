@@ -211,6 +211,10 @@ void TestCliFaults::resendsRejectedChange()
 
 void TestCliFaults::metricsAndReportOmitPersonalData()
 {
+    // The tracker and the account's automatic setting are the first two operations.
+    m_system->client.runCli(
+        {QStringLiteral("tracker"), QStringLiteral("add"), QStringLiteral("unspeakable-category")});
+    QCOMPARE(m_system->sync().exitCode, 0);
     m_system->add(QStringLiteral("765432.125"),
                   {QStringLiteral("--note"), QStringLiteral("unspeakable-note"), QStringLiteral("--category"),
                    QStringLiteral("unspeakable-category")});
@@ -224,8 +228,8 @@ void TestCliFaults::metricsAndReportOmitPersonalData()
     QVERIFY2(metrics.exitCode == 0, metrics.description());
     for (const char *line :
          {"offline_queue_depth{state=\"pending\"} 1\n", "offline_queue_depth{state=\"permanent_failed\"} 1\n",
-          "offline_queue_depth{state=\"done\"} 1\n", "# TYPE offline_queue_oldest_age_seconds gauge\n",
-          "offline_attempts_total{result=\"confirmed\"} 1\n",
+          "offline_queue_depth{state=\"done\"} 3\n", "# TYPE offline_queue_oldest_age_seconds gauge\n",
+          "offline_attempts_total{result=\"confirmed\"} 3\n",
           "offline_attempts_total{result=\"unknown\"} 1\n",
           "offline_permanent_failures_total{code=\"VALIDATION_FAILED\"} 1\n", "\noffline_replays_total 1\n",
           "\noffline_lease_recoveries_total 0\n", "\noffline_database_bytes "})
@@ -236,7 +240,7 @@ void TestCliFaults::metricsAndReportOmitPersonalData()
     for (const char *expectedText :
          {"Daybook ", "SQLite 3.", "schema version: ", "accounts: 1\n",
           "offline_queue_depth{state=\"pending\"} 1\n", "confirmed", "HTTP 201, replayed",
-          "all accounts: records: 3, operations: 3, attempts: 3, violations: 0\n"}) {
+          "all accounts: records: 5, operations: 5, attempts: 5, violations: 0\n"}) {
         QVERIFY2(report.output.contains(expectedText), expectedText + ("\n" + report.description()));
     }
     const QByteArray output = (metrics.output + report.output).toLower();

@@ -27,7 +27,7 @@ private Q_SLOTS:
         QCOMPARE(periods.size(), 4);
         QCOMPARE(periods[1].toObject(),
                  QJsonDocument::fromJson(R"({"start": "2026-02-01", "end": "2026-02-28", "partial": false,
-            "fields": {"Reading": {"count": 1, "total": 242, "exactTotal": "242"}}})")
+            "fields": {"Reading": {"count": 1, "total": 242, "dailyMean": 8.643, "exactTotal": "242"}}})")
                      .object());
         QCOMPARE(periods[2]["partial"_L1], QJsonValue(true));
         QVERIFY(periods[3]["fields"_L1]["Reading"_L1]["total"_L1].isNull());

@@ -55,8 +55,8 @@ private Q_SLOTS:
                          "tracker rename bp Pressure"}),
                  QByteArray());
         const QJsonObject added =
-            run(client, R"(add "120/80 0:30" --tracker pressure --at 2026-03-02 --json)").json();
-        QCOMPARE(stringField(added, "category"), u"BP"_s);
+            run(client, R"(add "120/80 0:30" --tracker pressure --at 2026-03-02T01:00 --json)").json();
+        QVERIFY(stringField(added, "category").startsWith(u"BP~"));
         QCOMPARE(stringField(added, "tracker"), u"Pressure"_s);
         QCOMPARE(added["values"_L1], parseJson(R"({"diastolic":80,"rest":0.5})"));
         QCOMPARE(run(client, "add 1/2/3/4 --tracker Pressure").exitCode, 2);
@@ -65,7 +65,7 @@ private Q_SLOTS:
 
         const QString id = stringField(added, "clientEntryId");
         QCOMPARE(client.runCli({u"edit"_s, id, u"--value=121"_s}).exitCode, 0);
-        QVERIFY(run(client, "list --category BP").output.contains(" 121/80/0:30 "));
+        QVERIFY(run(client, "list --category Pressure").output.contains(" 121/80/0:30 "));
         QCOMPARE(client.runCli({u"edit"_s, id, u"--value=/-/1:00"_s, u"--json"_s}).json()["values"_L1],
                  parseJson(R"({"rest":1})"));
 
@@ -131,14 +131,13 @@ private Q_SLOTS:
                  QJsonValue(0));                          // A setting is not an entry.
         QCOMPARE(run(second, "sample-data").exitCode, 1); // The account's data is unknown before a sync.
 
-        // Both devices create Weight offline, and Distance with different units.
-        QCOMPARE(runAll(first, {"tracker add Weight --field Weight:kg", "tracker add Mass --field Mass:kg",
-                                "tracker add Water --template habit", "tracker add Distance --field Run:km",
-                                "sync"}),
+        // Both devices give the field of Distance another unit.
+        QCOMPARE(runAll(first,
+                        {"tracker add Weight --field Mass:kg", "tracker add Mass --field Mass:kg",
+                         "tracker add Water --template habit", "tracker add Distance --field Run:m", "sync"}),
                  QByteArray());
-        QCOMPARE(runAll(second, {"tracker add weight --field Weight:kg --color #123456",
-                                 "tracker add Distance --field Run:mi"}),
-                 QByteArray());
+        QCOMPARE(runAll(second, {"sync", "tracker edit Distance --field Run:mi"}), QByteArray());
+        QCOMPARE(runAll(first, {"tracker edit Distance --field Run:km", "sync"}), QByteArray());
         QCOMPARE(run(second, "sync").exitCode, 4);
         const QJsonObject conflicts = run(second, "list --show conflicts --json").json();
         QCOMPARE(members(conflicts["otherRecords"_L1], "name"), QStringList(u"Distance"_s));

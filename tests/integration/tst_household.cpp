@@ -80,6 +80,32 @@ private Q_SLOTS:
             B: tracker merge Ausgaben Expenses => cannot become
             B: tracker edit Expenses --field Amount:€ => cannot be converted
             AB: stats Expenses --json => "exactTotal": "5")");
+        row("an export in another unit keeps its unit", R"(
+            A: add 1 --tracker Weight --at 2026-01-01
+            A: export FOLDER/before.json
+            A: tracker edit Weight --field Value:kg
+            B: import FOLDER/before.json
+            B: tracker edit Weight --field Value:lb
+            B: add 160 --tracker Weight --at 2026-01-02
+            B: export FOLDER/pounds.json
+            A: import FOLDER/pounds.json
+            A: import FOLDER/pounds.json
+            A: list => ^\S+ 2026-01-02 160 \S+ Weight( \(2\))? \S+ 2026-01-01 1 \S+ Weight( \(2\))?$
+            A: tracker list => Value \(kg\).*Value \(lb\)|Value \(lb\).*Value \(kg\))");
+        row("the server loses a confirmed edit", R"(
+            sign in B
+            A: tracker add Water --kind amount --default 1 --reminder 08:00 --target 5..
+            sync
+            A: tracker edit Water --default 2 --reminder 09:00 --target 8..
+            A: sync
+            lose the server
+            B: adopt
+            B: sync
+            A: adopt
+            A: sync => conflicts: 1
+            A: resolve --all --keep mine
+            sync
+            AB: tracker list --json => "defaultValue": 2.*"min": 8.*"09:00")");
         row("both devices add a field", R"(
             sign in B
             A: tracker add Body --field Weight:kg
@@ -103,7 +129,7 @@ private Q_SLOTS:
             B: add 220.462 --tracker Old --at 2026-01-02
             B: tracker merge Old New
             sync
-            AB: list => 2026-01-02 100.00 \S+ New synced 2026-01-01 45.36 \S+ New$)");
+            AB: list => 2026-01-02 100 \S+ New synced 2026-01-01 45.36 \S+ New$)");
         row("opposite merges", R"(
             sign in B
             A: add 1 --tracker Old
@@ -151,14 +177,23 @@ private Q_SLOTS:
                 QVERIFY(system.signInOn(second));
                 continue;
             }
+            if (line == u"lose the server") {
+                QCOMPARE(system.server.terminate(), 0);
+                QVERIFY(QFile::remove(system.path(u"server.sqlite"_s)));
+                QVERIFY(system.server.addAccount(u"ana"_s, u"a long password"_s) && system.server.start());
+                QVERIFY(system.signInOn(system.client) && system.signInOn(second));
+                continue;
+            }
             const bool isSync = line == u"sync";
             const QString command = isSync ? line : line.section(u": "_s, 1).section(u" => "_s, 0, 0);
             const QString pattern = line.section(u" => "_s, 1);
             for (const QChar device : isSync ? u"ABA"_s : line.section(u':', 0, 0)) {
-                const ProcessResult result =
-                    (device == u'A' ? system.client : second).runCli(QProcess::splitCommand(command));
+                const ProcessResult result = (device == u'A' ? system.client : second)
+                                                 .runCli(QProcess::splitCommand(command).replaceInStrings(
+                                                     u"FOLDER"_s, system.path({})));
                 const QString output =
-                    QString::fromUtf8(result.exitCode == 0 ? result.output : result.errorOutput).simplified();
+                    QString::fromUtf8(result.output.isEmpty() ? result.errorOutput : result.output)
+                        .simplified();
                 QVERIFY2(pattern.isEmpty() ? result.exitCode == 0
                                            : output.contains(QRegularExpression(pattern)),
                          (device + u": "_s + line + u'\n').toUtf8() + result.description());

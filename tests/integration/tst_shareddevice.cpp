@@ -18,7 +18,6 @@ private Q_SLOTS:
     {
         m_fixture = std::make_unique<SystemFixture>();
         QVERIFY(m_fixture->isReady() && m_fixture->server.addAccount(u"bob"_s, u"a long password"_s));
-        // Bob's tracker has the same id as Ana's.
         run(u"as bob; tracker add Weight --field Weight:kg; sync; sign-out"_s);
         run(u"tracker add Weight --field secretField:lb"_s);
         m_entry =
@@ -178,7 +177,8 @@ private:
     {
         const QString path = m_fixture->path(u"snapshot"_s);
         QFile::copy(takeSnapshot(), path);
-        modifySqliteFile(path, u"DELETE FROM trackers WHERE account_id <> 1"_s);
+        for (const char *table : {"trackers", "settings"})
+            modifySqliteFile(path, u"DELETE FROM %1 WHERE account_id <> 1"_s.arg(QLatin1StringView(table)));
         return path;
     }
 

@@ -29,10 +29,19 @@ const Schema &schemaOf(Release release)
                    {.name = u"minimum"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = 1},
                    {.name = u"maximum"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = 1},
                    {.name = u"dueAt"_s, .type = Field::DateTime}}};
-    static const Collection oldEntries = withoutField(entryCollection(), u"label"_s);
+    // The generic user knows no rules that span fields. TrackerSimulation covers the rules of version 2.0.
+    static const Collection entries = [] {
+        Collection version1 = entryCollection();
+        for (Field &field : version1.fields) {
+            field.isRequired |= field.name == u"value";
+            field.mergeGroup = field.name == u"category" ? 0 : field.mergeGroup;
+        }
+        return version1;
+    }();
+    static const Collection oldEntries = withoutField(entries, u"label"_s);
     static const std::array schemas = {Schema{{oldEntries}},
                                        Schema{{oldEntries, withoutField(goals, u"dueAt"_s)}},
-                                       Schema{{entryCollection(), goals}}, daybookSchema()};
+                                       Schema{{entries, goals}}, daybookSchema()};
     return schemas[static_cast<size_t>(release)];
 }
 
@@ -40,8 +49,8 @@ const Collection &latestCollection(const QString &name)
 {
     const Collection *collection = schemaOf(Release::Latest).find(name);
     if (collection == nullptr)
- collection = daybookSchema().find(name);
- if (collection == nullptr)
+        collection = daybookSchema().find(name);
+    if (collection == nullptr)
         qFatal("Unknown collection: %s", qUtf8Printable(name));
     return *collection;
 }

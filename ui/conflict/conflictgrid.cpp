@@ -127,8 +127,10 @@ void ConflictGrid::showFieldRows()
                                        [&row](const QString &field) { return row.fields.contains(field); });
         };
         QStringList titledFields = row.fields;
-        titledFields.removeIf([this](const QString &field) {
-            return recordFieldTitle(m_conflict.collection, field).isEmpty();
+        titledFields.removeIf([&](const QString &field) {
+            // The tracker of an entry shares its row with the values, but rarely differs.
+            return recordFieldTitle(m_conflict.collection, field).isEmpty() ||
+                   (field == u"category" && local.value(field) == server.value(field));
         });
         const auto describe = [&](const Fields &fields) {
             QStringList values;

@@ -1,5 +1,7 @@
 #include "models/io/csv/seriesbuilder.h"
 
+#include <QtEndian>
+
 #include <numeric>
 
 using namespace Qt::StringLiterals;
@@ -180,7 +182,9 @@ void SeriesBuilder::add(const SourceTable &table)
             }
             rises.resize(m_series.size() - firstSeries);
             rises[index - firstSeries].add(row, *first);
-            m_entries += {&row, index, deriveId(row, series)};
+            const RecordId id = deriveId(row, series);
+            series.checksum += qFromBigEndian<quint64>(id.uuid().data4);
+            m_entries += {&row, index, id};
         }
     }
     for (qsizetype i = firstSeries; i < m_series.size(); ++i) {

@@ -35,6 +35,7 @@ struct SourceSeries
     TrackerKind kind = TrackerKind::Measurement;
     QList<SeriesField> fields = {}; ///< every entry has a value for the first field
     qint64 entryCount = 0;
+    quint64 checksum = 0; ///< of the ids of the entries
     // These members describe the values of the first field.
     qint64 negativeCount = 0;
     bool canBeMeter = false;

@@ -164,10 +164,15 @@ SeriesTarget TrackerPlanner::define(const SourceSeries &series, const Tracker &c
     if (tracker.kind != TrackerKind::Measurement &&
         (series.kind == TrackerKind::Meter || series.fields.first().definition.decimals))
         tracker.targetPeriod = PeriodUnit::Month;
-    if (current.isInUse()) // Other devices know the entries' values by the key of the implicit field.
+    if (current.isInUse()) { // Other devices know the entries' values by the key of the implicit field.
         tracker.fields.first().key = current.fields.first().key;
-    else
-        tracker = newTracker(tracker);
+    } else {
+        // Devices that import the same file create the same entries, so they need the same tracker.
+        SeededRandom random(series.checksum);
+        do
+            tracker = newTracker(tracker, random);
+        while (m_trackers.forKey(tracker.key).record);
+    }
     tracker.latestEntryAt = current.latestEntryAt;
     m_planned.insert(foldTrackerKey(name), tracker);
     SeriesTarget target{tracker.key, {QString()}};

@@ -7,7 +7,6 @@
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/onceresponder.h"
 #include "sync/server/common/response.h"
-#include "sync/server/records/recordcommands.h"
 #include "sync/testhooks/failpoint.h"
 
 #include <QCryptographicHash>
@@ -209,10 +208,11 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
     for (const Record &companion : std::get<CompletedDraft>(completed).companions) {
         records.lock();
         if (records.find(recordId) && !records.find(companion.id))
-            executeOperation(
-                records,
-                {operationId, companion.collection, {.id = companion.id, .fields = companion.fields}, {}},
-                m_clock.now());
+            gate(transaction, actor)
+                .execute({.id = operationId + '#' + companion.id.toString().toLatin1(),
+                          .collection = companion.collection,
+                          .request = {.id = companion.id, .fields = companion.fields},
+                          .fingerprint = operation.fingerprint});
     }
     return response;
 }

@@ -62,10 +62,12 @@ private Q_SLOTS:
                "/values");
         addRow("hidden field", R"({"tracker":"bp","value":1,"values":{"old":1}})", "/values/old");
         addRow("unknown member", R"({"tracker":"Weight","value":1,"weight":1})", "/weight");
-addRow("incompatible unit", R"({"tracker":"bp","value":1,"unit":"kg"})", "/unit");
-addRow("unit without a value", R"({"tracker":"bp","value":1,"units":{"pulse":"bpm"}})", "/units");
-addRow("first field twice", R"({"tracker":"bp","value":1,"values":{"systolic":2}})", "/values/systolic");
-addRow("empty first field", R"({"tracker":"bp","values":{"pulse":64}})", "bp - 2026-01-13T17:00:00+09:00 pulse=64");
+        addRow("incompatible unit", R"({"tracker":"bp","value":1,"unit":"kg"})", "/unit");
+        addRow("unit without a value", R"({"tracker":"bp","value":1,"units":{"pulse":"bpm"}})", "/units");
+        addRow("first field twice", R"({"tracker":"bp","value":1,"values":{"systolic":2}})",
+               "/values/systolic");
+        addRow("empty first field", R"({"tracker":"bp","values":{"pulse":64}})",
+               "bp - 2026-01-13T17:00:00+09:00 pulse=64");
     }
 
     void fillsInEntry()
@@ -158,8 +160,8 @@ addRow("empty first field", R"({"tracker":"bp","values":{"pulse":64}})", "bp - 2
         QTest::addColumn<int>("count");
         QTest::addColumn<int>("size");
         QTest::addColumn<int>("status");
-        QTest::newRow("5,000 trackers") << u"trackers"_s << 4999 << 300 << 201;
-        QTest::newRow("5,001 trackers") << u"trackers"_s << 5000 << 1 << 422;
+        QTest::newRow("5,000 trackers") << u"trackers"_s << 4998 << 300 << 201;
+        QTest::newRow("5,001 trackers") << u"trackers"_s << 4999 << 1 << 422;
         QTest::newRow("large trackers") << u"trackers"_s << 150 << 16'000 << 422;
         QTest::newRow("5,001 settings") << u"settings"_s << 5001 << 1 << 422;
     }
@@ -174,7 +176,7 @@ addRow("empty first field", R"({"tracker":"bp","values":{"pulse":64}})", "bp - 2
             u"WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < %1) INSERT INTO "
             u"records"
             " SELECT actor_id, CAST('' || (1000000000000000 + i) AS %2), '%3', server_id, 1, 0, 0, 0, -i,"
-            " last_operation_id, '{\"a\":\"%4\"}' FROM records, n WHERE collection = 'trackers'"_s.arg(
+            " last_operation_id, '{\"a\":\"%4\"}' FROM records, n WHERE change_number = 1"_s.arg(
                 QString::number(count),
                 qEnvironmentVariableIsSet("DAYBOOK_TEST_POSTGRESQL") ? u"BYTEA"_s : u"BLOB"_s, collection,
                 QString(size, u'x')));
@@ -236,64 +238,71 @@ addRow("empty first field", R"({"tracker":"bp","values":{"pulse":64}})", "bp - 2
         QCOMPARE(post("k2", weight).status, 201);
     }
 
-void tokenStaysWithItsTracker()
-{
-Tracker first = weightTracker(u"first"_s, u"kg"_s);
-QCOMPARE(store(trackerCollection(), first.id(), first.toFields()), 201);
-QCOMPARE(post("1", R"({"tracker":"Weight","value":176.4,"unit":"lb"})").status, 201);
-first.name = u"Baby"_s;
-QCOMPARE(replace(first, 1), 200);
-const Tracker second = weightTracker(u"second"_s, u"lb"_s);
-QCOMPARE(store(trackerCollection(), second.id(), second.toFields()), 201);
-QCOMPARE(post("2", R"({"tracker":"weight","value":4})").status, 201);
+    void tokenStaysWithItsTracker()
+    {
+        Tracker first = weightTracker(u"first"_s, u"kg"_s);
+        QCOMPARE(store(trackerCollection(), first.id(), first.toFields()), 201);
+        QCOMPARE(post("1", R"({"tracker":"Weight","value":176.4,"unit":"lb"})").status, 201);
+        first.name = u"Baby"_s;
+        QCOMPARE(replace(first, 1), 200);
+        const Tracker second = weightTracker(u"second"_s, u"lb"_s);
+        QCOMPARE(store(trackerCollection(), second.id(), second.toFields()), 201);
+        QCOMPARE(post("2", R"({"tracker":"weight","value":4})").status, 201);
 
-first.isHidden = true;
-first.mergedInto = second.key;
-first.mergedFields = {{u"value"_s, u"value"_s}};
-QCOMPARE(replace(first, 2), 200);
-QCOMPARE(post("3", R"({"tracker":"Weight","value":5})").status, 201);
-QStringList stored = entries().replaceInStrings(u" 2026-01-13T17:00:00+09:00"_s, QString());
-stored.sort();
-QCOMPARE(stored, QStringList({u"first 4"_s, u"first 80.014 value@lb=176.4"_s, u"second 11.023 value@kg=5"_s}));
-}
+        first.isHidden = true;
+        first.mergedInto = second.key;
+        first.mergedFields = {{u"value"_s, u"value"_s}};
+        QCOMPARE(replace(first, 2), 200);
+        QCOMPARE(post("3", R"({"tracker":"Weight","value":5})").status, 201);
+        QStringList stored = entries().replaceInStrings(u" 2026-01-13T17:00:00+09:00"_s, QString());
+        stored.sort();
+        QCOMPARE(stored, QStringList({u"first 4"_s, u"first 80.014 value@lb=176.4"_s,
+                                      u"second 11.023 value@kg=5"_s}));
+    }
 
-void ambiguousNameGetsSeparateTracker()
-{
-for (const Tracker &tracker : {weightTracker(u"first"_s, u"kg"_s), weightTracker(u"second"_s, u"lb"_s)})
-QCOMPARE(store(trackerCollection(), tracker.id(), tracker.toFields()), 201);
-QCOMPARE(post("1", weight).status, 201);
-QCOMPARE(post("2", weight).status, 201);
-QCOMPARE(entries(), QStringList(2, u"Weight~ 72.4 2026-01-13T17:00:00+09:00"_s));
-QCOMPARE(std::ranges::count(m_fixture->records(), trackerCollection().name, [](const OwnedRecord &owned) { return owned.record.collection.name; }), 4);
-}
+    void ambiguousNameGetsSeparateTracker()
+    {
+        for (const Tracker &tracker :
+             {weightTracker(u"first"_s, u"kg"_s), weightTracker(u"second"_s, u"lb"_s)})
+            QCOMPARE(store(trackerCollection(), tracker.id(), tracker.toFields()), 201);
+        QCOMPARE(post("1", weight).status, 201);
+        QCOMPARE(post("2", weight).status, 201);
+        QCOMPARE(entries(), QStringList(2, u"Weight~ 72.4 2026-01-13T17:00:00+09:00"_s));
+        QCOMPARE(std::ranges::count(m_fixture->records(), trackerCollection().name,
+                                    [](const OwnedRecord &owned) { return owned.record.collection.name; }),
+                 4);
+    }
 
-void continuesCategoryWithoutRecord()
-{
-const EntryFields earlier{Decimal(), *OffsetDateTime::fromRfc3339("2026-01-01T00:00:00Z"), u"WEIGHT"_s, {}};
-QCOMPARE(store(entryCollection(), RecordId(QUuid::createUuid()), earlier), 201);
-QCOMPARE(post("1", weight).status, 201);
-QVERIFY(entries().contains(u"Weight 72.4 2026-01-13T17:00:00+09:00"_s));
-}
+    void continuesCategoryWithoutRecord()
+    {
+        const EntryFields earlier{
+            Decimal(), *OffsetDateTime::fromRfc3339("2026-01-01T00:00:00Z"), u"WEIGHT"_s, {}};
+        QCOMPARE(store(entryCollection(), RecordId(QUuid::createUuid()), earlier), 201);
+        QCOMPARE(post("1", weight).status, 201);
+        QVERIFY(entries().contains(u"Weight 72.4 2026-01-13T17:00:00+09:00"_s));
+    }
 
 private:
-static Tracker weightTracker(const QString &key, const QString &unit)
-{
-Tracker tracker = Tracker::forKey(key);
-tracker.name = u"Weight"_s;
-tracker.fields[0].unit = unit;
-return tracker;
-}
+    static Tracker weightTracker(const QString &key, const QString &unit)
+    {
+        Tracker tracker = Tracker::forKey(key);
+        tracker.name = u"Weight"_s;
+        tracker.fields[0].unit = unit;
+        return tracker;
+    }
 
-int replace(const Tracker &tracker, int version)
-{
-const QByteArray body = encodeRecordRequest(trackerCollection(), {OperationType::Update, tracker.id(), tracker.toFields()});
-ServerRequest request = authenticated(jsonRequest("PUT", path::record(trackerCollection(), tracker.id()), body), m_ann);
-request.headers.emplaceBack("Idempotency-Key", "replace" + QByteArray::number(version));
-request.headers.emplaceBack("If-Match", '"' + QByteArray::number(version) + '"');
-return m_fixture->send(request).status;
-}
+    int replace(const Tracker &tracker, int version)
+    {
+        const QByteArray body = encodeRecordRequest(
+            trackerCollection(), {OperationType::Update, tracker.id(), tracker.toFields()});
+        ServerRequest request =
+            authenticated(jsonRequest("PUT", path::record(trackerCollection(), tracker.id()), body), m_ann);
+        request.headers.emplaceBack("Idempotency-Key", "replace" + QByteArray::number(version));
+        request.headers.emplaceBack("If-Match", '"' + QByteArray::number(version) + '"');
+        return m_fixture->send(request).status;
+    }
 
-ServerResponse send(const QByteArray &method, const QByteArray &target, const QByteArray &body = {})
+    ServerResponse send(const QByteArray &method, const QByteArray &target, const QByteArray &body = {})
     {
         return m_fixture->send(authenticated(jsonRequest(method, target, body), m_ann));
     }
@@ -333,7 +342,9 @@ ServerResponse send(const QByteArray &method, const QByteArray &target, const QB
             if (owned.record.collection.name != entryCollection().name)
                 continue;
             const EntryFields entry = EntryFields::from(owned.record.resource.fields);
-            QStringList parts = {entry.trackerKey.contains(u'~') ? entry.trackerKey.chopped(8) : entry.trackerKey, entry.value ? entry.value->toString() : u"-"_s, entry.recordedAt.toRfc3339()};
+            QStringList parts = {
+                entry.trackerKey.contains(u'~') ? entry.trackerKey.chopped(8) : entry.trackerKey,
+                entry.value ? entry.value->toString() : u"-"_s, entry.recordedAt.toRfc3339()};
             for (const auto &[key, value] : entry.values.asKeyValueRange())
                 parts.append(key + u'=' + value.toString());
             lines.append((parts << entry.label << entry.note).join(u' ').trimmed());

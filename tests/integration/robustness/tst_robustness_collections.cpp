@@ -357,7 +357,10 @@ private Q_SLOTS:
 private:
     static Schema schemaWithTypes() { return {entryAndTaskSchema().collections + QList{typeCollection()}}; }
     EntryStore &store() { return *m_system->client.store; }
-    static Fields labeledEntry() { return EntryFields{{}, {FakeClock().now(), {}}, {}, {}, u"fasting"_s}; }
+    static Fields labeledEntry()
+    {
+        return EntryFields{Decimal(), {FakeClock().now(), {}}, {}, {}, u"fasting"_s};
+    }
 
     static void setField(RecordStore &records, const RecordId &id, const char *name,
                          const FieldValue &value = {})

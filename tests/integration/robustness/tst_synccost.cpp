@@ -216,8 +216,9 @@ private:
             SeededRandom(otherRandom.next64()); // Otherwise, all devices would generate the same ids.
         for (int i = 0; i < count; ++i) {
             device.clock.advance(1ms);
-            QVERIFY(device.store->addEntry({{}, {device.clock.now(), {}}, QStringLiteral("Weight"), note})
-                        .has_value());
+            QVERIFY(
+                device.store->addEntry({Decimal(), {device.clock.now(), {}}, QStringLiteral("Weight"), note})
+                    .has_value());
         }
     }
 

@@ -43,8 +43,11 @@ QStringList describeImport(const QByteArray &bytes, const ImportOptions &options
                               .trimmed();
         }
         // The usual year, midnight and the offset of the winter in Berlin are omitted, like a missing time.
-        QString line =
-            entry.recordedAt.toRfc3339().remove(u"T23:59:59.998"_s).remove(u"2026-"_s).remove(u"+01:00"_s).remove(u"T00:00:00"_s);
+        QString line = entry.recordedAt.toRfc3339()
+                           .remove(u"T23:59:59.998"_s)
+                           .remove(u"2026-"_s)
+                           .remove(u"+01:00"_s)
+                           .remove(u"T00:00:00"_s);
         line += u" %1%2: %3"_s.arg(tracker.name,
                                    QStringList{{}, u" (amount)"_s, u" (meter)"_s}.at(int(tracker.kind)),
                                    values.join(", "_L1));
@@ -102,7 +105,7 @@ private Q_SLOTS:
     void appliesOptions();
     void usesExistingTrackers_data();
     void usesExistingTrackers();
-    void usesLocalZoneAndDayStart();
+    void usesLocalZone();
     void reportsEverythingLeftOut();
     void derivedIdNeverChanges();
     void derivedIdIgnoresColumnOrder();
@@ -349,9 +352,12 @@ void TestCsvImport::usesExistingTrackers_data()
         "02-03 Gas (2): 9; 02-04 Gas (2): 7");
     row("one reading of a meter", "Date,Gas\n2026-02-03,900\n", "", "02-03 Gas (meter): 900 m³");
     row("minutes and a duration", "Date,Sleep\n2026-02-03,450\n", "", "02-03 Sleep (2): 450");
-    row("payments and positive expenses", "Date,Amount\n2026-02-03,-5\n", "Expenses", "question: sign");
+    row("payments and positive expenses", "Date,Amount\n2026-02-03,-5\n", "Expenses",
+        "02-03 Expenses (amount): 5");
     row("other unit", "Date,Weight (lb)\n2026-02-03,176\n", "", "02-03 Weight: 176 lb");
     row("other unit in the chosen tracker", "Date,Weight (lb)\n2026-02-03,176\n", "Scale",
+        "02-03 Scale: 176 lb kg");
+    row("incompatible unit in the chosen tracker", "Date,Weight (cm)\n2026-02-03,176\n", "Scale",
         "question: tracker");
     row("other order and language", "Date,Pulse,DIA,SYS\n2026-02-03,60,80,120\n", "",
         "02-03 혈압: 수축기 120, 이완기 80, 맥박 60");
@@ -373,7 +379,7 @@ void TestCsvImport::usesExistingTrackers()
     QTEST(describeImport(text, {.tracker = tracker}, {trackers}).join("; "_L1), "result");
 }
 
-void TestCsvImport::usesLocalZoneAndDayStart()
+void TestCsvImport::usesLocalZone()
 {
     QCOMPARE(describeImport("2026-02-03,1\n").first(), u"02-03 : 1"_s);
     const auto zone = qScopeGuard([] { qputenv("TZ", "Europe/Berlin"); });
@@ -381,7 +387,7 @@ void TestCsvImport::usesLocalZoneAndDayStart()
     QVERIFY(describeImport(sampleFile(u"scale-utc-times.csv"_s)).first().startsWith(u"02-14T07:10:00+09:00"));
     qputenv("TZ", "America/Santiago"); // Daylight saving time starts at midnight.
     QCOMPARE(describeImport("2026-09-06,1\n2026-09-06 00:00:00,1\n"),
-             QStringList(2, u"09-06T01:00:00-03:00 : 1"_s));
+             (QStringList{u"09-06-03:00 : 1"_s, u"09-06T01:00:00-03:00 : 1"_s}));
 }
 
 void TestCsvImport::reportsEverythingLeftOut()

@@ -565,7 +565,7 @@ private Q_SLOTS:
         add("gas", "03-01 50, 03-09 4", "",
             "total=–, fallingReading=Mar 9!, dailyAverage=–, previous=–, change=–", "4 m³ · yesterday");
         add("habit", "03-06 1, 03-08 1, 03-09 1", "",
-            "total=3, inTarget=75%, streak=2 day, previous=0, change=–", "0 of 1 today");
+            "total=3, inTarget=75%, streak=2 day, previous=–, change=–", "0 of 1 today");
         add("custom", "", "", "average=–, trend=–, range=–, change=–", "No entries yet");
     }
 
@@ -598,7 +598,8 @@ private Q_SLOTS:
         QCOMPARE(formatRounded({}, Rational(407, 3), english), u"135.7");
         const TrackerField duration{.key = {}, .type = FieldType::Duration};
         QCOMPARE(formatExact(duration, Rational(-1, 2), english), u"-0:30");
-        QCOMPARE(formatExact(duration, Rational(1999, 1000), english), u"2:00");
+        QCOMPARE(formatExact(duration, Rational(19999, 10000), english), u"2:00");
+        QCOMPARE(formatExact(duration, Rational(1935, 3600), english), u"0:32:15");
         QCOMPARE(formatExact(duration, Rational(), english), u"0:00");
 
         const Calendar calendar({Qt::Monday});

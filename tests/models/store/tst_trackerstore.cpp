@@ -240,7 +240,7 @@ private Q_SLOTS:
         unwrap(f.store->undo());
 
         for (const auto &[unit, expected] :
-             {std::pair(u"lb"_s, u"Weight[80.0 lb; 176.4 lb; 2.20 lb]"_s),
+             {std::pair(u"lb"_s, u"Weight[80.0 lb; 176.4 lb; 2.2 lb]"_s),
               std::pair(u"cm"_s, u"Weight[80.0 cm; 176.4 cm] Weight (2)[1.0 kg]"_s)}) {
             Tracker edited = weight;
             edited.fields[0].unit = unit;

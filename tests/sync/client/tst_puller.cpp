@@ -369,7 +369,7 @@ private:
             entry.serverId = QStringLiteral("there");
             entry.id = RecordId::random(fixture().random);
             entry.version = 1;
-            entry.fields = EntryFields{{}, {fixture().clock.now(), {}}, {}, {}};
+            entry.fields = EntryFields{Decimal(), {fixture().clock.now(), {}}, {}, {}};
             m_changes.append({entryCollection(), entry});
         }
     }

@@ -257,7 +257,7 @@ private Q_SLOTS:
         fixture().addEntries(10);
         const RecordId labeled =
             fixture()
-                .store->addEntry({{}, {fixture().clock.now(), {}}, {}, {}, QStringLiteral("fasting")})
+                .store->addEntry({Decimal(), {fixture().clock.now(), {}}, {}, {}, QStringLiteral("fasting")})
                 .value();
         fixture().addEntries(10);
         m_respondToOperation = [this](const TransportRequest &request) {

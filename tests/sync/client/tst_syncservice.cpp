@@ -283,9 +283,7 @@ private:
         if (!transaction.commit())
             qFatal("cannot create the account");
         m_store = EntryStore::open({path(), daybookSchema(), m_account, &m_clock, &m_random}).value();
-        EntryFields fields;
-        fields.recordedAt.instant = m_clock.now();
-        return m_store->addEntry(fields).value();
+        return m_store->addEntry({Decimal(), {m_clock.now()}, {}, {}}).value();
     }
 
     SyncService::Configuration configuration() const

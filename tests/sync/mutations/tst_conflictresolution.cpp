@@ -270,11 +270,11 @@ void TestConflictResolution::sendAsNewKeepsRemoteOnlyChanges()
 {
     const RecordId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(500)));
-    const ServerState remoteState = makeServerState(2, fieldsWith(600, {}, QStringLiteral("theirs")));
+    const ServerState remoteState = makeServerState(2, fieldsWith(600, QStringLiteral("theirs")));
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
                                                remoteState));
     unwrap(fixture().store->sendAsNew(id));
-    const EntryFields mergedFields = fieldsWith(500, {}, QStringLiteral("theirs"));
+    const EntryFields mergedFields = fieldsWith(500, QStringLiteral("theirs"));
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, mergedFields);
     QCOMPARE(fixture().lastOperation(id).fields.value(), mergedFields);
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(2));

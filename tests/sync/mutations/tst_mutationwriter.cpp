@@ -144,11 +144,13 @@ void TestMutationWriter::editKeepsUntouchedFields()
 {
     QFETCH(QString, steps);
     const RecordId id = fixture().addSynced(70);
-    const RecordEdit staleEdit{id, fieldsWith(70), 1, fieldsWith(70, {}, QStringLiteral("weight"))};
+    EntryFields labeled = fieldsWith(70);
+    labeled.label = QStringLiteral("fasting");
+    const RecordEdit staleEdit{id, fieldsWith(70), 1, labeled};
     play(fixture(), id, steps);
     EntryFields expected = unwrap(fixture().store->entry(id)).fields;
     QVERIFY(!expected.note.isEmpty());
-    expected.trackerKey = QStringLiteral("weight");
+    expected.label = labeled.label;
     unwrap(fixture().store->update(staleEdit));
     QVERIFY(unwrap(fixture().store->entry(id)).fields == expected);
     QVERIFY(fixture().lastOperation(id).fields.value() == expected);

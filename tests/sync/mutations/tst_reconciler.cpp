@@ -222,11 +222,11 @@ void TestReconciler::mergeDoesNotRestoreCanceledChange()
     unwrap(fixture().edit(id, fieldsWith(1, QStringLiteral("mine"))));
     fixture().acknowledge(fixture().lease(), makeServerState(2, fieldsWith(2)));
     EntryFields remote = fieldsWith(2);
-    remote.trackerKey = QStringLiteral("theirs");
+    remote.label = QStringLiteral("theirs");
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), versionConflict(),
                                                makeServerState(3, remote)));
     EntryFields mergedFields = fieldsWith(1, QStringLiteral("mine"));
-    mergedFields.trackerKey = remote.trackerKey;
+    mergedFields.label = remote.label;
     QCOMPARE(entry(id).fields, mergedFields);
     QCOMPARE(entry(id).sync.state, SyncState::Pending);
 }

@@ -48,7 +48,7 @@ private Q_SLOTS:
         entry.serverId = QStringLiteral("e1");
         entry.id = RecordId::random(fixture.random);
         entry.version = 1;
-        entry.fields = EntryFields();
+        entry.fields = EntryFields{Decimal(), {}, {}, {}};
         fixture.changesHandler = [&](const TransportRequest &) {
             return withAccountHeader(serverReply(
                 200, encodeChangePage({{{entryCollection(), entry}}, QStringLiteral("epoch.1"), false})));

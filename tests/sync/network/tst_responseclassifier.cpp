@@ -24,7 +24,7 @@ const RecordId otherId = *RecordId::fromString(u"22222222-2222-4222-8222-2222222
 Operation makeTestOperation(OperationType type)
 {
     SeededRandom random(1);
-    const std::optional<Fields> fields = EntryFields();
+    const std::optional<Fields> fields = EntryFields{Decimal(), {}, {}, {}};
     return makeOperation(entryCollection(), type, entryId, type == deletion ? std::nullopt : fields,
                          type == create ? std::nullopt : std::optional<qint64>(3),
                          type == create ? std::nullopt : fields, random, now);
@@ -36,7 +36,7 @@ QByteArray entryBody(const RecordId &id, qint64 version)
     entry.serverId = QStringLiteral("e1");
     entry.id = id;
     entry.version = version;
-    entry.fields = EntryFields();
+    entry.fields = EntryFields{Decimal(), {}, {}, {}};
     return encodeRecord(entryCollection(), entry);
 }
 
@@ -51,7 +51,8 @@ TransportReply withCurrent(ProblemCode code, qint64 version, bool deleted, const
     Problem problem;
     problem.code = code;
     problem.current =
-        CurrentRecord{QStringLiteral("e1"), id, version, deleted, EntryFields(), {}, {}, entryCollection()};
+        CurrentRecord{QStringLiteral("e1"), id, version, deleted, EntryFields{Decimal(), {}, {}, {}}, {}, {},
+                      entryCollection()};
     return serverReply(problem.status(), encodeProblem(problem));
 }
 
@@ -401,7 +402,7 @@ void TestResponseClassifier::blankedReplayKeepsSentFields()
     sentFields.note = QStringLiteral("typed here");
     SeededRandom random(1);
     const Operation operation = makeOperation(entryCollection(), update, entryId, Fields(sentFields), 3,
-                                              Fields(EntryFields()), random, now);
+                                              Fields(EntryFields{Decimal(), {}, {}, {}}), random, now);
     const Headers replayHeaders = {{"Idempotent-Replayed", "true"}};
     const ClassifiedResponse response =
         classifyResponse(operation, entryReply(200, 4, "\"4\"", replayHeaders), now);

@@ -76,7 +76,7 @@ void TestBatchMessages::changePageRoundTrips()
 {
     const auto id = RecordId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12").value();
     const Instant now = fromEpochMilliseconds(1'768'291'200'000);
-    const EntryFields fields{{}, {now, std::chrono::hours(9)}, {}, QStringLiteral("a note")};
+    const EntryFields fields{Decimal(), {now, std::chrono::hours(9)}, {}, QStringLiteral("a note")};
     const ChangePage sentPage{{{entryCollection(), {QStringLiteral("e1"), id, 3, fields, now, now}, false},
                                {entryCollection(), {{}, id, 4, {}, {}, {}}, true}},
                               QStringLiteral("a.b.4"),

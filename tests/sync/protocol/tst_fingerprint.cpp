@@ -53,7 +53,20 @@ private Q_SLOTS:
     void dependsOnContent_data();
     void dependsOnContent();
     void dependsOnTypeAndEntryId();
+    void absentValueDiffersFromZero();
 };
+
+void TestFingerprint::absentValueDiffersFromZero()
+{
+    EntryFields absent = fields("0", "2026-01-13T09:10:00+09:00", {}, u"Note"_s);
+    RecordRequest zero = entryRequest(OperationType::Create, entryId(), absent);
+    QCOMPARE(zero.schemaVersion, 1);
+    absent.value.reset();
+    const RecordRequest request = entryRequest(OperationType::Create, entryId(), absent);
+    QCOMPARE(request.schemaVersion, 3);
+    zero.schemaVersion = 3;
+    QVERIFY(fingerprint(entryCollection(), request) != fingerprint(entryCollection(), zero));
+}
 
 // The digests were computed independently from the encoding that fingerprint.h documents.
 void TestFingerprint::matchesFixedVectors_data()

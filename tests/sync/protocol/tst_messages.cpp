@@ -181,12 +181,12 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     QTest::newRow("duplicate member")
         << createBody(sampleMembers() + R"(,"value":120)") << ProblemCode::MalformedJson << QStringList();
     otherSchema("0");
-    otherSchema("3");
+    otherSchema("4");
     otherSchema("1.5");
     otherSchema("-1");
     otherSchema("1e300");
     QTest::newRow("newer schema with unknown members")
-        << QByteArray(R"({"schemaVersion":3,"amount":1})") << ProblemCode::SchemaVersionUnsupported
+        << QByteArray(R"({"schemaVersion":4,"amount":1})") << ProblemCode::SchemaVersionUnsupported
         << QStringList(u"/schemaVersion"_s);
 
     for (const char *json : {"[]", "null", "1", "\"x\"", "true"})

@@ -11,7 +11,7 @@ namespace {
 
 RecordId sampleId() { return *RecordId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"); }
 
-Fields entryWithLabel(const QString &label) { return EntryFields{{}, {}, {}, {}, label}; }
+Fields entryWithLabel(const QString &label) { return EntryFields{Decimal(), {}, {}, {}, label}; }
 
 /// Replaces the placeholders ID, ENTRY and TIMES with the JSON of sampleId(), the top-level fields of
 /// entryWithLabel() and the timestamps of a default RecordResource.
@@ -62,6 +62,9 @@ private Q_SLOTS:
             R"({"schemaVersion":2,ENTRY,"fields":{"label":"a"}})");
         row("remove label", entries, Update, labeled, plain, 2, R"({"schemaVersion":2,ENTRY})");
         row("delete with label", entries, Delete, labeled, labeled, 1, "");
+        const Fields noteOnly = EntryFields{{}, {}, {}, u"n"_s};
+        row("update without value", entries, Update, plain, noteOnly, 3,
+            R"({"schemaVersion":3,"recordedAt":"1970-01-01T00:00:00Z","category":"","note":"n","ifNoFields":true})");
         const Fields task = taskFields(u"a"_s);
         row("create task", taskCollection(), Create, {}, task, 2,
             R"({"schemaVersion":2,"id":ID,"fields":{"title":"a"}})");

@@ -127,8 +127,8 @@ private Q_SLOTS:
         row("unknown top-level field", {withoutFields(entryCollection(), {u"note"_s})},
             "\"entries\", field \"note\"");
         Collection flat = entryCollection();
-        flat.fields.first().isRequired = false;
-        row("optional top-level decimal", {flat}, "\"entries\", field \"value\"");
+        flat.fields[1].isRequired = false;
+        row("optional top-level time", {flat}, "\"entries\", field \"recordedAt\"");
 
         row("invalid collection name", {{u"Tasks"_s}}, "\"Tasks\"");
         row("duplicate collection", {taskCollection(), taskCollection()}, "\"tasks\"");

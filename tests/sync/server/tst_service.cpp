@@ -280,7 +280,7 @@ void TestService::reportsConfiguration()
     QCOMPARE(config->tombstoneRetention, m_service->options.tombstoneRetention);
     QCOMPARE(config->maximumBodyBytes, 64 * 1024);
     QCOMPARE(config->maximumBatch, 100);
-    QCOMPARE(config->schemaVersions, QList<int>({1, 2}));
+    QCOMPARE(config->schemaVersions, QList<int>({1, 2, 3}));
     QCOMPARE(config->collectionLimit, 32);
     QCOMPARE(config->serverTime, m_service->clock.now());
     QVERIFY(config->registrationOpen);

@@ -177,11 +177,12 @@ QString TwoUserService::entries() const
 {
     QStringList lines;
     for (const auto &[username, record] : records())
-        lines.append(QStringLiteral("%1 %2 %3%4")
-                         .arg(username)
-                         .arg(record.resource.version)
-                         .arg(EntryFields::from(record.resource.fields).value->thousandths())
-                         .arg(QLatin1StringView(record.deleted ? " deleted" : "")));
+        lines.append(
+            QStringLiteral("%1 %2 %3%4")
+                .arg(username)
+                .arg(record.resource.version)
+                .arg(EntryFields::from(record.resource.fields).value.value_or(Decimal()).thousandths())
+                .arg(QLatin1StringView(record.deleted ? " deleted" : "")));
     return lines.join(QStringLiteral("; "));
 }
 

@@ -237,7 +237,7 @@ private Q_SLOTS:
         QTest::mouseClick(findOption("72.4"), Qt::LeftButton);
         RecordConflict updated = m_conflict;
         updated.remote->set(u"value"_s, *Decimal::fromThousandths(74'000));
-        updated.remote->set(u"category"_s, u"Mass (kg)"_s);
+        updated.remote->set(u"label"_s, u"fasting"_s);
         updated.serverVersion = 5;
         m_dialog->setConflict(updated);
         const auto *message = m_dialog->findChild<InlineMessage *>();
@@ -245,9 +245,9 @@ private Q_SLOTS:
         const QString changedMessage = message->text();
         QVERIFY(optionTexts().contains(QStringLiteral("74")));
         QCOMPARE(checkedTexts(),
-                 (QStringList{QStringLiteral("72.4"), QStringLiteral("Mass (kg)"), QStringLiteral("tired")}));
+                 (QStringList{QStringLiteral("72.4"), QStringLiteral("tired"), QStringLiteral("fasting")}));
         Fields expected = *updated.local;
-        expected.set(u"category"_s, u"Mass (kg)"_s);
+        expected.set(u"label"_s, u"fasting"_s);
         QCOMPARE(save(), (ConflictResolution{m_conflict.id, 5, expected, {}}));
         m_dialog->setConflict({});
         QVERIFY(areDistinct({changedMessage, message->text()}));

@@ -45,7 +45,7 @@ private Q_SLOTS:
         Q_EMIT trackerKey->completer()->activated(u"Weight"_s);
         QCOMPARE(trackerKey->text(), u"Weight"_s);
         save();
-        QCOMPARE(m_saved.trackerKey, u"Weight"_s);
+        QVERIFY(m_saved.trackerKey.startsWith(u"Weight~"));
         QVERIFY(m_editor->hasUnsavedChanges());
     }
 

@@ -222,14 +222,21 @@ private Q_SLOTS:
     {
         m_entry.fields.trackerKey = u"bp"_s;
         m_entry.fields.values = {{u"diastolic"_s, number("80")}, {u"pulse"_s, number("64")}};
-        Tracker target = simple("Pair");
-        target.addField({.key = {}, .name = u"Second"_s});
-        open({bloodPressure(), target});
-        childNamed<QLineEdit>(*m_editor, "editorCategory")->setText(u"pair"_s);
+        Tracker other = simple("Other");
+        other.addField({.key = {}, .name = u"Second"_s});
+        Tracker reversed = bloodPressure();
+        reversed.key = reversed.name = u"Reversed"_s;
+        std::ranges::reverse(reversed.fields);
+        open({bloodPressure(), other, reversed});
+        childNamed<QLineEdit>(*m_editor, "editorCategory")->setText(u"other"_s);
         save();
-        QCOMPARE(savedFields().trackerKey, u"Pair"_s);
+        VERIFY_CONTAINS(m_editor->findChild<InlineMessage *>()->text(), u"Other"_s);
+        childNamed<QLineEdit>(*m_editor, "editorCategory")->setText(u"reversed"_s);
+        save();
+        QCOMPARE(savedFields().trackerKey, u"Reversed"_s);
+        QCOMPARE(savedFields().value, number("64"));
         QCOMPARE(savedFields().values,
-                 (EntryValues{{u"second"_s, number("80")}, {u"pulse"_s, number("64")}}));
+                 (EntryValues{{u"diastolic"_s, number("80")}, {u"systolic"_s, *m_entry.fields.value}}));
     }
 
     void removesMeterReplacement()

@@ -79,7 +79,7 @@ private Q_SLOTS:
         QCOMPARE(m_saved->size(), 1);
         const EntryFields fields = saved();
         QCOMPARE(fields.value->thousandths(), 72'500);
-        QCOMPARE(fields.trackerKey, QStringLiteral("Mood"));
+        QVERIFY(fields.trackerKey.startsWith(u"Mood~"));
         QCOMPARE(fields.label, u"calm"_s);
         QCOMPARE(fields.note, QStringLiteral("  after breakfast "));
         QVERIFY(fields.recordedAt == withLocalOffset(m_clock.now()));
@@ -197,7 +197,7 @@ private Q_SLOTS:
         WAIT_VERIFY(popup->isVisible());
         QTest::keyClick(popup, Qt::Key_Return); // No completion is selected.
         WAIT_COMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().trackerKey, QStringLiteral("weig"));
+        QVERIFY(saved().trackerKey.startsWith(u"weig~"));
 
         trackerKey()->clear();
         QTest::keyClicks(trackerKey(), QStringLiteral("weig"));
@@ -297,8 +297,10 @@ private Q_SLOTS:
         QCOMPARE(saved().value, number("8"));
         m_form->submit(u"1:30"_s);
         QCOMPARE(saved().value, number("1.5"));
-        m_form->submit(u"90 min"_s);
-        QCOMPARE(m_saved->size(), 2);
+        m_form->submit(u"45 min"_s);
+        QCOMPARE(saved().value, number("0.75"));
+        m_form->submit(u"90 kg"_s);
+        QCOMPARE(m_saved->size(), 3);
         QCOMPARE(suggestions(), QStringList());
     }
 

@@ -94,14 +94,14 @@ private Q_SLOTS:
         submit("moveToTrackerAction", {}, QStringLiteral("blood pressure"));
         QCOMPARE(moveSpy.size(), 1);
         QCOMPARE(moveSpy[0][0].value<QList<RecordId>>(), ids);
-        QCOMPARE(moveSpy[0][1].value<Tracker>().key, QStringLiteral("bp"));
+        QCOMPARE(moveSpy[0][1].value<QList<TrackerMapping>>().value(0).target.key, QStringLiteral("bp"));
         QSignalSpy labelSpy(&m_fixture->entryActions, &EntryActions::labelChangeRequested);
         submit("changeLabelAction", QString(65, u'x'), QStringLiteral(" left "));
         QCOMPARE(labelSpy.size(), 1);
         QCOMPARE(labelSpy[0][1].toString(), QStringLiteral("left"));
     }
 
-    void warnsBeforeMoveHidesValues()
+    void moveHidesNoValue()
     {
         Entry entry = SyntheticEntrySource::entry(1);
         entry.fields.trackerKey = QStringLiteral("bp");
@@ -113,10 +113,9 @@ private Q_SLOTS:
         auto *dialog = childNamed<QDialog>(window(), "bulkEditDialog");
         childNamed<QLineEdit>(*dialog, "textEdit")->setText(QStringLiteral("Weight"));
         childNamed<QAbstractButton>(*dialog, "acceptButton")->click();
-        QCOMPARE(moveSpy.size(), 0);
-        QVERIFY(dialog->findChild<InlineMessage *>()->text().contains(u"Diastolic, Pulse"));
-        childNamed<QAbstractButton>(*dialog, "acceptButton")->click();
-        QCOMPARE(moveSpy.size(), 1);
+        const auto mapping = moveSpy.value(0).value(1).value<QList<TrackerMapping>>().value(0).completed();
+        QCOMPARE(mapping.target.visibleFields().size(), 3);
+        QCOMPARE(mapping.keys.size(), mapping.source.fields.size());
     }
 
     void copiesAllValuesWithTrackerName()

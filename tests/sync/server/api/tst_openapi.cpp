@@ -86,7 +86,7 @@ QList<ServerRequest> invalidVariants(const ServerRequest &request, const TestAcc
             {withHeader(request, "Content-Type", "text/plain"), withBody(request, "{"),
              withBody(request, "[]"),
              withBody(request,
-                      QByteArray(request.body).replace("\"schemaVersion\":1", "\"schemaVersion\":3"))};
+                      QByteArray(request.body).replace("\"schemaVersion\":1", "\"schemaVersion\":4"))};
     return variants;
 }
 
@@ -191,8 +191,9 @@ private Q_SLOTS:
                                  u"l"_s};
         const auto id = *RecordId::fromString(QString::fromLatin1(entryOne));
         const auto recordRow = [&](const char *schema, const Collection &collection, OperationType type) {
-            QTest::newRow(schema) << encodeRecordRequest(collection,
-                                                         makeRecordRequest(collection, type, id, fields))
+            RecordRequest request = makeRecordRequest(collection, type, id, fields);
+            request.schemaVersion = collection.flatEndpoint ? sparseSchemaVersion : nestedSchemaVersion;
+            QTest::newRow(schema) << encodeRecordRequest(collection, request)
                                   << acceptsRecord(collection, type);
         };
         recordRow("NewEntry", entryCollection(), OperationType::Create);
@@ -211,7 +212,7 @@ private Q_SLOTS:
                                      << accepts(decodeApiTokenRequest);
         QTest::newRow("Reading") << QByteArray(
                                         R"({"tracker":"t","value":1,"values":{"a":2},"label":"l","note":"n",)"
-                                        R"("recordedAt":"2026-01-13T09:10:00+09:00"})")
+                                        R"("unit":"kg","units":{},"recordedAt":"2026-01-13T09:10:00+09:00"})")
                                  << accepts(decodeReadingRequest);
         const QByteArray change = R"({"schemaVersion":1,"value":1,"recordedAt":"2026-01-13T09:10:00+09:00"})";
         const QByteArray batch = encodeBatch({{u"key"_s, "PUT", "/v1/entries/" + entryOne, "\"1\"", change}});
