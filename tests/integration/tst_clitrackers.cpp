@@ -82,7 +82,7 @@ private Q_SLOTS:
         QCOMPARE(run(client, "settings --day-start 4 --json").json()["dayStartHour"_L1].toInt(), 4);
         QVERIFY(run(client, "export - --tracker Pressure --to 2026-03-01").output.contains(id.toUtf8()));
         QVERIFY(!run(client, "export - --from 2026-03-02").output.contains(id.toUtf8()));
-        QVERIFY(run(client, "add 1 --at 2026-03-02 --json").output.contains("2026-03-02T04:00:00"));
+        QVERIFY(run(client, "add 1 --at 2026-03-02 --json").output.contains(R"("dateOnly": true)"));
     }
 
     void neverGuessesMeterReplacement()
