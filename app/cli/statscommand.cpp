@@ -2,6 +2,7 @@
 #include "app/cli/sharedoptions.h"
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
+#include "models/tracker/valuetext.h"
 #include "sync/core/text.h"
 
 #include <QJsonArray>
@@ -143,7 +144,11 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
                         QString::number(bucket.fields[index].count)};
         for (const StatsColumn &column : columns) {
             const std::optional<Rational> &value = bucket.fields[index].*column.member;
-            row.append(value ? formatExact(field, *value, QLocale::c()) : u"-"_s);
+            // A mean has three decimals, unless they would only show the remainder of a conversion.
+            row.append(!value ? u"-"_s
+                       : field.displayUnit() == field.storageUnit()
+                           ? formatNumber(field, *value, 3, QLocale::c())
+                           : formatExact(field, *value, QLocale::c()));
         }
         rows.append(row);
     };

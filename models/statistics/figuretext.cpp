@@ -534,9 +534,7 @@ QString targetText(const TrackerField &field, const QLocale &locale)
 
 QString formatExact(const TrackerField &field, const Rational &value, const QLocale &locale)
 {
-    return formatNumber(
-        field, value,
-        field.displayUnit() == field.storageUnit() ? maxFigureDecimals : shownDecimals(field, value), locale);
+    return formatNumber(field, value, shownDecimals(field, value), locale);
 }
 
 QString formatRounded(const TrackerField &field, const Rational &value, const QLocale &locale)

@@ -136,7 +136,7 @@ void TestApplication::signOutAbortsRequestAndClearsWindow_data()
 {
     QTest::addColumn<QString>("page");
     QTest::newRow("tracker page") << QStringLiteral("private-tracker");
-    QTest::newRow("page of a tracker that is not listed") << QStringLiteral("private-other");
+    QTest::newRow("page with a question about a namesake") << QStringLiteral("PRIVATE-tracker");
     QTest::newRow("all entries") << QString();
 }
 
@@ -159,7 +159,7 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
     QFETCH(const QString, page);
     if (!page.isEmpty())
-        window().showTracker(page.endsWith(u"other") ? page : driver().trackerKey(page));
+        window().showTracker(page.isLower() ? driver().trackerKey(page) : page);
     WAIT_VERIFY(allVisibleText().contains(QStringLiteral("private-second")));
 
     driver().signOut();

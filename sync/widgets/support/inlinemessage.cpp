@@ -106,6 +106,7 @@ void InlineMessage::clear()
 {
     removeSuggestions();
     m_text->clear();
+    setAccessibleName({});
     hide();
 }
 

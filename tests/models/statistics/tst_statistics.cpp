@@ -601,6 +601,8 @@ private Q_SLOTS:
         QCOMPARE(formatExact(duration, Rational(19999, 10000), english), u"2:00");
         QCOMPARE(formatExact(duration, Rational(1935, 3600), english), u"0:32:15");
         QCOMPARE(formatExact(duration, Rational(), english), u"0:00");
+        const TrackerField weight{.key = {}, .unit = u"kg"_s, .decimals = 1};
+        QCOMPARE(formatExact(weight, weight.toDisplay({decimal("151.1"), u"lb"_s}), english), u"68.5");
 
         const Calendar calendar({Qt::Monday});
         QCOMPARE(periodText(calendar.period(PeriodUnit::Month, day("12-27")), english), u"December 2026");
