@@ -199,7 +199,7 @@ Result<ExitCode> mutateRecord(const CommandContext &context, const QString &entr
 
 /// Assigns \p texts to the visible fields by position. If \p isOldMeter is true, they are the last readings
 /// of a replaced meter.
-Result<void> assignValues(const Tracker &tracker, const QStringList &texts, bool isOldMeter,
+Result<void> assignValues(Console &console, const Tracker &tracker, const QStringList &texts, bool isOldMeter,
                           EntryFields &entry)
 {
     const QList<TrackerField> fields = tracker.visibleFields();
@@ -220,16 +220,18 @@ Result<void> assignValues(const Tracker &tracker, const QStringList &texts, bool
         } else if (!texts[i].isEmpty()) {
             TRY_ASSIGN(const Quantity value, parseValueArgument(fields[i], texts[i]));
             TRY(tracker.setValue(entry, key, value));
+            warnAboutStoredUnit(console, fields[i], texts[i]);
         }
     }
     return {};
 }
 
 /// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
-Result<Fields> withFieldOptions(const Tracker &tracker, EntryFields entry, const EntryArguments &arguments)
+Result<Fields> withFieldOptions(Console &console, const Tracker &tracker, EntryFields entry,
+                                const EntryArguments &arguments)
 {
-    TRY(assignValues(tracker, arguments.values, false, entry));
-    TRY(assignValues(tracker, arguments.oldMeterReadings, true, entry));
+    TRY(assignValues(console, tracker, arguments.values, false, entry));
+    TRY(assignValues(console, tracker, arguments.oldMeterReadings, true, entry));
     entry.recordedAt = arguments.recordedAt.value_or(entry.recordedAt);
     entry.note = arguments.note.value_or(entry.note);
     Fields result = entry;
@@ -355,7 +357,7 @@ Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arg
     EntryFields entry{{}, withLocalOffset(context.clock.now()), tracker.key, {}};
     if (arguments.values.value(0).isEmpty())
         TRY(tracker.setValue(entry, tracker.fields.first().key, tracker.defaultValue));
-    TRY_ASSIGN(const Fields fields, withFieldOptions(tracker, entry, arguments));
+    TRY_ASSIGN(const Fields fields, withFieldOptions(context.console, tracker, entry, arguments));
     entry = trackers.followMerges(EntryFields::from(fields));
     if (!arguments.allowsLowerReading)
         TRY(checkPlausibility(context.console, *store, created.value_or(trackers.forKey(entry.trackerKey)),
@@ -400,7 +402,7 @@ Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &ar
             TRY_ASSIGN(moved, complete.apply(moved));
             tracker = complete.target;
         }
-        TRY_ASSIGN(const Fields fields, withFieldOptions(tracker, moved, arguments));
+        TRY_ASSIGN(const Fields fields, withFieldOptions(context.console, tracker, moved, arguments));
         // The user may have accepted a lower reading before, so a new note or label is not checked.
         const EntryFields edited = EntryFields::from(fields);
         const auto reading = [](const EntryFields &e) {

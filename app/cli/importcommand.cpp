@@ -320,11 +320,22 @@ Result<ImportRequest> withStandardInput(ImportRequest request)
     return request;
 }
 
+/// Fails if \p options have an ambiguous tracker name.
+Result<void> checkTrackerNames(const CommandContext &context, const ImportOptions &options)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    for (const QString &name : options.trackers.values() + QStringList(options.tracker))
+        TRY(resolveTracker(trackers, name.trimmed()));
+    return {};
+}
+
 Result<ExitCode> runImport(const CommandContext &context, const ImportRequest &arguments)
 {
     Console &console = context.console;
     TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(const ImportRequest request, withStandardInput(arguments));
+    TRY(checkTrackerNames(context, request.options));
     const ImportReport report =
         importFile(context.paths.database(account.id), request, {[&console](const Progress::Value &value) {
                        console.showProgress((value.count > 0 ? u"Importing: %1%"_s : u"Reading: %1%"_s)

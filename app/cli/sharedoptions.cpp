@@ -35,6 +35,15 @@ Result<Quantity> parseValueArgument(TrackerField field, const QString &text)
             text)};
 }
 
+void warnAboutStoredUnit(Console &console, const TrackerField &field, const QString &text)
+{
+    if (!field.storedUnit.isEmpty() && field.unit != field.storedUnit &&
+        Decimal::fromUserText(text, QLocale::c()))
+        console.printWarning(
+            u"%1 means %1 %2, because that is the stored unit. Name the unit to avoid this warning, as in '%1 %2' or '%1 %3'."_s
+                .arg(text, field.storedUnit, field.unit == stonesAndPounds ? u"st"_s : field.unit));
+}
+
 Result<QString> parseServerOrigin(const QString &text)
 {
     if (const QString address = canonicalServerAddress(text); !address.isEmpty())

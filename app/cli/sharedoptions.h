@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/cli/commandline.h"
+#include "app/cli/console.h"
 #include "app/profile/accountselector.h"
 #include "models/entry/entryfilter.h"
 #include "models/tracker/tracker.h"
@@ -16,6 +17,8 @@ constexpr int defaultSyncTimeoutSeconds = 60;
 /// Ignores the locale and rejects commas, so that a script has the same effect on every system.
 /// A number without a unit is in the stored unit, so that the display unit does not affect scripts.
 Result<Quantity> parseValueArgument(TrackerField field, const QString &text);
+/// Warns if \p text is a bare number, and the display unit of \p field is not its stored unit.
+void warnAboutStoredUnit(Console &console, const TrackerField &field, const QString &text);
 Result<QDate> parseDate(const QString &text);
 Result<QString> parseServerOrigin(const QString &text);
 

@@ -253,25 +253,30 @@ Result<void> applyFieldOptions(Tracker &tracker, const TrackerOptions &options)
 }
 
 /// Parses \p text as a value of \p field. Empty text yields no value.
-Result<std::optional<Quantity>> parseOptionalValue(const TrackerField &field, const QString &text)
+Result<std::optional<Quantity>> parseOptionalValue(Console &console, const TrackerField &field,
+                                                   const QString &text)
 {
     if (text.isEmpty())
         return std::optional<Quantity>();
     TRY_ASSIGN(const Quantity value, parseValueArgument(field, text));
+    warnAboutStoredUnit(console, field, text);
     return std::optional(value);
 }
 
 /// Returns \p tracker with the members that \p options sets. EntryStore::saveTracker() validates the result.
-Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &options)
+Result<Tracker> withTrackerOptions(Console &console, Tracker tracker, const TrackerOptions &options)
 {
     TRY(applyFieldOptions(tracker, options));
     for (const TrackerOptions::Target &target : options.targets) {
         TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, target.field));
-        TRY_ASSIGN(field->minimum, parseOptionalValue(*field, target.minimum));
-        TRY_ASSIGN(field->maximum, parseOptionalValue(*field, target.maximum));
+        TrackerField total = *field; // The target of a check mark is a number of days.
+        total.type = total.type == FieldType::CheckMark ? FieldType::Number : total.type;
+        TRY_ASSIGN(field->minimum, parseOptionalValue(console, total, target.minimum));
+        TRY_ASSIGN(field->maximum, parseOptionalValue(console, total, target.maximum));
     }
     if (options.defaultValue) {
-        TRY_ASSIGN(tracker.defaultValue, parseOptionalValue(tracker.fields.first(), *options.defaultValue));
+        TRY_ASSIGN(tracker.defaultValue,
+                   parseOptionalValue(console, tracker.fields.first(), *options.defaultValue));
     }
     tracker.kind = options.kind.value_or(tracker.kind);
     tracker.targetPeriod = options.targetPeriod.value_or(tracker.targetPeriod);
@@ -354,7 +359,7 @@ Result<ExitCode> runTrackerAdd(const CommandContext &context, const TrackerOptio
     definition.name = name;
     if (!options.templateDefinition && !options.fields.isEmpty())
         definition.fields.clear();
-    TRY_ASSIGN(definition, withTrackerOptions(definition, options));
+    TRY_ASSIGN(definition, withTrackerOptions(context.console, definition, options));
     const Tracker tracker = newTracker(definition);
     TRY(store->saveTracker(tracker));
     return reportTracker(context, *store, tracker.key);
@@ -395,7 +400,7 @@ Result<ExitCode> runTrackerEdit(const CommandContext &context, const TrackerOpti
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, options.name));
-    TRY_ASSIGN(const Tracker changed, withTrackerOptions(tracker, options));
+    TRY_ASSIGN(const Tracker changed, withTrackerOptions(context.console, tracker, options));
     if (options.correctsUnits) {
         TRY_ASSIGN(const QString key, store->correctUnits(changed));
         return reportTracker(context, *store, key);

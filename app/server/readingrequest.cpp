@@ -2,6 +2,7 @@
 
 #include "models/tracker/accountsettings.h"
 #include "models/tracker/trackerlist.h"
+#include "models/tracker/valuetext.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/objectreader.h"
 
@@ -148,12 +149,15 @@ Decoded<EntryFields> assignValues(const Tracker &tracker, const ReadingRequest &
     entry.value.reset();
     entry.values.clear();
     const auto assign = [&](const TrackerField &field, Decimal number, const QString &unit) {
-        return !tracker.valueOf(entry, field.key) && field.accepts(unit) &&
+        const bool isOnScale = (field.type != FieldType::Rating && field.type != FieldType::CheckMark) ||
+                               parseValue(field, number.toString(), QLocale::c());
+        return isOnScale && !tracker.valueOf(entry, field.key) && field.accepts(unit) &&
                (unit.isEmpty() || !field.storageUnit().isEmpty()) &&
                tracker.setValue(entry, field.key, Quantity(number, unit));
     };
     if (request.entry.value && !assign(tracker.fields.first(), *request.entry.value, request.unit))
-        return validationFailed({{u"/unit"_s, u"cannot be converted to the unit of this tracker"_s}});
+        return validationFailed({{request.unit.isEmpty() ? u"/value"_s : u"/unit"_s,
+                                  u"does not fit the unit or the scale of this tracker"_s}});
     for (const auto &[name, value] : request.entry.values.asKeyValueRange()) {
         QList<TrackerField> fields = tracker.visibleFields();
         fields.removeIf([folded = foldTrackerKey(name)](const TrackerField &field) {
@@ -167,7 +171,8 @@ Decoded<EntryFields> assignValues(const Tracker &tracker, const ReadingRequest &
                 {{u"/values/"_s + name, u"is not the name of exactly one field of this tracker"_s}});
         if (!assign(fields.first(), value, request.units.get<QString>(name)))
             return validationFailed(
-                {{u"/values/"_s + name, u"is given twice, or in a unit that this field cannot convert"_s}});
+                {{u"/values/"_s + name,
+                  u"is given twice, or does not fit the unit or the scale of this field"_s}});
     }
     return entry;
 }

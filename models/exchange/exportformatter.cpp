@@ -87,6 +87,7 @@ void ExportFormatter::addColumnsFor(const Fields &fields)
     const Tracker &tracker = useTracker(entry.trackerKey);
     m_hasTrackerColumn = m_hasTrackerColumn || !entry.values.isEmpty() ||
                          (tracker.record && foldTrackerKey(tracker.name) != foldTrackerKey(tracker.key));
+    m_hasUnitColumn = m_hasUnitColumn || !tracker.fields.first().storedUnit.isEmpty();
     const auto addKey = [&](const QString &key) {
         if (entry.values.contains(key) && !m_valueKeys.contains(key))
             m_valueKeys += key;
@@ -125,6 +126,8 @@ QByteArray ExportFormatter::header() const
         names += trackerColumnName;
     for (const QString &key : m_valueKeys)
         names += valueColumnPrefix + key;
+    if (m_hasUnitColumn)
+        names += unitColumnName;
     if (m_content !=
         UnsyncedChanges) // The id is last, so that scripts find the other columns where they were.
         names += entryIdColumnName;
@@ -199,6 +202,8 @@ QStringList ExportFormatter::toCells(const Record &entry, const Tracker &tracker
         cells += escapeFormula(tracker.name);
     for (const QString &key : m_valueKeys)
         cells += fields.values.contains(key) ? fields.values[key].toString() : QString();
+    if (m_hasUnitColumn)
+        cells += toCsvCell(tracker.fields.first().storedUnit);
     if (m_content != UnsyncedChanges)
         cells += entry.id.toString();
     return cells;

@@ -44,6 +44,7 @@ private:
     QSet<QString> m_usedFields;             ///< names from additionalEntryFields()
     QStringList m_valueKeys;                ///< in the order of the columns
     bool m_hasTrackerColumn = false;
+    bool m_hasUnitColumn = false;
     bool m_isFirst = true;
 };
 

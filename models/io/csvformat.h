@@ -15,6 +15,8 @@ constexpr QLatin1StringView entryIdColumnName("clientEntryId");
 /// The column of a Daybook export that shows the name of the tracker. An import prefers the key in
 /// `category`.
 constexpr QLatin1StringView trackerColumnName("tracker");
+/// The column of a Daybook export that holds the unit of the column `value`.
+constexpr QLatin1StringView unitColumnName("unit");
 /// Followed by a key, names the column of a Daybook export that holds a member of EntryFields::values.
 constexpr QLatin1StringView valueColumnPrefix("values.");
 

@@ -530,9 +530,9 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const Tracker &tra
     std::optional<qint64> latestKey;
     bool hasValues = false;
     TRY(source.scan(Instant::min(), Instant::max(), Qt::DescendingOrder, [&](const Reading &reading) {
-        if (!latestKey || (!hasValues && reading.hasValues()))
+        if (!latestKey || (!hasValues && reading.values.front()))
             latestKey = reading.key;
-        hasValues = hasValues || reading.hasValues();
+        hasValues = hasValues || reading.values.front();
         if (const auto &value = reading.values.front(); value && isAveraged(tracker.kind))
             summary.sparkline.prepend(fromSteps(leading, *value).toDouble());
         return --remaining > 0 &&

@@ -65,6 +65,19 @@ bool isInConflict(const Tracker &tracker)
     return tracker.record && tracker.record->sync.state == SyncState::Conflict;
 }
 
+/// Returns true if both sides of \p conflict have given a field its first unit, and the units differ. Keeping
+/// either side would relabel the entries of the other.
+bool haveChosenOtherUnits(const RecordConflict &conflict, const Tracker &local, const Tracker &remote)
+{
+    return !conflict.isRaisedByRepair && conflict.base &&
+           std::ranges::any_of(local.fields, [&remote](const TrackerField &own) {
+               const TrackerField *other = remote.field(own.key);
+               const auto conversion =
+                   conversionBetween(own.storedUnit, other ? other->storedUnit : QString());
+               return !conversion || !conversion->isIdentity();
+           });
+}
+
 } // namespace
 
 Result<std::unique_ptr<EntryStore>> EntryStore::open(const DatabaseHandle &database)
@@ -330,7 +343,8 @@ Result<bool> EntryStore::settleConflict(const RecordId &id)
         TRY(resolve(stored.record, KeptVersion::Remote));
     else if (withStoredUnits(*conflict->local) == withStoredUnits(*conflict->remote))
         TRY(resolveConflict({id, conflict->serverVersion, withStoredUnits(*conflict->local), {}}));
-    else if (canSeparate(*conflict) && local->contradicts(*remote))
+    else if (canSeparate(*conflict) ? local->contradicts(*remote)
+                                    : haveChosenOtherUnits(*conflict, *local, *remote))
         TRY(separateTracker(id));
     else
         return false;

@@ -81,6 +81,9 @@ struct Tracker
     /// them.
     Result<void> checkEdit() const;
 
+    /// Returns true if \p edited is a rating whose entries belong to a scale of another size.
+    bool rescalesRating(const TrackerField &edited) const;
+
     /// Returns the UUIDv5 of the folded key, which is the same on all devices.
     RecordId id() const;
     /// Returns `name` with its `namesakeNumber`, or a translated placeholder for entries without a category.

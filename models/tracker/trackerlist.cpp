@@ -115,6 +115,9 @@ QList<Tracker> TrackerList::candidatesFor(const QString &name) const
     found.removeIf([](const Tracker &tracker) { return tracker.mergedInto.has_value(); });
     if (!found.isEmpty())
         return found;
+    // The number in a title is not stable, so a title means all trackers with its name.
+    if (const auto titled = findByTitle(name); titled && titled->namesakeNumber > 0)
+        return named(titled->name);
     const auto id = RecordId::fromString(name);
     for (const Tracker &tracker : m_trackers) {
         if ((tracker.mergedInto && foldTrackerKey(tracker.name) == folded) || (id && tracker.id() == id))

@@ -509,6 +509,15 @@ QList<RecordChange> Tracker::targetRecords(const Tracker *stored) const
     return changes;
 }
 
+bool Tracker::rescalesRating(const TrackerField &edited) const
+{
+    const auto stored = record && latestEntryAt && edited.type == FieldType::Rating
+                            ? from(record->fields)
+                            : Result<Tracker>(Error());
+    const TrackerField *old = stored ? stored->field(edited.key) : nullptr;
+    return old && old->type == FieldType::Rating && old->ratingWords.size() != edited.ratingWords.size();
+}
+
 Result<void> Tracker::checkEdit() const
 {
     const qsizetype count = visibleFields().size();
@@ -519,6 +528,10 @@ Result<void> Tracker::checkEdit() const
         if (field.minimum && field.maximum &&
             field.toDisplay(*field.minimum) > field.toDisplay(*field.maximum))
             return trackerError(u"the minimum of a target must not exceed its maximum"_s);
+        if (rescalesRating(field))
+            return trackerError(
+                u"another scale would change the meaning of the ratings in %1; add a new field instead"_s.arg(
+                    field.name));
         if (!field.accepts(field.unit) && !field.isDuration())
             return trackerError(u"%1 cannot be converted to %2"_s.arg(field.storedUnit, field.unit));
     }

@@ -7974,6 +7974,10 @@ Select a single entry to see its sync details.</source>
         <source>The target is optional and applies to the total of each day. Set one limit or both.</source>
         <translation>목표는 선택 사항이며 하루의 합계에 적용됩니다. 한계를 하나 또는 둘 다 설정하세요.</translation>
     </message>
+    <message>
+        <source>Another scale would change the meaning of the ratings in “%1”. Keep the number of ratings, or add a new field.</source>
+        <translation>척도를 바꾸면 “%1”의 평점이 뜻하는 바가 달라집니다. 평점 개수를 유지하거나 새 필드를 추가하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TrackerFieldsEditor</name>
@@ -8107,10 +8111,6 @@ Select a single entry to see its sync details.</source>
         <translation>Daybook 1.0을 쓰는 기기가 “%1”의 단위를 %2에서 %3(으)로 바꿨습니다. 모든 숫자는 여전히 %2(으)로 계산됩니다. 그 기기에서 %3 단위로 숫자를 추가했다면 해당 기록을 선택하고 편집 &gt; 단위 정정을 선택하세요.</translation>
     </message>
     <message>
-        <source>Keep %1</source>
-        <translation>%1 유지</translation>
-    </message>
-    <message>
         <source>Change to %1…</source>
         <translation>%1(으)로 변경…</translation>
     </message>
@@ -8153,6 +8153,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Merge…</source>
         <translation>병합…</translation>
+    </message>
+    <message>
+        <source>Keep Counting as %1</source>
+        <translation>계속 %1(으)로 계산</translation>
     </message>
 </context>
 <context>

@@ -36,7 +36,7 @@ private Q_SLOTS:
             sync
             AB: list --tracker Mom => ^synced \S+ 150/95 \S+ Mom$
             AB: list --tracker Ana => ^synced \S+ 110/70 \S+ Ana$)");
-        row("a renamed tracker does not attract its former name", R"(
+        row("a renamed tracker does not attract its former name", R"x(
             A: tracker add Weight --template weight
             A: tracker rename Weight Baby
             A: tracker add Weight --template weight
@@ -46,7 +46,9 @@ private Q_SLOTS:
             B: adopt
             sync
             AB: list => ^synced \S+ 71 \S+ Weight( \(2\))?$
-            AB: add 72 --tracker Weight => Several trackers are named 'Weight'.* 'Weight~\w+' for Weight; 'Weight~\w+' for Weight \(2\))");
+            A: add 72 --tracker "Weight (2)" => Several trackers
+            A: import FOLDER/any.csv --tracker Weight => Several trackers
+            AB: add 72 --tracker Weight => Several trackers are named 'Weight'.* 'Weight~\w+' for Weight; 'Weight~\w+' for Weight \(2\))x");
         row("fields in another order", R"(
             sign in B
             A: tracker add Power --field Day:kWh --field Night:kWh
@@ -92,6 +94,31 @@ private Q_SLOTS:
             A: import FOLDER/pounds.json
             A: list => ^\S+ 2026-01-02 160 \S+ Weight( \(2\))? \S+ 2026-01-01 1 \S+ Weight( \(2\))?$
             A: tracker list => Value \(kg\).*Value \(lb\)|Value \(lb\).*Value \(kg\))");
+        row("a CSV export keeps its unit", R"(
+            A: tracker add Weight --field Weight:kg:1
+            A: tracker add Height --field Height:cm
+            B: tracker add Weight --field Weight:lb
+            B: add 160 --tracker Weight --at 2026-01-02
+            B: export FOLDER/pounds.csv
+            A: import FOLDER/pounds.csv --tracker Height --json => "added": 0
+            A: import FOLDER/pounds.csv --tracker Weight
+            A: list => ^\S+ 2026-01-02 72.6 \S+ Weight$)");
+        row("both devices choose the first unit", R"(
+            sign in B
+            A: tracker add Body
+            sync
+            A: tracker edit Body --field Value:kg
+            A: add 80 --tracker Body --at 2026-01-01
+            B: tracker edit Body --field Value:lb
+            B: add 176 --tracker Body --at 2026-01-02
+            sync
+            AB: export - => ,176,Body[^ ]*,lb,.*,80,Body[^ ]*,kg,|,80,Body[^ ]*,kg,.*,176,Body[^ ]*,lb,)");
+        row("ratings keep their scale", R"(
+            A: tracker add Mood --field Mood::rating=Bad,OK,Good --field Run::check --target Run=3.. --per week
+            A: add Good --tracker Mood
+            A: tracker edit Mood --field Mood::rating=Awful,Bad,OK,Good,Great => add a new field
+            A: tracker edit Mood --field Mood::rating=Low,OK,High
+            A: list => 3 High)");
         row("the server loses a confirmed edit", R"(
             sign in B
             A: tracker add Water --kind amount --default 1 --reminder 08:00 --target 5..

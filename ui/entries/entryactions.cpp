@@ -236,7 +236,7 @@ void EntryActions::correctUnit()
     });
     connect(unitBox, &QComboBox::currentTextChanged, dialog, [=](const QString &unit) {
         constexpr qsizetype maxLines = 8;
-        TrackerField typed = fields.at(fieldBox->currentIndex());
+        const TrackerField &typed = fields.at(fieldBox->currentIndex());
         QStringList lines{tr("%Ln entry(s) selected:", nullptr, count)};
         for (qsizetype i = 0; i < entries.size() && lines.size() <= maxLines; ++i) {
             if (const auto value = tracker.valueOf(entries[i].fields, typed.key)) {

@@ -100,6 +100,7 @@ void TrackerCard::setupUi()
 
 void TrackerCard::setTracker(const Tracker &tracker, const std::optional<TrackerSummary> &summary)
 {
+
     m_tracker = tracker;
     m_summary = summary.value_or(TrackerSummary());
     const SummaryText texts = summary ? summaryText(tracker, *summary, locale()) : SummaryText();
@@ -129,6 +130,8 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
 
 void TrackerCard::updateInput()
 {
+    if (text().isEmpty() || m_typedFor.key != m_tracker.key)
+        m_typedFor = m_tracker;
     const QList<TrackerField> fields = m_tracker.visibleFields();
     const TrackerField &primary = fields.first();
     const QString names = fieldNamesOf(m_tracker);
@@ -175,7 +178,7 @@ void TrackerCard::submit()
     fields.trackerKey = m_tracker.key;
     const bool addsDefault = text().isEmpty() && m_tracker.defaultValue;
     if (!(addsDefault ? m_tracker.setValue(fields, m_tracker.fields.first().key, m_tracker.defaultValue)
-                      : parseValues(m_tracker, text(), fields, locale())))
+                      : parseValues(m_typedFor, text(), fields, locale())))
         return showError(invalidInputText());
     Q_EMIT addRequested(fields);
 }

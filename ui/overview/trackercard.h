@@ -51,6 +51,7 @@ private:
     QString invalidInputText() const;
 
     Tracker m_tracker;
+    Tracker m_typedFor; ///< the definition when the typing began; another device can change the units
     TrackerSummary m_summary;
     QWidget *m_dotArea;
     QWidget *m_sparklineArea;

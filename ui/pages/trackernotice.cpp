@@ -75,13 +75,14 @@ bool TrackerNotice::askAboutUnit()
     kept.fields[index].disputedUnit.clear();
     Tracker changed = kept;
     changed.fields[index].unit = found->disputedUnit;
-    return ask(tr("A device with Daybook 1.0 has changed the unit of “%1” from %2 to %3. All numbers still "
-                  "count as %2. If that "
-                  "device has added numbers in %3, select those entries and choose Edit > Correct the Unit.")
-                   .arg(found->name, found->storedUnit, found->disputedUnit),
-               {{tr("Keep %1").arg(found->unit), [this, kept] { Q_EMIT saveRequested(kept); }},
-                {tr("Change to %1…").arg(found->disputedUnit),
-                 [this, changed] { Q_EMIT unitChangeRequested(changed); }}});
+    return ask(
+        tr("A device with Daybook 1.0 has changed the unit of “%1” from %2 to %3. All numbers still "
+           "count as %2. If that "
+           "device has added numbers in %3, select those entries and choose Edit > Correct the Unit.")
+            .arg(found->name, found->storedUnit, found->disputedUnit),
+        {{tr("Keep Counting as %1").arg(found->storedUnit), [this, kept] { Q_EMIT saveRequested(kept); }},
+         {tr("Change to %1…").arg(found->disputedUnit),
+          [this, changed] { Q_EMIT unitChangeRequested(changed); }}});
 }
 
 bool TrackerNotice::askAboutLateEntries()

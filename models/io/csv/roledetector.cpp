@@ -144,6 +144,7 @@ void RoleDetector::detectDaybookColumns()
     assign(find(exportTimeColumnName), ColumnRole::Time);
     assign(valueColumn, ColumnRole::Value);
     assign(find(u"note"_s), ColumnRole::Note);
+    assign(int(header.indexOf(unitColumnName)), ColumnRole::Unit);
     if (m_options.tracker.isEmpty() && !assign(find(u"category"_s), ColumnRole::Tracker))
         assign(find(trackerColumnName), ColumnRole::Tracker);
     for (const ColumnRole role : allColumnRoles()) {

@@ -185,6 +185,8 @@ void TableReader::addAmountMeasurement()
 /// Returns the Unit column that follows \p column. The primary measurement can use a more distant column.
 int TableReader::unitColumnOf(int column, bool isPrimary) const
 {
+    if (m_mapped.isDaybookFormat)
+        return isPrimary ? m_mapped.columnOf(ColumnRole::Unit) : -1;
     const qsizetype next = m_mapped.roles.indexOf(ColumnRole::Unit, column);
     const bool isUnitAdjacent = next == column + 1;
     if (!m_mapped.columns[column].unit.isEmpty() || (!isUnitAdjacent && !isPrimary))
@@ -388,7 +390,8 @@ std::optional<TableReader::CellError> TableReader::readValue(const CsvRow &row, 
     if (usualUnit.isEmpty() && measurement != m_amount && source.unitColumn >= 0 &&
         m_mapped.columnOf(ColumnRole::Tracker) < 0)
         usualUnit = value->unit;
-    if (value->unit.isEmpty() || isSameUnit(value->unit, usualUnit) || m_mapped.isDaybookFormat)
+    if (value->unit.isEmpty() || isSameUnit(value->unit, usualUnit) ||
+        (m_mapped.isDaybookFormat && source.unitColumn < 0))
         value->unit = usualUnit;
     return std::nullopt;
 }

@@ -20,24 +20,35 @@ void appendField(Tracker &tracker, const TrackerField &field)
 
 QList<SeriesTarget> TrackerPlanner::plan(const QList<SourceSeries> &series, ImportReport &report)
 {
+    const auto mismatch = [](const SourceSeries &source, const QString &tracker) {
+        return ImportQuestion{
+            ImportQuestion::Topic::Tracker,
+            tr("The fields or units of “%1” do not match the tracker “%2”.").arg(source.name, tracker),
+            {},
+            {source.name}};
+    };
     QStringList undirected;
     QList<SeriesTarget> targets;
     for (const SourceSeries &source : series) {
         const QString chosen =
             fitTrackerName(m_options.trackers.value(source.name, m_options.tracker).trimmed());
         if (source.table->isDaybookFormat) {
-            targets += targetForDaybookFormat(source, chosen);
+            SeriesTarget &target = targets.emplaceBack(targetForDaybookFormat(source, chosen));
+            const Tracker tracker = m_trackers.forKey(target.trackerKey);
+            const SeriesField &primary = source.fields.first();
+            // Without a unit in the file, the numbers are in the stored unit.
+            const auto unit =
+                primary.definition.unit.isEmpty() ? QString() : primary.unitIn(tracker.fields.first());
+            target.units = {unit.value_or(QString())};
+            if (!unit && !report.question)
+                report.question = mismatch(source, tracker.title());
             continue;
         }
         if (!m_options.trackers.contains(source.name))
             undirected += source.name;
         const auto target = chosen.isEmpty() ? std::nullopt : assign(source, chosen, true);
         if (!target && !chosen.isEmpty() && !report.question)
-            report.question = {
-                ImportQuestion::Topic::Tracker,
-                tr("The fields or units of “%1” do not match the tracker “%2”.").arg(source.name, chosen),
-                {},
-                {source.name}};
+            report.question = mismatch(source, chosen);
         if (chosen.isEmpty() && m_trackers.named(source.trackerName).size() > 1 && !report.question)
             report.question = {ImportQuestion::Topic::Tracker,
                                tr("Several trackers are named “%1”.").arg(source.trackerName),

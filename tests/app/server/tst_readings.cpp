@@ -260,6 +260,15 @@ private Q_SLOTS:
                                       u"second 11.023 value@kg=5"_s}));
     }
 
+    void rejectsRatingOutsideItsScale()
+    {
+        Tracker mood = testtrackers::simple("Mood");
+        QVERIFY(mood.fields.first().setFormat(u"rating3"_s));
+        QCOMPARE(store(trackerCollection(), mood.id(), mood.toFields()), 201);
+        QCOMPARE(post("1", R"({"tracker":"Mood","value":3})").status, 201);
+        QCOMPARE(post("2", R"({"tracker":"Mood","value":4})").status, 422);
+    }
+
     void ambiguousNameGetsSeparateTracker()
     {
         for (const Tracker &tracker :

@@ -158,6 +158,23 @@ private Q_SLOTS:
         QCOMPARE(changed.size(), 0);
     }
 
+    void cardKeepsUnitOfTypedText()
+    {
+        Tracker tracker = newTracker(
+            {.name = u"Run"_s, .fields = {{.key = u"run"_s, .unit = u"km"_s, .storedUnit = u"km"_s}}});
+        TrackerCard card;
+        card.setTracker(tracker, {});
+        std::optional<Decimal> stored;
+        connect(&card, &TrackerCard::addRequested, this,
+                [&stored](const EntryFields &fields) { stored = fields.value; });
+        auto *input = childNamed<QLineEdit>(card, "cardInput");
+        QTest::keyClicks(input, u"6"_s);
+        tracker.fields.first().unit = u"mi"_s;
+        card.setTracker(tracker, {});
+        QTest::keyClick(input, Qt::Key_Return);
+        QCOMPARE(stored.value_or(Decimal()).toString(), u"6"_s);
+    }
+
     void reloadKeepsCardsAndInput()
     {
         QMap<QString, Instant> trackerKeys = numberedCategories(OverviewPage::maxCards + 1);

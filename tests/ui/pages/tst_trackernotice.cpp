@@ -74,7 +74,7 @@ private Q_SLOTS:
         relabeled.fields.set(u"fields"_s, JsonText{R"([{"key":"weight","name":"Weight","unit":"lb"}])"});
         Fixture f({relabeled});
         QVERIFY(!f.notice.isHidden());
-        Q_EMIT f.notice.suggestionChosen(TrackerNotice::tr("Keep %1").arg(u"kg"_s));
+        Q_EMIT f.notice.suggestionChosen(TrackerNotice::tr("Keep Counting as %1").arg(u"kg"_s));
         QCOMPARE(Tracker::from(f.saved.fields)->fields.first().storedUnit, u"kg"_s);
         QVERIFY(Fixture({f.saved}).notice.isHidden());
     }
