@@ -95,8 +95,10 @@ void TableReader::addMeasurements()
         roles.contains(ColumnRole::Balance) || roles.contains(ColumnRole::Direction);
     if (measurements[m_amount].unit.isEmpty())
         measurements[m_amount].unit = m_mapped.table.unit;
-    if (m_mapped.isDaybookFormat)
+    if (m_mapped.isDaybookFormat) {
+        m_sources.first().unitColumn = m_mapped.columnOf(ColumnRole::Unit);
         return;
+    }
     // Scales and monitors write 0 for a value that they did not measure.
     const bool isHealthData = std::ranges::any_of(measurements, [](const SourceMeasurement &measurement) {
         return measurement.phrase.hasAny({Term::Weight, Term::Systolic, Term::Glucose});
@@ -185,8 +187,6 @@ void TableReader::addAmountMeasurement()
 /// Returns the Unit column that follows \p column. The primary measurement can use a more distant column.
 int TableReader::unitColumnOf(int column, bool isPrimary) const
 {
-    if (m_mapped.isDaybookFormat)
-        return isPrimary ? m_mapped.columnOf(ColumnRole::Unit) : -1;
     const qsizetype next = m_mapped.roles.indexOf(ColumnRole::Unit, column);
     const bool isUnitAdjacent = next == column + 1;
     if (!m_mapped.columns[column].unit.isEmpty() || (!isUnitAdjacent && !isPrimary))
