@@ -22,7 +22,7 @@ struct RunOptions
     bool printsTrace = false; ///< If false, only failing seeds print their trace.
     bool withLifecycle = false;
     bool onlyRollbacks = false; ///< If true, the odd seeds are skipped.
- bool withTrackers = false; ///< If true, runs TrackerSimulation instead of Simulation.
+    bool withTrackers = false;  ///< If true, runs TrackerSimulation instead of Simulation.
 };
 
 void print(const QString &line)
@@ -46,19 +46,19 @@ int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage
         if (options.onlyRollbacks && seed % 2 != 0)
             continue;
         const auto run = [&](auto &&simulation) {
-        simulation.run();
-        const Trace &trace = simulation.trace();
-        if (options.printsTrace || !trace.isPassing())
-            print(trace.lines().join(QLatin1Char('\n')));
-        if (trace.isPassing())
-            return;
-        print(QStringLiteral("seed %1: %2").arg(seed).arg(trace.failure()));
-        ++failureCount;
+            simulation.run();
+            const Trace &trace = simulation.trace();
+            if (options.printsTrace || !trace.isPassing())
+                print(trace.lines().join(QLatin1Char('\n')));
+            if (trace.isPassing())
+                return;
+            print(QStringLiteral("seed %1: %2").arg(seed).arg(trace.failure()));
+            ++failureCount;
         };
         if (options.withTrackers)
-        run(TrackerSimulation(snapshot, seed, coverage));
+            run(TrackerSimulation(snapshot, seed, coverage));
         else
-        run(Simulation(snapshot, seed, coverage, options.withLifecycle));
+            run(Simulation(snapshot, seed, coverage, options.withLifecycle));
     }
     return failureCount;
 }
@@ -100,19 +100,22 @@ int main(int argc, char **argv)
     const QCommandLineOption rollbacks(
         QStringLiteral("only-rollbacks"),
         QStringLiteral("Skip the odd seeds, which never roll the server back."));
-    const QCommandLineOption trackers(QStringLiteral("trackers"), QStringLiteral("Simulate tracker actions, and check the meaning of each value."));
-parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks, trackers});
+    const QCommandLineOption trackers(
+        QStringLiteral("trackers"),
+        QStringLiteral("Simulate tracker actions, and check the meaning of each value."));
+    parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks, trackers});
     parser.addHelpOption();
     parser.process(application);
 
-    const RunOptions options{parser.value(first).toULongLong(), parser.value(count).toULongLong(),
-                             parser.isSet(trace), parser.isSet(lifecycle), parser.isSet(rollbacks), parser.isSet(trackers)};
+    const RunOptions options{
+        parser.value(first).toULongLong(), parser.value(count).toULongLong(), parser.isSet(trace),
+        parser.isSet(lifecycle),           parser.isSet(rollbacks),           parser.isSet(trackers)};
     const ServerSnapshot snapshot;
     QElapsedTimer timer;
     timer.start();
     Coverage coverage;
     if (!options.withTrackers)
-addCoverageGoals(coverage);
+        addCoverageGoals(coverage);
     const int failureCount = runSeeds(snapshot, options, coverage);
     const int uncoveredCount = reportCoverage(coverage, parser.isSet(fullCoverage));
     print(QStringLiteral("%1 seeds in %2 s, %3 failed")

@@ -41,8 +41,8 @@ TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 see
         device->startApp();
         const auto createUser = [&](AccountId account) {
             return std::make_unique<TrackerUser>(
-                DatabaseHandle{device->path(), device->schema(), account, &device->clock, &m_random}, m_oracle,
-                coverage, m_trace);
+                DatabaseHandle{device->path(), device->schema(), account, &device->clock, &m_random},
+                m_oracle, coverage, m_trace);
         };
         auto user = createUser(device->accountId(UserName::Ann));
         auto localUser = createUser(unwrap(AccountRepository(device->connection()).localOnly()).id);
