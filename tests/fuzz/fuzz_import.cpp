@@ -25,7 +25,10 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t siz
     }
     QSet<RecordId> ids;
     for (qsizetype i = 0; i < csv.entryCount(); ++i) {
-        const ImportedEntry entry = csv.entry(i);
+        const auto row = csv.entry(i);
+        if (std::holds_alternative<SkippedRow>(row)) // A converted value can be out of range.
+            continue;
+        const auto &entry = std::get<ImportedEntry>(row);
         if (!entryCollection().check(entry.fields) || (entry.source && ids.contains(*entry.id)))
             std::abort();
         ids += *entry.id;
