@@ -116,7 +116,11 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
             return enqueueLostDeletion(transaction, current);
     } else if (merged) {
         TRY(uploadWithLocalChange(transaction, current, lost, *merged, hasUpload(operations)));
-    } else if (canUpload && isSameContent) { // The server reports the conflict as it would have before.
+    } else if (canUpload && (isSameContent || !existsOnServer(server))) {
+        // The server reports the conflict as it would have before. In a conflict with a missing record, the
+        // server's side would be a deletion that no user has made.
+        if (!isSameContent)
+            TRY(reupload(transaction, current, lost.fields));
         const auto base = hasUpload(operations) ? std::nullopt : baseOfLocalChange(operations, lost.fields);
         TRY(enqueueLocalChange(transaction, current, base, noVersion));
     } else if (!matchesServerState(current)) {
@@ -127,7 +131,7 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
         if (!server && lost.deleted && !isRestoration)
             TRY(m_context.records.updateTombstone(transaction, record.id, Tombstone::missingVersion));
     } else if (!isBasedOnServerState(record, operations)) {
-        TRY(raiseConflictForLostState(transaction, current, lost, canUpload));
+        TRY(raiseConflictForLostState(transaction, current, lost));
     }
     return m_context.updateSyncStatus(transaction, record.id, RevisionReason::ChangedRemotely);
 }
@@ -157,16 +161,10 @@ Result<void> RollbackRepair::uploadWithLocalChange(Transaction &transaction, Rec
 /// Handles a \p record whose local state equals the server's state, but conflicts with the \p lost state. The
 /// lost state becomes the other side of the conflict, because it would otherwise be dropped.
 Result<void> RollbackRepair::raiseConflictForLostState(Transaction &transaction, Record record,
-                                                       const ServerState &lost, bool canUpload)
+                                                       const ServerState &lost)
 {
     if (lost.deleted)
         return hideForLostDeletion(transaction, record);
-    if (canUpload && record.deleted) {
-        // A conflict with a missing record would end when another device uploads the lost state, and would
-        // drop the deletion. Upload that state now, so that the deletion conflicts with it.
-        TRY(reupload(transaction, record, lost.fields));
-        return enqueueLocalChange(transaction, record, std::nullopt, noVersion);
-    }
     TRY(m_context.updateLocalState(transaction, record, lost.fields, RevisionReason::Merged));
     record.fields = lost.fields;
     record.deleted = false;
@@ -200,13 +198,14 @@ Result<void> RollbackRepair::reupload(Transaction &transaction, const Record &re
     return m_context.checkpoints.countReupload(transaction);
 }
 
-/// Queues an operation that sends the local state of \p record. Without a merge \p base, it is a create, to
-/// which the server responds with a conflict in all differing fields.
+/// Queues an operation that sends the local state of \p record. Without a merge \p base, all differing fields
+/// conflict, and the operation is a create unless it follows an upload.
 Result<void> RollbackRepair::enqueueLocalChange(Transaction &transaction, const Record &record,
                                                 const std::optional<Fields> &base,
                                                 std::optional<qint64> baseVersion, OperationState state)
 {
-    const bool isCreate = !base && !record.deleted;
+    TRY_ASSIGN(const auto upload, m_context.queue.head(record.id));
+    const bool isCreate = !base && !record.deleted && !upload;
     const OperationType type = isCreate         ? OperationType::Create
                                : record.deleted ? OperationType::Delete
                                                 : OperationType::Update;

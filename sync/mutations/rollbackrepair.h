@@ -35,8 +35,7 @@ private:
     Result<void> supersedeOperations(Transaction &transaction, const QList<Operation> &operations);
     Result<void> uploadWithLocalChange(Transaction &transaction, Record record, const ServerState &lost,
                                        const Fields &merged, bool isUploadPending);
-    Result<void> raiseConflictForLostState(Transaction &transaction, Record record, const ServerState &lost,
-                                           bool canUpload);
+    Result<void> raiseConflictForLostState(Transaction &transaction, Record record, const ServerState &lost);
     Result<void> reupload(Transaction &transaction, const Record &record, const Fields &lost);
     Result<void> enqueueLocalChange(Transaction &transaction, const Record &record,
                                     const std::optional<Fields> &base, std::optional<qint64> baseVersion,

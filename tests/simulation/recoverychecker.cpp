@@ -12,12 +12,17 @@ QStringList localValues(const std::optional<Record> &record)
     return ValueLineage::valuesOf(record ? visibleFields(*record) : std::nullopt);
 }
 
+bool isOnServer(const std::optional<Record> &record)
+{
+    return record && record->server && !record->server->deleted;
+}
+
 /// Returns the values of the last known server state of \p record. A missing record counts as deleted.
 QStringList remoteValues(const Record &record)
 {
-    const bool exists = record.server && !record.server->deleted;
     return ValueLineage::valuesOf(
-        exists ? std::optional(withLatestTypes(record.collection, record.server->fields)) : std::nullopt);
+        isOnServer(record) ? std::optional(withLatestTypes(record.collection, record.server->fields))
+                           : std::nullopt);
 }
 
 bool needsResolution(const std::optional<Record> &record)
@@ -86,7 +91,7 @@ void RecoveryChecker::checkRecord(const Device &device, const Device::Client &cl
     if (wasRolledBack(id) && (isKeptAsThirdState(replica.record, record, *client.store) ||
                               isKeptAsThirdState(replica.beforeUpload, record, *client.store)))
         replica.serverStates.clear();
-    if (needsResolution(replica.record) && record && record->deleted && !record->server)
+    if (isOnServer(replica.record) && record && !isOnServer(record))
         replica.beforeUpload = replica.record;
     update(replica, record);
 }
@@ -218,7 +223,7 @@ void RecoveryChecker::update(Replica &replica, const std::optional<Record> &reco
 {
     replica.record = record;
     replica.changedAt = m_scheduler.now();
-    if (!record || !record->deleted)
+    if (!record || record->sync.state == SyncState::Synced)
         replica.beforeUpload.reset();
     replica.isDiscarded = replica.isDiscarded && (!record || record->deleted);
     if (!record || !record->server)

@@ -67,8 +67,8 @@ private:
     struct Replica
     {
         std::optional<Record> record; ///< Empty if the device has no row.
-        /// A conflicting deletion whose server state is being uploaded again. If another device uploads
-        /// first, that state becomes a third state.
+        /// A conflicting change whose server state is being uploaded again. If the server gets another
+        /// state first, the uploaded state becomes a third state.
         std::optional<Record> beforeUpload;
         Milliseconds changedAt{};
         bool isDiscarded = false;        ///< If true, another device may bring the record back.

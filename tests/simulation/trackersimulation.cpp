@@ -28,9 +28,8 @@ TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 see
     m_server.onRecordChanged = [](const ServerSideRecord &, const ServerSideRecord &) {};
     m_network.onSent = [](const auto &, const auto &) {};
     m_network.onDelivered = [](const auto &, const auto &, const auto &handle) { handle(); };
-    for (const NetworkFault fault : {NetworkFault::LoseRequest, NetworkFault::LoseReply,
-                                     NetworkFault::DelayRequest, NetworkFault::TransientError})
-        m_network.faultRates.perMille[static_cast<size_t>(fault)] = randomInt(60);
+    for (int &rate : m_network.faultRates.perMille)
+        rate = randomInt(30);
 
     for (const QString &name : {u"desk"_s, u"laptop"_s, u"attic"_s}) {
         const Device::Sessions sessions{{UserName::Ann, snapshot.sessions.at(UserName::Ann)[m_nodes.size()]}};

@@ -114,10 +114,6 @@ private Q_SLOTS:
                                << "2@2"
                                << "1@1#5"
                                << "101 conflict";
-        QTest::newRow("missing") << "edit"
-                                 << "2@2"
-                                 << ""
-                                 << "101 conflict";
         QTest::newRow("lost deletion") << "edit"
                                        << "deleted@2"
                                        << ""
@@ -142,6 +138,36 @@ private Q_SLOTS:
         pull(page(known), lost);
         rollBack(page(server));
         QTEST(describeEntry(*m_fixture, m_id), "localState");
+    }
+
+    void keepingServerVersionNeverDeletesLostRecord_data()
+    {
+        QTest::addColumn<QString>("steps");
+        QTest::addColumn<QString>("server");
+        for (const char *steps : {"edit", "edit edit", "delete"}) {
+            QTest::addRow("%s, missing", steps) << steps << "";
+            QTest::addRow("%s, earlier deletion", steps) << steps << "deleted@2#6";
+        }
+    }
+
+    /// The change conflicts with the lost state, and no user has deleted that state.
+    void keepingServerVersionNeverDeletesLostRecord()
+    {
+        QFETCH(const QString, steps);
+        QFETCH(const QString, server);
+        pull(page(u"1@1"_s), shared);
+        play(*m_fixture, m_id, steps);
+        pull(page(u"2@3"_s), lost);
+        rollBack(page(server));
+        const Lease upload = m_fixture->lease();
+        QCOMPARE(upload.operation.fields, Fields(fieldsWith(2)));
+        m_fixture->acknowledge(upload, makeServerState(3, fieldsWith(2)));
+        const Lease change = m_fixture->lease();
+        QCOMPARE(change.operation.baseVersion, noVersion);
+        unwrap(store().recordConflict(change, attemptOutcome(AttemptResult::Conflict, u"VERSION_CONFLICT"_s),
+                                      makeServerState(3, fieldsWith(2))));
+        QCOMPARE(unwrap(m_fixture->store->resolveAllConflicts(KeptVersion::Remote)), 1);
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"2 synced"_s);
     }
 
     void lostDeletionKeepsEditAsRevision()
