@@ -71,6 +71,12 @@ private Q_SLOTS:
             AB: list => ^(synced \S+ 176.4 lb \S+ Weight ?){3}$
             AB: stats Weight => overall( \(partial\))? 3 176.4 176.4 176.4 target: 0 below, 2 within, 1 above
             AB: stats Weight --json => "mean": 80.005)");
+        row("a bare number is in the stored unit", R"(
+            A: tracker add Weight --field Weight:kg:1
+            A: add 80 --tracker Weight
+            A: tracker edit Weight --field Weight:lb
+            A: add 80 --tracker Weight => 80 means 80 kg
+            A: list => ^(\S+ \S+ 176.4 lb \S+ Weight ?){2}$)");
         row("currencies are never added", R"(
             A: tracker add Expenses --kind amount --field Amount:$
             A: add 5 --tracker Expenses
@@ -218,9 +224,7 @@ private Q_SLOTS:
                 const ProcessResult result = (device == u'A' ? system.client : second)
                                                  .runCli(QProcess::splitCommand(command).replaceInStrings(
                                                      u"FOLDER"_s, system.path({})));
-                const QString output =
-                    QString::fromUtf8(result.output.isEmpty() ? result.errorOutput : result.output)
-                        .simplified();
+                const QString output = QString::fromUtf8(result.errorOutput + result.output).simplified();
                 QVERIFY2(pattern.isEmpty() ? result.exitCode == 0
                                            : output.contains(QRegularExpression(pattern)),
                          (device + u": "_s + line + u'\n').toUtf8() + result.description());

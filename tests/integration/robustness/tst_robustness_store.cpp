@@ -78,8 +78,8 @@ void TestRobustnessStore::initTestCase()
             QFile::copy(fixture.path + suffix, m_crashedFolder.filePath(QStringLiteral("left") + suffix)));
 }
 
-/// Returns the database file after a WAL checkpoint, and stores the root page of each table and index in \p
-/// rootPages.
+/// Returns the database file after a WAL checkpoint, and stores the root page of each table and index in
+/// \p rootPages.
 QByteArray TestRobustnessStore::checkpointedFile(QHash<QString, int> &rootPages) const
 {
     const QTemporaryDir folder;

@@ -212,8 +212,8 @@ private:
                            const QString &note = QStringLiteral("after breakfast"))
     {
         static SeededRandom otherRandom(8);
-        device.random =
-            SeededRandom(otherRandom.next64()); // Otherwise, all devices would generate the same ids.
+        // Otherwise, all devices would generate the same ids.
+        device.random = SeededRandom(otherRandom.next64());
         for (int i = 0; i < count; ++i) {
             device.clock.advance(1ms);
             QVERIFY(

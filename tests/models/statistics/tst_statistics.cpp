@@ -341,6 +341,12 @@ private Q_SLOTS:
         QCOMPARE(summaryText(sleep.tracker, sleep.summary(), english).value, u"8:00");
     }
 
+    void summarySkipsEntriesWithoutFirstValue()
+    {
+        const Scenario pressure(u"blood-pressure"_s, u"03-01 120/80/60, 03-02 //70"_s);
+        QCOMPARE(pressure.summary().latestDay, day("03-01"));
+    }
+
     void dailyAverageCoversDaysFromFirstEntryToToday()
     {
         Scenario expenses(u"expenses"_s, u"12-31 500"_s);

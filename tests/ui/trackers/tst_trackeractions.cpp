@@ -141,6 +141,25 @@ private Q_SLOTS:
         QCOMPARE(f.errorNames(), {u"nameMessage"_s});
     }
 
+    void keepsSizeOfRatingScaleInUse()
+    {
+        Fixture f(u"Scale"_s);
+        Tracker mood = Tracker::forKey(u"Scale"_s);
+        mood.fields[0].type = FieldType::Rating;
+        mood.fields[0].ratingWords = QStringList{u"Bad"_s, u"OK"_s, u"Good"_s};
+        f.store(mood);
+        f.action("editTrackerAction")->trigger();
+        f.type("ratingScaleEdit", u"5"_s);
+        f.click("acceptButton");
+        QCOMPARE(f.errorNames(), {u"nameMessage"_s});
+        QVERIFY(f.saved.isEmpty());
+
+        f.type("ratingScaleEdit", u"Low, OK, High"_s);
+        f.click("acceptButton");
+        QCOMPARE(f.saved.size(), 1);
+        QCOMPARE(f.saved[0].fields[0].ratingWords, (QStringList{u"Low"_s, u"OK"_s, u"High"_s}));
+    }
+
     void asksWhatNewUnitMeans_data()
     {
         QTest::addColumn<QString>("unit");
