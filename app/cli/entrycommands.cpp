@@ -179,8 +179,8 @@ Result<ExitCode> reportChange(const CommandContext &context, const EntryStore &s
 {
     context.notifyDataChanged();
     const auto record = store.record(id);
-    const auto trackers =
-        store.trackers(); // The change is saved, so a failure here must not fail the command.
+    // The change is saved, so a failure here must not fail the command.
+    const auto trackers = store.trackers();
     context.console.printResult(record ? toJson(*record, trackers ? *trackers : TrackerList())
                                        : deletedEntryJson(id),
                                 id.toString() + u'\n');

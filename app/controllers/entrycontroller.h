@@ -43,8 +43,8 @@ public:
     /// Runs \p edit immediately, or in the background if \p entryCount exceeds
     /// BulkEditJob::maxSynchronousEntries.
     ///
-    /// Afterwards calls \p onFinished on the GUI thread, unless the controller has been destroyed. Without \p
-    /// onFinished, the window shows a failure.
+    /// Afterwards calls \p onFinished on the GUI thread, unless the controller has been destroyed. Without
+    /// \p onFinished, the window shows a failure.
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
 
     /// Asks whether to discard the unsynced changes of the record \p id, and then discards them.

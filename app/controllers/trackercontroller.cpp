@@ -74,8 +74,8 @@ void TrackerController::connectCommands()
     });
 }
 
-/// Runs \p edit, which changes all entries of \p tracker, in the background if there are many. It can set \p
-/// keyToShow.
+/// Runs \p edit, which changes all entries of \p tracker, in the background if there are many. It can set
+/// \p keyToShow.
 void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit,
                                        const std::shared_ptr<std::optional<QString>> &keyToShow)
 {

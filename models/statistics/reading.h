@@ -18,8 +18,8 @@ struct Reading
     RecordId id = {};
     OffsetDateTime recordedAt = {};
     Values values = {}; ///< one for each visible field
-    Values replacedValues =
-        {}; ///< likewise for meters, otherwise empty; see TrackerField::replacedMeterKey()
+    /// One for each visible field of a meter, otherwise empty; see TrackerField::replacedMeterKey().
+    Values replacedValues = {};
     QString label = {};
     QString note = {};
 

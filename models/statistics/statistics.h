@@ -37,8 +37,8 @@ struct FieldStatistics
     std::optional<Rational> minimum = {}; ///< not for meters
     std::optional<Rational> maximum = {}; ///< not for meters
     std::optional<Rational> total = {};   ///< the sum of an amount, or the consumption of a meter
-    std::optional<Rational> dailyMean =
-        {}; ///< the total per day from the first entry to today, or per 24 covered hours for a meter
+    /// The total per day from the first entry to today, or per 24 covered hours for a meter.
+    std::optional<Rational> dailyMean = {};
     TargetCounts target = {}; ///< the values of a measurement, if the field has a target
 
     bool operator==(const FieldStatistics &) const = default;

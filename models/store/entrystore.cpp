@@ -20,8 +20,8 @@ std::optional<Quantity> relabeled(std::optional<Quantity> value, const TrackerFi
     return value;
 }
 
-/// Gives the numbers of \p field in \p entry the unit \p unit. The tracker changes from \p before to \p
-/// after.
+/// Gives the numbers of \p field in \p entry the unit \p unit. The tracker changes from \p before to
+/// \p after.
 Result<void> relabel(EntryFields &entry, const Tracker &before, const Tracker &after,
                      const TrackerField &field, const QString &unit)
 {
@@ -241,8 +241,8 @@ Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping)
 {
     TRY(mapping.check());
     TrackerMapping complete = mapping.completed(*handle().random);
-    complete.target.isHidden =
-        false; // Another device may have merged the trackers in the opposite direction.
+    // Another device may have merged the trackers in the opposite direction.
+    complete.target.isHidden = false;
     TRY_ASSIGN(auto changes, changesToSave(complete.target));
     if (!mapping.source.key.isEmpty() || mapping.source.record) {
         Tracker source = mergedTracker(complete);

@@ -72,8 +72,8 @@ public:
     /// keeping both. A new tracker gets the local definition and the entries that originate from this device.
     Result<void> separateTracker(const RecordId &id);
 
-    /// Returns true if maintainDefinitions() may have work to do in an account with \p trackers and \p
-    /// settings.
+    /// Returns true if maintainDefinitions() may have work to do in an account with \p trackers and
+    /// \p settings.
     bool needsMaintenance(const TrackerList &trackers, const AccountSettings &settings) const;
     /// Makes the changes that keep values unambiguous among the devices of an account, without an undo step.
     /// See "Maintenance" in trackers.md. Call it before a sync, and after trackers have changed.

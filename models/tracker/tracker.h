@@ -74,8 +74,7 @@ struct Tracker
     /// A changed target applies from \p targetStart, or for all time if that is null.
     QList<RecordChange> toChanges(QDate targetStart = {}) const;
     /// Returns the changes that store each TrackerField::targetHistory. \p stored is this tracker with the
-    /// targets
-    /// that are stored now, or null if it has none beyond those of toFields().
+    /// targets that are stored now, or null if it has none beyond those of toFields().
     QList<RecordChange> targetRecords(const Tracker *stored = nullptr) const;
     /// Checks the rules that only a local edit must satisfy. A merge with another device's edit may break
     /// them.

@@ -62,8 +62,8 @@ struct TrackerField
     /// The unit of the numbers in the entries. It never changes once it is set. While it is empty, `unit`
     /// applies, and saving the tracker sets it.
     QString storedUnit = {};
-    /// The unit with which a device of version 1.0 has relabeled the field, until the user has said what that
-    /// means. Clear it to restore the label.
+    /// The unit with which a device of version 1.0 has relabeled the field, until the user confirms or
+    /// rejects that change. Clear it to restore the label.
     QString disputedUnit = {};
     std::optional<TrackerKind> aggregation = {}; ///< see Tracker::aggregationOf()
     bool canRunBackward = false;                 ///< no fall of this meter is suspect

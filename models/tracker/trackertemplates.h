@@ -15,8 +15,8 @@ struct TrackerTemplate
     Tracker tracker;     ///< has translated names and no key; see newTracker()
 };
 
-/// Returns the templates in the order of their ids above. The currency and the unit of weight follow \p
-/// locale.
+/// Returns the templates in the order of their ids above. The currency and the unit of weight follow
+/// \p locale.
 QList<TrackerTemplate> trackerTemplates(const QLocale &locale = {});
 
 } // namespace daybook

@@ -4,8 +4,8 @@
 
 namespace daybook {
 
-/// Formats \p value, which is in the display unit of \p field, without that unit and with up to \p
-/// maxDecimals fraction digits, such as `1,204.50`, `7:20` or `12 st 8`. Groups digits if \p locale does.
+/// Formats \p value, which is in the display unit of \p field, without that unit and with up to
+/// \p maxDecimals fraction digits, such as `1,204.50`, `7:20` or `12 st 8`. Groups digits if \p locale does.
 QString formatNumber(const TrackerField &field, const Rational &value, int maxDecimals,
                      const QLocale &locale);
 /// Returns the fraction digits to display for one \p value: all digits of a number that may have been typed,

@@ -67,8 +67,8 @@ struct CoalescingPlan
 };
 
 /// Returns true if one of a record's unfinished \p operations was made without knowledge of the state that
-/// \p upload sends. That operation must end in a conflict, so it must neither replace nor compensate \p
-/// upload.
+/// \p upload sends. That operation must end in a conflict, so it must neither replace nor compensate
+/// \p upload.
 bool conflictsWithUpload(const QList<Operation> &operations, const Operation &upload);
 
 /// Returns true if the server has the record and it is not a tombstone.

@@ -141,8 +141,8 @@ struct InsertPolicy
     };
     /// Applies if the next sync finds other values or a deletion under the id.
     enum class IfOnServer {
-        /// The user decides. The creation cannot be
-        /// undone, because that could delete the record of another device.
+        /// The user decides. The creation cannot be undone, because that could delete the record of
+        /// another device.
         Conflict,
         Adopt, ///< the record takes the server state, unless it has been changed since its creation
     };

@@ -44,8 +44,8 @@ public:
     /// all.
     ///
     /// The changes form one undo step, and the signals follow the commit. Reads inside \p work see its
-    /// changes. Other devices receive the changes one by one. Other connections cannot write meanwhile, so \p
-    /// work must be short and must not run an event loop.
+    /// changes. Other devices receive the changes one by one. Other connections cannot write meanwhile, so
+    /// \p work must be short and must not run an event loop.
     ///
     /// If a change inside \p work fails, so do all later changes and the transaction, even if \p work ignores
     /// the error. A nested transaction is a part of the outer one, and fails with it. undo() and redo() fail.

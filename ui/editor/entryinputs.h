@@ -65,8 +65,7 @@ public:
     std::optional<EntryFields> validate(const Result<OffsetDateTime> &recordedAt,
                                         QMap<QString, QString> otherTexts);
     /// Returns the tracker that must be saved together with the result of validate(): a tracker whose name
-    /// the user
-    /// has typed, or one that needs further fields for the edited entry.
+    /// the user has typed, or one that needs further fields for the edited entry.
     std::optional<Tracker> trackerToSave() const;
     /// Returns the key in texts() of the first value.
     QString firstValueName() const { return boundInputs().constFirst().name; }

@@ -100,7 +100,6 @@ void TrackerCard::setupUi()
 
 void TrackerCard::setTracker(const Tracker &tracker, const std::optional<TrackerSummary> &summary)
 {
-
     m_tracker = tracker;
     m_summary = summary.value_or(TrackerSummary());
     const SummaryText texts = summary ? summaryText(tracker, *summary, locale()) : SummaryText();

@@ -77,8 +77,8 @@ bool TrackerNotice::askAboutUnit()
     changed.fields[index].unit = found->disputedUnit;
     return ask(
         tr("A device with Daybook 1.0 has changed the unit of “%1” from %2 to %3. All numbers still "
-           "count as %2. If that "
-           "device has added numbers in %3, select those entries and choose Edit > Correct the Unit.")
+           "count as %2. If that device has added numbers in %3, select those entries and choose Edit > "
+           "Correct the Unit.")
             .arg(found->name, found->storedUnit, found->disputedUnit),
         {{tr("Keep Counting as %1").arg(found->storedUnit), [this, kept] { Q_EMIT saveRequested(kept); }},
          {tr("Change to %1…").arg(found->disputedUnit),

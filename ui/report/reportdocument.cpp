@@ -28,8 +28,8 @@ PageTextStyle mutedReportText(int pixelSize)
     return {pixelSize, false, lightPalette().placeholderText().color()};
 }
 
-/// Returns \p style with the largest size, down to two thirds of its own, at which \p text fits into \p
-/// width.
+/// Returns \p style with the largest size, down to two thirds of its own, at which \p text fits into
+/// \p width.
 PageTextStyle shrunkToFit(PageTextStyle style, const QString &text, qreal width)
 {
     const int minSize = (style.pixelSize * 2 + 2) / 3;

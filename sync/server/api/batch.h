@@ -47,8 +47,8 @@ private:
         std::function<OperationResult(const RecordOperation &, const std::optional<Problem> &)>;
 
     static Element parseElement(const Schema &schema, const BatchElement &element);
-    /// Returns one result for each element. Calls \p run for each valid operation that has no response in \p
-    /// rejections.
+    /// Returns one result for each element. Calls \p run for each valid operation that has no response in
+    /// \p rejections.
     std::vector<OperationResult> executeElements(const std::vector<std::optional<ServerResponse>> &rejections,
                                                  const OperationRunner &run) const;
     BatchResult toResult(const Element &element, const OperationResult &result) const;

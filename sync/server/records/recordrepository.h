@@ -53,8 +53,8 @@ public:
     /// Returns true if a record of \p collection has \p text in \p field. Ignores the case of ASCII letters,
     /// and reads all records of the account.
     bool containsText(const QString &collection, const QString &field, const QString &text) const;
-    /// Returns the records of \p collections whose change number is greater than \p number and not in \p
-    /// skipped: at most \p limit, and no more than fit into a ResponseBudget.
+    /// Returns the records of \p collections whose change number is greater than \p number and not in
+    /// \p skipped: at most \p limit, and no more than fit into a ResponseBudget.
     ChangedRecords changedAfter(qint64 number, ChangeRange skipped, const QStringList &collections,
                                 int limit) const;
 

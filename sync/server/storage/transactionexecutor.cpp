@@ -73,8 +73,8 @@ bool runInSavepoint(Database &database, const TransactionExecutor::Task &task, T
     return database.run("RELEASE work");
 }
 
-/// Runs \p group in one transaction, and appends an outcome for each task. Moves deferred tasks back to \p
-/// queue, and extends the group by one task per held key while time remains.
+/// Runs \p group in one transaction, and appends an outcome for each task. Moves deferred tasks back to
+/// \p queue, and extends the group by one task per held key while time remains.
 bool commitGroup(Database &database, TaskQueue &queue, QByteArrayList &heldKeys,
                  std::vector<TransactionExecutor::Task> &group, std::vector<Outcome> &outcomes)
 {
