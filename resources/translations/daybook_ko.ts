@@ -7974,10 +7974,6 @@ Select a single entry to see its sync details.</source>
         <source>The target is optional and applies to the total of each day. Set one limit or both.</source>
         <translation>목표는 선택 사항이며 하루의 합계에 적용됩니다. 한계를 하나 또는 둘 다 설정하세요.</translation>
     </message>
-    <message>
-        <source>Another scale would change the meaning of the ratings in “%1”. Keep the number of ratings, or add a new field.</source>
-        <translation>척도를 바꾸면 “%1”의 평점이 뜻하는 바가 달라집니다. 평점 개수를 유지하거나 새 필드를 추가하세요.</translation>
-    </message>
 </context>
 <context>
     <name>daybook::TrackerFieldsEditor</name>
@@ -8102,6 +8098,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Enter a number from 2 to %1, or 2 to %1 words separated by commas.</source>
         <translation>2부터 %1까지의 숫자나, 쉼표로 구분한 단어 2~%1개를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Another scale would change the meaning of the ratings in “%1”. Keep the number of ratings, or add a new field.</source>
+        <translation>척도를 바꾸면 “%1”의 평점이 뜻하는 바가 달라집니다. 평점 개수를 유지하거나 새 필드를 추가하세요.</translation>
     </message>
 </context>
 <context>

@@ -12,7 +12,6 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/mappingeditor.h"
 #include "ui/trackers/trackerdialog.h"
-#include "ui/widgets/dialogsize.h"
 #include "ui/widgets/prompts.h"
 
 #include <QAction>
@@ -191,8 +190,6 @@ void EntryActions::moveToTracker()
                 mappings += TrackerMapping::propose(source, *target);
         }
         editor->setMappings(name.isEmpty() ? QList<TrackerMapping>() : mappings);
-        if (auto *dialog = qobject_cast<QDialog *>(editor->window()))
-            growToFit(*dialog);
     });
 }
 

@@ -2,8 +2,10 @@
 
 #include "models/tracker/valuetext.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/widgets/dialogsize.h"
 
 #include <QComboBox>
+#include <QDialog>
 #include <QFormLayout>
 #include <QLabel>
 
@@ -67,7 +69,12 @@ void MappingEditor::setMappings(const QList<TrackerMapping> &mappings)
         m_form->insertRow(0, note);
     }
     updateEffects();
+    for (QWidget *child : findChildren<QWidget *>(Qt::FindDirectChildrenOnly))
+        child->show(); // growToFit() counts only visible widgets.
     setHidden(mappings.isEmpty());
+    updateGeometry();
+    if (auto *dialog = qobject_cast<QDialog *>(window()))
+        growToFit(*dialog);
 }
 
 void MappingEditor::addFieldRow(qsizetype mapping, const TrackerField &from)

@@ -318,13 +318,6 @@ void TrackerEditDialog::save()
     tracker.targetPeriod = static_cast<PeriodUnit>(m_targetPeriod->currentIndex());
     if (!m_fields->applyTo(tracker))
         return;
-    for (const TrackerField &field : std::as_const(tracker.fields)) {
-        if (tracker.rescalesRating(field))
-            return fail(m_nameError, m_name,
-                        tr("Another scale would change the meaning of the ratings in “%1”. Keep the number "
-                           "of ratings, or add a new field.")
-                            .arg(field.name));
-    }
 
     tracker.reminder.reset();
     if (m_reminder->isChecked()) {

@@ -400,7 +400,13 @@ bool TrackerFieldsEditor::applyTo(Tracker &tracker)
         const std::optional<TrackerField> field = readRow(row);
         if (!field)
             return false;
-
+        if (tracker.rescalesRating(*field)) {
+            row.error->showError(tr("Another scale would change the meaning of the ratings in “%1”. Keep the "
+                                    "number of ratings, or add a new field.")
+                                     .arg(field->name));
+            row.ratingScale->setFocus();
+            return false;
+        }
         if (field->key.isEmpty())
             tracker.addField(*field);
         else

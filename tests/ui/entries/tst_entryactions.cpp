@@ -111,7 +111,11 @@ private Q_SLOTS:
         QSignalSpy moveSpy(&m_fixture->entryActions, &EntryActions::moveRequested);
         m_fixture->action("moveToTrackerAction").trigger();
         auto *dialog = childNamed<QDialog>(window(), "bulkEditDialog");
-        childNamed<QLineEdit>(*dialog, "textEdit")->setText(QStringLiteral("Weight"));
+        for (const char *typed : {"Wei", "Weight"}) {
+            childNamed<QLineEdit>(*dialog, "textEdit")->setText(QString::fromLatin1(typed));
+            QCoreApplication::processEvents();
+            QVERIFY(dialog->height() >= dialog->heightForWidth(dialog->width()));
+        }
         childNamed<QAbstractButton>(*dialog, "acceptButton")->click();
         const auto mapping = moveSpy.value(0).value(1).value<QList<TrackerMapping>>().value(0).completed();
         QCOMPARE(mapping.target.visibleFields().size(), 3);

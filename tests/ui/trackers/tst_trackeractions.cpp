@@ -151,7 +151,7 @@ private Q_SLOTS:
         f.action("editTrackerAction")->trigger();
         f.type("ratingScaleEdit", u"5"_s);
         f.click("acceptButton");
-        QCOMPARE(f.errorNames(), {u"nameMessage"_s});
+        QCOMPARE(f.errorNames(), {u"fieldMessage"_s});
         QVERIFY(f.saved.isEmpty());
 
         f.type("ratingScaleEdit", u"Low, OK, High"_s);
