@@ -325,7 +325,8 @@ Result<void> checkTrackerNames(const CommandContext &context, const ImportOption
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    for (const QString &name : options.trackers.values() + QStringList(options.tracker))
+    TRY(resolveTracker(trackers, options.tracker.trimmed()));
+    for (const QString &name : options.trackers)
         TRY(resolveTracker(trackers, name.trimmed()));
     return {};
 }

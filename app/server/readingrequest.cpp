@@ -110,7 +110,7 @@ Tracker trackerFor(const ReadingRequest &request, Random &random)
     tracker.name = request.entry.trackerKey;
     tracker.color.clear();
     tracker.fields.first().unit = request.unit;
-    for (const QString &name : request.entry.values.keys())
+    for (const auto &[name, value] : request.entry.values.asKeyValueRange())
         tracker.addField({.key = {}, .name = name, .unit = request.units.get<QString>(name)});
     return newTracker(tracker, random);
 }

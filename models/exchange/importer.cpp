@@ -231,7 +231,7 @@ private:
             std::ranges::copy_if(tracker->fields.sliced(1), std::back_inserter(existing.fields),
                                  [&](const TrackerField &field) { return !existing.field(field.key); });
             if (existing.fields.size() > count)
-                changes = {existing.toChanges().first()};
+                changes = {existing.toChanges().constFirst()};
         } else {
             tracker->isHidden = false;
             const Fields fields = tracker->toFields();

@@ -208,7 +208,7 @@ Result<QString> EntryStore::correctUnits(const Tracker &edited)
     TRY(target.checkEdit());
     Tracker withHistory = target;
     withHistory.fields = corrected.fields;
-    QList<RecordChange> changes{target.toChanges().first()};
+    QList<RecordChange> changes{target.toChanges().constFirst()};
     changes += withHistory.targetRecords(isReplaced ? nullptr : &stored);
     if (isReplaced)
         changes += mergedTracker(TrackerMapping::identity(stored, target)).toChanges();
@@ -278,7 +278,8 @@ Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const QList<Tra
     Tracker target = mappings.first().target;
     QHash<QString, TrackerMapping> bySource;
     QList<RecordChange> changes;
-    for (TrackerMapping mapping : mappings) {
+    for (const TrackerMapping &answeredMapping : mappings) {
+        TrackerMapping mapping = answeredMapping;
         TRY(mapping.check());
         for (TrackerField &field : target.fields) { // Each mapping can have an answer about the target.
             if (const TrackerField *answered = mapping.target.field(field.key);

@@ -79,7 +79,7 @@ QHash<QString, RecordChange> TrackerPlanner::changes() const
     QHash<QString, RecordChange> result;
     for (const Tracker &tracker : m_planned) {
         if (!tracker.isInUse() || tracker.toFields() != m_trackers.forKey(tracker.key).toFields())
-            result.insert(tracker.key, tracker.toChanges().first());
+            result.insert(tracker.key, tracker.toChanges().constFirst());
     }
     return result;
 }
