@@ -1,5 +1,6 @@
 #include "app/cli/formatting.h"
 
+#include "models/entry/entryfilter.h"
 #include "models/entry/fieldtext.h"
 #include "models/tracker/valuetext.h"
 #include "sync/core/text.h"

@@ -1,3 +1,4 @@
+#include "sync/queue/coalescing.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/storescenario.h"
 
