@@ -4,6 +4,7 @@ add_library(daybook_entry STATIC
   entry/entryfilter.cpp entry/entryfilter.h
   entry/entryorder.cpp entry/entryorder.h
   entry/fieldtext.cpp entry/fieldtext.h
+  entry/importedid.cpp entry/importedid.h
   entry/signedoutaccount.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
 
@@ -37,37 +38,46 @@ target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_proto
 # Boost.Multiprecision is slow to compile, so changes to other files should not rebuild it.
 set_source_files_properties(tracker/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
-# File formats and the analysis of CSV files. Does not access the database.
+# File formats and import profiles. Does not access the database.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
+pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 add_library(daybook_io STATIC
   io/csvformat.cpp io/csvformat.h
+  io/csvreader.cpp io/csvreader.h
   io/datetimeparser.cpp io/datetimeparser.h
   io/exportscope.h
   io/importedentry.h
   io/importoptions.cpp io/importoptions.h
   io/importtypes.cpp io/importtypes.h
   io/jsonarraysplitter.cpp io/jsonarraysplitter.h
+  io/numberparser.cpp io/numberparser.h
+  io/table.cpp io/table.h
   io/textencoding.cpp io/textencoding.h
   io/timeresolver.cpp io/timeresolver.h
+  io/unitspelling.cpp io/unitspelling.h
   io/vocabulary.cpp io/vocabulary.h
-  io/csv/columnprofile.cpp io/csv/columnprofile.h
-  io/csv/csvimport.cpp io/csv/csvimport.h
-  io/csv/csvreader.cpp io/csv/csvreader.h
-  io/csv/numberparser.cpp io/csv/numberparser.h
-  io/csv/roledetector.cpp io/csv/roledetector.h
-  io/csv/runningbalance.cpp io/csv/runningbalance.h
-  io/csv/seriesbuilder.cpp io/csv/seriesbuilder.h
-  io/csv/sourcetable.h
-  io/csv/tablefinder.cpp io/csv/tablefinder.h
-  io/csv/tablereader.cpp io/csv/tablereader.h
-  io/csv/timecolumnreader.cpp io/csv/timecolumnreader.h
-  io/csv/trackerplanner.cpp io/csv/trackerplanner.h)
-target_link_libraries(daybook_io PUBLIC daybook_tracker PRIVATE PkgConfig::uchardet)
+  io/planning/columnsummary.cpp io/planning/columnsummary.h
+  io/planning/destinationplanner.cpp io/planning/destinationplanner.h
+  io/planning/importplan.cpp io/planning/importplan.h
+  io/planning/profilesuggester.cpp io/planning/profilesuggester.h
+  io/profile/importprofile.cpp io/profile/importprofile.h
+  io/profile/profilereader.cpp io/profile/profilereader.h
+  io/profile/rowparser.cpp io/profile/rowparser.h
+  io/profile/runningbalance.cpp io/profile/runningbalance.h
+  io/profile/timereader.cpp io/profile/timereader.h
+  io/readers/healthreader.cpp io/readers/healthreader.h
+  io/readers/importsource.cpp io/readers/importsource.h
+  io/readers/jsonreader.cpp io/readers/jsonreader.h
+  io/readers/statementreader.cpp io/readers/statementreader.h
+  io/readers/tablefinder.cpp io/readers/tablefinder.h
+  io/readers/workbookreader.cpp io/readers/workbookreader.h
+  io/readers/xmlreader.cpp io/readers/xmlreader.h
+  io/readers/ziparchive.cpp io/readers/ziparchive.h)
+target_link_libraries(daybook_io PUBLIC daybook_tracker PRIVATE PkgConfig::libzip PkgConfig::uchardet)
 
 # Entry queries and commands on the SQLite database.
 add_library(daybook_entrystore STATIC
-  exchange/importedrowindex.cpp exchange/importedrowindex.h
   exchange/importwriter.cpp exchange/importwriter.h
   store/daybookschema.cpp store/daybookschema.h
   store/entrycursor.cpp store/entrycursor.h
@@ -80,9 +90,16 @@ target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PR
 add_library(daybook_exchange STATIC
   exchange/exporter.cpp exchange/exporter.h
   exchange/exportformatter.cpp exchange/exportformatter.h
+  exchange/exportreader.cpp exchange/exportreader.h
   exchange/importer.cpp exchange/importer.h
-  exchange/savedimportoptions.cpp exchange/savedimportoptions.h)
+  exchange/importhistory.cpp exchange/importhistory.h
+  exchange/profilestore.cpp exchange/profilestore.h
+  exchange/rowidentity.cpp exchange/rowidentity.h
+  exchange/rowmatcher.cpp exchange/rowmatcher.h
+  exchange/spreadsheetformatter.cpp exchange/spreadsheetformatter.h)
 target_link_libraries(daybook_exchange PUBLIC daybook_entrystore daybook_io PRIVATE daybook_protocol)
+file(GLOB profiles CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/profiles/*.json)
+qt_add_resources(daybook_exchange profiles PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources FILES ${profiles})
 
 # Item models. They read through the RecordSource interface.
 add_library(daybook_items STATIC

@@ -11,7 +11,7 @@ daybook_test_group(core FOLDERS sync/core sync/inspection sync/record models/ent
 daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
   FOLDERS sync/sql sync/schema sync/queue sync/tables sync/mutations sync/store sync/maintenance models/store models/exchange
-  LINK daybook_entrystore daybook_protocol rapidcheck
+  LINK daybook_exchange daybook_protocol rapidcheck
   LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)

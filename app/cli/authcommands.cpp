@@ -512,7 +512,7 @@ Result<ExitCode> runAdopt(const CommandContext &context, const AccountSelector &
                           : context.accounts.transferableCount(collections);
     };
     const QStringList otherCollections{trackerCollection().name, targetCollection().name,
-                                       settingCollection().name};
+                                       settingCollection().name, profileCollection().name};
     TRY_ASSIGN(const qint64 othersBefore, remainingCount(otherCollections));
     TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, {}, onlySource));
     context.notifyDataChanged();

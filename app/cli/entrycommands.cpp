@@ -126,7 +126,8 @@ Result<QList<Record>> otherRecords(const EntryStore &store)
 {
     TRY_ASSIGN(const auto trackers, trackerRecords(store));
     TRY_ASSIGN(const auto settings, store.records(settingCollection().name));
-    return trackers + settings;
+    TRY_ASSIGN(const auto profiles, store.records(profileCollection().name));
+    return trackers + settings + profiles;
 }
 
 /// Returns the id that \p text spells out, or the only id in \p store that starts or ends with \p text. The
@@ -286,6 +287,8 @@ const Collection &collectionOf(const Revision &revision)
         return entryCollection();
     if (revision.fields.contains(u"field"_s))
         return targetCollection();
+    if (revision.fields.contains(u"profile"_s))
+        return profileCollection();
     return Tracker::from(revision.fields) ? trackerCollection() : settingCollection();
 }
 

@@ -21,6 +21,7 @@ struct ExportArguments
     QStringList exportedTrackers;     ///< names for findTracker()
     EntryFilter filter;               ///< only the dates
     std::optional<QString> paperSize; ///< `a4` or `letter`
+    bool isForSpreadsheet = false;
     bool omitsNotes = false;
     AccountSelector account;
 };
@@ -139,20 +140,23 @@ Result<ExitCode> runExport(const CommandContext &context, const ExportArguments 
     Console &console = context.console;
     TRY_ASSIGN(const Account account, selectAccount(context.paths, arguments.account));
     TRY_ASSIGN(const ExportScope scope, makeExportScope(context, arguments, account.id));
+    const ExportLayout layout =
+        arguments.isForSpreadsheet ? ExportLayout::Spreadsheet : ExportLayout::Complete;
     const Progress showProgress{[&console](const Progress::Value &value) {
         console.showProgress(u"Exporting: %1"_s.arg(formatEntryCount(value.count)));
     }};
     if (arguments.path == "-"_L1) {
         // A program that reads the output may write to the same terminal, so show no progress.
-        TRY(streamEntries(context.paths.database(account.id), scope, console.isJson(),
-                          [&console](const QByteArray &chunk) { console.writeData(chunk); }));
+        TRY(streamEntries(
+            context.paths.database(account.id), scope, console.isJson(),
+            [&console](const QByteArray &chunk) { console.writeData(chunk); }, layout));
         return ExitCode::Success;
     }
 
     TRY_ASSIGN(const qint64 count, exportEntries(context.paths.database(account.id), scope, arguments.path,
-                                                 ExistingFile::Fail, showProgress));
+                                                 ExistingFile::Fail, showProgress, layout));
     QString text = u"Exported %1.\n"_s.arg(formatEntryCount(count));
-    if (!account.isLocalOnly() && !account.signedIn && scope.isEverything())
+    if (!account.isLocalOnly() && !account.signedIn && scope.isEverything() && !arguments.isForSpreadsheet)
         text += u"To discard the unsynced changes of %1, run: %2\n"_s.arg(
             toSingleLine(account.username),
             cliCommandLine(context.paths, u"sign-out --discard"_s, arguments.account));
@@ -177,6 +181,8 @@ void addExportCommand(Command parent)
     command.addListOption("--tracker", "NAME", "Only entries of this tracker", arguments.exportedTrackers,
                           parseText);
     addRangeOptions(command, arguments.filter);
+    command.addFlag("--spreadsheet", "One CSV column per field, in regional format",
+                    arguments.isForSpreadsheet);
     command.addChoiceOption("--paper", "SIZE", "Paper size of a PDF report", arguments.paperSize,
                             Choices<QString>{{"a4", u"a4"_s}, {"letter", u"letter"_s}});
     command.addFlag("--no-notes", "Omit the notes from a PDF report", arguments.omitsNotes);

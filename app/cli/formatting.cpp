@@ -2,6 +2,7 @@
 
 #include "models/entry/entryfilter.h"
 #include "models/entry/fieldtext.h"
+#include "models/store/daybookschema.h"
 #include "models/tracker/valuetext.h"
 #include "sync/core/text.h"
 
@@ -163,6 +164,8 @@ QString formatFields(const Collection &collection, const Fields &fields, const T
     if (collection.name == settingCollection().name)
         return toSingleLine(
             u"setting  %1=%2"_s.arg(fields.get<QString>(u"name"_s), fields.get<QString>(u"value"_s)));
+    if (collection.name == profileCollection().name)
+        return u"import profile"_s;
     if (collection.name == targetCollection().name)
         return toSingleLine(u"target  %1  %2=%3..%4  %5"_s.arg(
             trackers.forKey(fields.get<QString>(u"tracker"_s)).title(), fields.get<QString>(u"field"_s),

@@ -1,9 +1,8 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "models/exchange/exporter.h"
 #include "models/exchange/importer.h"
-#include "models/io/textencoding.h"
-#include "models/io/timeresolver.h"
 #include "sync/core/text.h"
 
 #include <QFile>
@@ -20,47 +19,40 @@ namespace {
 
 /// More rows of one reason are only counted, because a repeated import skips every row.
 constexpr qsizetype maxPrintedSkippedRows = 10;
+constexpr qint64 maxProfileBytes = 1024 * 1024;
 
-// The names of the CSV format settings. The command both accepts and prints them.
-const Choices<QChar> separatorChoices = {{"comma", u','}, {"semicolon", u';'}, {"tab", u'\t'}, {"bar", u'|'}};
-const Choices<QChar> decimalPointChoices = {{"point", u'.'}, {"comma", u','}};
-const Choices<DateOrder> dateOrderChoices = {{"day-first", DateOrder::DayFirst},
-                                             {"month-first", DateOrder::MonthFirst},
-                                             {"year-first", DateOrder::YearFirst}};
-
-template<typename T>
-QLatin1StringView choiceName(const Choices<T> &choices, const std::optional<T> &selected)
+struct ImportArguments
 {
-    for (const auto &[name, value] : choices) {
-        if (selected == value)
-            return QLatin1StringView(name);
-    }
-    return "?"_L1;
-}
+    ImportRequest request = {.path = {}, .writeEntries = true};
+    bool undoes = false;
+    QString profilePath;
+    QString savedProfilePath;
+};
 
-/// Returns the number that `--column` takes for \p index.
-QString columnNumber(const ColumnIndex &index)
+/// Returns the option \p name as it is typed in a shell. A null \p value is omitted.
+QString typedOption(const QString &name, QString value)
 {
-    return (index.table > 0 ? u"%1."_s.arg(index.table + 1) : QString()) + QString::number(index.column + 1);
+    static const QRegularExpression plain(uR"(\A\w[\w=.:/+-]*\z)"_s);
+    if (value.isNull())
+        return u"--"_s + name;
+    const QChar joint = value.startsWith(u'-') ? u'=' : u' ';
+    return u"--"_s + name + joint +
+           (value.contains(plain) ? value : u'\'' + value.replace(u'\'', "'\\''"_L1) + u'\'');
 }
-
-QString quotedArgument(QString text) { return u'\'' + text.replace(u'\'', "'\\''"_L1) + u'\''; }
 
 /// Returns the `import` options that select the format and the roles in \p report.
 QString formatAsOptions(const ImportReport &report)
 {
-    const CsvFormat &format = report.format;
-    QString text = u"--encoding %1 --separator %2 --decimal %3 --dates %4"_s.arg(
-        QLatin1StringView(format.encoding), choiceName(separatorChoices, format.separator),
-        choiceName(decimalPointChoices, format.decimalPoint), choiceName(dateOrderChoices, format.dateOrder));
-    if (!format.timeZone.isEmpty())
-        text += u" --zone "_s + format.timeZone;
+    QStringList options;
+    for (const auto &[name, value] : report.format.toOptions())
+        options += typedOption(name, value);
     for (int table = 0; table < report.tables.size(); ++table) {
         const QList<ColumnRole> &roles = report.tables[table].roles;
-        for (int column = 0; column < roles.size(); ++column)
-            text += u" --column %1=%2"_s.arg(columnRoleName(roles[column]), columnNumber({table, column}));
+        for (int column = 0; column < roles.size() && report.tables[table].isSelected; ++column)
+            options +=
+                u"--column %1=%2"_s.arg(columnRoleName(roles[column]), ColumnIndex{table, column}.toString());
     }
-    return text;
+    return options.join(u' ');
 }
 
 QString describeReason(SkippedRow::Reason reason)
@@ -69,48 +61,21 @@ QString describeReason(SkippedRow::Reason reason)
     switch (reason) {
     case InvalidValue: return u"invalid value"_s;
     case InvalidTime: return u"invalid time"_s;
+    case AmbiguousTime: return u"this hour occurs twice; import a longer period or add the UTC offset"_s;
     case InvalidText: return u"text too long"_s;
     case Malformed: return u"malformed row"_s;
     case UnknownDirection: return u"unknown whether outgoing or incoming"_s;
+    case BalanceMismatch: return u"contradicts the balance"_s;
     case ExportedDeletion: return u"deleted before the export"_s;
     case NotAnEntry: return u"not an entry"_s;
     case Summary: return u"total or balance"_s;
     case NoValues: return u"no values"_s;
     case FailedPayment: return u"failed or canceled payment"_s;
+    case Filtered: return u"excluded by the profile"_s;
     case Existing: return u"already exists"_s;
     case Deleted: return u"deleted after an earlier import"_s;
     }
     return {};
-}
-
-/// Returns the sentence that names the option for \p question.
-QString describeAnswer(const ImportQuestion &question, const CsvFormat &format)
-{
-    const QString table = question.column.table > 0 ? u"%1."_s.arg(question.column.table + 1) : QString();
-    QStringList options;
-    using enum ImportQuestion::Topic;
-    switch (question.topic) {
-    case Encoding:
-        return u"Add --encoding %1 if this is correct, or name another encoding."_s.arg(
-            QLatin1StringView(format.encoding));
-    case DecimalPoint: return u"Add --decimal point or --decimal comma."_s;
-    case DateOrder: return u"Add --dates day-first, --dates month-first or --dates year-first."_s;
-    case TimeColumn:
-        return u"Save the dates in one column in a form such as 2026-02-14, or add --column time=%1N."_s.arg(
-            table);
-    case ValueColumn: return u"Add --column value=%1N."_s.arg(table);
-    case Role:
-        for (const QString &role : question.choices)
-            options += u"--column %1=%2"_s.arg(role, columnNumber(question.column));
-        return u"Add %1."_s.arg(options.join(" or "_L1));
-    case Direction:
-        return u"Add --outgoing %1 or --incoming %1, or add --column note=%2 if the column has another meaning."_s
-            .arg(quotedArgument(question.choices.first()), columnNumber(question.column));
-    case Sign: return u"Add --invert to import payments as positive amounts, or add --keep-signs."_s;
-    case Tracker: break;
-    }
-    return u"Add --map %1 for each series, or select one with --column value=N."_s.arg(
-        quotedArgument(question.choices.first() + u"=TRACKER"_s));
 }
 
 /// Lists the columns with their roles and an example.
@@ -119,11 +84,16 @@ QJsonArray describeColumns(const ImportReport &report, QString &text)
     QJsonArray columns;
     for (int i = 0; i < report.tables.size(); ++i) {
         const ImportTable &table = report.tables[i];
-        for (int column = 0; column < table.header.size(); ++column) {
+        if (report.tables.size() > 1)
+            text += toSingleLine(u"table %1 '%2', rows: %3%4"_s.arg(
+                        QString::number(i + 1), table.name, QString::number(table.rowCount),
+                        table.isSelected ? QString() : u"; to import it, add --table %1"_s.arg(i + 1))) +
+                    u'\n';
+        for (int column = 0; column < table.header.size() && table.isSelected; ++column) {
             QString example;
             for (const auto &[line, cells] : table.sampleRows)
                 example = example.isEmpty() ? cells.value(column).simplified().left(30) : example;
-            const QString number = columnNumber({i, column});
+            const QString number = ColumnIndex{i, column}.toString();
             const QString role = columnRoleName(table.roles[column]);
             columns += QJsonObject{{u"column"_s, number},
                                    {u"name"_s, table.header[column]},
@@ -144,26 +114,40 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
 {
     QJsonArray list;
     for (const ImportSeries &series : report.series) {
-        QJsonArray fields;
-        QStringList titles;
-        for (const TrackerField &field : series.tracker.visibleFields()) {
-            fields += QJsonObject{{u"name"_s, field.name}, {u"unit"_s, field.unit}};
-            titles += field.unit.isEmpty() || field.unit == field.name
-                          ? field.name
-                          : u"%1 in %2"_s.arg(field.name, field.unit);
-        }
-        const QString kind = trackerKindName(series.tracker.kind);
-        list += QJsonObject{{u"name"_s, series.name},        {u"tracker"_s, series.tracker.name},
-                            {u"new"_s, series.isNewTracker}, {u"kind"_s, kind},
-                            {u"fields"_s, fields},           {u"entries"_s, series.entryCount}};
-        const QString tracker =
-            series.tracker.name.isEmpty()
-                ? u"no tracker"_s
-                : u"%1tracker '%2' (%3: %4)"_s.arg(series.isNewTracker ? u"new "_s : QString(),
-                                                   series.tracker.name, kind, titles.join(", "_L1));
-        text += toSingleLine(
-                    u"series '%1': %2, %3"_s.arg(series.name, formatEntryCount(series.entryCount), tracker)) +
+        const QString tracker = series.tracker.name.isEmpty()
+                                    ? u"no tracker"_s
+                                    : u"%1tracker '%2'"_s.arg(series.isNewTracker ? u"new "_s : QString(),
+                                                              series.tracker.title());
+        text += toSingleLine(u"series '%1': %2 from %3 to %4, %5"_s.arg(
+                    series.name, formatEntryCount(series.entryCount), series.days.from.toString(Qt::ISODate),
+                    series.days.to.toString(Qt::ISODate), tracker)) +
                 u'\n';
+        QJsonArray fields;
+        for (const TrackerField &field : series.tracker.visibleFields())
+            fields += QJsonObject{{u"name"_s, field.name}, {u"unit"_s, field.unit}};
+        QJsonArray values;
+        for (const ImportField &field : series.fields) {
+            const QString kind = trackerKindName(field.kind);
+            values += QJsonObject{{u"column"_s, field.column.toString()},
+                                  {u"field"_s, field.name},
+                                  {u"unit"_s, field.unit},
+                                  {u"kind"_s, kind},
+                                  {u"effect"_s, field.effect}};
+            text +=
+                toSingleLine(u"  column %1: %2%3 (%4, %5): %6"_s.arg(
+                    field.column.toString(),
+                    field.isNew && !series.isNewTracker && !series.tracker.name.isEmpty() ? u"new field "_s
+                                                                                          : QString(),
+                    field.name, kind, field.unit.isEmpty() ? u"no unit"_s : field.unit, field.effect)) +
+                u'\n';
+        }
+        list += QJsonObject{{u"name"_s, series.name},
+                            {u"tracker"_s, series.tracker.name},
+                            {u"new"_s, series.isNewTracker},
+                            {u"kind"_s, trackerKindName(series.tracker.kind)},
+                            {u"fields"_s, fields},
+                            {u"entries"_s, series.entryCount},
+                            {u"values"_s, values}};
     }
     return list;
 }
@@ -175,12 +159,16 @@ QJsonArray describeRows(const QList<SkippedRow> &rows, qsizetype limit, QString 
     QMap<SkippedRow::Reason, qsizetype> counts;
     for (const SkippedRow &row : rows) {
         const QString reason = describeReason(row.reason);
-        list += QJsonObject{
-            {u"line"_s, row.line}, {u"why"_s, reason}, {u"text"_s, row.text}, {u"column"_s, row.column}};
+        list += QJsonObject{{u"line"_s, row.line},
+                            {u"why"_s, reason},
+                            {u"text"_s, row.text},
+                            {u"column"_s, row.column},
+                            {u"table"_s, row.table}};
         const QString column =
             row.column.isEmpty() ? QString() : u" (column '%1')"_s.arg(toSingleLine(row.column));
         if (const qsizetype count = ++counts[row.reason]; count <= limit)
             text +=
+                (row.table.isEmpty() ? QString() : toSingleLine(row.table) + ", "_L1) +
                 u"line %1: %2: %3%4\n"_s.arg(QString::number(row.line), reason,
                                              row.text.isEmpty() ? u"empty"_s : row.text.simplified(), column);
         else if (count == limit + 1)
@@ -196,37 +184,39 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
     if (!console.isJson())
         console.printDiagnostic(invalidText);
     QStringList notices = report.notices;
-    if (report.usedSavedOptions)
-        notices += u"The options of an earlier import with this header apply. Add --detect to ignore them."_s;
-    if (report.duplicates > 0 && report.isCsv)
+    if (report.usedSavedProfile)
+        notices += u"The profile of an earlier import with this header applies. Add --detect to ignore it."_s;
+    else if (!report.profileName.isEmpty())
+        notices += u"The profile for %1 applies."_s.arg(report.profileName);
+    if (report.duplicates > 0 && !report.isExport)
         notices += u"To import the existing entries as new entries, add --add-known."_s;
     if (report.deleted > 0)
         notices +=
             u"Skipped %1 that you have deleted. To import deleted entries again, add --restore-deleted."_s
                 .arg(formatEntryCount(report.deleted));
 
-    QString text = u"added: %1, changed: %2, duplicates: %3, invalid: %4\n"_s.arg(report.added)
+    const bool isSuggestion = request.writeEntries && report.needsConfirmation;
+    QString text = (isSuggestion ? u"to add: %1, to change: %2, duplicates: %3, invalid: %4\n"_s
+                                 : u"added: %1, changed: %2, duplicates: %3, invalid: %4\n"_s)
+                       .arg(report.added)
                        .arg(report.changed)
                        .arg(report.duplicates)
                        .arg(report.invalid);
     if (report.restoredTrackers > 0)
         text += u"restored trackers: %1\n"_s.arg(report.restoredTrackers);
-    QString seriesText;
-    const QJsonArray series = describeSeries(report, seriesText);
-    if (report.importedCount() > 0)
-        text += seriesText;
+    const QJsonArray series = describeSeries(report, text);
     const QJsonArray skippedRows = describeRows(report.skippedRows, maxPrintedSkippedRows, text);
     for (const QString &notice : std::as_const(notices))
         text += u"notice: %1\n"_s.arg(toSingleLine(notice));
     QString columnText;
     const QJsonArray columns = describeColumns(report, columnText);
-    const QString options = report.isCsv ? formatAsOptions(report) : QString();
-    if (report.isCsv)
-        text += u"format: %1\n"_s.arg(options);
+    const QString options = formatAsOptions(report);
+    if (!request.writeEntries || isSuggestion)
+        text += columnText + (options.isEmpty() ? QString() : u"format: %1\n"_s.arg(options));
     if (!request.writeEntries)
-        text += columnText + u"This was a dry run. Nothing was imported.\n"_s;
-    console.printResult({{u"added"_s, report.added},
-                         {u"changed"_s, report.changed},
+        text += u"This was a dry run. Nothing was imported.\n"_s;
+    console.printResult({{u"added"_s, isSuggestion ? 0 : report.added},
+                         {u"changed"_s, isSuggestion ? 0 : report.changed},
                          {u"trackers"_s, report.restoredTrackers},
                          {u"known"_s, report.duplicates},
                          {u"deleted"_s, report.deleted},
@@ -240,71 +230,44 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
                         text);
 }
 
-/// Lists the columns and returns the error that names the option to add.
+/// Lists the columns and returns the error that names the options to add.
 Error askQuestion(Console &console, const ImportReport &report)
 {
+    const ImportQuestion &question = *report.question;
+    QJsonArray answers;
+    QStringList options;
+    for (const ImportAnswer &answer : question.answers) {
+        answers += QJsonObject{{u"text"_s, answer.text},
+                               {u"option"_s, u"--"_s + answer.option},
+                               {u"value"_s, answer.value.isNull() ? QJsonValue() : answer.value}};
+        options += u"%1 (%2)"_s.arg(typedOption(answer.option, answer.value), answer.text);
+    }
+    const QString column = ColumnIndex{question.table, 0}.toString().chopped(1) + u'N';
+    if (question.topic == ImportQuestion::Topic::TimeColumn)
+        options.prepend(u"--role %1=time for a column of dates such as 2026-02-14"_s.arg(column));
+    else if (question.topic == ImportQuestion::Topic::ValueColumn)
+        options.prepend(u"--role %1=value or --role %1=ignore"_s.arg(column));
+    else if (question.topic == ImportQuestion::Topic::Encoding)
+        options += u"name another encoding"_s;
     QString text = u"Columns:\n"_s;
     const QJsonArray columns = describeColumns(report, text);
     if (console.isJson())
-        console.printResult({{u"added"_s, 0}, {u"columns"_s, columns}}, {});
-    else
+        console.printResult({{u"added"_s, 0}, {u"columns"_s, columns}, {u"answers"_s, answers}}, {});
+    else if (!columns.isEmpty())
         console.printDiagnostic(text);
     return {ErrorKind::InvalidArgument,
-            u"%1 Nothing was imported. %2"_s.arg(report.question->text,
-                                                 describeAnswer(*report.question, report.format)),
+            toSingleLine(u"%1 Nothing was imported. Add %2."_s.arg(question.text, options.join(", or "_L1))),
             u"IMPORT_QUESTION"_s};
 }
 
-QString columnRoleNames()
+Result<QByteArray> readProfileFile(const QString &path)
 {
-    QStringList names;
-    for (const ColumnRole role : allColumnRoles())
-        names += columnRoleName(role);
-    return names.join(", "_L1);
-}
-
-/// Applies an assignment such as `value=2` to \p options. `value=3.2` is column 2 of table 3, and 0 means no
-/// column.
-Result<void> assignColumn(const QString &text, ImportOptions &options)
-{
-    static const QRegularExpression pattern(uR"(^([^=]*)=(?:([1-9]\d{0,3})\.)?(\d{1,4})$)"_s);
-    const QRegularExpressionMatch match = pattern.match(text);
-    if (!match.hasMatch())
-        return expectedError(u"a role and a column number, such as value=2"_s, text);
-    const auto role = columnRoleFromName(match.captured(1));
-    if (!role)
-        return expectedError(u"one of "_s + columnRoleNames(), match.captured(1));
-    const ColumnIndex index{std::max(match.captured(2).toInt(), 1) - 1, match.captured(3).toInt() - 1};
-    if (!isRepeatableRole(*role))
-        options.roles.removeIf(
-            [&](const auto &other) { return other.key().table == index.table && *other == *role; });
-    if (index.column >= 0)
-        options.roles[index] = *role;
-    options.undetectedRoles += *role;
-    return {};
-}
-
-/// Splits \p text of the form `SERIES=VALUE`.
-Result<std::pair<QString, QString>> parseSeriesChoice(const QString &text)
-{
-    const qsizetype equals = text.lastIndexOf(u'=');
-    if (equals < 1 || equals + 1 == text.size())
-        return expectedError(u"the name of a series, '=' and a value"_s, text);
-    return std::pair(text.first(equals), text.sliced(equals + 1));
-}
-
-Result<QByteArray> parseEncoding(const QString &text)
-{
-    if (isSupportedEncoding(text.toLatin1()))
-        return text.toLatin1().toLower();
-    return expectedError(u"an encoding such as utf-8, windows-1250 or shift_jis"_s, text);
-}
-
-Result<QString> parseImportZone(const QString &text)
-{
-    if (parseTimeZoneName(text).isValid())
-        return text;
-    return expectedError(u"a time zone such as UTC, +09:00 or Europe/Berlin"_s, text);
+    QFile file(path);
+    const QByteArray json = file.open(QIODevice::ReadOnly) ? file.read(maxProfileBytes) : QByteArray();
+    if (json.isEmpty())
+        return importFileError(u"Cannot read the profile %1 (%2). Check the path."_s.arg(
+            path, file.error() == QFileDevice::NoError ? u"the file is empty"_s : file.errorString()));
+    return json;
 }
 
 /// Replaces the path "-" in \p request with the contents of standard input.
@@ -331,32 +294,53 @@ Result<void> checkTrackerNames(const CommandContext &context, const ImportOption
     return {};
 }
 
-Result<ExitCode> runImport(const CommandContext &context, const ImportRequest &arguments)
+Result<ExitCode> runUndo(const CommandContext &context, const DatabaseHandle &database,
+                         const ImportRequest &request)
+{
+    const auto removed = undoImport(database, request);
+    if (request.writeEntries)
+        context.notifyDataChanged();
+    TRY(removed);
+    context.console.printResult(
+        {{u"removed"_s, *removed}},
+        (request.writeEntries ? u"Deleted %1.\n"_s : u"This was a dry run. %1 would be deleted.\n"_s)
+            .arg(formatEntryCount(*removed)));
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runImport(const CommandContext &context, const ImportArguments &arguments)
 {
     Console &console = context.console;
     TRY_ASSIGN(const Account account, context.accounts.current());
-    TRY_ASSIGN(const ImportRequest request, withStandardInput(arguments));
+    TRY_ASSIGN(ImportRequest request, withStandardInput(arguments.request));
     TRY(checkTrackerNames(context, request.options));
+    const DatabaseHandle database = context.paths.database(account.id);
+    if (arguments.undoes)
+        return runUndo(context, database, request);
+    if (!arguments.profilePath.isEmpty()) {
+        TRY_ASSIGN(request.profileJson, readProfileFile(arguments.profilePath));
+    }
     const ImportReport report =
-        importFile(context.paths.database(account.id), request, {[&console](const Progress::Value &value) {
+        importFile(database, request, {[&console](const Progress::Value &value) {
                        console.showProgress((value.count > 0 ? u"Importing: %1%"_s : u"Reading: %1%"_s)
                                                 .arg(qRound(value.fraction * 100)));
                    }});
-    if (report.importedCount() + report.removed > 0 && request.writeEntries)
+    if (report.isWritten)
         context.notifyDataChanged();
     if (report.question && !report.error)
         return askQuestion(console, report);
-    if (request.undoesImport && !report.error) {
-        console.printResult(
-            {{u"removed"_s, report.removed}},
-            (request.writeEntries ? u"Deleted %1.\n"_s : u"This was a dry run. %1 would be deleted.\n"_s)
-                .arg(formatEntryCount(report.removed)));
-        return ExitCode::Success;
-    }
     if (!report.error || report.importedCount() > 0)
         printImportReport(console, request, report);
     if (report.error)
         return *report.error;
+    if (!arguments.savedProfilePath.isEmpty())
+        TRY(writeExportFile(arguments.savedProfilePath, report.profileJson, ExistingFile::Fail));
+    if (request.writeEntries && report.needsConfirmation)
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"This is a suggestion, and nothing was imported. If the tracker, the units and the results are "
+            u"correct, add --accept. Otherwise, correct them with --tracker, --name, --unit, --kind, --role or --invert."_s,
+            u"IMPORT_UNCONFIRMED"_s};
     return report.invalid > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
 
@@ -365,58 +349,57 @@ Result<ExitCode> runImport(const CommandContext &context, const ImportRequest &a
 void addImportCommand(Command parent)
 {
     const Command command =
-        parent.addCommand("import", "Import entries from a CSV or JSON file",
-                          {"scale.csv --dry-run", "bank.csv --dates day-first --column value=4",
-                           "scale.csv --map Weight=Scale"},
-                          "The format of a CSV file is detected, and the options override it. They are\n"
-                          "saved for the next file with the same header.\n"
-                          "ROLE is time, time-of-day, zone, value, debit, credit, direction, balance, unit,\n"
-                          "tracker, label, note or ignore. N is a column, TABLE.COLUMN, or 0 for none.");
-    ImportRequest &request = command.setHandler(runImport, CommandKind::ChangesEntries);
-    request.writeEntries = true;
+        parent.addCommand("import", "Import entries from a file",
+                          {"scale.csv --tracker Weight", "scale.csv --tracker Weight --unit 2=lb --accept",
+                           "export.zip --table HeartRate --dry-run"},
+                          "Reads CSV, XLSX, ODS, JSON, OFX, CAMT.053, Apple Health and ZIP. For a new\n"
+                          "layout, prints a suggestion, which the options correct and --accept confirms.\n"
+                          "N is a column or TABLE.COLUMN. ROLE is time, time-of-day, year, month, day,\n"
+                          "minute, am-pm, zone, value, debit, credit, direction, balance, unit, tracker,\n"
+                          "id, account, label, note or ignore.");
+    ImportArguments &arguments = command.setHandler(runImport, CommandKind::ChangesEntries);
+    ImportRequest &request = arguments.request;
     ImportOptions &options = request.options;
     command.addOption("FILE", "", "The file, or - for standard input", request.path, parseNonEmpty)
         .required();
+    addTrackerOption(command, "Assign all entries to this tracker", options.tracker);
+    command.addFlag("--accept", "Confirm the suggestion for later files too", request.isAccepted);
     command.addFlag("--dry-run", "Report the result without importing", request.writeEntries, false);
     command.addFlag("--add-known", "Also add existing and deleted entries", request.skipDuplicates, false);
     command.addFlag("--restore-deleted", "Also add entries that you have deleted", request.restoresDeleted);
-    command.addFlag("--undo", "Delete the file's entries, unless edited", request.undoesImport);
-    command.addFlag("--detect", "Ignore and replace the saved options", request.usesSavedOptions, false);
-    addTrackerOption(command, "Assign all entries to this tracker", options.tracker);
-    command.addHandledOption("--map", "SERIES=NAME", "Assign one series to a tracker",
-                             [&options](const QString &text) -> Result<void> {
-                                 TRY_ASSIGN(const auto choice, parseSeriesChoice(text));
-                                 options.trackers[choice.first] = choice.second;
-                                 return {};
-                             });
-    command.addHandledOption("--kind", "SERIES=KIND", "Set the kind of a new tracker",
-                             [&options](const QString &text) -> Result<void> {
-                                 TRY_ASSIGN(const auto choice, parseSeriesChoice(text));
-                                 const auto kind = trackerKindFromName(choice.second);
-                                 if (!kind)
-                                     return expectedError(u"measurement, amount or meter"_s, choice.second);
-                                 options.kinds[choice.first] = *kind;
-                                 return {};
-                             });
+    command.addFlag("--undo", "Delete the file's entries, unless edited", arguments.undoes);
+    command.addFlag("--detect", "Ignore the confirmed profiles", request.usesSavedProfiles, false);
+    command.addOption("--profile", "FILE", "Use the profile in this JSON file", arguments.profilePath,
+                      parseNonEmpty);
+    command.addOption("--save-profile", "FILE", "Write the profile to a new file", arguments.savedProfilePath,
+                      parseNonEmpty);
     command.addFlag("--invert", "Reverse the sign of all values", options.invertsSigns);
     command.addFlag("--keep-signs", "Keep the sign of all values", options.invertsSigns, false);
-    CsvFormat &format = options.format;
-    command.addOption("--encoding", "NAME", "Encoding, such as utf-8 or windows-1250", format.encoding,
-                      parseEncoding);
-    command.addChoiceOption("--separator", "NAME", "Field separator", format.separator, separatorChoices);
-    command.addChoiceOption("--decimal", "NAME", "Decimal separator", format.decimalPoint,
-                            decimalPointChoices);
-    command.addChoiceOption("--dates", "ORDER", "Order", format.dateOrder, dateOrderChoices);
-    command.addOption("--zone", "ZONE", "Time zone of times without an offset", format.timeZone,
-                      parseImportZone);
-    command.addHandledOption("--column", "ROLE=N", "Give column N a role; can be repeated",
-                             [&options](const QString &text) { return assignColumn(text, options); });
-    for (const auto &[name, sign] : {std::pair("outgoing", -1), {"incoming", 1}})
-        command.addHandledOption("--" + std::string(name), "TEXT",
-                                 "A direction that means " + std::string(name) + " money",
-                                 [&options, sign = sign](const QString &text) -> Result<void> {
-                                     options.directions[text] = sign;
-                                     return {};
+    static constexpr std::array<const char *, 3> sharedOptions[] = {
+        {"map", "SERIES=NAME", "Assign a series or column N to a tracker"},
+        {"name", "N=NAME", "The field that receives column N"},
+        {"unit", "N=UNIT", "The unit of the numbers in column N"},
+        {"kind", "SERIES=KIND", "The kind of a new tracker or of column N"},
+        {"scale", "N=FACTOR", "Multiply the numbers in column N"},
+        {"word", "N:TEXT=NUMBER", "The number for a text, or none"},
+        {"role", "N=ROLE", "Change the role of column N"},
+        {"column", "ROLE=N", "Give only the named columns this role"},
+        {"table", "NAME", "Import only the named tables"},
+        {"skip-table", "NAME", "Do not import this table"},
+        {"outgoing", "TEXT", "A direction that means outgoing money"},
+        {"incoming", "TEXT", "A direction that means incoming money"},
+        {"neutral", "TEXT", "A direction whose rows are skipped"},
+        {"similar", "ACTION", "For changed rows: update, keep-both or skip"},
+        {"allow", "CHECK", "Overrule mismatches, far-values or copies"},
+        {"dates", "ORDER", "day-first, month-first or year-first"},
+        {"decimal", "NAME", "Decimal separator: point or comma"},
+        {"zone", "ZONE", "Time zone of times without an offset"},
+        {"encoding", "NAME", "Encoding, such as utf-8 or windows-1250"},
+        {"separator", "NAME", "comma, semicolon, tab or bar"}};
+    for (const auto &[name, valueName, help] : sharedOptions)
+        command.addHandledOption("--" + std::string(name), valueName, help,
+                                 [&options, name = QString::fromLatin1(name)](const QString &text) {
+                                     return options.set(name, text);
                                  });
 }
 

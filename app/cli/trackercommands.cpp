@@ -438,6 +438,7 @@ struct TrackerNames
     QString name;
     QString otherName; ///< the new name, or the target of a merge
     QStringList fieldAssignments;
+    std::optional<bool> removesDuplicates;
 };
 
 Result<ExitCode> runTrackerRename(const CommandContext &context, const TrackerNames &arguments)
@@ -485,7 +486,21 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
     TRY_ASSIGN(const qint64 count, countEntries(*store, source));
     TRY_ASSIGN(const TrackerMapping mapping,
                confirmMapping(TrackerMapping::propose(source, target), arguments.fieldAssignments));
-    const auto merged = store->mergeTracker(mapping);
+    TRY(mapping.check());
+    TRY_ASSIGN(const auto duplicates,
+               arguments.removesDuplicates == false ? QList<RecordId>() : store->importedDuplicates(mapping));
+    if (!duplicates.isEmpty() && !arguments.removesDuplicates) {
+        TRY_ASSIGN(const auto examples, readEntries(*store, duplicates.mid(0, 20)));
+        for (const Entry &entry : examples)
+            context.console.printDiagnostic(toLine(entry.toRecord(), trackers));
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"Both trackers have imported %1 with the same content. Nothing was merged. Add --duplicates "
+            u"remove "
+            u"to keep one copy of each, or add --duplicates keep."_s.arg(formatEntryCount(duplicates.size())),
+            u"MERGE_QUESTION"_s};
+    }
+    const auto merged = store->mergeTracker(mapping, duplicates);
     context.notifyDataChanged(); // A failed merge may have moved some entries.
     TRY(merged);
     TRY_ASSIGN(const qint64 remaining, countEntries(*store, source));
@@ -499,7 +514,9 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
         fields +=
             toSingleLine(u"  %1 -> %2"_s.arg(from.title(), to ? to->title() : u"a new field"_s)) + u'\n';
     }
-    context.console.printResult({{u"moved"_s, count - remaining}},
+    if (!duplicates.isEmpty())
+        fields += u"Removed duplicates: %1\n"_s.arg(duplicates.size());
+    context.console.printResult({{u"moved"_s, count - remaining}, {u"duplicates"_s, duplicates.size()}},
                                 u"Moved %1 from %2 to %3.\n"_s.arg(formatEntryCount(count - remaining),
                                                                    toSingleLine(source.title()),
                                                                    toSingleLine(target.title())) +
@@ -517,6 +534,8 @@ void addTrackerMergeCommand(Command parent)
     addTrackerName(command, arguments.name);
     command.addOption("TARGET", "", "The tracker that remains", arguments.otherName).required();
     addMapOption(command, arguments.fieldAssignments);
+    command.addChoiceOption("--duplicates", "ACTION", "For rows imported into both",
+                            arguments.removesDuplicates, Choices<bool>{{"remove", true}, {"keep", false}});
 }
 
 struct TrackerDeleteArguments

@@ -75,7 +75,9 @@ void ImportExportController::chooseImportFile()
     auto *dialog = new QFileDialog(&m_window, tr("Import Entries"));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::ExistingFile);
-    dialog->setNameFilters({tr("CSV and JSON files (*.csv *.tsv *.txt *.json)"), tr("All files (*)")});
+    dialog->setNameFilters({tr("Tables, statements and archives (%1)")
+                                .arg("*.csv *.tsv *.txt *.xlsx *.ods *.json *.ofx *.qfx *.xml *.zip"_L1),
+                            tr("All files (*)")});
     dialog->setDirectory(defaultFileDialogFolder());
     connect(dialog, &QFileDialog::fileSelected, this, &ImportExportController::importFile);
     dialog->open();
@@ -109,6 +111,7 @@ void ImportExportController::openImportDialog(const QString &path, const QString
         return;
     auto *dialog = new ImportDialog(path, m_window.state().trackers(), &m_window);
     m_importDialog.reset(dialog);
+    dialog->setPreferredTracker(m_window.browser().filter().trackerKey.value_or(QString()));
     if (path.isEmpty())
         dialog->setText(text);
     connect(dialog, &ImportDialog::importRequested, this, &ImportExportController::startImport);
@@ -158,6 +161,9 @@ void ImportExportController::finishImport(const ImportReport &report)
     m_window.dismissOutdatedConfirmation();
     if (report.isWriteRequested)
         recordUndo(report);
+    if (report.isWritten && report.importedCount() > 0 && !report.series.isEmpty() &&
+        !report.series.first().tracker.key.isEmpty())
+        Q_EMIT imported(report.series.first().tracker.key);
 }
 
 void ImportExportController::recordUndo(const ImportReport &report)
@@ -194,11 +200,18 @@ void ImportExportController::chooseExportFile(const ExportScope &scope)
 {
     const QString &username = m_session.account().username;
     const QString name = username.isEmpty() ? u"daybook"_s : u"daybook-"_s + username;
-    openSaveFileDialog(&m_window, tr("Export Entries"), {tr("CSV files (*.csv)"), tr("JSON files (*.json)")},
-                       name, [this, scope](const QString &path) { startExport(path, scope); });
+    const QStringList filters = {tr("CSV files with all details (*.csv)"),
+                                 tr("CSV files for spreadsheets (*.csv)"), tr("JSON files (*.json)")};
+    const auto layout = std::make_shared<ExportLayout>(ExportLayout::Complete);
+    const QFileDialog *dialog =
+        openSaveFileDialog(&m_window, tr("Export Entries"), filters, name,
+                           [this, scope, layout](const QString &path) { startExport(path, scope, *layout); });
+    connect(dialog, &QFileDialog::filterSelected, this, [layout, filters](const QString &filter) {
+        *layout = filter == filters.at(1) ? ExportLayout::Spreadsheet : ExportLayout::Complete;
+    });
 }
 
-void ImportExportController::startExport(const QString &path, const ExportScope &scope)
+void ImportExportController::startExport(const QString &path, const ExportScope &scope, ExportLayout layout)
 {
     m_exportDialog.reset(new QProgressDialog(tr("Exporting…"), tr("Stop"), 0, 0, &m_window));
     m_exportDialog->setWindowTitle(tr("Export Entries"));
@@ -207,8 +220,9 @@ void ImportExportController::startExport(const QString &path, const ExportScope 
     connect(m_exportDialog.get(), &QProgressDialog::canceled, &m_jobs, &JobQueue::cancelAll);
     m_jobs.cancelAll();
     m_jobs.run(
-        [paths = m_paths, account = m_session.account().id, path, scope](const Progress &progress) {
-            return exportEntries(paths.database(account), scope, path, ExistingFile::Replace, progress);
+        [paths = m_paths, account = m_session.account().id, path, scope, layout](const Progress &progress) {
+            return exportEntries(paths.database(account), scope, path, ExistingFile::Replace, progress,
+                                 layout);
         },
         [this, path](const Result<qint64> &count, bool) {
             m_exportDialog.reset();

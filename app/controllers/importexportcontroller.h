@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "models/io/exportscope.h"
+#include "models/exchange/exporter.h"
 #include "models/io/importtypes.h"
 #include "sync/widgets/support/refreshscheduler.h"
 #include "ui/widgets/dialogpointer.h"
@@ -37,6 +37,10 @@ public:
     /// neither is running.
     QString pendingWorkWarning() const;
 
+Q_SIGNALS:
+    /// Emitted after an import has changed entries of the tracker \p key, which can be new.
+    void imported(const QString &key);
+
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
@@ -50,7 +54,7 @@ private:
     void recordUndo(const ImportReport &report);
     void chooseExportScope();
     void chooseExportFile(const ExportScope &scope);
-    void startExport(const QString &path, const ExportScope &scope);
+    void startExport(const QString &path, const ExportScope &scope, ExportLayout layout);
 
     ProfilePaths m_paths;
     AccountSession &m_session;

@@ -2,12 +2,17 @@
 
 #include "app/controllers/accountsession.h"
 #include "app/controllers/entrycontroller.h"
+#include "models/tracker/valuetext.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/trackers/trackeractions.h"
+
+#include <QMessageBox>
+#include <QPushButton>
 
 namespace daybook {
 
@@ -66,24 +71,68 @@ void TrackerController::connectCommands()
             },
             key);
     });
-    connect(actions, &TrackerActions::mergeRequested, this, [this](const TrackerMapping &mapping) {
-        applyToEntries(mapping.source, [mapping](EntryStore &store) { return store.mergeTracker(mapping); });
-    });
+    connect(actions, &TrackerActions::mergeRequested, this, &TrackerController::merge);
     connect(actions, &TrackerActions::deleteRequested, this, [this](const Tracker &tracker) {
         applyToEntries(tracker, [tracker](EntryStore &store) { return store.deleteTracker(tracker); });
     });
 }
 
+/// Asks first if both trackers have imported the same rows.
+void TrackerController::merge(const TrackerMapping &mapping)
+{
+    constexpr qsizetype maxListedDuplicates = 1000;
+    const auto duplicates = std::make_shared<QList<RecordId>>();
+    const auto lines = std::make_shared<QStringList>();
+    const auto mergeUnlessDuplicates = [mapping, duplicates, lines, trackers = m_window.state().trackers()](
+                                           EntryStore &store) -> Result<void> {
+        TRY_ASSIGN(*duplicates, store.importedDuplicates(mapping));
+        TRY_ASSIGN(const auto entries, readEntries(store, duplicates->mid(0, maxListedDuplicates)));
+        for (const Entry &entry : entries)
+            *lines += QStringList{recordedAtText(entryCollection(), entry.fields, {}),
+                                  formatValues(trackers.forKey(entry.fields.trackerKey), entry.fields),
+                                  entry.fields.note.simplified()}
+                          .join(u'\t');
+        return duplicates->isEmpty() ? store.mergeTracker(mapping) : Result<void>();
+    };
+    applyToEntries(mapping.source, mergeUnlessDuplicates, {}, [this, mapping, duplicates, lines] {
+        if (duplicates->isEmpty())
+            return false;
+        auto *box =
+            new QMessageBox(QMessageBox::Question, tr("Merge Tracker"),
+                            tr("Both trackers have imported the same %Ln row(s). Are they duplicates?",
+                               nullptr, int(duplicates->size())),
+                            QMessageBox::Cancel, &m_window);
+        m_duplicatesPrompt.reset(box);
+        box->setDetailedText(lines->join(u'\n'));
+        for (const bool removes : {true, false}) {
+            QPushButton *button = box->addButton(removes ? tr("&Remove Duplicates") : tr("&Keep Both"),
+                                                 QMessageBox::AcceptRole);
+            button->setObjectName(removes ? "removeDuplicatesButton" : "keepBothButton");
+            connect(button, &QPushButton::clicked, this,
+                    [this, mapping, removed = removes ? *duplicates : QList<RecordId>()] {
+                        applyToEntries(mapping.source, [mapping, removed](EntryStore &store) {
+                            return store.mergeTracker(mapping, removed);
+                        });
+                    });
+        }
+        box->open();
+        return true;
+    });
+}
+
 /// Runs \p edit, which changes all entries of \p tracker, in the background if there are many. It can set
-/// \p keyToShow.
+/// \p keyToShow. The request stays open if \p asksUser, which is called after a success, returns true.
 void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit,
-                                       const std::shared_ptr<std::optional<QString>> &keyToShow)
+                                       const std::shared_ptr<std::optional<QString>> &keyToShow,
+                                       const std::function<bool()> &asksUser)
 {
     const auto ids =
         m_session.store().entryIds({.trackerKey = tracker.key}, {}, BulkEditJob::maxSynchronousEntries + 1);
     if (!ids)
         return finishRequest(ids.error());
-    m_entries.applyEdit(ids->size(), edit, [this, keyToShow](const Result<void> &result) {
+    m_entries.applyEdit(ids->size(), edit, [this, keyToShow, asksUser](const Result<void> &result) {
+        if (result && asksUser && asksUser())
+            return;
         m_loader.reload(); // A load that started during the edit would bring the tracker back.
         finishRequest(result, keyToShow ? *keyToShow : std::nullopt);
     });

@@ -3,6 +3,7 @@
 #include "app/controllers/reminderscheduler.h"
 #include "app/jobs/bulkeditjob.h"
 #include "app/jobs/statisticsloader.h"
+#include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/DatabaseHandle>
 
@@ -37,7 +38,9 @@ Q_SIGNALS:
 private:
     void connectCommands();
     void applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit,
-                        const std::shared_ptr<std::optional<QString>> &keyToShow = {});
+                        const std::shared_ptr<std::optional<QString>> &keyToShow = {},
+                        const std::function<bool()> &asksUser = {});
+    void merge(const TrackerMapping &mapping);
     void finishRequest(const Result<void> &result, const std::optional<QString> &keyToShow = {});
     void maintainDefinitions(const TrackerOverview &overview);
 
@@ -54,6 +57,7 @@ private:
     ReminderScheduler m_reminders;
     QDate m_today; ///< the day for which the statistics were last requested
     QList<std::optional<Record>> m_maintainedRecords; ///< the trackers at the last maintainDefinitions()
+    DialogPointer<QDialog> m_duplicatesPrompt;
     QTimer m_minuteTimer;
     bool m_areRemindersStarted = false;
 };

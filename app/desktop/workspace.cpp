@@ -26,6 +26,10 @@ Workspace::Workspace(const Services &services, QObject *parent)
     m_window.setPendingWorkSource([this] { return pendingWork(); });
     connect(&m_session.model(), &EntryTableModel::readFailed, this, &Workspace::storeFailed);
     connect(&m_entries, &EntryController::storeFailed, this, &Workspace::storeFailed);
+    connect(&m_importExport, &ImportExportController::imported, this, [this](const QString &key) {
+        m_trackers.readTrackers();
+        m_window.showTracker(key);
+    });
     connect(&m_trackers, &TrackerController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_settings, &SettingsController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_inspector, &InspectorController::storeFailed, this, &Workspace::storeFailed);

@@ -4,7 +4,7 @@
 #include "app/profile/automaticbackup.h"
 #include "app/profile/profilepaths.h"
 #include "models/exchange/exporter.h"
-#include "models/exchange/savedimportoptions.h"
+#include "models/exchange/importhistory.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/logging.h"
 
@@ -19,16 +19,15 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Moves the import options of the transfer sources that have no records left to \p target.
-Result<void> moveImportOptions(const ProfilePaths &paths, AccountId target)
+/// Moves the import history of the transfer sources that have no records left to \p target.
+Result<void> moveImportHistory(const ProfilePaths &paths, AccountId target)
 {
     const AccountManager accounts(paths.database());
     TRY_ASSIGN(const auto sources, accounts.transferSources(target));
     for (const AccountId source : sources) {
         TRY_ASSIGN(const qint64 count, accounts.recordCount(source));
         if (count == 0)
-            TRY(SavedImportOptions(paths.database(source))
-                    .moveTo(SavedImportOptions(paths.database(target))));
+            TRY(ImportHistory(paths.database(source)).moveTo(ImportHistory(paths.database(target))));
     }
     return {};
 }
@@ -36,8 +35,8 @@ Result<void> moveImportOptions(const ProfilePaths &paths, AccountId target)
 /// Removes the data of \p account that is outside the database.
 Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &account)
 {
-    TRY(moveImportOptions(paths, account.id)); // Version 1.0 or a crash may have left them behind.
-    TRY(SavedImportOptions(paths.database(account.id)).removeAll());
+    TRY(moveImportHistory(paths, account.id)); // Version 1.0 or a crash may have left them behind.
+    TRY(ImportHistory(paths.database(account.id)).removeAll());
     if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
         return Error{ErrorKind::StoreReadOnly, u"cannot remove %1"_s.arg(folder.path())};
     TRY(AutomaticBackup(paths, account).removeSetting());
@@ -108,7 +107,7 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const P
                                 std::optional<AccountId> onlySource)
 {
     TRY_ASSIGN(const qint64 count, AccountManager::transferRecords(paths.database(id), onlySource, progress));
-    TRY(moveImportOptions(paths, id));
+    TRY(moveImportHistory(paths, id));
     // If the database is lost, only a snapshot can tell who owns the records of earlier snapshots.
     if (count > 0) {
         if (const auto renewed = renewDailySnapshot(paths.database(), systemClock().now()); !renewed)

@@ -1,6 +1,7 @@
 #include "models/exchange/exporter.h"
 
 #include "models/exchange/exportformatter.h"
+#include "models/exchange/spreadsheetformatter.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
 #include "sync/core/filesync.h"
@@ -36,24 +37,34 @@ struct PreparedExport
 {
     std::unique_ptr<EntryCursor> cursor;
     ExportFormatter formatter;
+    std::optional<SpreadsheetFormatter> spreadsheet; ///< replaces `formatter`
+
+    QByteArray header() const { return spreadsheet ? spreadsheet->header() : formatter.header(); }
+    QByteArray format(const QList<Record> &entries)
+    {
+        return spreadsheet ? spreadsheet->format(entries) : formatter.format(entries);
+    }
 };
 
 Result<PreparedExport> prepareExport(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
-                                     const Progress &progress)
+                                     ExportLayout layout, const Progress &progress)
 {
     TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
     TRY_ASSIGN(auto cursor, EntryCursor::open(database, scope, progress));
     ExportFormatter formatter(
         isJson, scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part, trackers);
+    std::optional<SpreadsheetFormatter> spreadsheet;
+    if (layout == ExportLayout::Spreadsheet && !isJson)
+        spreadsheet.emplace(trackers, QLocale());
     while (!isJson) {
         TRY_ASSIGN(const auto entries, cursor->next());
         TRY(progress.check());
         if (entries.isEmpty())
             break;
-        formatter.addColumnsFor(entries);
+        spreadsheet ? spreadsheet->addColumnsFor(entries) : formatter.addColumnsFor(entries);
     }
     cursor->rewind();
-    return PreparedExport{std::move(cursor), formatter};
+    return PreparedExport{std::move(cursor), formatter, spreadsheet};
 }
 
 Error writeError(const QString &path, const QString &reason)
@@ -124,10 +135,10 @@ Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &e
 }
 
 Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &scope, const QString &path,
-                             ExistingFile existing, const Progress &progress)
+                             ExistingFile existing, const Progress &progress, ExportLayout layout)
 {
-    TRY_ASSIGN(auto source, prepareExport(database, scope, isJsonPath(path), progress));
-    QByteArray header = source.formatter.header();
+    TRY_ASSIGN(auto source, prepareExport(database, scope, isJsonPath(path), layout, progress));
+    QByteArray header = source.header();
     bool isComplete = false;
     qint64 count = 0;
     TRY(writeFile(path, existing, [&]() -> Result<QByteArray> {
@@ -137,22 +148,21 @@ Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &
         count += entries.size();
         TRY(progress.report({count}));
         isComplete = entries.isEmpty();
-        return std::exchange(header, {}) +
-               (isComplete ? source.formatter.footer() : source.formatter.format(entries));
+        return std::exchange(header, {}) + (isComplete ? source.formatter.footer() : source.format(entries));
     }));
     return count;
 }
 
 Result<void> streamEntries(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
-                           const std::function<void(const QByteArray &)> &write)
+                           const std::function<void(const QByteArray &)> &write, ExportLayout layout)
 {
-    TRY_ASSIGN(auto source, prepareExport(database, scope, isJson, {}));
-    write(source.formatter.header());
+    TRY_ASSIGN(auto source, prepareExport(database, scope, isJson, layout, {}));
+    write(source.header());
     for (;;) {
         TRY_ASSIGN(const auto entries, source.cursor->next());
         if (entries.isEmpty())
             break;
-        write(source.formatter.format(entries));
+        write(source.format(entries));
     }
     write(source.formatter.footer());
     return {};

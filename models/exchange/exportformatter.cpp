@@ -88,6 +88,7 @@ void ExportFormatter::addColumnsFor(const Fields &fields)
     m_hasTrackerColumn = m_hasTrackerColumn || !entry.values.isEmpty() ||
                          (tracker.record && foldTrackerKey(tracker.name) != foldTrackerKey(tracker.key));
     m_hasUnitColumn = m_hasUnitColumn || !tracker.fields.first().storedUnit.isEmpty();
+    m_hasDefinitionColumn = m_hasDefinitionColumn || tracker.record;
     const auto addKey = [&](const QString &key) {
         if (entry.values.contains(key) && !m_valueKeys.contains(key))
             m_valueKeys += key;
@@ -128,6 +129,8 @@ QByteArray ExportFormatter::header() const
         names += valueColumnPrefix + key;
     if (m_hasUnitColumn)
         names += unitColumnName;
+    if (m_hasDefinitionColumn)
+        names += definitionColumnName;
     if (m_content !=
         UnsyncedChanges) // The id is last, so that scripts find the other columns where they were.
         names += entryIdColumnName;
@@ -188,7 +191,7 @@ QByteArray ExportFormatter::toJsonText(const Record &entry) const
     return writer.object();
 }
 
-QStringList ExportFormatter::toCells(const Record &entry, const Tracker &tracker) const
+QStringList ExportFormatter::toCells(const Record &entry, const Tracker &tracker)
 {
     const EntryFields fields = EntryFields::from(entry.fields);
     QStringList cells = {fields.recordedAt.toRfc3339(), formatFieldValue(entry.fields.value(u"value"_s)),
@@ -204,6 +207,12 @@ QStringList ExportFormatter::toCells(const Record &entry, const Tracker &tracker
         cells += fields.values.contains(key) ? fields.values[key].toString() : QString();
     if (m_hasUnitColumn)
         cells += toCsvCell(tracker.fields.first().storedUnit);
+    if (m_hasDefinitionColumn) {
+        const bool isFirstRow = tracker.record && !m_definedTrackers.contains(tracker.record->id);
+        cells += isFirstRow ? QString::fromUtf8(encodeExportedTracker(tracker)) : QString();
+        if (isFirstRow)
+            m_definedTrackers += tracker.record->id;
+    }
     if (m_content != UnsyncedChanges)
         cells += entry.id.toString();
     return cells;

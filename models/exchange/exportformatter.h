@@ -11,7 +11,7 @@ constexpr QLatin1StringView valuesFieldName("values");
 
 /// Formats entries as JSON or CSV. A file consists of header(), the results of format(), and footer().
 ///
-/// A CSV file has only the optional columns that its entries need. A JSON file ends with the definitions of
+/// A CSV file has only the optional columns that its entries need. Both formats have the definitions of
 /// the trackers. See "Import and export" in command-line.md.
 class ExportFormatter
 {
@@ -35,7 +35,7 @@ private:
     const Tracker &useTracker(const QString &trackerKey);
     QStringList additionalColumns() const;
     QByteArray toJsonText(const Record &entry) const;
-    QStringList toCells(const Record &entry, const Tracker &tracker) const;
+    QStringList toCells(const Record &entry, const Tracker &tracker);
 
     bool m_isJson;
     Content m_content;
@@ -45,6 +45,8 @@ private:
     QStringList m_valueKeys;                ///< in the order of the columns
     bool m_hasTrackerColumn = false;
     bool m_hasUnitColumn = false;
+    bool m_hasDefinitionColumn = false;
+    QSet<RecordId> m_definedTrackers; ///< those whose definition is in an earlier row
     bool m_isFirst = true;
 };
 

@@ -1,20 +1,14 @@
 #include "models/exchange/importer.h"
 
-#include "models/entry/fieldtext.h"
-#include "models/exchange/exportformatter.h"
-#include "models/exchange/importwriter.h"
-#include "models/exchange/savedimportoptions.h"
-#include "models/io/csv/csvimport.h"
-#include "models/io/jsonarraysplitter.h"
+#include "models/exchange/exportreader.h"
+#include "models/exchange/importhistory.h"
+#include "models/exchange/profilestore.h"
+#include "models/exchange/rowmatcher.h"
 #include "models/store/entrystore.h"
-#include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/objectreader.h"
 
 #include <QBuffer>
-#include <QCoreApplication>
+#include <QCryptographicHash>
 #include <QFile>
-
-#include <algorithm>
 
 namespace daybook {
 
@@ -28,382 +22,314 @@ struct Importer
     Q_DECLARE_TR_FUNCTIONS(Importer)
 };
 
-constexpr qint64 importChunkSize = 65'536;
-constexpr QByteArrayView byteOrderMark("\xEF\xBB\xBF");
-constexpr qsizetype maxPreviewEntries = 200;
-/// A CSV file is analyzed in memory, which takes about ten times its size.
-constexpr qint64 maxCsvMegabytes = 256;
-/// The part of the progress that the analysis of a CSV file accounts for, if its entries are written.
-constexpr double analysisShare = 0.2;
-/// A batch of this size holds the write lock for less than the duration of a frame.
-constexpr qsizetype importBatchSize = 200;
+constexpr qint64 fingerprintedSize = 4 * 1024 * 1024;
 
-SkippedRow invalidJsonRow(qint64 line, const QString &detail = {})
+/// The file or the pasted text of an ImportRequest.
+struct ImportInput
 {
-    return {line, SkippedRow::Reason::Malformed, detail};
-}
+    std::unique_ptr<QIODevice> device;
+    QByteArray head;
+    QByteArray fingerprint; ///< a hash of the size and the beginning
 
-/// Reads the described fields at the top level of \p object, and all fields in its member \p nested, which
-/// may be null.
-Result<Fields> readImportedFields(const JsonValue &object, const JsonValue *nested)
-{
-    const Collection &collection = entryCollection();
-    TRY_ASSIGN(const Fields topLevel, fieldsFromJson(collection, object));
-    TRY_ASSIGN(Fields fields, nested ? fieldsFromJson(collection, *nested) : Result<Fields>(Fields()));
-    for (const auto &[name, value] : topLevel) {
-        if (collection.field(name))
-            fields.set(name, value);
+    static Result<ImportInput> open(const ImportRequest &request)
+    {
+        ImportInput input;
+        if (request.path.isEmpty()) {
+            auto buffer = std::make_unique<QBuffer>();
+            buffer->setData(request.pastedText);
+            input.device = std::move(buffer);
+        } else {
+            input.device = std::make_unique<QFile>(request.path);
+        }
+        QIODevice &device = *input.device;
+        const bool isRegular = device.open(QIODevice::ReadOnly) && !device.isSequential();
+        input.head = isRegular ? device.read(fingerprintedSize) : QByteArray();
+        if (!isRegular || input.head.size() != std::min(device.size(), fingerprintedSize) || !device.seek(0))
+            return importFileError(
+                Importer::tr(
+                    "Cannot read %1 (%2). Check the file and its permissions, or choose another file.")
+                    .arg(request.path, device.isOpen() && !isRegular ? Importer::tr("not a regular file")
+                                                                     : device.errorString()));
+        input.fingerprint = QCryptographicHash::hash(input.head + QByteArray::number(device.size()),
+                                                     QCryptographicHash::Sha256);
+        input.head.truncate(65'536);
+        return input;
     }
-    return prepareFields(collection, fields);
-}
-
-/// Removes the empty object with which an export of unsynced changes marks the removal of all further values.
-Fields withoutEmptyValues(Fields fields)
-{
-    return fields.get<JsonText>(valuesFieldName).json == "{}" ? fields.set(valuesFieldName, {}) : fields;
-}
-
-std::variant<ImportedEntry, SkippedRow> parseJsonEntry(const JsonElement &element)
-{
-    const Decoded<JsonValue> json = readJson(element.text);
-    const auto *value = std::get_if<JsonValue>(&json);
-    if (value == nullptr)
-        return invalidJsonRow(element.line);
-    ObjectReader members(*value);
-    const auto fields = readImportedFields(*value, members.any("fields"_L1));
-    if (!fields)
-        return invalidJsonRow(element.line, fields.error().detail);
-    ImportedEntry entry{.fields = withoutEmptyValues(*fields), .line = element.line};
-    if (!fields->contains(valuesFieldName))
-        entry.valueKeys = QStringList();
-    if (members.has("clientEntryId"_L1))
-        entry.id = members.recordId("clientEntryId"_L1);
-    const QString change = members.has("change"_L1) ? members.text("change"_L1) : QString();
-    const QLatin1StringView version("version");
-    if (change == "changed"_L1)
-        entry.baseVersion = members.has(version) ? members.integer(version, 0) : 0;
-    if (!members.isValid())
-        return invalidJsonRow(element.line, members.problem().detail);
-    if (change == "deleted"_L1)
-        return SkippedRow{element.line, SkippedRow::Reason::ExportedDeletion,
-                          formatFieldValue(fields->value(u"value"_s))};
-    return entry;
-}
-
-/// Returns true if \p prefix starts with a JSON object or array, and not with a title such as `[Log]`.
-bool looksLikeJson(QByteArray prefix)
-{
-    if (prefix.startsWith(byteOrderMark))
-        prefix.remove(0, byteOrderMark.size());
-    prefix = prefix.trimmed();
-    const QByteArray rest = prefix.mid(1).trimmed();
-    return prefix.startsWith('{') ||
-           (prefix.startsWith('[') && (rest.isEmpty() || QByteArray("{[]").contains(rest.front())));
-}
+};
 
 /// Holds the state of one import.
 class ImportRun
 {
 public:
-    ImportRun(const ImportRequest &request, ImportWriter &writer, EntryStore &store, ImportContext context,
-              const SavedImportOptions &savedOptions, const Progress &progress)
-        : m_request(request),
-          m_writer(writer),
-          m_store(store),
-          m_context(std::move(context)),
-          m_savedOptions(savedOptions),
+    ImportRun(const DatabaseHandle &database, const ImportRequest &request, const Progress &progress,
+              ImportReport &report)
+        : m_database(database),
+          m_request(request),
           m_progress(progress),
-          m_source(request.path.isEmpty() ? static_cast<QIODevice &>(m_buffer) : m_file)
+          m_report(report),
+          m_history(database)
     {
-        m_buffer.setData(request.pastedText);
-        m_file.setFileName(request.path);
-        m_report.isWriteRequested = request.writeEntries;
     }
 
-    ImportReport run()
+    Result<void> run()
     {
-        if (!m_source.open(QIODevice::ReadOnly) || m_source.isSequential()) {
-            setReadError();
-            return m_report;
-        }
-        m_report.isCsv = !looksLikeJson(m_source.peek(importChunkSize));
-        if (m_report.isCsv)
-            importCsv();
-        else
-            importJson();
-        m_report.changes = m_writer.undoableChanges() + m_report.changes;
-        return m_report;
+        TRY_ASSIGN(m_input, ImportInput::open(m_request));
+        TRY_ASSIGN(m_store, EntryStore::open(m_database));
+        TRY_ASSIGN(m_writer, ImportWriter::open(m_database, m_request.skipDuplicates));
+        TRY_ASSIGN(m_context.trackers, m_store->trackers());
+        if (m_request.restoresDeleted)
+            m_writer->restoreDeletedEntries();
+        const Result<void> result = read();
+        // The undo step is named after its first change, which should be an entry.
+        m_report.changes += m_trackerChanges;
+        if (m_report.isWritten && m_report.importedCount() > 0)
+            TRY(m_writer->flush());
+        return result;
     }
 
 private:
-    void importCsv()
+    /// Returns the progress of the part of the work between the fractions \p from and \p to.
+    Progress stage(double from, double to) const
     {
-        if (m_source.size() > maxCsvMegabytes * 1024 * 1024)
-            return setFileError(Importer::tr("The file is larger than %1 MB. Split it into smaller files.")
-                                    .arg(maxCsvMegabytes));
-        const QByteArray bytes = m_source.readAll();
-        if (bytes.size() != m_source.size())
-            return setReadError();
-        if (m_request.usesSavedOptions)
-            m_context.savedOptions = [this](const QByteArray &signature) {
-                return m_savedOptions.find(signature);
-            };
-        m_context.hasNegativeValues = [this](const QString &trackerKey) {
-            const auto ids = m_store.entryIds({.trackerKey = trackerKey}, {}, maxPreviewEntries);
-            const auto entries = readEntries(m_store, ids ? *ids : QList<RecordId>());
-            return entries && std::ranges::any_of(*entries, [](const Entry &entry) {
-                       return entry.fields.value.value_or(Decimal()) < Decimal();
-                   });
+        return {[this, from, to](const Progress::Value &value) {
+                    std::ignore = m_progress.report(
+                        {m_report.isWritten ? m_report.added : 0, from + (to - from) * value.fraction});
+                },
+                m_progress.shouldCancel};
+    }
+
+    Result<void> read()
+    {
+        const auto readExport = [this](const auto &readWith, double start) {
+            m_report.isExport = true;
+            m_report.isWritten = m_request.writeEntries;
+            const Progress progress = stage(start, 1);
+            ExportReader reader(*m_store, m_context.trackers, *m_writer, m_request, m_report, progress,
+                                [this](const QList<RecordChange> &changes) { record(changes); });
+            return readWith(reader);
         };
-        const double share = m_request.writeEntries ? analysisShare : 1 - analysisShare;
-        CsvImport csv(m_request.options, m_context, m_report);
-        if (!csv.parse(bytes, {[&](const Progress::Value &value) { shouldContinue(value.fraction * share); },
-                               [this] { return m_report.isCanceled || m_report.error.has_value(); }}))
-            return;
-        for (const QString &name : csv.absentFields())
-            m_writer.ignoreField(name);
-        m_writer.setDerivedIds(csv.derivedIds());
-        m_writer.setTrackerChanges(csv.trackerChanges());
-        for (qsizetype i = 0; i < csv.entryCount(); ++i) {
-            const auto converted = csv.entry(i);
-            if (const auto *row = std::get_if<SkippedRow>(&converted)) {
-                append(*row);
+        if (ExportReader::isJsonExport(m_input.head))
+            return readExport([this](ExportReader &reader) { return reader.readJson(*m_input.device); }, 0);
+        if (!m_request.profileJson.isEmpty()) {
+            TRY_ASSIGN(m_context.givenProfiles, parseProfiles(m_request.profileJson));
+        }
+        if (m_request.usesSavedProfiles) {
+            TRY_ASSIGN(m_context.confirmedProfiles, confirmedProfiles(*m_store));
+        }
+        const double share = m_request.writeEntries ? 0.3 : 1;
+        TRY(readSource(stage(0, share * 0.6)));
+        if (const QList<Table> &tables = m_report.source->tables; tables.size() == 1 &&
+                                                                  m_request.profileJson.isEmpty() &&
+                                                                  ExportReader::isCsvExport(tables.first()))
+            return readExport([&tables](ExportReader &reader) { return reader.readCsv(tables.first()); },
+                              share * 0.6);
+        return importTables(share);
+    }
+
+    /// Tries the encodings and separators of the user's profiles if the detected ones lead to no profile.
+    Result<void> readSource(const Progress &progress)
+    {
+        ImportOptions options = m_request.options;
+        const auto readWith = [&](const CsvFormat &format) -> Result<std::shared_ptr<const ImportSource>> {
+            const CsvFormat &chosen = m_request.options.format;
+            options.format.encoding = chosen.encoding.isEmpty() ? format.encoding : chosen.encoding;
+            options.format.separator = chosen.separator ? chosen.separator : format.separator;
+            if (m_request.source && m_request.source->suits(options))
+                return m_request.source;
+            m_input.device->seek(0);
+            TRY_ASSIGN(ImportSource source,
+                       ImportSource::read(*m_input.device, m_request.path, options, progress));
+            return std::make_shared<const ImportSource>(std::move(source));
+        };
+        TRY_ASSIGN(m_report.source, readWith(m_context.givenProfiles.value(0).format));
+        const auto isConfirmed = [](const ImportSource &source, const ConfirmedProfile &confirmed) {
+            return std::ranges::count(source.tables, confirmed.signature, &Table::signature) > 0;
+        };
+        const bool isKnown = std::ranges::any_of(m_context.confirmedProfiles, [&](const auto &other) {
+            return isConfirmed(*m_report.source, other);
+        });
+        QList<CsvFormat> tried = {{}};
+        for (const ConfirmedProfile &confirmed : std::as_const(m_context.confirmedProfiles)) {
+            const CsvFormat format{m_report.source->question ? confirmed.profile.format.encoding
+                                                             : QByteArray(),
+                                   confirmed.profile.format.separator};
+            if (m_report.source->format.encoding.isEmpty() ||
+                (isKnown && !isConfirmed(*m_report.source, confirmed)) || tried.contains(format))
                 continue;
+            tried += format;
+            TRY_ASSIGN(const auto source, readWith(format));
+            if (std::ranges::any_of(m_context.confirmedProfiles,
+                                    [&](const auto &other) { return isConfirmed(*source, other); })) {
+                m_report.source = source;
+                break;
             }
-            const auto &entry = std::get<ImportedEntry>(converted);
-            if (m_request.undoesImport && !entry.source)
-                return setUndoError();
-            // The server would reject a row with too many columns of further values.
-            if (entry.valueKeys->size() >= maximumTrackerFields &&
-                !checkFieldLimits(entryCollection(), entry.fields))
-                append(SkippedRow{entry.line, SkippedRow::Reason::Malformed});
-            else
-                append(entry);
-            if (m_batch.isEmpty() &&
-                !shouldContinue(share + (1 - share) * double(i) / double(csv.entryCount())))
-                return;
         }
-        flush();
-        if (const qint64 count = m_writer.possibleDuplicateCount(); count > 0)
+        return {};
+    }
+
+    /// Returns the user's options, completed by those of version 1.0 until a profile replaces them.
+    ImportOptions completedOptions()
+    {
+        ImportOptions options = m_request.options;
+        const QString signature = m_report.source->tables.first().signature();
+        if (!m_request.usesSavedProfiles ||
+            std::ranges::count(m_context.confirmedProfiles, signature, &ConfirmedProfile::signature) > 0)
+            return options;
+        ImportOptions old = m_history.version1Options(m_report.source->version1Signature);
+        m_context.fallbackFormat = old.format;
+        if (options.roles.isEmpty()) {
+            options.roles = old.roles;
+            options.undetectedRoles += old.undetectedRoles;
+        }
+        old.directions.insert(options.directions);
+        options.directions = old.directions;
+        options.invertsSigns = options.invertsSigns ? options.invertsSigns : old.invertsSigns;
+        return options;
+    }
+
+    int usualSign(const QString &trackerKey) const
+    {
+        constexpr int sampleSize = 200;
+        const auto entries = m_store->entries({.trackerKey = trackerKey}, {}, sampleSize);
+        int balance = 0;
+        for (const Entry &entry : entries ? *entries : QList<Entry>())
+            balance +=
+                int(entry.fields.value > Decimal()) - int(entry.fields.value.value_or(Decimal()) < Decimal());
+        return std::clamp(balance, -1, 1);
+    }
+
+    /// The analysis accounts for \p share of the progress.
+    Result<void> importTables(double share)
+    {
+        const ImportOptions options = completedOptions();
+        TRY_ASSIGN(m_context.shippedProfiles, shippedProfiles());
+        m_context.fingerprint = m_input.fingerprint;
+        m_context.usualSign = [this](const QString &trackerKey) { return usualSign(trackerKey); };
+        ImportPlan plan(options, m_context, m_report);
+        TRY(plan.build(stage(share * 0.6, share * 0.8)));
+        if (m_report.question)
+            return {};
+        RowMatcher matcher(*m_store, m_context.trackers, plan, m_request, m_report);
+        TRY(matcher.match(stage(share * 0.8, share)));
+        const bool isConfirmed = m_request.isAccepted || !m_report.needsConfirmation;
+        m_report.needsConfirmation = !isConfirmed && m_report.importedCount() > 0;
+        if (m_report.question || !m_request.writeEntries || !isConfirmed)
+            return {};
+
+        m_report.isWritten = true;
+        const qint64 expectedCount = std::exchange(m_report.added, 0) + std::exchange(m_report.changed, 0);
+        m_writer->setTrackerChanges(plan.trackerChanges());
+        const Progress progress = stage(share, 1);
+        for (qsizetype i = 0; i < matcher.entryCount() && expectedCount > 0; i += ImportWriter::batchSize) {
+            TRY(progress.report({.fraction = double(i) / double(matcher.entryCount())}));
+            TRY_ASSIGN(const auto changes,
+                       m_writer->write(
+                           matcher.changes(i, std::min(i + ImportWriter::batchSize, matcher.entryCount()))));
+            const qint64 before = m_report.importedCount();
+            for (const RecordChange &change : changes)
+                (change.before ? m_report.changed : m_report.added) +=
+                    change.collection == entryCollection().name ? 1 : 0;
+            record(changes);
+            // An interrupted import continues with the same profile.
+            if (before == 0 && m_report.importedCount() > 0)
+                saveProfiles(plan);
+        }
+        // A sync or another import can have added some entries meanwhile.
+        m_report.duplicates += expectedCount - m_report.importedCount();
+        if (expectedCount == 0 && m_request.isAccepted)
+            saveProfiles(plan);
+        std::ignore = progress.report({.fraction = 1});
+        return {};
+    }
+
+    void saveProfiles(const ImportPlan &plan)
+    {
+        for (const ConfirmedProfile &confirmed : plan.profilesToSave()) {
+            if (const auto saved = saveProfile(*m_store, confirmed); !saved)
+                m_report.notices += Importer::tr("The profile cannot be saved for the next file (%1).")
+                                        .arg(saved.error().detail);
+        }
+    }
+
+    void record(const QList<RecordChange> &changes)
+    {
+        for (const RecordChange &change : m_request.collectsChanges ? changes : QList<RecordChange>()) {
+            if (change.collection != entryCollection().name)
+                m_trackerChanges.prepend(change);
+            else if (m_report.changes.size() <= UndoHistory::maxChanges)
+                m_report.changes += change;
+        }
+        if (!m_history.record(m_input.fingerprint, changes) && !std::exchange(m_isHistoryIncomplete, true))
             m_report.notices +=
-                Importer::tr(
-                    "Some new entries have the same time as an existing entry. If the file was edited after "
-                    "an earlier import, check them for duplicates. Entries affected: %L1.")
-                    .arg(count);
-        if (shouldContinue(1) && m_request.writeEntries && !m_request.undoesImport &&
-            !m_savedOptions.save(csv.signature(), csv.options()))
-            m_report.notices += Importer::tr(
-                "The choices cannot be saved for the next file. Check the permissions of the data folder.");
+                Importer::tr("The command line cannot undo this import. Check the free space and "
+                             "the permissions of the data folder.");
     }
 
-    bool shouldContinue(double fraction)
-    {
-        m_report.isCanceled =
-            m_report.isCanceled ||
-            (!m_report.error && !m_progress.report({m_request.writeEntries ? m_report.added : 0, fraction}) &&
-             fraction < 1);
-        return !m_report.error && !m_report.isCanceled;
-    }
-
-    /// Saves the definition in \p element, unless the account has it. If the account has another meaning for
-    /// its key, the definition and its entries get another key.
-    void restoreTracker(const JsonElement &element)
-    {
-        auto tracker = decodeExportedTracker(element.text);
-        if (!tracker)
-            return append(invalidJsonRow(element.line, tracker.error().detail));
-        Tracker existing = m_context.trackers.forKey(tracker->key);
-        if (existing.record && existing.contradicts(*tracker)) {
-            // A second import must find the same key.
-            SeededRandom random(QUuid::createUuidV5(existing.id().uuid(),
-                                                    encodeFieldValue(tracker->toFields().value(u"fields"_s)))
-                                    .data1);
-            existing = m_context.trackers.forKey(uniqueKey(tracker->name, random));
-            m_separatedKeys.insert(foldTrackerKey(std::exchange(tracker->key, existing.key)), existing.key);
-            m_report.notices +=
-                Importer::tr("“%1” has other units or fields in the file than in this account. Its new "
-                             "entries get a tracker of their own, which you can merge.")
-                    .arg(tracker->name);
-        }
-        QList<RecordChange> changes;
-        if (existing.record) {
-            const qsizetype count = existing.fields.size();
-            std::ranges::copy_if(tracker->fields.sliced(1), std::back_inserter(existing.fields),
-                                 [&](const TrackerField &field) { return !existing.field(field.key); });
-            if (existing.fields.size() > count)
-                changes = {existing.toChanges().constFirst()};
-        } else {
-            tracker->isHidden = false;
-            const Fields fields = tracker->toFields();
-            changes = {
-                {tracker->id(), Fields(fields).set(u"hidden"_s, true), fields, trackerCollection().name}};
-            changes += tracker->targetRecords();
-        }
-        if (m_report.error || changes.isEmpty())
-            return;
-        if (m_request.writeEntries) {
-            if (const auto applied = m_store.apply(MutationKind::BulkInsert, changes); !applied) {
-                m_report.error = applied.error();
-                return;
-            }
-            m_report.changes += changes;
-        }
-        ++m_report.restoredTrackers;
-    }
-
-    void appendJsonEntry(const JsonElement &element)
-    {
-        auto parsed = parseJsonEntry(element);
-        if (auto *entry = std::get_if<ImportedEntry>(&parsed); entry && !m_separatedKeys.isEmpty()) {
-            const QString key = entry->fields.get<QString>(u"category"_s);
-            entry->fields.set(u"category"_s, m_separatedKeys.value(foldTrackerKey(key), key));
-        }
-        std::visit([this](const auto &row) { append(row); }, parsed);
-    }
-
-    /// Reads the file twice, because the definitions follow the entries whose meaning they determine.
-    void importJson()
-    {
-        if (m_request.undoesImport)
-            return setUndoError();
-        JsonArraySplitter splitter;
-        for (const bool readsTrackers : {true, false}) {
-            splitter = {};
-            if (!m_source.seek(0))
-                return setReadError();
-            while (!m_source.atEnd()) {
-                const QByteArray chunk = m_source.read(importChunkSize);
-                if (chunk.isEmpty())
-                    return setReadError();
-                for (const JsonElement &element : splitter.read(chunk)) {
-                    if (element.isTracker && readsTrackers)
-                        restoreTracker(element);
-                    else if (!element.isTracker && !readsTrackers)
-                        appendJsonEntry(element);
-                }
-                if (!shouldContinue(readsTrackers ? 0 : double(m_source.pos()) / double(m_source.size())))
-                    return;
-            }
-        }
-        flush();
-        if (!splitter.isComplete())
-            append(invalidJsonRow(splitter.line()));
-    }
-
-    void append(const SkippedRow &row) { m_report.skip(row); }
-
-    void append(const ImportedEntry &entry)
-    {
-        m_batch.append(entry);
-        if (m_batch.size() == importBatchSize)
-            flush();
-    }
-
-    void flush()
-    {
-        const QList<ImportedEntry> batch = std::exchange(m_batch, {});
-        if (m_report.error)
-            return;
-        const auto accepted = m_request.undoesImport   ? m_writer.undo(batch, !m_request.writeEntries)
-                              : m_request.writeEntries ? m_writer.add(batch)
-                                                       : m_writer.count(batch);
-        if (!accepted) {
-            m_report.error = accepted.error();
-            return;
-        }
-        m_report.removed += m_request.undoesImport ? *accepted : 0;
-        for (qsizetype i = 0; i < m_writer.outcomes().size(); ++i)
-            record(batch[i], m_writer.outcomes()[i]);
-    }
-
-    void record(const ImportedEntry &entry, ImportOutcome outcome)
-    {
-        if (outcome == ImportOutcome::Added || outcome == ImportOutcome::Changed) {
-            ++(outcome == ImportOutcome::Added ? m_report.added : m_report.changed);
-            if (m_report.preview.size() < maxPreviewEntries)
-                m_report.preview.append(EntryFields::from(entry.fields));
-            return;
-        }
-        SkippedRow row{entry.line, outcome == ImportOutcome::Deleted ? SkippedRow::Reason::Deleted
-                                                                     : SkippedRow::Reason::Existing};
-        if (m_report.skippedRows.size() < ImportReport::maxListedRows) {
-            const EntryFields fields = EntryFields::from(entry.fields);
-            row.text =
-                QStringList{fields.recordedAt.wallClock().toString(
-                                hasTimeOfDay(fields.recordedAt) ? u"yyyy-MM-dd HH:mm"_s : u"yyyy-MM-dd"_s),
-                            formatFieldValue(entry.fields.value(u"value"_s)), fields.note}
-                    .join(u' ')
-                    .trimmed();
-        }
-        m_report.skip(row);
-    }
-
-    void setUndoError()
-    {
-        setFileError(Importer::tr("Only the import of a CSV file from another application can be undone."));
-    }
-
-    void setReadError()
-    {
-        const QString reason = m_source.isOpen() && m_source.isSequential()
-                                   ? Importer::tr("not a regular file")
-                                   : m_source.errorString();
-        setFileError(
-            Importer::tr("Cannot read %1 (%2). Check the file and its permissions, or choose another file.")
-                .arg(m_request.path, reason));
-    }
-
-    void setFileError(const QString &message)
-    {
-        m_report.error = Error{ErrorKind::InvalidArgument, message, u"FILE_ERROR"_s};
-    }
-
+    const DatabaseHandle &m_database;
     const ImportRequest &m_request;
-    ImportWriter &m_writer;
-    EntryStore &m_store;
-    ImportContext m_context; ///< as of the start of the import
-    const SavedImportOptions &m_savedOptions;
     const Progress &m_progress;
-    QBuffer m_buffer;
-    QFile m_file;
-    QIODevice &m_source; ///< refers to m_buffer or m_file
-    ImportReport m_report;
-    QList<ImportedEntry> m_batch;            ///< entries for the next transaction
-    QHash<QString, QString> m_separatedKeys; ///< the keys that replace those of the file, by the folded key
+    ImportReport &m_report;
+    const ImportHistory m_history;
+    ImportInput m_input;
+    std::unique_ptr<EntryStore> m_store;
+    std::unique_ptr<ImportWriter> m_writer;
+    ImportContext m_context; ///< as of the start of the import
+    QList<RecordChange> m_trackerChanges;
+    bool m_isHistoryIncomplete = false;
 };
-
-/// Fails only if the import cannot start.
-Result<ImportReport> openAndImport(const DatabaseHandle &database, const ImportRequest &request,
-                                   const Progress &progress)
-{
-    TRY_ASSIGN(const auto writer, ImportWriter::open(database, request.skipDuplicates));
-    TRY_ASSIGN(const auto store, EntryStore::open(database));
-    TRY_ASSIGN(const TrackerList trackers, store->trackers());
-
-    if (request.restoresDeleted)
-        writer->restoreDeletedEntries();
-    ImportReport report =
-        ImportRun(request, *writer, *store, {trackers}, SavedImportOptions(database), progress).run();
-    if (const auto synced = report.importedCount() + report.removed > 0 && request.writeEntries
-                                ? writer->flush()
-                                : Result<void>();
-        !synced)
-        report.error = synced.error();
-    return report;
-}
 
 } // namespace
 
 ImportReport importFile(const DatabaseHandle &database, const ImportRequest &request,
                         const Progress &progress)
 {
-    const auto result = openAndImport(database, request, progress);
-    if (result)
-        return *result;
     ImportReport report;
     report.isWriteRequested = request.writeEntries;
-    report.error = result.error();
+    const Result<void> result = ImportRun(database, request, progress, report).run();
+    report.isCanceled = !result && result.error().kind == ErrorKind::Canceled;
+    if (!result && !report.isCanceled)
+        report.error = result.error();
+    if (report.question || (!result && !report.isWritten))
+        report.added = report.changed = report.restoredTrackers = 0;
     return report;
+}
+
+Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &request)
+{
+    TRY_ASSIGN(const ImportInput input, ImportInput::open(request));
+    TRY_ASSIGN(const auto digests, ImportHistory(database).addedBy(input.fingerprint));
+    if (digests.isEmpty())
+        return importFileError(
+            Importer::tr("This device has no record of entries from this file. Pass the file "
+                         "exactly as it was imported, or delete the entries in the list."));
+    TRY_ASSIGN(const auto store, EntryStore::open(database));
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
+    TRY_ASSIGN(const auto entries, readEntries(*store, digests.keys()));
+    QList<RecordChange> changes;
+    for (const Entry &entry : entries) {
+        TRY_ASSIGN(const Record record, store->record(entry.id));
+        TRY_ASSIGN(const bool isOwn, record.server &&record.server->version == 1
+                                         ? store->isCreatedHere(record.id)
+                                         : Result<bool>(true));
+        const bool isSelected =
+            request.options.tracker.isEmpty() ||
+            std::ranges::count(named, trackers.forKey(entry.fields.trackerKey).id(), &Tracker::id) > 0;
+        if (isOwn && isSelected && !record.deleted &&
+            ImportHistory::digestOf(record.fields) == digests[record.id])
+            changes.append({record.id, std::nullopt, record.fields, entryCollection().name});
+    }
+    if (!request.writeEntries)
+        return changes.size();
+    qint64 count = 0;
+    for (qsizetype i = 0; i < changes.size(); i += UndoHistory::maxChanges) {
+        store->recordUndo(MutationKind::BulkInsert, changes.mid(i, UndoHistory::maxChanges));
+        // Stale means that an entry has just been changed, and is kept.
+        if (const auto undone = store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
+            return undone.error();
+        count += store->takeUndoHistory().next(UndoHistory::Direction::Redo).size();
+    }
+    return count;
 }
 
 } // namespace daybook

@@ -5,18 +5,22 @@
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Result>
 
-#include <functional>
-
 namespace daybook {
 
-/// Imports a CSV or JSON file into \p database, or previews the import.
+/// Imports a file into \p database, or previews the import. Can be called in any thread. See import.md.
 ///
-/// Entries are added in small transactions, so that other writers are not blocked. An interrupted import
-/// keeps the entries that were added, and importing the file again adds the rest.
-///
-/// The tracker definitions in a JSON export are restored, unless the account has a definition with that key.
-/// A complete CSV import saves its options for the next file with the same header.
+/// Nothing is written while the report has a question or lacks a confirmation. Entries are added in small
+/// transactions, so that other writers are not blocked. An interrupted import keeps the entries that were
+/// added, and importing the file again adds the rest. \p progress receives the number of added entries.
 ImportReport importFile(const DatabaseHandle &database, const ImportRequest &request,
                         const Progress &progress);
+
+/// Deletes the entries that this device has added from the file of \p request, and returns their number. Only
+/// counts them unless ImportRequest::writeEntries is true. ImportOptions::tracker restricts them to a
+/// tracker.
+///
+/// Keeps an entry that has been edited, or that another device has uploaded first. Fails with an
+/// importFileError() if this device has no record of the import.
+Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &request);
 
 } // namespace daybook

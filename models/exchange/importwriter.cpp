@@ -35,7 +35,23 @@ Fields withStoredParts(const ImportedEntry &entry, const Fields &stored)
     return fields.set(name, Fields(merged).value(name));
 }
 
+constexpr InsertPolicy derivedIdPolicy{.ifDeleted = InsertPolicy::IfDeleted::Restore,
+                                       .ifOnServer = InsertPolicy::IfOnServer::Adopt};
+
 } // namespace
+
+Result<QList<IdState>> importedIdStates(const RecordStore &store, const QList<RecordId> &ids)
+{
+    TRY_ASSIGN(QList<IdState> states, store.idStates(ids));
+    for (qsizetype i = 0; i < ids.size(); ++i) {
+        if (states[i] != IdState::Deleted)
+            continue;
+        TRY_ASSIGN(const auto revisions, store.revisions(ids[i]));
+        if (!revisions.isEmpty() && revisions.first().reason == RevisionReason::BulkInsertUndone)
+            states[i] = IdState::Unused;
+    }
+    return states;
+}
 
 Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const DatabaseHandle &database, bool skipDuplicates)
 {
@@ -48,8 +64,7 @@ Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const DatabaseHandle &d
 ImportWriter::ImportWriter(std::unique_ptr<RecordStore> store, bool skipDuplicates)
     : m_store(std::move(store)),
       m_skipDuplicates(skipDuplicates),
-      m_comparedFields(entryCollection().fields),
-      m_rowIndex(*m_store)
+      m_comparedFields(entryCollection().fields)
 {
 }
 
@@ -65,20 +80,44 @@ Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
     TRY(loadRevisions());
     qint64 added = 0;
     TRY(m_store->transaction([&]() -> Result<void> {
-        m_derivedRecords.clear();
         TRY_ASSIGN(added, process(entries, false));
-        return insertDerivedRecords();
+        return {};
     }));
-    // The undo step is named after its first change, which should be an entry.
-    auto changes = m_store->takeUndoHistory().next(UndoHistory::Direction::Undo);
-    std::ranges::reverse(changes); // Redo must add the entries in the order of the file.
-    for (const RecordChange &change : std::as_const(changes)) {
-        if (change.collection != entryCollection().name)
-            m_undoableTrackerChanges.prepend(change);
-        else if (m_undoableChanges.size() <= UndoHistory::maxChanges)
-            m_undoableChanges += change;
-    }
+    m_undoableChanges = takeChanges();
     return added;
+}
+
+Result<QList<RecordChange>> ImportWriter::write(const QList<RecordChange> &changes)
+{
+    if (changes.isEmpty())
+        return changes;
+    TRY(m_store->transaction([&]() -> Result<void> {
+        QList<NewRecord> additions;
+        for (const RecordChange &change : changes) {
+            const auto tracker = m_trackerChanges.isEmpty()
+                                     ? m_trackerChanges.cend()
+                                     : m_trackerChanges.constFind(change.after->get<QString>(u"category"_s));
+            if (tracker != m_trackerChanges.cend()) {
+                TRY(m_store->apply(MutationKind::BulkInsert, {*tracker}));
+                m_trackerChanges.erase(tracker);
+            }
+            if (change.before)
+                TRY(m_store->apply(MutationKind::BulkInsert, {change}));
+            else
+                additions.append({change.id, *change.after});
+        }
+        TRY(m_store->insert(entryCollection().name, additions, derivedIdPolicy));
+        return {};
+    }));
+    return takeChanges();
+}
+
+/// Returns the changes of the last transaction, in their order.
+QList<RecordChange> ImportWriter::takeChanges()
+{
+    auto changes = m_store->takeUndoHistory().next(UndoHistory::Direction::Undo);
+    std::ranges::reverse(changes);
+    return changes;
 }
 
 Result<void> ImportWriter::flush() { return m_store->flush(); }
@@ -87,28 +126,6 @@ Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
 {
     TRY(loadRevisions());
     return process(entries, true);
-}
-
-Result<qint64> ImportWriter::undo(const QList<ImportedEntry> &entries, bool isDryRun)
-{
-    QList<RecordChange> changes;
-    for (const ImportedEntry &entry : entries) {
-        TRY_ASSIGN(const auto stored, findRecord(entry.source ? *entry.id : RecordId()));
-        if (!stored || stored->deleted)
-            continue;
-        // Other options can give an unedited entry other fields.
-        TRY_ASSIGN(const auto revisions, m_store->revisions(stored->id));
-        const bool isFirstVersion = !stored->server || stored->server->version <= 1;
-        if (stored->fields == entry.fields || (revisions.isEmpty() && isFirstVersion))
-            changes.append({stored->id, std::nullopt, stored->fields, entryCollection().name});
-    }
-    if (isDryRun || changes.isEmpty())
-        return changes.size();
-    m_store->recordUndo(MutationKind::BulkInsert, changes);
-    // Stale means that an entry has just been changed, and is kept.
-    if (const auto undone = m_store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
-        return undone.error();
-    return m_store->takeUndoHistory().next(UndoHistory::Direction::Redo).size();
 }
 
 /// Returns an empty value if the record \p id does not exist.
@@ -123,12 +140,9 @@ Result<std::optional<Record>> ImportWriter::findRecord(const RecordId &id) const
 Result<qint64> ImportWriter::process(const QList<ImportedEntry> &entries, bool isDryRun)
 {
     m_outcomes.clear();
-    TRY(m_rowIndex.lookUp(entries));
     qint64 accepted = 0;
     for (const ImportedEntry &entry : entries) {
-        if (!entry.source) // The decision depends on the entries that the earlier rows have added.
-            TRY(insertDerivedRecords());
-        TRY_ASSIGN(const Decision decision, entry.source ? decideForDerivedId(entry) : decide(entry));
+        TRY_ASSIGN(const Decision decision, entry.isIdDerived ? decideForDerivedId(entry) : decide(entry));
         m_outcomes += decision.outcome;
         if (decision.outcome != ImportOutcome::Added && decision.outcome != ImportOutcome::Changed)
             continue;
@@ -150,31 +164,23 @@ Result<ImportWriter::Decision> ImportWriter::decide(const ImportedEntry &entry)
 
 Result<ImportWriter::Decision> ImportWriter::decideForDerivedId(const ImportedEntry &entry)
 {
-    using State = ImportedRowIndex::State;
-    TRY_ASSIGN(const State state, m_rowIndex.stateOf(*entry.id));
-    const Decision addition{ImportOutcome::Added, state == State::Present ? RecordId() : *entry.id};
+    TRY_ASSIGN(const QList<IdState> states, importedIdStates(*m_store, {*entry.id}));
+    const IdState state = states.first();
+    const Decision addition{ImportOutcome::Added, state == IdState::Present ? RecordId() : *entry.id};
     if (!m_skipDuplicates)
         return addition;
-    // Daybook's own format has all fields, so only equal content is a duplicate.
-    TRY_ASSIGN(const bool hasContent, entry.source->isDaybookFormat ? isDuplicate(entry)
-                                      : state == State::Unknown     ? m_rowIndex.takeSimilarEntry(entry)
-                                                                    : Result<bool>(false));
-    if (hasContent || state == State::Present)
+    TRY_ASSIGN(const bool hasContent, isDuplicate(entry));
+    if (hasContent || state == IdState::Present)
         return Decision{ImportOutcome::Existing};
-    return state == State::Deleted && !m_restoresDeleted ? Decision{ImportOutcome::Deleted} : addition;
+    return state == IdState::Deleted && !m_restoresDeleted ? Decision{ImportOutcome::Deleted} : addition;
 }
 
 Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &decision)
 {
     if (decision.edited)
         return applyEdit(*decision.edited, entry);
-    if (const auto tracker = m_trackerChanges.constFind(entry.fields.get<QString>(u"category"_s));
-        tracker != m_trackerChanges.cend()) {
-        TRY(m_store->apply(MutationKind::BulkInsert, {*tracker}));
-        m_trackerChanges.erase(tracker);
-    }
-    if (entry.source) {
-        m_derivedRecords.append({decision.id, entry.fields});
+    if (entry.isIdDerived) {
+        TRY(m_store->insert(entryCollection().name, {{decision.id, entry.fields}}, derivedIdPolicy));
         return {};
     }
     // The newest revision of a deleted entry is its last state.
@@ -184,15 +190,6 @@ Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &dec
         revisions.isEmpty() ? entry.fields : withStoredParts(entry, revisions.first().fields);
     TRY(m_store->insert(entryCollection().name, {{decision.id, fields}},
                         {.ifDeleted = InsertPolicy::IfDeleted::RestoreOwn}));
-    return {};
-}
-
-Result<void> ImportWriter::insertDerivedRecords()
-{
-    if (!m_derivedRecords.isEmpty())
-        TRY(m_store->insert(
-            entryCollection().name, std::exchange(m_derivedRecords, {}),
-            {.ifDeleted = InsertPolicy::IfDeleted::Restore, .ifOnServer = InsertPolicy::IfOnServer::Adopt}));
     return {};
 }
 
@@ -303,7 +300,6 @@ Result<void> ImportWriter::loadRevisions()
         return {};
     TRY(m_store->forEachRevision(
         entryCollection().name, [this](const Record &current, const Revision &revision) {
-            m_rowIndex.addRevision(current.id, revision.fields);
             addRevision(current.id, revision.fields, current.fields, revision.reason);
         }));
     m_isHistoryLoaded = true;

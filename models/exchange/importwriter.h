@@ -1,6 +1,5 @@
 #pragma once
 
-#include "models/exchange/importedrowindex.h"
 #include "models/io/importedentry.h"
 
 #include <DaybookSync/DatabaseHandle>
@@ -24,11 +23,18 @@ enum class ImportOutcome {
     Deleted,  ///< skipped because the user has deleted the entry
 };
 
-/// Decides which imported entries an account lacks, and adds them. Use it only in the thread that
+/// Returns the states of \p ids like RecordStore::idStates(), but Unused if this device has undone their
+/// import.
+Result<QList<IdState>> importedIdStates(const RecordStore &store, const QList<RecordId> &ids);
+
+/// Decides which exported entries an account lacks, and adds them. Use it only in the thread that
 /// created it.
 class ImportWriter
 {
 public:
+    /// A batch of this size holds the write lock for less than the duration of a frame.
+    static constexpr qsizetype batchSize = 200;
+
     /// Opens the database like EntryStore::open().
     ///
     /// If \p skipDuplicates is true, rows whose id or content the account already has are skipped, even if
@@ -42,10 +48,11 @@ public:
     void ignoreField(const QString &name);
     /// Adds entries with a derived id even if the user has deleted them.
     void restoreDeletedEntries() { m_restoresDeleted = true; }
-    /// Sets the changes, by category, that add() applies together with the first entry of that category.
+    /// Sets the changes, by category, that write() applies together with the first entry of that category.
     void setTrackerChanges(const QHash<QString, RecordChange> &changes) { m_trackerChanges = changes; }
-    /// Sets the derived ids of all entries that will be passed to add() or count(). Call it before them.
-    void setDerivedIds(const QSet<RecordId> &ids) { m_rowIndex.setFileIds(ids); }
+    /// Makes \p changes, which add entries with derived ids or update entries, in one transaction. Skips an
+    /// addition whose id is in use. \returns the changes that were made, including those of trackers.
+    Result<QList<RecordChange>> write(const QList<RecordChange> &changes);
     /// Imports \p entries and returns the number that were not skipped. Uses one transaction, so the list
     /// should be short.
     ///
@@ -55,20 +62,13 @@ public:
     /// Writes all added entries to disk. Until then, a power failure can lose the entries added since the
     /// last durable commit of any connection.
     Result<void> flush();
-    /// Returns the changes that add() made, for the undo history. The list stops growing once it exceeds
-    /// UndoHistory::maxChanges.
-    ///
-    /// Excludes entries that the server may already have had before the import.
-    QList<RecordChange> undoableChanges() const { return m_undoableChanges + m_undoableTrackerChanges; }
+    /// Returns the changes that the last add() has made, for the undo history. Excludes entries that the
+    /// server may already have had before the import.
+    const QList<RecordChange> &undoableChanges() const { return m_undoableChanges; }
     /// Returns the number that add() would return, without writing.
     Result<qint64> count(const QList<ImportedEntry> &entries);
     /// Returns the outcome for each entry of the last call to add() or count().
     const QList<ImportOutcome> &outcomes() const { return m_outcomes; }
-    /// See ImportedRowIndex::possibleDuplicateCount().
-    qint64 possibleDuplicateCount() const { return m_rowIndex.possibleDuplicateCount(); }
-    /// Deletes those of \p entries that have a derived id and are unchanged since their import, and returns
-    /// their number. Only counts them if \p isDryRun is true.
-    Result<qint64> undo(const QList<ImportedEntry> &entries, bool isDryRun);
 
 private:
     /// The ids of the entries that had some content in an earlier revision, but have other content now.
@@ -93,7 +93,7 @@ private:
     Result<Decision> decideForDerivedId(const ImportedEntry &entry);
     Result<void> write(const ImportedEntry &entry, const Decision &decision);
     Result<std::optional<RecordId>> idToAdd(const ImportedEntry &entry);
-    Result<void> insertDerivedRecords();
+    QList<RecordChange> takeChanges();
     Result<std::optional<Record>> findRecord(const RecordId &id) const;
     Result<bool> isDuplicate(const ImportedEntry &entry);
     Result<std::optional<Record>> entryToEdit(const ImportedEntry &entry);
@@ -116,13 +116,10 @@ private:
     QHash<size_t, qint64> m_occurrences; ///< number of rows read, by content hash
     /// Unused ids of rows that were skipped because of their content, by content hash.
     QMultiHash<size_t, RecordId> m_skippedIds;
-    ImportedRowIndex m_rowIndex;
     bool m_restoresDeleted = false;
     QHash<QString, RecordChange> m_trackerChanges; ///< those that are not applied yet
     QList<ImportOutcome> m_outcomes;
-    QList<NewRecord> m_derivedRecords; ///< accepted rows with a derived id, which are inserted together
     QList<RecordChange> m_undoableChanges;
-    QList<RecordChange> m_undoableTrackerChanges;
 };
 
 } // namespace daybook

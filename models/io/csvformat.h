@@ -17,6 +17,8 @@ constexpr QLatin1StringView entryIdColumnName("clientEntryId");
 constexpr QLatin1StringView trackerColumnName("tracker");
 /// The column of a Daybook export that holds the unit of the column `value`.
 constexpr QLatin1StringView unitColumnName("unit");
+/// The column of a Daybook export that holds the definition of the tracker, in the first row of each tracker.
+constexpr QLatin1StringView definitionColumnName("definition");
 /// Followed by a key, names the column of a Daybook export that holds a member of EntryFields::values.
 constexpr QLatin1StringView valueColumnPrefix("values.");
 

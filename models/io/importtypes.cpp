@@ -1,5 +1,7 @@
 #include "models/io/importtypes.h"
 
+using namespace Qt::StringLiterals;
+
 namespace daybook {
 
 void ImportReport::skip(SkippedRow row)
@@ -12,7 +14,36 @@ void ImportReport::skip(SkippedRow row)
     if (rows.size() == maxListedRows)
         return;
     row.text = row.text.left(maxExcerptLength);
-    rows.insert(std::ranges::upper_bound(std::as_const(rows), row.line, {}, &SkippedRow::line), row);
+    const auto position = [](const SkippedRow &listed) { return std::tie(listed.table, listed.line); };
+    rows.insert(std::ranges::upper_bound(std::as_const(rows), position(row), {}, position), row);
+}
+
+void ImportReport::skip(qint64 line, SkippedRow::Reason reason, const EntryFields &entry)
+{
+    QStringList parts;
+    if (skippedRows.size() < maxListedRows)
+        parts = {entry.recordedAt.wallClock().toString(hasTimeOfDay(entry.recordedAt) ? u"yyyy-MM-dd HH:mm"_s
+                                                                                      : u"yyyy-MM-dd"_s),
+                 entry.value ? entry.value->toString() : QString(), entry.note};
+    skip({line, reason, parts.join(u' ').trimmed()});
+}
+
+void ImportReport::accept(const EntryFields &entry, bool isChange)
+{
+    ++(isChange ? changed : added);
+    if (preview.size() < maxPreviewEntries)
+        preview += entry;
+}
+
+void ImportReport::ask(const ImportQuestion &next)
+{
+    if (!question)
+        question = next;
+}
+
+Error importFileError(const QString &message)
+{
+    return {ErrorKind::InvalidArgument, message, u"FILE_ERROR"_s};
 }
 
 } // namespace daybook

@@ -1,11 +1,8 @@
 #include "models/io/vocabulary.h"
 
-#include "models/tracker/tracker.h"
 #include "sync/core/textsearch.h"
 
-#include <QHash>
 #include <QRegularExpression>
-#include <QSet>
 
 #include <algorithm>
 
@@ -26,24 +23,30 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"*日付* *日時* *取引日* *年月日*"},
     {Term::SecondaryDate,
      u"value valuta* valeur valor wertstellung rente* interest end ende fin to bis stop updated "
-     u"modified birth* geburts* due creat* expir* settle* export* system"},
+     u"wake* modified birth* geburts* due creat* expir* settle* export* system"},
     {Term::TimeOfDay,
      u"time *zeit heure hora horario ora orario tijd* tid aika kello* czas godzina čas saat время hour "
      u"start* begin* from von *시간* *시각* *時間* *时间* *時刻*"},
-    {Term::Hour, u"=hour =hora =heure =stunde =uur =ora =godzina"},
+    {Term::Hour, u"=hour =hora =heure =stunde =uur =ora =godzina =시 =時"},
+    {Term::Minute, u"=minute =minuto =minuut =minuta =분 =分"},
+    {Term::Year, u"=year =yyyy =jahr =année =año =ano =anno =jaar =år =rok =год =년 =연도 =年"},
+    {Term::Month, u"=month =monat =mois =mes =mese =maand =månad =miesiąc =месяц =월 =月"},
+    {Term::Day, u"=day =tag =jour =dia =giorno =dag =dzień =день =일 =日"},
+    {Term::Account,
+     u"=account account_number account_no =konto kontonummer auftragskonto =compte =cuenta =rekening =iban"},
     {Term::Duration,
      u"duration *dauer durée duración duração durata duur *sleep* *schlaf* sommeil sueño sonno slaap "
      u"elapsed moving total length pace awake in_bed hours stunden screen work* arbeit* *수면* *睡眠*"},
     {Term::Zone, u"timezone zone zeitzone tz offset fuseau *시간대*"},
     {Term::Value,
      u"=value =state =wert =messwert =valeur =valor =valore =waarde =värde =wartość =hodnota =значение "
-     u"=qty =quantity =값 =수치 =측정값 =値 =值"},
+     u"=measurement =qty =quantity =값 =수치 =측정값 =値 =值"},
     {Term::Money,
      u"amount* *betrag* umsatz montant importe monto cantidad importo *bedrag* belopp* beløp beløb summa "
      u"määrä kwota částka objem suma сумма összeg tutar* cost costs kosten gross "
      u"brutto *금액* *金額* *金额*"},
     {Term::Price, u"price *preis* prix precio prezzo prijs rate kurs per pro *단가*"},
-    {Term::Converted, u"original* local foreign ursprünglich* fremdwährung* oorspr*"},
+    {Term::Converted, u"original* local foreign base ursprünglich* fremdwährung* oorspr*"},
     {Term::Debit,
      u"debit* débito debet* debe withdraw* paid_out money_out amount_out =out outflow* outgoing expense* "
      u"spent purchase* kauf achat compra otto terhelés soll *belastung* lastschrift* ausgabe* ausgang "
@@ -72,7 +75,7 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"id uuid no nr num number *nummer numéro número numer číslo номер account acct konto compte "
      u"cuenta conto rekening *rekening iban bic blz bankleitzahl *code código serial ref reference "
      u"*referenz kenmerk check cheque card mcc zip plz symbol =vs =ks =ss type typ =status =index =row "
-     u"=line =zeile =n =pos =year =month =week =day =jahr =monat =kw flag color colour version ver lat "
+     u"=line =zeile =n =pos =week =weekday =kw flag color colour version ver lat "
      u"latitude lon lng longitude prm pdl cups mpan mprn ean *번호* *番号* *编号* *순번* *코드*"},
     {Term::Count, u"number_of no_of nr_of número_de count anzahl"},
     {Term::Status, u"=status =state =statut =estado =stato =статус *상태* *状态*"},
@@ -121,96 +124,12 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"insulin carb* kohlenhydrat* consumption usage *verbrauch consommation consumo verbruik förbrukning "
      u"expense* ausgabe* spent *걸음* *사용량* *지출* *歩数* *使用量*"},
     {Term::Steps, u"steps step_count schritte* pas pasos passi stappen *calories kalorien *걸음* *歩数*"},
+    {Term::Score, u"mood stimmung humeur quality qualität score rating pain schmerz* stress *기분* *気分*"},
+    {Term::Neutral, u"neutral transfer umbuchung *不计收支* *이체* *振替*"},
     {Term::Meter,
      u"reading meter *stand zähler* odo odometer mileage index compteur lectura lettura energy energie "
      u"electricity strom gas water wasser *지침* *검침*"},
 };
-
-/// The words of one line are spellings of the same unit.
-constexpr QStringView unitSpellings[] = {u"kg kgs кг",
-                                         u"g gram grams gramm",
-                                         u"mg",
-                                         u"µg μg ug mcg",
-                                         u"lb lbs pounds",
-                                         u"oz",
-                                         u"st",
-                                         u"mmhg",
-                                         u"kpa",
-                                         u"hpa mbar mb",
-                                         u"pa",
-                                         u"bar",
-                                         u"psi",
-                                         u"inhg",
-                                         u"bpm /min 1/min beats/min",
-                                         u"mmol",
-                                         u"mol",
-                                         u"dl",
-                                         u"ml",
-                                         u"l liter liters litre litres",
-                                         u"gal gallons",
-                                         u"m³ m3",
-                                         u"m² m2",
-                                         u"ft³ ft3 cf",
-                                         u"ccf",
-                                         u"therm therms",
-                                         u"w",
-                                         u"kw",
-                                         u"wh",
-                                         u"kwh",
-                                         u"mwh",
-                                         u"kvarh",
-                                         u"gj",
-                                         u"mj",
-                                         u"kj",
-                                         u"kcal cal",
-                                         u"v",
-                                         u"°c ℃ ºc degc celsius c",
-                                         u"°f ℉ ºf degf fahrenheit f",
-                                         u"% percent pct %rh",
-                                         u"ppm",
-                                         u"ppb",
-                                         u"db dba",
-                                         u"lx lux",
-                                         u"mm",
-                                         u"cm",
-                                         u"m meters metres",
-                                         u"km",
-                                         u"mi miles",
-                                         u"ft",
-                                         u"in inch inches",
-                                         u"mph",
-                                         u"kmh km/h kph",
-                                         u"mpg",
-                                         u"ms",
-                                         u"s sec secs seconds",
-                                         u"min mins minutes",
-                                         u"h hr hrs hours std",
-                                         u"u iu ie unit units",
-                                         u"steps",
-                                         u"count",
-                                         u"€ eur euro euros",
-                                         u"£ gbp",
-                                         u"$ usd us$",
-                                         u"₩ krw 원",
-                                         u"¥ jpy 円",
-                                         u"zł pln",
-                                         u"kč czk",
-                                         u"₽ rub руб",
-                                         u"₹ inr rs rs.",
-                                         u"r$ brl"};
-
-const QHash<QString, qsizetype> &unitIndexes()
-{
-    static const auto indexes = [] {
-        QHash<QString, qsizetype> result;
-        for (qsizetype i = 0; i < std::ssize(unitSpellings); ++i) {
-            for (const QStringView spelling : unitSpellings[i].split(u' '))
-                result.insert(spelling.toString(), i);
-        }
-        return result;
-    }();
-    return indexes;
-}
 
 /// Returns the substrings of Phrase::words() that mean \p term. An equals sign marks a complete phrase.
 const QStringList &needlesOf(Term term)
@@ -307,24 +226,6 @@ ColumnName ColumnName::parse(QStringView text)
     return {name, unit, Phrase(name)};
 }
 
-bool isUnit(QStringView text)
-{
-    if (text.isEmpty() || text.size() > maximumUnitCodePoints)
-        return false;
-    if (unitIndexes().contains(text.toString().toLower()) || isCurrency(text))
-        return true;
-    const qsizetype slash = text.indexOf(u'/');
-    const QStringView divisor = text.sliced(slash + 1);
-    return slash > 0 && isUnit(text.first(slash)) &&
-           isUnit(divisor.startsWith(u"100") ? divisor.sliced(3) : divisor);
-}
-
-bool isSameUnit(const QString &a, const QString &b)
-{
-    return a.compare(b, Qt::CaseInsensitive) == 0 ||
-           unitIndexes().value(a.toLower(), -1) == unitIndexes().value(b.toLower(), -2);
-}
-
 bool isMissingValue(QStringView text)
 {
     if (!text.isEmpty() && text.front().isDigit())
@@ -336,9 +237,17 @@ bool isMissingValue(QStringView text)
                           u"k.a.", u"undefined", u"unknown", u"unavailable", u"no data", u"not measured"});
 }
 
-bool isFlag(QStringView text)
+std::optional<bool> tickOf(QStringView text)
 {
-    return isOneOf(text, {u"true", u"false", u"yes", u"no", u"y", u"n", u"ja", u"nein", u"oui", u"non"});
+    if (text.endsWith(QChar(0xFE0F))) // The selector for the emoji form.
+        text.chop(1);
+    if (isOneOf(text, {u"true", u"yes", u"y", u"ja", u"wahr", u"oui", u"sí", u"sim", u"done", u"x", u"✓",
+                       u"✔", u"☑", u"✅", u"√", u"○", u"o"}))
+        return true;
+    if (isOneOf(text,
+                {u"false", u"no", u"n", u"nein", u"falsch", u"non", u"não", u"✗", u"✘", u"❌", u"☐", u"×"}))
+        return false;
+    return std::nullopt;
 }
 
 int directionOf(QStringView text)

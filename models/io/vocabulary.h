@@ -1,10 +1,11 @@
 #pragma once
 
+#include "models/io/unitspelling.h"
 #include "models/tracker/unit.h"
 
 #include <QString>
 
-// The words, units and markers that the import recognizes, in the most common languages.
+// The words from which profiles are suggested, in the most common languages.
 
 namespace daybook {
 
@@ -14,6 +15,11 @@ enum class Term {
     SecondaryDate, ///< a date that is not the time of the entry if there is another, such as a value date
     TimeOfDay,
     Hour,
+    Minute,
+    Year,
+    Month,
+    Day,
+    Account,
     Duration,
     Zone,
     Value, ///< a name that does not describe the measurement
@@ -42,9 +48,11 @@ enum class Term {
     Pressure,
     Weight,
     Glucose,
-    Body,  ///< a measurement that cannot be zero
-    Sum,   ///< a measurement whose values are added up
-    Steps, ///< a sum that is always a whole number
+    Body,    ///< a measurement that cannot be zero
+    Sum,     ///< a measurement whose values are added up
+    Steps,   ///< a sum that is always a whole number
+    Score,   ///< a judgment, such as a mood
+    Neutral, ///< money that is neither spent nor received
     Meter,
 };
 
@@ -79,15 +87,10 @@ struct ColumnName
     static ColumnName parse(QStringView text);
 };
 
-/// Returns true for a currency, a common unit, or a quotient of two units.
-bool isUnit(QStringView text);
-/// Returns true if \p a and \p b are spellings of the same unit, such as `lb` and `lbs`, or `€` and `EUR`.
-bool isSameUnit(const QString &a, const QString &b);
-
 /// Returns true if the trimmed \p text is empty or means "not measured", such as `--` or `null`.
 bool isMissingValue(QStringView text);
-/// Returns true if \p text is a word such as `true` or `no`.
-bool isFlag(QStringView text);
+/// Returns true for a tick mark or a word such as `yes`, false for the opposite, and otherwise no value.
+std::optional<bool> tickOf(QStringView text);
 /// Returns -1 if the cell \p text means outgoing money, such as `Debit` or `Af`, 1 for incoming money, and 0
 /// otherwise.
 int directionOf(QStringView text);

@@ -4,12 +4,24 @@
 #include "models/tracker/accountsettings.h"
 #include "models/tracker/tracker.h"
 
+using namespace Qt::StringLiterals;
+
 namespace daybook {
+
+const Collection &profileCollection()
+{
+    static const Collection collection{
+        .name = u"profiles"_s,
+        .fields = {{.name = u"signature"_s, .isRequired = true, .maximumCodePoints = 64},
+                   {.name = u"trackers"_s, .maximumCodePoints = 8000},
+                   {.name = u"profile"_s, .isRequired = true, .maximumCodePoints = 16'000}}};
+    return collection;
+}
 
 const Schema &daybookSchema()
 {
-    static const Schema schema{
-        {entryCollection(), trackerCollection(), settingCollection(), targetCollection()}};
+    static const Schema schema{{entryCollection(), trackerCollection(), settingCollection(),
+                                targetCollection(), profileCollection()}};
     return schema;
 }
 

@@ -1,5 +1,9 @@
 #include "models/store/entrystore.h"
 
+#include "models/entry/importedid.h"
+
+#include <QSet>
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -237,7 +241,7 @@ Result<void> EntryStore::correctUnit(const QList<RecordId> &ids, const Tracker &
     return applyInBatches(MutationKind::Edit, edits);
 }
 
-Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping)
+Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping, const QList<RecordId> &duplicates)
 {
     TRY(mapping.check());
     TrackerMapping complete = mapping.completed(*handle().random);
@@ -250,13 +254,57 @@ Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping)
             source.mergedInto.reset();
         changes += source.toChanges();
     }
-    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = mapping.source.key}));
+    TRY_ASSIGN(auto ids, entryIds({.trackerKey = mapping.source.key}));
+    ids.removeIf([deleted = QSet(duplicates.begin(), duplicates.end())](const RecordId &id) {
+        return deleted.contains(id);
+    });
+    for (const RecordId &id : duplicates)
+        changes.append({id, Fields(), std::nullopt, entryCollection().name});
     TRY_ASSIGN(const auto edits, editsOf(ids, [&complete](EntryFields &entry) -> Result<void> {
                    if (const auto moved = complete.apply(entry))
                        entry = *moved;
                    return {};
                }));
     return applyInBatches(MutationKind::Edit, changes + edits);
+}
+
+Result<QList<RecordId>> EntryStore::importedDuplicates(const TrackerMapping &mapping) const
+{
+    TRY_ASSIGN(const TrackerList all, trackers());
+    TRY_ASSIGN(auto sourceIds, entryIds({.trackerKey = mapping.source.key}));
+    TRY_ASSIGN(const auto targetIds, entryIds({.trackerKey = mapping.target.key}));
+    sourceIds.removeIf([](const RecordId &id) { return !id.isDerived(); });
+    QSet<RecordId> unpaired(targetIds.begin(), targetIds.end());
+    const TrackerMapping complete = mapping.completed();
+    QList<RecordId> duplicates;
+    for (const QStringList sources = all.originsOf(mapping.source.key); const QString &from : sources) {
+        for (const QStringList targets = all.originsOf(mapping.target.key); const QString &to : targets) {
+            const IdScope fromScope(from);
+            const IdScope toScope(to);
+            for (const RecordId &id : std::as_const(sourceIds)) {
+                const RecordId twin = toScope.apply(fromScope.apply(id));
+                if (!unpaired.remove(twin))
+                    continue;
+                const RecordId copy = std::max(id, twin);
+                TRY_ASSIGN(bool losesEdit, isEdited(copy));
+                if (losesEdit) { // An earlier merge may only have moved the copy.
+                    TRY_ASSIGN(const auto pair, readEntries(*this, {id, twin}));
+                    const auto moved = complete.apply(pair.first().fields);
+                    losesEdit = !moved || *moved != pair.last().fields;
+                }
+                if (!losesEdit)
+                    duplicates += copy;
+            }
+        }
+    }
+    return duplicates;
+}
+
+Result<bool> EntryStore::isEdited(const RecordId &id) const
+{
+    TRY_ASSIGN(const Record stored, record(id));
+    TRY_ASSIGN(const auto earlier, revisions(id));
+    return !earlier.isEmpty() || (stored.server && stored.server->version > 1);
 }
 
 Result<void> EntryStore::deleteTracker(const Tracker &tracker)

@@ -60,8 +60,14 @@ public:
                              const QString &unit);
     /// Moves the entries of the source of \p mapping to its target, and records that in the source, as one
     /// undo step. Entries that TrackerMapping::apply() rejects stay in the source. Fails like
-    /// TrackerMapping::check().
-    Result<void> mergeTracker(const TrackerMapping &mapping);
+    /// TrackerMapping::check(). The entries \p duplicates, from importedDuplicates(), are deleted instead.
+    Result<void> mergeTracker(const TrackerMapping &mapping, const QList<RecordId> &duplicates = {});
+    /// Returns one copy of each row that was imported into both trackers of \p mapping, unless deleting it
+    /// would lose an edit. The choice does not depend on the direction, so opposite merges cannot delete both
+    /// copies.
+    Result<QList<RecordId>> importedDuplicates(const TrackerMapping &mapping) const;
+    /// Returns true if the record \p id has changed since its creation, on any device.
+    Result<bool> isEdited(const RecordId &id) const;
     /// Deletes the entries of \p tracker and hides it, as one undo step.
     Result<void> deleteTracker(const Tracker &tracker);
     /// Moves those of the entries \p ids that belong to a source of \p mappings to their common target, as

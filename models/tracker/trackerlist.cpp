@@ -128,6 +128,19 @@ QList<Tracker> TrackerList::candidatesFor(const QString &name) const
     return found;
 }
 
+QStringList TrackerList::originsOf(const QString &trackerKey) const
+{
+    QStringList keys = {trackerKey};
+    for (qsizetype i = 0; i < keys.size(); ++i) {
+        for (const Tracker &tracker : m_trackers) {
+            if (tracker.mergedInto && foldTrackerKey(*tracker.mergedInto) == foldTrackerKey(keys[i]) &&
+                !keys.contains(tracker.key, Qt::CaseInsensitive))
+                keys += tracker.key;
+        }
+    }
+    return keys;
+}
+
 EntryFields TrackerList::followMerges(EntryFields entry) const
 {
     const EntryFields original = entry;

@@ -26,6 +26,13 @@ public:
     /// These are the listed trackers with that name, or else the merged trackers with that name, or else the
     /// tracker with that key or id.
     QList<Tracker> candidatesFor(const QString &name) const;
+    /// Returns the name of \p tracker, or its key if candidatesFor() finds several trackers with that name.
+    QString uniqueNameOf(const Tracker &tracker) const
+    {
+        return named(tracker.name).size() > 1 ? tracker.key : tracker.name;
+    }
+    /// Returns \p trackerKey, followed by the keys of the trackers that were merged into it, also indirectly.
+    QStringList originsOf(const QString &trackerKey) const;
     /// Moves \p entry along the recorded merges of its tracker. It stays where it is if they form a cycle,
     /// and stops at a merge that has no place for one of its values.
     EntryFields followMerges(EntryFields entry) const;

@@ -46,7 +46,8 @@ bool isFarFrom(const TrackerField &field, qint64 value, const QList<Sample> &ear
         return false;
     // A misplaced decimal point changes a value by a factor of 10, and pounds are 2.2 times kilograms. Half
     // of the difference leaves room for real changes.
-    const double factor = dimensionOf(field.storageUnit()) == Dimension::Mass ? 1.6 : 5;
+    const double factor =
+        dimensionOf(field.storageUnit()) == Dimension::Mass || field.key == u"weight" ? 1.6 : 5;
     return double(value) >= double(highest.number) * factor ||
            double(value) * factor <= double(lowest.number);
 }

@@ -18,7 +18,7 @@
       <li>Prints reports and saves them as PDF</li>
       <li>Works offline, without losing or duplicating entries</li>
       <li>Shows the sync status of each entry and explains sync errors</li>
-      <li>Imports and exports CSV and JSON files</li>
+      <li>Imports tables, bank statements and health data, and exports CSV and JSON files</li>
     </ul>
   </description>
   <launchable type="desktop-id">org.daybook.Daybook.desktop</launchable>

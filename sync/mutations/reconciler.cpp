@@ -216,8 +216,8 @@ Result<void> Reconciler::handleConflict(Transaction &transaction, const Operatio
         return corruptRowError(u"an operation refers to a missing record"_s);
     const std::optional<ServerState> &remote = record->server;
     TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(operation.recordId));
-    const bool adoptsRemote =
-        operation.yieldsToServer && remote && unfinished.size() == 1 && !record->collection.implicitState;
+    const bool adoptsRemote = operation.yieldsToServer && existsOnServer(remote) && unfinished.size() == 1 &&
+                              !record->collection.implicitState;
     if (adoptsRemote || isSatisfiedBy(operation, remote)) {
         const qint64 version = remote ? remote->version : 0;
         TRY(markDone(transaction, operation, version));

@@ -92,6 +92,12 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
     if (!stored || stored->deleted)
         return {};
     const Record &record = *stored;
+    if (!change.before && kind == MutationKind::BulkInsert && record.id.isDerived() && record.server) {
+        TRY_ASSIGN(const bool isCreatedHere, m_context.records.isCreatedHere(record));
+        // The insertion has adopted the record of another device. A restored record has a later version.
+        if (!isCreatedHere && record.server->version == 1)
+            return {};
+    }
     // Later changes to other fields are kept. Later changes to the same fields conflict with the undo.
     const MergeResult merged =
         mergeFields(record.collection, *change.after, change.before.value_or(*change.after), record.fields);

@@ -144,7 +144,9 @@ struct InsertPolicy
         /// The user decides. The creation cannot be undone, because that could delete the record of
         /// another device.
         Conflict,
-        Adopt, ///< the record takes the server state, unless it has been changed since its creation
+        /// The record takes the server state, unless that is a deletion or the record has been changed since
+        /// its creation. Undo keeps a record that another device has created.
+        Adopt,
     };
 
     IfPresent ifPresent = IfPresent::Keep;

@@ -7,6 +7,7 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
+#include "models/tracker/valuetext.h"
 #include "sync/core/clock.h"
 #include "sync/maintenance/integritycheck.h"
 #include "sync/maintenance/secureerase.h"
@@ -20,6 +21,7 @@
 #include "tests/support/testing.h"
 
 #include <QDir>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 
 namespace daybook::tst_importer {
@@ -39,10 +41,11 @@ void saveTracker(EntryStore &store, const QString &key, const QString &name)
     unwrap(store.saveTracker(tracker));
 }
 
-/// Removes the last column of a CSV export.
+/// Removes the ids and the definitions from a CSV export.
 QByteArray withoutIds(const QByteArray &csv)
 {
-    static const QRegularExpression id(QStringLiteral(",(clientEntryId|[-0-9a-f]{36})(?=\r\n)"));
+    static const QRegularExpression id(
+        uR"((,definition|,"\{.*\}")?,(clientEntryId|[-0-9a-f]{36})(?=\r\n))"_s);
     return QString::fromUtf8(csv).remove(id).toUtf8();
 }
 
@@ -78,13 +81,12 @@ private Q_SLOTS:
     void signOutExportLosesNoChanges_data() { restoresChangesExportedAtSignOut_data(); }
     void signOutExportLosesNoChanges();
     void keepsServerStateOfExportedConflict();
-    void matchesEntriesWithoutDerivedId_data();
-    void matchesEntriesWithoutDerivedId();
-    void matchesEntriesAfterColumnsAreRenamed();
-    void comparesWithEarlierImport_data();
-    void comparesWithEarlierImport();
+    void partThenWholeEqualsWhole_data();
+    void partThenWholeEqualsWhole();
+    void exportsImportIntoEmptyAccount_data();
+    void exportsImportIntoEmptyAccount();
+    void readsSpreadsheetEditOfExport();
     void undoesEntriesAndTrackerInOneStep();
-    void remembersOptionsPerHeaderAndAccount();
     void reportsBadRows_data();
     void reportsBadRows();
     void reportsUnavailableDatabase();
@@ -108,7 +110,9 @@ private:
     static ImportReport runImport(const ProfilePaths &folder, const QString &file, bool writes = true,
                                   const Progress &progress = {})
     {
-        return importFile(folder.database(accountOf(folder)), {file, {}, true, writes}, progress);
+        return importFile(folder.database(accountOf(folder)),
+                          {.path = file, .writeEntries = writes, .isAccepted = true, .collectsChanges = true},
+                          progress);
     }
     static Result<qint64> exportAll(const ProfilePaths &folder, const QString &file)
     {
@@ -125,6 +129,24 @@ private:
             if (page.isEmpty())
                 return fields;
         }
+    }
+    /// Returns the entries of \p folder with the names and the units of their fields, sorted.
+    QStringList describeAccount(const char *name)
+    {
+        const TrackerList trackers = unwrap(openStore(name)->trackers());
+        QStringList lines;
+        for (const EntryFields &entry : storedFields(paths(name))) {
+            const Tracker tracker = trackers.forKey(entry.trackerKey);
+            QStringList parts = {entry.recordedAt.toRfc3339(), entry.label, entry.note};
+            for (const TrackerField &field : tracker.fields) {
+                if (const auto value = tracker.valueOf(entry, field.key))
+                    parts += field.title() + u'=' + formatValue(field, *value, QLocale::c());
+            }
+            parts.sort();
+            lines += parts.join(u' ');
+        }
+        lines.sort();
+        return lines;
     }
     std::unique_ptr<EntryStore> openStore(const char *name = "data")
     {
@@ -214,7 +236,7 @@ void TestImporter::resumesAfterCrash()
     const StoreFixture fixture(paths().databasePath()); // Signs in, so that the import queues operations.
     // Crash in the middle of a transaction, after several batches have been committed.
     installation.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:1100"_s);
-    QCOMPARE(installation.runCli({u"import"_s, file}).exitCode, failpointExitCode);
+    QCOMPARE(installation.runCli({u"import"_s, file, u"--accept"_s}).exitCode, failpointExitCode);
     const qsizetype before = storedFields(paths()).size();
     QVERIFY(before > 0 && before < 1100);
     QCOMPARE(runImport(paths(), file).added, count - before);
@@ -502,71 +524,92 @@ void TestImporter::keepsServerStateOfExportedConflict()
     QCOMPARE(fixture.integrityViolations(), QString());
 }
 
-void TestImporter::matchesEntriesWithoutDerivedId_data()
+void TestImporter::partThenWholeEqualsWhole_data()
 {
-    QTest::addColumn<QString>("trackerKey");
-    QTest::addColumn<QString>("note");
-    QTest::addColumn<qint64>("added");
-    const auto row = [](const char *trackerKey, const char *note, qint64 added) {
-        QTest::addRow("%s/%s", trackerKey, note)
-            << QString::fromLatin1(trackerKey) << QString::fromLatin1(note) << added;
+    QTest::addColumn<QString>("sample");
+    for (const QFileInfoList files =
+             QDir(QFINDTESTDATA("../models/exchange/samples")).entryInfoList({u"*.csv"_s});
+         const QFileInfo &file : files) {
+        // Nothing can contradict the amount in the oldest row of a part.
+        if (file.fileName() != u"bank-balance-mismatch.csv")
+            QTest::newRow(qPrintable(file.fileName())) << file.filePath();
+    }
+}
+
+/// Imports the first or the last rows of a sample with the profile of the whole file, and then all rows.
+void TestImporter::partThenWholeEqualsWhole()
+{
+    QFETCH(QString, sample);
+    ImportRequest request{.path = sample,
+
+                          .writeEntries = true,
+                          .isAccepted = true};
+    const auto run = [&](const char *name, const QString &file) {
+        if (!QFile::exists(paths(name).databasePath()) &&
+            QDir().mkpath(paths(name).path())) // Faster than creating it.
+            QFile::copy(paths().databasePath(), paths(name).databasePath());
+        request.path = file;
+        return importFile(paths(name).database(accountOf(paths(name))), request, {});
     };
-    row("", "", 1);
-    row("Bakery", "", 1);
-    row("amount", "", 1);
-    row("Food", "Bakery", 1);
-    row("Coffees", "", 2);
-    row("", "Kiosk", 2);
+    QVERIFY(storedFields(paths()).isEmpty());
+    const ImportReport whole = run("whole", sample);
+    QVERIFY(whole.added > 0);
+    request.profileJson = whole.profileJson;
+    request.options.format = {whole.format.encoding, whole.format.separator};
+    const QByteArrayList lines = fileContents(sample).split('\n');
+    const auto &rows = whole.tables.last().sampleRows;
+    const qsizetype middle = rows[rows.size() / 2].first - 1;
+    const QByteArray last = (lines.first(rows.first().first - 1) + lines.sliced(middle)).join('\n');
+    for (const auto &[name, part] : {std::pair("first", lines.first(middle).join('\n')), {"last", last}}) {
+        run(name, write(part, qPrintable(QFileInfo(sample).fileName())));
+        const ImportReport completed = run(name, sample);
+        QVERIFY2(!completed.question, qPrintable(completed.question.value_or(ImportQuestion()).text));
+        QCOMPARE(describeAccount(name), describeAccount("whole"));
+    }
 }
 
-/// Version 0.1 imported the first of two equal rows, in another time zone.
-void TestImporter::matchesEntriesWithoutDerivedId()
+void TestImporter::exportsImportIntoEmptyAccount_data()
 {
-    QFETCH(QString, trackerKey);
-    QFETCH(QString, note);
-    unwrap(openStore()->addEntry(
-        {whole(-4), *OffsetDateTime::fromRfc3339("2026-02-14T00:00:00+09:00"), trackerKey, note}));
-    const QString file = write("Date,Payee,Amount\n2026-02-14,Bakery,-4\n2026-02-14,Bakery,-4\n");
-    QTEST(runImport(paths(), file).added, "added");
-    QCOMPARE(runImport(paths(), file).added, 0);
+    QTest::addColumn<ExportLayout>("layout");
+    QTest::addColumn<QString>("locale");
+    QTest::addColumn<QByteArray>("expectedText");
+    QTest::newRow("complete") << ExportLayout::Complete << u"de_DE"_s << QByteArray("recordedAt,value,");
+    QTest::newRow("German") << ExportLayout::Spreadsheet << u"de_DE"_s
+                            << QByteArray("\r\n14.02.2026;07:05:00;Weight;");
+    QTest::newRow("American") << ExportLayout::Spreadsheet << u"en_US"_s
+                              << QByteArray(",Systolic (mmHg),Diastolic (mmHg),Pulse (bpm),");
 }
 
-void TestImporter::matchesEntriesAfterColumnsAreRenamed()
+void TestImporter::exportsImportIntoEmptyAccount()
 {
-    QCOMPARE(runImport(paths(), write("Date,Sys,Dia\n2026-02-14,120,80\n")).added, 1);
-    const ImportReport report =
-        runImport(paths(), write("Date,Systolic,Diastolic\n2026-02-14,120,75\n2026-02-14,120,80\n"));
-    QCOMPARE(report.added, 1);
-    QCOMPARE(report.skippedRows.value(0).line, 3);
+    QFETCH(ExportLayout, layout);
+    QFETCH(QString, locale);
+    QFETCH(QByteArray, expectedText);
+    const auto restoreLocale = qScopeGuard([before = QLocale()] { QLocale::setDefault(before); });
+    QLocale::setDefault(QLocale(locale));
+    runImport(paths(), write("Date,Systolic (mmHg),Diastolic (mmHg),Pulse (bpm),Note\n2026-02-15 "
+                             "21:05,119,72,,\"a; b\"\n2026-02-16 07:41,128,83,66,\n"));
+    runImport(paths(), write("Date,Weight (kg),Fat (%)\n2026-02-14 07:05,68.45,20.5\n"));
+    runImport(paths(), write("Date,Sleep,Yoga,Label\n2026-02-17,7:30,x,home\n"));
+    ImportRequest pills{
+        .path = write("Date,Pills\n2026-02-18,2\n"), .writeEntries = true, .isAccepted = true};
+    unwrap(pills.options.set(u"unit"_s, u"2=tablets"_s));
+    importFile(paths().database(accountOf(paths())), pills, {});
+    QCOMPARE(unwrap(exportEntries(paths().database(accountOf(paths())), {}, path("all.csv"),
+                                  ExistingFile::Fail, {}, layout)),
+             6);
+    QVERIFY2(read("all.csv").contains(expectedText), read("all.csv"));
+    QCOMPARE(runImport(paths("other"), path("all.csv")).added, 6);
+    QCOMPARE(describeAccount("other"), describeAccount("data"));
+    QCOMPARE(runImport(paths(), path("all.csv")).duplicates, 6);
 }
 
-void TestImporter::comparesWithEarlierImport_data()
+void TestImporter::readsSpreadsheetEditOfExport()
 {
-    QTest::addColumn<QByteArray>("first");
-    QTest::addColumn<QByteArray>("second");
-    QTest::addColumn<qint64>("added");
-    QTest::addColumn<bool>("warns");
-    const auto row = [](const char *name, const QByteArray &header, const char *first, const char *second,
-                        qint64 added, bool warns) {
-        QTest::newRow(name) << header + first << header + second << added << warns;
-    };
-    row("note added", "Date,Weight,Note\n", "2026-02-14,70,", "2026-02-14,70,party", 0, false);
-    row("value changed", "Date,Steps\n", "2026-02-14,1200", "2026-02-14,9100", 1, true);
-    row("other account", "Date,Account,Amount\n", "2026-02-14,10000001,-5", "2026-02-14,10000002,-5", 1,
-        true);
-    row("other offset", "Date,Value\n", "2026-10-25T02:30+02:00,1", "2026-10-25T02:30+01:00,1", 1, false);
-    row("sign from the balance", "Date,Amount,Balance\n", "2026-02-14,10,990\n2026-02-15,20,970",
-        "2026-02-15,20,970", 0, false);
-}
-
-void TestImporter::comparesWithEarlierImport()
-{
-    QFETCH(QByteArray, first);
-    QFETCH(QByteArray, second);
-    QVERIFY(runImport(paths(), write(first)).added > 0);
-    const ImportReport report = runImport(paths(), write(second));
-    QTEST(report.added, "added");
-    QTEST(report.notices != runImport(paths("other"), write(second), false).notices, "warns");
+    runImport(paths(), write("recordedAt;value;category;note\n2026-01-13T09:10:00Z;72,5; a;-\n"));
+    runImport(paths(), write("recordedAt;value\n2026-01-14;1.234\n"));
+    QCOMPARE(describeAccount("data"), (QStringList{u"  2026-01-14T23:59:59.998+01:00 Value=1.234"_s,
+                                                   u" - 2026-01-13T09:10:00Z Value=72.5"_s}));
 }
 
 void TestImporter::undoesEntriesAndTrackerInOneStep()
@@ -583,30 +626,6 @@ void TestImporter::undoesEntriesAndTrackerInOneStep()
     }
 }
 
-void TestImporter::remembersOptionsPerHeaderAndAccount()
-{
-    const QByteArray header = "Date,Mood,Pain\n";
-    ImportRequest request{write(header + "03/02/2026,1,2\n"),
-                          {.format = {.dateOrder = DateOrder::MonthFirst},
-                           .roles = {{{0, 2}, ColumnRole::Ignored}},
-                           .trackers = {{u"Mood"_s, u"Spirit"_s}}},
-                          true,
-                          true};
-    QCOMPARE(importFile(paths().database(accountOf(paths())), request, {}).added, 1);
-    // The saved date order applies only if the file is ambiguous.
-    for (const char *row : {"03/03/2026,1,2", "03/04/2026,1,2", "15/03/2026,1,2"}) {
-        const EntryFields entry = runImport(paths(), write(header + row)).preview.value(0);
-        QVERIFY2(entry.trackerKey.startsWith(u"Spirit~") && entry.values.isEmpty() &&
-                     entry.recordedAt.wallClock().date().month() == 3,
-                 row);
-    }
-    QVERIFY(runImport(paths(), write("Date,Mood\n03/05/2026,1")).question);
-    QVERIFY(runImport(paths("other"), write(header + "03/05/2026,1,2")).question);
-    request.options = {};
-    request.usesSavedOptions = false;
-    QVERIFY(importFile(paths().database(accountOf(paths())), request, {}).question);
-}
-
 void TestImporter::reportsBadRows_data()
 {
     QTest::addColumn<QByteArray>("text");
@@ -619,7 +638,7 @@ void TestImporter::reportsBadRows_data()
     row("top-level array", "[" + validRow + "]", 1, {});
     row("invalid entry", "[" + validRow + ",\n{\"value\":\"x\"},\n" + validRow + "]", 2, {2});
     row("truncated JSON", "[" + validRow + ",\n" + validRow.left(20), 1, {2});
-    row("JSON without entries", "{}", 0, {1});
+    row("JSON without entries", R"({"entries":[]})", 0, {});
     row("unterminated quote", "2026-04-03,1,a\n2026-04-04,\"2,b\n2026-04-05,3,c\n", 2, {2});
     row("deleted entry", "[{\"change\":\"deleted\"," + validRow.mid(1) + "]", 0, {1});
     row("note too long", "2026-04-03,1,a\n2026-04-04,2," + QByteArray(2001, 'x') + "\n", 1, {2});
@@ -650,8 +669,8 @@ void TestImporter::reportsBadRows()
 void TestImporter::reportsUnavailableDatabase()
 {
     const QString file = write("03.04.2026;1,5\n");
-    const ImportReport report =
-        importFile(ProfilePaths(file).database(accountOf(paths())), {file, {}, true, true}, {});
+    const ImportReport report = importFile(ProfilePaths(file).database(accountOf(paths())),
+                                           {.path = file, .writeEntries = true, .isAccepted = true}, {});
     QVERIFY(report.error && report.isWriteRequested);
 }
 
@@ -664,7 +683,8 @@ void TestImporter::diskFullLosesNoData()
     const auto connection = *openDatabase(paths().databasePath(), daybookSchema());
     {
         const FullDisk fullDisk;
-        const ImportReport report = importFile(paths().database(account), {file, {}, true, true}, {});
+        const ImportReport report = importFile(paths().database(account),
+                                               {.path = file, .writeEntries = true, .isAccepted = true}, {});
         QVERIFY(report.error);
         QCOMPARE(report.error->kind, ErrorKind::DiskFull);
         const auto exportResult =
@@ -684,8 +704,9 @@ void TestImporter::cliImportsAndExports()
     };
     const QString folder = m_folder->path();
     const auto import = [&](const QStringList &options) {
-        return installation.runCli(
-            QStringList{QStringLiteral("import"), path("file.csv"), QStringLiteral("--json")} + options);
+        return installation.runCli(QStringList{QStringLiteral("import"), path("file.csv"),
+                                               QStringLiteral("--json"), QStringLiteral("--accept")} +
+                                   options);
     };
     write("Date;Amount\n03/04/2026;45,85\n04/05/2026;x\n");
     ProcessResult result = import({});

@@ -94,8 +94,9 @@ Result<double> Testbed::importRows(qint64 count)
     QProcess cli;
     QElapsedTimer timer;
     timer.start();
-    cli.start(QCoreApplication::applicationDirPath() + QLatin1String("/daybook-cli"),
-              {QStringLiteral("import"), path, QStringLiteral("--data"), dataFolder()});
+    cli.start(
+        QCoreApplication::applicationDirPath() + QLatin1String("/daybook-cli"),
+        {QStringLiteral("import"), path, QStringLiteral("--accept"), QStringLiteral("--data"), dataFolder()});
     TRY(waitForSuccess(cli));
     return elapsedMs(timer);
 }

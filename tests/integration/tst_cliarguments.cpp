@@ -161,7 +161,7 @@ private Q_SLOTS:
         QByteArray csv = "date,value\n";
         for (int value = 1; value <= entryCount; ++value)
             csv += "2026-04-03," + QByteArray::number(value) + '\n';
-        QCOMPARE(run(u"import -"_s, csv).exitCode, 0);
+        QCOMPARE(run(u"import - --accept"_s, csv).exitCode, 0);
 
         const ProcessResult text = run(u"list "_s + options);
         const QByteArrayList lines = text.output.trimmed().split('\n');

@@ -25,7 +25,7 @@ private Q_SLOTS:
             table += "2026-04-03," + QByteArray::number(value) + ",a\n";
         const QString file = setup.path(u"entries.csv"_s);
         QVERIFY(overwriteFile(file, table));
-        QCOMPARE(setup.client.runCli({u"import"_s, file}).exitCode, 0);
+        QCOMPARE(setup.client.runCli({u"import"_s, file, u"--accept"_s}).exitCode, 0);
         QCOMPARE(setup.sync().exitCode, 0);
 
         setup.client.setClockOffset(std::chrono::days(30));

@@ -104,7 +104,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("command");
         QTest::addColumn<QByteArray>("progress");
         QTest::newRow("sync") << u"sync"_s << QByteArray("Syncing: 1 sent, 0 received");
-        QTest::newRow("import") << u"import FOLDER/in.csv"_s << QByteArray("Importing: 100%");
+        QTest::newRow("import") << u"import FOLDER/in.csv --accept"_s << QByteArray("Importing: 100%");
         QTest::newRow("export") << u"export FOLDER/out.csv"_s << QByteArray("Exporting: 1 entry");
         QTest::newRow("verify") << u"verify"_s << QByteArray("Checking the database");
     }

@@ -71,7 +71,7 @@ private Q_SLOTS:
         const QByteArray file =
             "Date,Payee,Amount\n2026-02-14,Bakery,-4.20\n2026-02-14,Bakery,-4.20\n2026-02-16,Cinema,-11\n";
         const auto import = [&file](const Installation &device, const QStringList &options = {}) {
-            return device.runCli(QStringList{u"import"_s, u"-"_s, u"--json"_s} + options, file)
+            return device.runCli(QStringList{u"import"_s, u"-"_s, u"--json"_s, u"--accept"_s} + options, file)
                 .json()["added"_L1]
                 .toInt(-1);
         };
@@ -103,7 +103,10 @@ private Q_SLOTS:
         QCOMPARE(local.runCli({u"adopt"_s}).exitCode, 0);
         for (const Installation *device : {&std::as_const(traveling), &local, &fresh}) {
             const ProcessResult synced = device->runCli({u"sync"_s});
-            QVERIFY2(synced.exitCode == 0, synced.description());
+            // A device that has imported the deleted row must decide on it.
+            QVERIFY2(synced.exitCode == (device == &fresh ? 0 : 4), synced.description());
+            QCOMPARE(device->runCli({u"resolve"_s, u"--all"_s, u"--keep"_s, u"theirs"_s}).exitCode, 0);
+
             QCOMPARE(import(*device), 0);
             QCOMPARE(exportedRows(*device), exportedRows(setup.client));
         }
@@ -114,18 +117,18 @@ private Q_SLOTS:
                 !setup.serverEntries().value(ids[1]).deleted);
     }
 
-    void removingDataRemovesSavedOptions()
+    void removingDataRemovesImportHistory()
     {
         const SystemFixture setup;
         QVERIFY(setup.isReady());
         const auto savedFiles = [&setup] {
-            return QDir(setup.client.dataFolder()).entryList({u"import-options*"_s});
+            return QDir(setup.client.dataFolder()).entryList({u"import-*"_s});
         };
-        QCOMPARE(
-            setup.client
-                .runCli({u"import"_s, u"-"_s, u"--map"_s, u"Mood=Private"_s}, "Date,Mood\n2026-02-14,1\n")
-                .exitCode,
-            0);
+        QCOMPARE(setup.client
+                     .runCli({u"import"_s, u"-"_s, u"--accept"_s, u"--map"_s, u"Mood=Private"_s},
+                             "Date,Mood\n2026-02-14,1\n")
+                     .exitCode,
+                 0);
         QCOMPARE(savedFiles().size(), 1);
         QCOMPARE(setup.sync().exitCode, 0);
         QCOMPARE(setup.client.runCli({u"sign-out"_s, u"--remove-data"_s}).exitCode, 0);

@@ -1,4 +1,5 @@
 #include "tests/integration/systemfixture.h"
+#include "tests/support/files.h"
 #include "tests/support/testing.h"
 
 #include <QRegularExpression>
@@ -13,7 +14,8 @@ using namespace Qt::StringLiterals;
 /// `=> PATTERN` instead requires that the output matches the regular expression, with all white space reduced
 /// to single spaces. `AB:` runs the command on both devices. `sync` syncs both devices without a conflict,
 /// and `sign in B` signs in the device B, which starts without an account. Its locale is American, and that
-/// of A is German.
+/// of A is German. `file NAME: TEXT` writes FOLDER/NAME, with `|` for a line break. SAMPLES is the folder of
+/// the import samples.
 class TestHousehold : public QObject
 {
     Q_OBJECT
@@ -196,7 +198,139 @@ private Q_SLOTS:
             A: stats Fuel => Odometer.* overall \(partial\) 2 500 .*Volume.* overall 2 35 30 40 70 .*Price.* overall 2 1.6 1.5 1.7$)");
     }
 
-    void keepsMeaningOfValues()
+    void keepsMeaningOfValues() { runScript(); }
+
+    void importsEachRowOnce_data()
+    {
+        QTest::addColumn<QString>("script");
+        const auto row = [](const char *name, const char *script) {
+            QTest::newRow(name) << QString::fromUtf8(script);
+        };
+        row("a suggestion is confirmed once per destination", R"(
+            sign in B
+            file 1.csv: Date,Mood,Pain|03/02/2026,1,0
+            file 2.csv: Date,Mood,Pain|03/04/2026,2,0
+            file 3.csv: Date,Mood,Pain|03/05/2026,3,1
+            file 4.csv: Date,Mood,Pain|15/03/2026,4,0
+            A: import FOLDER/1.csv --accept => ambiguous.* --dates month-first
+            A: import FOLDER/1.csv --dates month-first --tracker Mom => add --accept
+            A: list --json => "entries": \[ \]
+            A: import FOLDER/1.csv --dates month-first --tracker Mom --accept
+            sync
+            B: import FOLDER/2.csv --tracker Mom
+            B: import FOLDER/3.csv --tracker Mom => add --accept.* new field Pain
+            B: import FOLDER/4.csv --tracker Mom => add --accept
+            B: import FOLDER/2.csv --tracker Dad => add --accept
+            B: import FOLDER/2.csv --tracker Dad --accept
+            B: import FOLDER/3.csv --accept => Several trackers fit
+            B: list --tracker Mom => ^\S+ 2026-03-04 2 \S+ Mom \S+ 2026-03-02 1 \S+ Mom$)");
+        row("a given profile needs no confirmation", R"(
+            file 1.csv: Date,Mass|2026-02-14,160
+            file 2.csv: Date,Mass,Waist|2026-02-15,161,90
+            A: import FOLDER/1.csv --unit 2=lb --dry-run --save-profile FOLDER/profile.json
+            B: import FOLDER/1.csv --profile FOLDER/profile.json
+            B: tracker list => Mass \(lb\)
+            B: import FOLDER/2.csv --profile FOLDER/profile.json --accept => does not describe.* --role 3=ignore
+            B: import FOLDER/2.csv --profile FOLDER/1.csv => profile is invalid)");
+        row("undo removes only what the file has added", R"(
+            A: import SAMPLES/calf.csv --tracker Calf --accept
+            A: import SAMPLES/neck.csv --tracker Neck --accept => added: 3,
+            A: import SAMPLES/neck.csv --tracker Neck --undo => Deleted 3 entries
+            A: list => ^\S+ 2026-02-28 39 \S+ Calf \S+ 2026-02-21 37.5 \S+ Calf \S+ 2026-02-14 38 \S+ Calf$
+            A: import SAMPLES/again-first.csv --accept
+            A: import SAMPLES/again-longer.csv --accept => added: 1,
+            A: import SAMPLES/again-longer.csv --undo => Deleted 1 entry
+            A: import SAMPLES/again-longer.csv => added: 1,
+            A: import SAMPLES/again-first.csv --tracker Other --accept => already has nearly all)");
+        row("longer exports", R"(
+            A: import SAMPLES/sleep-first.csv --accept
+            A: import SAMPLES/sleep-longer.csv --accept => added: 1, changed: 0, duplicates: 2,
+            B: import SAMPLES/score-first.csv --accept
+            B: import SAMPLES/score-longer.csv --accept => added: 1, changed: 0, duplicates: 2,
+            B: import SAMPLES/card-february.csv
+            B: import SAMPLES/card-march.csv
+            B: list --tracker Amount => 03-15 53.15 .* -6.20 .* -40.75 .* -12.40)");
+        row("values without a unit", R"(
+            A: import SAMPLES/weight-kg.csv --accept
+            A: import SAMPLES/weight-no-unit.csv --accept => Nothing was imported. Add --unit 2=lb
+            A: import SAMPLES/weight-no-unit.csv --accept --unit 2=lb
+            A: list => 2026-02-17 73.84/23.3 .* 2026-02-16 74.12/23.4 )");
+        row("signs", R"(
+            file bank.csv: Date,Amount|2026-02-14,-5
+            file card.csv: Day,Cost|2026-02-15,7
+            A: tracker add Expenses --template expenses
+            A: import FOLDER/bank.csv --tracker Expenses --accept
+            A: list => 2026-02-14 5.00
+            B: import FOLDER/bank.csv --tracker Bank --accept
+            B: import FOLDER/card.csv --tracker Bank --accept => Nothing was imported. Add --invert
+            B: import FOLDER/card.csv --tracker Bank --accept --invert
+            B: list => 2026-02-15 -7 )");
+        row("typed entries and corrected rows", R"(
+            file 1.csv: Date,Weight,Note|2026-02-14,70,|2026-02-15,71,|2026-02-16,72,
+            file 2.csv: Date,Weight,Note|2026-02-14,70,|2026-02-15,71,party|2026-02-16,72.5,
+            A: add 70 --tracker Weight --at 2026-02-14T07:12
+            A: import FOLDER/1.csv --accept => added: 2, changed: 0, duplicates: 1,
+            A: import FOLDER/2.csv --accept => resemble an existing entry: 2
+            A: import FOLDER/2.csv --similar update => added: 0, changed: 2, duplicates: 1,
+            A: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 3,
+            A: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,
+            B: import FOLDER/1.csv --accept
+            B: import FOLDER/2.csv --similar keep-both => added: 2, changed: 0, duplicates: 1,
+            B: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 3,)");
+        row("equal payments", R"(
+            file 1.csv: Date,Account,Payee,Amount|2026-02-14,1000000001,Bus,-5|2026-02-14,1000000001,Bus,-5
+            file 2.csv: Date,Account,Payee,Amount|2026-02-14,1000000002,Bus,-5
+            file 3.csv: Date,Payee,Amount|2026-02-14,Tea,-5
+            A: import FOLDER/1.csv --accept => added: 2,
+            A: import FOLDER/2.csv --accept => resemble
+            A: import FOLDER/3.csv --accept => resemble)");
+        row("a source id identifies a corrected row", R"(
+            file 1.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>-20<FITID>7</STMTTRN></OFX>
+            file 2.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260216<TRNAMT>-23<FITID>7</STMTTRN></OFX>
+            AB: import FOLDER/1.ofx
+            AB: import FOLDER/2.ofx => resemble
+            A: import FOLDER/2.ofx --similar update
+            A: import FOLDER/1.ofx => added: 0, changed: 0, duplicates: 1,
+            A: list => ^\S+ 2026-02-16 -23.00 \S+ Amount$
+            B: import FOLDER/2.ofx --similar keep-both => added: 1,
+            B: import FOLDER/2.ofx => added: 0, changed: 0, duplicates: 1,)");
+        row("opposite merges of two imports", R"(
+            sign in B
+            file part.csv: Date,"Heart rate",Systolic,Diastolic,Comments|2026-02-15 08:10:00,62,124,79,|2026-02-14 07:55:00,66,131,84,
+            A: import SAMPLES/pressure-and-lone-pulse.csv --tracker One --accept
+            B: import FOLDER/part.csv --tracker Two --accept
+            sync
+            A: tracker merge One Two => imported 2 entries.* --duplicates remove
+            A: tracker merge One Two --duplicates remove
+            B: tracker merge Two One --duplicates remove
+            sync
+            AB: list => ^synced \S+ //77 \S+ Two synced \S+ 124/79/62 \S+ (One|Two) synced \S+ 131/84/66 \S+ (One|Two)$
+            AB: import SAMPLES/pressure-and-lone-pulse.csv --tracker Two --accept => added: 0, changed: 0, duplicates: 3,)");
+        row("undo keeps the entries of another device", R"(
+            sign in B
+            AB: import SAMPLES/again-first.csv --accept
+            sync
+            B: import SAMPLES/again-first.csv --undo => Deleted 0 entries
+            sync
+            AB: list => Cinema.*Kiosk.*Bakery)");
+        row("an import does not yield to a deletion", R"(
+            sign in B
+            A: tracker add Bank --kind amount
+            sync
+            AB: import SAMPLES/again-first.csv --tracker Bank --accept
+            A: sync
+            A: import SAMPLES/again-first.csv --undo => Deleted 3 entries
+            A: sync
+            B: sync => conflicts: 3
+            B: resolve --all --keep mine
+            sync
+            AB: list => Cinema.*Kiosk.*Bakery)");
+    }
+
+    void importsEachRowOnce() { runScript(); }
+
+private:
+    void runScript()
     {
         QFETCH(const QString, script);
         SystemFixture system;
@@ -210,6 +344,11 @@ private Q_SLOTS:
                 QVERIFY(system.signInOn(second));
                 continue;
             }
+            if (line.startsWith(u"file ")) {
+                QVERIFY(overwriteFile(system.path(line.section(u':', 0, 0).section(u' ', 1)),
+                                      line.section(u": "_s, 1).replace(u'|', u'\n').toUtf8()));
+                continue;
+            }
             if (line == u"lose the server") {
                 QCOMPARE(system.server.terminate(), 0);
                 QVERIFY(QFile::remove(system.path(u"server.sqlite"_s)));
@@ -221,9 +360,12 @@ private Q_SLOTS:
             const QString command = isSync ? line : line.section(u": "_s, 1).section(u" => "_s, 0, 0);
             const QString pattern = line.section(u" => "_s, 1);
             for (const QChar device : isSync ? u"ABA"_s : line.section(u':', 0, 0)) {
-                const ProcessResult result = (device == u'A' ? system.client : second)
-                                                 .runCli(QProcess::splitCommand(command).replaceInStrings(
-                                                     u"FOLDER"_s, system.path({})));
+                const ProcessResult result =
+                    (device == u'A' ? system.client : second)
+                        .runCli(
+                            QProcess::splitCommand(command)
+                                .replaceInStrings(u"FOLDER"_s, system.path({}))
+                                .replaceInStrings(u"SAMPLES"_s, QFINDTESTDATA("../models/exchange/samples")));
                 const QString output = QString::fromUtf8(result.errorOutput + result.output).simplified();
                 QVERIFY2(pattern.isEmpty() ? result.exitCode == 0
                                            : output.contains(QRegularExpression(pattern)),

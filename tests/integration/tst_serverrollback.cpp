@@ -65,7 +65,7 @@ bool addValues(const Installation &device, int first, int last, const QStringLis
     QByteArray csv = "time,value\n";
     for (int value = first; value <= last; ++value)
         csv += "2026-05-01T09:00:00Z," + QByteArray::number(value) + '\n';
-    return device.runCli(QStringList{u"import"_s, u"-"_s} + importOptions, csv).exitCode == 0;
+    return device.runCli(QStringList{u"import"_s, u"-"_s, u"--accept"_s} + importOptions, csv).exitCode == 0;
 }
 
 int syncOn(const Installation &device) { return device.runCli({u"sync"_s}).exitCode; }

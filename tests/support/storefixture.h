@@ -166,8 +166,9 @@ struct StoreFixture
 
     ChangedRecords acknowledge(const Lease &lease, const ServerState &server)
     {
-        return unwrap(
-            syncStore->recordAcknowledged({{lease, attemptOutcome(AttemptResult::Acknowledged), server}}));
+        AttemptOutcome outcome = attemptOutcome(AttemptResult::Acknowledged);
+        outcome.httpStatus = lease.operation.type == OperationType::Create ? 201 : 200;
+        return unwrap(syncStore->recordAcknowledged({{lease, outcome, server}}));
     }
 
     /// Adds an entry and acknowledges it with version 1.

@@ -268,8 +268,15 @@ private Q_SLOTS:
             ImportReport report;
             report.tables = {
                 {{QStringLiteral("Date"), QStringLiteral("Amount")}, {ColumnRole::Time, ColumnRole::Value}}};
-            report.series = {{QStringLiteral("Amount"), Tracker::forKey(QStringLiteral("Amount"))}};
-            report.question = {ImportQuestion::Topic::DecimalPoint, QStringLiteral("1.234")};
+            report.series = {{QStringLiteral("Amount"),
+                              Tracker::forKey(QStringLiteral("Amount")),
+                              true,
+                              1,
+                              {{{0, 1}, QStringLiteral("Amount"), QStringLiteral("Amount"), {}}}}};
+            report.question = {
+                ImportQuestion::Topic::DecimalPoint,
+                QStringLiteral("1.234"),
+                {{QStringLiteral("1,234.5"), QStringLiteral("decimal"), QStringLiteral("point")}}};
             report.invalidRows = {{5, SkippedRow::Reason::InvalidTime, QStringLiteral("31/02/2026")}};
             auto *dialog = new ImportDialog(QStringLiteral("bank.csv"), {}, &f.window);
             dialog->show();

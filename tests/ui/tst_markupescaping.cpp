@@ -93,7 +93,7 @@ private Q_SLOTS:
     {
         ImportDialog dialog(u"entries.json"_s, {});
         ImportReport report;
-        report.isCsv = false;
+        report.isExport = true;
         report.added = 1;
         report.preview.emplaceBack().note = m_markup;
         dialog.setReport(report);

@@ -1,7 +1,5 @@
 #include "ui/importexport/columnroleheader.h"
 
-#include "models/entry/fieldtext.h"
-
 #include <QComboBox>
 #include <QEvent>
 
@@ -14,25 +12,6 @@ ColumnRoleHeader::ColumnRoleHeader(QWidget *parent) : QHeaderView(Qt::Horizontal
     setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     connect(this, &QHeaderView::sectionResized, this, &ColumnRoleHeader::placeComboBoxes,
             Qt::QueuedConnection);
-}
-
-QString ColumnRoleHeader::roleTitle(ColumnRole role)
-{
-    switch (role) {
-    case ColumnRole::Ignored: return tr("Do not import");
-    case ColumnRole::Time: return tr("Date");
-    case ColumnRole::TimeOfDay: return tr("Time of day");
-    case ColumnRole::Zone: return tr("Time zone");
-    case ColumnRole::Value: return tr("Value");
-    case ColumnRole::Debit: return tr("Money out");
-    case ColumnRole::Credit: return tr("Money in");
-    case ColumnRole::Direction: return tr("Out or in");
-    case ColumnRole::Balance: return tr("Balance");
-    case ColumnRole::Unit: return tr("Unit");
-    case ColumnRole::Tracker: return tr("Tracker");
-    case ColumnRole::Note: return tr("Note");
-    default: return fieldTitle(columnRoleName(role));
-    }
 }
 
 /// Reuses the combo boxes, so that the focus stays where it is.
@@ -48,7 +27,7 @@ void ColumnRoleHeader::setRoles(const QList<ColumnRole> &roles)
         // Scrolling the table with the wheel must not change a role.
         comboBox->setFocusPolicy(Qt::StrongFocus);
         for (const ColumnRole role : allColumnRoles())
-            comboBox->addItem(roleTitle(role));
+            comboBox->addItem(columnRoleTitle(role));
         comboBox->installEventFilter(this);
         connect(comboBox, &QComboBox::activated, this,
                 [this, column](int index) { Q_EMIT roleChosen(column, allColumnRoles().at(index)); });

@@ -18,7 +18,6 @@ public:
 
     /// Shows \p roles for the first sections, and fits all sections to their contents.
     void setRoles(const QList<ColumnRole> &roles);
-    static QString roleTitle(ColumnRole role);
 
 Q_SIGNALS:
     void roleChosen(int column, daybook::ColumnRole role);

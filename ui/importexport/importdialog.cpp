@@ -3,8 +3,11 @@
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/editor/suggestionedit.h"
 #include "ui/importexport/csvmappingview.h"
+#include "ui/importexport/importeffectview.h"
 #include "ui/importexport/importresultview.h"
+#include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 
 #include <QCheckBox>
@@ -16,7 +19,6 @@
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScreen>
-#include <QSplitter>
 #include <QVBoxLayout>
 
 namespace daybook {
@@ -39,11 +41,15 @@ std::pair<qint64, QDateTime> fileStamp(const QString &path)
 ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWidget *parent)
     : QDialog(parent),
       m_path(path),
+      m_trackers(trackers),
+      m_destination(new SuggestionEdit),
+      m_destinationHint(createWrappingLabel()),
+      m_effects(new ImportEffectView(activeTrackerNames(trackers))),
       m_mapping(new CsvMappingView),
       m_result(new ImportResultView(trackers)),
       m_skipDuplicates(new QCheckBox(tr("&Skip existing entries"))),
       m_restoreDeleted(new QCheckBox(tr("&Restore deleted entries"))),
-      m_useSavedOptions(new QCheckBox(tr("Use sa&ved choices"))),
+      m_useSavedProfile(new QCheckBox(tr("Use sa&ved choices"))),
       m_summary(createWrappingLabel()),
       m_progress(new QProgressBar),
       m_message(new InlineMessage),
@@ -55,32 +61,46 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
     setupUi();
     resize(QSize(fontMetrics().averageCharWidth() * 150, fontMetrics().lineSpacing() * 44)
                .boundedTo(screen()->availableSize() * 9 / 10));
-    connect(m_mapping, &CsvMappingView::optionsChanged, this, [this, previous = ImportOptions()]() mutable {
-        const ImportOptions &options = m_mapping->options();
-        if (options.roles != previous.roles || options.format.encoding != previous.format.encoding ||
-            options.format.separator != previous.format.separator)
-            m_result->clearChoices(); // The series may have other names now.
-        previous = options;
+    connect(m_destination, &QLineEdit::textChanged, this, [this](const QString &text) {
+        m_options.preferredTrackerKey.clear();
+        for (FieldChoice &choice : m_options.fields)
+            choice.tracker.clear();
+        chooseOption(u"tracker"_s, text.trimmed());
+    });
+    connect(m_effects, &ImportEffectView::optionChosen, this, &ImportDialog::chooseOption);
+    connect(m_mapping, &CsvMappingView::optionChosen, this, &ImportDialog::chooseOption);
+    connect(m_result, &ImportResultView::tablesChosen, this, [this](const QStringList &numbers) {
+        m_options.tables = numbers;
+        m_options.skippedTables.clear();
+        m_options.trackers.clear();
         requestPreview();
     });
-    connect(m_result, &ImportResultView::choicesChanged, this, &ImportDialog::requestPreview);
-    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedOptions})
+    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedProfile})
         connect(checkBox, &QCheckBox::clicked, this, &ImportDialog::requestPreview);
-    connect(m_message, &InlineMessage::suggestionChosen, m_mapping, &CsvMappingView::answer);
+    connect(m_message, &InlineMessage::suggestionChosen, this, [this](const QString &text) {
+        const QList<ImportAnswer> answers = m_report.question.value_or(ImportQuestion()).answers;
+        if (const auto answer = std::ranges::find(answers, text, &ImportAnswer::text);
+            answer != answers.end())
+            chooseOption(answer->option, answer->value);
+    });
     connect(m_copyButton, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_result->skippedText()); });
     connect(m_importButton, &QPushButton::clicked, this, &ImportDialog::startImport);
     connect(m_closeButton, &QPushButton::clicked, this, &ImportDialog::reject);
     setState(State::Scanning);
-    m_result->setFocus(); // In a combo box, a stray key would change the format.
+    m_destination->setFocus();
 }
 
 void ImportDialog::setupUi()
 {
-    m_mapping->setVisible(!m_path.endsWith(".json"_L1, Qt::CaseInsensitive));
+    m_destination->setSuggestions(activeTrackerNames(m_trackers));
+    m_destination->setObjectName(u"destinationEdit"_s);
+    m_destination->setMaxLength(maximumTrackerNameCodePoints);
+    m_destinationHint->setObjectName(u"destinationLabel"_s);
+    m_result->insertTab(1, m_mapping, tr("Columns"));
     m_skipDuplicates->setChecked(true);
-    m_useSavedOptions->setChecked(true);
-    m_useSavedOptions->setToolTip(tr("Apply the choices that you made for the last file with these columns"));
+    m_useSavedProfile->setChecked(true);
+    m_useSavedProfile->setToolTip(tr("Apply the choices that you made for the last file with these columns"));
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Import progress"));
     QSizePolicy policy = m_progress->sizePolicy();
@@ -93,17 +113,19 @@ void ImportDialog::setupUi()
     m_copyButton->setToolTip(tr("Copy the list of skipped rows"));
     m_skipDuplicates->setObjectName(u"skipDuplicatesCheckBox"_s);
     m_restoreDeleted->setObjectName(u"restoreDeletedCheckBox"_s);
-    m_useSavedOptions->setObjectName(u"useSavedOptionsCheckBox"_s);
+    m_useSavedProfile->setObjectName(u"useSavedProfileCheckBox"_s);
     m_summary->setObjectName(u"summaryLabel"_s);
     m_closeButton->setAutoDefault(false);
     m_copyButton->setAutoDefault(false);
 
-    auto *splitter = new QSplitter(Qt::Vertical);
-    splitter->setChildrenCollapsible(false);
-    splitter->addWidget(m_mapping);
-    splitter->addWidget(m_result);
+    auto *caption = new QLabel(tr("Import i&nto:"));
+    caption->setBuddy(m_destination);
+    auto *destination = new QHBoxLayout;
+    destination->addWidget(caption);
+    destination->addWidget(m_destination, 2);
+    destination->addWidget(m_destinationHint, 3);
     auto *checkBoxes = new QHBoxLayout;
-    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedOptions})
+    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedProfile})
         checkBoxes->addWidget(checkBox);
     checkBoxes->addStretch();
     auto *buttons = new QHBoxLayout;
@@ -112,7 +134,9 @@ void ImportDialog::setupUi()
     buttons->addWidget(m_importButton);
     buttons->addWidget(m_closeButton);
     auto *column = new QVBoxLayout(this);
-    column->addWidget(splitter, 1);
+    column->addLayout(destination);
+    column->addWidget(m_effects);
+    column->addWidget(m_result, 1);
     column->addLayout(checkBoxes);
     column->addWidget(m_summary);
     column->addWidget(m_message);
@@ -128,19 +152,43 @@ void ImportDialog::setText(const QString &text)
 
 ImportRequest ImportDialog::makeRequest(bool writeEntries) const
 {
-    return {m_path,
-            m_result->withChoices(m_mapping->options()),
-            m_skipDuplicates->isChecked(),
-            writeEntries,
-            m_text,
-            m_restoreDeleted->isChecked(),
-            m_useSavedOptions->isChecked()};
+    return {.path = m_path,
+            .options = m_options,
+            .skipDuplicates = m_skipDuplicates->isChecked(),
+            .writeEntries = writeEntries,
+            .pastedText = m_text,
+            .restoresDeleted = m_restoreDeleted->isChecked(),
+            .usesSavedProfiles = m_useSavedProfile->isChecked(),
+            .isAccepted = writeEntries,
+            .collectsChanges = true,
+            .source = m_report.source};
+}
+
+void ImportDialog::chooseOption(const QString &name, const QString &value)
+{
+    if (m_state != State::Scanning && m_state != State::Ready)
+        return;
+    if (name == u"separator") { // The file has other columns now.
+        m_options.roles.clear();
+        m_options.fields.clear();
+    }
+    // The series may have other names now.
+    if (QStringList{u"separator"_s, u"encoding"_s, u"role"_s, u"tracker"_s, u"skip-table"_s}.contains(name))
+        m_options.trackers.clear();
+    // An answer belongs to the values and the destination that it was given for.
+    if (name == u"tracker" || name == u"map") {
+        m_options.overruledChecks &= ImportOptions::Balance;
+        m_options.similarRows.reset();
+    }
+    std::ignore = m_options.set(name, value); // After an empty name, the preview restores the text.
+    requestPreview();
 }
 
 void ImportDialog::requestPreview()
 {
     setState(State::Scanning);
-    m_fileStamp = fileStamp(m_path);
+    if (const auto stamp = fileStamp(m_path); std::exchange(m_fileStamp, stamp) != stamp)
+        m_report.source.reset();
     Q_EMIT importRequested(makeRequest(false));
 }
 
@@ -179,8 +227,13 @@ void ImportDialog::setReport(const ImportReport &report)
     }
     m_report = report;
     m_mapping->setReport(report);
-    m_mapping->setVisible(report.isCsv);
+    m_effects->setSeries(report.series);
+    m_effects->setVisible(!report.series.isEmpty());
     m_result->setReport(report);
+    m_result->setTabVisible(m_result->indexOf(m_mapping), !report.tables.isEmpty());
+    if (report.question && report.series.isEmpty())
+        m_result->setCurrentWidget(m_mapping);
+    showDestination();
     setState(wasImporting && !report.question ? State::Finished : State::Ready);
 }
 
@@ -188,15 +241,18 @@ void ImportDialog::setState(State state)
 {
     m_state = state;
     const bool isEditable = state == State::Scanning || state == State::Ready;
+    m_destination->setEnabled(isEditable);
+    m_effects->setEditable(isEditable);
     m_mapping->setEditable(isEditable);
     m_result->setEditable(isEditable);
-    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedOptions})
+    for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedProfile})
         checkBox->setEnabled(isEditable);
     m_restoreDeleted->setVisible(m_report.deleted > 0 || m_restoreDeleted->isChecked());
-    m_useSavedOptions->setVisible(m_report.usedSavedOptions || !m_useSavedOptions->isChecked());
+    m_useSavedProfile->setVisible(m_report.usedSavedProfile || !m_useSavedProfile->isChecked());
     m_progress->setVisible(state == State::Scanning || state == State::Importing);
     m_progress->setRange(0, 0);
-    m_importButton->setEnabled(isEditable && m_report.importedCount() > 0);
+    // The user confirms only what the preview has shown.
+    m_importButton->setEnabled(state == State::Ready && m_report.importedCount() > 0);
     m_importButton->setVisible(state != State::Finished);
     if (state == State::Finished)
         m_closeButton->setDefault(true); // The previous default button is now hidden.
@@ -210,6 +266,56 @@ void ImportDialog::setState(State state)
     showMessage();
 }
 
+void ImportDialog::showDestination()
+{
+    QStringList titles;
+    QStringList newTitles;
+    DateRange days;
+    for (const ImportSeries &series : std::as_const(m_report.series)) {
+        titles += series.tracker.name.isEmpty() ? QString() : series.tracker.title();
+        if (series.isNewTracker)
+            newTitles += tr("“%1”").arg(series.tracker.title());
+        days = {days.from.isValid() ? std::min(days.from, series.days.from) : series.days.from,
+                std::max(days.to, series.days.to)};
+    }
+    titles.removeDuplicates();
+    newTitles.removeDuplicates();
+    m_destination->setPlaceholderText(m_report.isExport   ? tr("The trackers in the file")
+                                      : titles.size() > 1 ? tr("Several trackers, as listed below")
+                                      : titles.isEmpty()  ? QString()
+                                                          : m_report.series.first().tracker.title());
+    if (const QSignalBlocker blocker(m_destination);
+        !m_destination->isModified() || !m_options.trackers.isEmpty()) {
+        m_destination->setText(titles.size() == 1             ? titles.first()
+                               : m_options.trackers.isEmpty() ? m_options.tracker
+                                                              : QString());
+        m_destination->selectAll();
+    }
+    QStringList sentences;
+    if (days.from.isValid())
+        sentences += tr("The file covers %1 to %2.")
+                         .arg(locale().toString(days.from, u"d MMM yyyy"_s),
+                              locale().toString(days.to, u"d MMM yyyy"_s));
+    if (!newTitles.isEmpty())
+        sentences +=
+            tr("%n new tracker(s): %1.", nullptr, int(newTitles.size()))
+                .arg(newTitles.mid(0, 5).join(", "_L1) + (newTitles.size() > 5 ? u", …"_s : QString()));
+    if (!m_report.profileName.isEmpty())
+        sentences += tr("Layout: %1.").arg(m_report.profileName);
+    m_destinationHint->setText(sentences.join(u' '));
+}
+
+/// Returns the titles of the first trackers that receive entries.
+QString ImportDialog::destinationText() const
+{
+    QStringList titles;
+    for (const ImportSeries &series : m_report.series) {
+        if (!series.tracker.name.isEmpty() && !titles.contains(tr("“%1”").arg(series.tracker.title())))
+            titles += tr("“%1”").arg(series.tracker.title());
+    }
+    return locale().createSeparatedList(titles.size() > 5 ? titles.first(4) << u"…"_s : titles);
+}
+
 QString ImportDialog::summaryText() const
 {
     const ImportReport &report = m_report;
@@ -217,11 +323,16 @@ QString ImportDialog::summaryText() const
         return {};
     const bool isFinished = m_state == State::Finished;
     const auto added = static_cast<int>(report.added);
-    QStringList sentences{isFinished ? tr("%Ln entry(s) added.", nullptr, added)
-                                     : tr("%Ln entry(s) can be added.", nullptr, added)};
+    const QString destination = destinationText();
+    QStringList sentences{!isFinished ? tr("%Ln entry(s) can be added.", nullptr, added)
+                          : destination.isEmpty()
+                              ? tr("%Ln entry(s) added.", nullptr, added)
+                              : tr("%Ln entry(s) added to %1.", nullptr, added).arg(destination)};
     if (const auto changed = static_cast<int>(report.changed); changed > 0)
-        sentences << (isFinished ? tr("%Ln unsynced change(s) reapplied.", nullptr, changed)
-                                 : tr("%Ln unsynced change(s) can be reapplied.", nullptr, changed));
+        sentences << (isFinished ? tr("%Ln entry(s) updated.", nullptr, changed)
+                                 : tr("%Ln entry(s) can be updated.", nullptr, changed));
+    if (report.needsConfirmation)
+        sentences << tr("Check the tracker, the units and the results above.");
     if (const auto trackers = static_cast<int>(report.restoredTrackers); trackers > 0)
         sentences << (isFinished ? tr("%Ln tracker(s) restored.", nullptr, trackers)
                                  : tr("%Ln tracker(s) can be restored.", nullptr, trackers));
@@ -235,7 +346,7 @@ QString ImportDialog::summaryText() const
     if (report.invalid > 0)
         sentences << tr("%Ln row(s) cannot be read.", nullptr, static_cast<int>(report.invalid));
     const auto isLeftOut = [](const SkippedRow &row) {
-        return row.reason == SkippedRow::Reason::NoValues || row.reason == SkippedRow::Reason::FailedPayment;
+        return row.reason >= SkippedRow::Reason::NoValues && row.reason < SkippedRow::Reason::Existing;
     };
     if (!report.notices.isEmpty() || std::ranges::any_of(report.skippedRows, isLeftOut))
         sentences << tr("Some data is left out or changed; see the Skipped tab.");
@@ -251,9 +362,23 @@ void ImportDialog::showMessage()
     else if (m_report.error)
         m_message->showError(errorText(*m_report.error));
     else if (m_report.question)
-        m_message->showQuestion(m_mapping->questionText(), m_mapping->answers(), m_skipDuplicates);
+        showQuestion(*m_report.question);
     else
         m_message->clear();
+}
+
+void ImportDialog::showQuestion(const ImportQuestion &question)
+{
+    using Topic = ImportQuestion::Topic;
+    QStringList sentences = {question.text};
+    if (question.topic == Topic::Encoding)
+        sentences += tr("Confirm it, or choose another one under Advanced.");
+    else if (question.topic == Topic::TimeColumn || question.topic == Topic::ValueColumn)
+        sentences += tr("Choose the role of each column above its name.");
+    QStringList answers;
+    for (const ImportAnswer &answer : question.answers)
+        answers += answer.text;
+    m_message->showQuestion(sentences.join(u' '), answers, m_skipDuplicates);
 }
 
 /// During an import, stops the import and keeps the dialog open to show the result.

@@ -14,11 +14,13 @@ class QPushButton;
 namespace daybook {
 
 class CsvMappingView;
+class ImportEffectView;
 class ImportResultView;
 class InlineMessage;
+class SuggestionEdit;
 
-/// The import wizard. Previews a file, lets the user adjust how it is read, and shows the progress and the
-/// result of the import.
+/// The import wizard. Shows where the values of a file go and what they mean, lets the user correct and
+/// confirm that, and shows the progress and the result of the import.
 ///
 /// The dialog is modeless, so the main window remains usable during the import.
 class ImportDialog final : public QDialog
@@ -30,6 +32,8 @@ public:
 
     /// Uses \p text as the data to import. The path passed to the constructor must be empty.
     void setText(const QString &text);
+    /// Presets the destination, if the tracker \p key fits the file.
+    void setPreferredTracker(const QString &key) { m_options.preferredTrackerKey = key; }
     /// Shows the result of importRequested().
     void setReport(const ImportReport &report);
     void setProgress(qint64 added, double fraction);
@@ -50,22 +54,31 @@ private:
 
     void setupUi();
     ImportRequest makeRequest(bool writeEntries) const;
+    void chooseOption(const QString &name, const QString &value);
     void startImport();
     void setState(State state);
+    void showDestination();
+    QString destinationText() const;
     QString summaryText() const;
     void showMessage();
+    void showQuestion(const ImportQuestion &question);
 
     QString m_path;
     QByteArray m_text;
     /// The file's size and modification time at the last preview.
     std::pair<qint64, QDateTime> m_fileStamp;
     State m_state = State::Scanning;
+    ImportOptions m_options;
     ImportReport m_report;
+    TrackerList m_trackers;
+    SuggestionEdit *m_destination;
+    QLabel *m_destinationHint;
+    ImportEffectView *m_effects;
     CsvMappingView *m_mapping;
     ImportResultView *m_result;
     QCheckBox *m_skipDuplicates;
     QCheckBox *m_restoreDeleted;
-    QCheckBox *m_useSavedOptions;
+    QCheckBox *m_useSavedProfile;
     QLabel *m_summary;
     QProgressBar *m_progress;
     InlineMessage *m_message;

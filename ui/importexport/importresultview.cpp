@@ -5,10 +5,8 @@
 #include "sync/widgets/support/placeholderlabel.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
-#include "ui/editor/suggestionedit.h"
 #include "ui/presentation/entrytext.h"
 
-#include <QComboBox>
 #include <QHeaderView>
 #include <QStyledItemDelegate>
 #include <QTreeWidget>
@@ -18,17 +16,6 @@ using namespace Qt::StringLiterals;
 namespace daybook {
 
 namespace {
-
-/// Each series needs two widgets. A file with more series has the wrong Tracker column.
-constexpr qsizetype maxListedSeries = 100;
-
-enum SeriesColumn {
-    SeriesNameColumn,
-    SeriesCountColumn,
-    SeriesTrackerColumn,
-    SeriesKindColumn,
-    SeriesFieldsColumn
-};
 
 /// Separates the columns and the rows of a list.
 class PaddedDelegate final : public QStyledItemDelegate
@@ -80,10 +67,19 @@ ImportResultView::ImportResultView(const TrackerList &trackers, QWidget *parent)
     for (const QString &name : textFieldNames())
         titles += fieldTitle(name);
     m_entryList = addList(tr("Entries"), u"entryList"_s, titles);
-    m_seriesList = addList(tr("Trackers"), u"seriesList"_s,
-                           {tr("Series"), tr("Entries"), tr("Import into"), tr("Kind"), tr("Fields")});
+    m_tableList = addList(tr("Tables"), u"tableList"_s, {tr("Table"), tr("Rows")});
     m_skippedList = addList(tr("Skipped"), u"skippedList"_s, {tr("Line"), tr("Reason"), tr("Content")});
-    m_seriesList->setSelectionMode(QAbstractItemView::NoSelection);
+    connect(m_tableList, &QTreeWidget::itemChanged, this, [this](QTreeWidgetItem *changed) {
+        QStringList numbers;
+        for (int i = 0; i < m_tableList->topLevelItemCount(); ++i) {
+            if (m_tableList->topLevelItem(i)->checkState(0) == Qt::Checked)
+                numbers += QString::number(i + 1);
+        }
+        if (numbers.isEmpty())
+            changed->setCheckState(0, Qt::Checked);
+        else
+            Q_EMIT tablesChosen(numbers);
+    });
     new PlaceholderLabel(tr("No new entries"), m_entryList);
     new PlaceholderLabel(tr("Nothing is skipped"), m_skippedList);
 }
@@ -107,13 +103,9 @@ QTreeWidget *ImportResultView::addList(const QString &title, const QString &name
 void ImportResultView::setReport(const ImportReport &report)
 {
     showEntries(report);
-    showSeries(report.series.mid(0, maxListedSeries));
+    showTables(report.tables);
     showSkipped(report);
     setTabText(indexOf(m_entryList), tr("Entries (%L1)").arg(report.added + report.changed));
-    setTabText(indexOf(m_seriesList), tr("Trackers (%L1)").arg(report.series.size()));
-    setTabVisible(indexOf(m_seriesList), report.isCsv);
-    if (report.question && report.question->topic == ImportQuestion::Topic::Tracker)
-        setCurrentWidget(m_seriesList);
 }
 
 void ImportResultView::showEntries(const ImportReport &report)
@@ -134,62 +126,24 @@ void ImportResultView::showEntries(const ImportReport &report)
     }
 }
 
-/// Reuses the controls while the series stay the same, so that the user can keep typing.
-void ImportResultView::showSeries(const QList<ImportSeries> &series)
+/// Reuses the items, so that the list keeps its position.
+void ImportResultView::showTables(const QList<ImportTable> &tables)
 {
-    if (!std::ranges::equal(series, m_controls, {}, &ImportSeries::name, &SeriesControls::series)) {
-        m_seriesList->clear();
-        m_controls.clear();
-        for (const ImportSeries &added : series)
-            addSeriesRow(added.name);
+    const QSignalBlocker blocker(m_tableList);
+    if (m_tableList->topLevelItemCount() != tables.size())
+        m_tableList->clear();
+    for (int i = 0; i < tables.size(); ++i) {
+        QTreeWidgetItem *item = i < m_tableList->topLevelItemCount() ? m_tableList->topLevelItem(i)
+                                                                     : new QTreeWidgetItem(m_tableList);
+        item->setText(0, tables[i].name.simplified());
+        item->setText(1, locale().toString(tables[i].rowCount));
+        item->setCheckState(0, tables[i].isSelected ? Qt::Checked : Qt::Unchecked);
     }
-    for (int row = 0; row < series.size(); ++row) {
-        const Tracker &tracker = series[row].tracker;
-        SeriesControls &controls = m_controls[row];
-        if (!m_chosenTrackers.contains(controls.series)) {
-            const QSignalBlocker blocker(controls.tracker);
-            controls.tracker->setText(tracker.name.isEmpty() ? QString() : tracker.title());
-        }
-        controls.tracker->setPlaceholderText(tracker.title());
-        controls.kind->setCurrentIndex(static_cast<int>(tracker.kind));
-        controls.isNewTracker = series[row].isNewTracker;
-        QStringList fields;
-        for (const TrackerField &field : tracker.visibleFields())
-            fields += field.title();
-        const QString names = fields.join(", "_L1);
-        QTreeWidgetItem *item = m_seriesList->topLevelItem(row);
-        item->setText(SeriesCountColumn, locale().toString(series[row].entryCount));
-        item->setText(SeriesFieldsColumn, controls.isNewTracker ? tr("New tracker: %1").arg(names) : names);
-    }
-}
-
-void ImportResultView::addSeriesRow(const QString &series)
-{
-    auto *tracker = new SuggestionEdit;
-    tracker->setObjectName(u"trackerEdit"_s);
-    tracker->setAccessibleName(tr("Tracker for %1").arg(series));
-    tracker->setSuggestions(activeTrackerNames(m_trackers));
-    auto *kind = new QComboBox;
-    kind->setObjectName(u"kindCombo"_s);
-    kind->setAccessibleName(tr("Kind of %1").arg(series));
-    kind->addItems(trackerKindTexts());
-    connect(tracker, &QLineEdit::textChanged, this, [this, series](const QString &text) {
-        m_chosenTrackers[series] = text;
-        Q_EMIT choicesChanged();
-    });
-    connect(kind, &QComboBox::activated, this, [this, series](int index) {
-        m_chosenKinds[series] = static_cast<TrackerKind>(index);
-        Q_EMIT choicesChanged();
-    });
-    auto *item = new QTreeWidgetItem(m_seriesList, {series});
-    item->setSizeHint(SeriesTrackerColumn,
-                      {fontMetrics().averageCharWidth() * 28, kind->sizeHint().height()});
-    m_seriesList->setItemWidget(item, SeriesTrackerColumn, tracker);
-    m_seriesList->setItemWidget(item, SeriesKindColumn, kind);
-    setTabOrder(m_controls.isEmpty() ? static_cast<QWidget *>(m_seriesList) : m_controls.last().kind,
-                tracker);
-    setTabOrder(tracker, kind);
-    m_controls += {series, tracker, kind};
+    const int tab = indexOf(m_tableList);
+    setTabText(tab, tr("Tables (%L1 of %L2)")
+                        .arg(std::ranges::count(tables, true, &ImportTable::isSelected))
+                        .arg(tables.size()));
+    setTabVisible(tab, tables.size() > 1);
 }
 
 void ImportResultView::showSkipped(const ImportReport &report)
@@ -204,7 +158,10 @@ void ImportResultView::showSkipped(const ImportReport &report)
     }
     const QIcon warning = themedIcon("needs-attention"_L1, Severity::Error);
     for (const SkippedRow &row : report.invalidRows + report.skippedRows) {
-        const QStringList cells = {QString::number(row.line), reasonText(row), row.text.simplified()};
+        const QStringList cells = {row.table.isEmpty()
+                                       ? QString::number(row.line)
+                                       : tr("%1 in %2").arg(row.line).arg(row.table.simplified()),
+                                   reasonText(row), row.text.simplified()};
         items += new QTreeWidgetItem(cells);
         if (row.isInvalid())
             items.last()->setIcon(1, warning);
@@ -231,39 +188,23 @@ QString ImportResultView::reasonText(const SkippedRow &row)
     switch (row.reason) {
     case InvalidValue: return inColumn(row.text.isEmpty() ? tr("Missing value") : tr("Invalid number"));
     case InvalidTime: return inColumn(row.text.isEmpty() ? tr("Missing time") : tr("Invalid date or time"));
+    case AmbiguousTime: return tr("This hour occurs twice; import a longer period");
     case InvalidText: return inColumn(tr("Text too long"));
     case Malformed: return tr("Malformed row");
     case UnknownDirection: return tr("Unknown whether money goes out or in");
+    case BalanceMismatch: return tr("Contradicts the balance");
     case ExportedDeletion: return tr("Deleted before the export");
     case NotAnEntry: return tr("Not an entry");
     case Summary: return tr("Total or balance");
     case NoValues: return tr("No values");
     case FailedPayment: return tr("Failed or canceled payment");
+    case Filtered: return tr("Excluded by the profile");
     case Existing: return tr("Already exists");
     case Deleted: return tr("Deleted after an earlier import");
     }
     return {};
 }
 
-void ImportResultView::setEditable(bool isEditable)
-{
-    for (const SeriesControls &controls : std::as_const(m_controls)) {
-        controls.tracker->setEnabled(isEditable);
-        controls.kind->setEnabled(isEditable && controls.isNewTracker);
-    }
-}
-
-ImportOptions ImportResultView::withChoices(ImportOptions options) const
-{
-    options.trackers = m_chosenTrackers;
-    options.kinds = m_chosenKinds;
-    return options;
-}
-
-void ImportResultView::clearChoices()
-{
-    m_chosenTrackers.clear();
-    m_chosenKinds.clear();
-}
+void ImportResultView::setEditable(bool isEditable) { m_tableList->setEnabled(isEditable); }
 
 } // namespace daybook

@@ -255,6 +255,8 @@ QString recordTitle(const Record &record)
         return EntryText::tr("Tracker “%1”").arg(Tracker{.name = name}.title());
     if (record.collection.name == targetCollection().name)
         return EntryText::tr("Target of a tracker");
+    if (record.fields.contains(u"profile"_s))
+        return EntryText::tr("Import profile");
     if (record.collection.name != settingCollection().name)
         return EntryText::tr("Record in “%1”").arg(record.collection.name);
     const QMap<QString, QString> titles{

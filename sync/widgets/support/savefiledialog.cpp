@@ -50,8 +50,9 @@ QString defaultFileDialogFolder()
     return QFileInfo::exists(documents) ? documents : QDir::homePath();
 }
 
-void openSaveFileDialog(QWidget *parent, const QString &title, const QStringList &filters,
-                        const QString &name, const std::function<void(const QString &path)> &onSelected)
+QFileDialog *openSaveFileDialog(QWidget *parent, const QString &title, const QStringList &filters,
+                                const QString &name,
+                                const std::function<void(const QString &path)> &onSelected)
 {
     // If the parent is a dialog, make the file dialog its sibling. The parent may be deleted while the file
     // dialog runs a nested event loop, such as a context menu.
@@ -74,6 +75,7 @@ void openSaveFileDialog(QWidget *parent, const QString &title, const QStringList
             onSelected(path);
     });
     dialog->open();
+    return dialog;
 }
 
 void closeFileDialogs(const QWidget &window)

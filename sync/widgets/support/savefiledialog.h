@@ -4,6 +4,7 @@
 
 #include <functional>
 
+class QFileDialog;
 class QWidget;
 
 namespace daybook {
@@ -15,8 +16,10 @@ QString defaultFileDialogFolder();
 ///
 /// Each of \p filters has a single suffix, as in `CSV files (*.csv)`. The selected filter's suffix is
 /// appended to a name that has none. Overwriting an existing file requires confirmation.
-void openSaveFileDialog(QWidget *parent, const QString &title, const QStringList &filters,
-                        const QString &name, const std::function<void(const QString &path)> &onSelected);
+/// \returns the dialog, which deletes itself.
+QFileDialog *openSaveFileDialog(QWidget *parent, const QString &title, const QStringList &filters,
+                                const QString &name,
+                                const std::function<void(const QString &path)> &onSelected);
 
 /// Hides the file dialogs of \p window and rejects their overwrite prompts. Their callbacks are not called.
 void closeFileDialogs(const QWidget &window);

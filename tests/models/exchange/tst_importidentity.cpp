@@ -117,7 +117,7 @@ private Q_SLOTS:
     {
         addScenarioColumns();
         addScenarioRow("lease conflict", "C:done", "7 synced");
-        addScenarioRow("lease remote-delete", "C:done", "gone");
+        addScenarioRow("lease remote-delete", "C:conflict", "100 conflict");
         addScenarioRow("edit lease conflict", "C:conflict U:pending", "101 conflict");
         addScenarioRow("delete lease ack", "C:done D:pending", "deleted waiting");
         addScenarioRow("undo", "C:superseded", "gone");
@@ -138,10 +138,9 @@ private Q_SLOTS:
         QTest::addColumn<ImportOutcome>("outcome");
         for (const char *steps : {"undo", "lease ack undo", "lease ack undo lease ack"})
             QTest::newRow(steps) << ImportOutcome::Added;
-        for (const char *steps :
-             {"delete", "lease ack delete lease ack", "lease ack delete undo redo", "lease remote-delete"})
+        for (const char *steps : {"delete", "lease ack delete lease ack", "lease ack delete undo redo"})
             QTest::newRow(steps) << ImportOutcome::Deleted;
-        for (const char *steps : {"edit", "lease conflict", "undo redo"})
+        for (const char *steps : {"edit", "lease conflict", "lease remote-delete", "undo redo"})
             QTest::newRow(steps) << ImportOutcome::Existing;
     }
     void repeatsImportOnlyIfUndone()
@@ -172,8 +171,7 @@ private Q_SLOTS:
 private:
     static ImportedEntry derivedEntry()
     {
-        return {
-            .fields = fieldsWith(100), .id = RecordId::derived({}, "row"), .source = ImportedEntry::Source()};
+        return {.fields = fieldsWith(100), .id = RecordId::derived({}, "row"), .isIdDerived = true};
     }
     RecordId importDerivedEntry(const Account &account, EntryStore &store)
     {

@@ -1,7 +1,7 @@
-#include "models/io/csv/csvreader.h"
-#include "models/io/csv/numberparser.h"
 #include "models/io/csvformat.h"
+#include "models/io/csvreader.h"
 #include "models/io/datetimeparser.h"
+#include "models/io/numberparser.h"
 #include "models/io/textencoding.h"
 #include "tests/support/testing.h"
 

@@ -26,6 +26,8 @@
 
 namespace daybook::tst_importdialog {
 
+using namespace Qt::StringLiterals;
+
 /// Tests ImportDialog and the save file dialog.
 class TestImportDialog : public QObject
 {
@@ -64,6 +66,26 @@ private Q_SLOTS:
                 (Roles{{{0, 0}, ColumnRole::Note}, {{0, 1}, label}}));
     }
 
+    void showsDestinationAndEffect()
+    {
+        m_dialog->setReport(report(1, 0));
+        QCOMPARE(childNamed<QLineEdit>(*m_dialog, "destinationEdit")->text(), u"Amount"_s);
+        QCOMPARE(childNamed<QTreeWidget>(*m_dialog, "effectList")->topLevelItem(0)->text(5), u"effect"_s);
+        QVERIFY(comboBox("encodingCombo")->isHidden());
+        for (const auto &[name, text] :
+             {std::pair("unitEdit0", u"EUR"_s), {"fieldEdit0", u"Price"_s}, {"trackerEdit0", u"Food"_s}}) {
+            auto *edit = childNamed<QLineEdit>(*m_dialog, name);
+            edit->selectAll();
+            QTest::keyClicks(edit, text);
+            QTest::keyClick(edit, Qt::Key_Return);
+        }
+        QTest::keyClick(comboBox("kindCombo0"), Qt::Key_Down);
+        const ImportOptions &options = m_requests.last().options;
+        QVERIFY((options.fields.value({0, 1}) == FieldChoice{u"Price"_s, u"EUR"_s, TrackerKind::Meter}));
+        QCOMPARE(options.trackers.value(u"Amount"_s), u"Food"_s);
+        QVERIFY(std::ranges::none_of(m_requests, &ImportRequest::isAccepted));
+    }
+
     void previewNamesSeveralValues()
     {
         ImportReport several = report(1, 0);
@@ -72,21 +94,21 @@ private Q_SLOTS:
         QVERIFY(list(0)->topLevelItem(0)->text(2).endsWith(u"45.85 · fee 0"));
     }
 
-    void offersDeletedEntriesAndSavedOptions()
+    void offersDeletedEntriesAndSavedProfile()
     {
         m_dialog->setReport(report(1, 0));
         QVERIFY(!button("restoreDeletedCheckBox")->isVisible() &&
-                !button("useSavedOptionsCheckBox")->isVisible());
+                !button("useSavedProfileCheckBox")->isVisible());
         ImportReport repeated = report(0, 0);
         repeated.deleted = 1;
-        repeated.usedSavedOptions = true;
+        repeated.usedSavedProfile = true;
         m_dialog->setReport(repeated);
-        QVERIFY(!m_requests.last().restoresDeleted && m_requests.last().usesSavedOptions);
-        for (const char *name : {"restoreDeletedCheckBox", "useSavedOptionsCheckBox"}) {
+        QVERIFY(!m_requests.last().restoresDeleted && m_requests.last().usesSavedProfiles);
+        for (const char *name : {"restoreDeletedCheckBox", "useSavedProfileCheckBox"}) {
             QVERIFY(button(name)->isVisible());
             button(name)->click();
         }
-        QVERIFY(m_requests.last().restoresDeleted && !m_requests.last().usesSavedOptions);
+        QVERIFY(m_requests.last().restoresDeleted && !m_requests.last().usesSavedProfiles);
     }
 
     void previewsBeforeImporting()
@@ -97,7 +119,7 @@ private Q_SLOTS:
         m_dialog->setReport(report(812, 3));
         const QString preview = summary();
         QCOMPARE(numbersIn(preview), QStringLiteral("812 3"));
-        QCOMPARE(comboBox("dateOrderCombo")->currentData().toInt(), int(DateOrder::DayFirst));
+        QCOMPARE(comboBox("datesCombo")->currentData().toString(), QStringLiteral("day-first"));
         QCOMPARE(childNamed<QTableWidget>(*m_dialog, "fileTable")->item(0, 1)->text(),
                  QStringLiteral("45,85"));
         QCOMPARE(list(0)->topLevelItem(0)->text(2), QStringLiteral("45.85"));
@@ -125,26 +147,28 @@ private Q_SLOTS:
     {
         const auto options = [this] { return m_requests.last().options; };
         m_dialog->setReport(report(2, 0));
-        selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
+        selectItem("datesCombo", QStringLiteral("month-first"));
         QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
         QVERIFY(!options().format.decimalPoint); // The decimal point is still auto-detected.
         QTest::keyClick(comboBox("roleCombo0"), Qt::Key_Down);
         QCOMPARE(options().roles.value({0, 0}), ColumnRole::TimeOfDay);
         QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
-        auto *tracker = childNamed<QLineEdit>(*m_dialog, "trackerEdit");
+        auto *tracker = childNamed<QLineEdit>(*m_dialog, "destinationEdit");
         tracker->selectAll();
         QTest::keyClicks(tracker, QStringLiteral("Rent"));
         m_dialog->setReport(report(2, 0)); // The preview must not overwrite the typed name.
         QCOMPARE(tracker->text(), QStringLiteral("Rent"));
-        QCOMPARE(options().trackers.value(QStringLiteral("Amount")), QStringLiteral("Rent"));
+        QCOMPARE(options().tracker, QStringLiteral("Rent"));
         button("skipDuplicatesCheckBox")->click();
         QVERIFY(!m_requests.last().skipDuplicates);
-        selectItem("separatorCombo", QChar(u'\t')); // A new separator resets the roles.
+        selectItem("separatorCombo", QStringLiteral("tab")); // A new separator resets the roles.
         QCOMPARE(options().format.separator, QLatin1Char('\t'));
         QVERIFY(options().roles.isEmpty());
         m_dialog->setReport(report(2, 0));
-        selectItem("dateOrderCombo", int(DateOrder::MonthFirst));
-        QTest::mouseClick(button("importButton"), Qt::LeftButton); // The preview is still pending.
+        selectItem("datesCombo", QStringLiteral("month-first"));
+        QVERIFY(!button("importButton")->isEnabled()); // The user has not seen the effect yet.
+        m_dialog->setReport(report(2, 0));
+        QTest::mouseClick(button("importButton"), Qt::LeftButton);
         QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
         QVERIFY(m_requests.last().writeEntries);
     }
@@ -153,11 +177,14 @@ private Q_SLOTS:
     {
         ImportReport ambiguous = report(0, 0);
         ambiguous.format.dateOrder.reset();
-        ambiguous.question = {ImportQuestion::Topic::DateOrder, QStringLiteral("03/04/2026")};
+        ambiguous.question = {
+            ImportQuestion::Topic::DateOrder,
+            QStringLiteral("03/04/2026"),
+            {{u"Day"_s, u"dates"_s, u"day-first"_s}, {u"Month"_s, u"dates"_s, u"month-first"_s}}};
         m_dialog->setReport(ambiguous);
         auto *message = m_dialog->findChild<InlineMessage *>();
         VERIFY_CONTAINS(message->text(), ambiguous.question->text);
-        QCOMPARE(comboBox("dateOrderCombo")->currentIndex(), -1);
+        QCOMPARE(comboBox("datesCombo")->currentIndex(), -1);
         QVERIFY(!button("importButton")->isEnabled());
         message->findChildren<QAbstractButton *>().at(1)->click();
         QCOMPARE(m_requests.last().options.format.dateOrder, DateOrder::MonthFirst);
@@ -169,15 +196,15 @@ private Q_SLOTS:
     void copiesInvalidRows()
     {
         m_dialog->setReport(report(0, 1));
-        QCOMPARE(numbersIn(m_dialog->findChild<QTabWidget *>()->tabText(2)), QStringLiteral("1"));
-        QCOMPARE(list(2)->topLevelItem(0)->text(0), QStringLiteral("5"));
+        QCOMPARE(numbersIn(m_dialog->findChild<QTabWidget *>()->tabText(3)), QStringLiteral("1"));
+        QCOMPARE(list(3)->topLevelItem(0)->text(0), QStringLiteral("5"));
         button("copyButton")->click();
-        const QString reason = list(2)->topLevelItem(0)->text(1);
+        const QString reason = list(3)->topLevelItem(0)->text(1);
         QCOMPARE(QGuiApplication::clipboard()->text(), QStringLiteral("5\t%1\t31/02/2026\n").arg(reason));
         ImportReport invalidValue = report(0, 1);
         invalidValue.invalidRows.first().reason = SkippedRow::Reason::InvalidValue;
         m_dialog->setReport(invalidValue);
-        QVERIFY(areDistinct({reason, list(2)->topLevelItem(0)->text(1)}));
+        QVERIFY(areDistinct({reason, list(3)->topLevelItem(0)->text(1)}));
     }
 
     void stopReportsPartialImport()
@@ -235,7 +262,11 @@ private:
         result.tables = {{{QStringLiteral("Date"), amount},
                           {ColumnRole::Time, ColumnRole::Value},
                           {{2, {QStringLiteral("01/01/1970"), QStringLiteral("45,85")}}}}};
-        result.series = {{amount, Tracker::forKey(amount), true, added}};
+        result.series = {{amount,
+                          Tracker::forKey(amount),
+                          true,
+                          added,
+                          {{{0, 1}, amount, amount, {}, TrackerKind::Amount, true, u"effect"_s}}}};
         result.added = added;
         result.invalid = invalid;
         if (invalid > 0)

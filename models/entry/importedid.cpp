@@ -1,0 +1,25 @@
+#include "models/entry/importedid.h"
+
+#include "models/entry/entry.h"
+
+#include <QCryptographicHash>
+
+namespace daybook {
+
+IdScope::IdScope(const QString &name)
+    : m_mask(QCryptographicHash::hash(foldTrackerKey(name).toUtf8(), QCryptographicHash::Sha256))
+{
+}
+
+RecordId IdScope::apply(const RecordId &id) const
+{
+    constexpr uint nonVariantBits = 0x3f; // RFC 9562, section 4.1
+    QUuid uuid = id.uuid();
+    for (int i = 0; uchar & byte : uuid.data4) {
+        byte ^= uchar(uchar(m_mask[i]) & (i == 0 ? nonVariantBits : 0xffU));
+        ++i;
+    }
+    return RecordId(uuid);
+}
+
+} // namespace daybook

@@ -1,0 +1,65 @@
+#pragma once
+
+#include <QStringList>
+
+namespace daybook {
+
+/// One row of a CsvDocument or a Table. The cells of a CsvDocument are valid as long as the document exists.
+struct CsvRow
+{
+    qint64 line = 1; ///< the line on which the row starts
+    QList<QStringView> cells;
+    bool followsEmptyRow = false;
+    bool hasUnmatchedQuote = false; ///< an opening quotation mark was read as text
+    bool isTooWide =
+        false;           ///< the row has more cells than its Table has columns, so its cells may be shifted
+    bool isDated = true; ///< false if the row of a Table has neither a date nor a time of day
+    QString text = {};   ///< owns the cells of a row of a Table
+
+    /// Returns the cell in \p column without surrounding white space, or an empty view if there is none.
+    QStringView cell(qsizetype column) const { return cells.value(column).trimmed(); }
+    /// Returns the number of cells that contain more than white space.
+    qsizetype filledCount() const;
+    /// Returns the beginning of the row, with its cells joined by \p separator.
+    QString excerpt(QChar separator) const;
+};
+
+/// Splits CSV text into rows and cells (RFC 4180).
+///
+/// Lines may end in CR LF, LF or CR. Rows without any text are omitted. A quotation mark that has no proper
+/// closing mark is read as text, so that it cannot merge the following rows into one cell.
+class CsvDocument
+{
+public:
+    /// Further separators in a row are read as text.
+    static constexpr qsizetype maxColumns = 1000;
+
+    /// Decides whether a quoted cell may span lines that look like rows of their own.
+    enum class Quoting {
+        Untrusted,
+        Trusted,
+        Sheet, ///< trusted, and all rows are extended to the same width
+    };
+
+    CsvDocument(QString text, QChar separator, Quoting quoting = Quoting::Untrusted);
+    Q_DISABLE_COPY_MOVE(CsvDocument)
+
+    const QList<CsvRow> &rows() const { return m_rows; }
+
+private:
+    QStringView readCell(CsvRow &row);
+    qsizetype findClosingQuote(qsizetype opening, const CsvRow &row) const;
+    qsizetype skipSpaces(qsizetype position) const;
+    bool endsCell(qsizetype position) const;
+    bool containsRow(QStringView cell, qsizetype column) const;
+
+    const QString m_text;
+    QChar m_separator;
+    Quoting m_quoting;
+    qsizetype m_position = 0;
+    qint64 m_line = 1;
+    QStringList m_unescapedCells; ///< owns the text of the cells that had doubled quotation marks
+    QList<CsvRow> m_rows;
+};
+
+} // namespace daybook

@@ -1,0 +1,96 @@
+#pragma once
+
+#include "models/io/planning/destinationplanner.h"
+#include "models/io/readers/importsource.h"
+
+namespace daybook {
+
+/// A profile that the user has confirmed for a header and its destinations.
+struct ConfirmedProfile
+{
+    QString signature; ///< see Table::signature()
+    QStringList trackerKeys;
+    ImportProfile profile;
+
+    bool operator==(const ConfirmedProfile &) const = default;
+};
+
+/// The state of the account and the device on which an ImportPlan depends.
+struct ImportContext
+{
+    TrackerList trackers = {};
+    QList<ImportProfile> givenProfiles = {};        ///< if not empty, no other profile applies
+    QList<ConfirmedProfile> confirmedProfiles = {}; ///< newest first
+    QList<ImportProfile> shippedProfiles = {};
+    CsvFormat fallbackFormat = {}; ///< the decimal point and the date order for an ambiguous table
+    QByteArray fingerprint = {};   ///< of the file
+    QDate today = QDate::currentDate();
+    /// Returns the sign of most recent values of the given category, or 0. Can be null.
+    std::function<int(const QString &)> usualSign = {};
+};
+
+/// Converts the tables of a file to entries and trackers without accessing the database. See import.md.
+///
+/// All tables are analyzed before the first entry is available, so an open question never leaves a partial
+/// import. An instance can be used in any one thread.
+class ImportPlan
+{
+    Q_DECLARE_TR_FUNCTIONS(ImportPlan)
+
+public:
+    /// One selected table.
+    struct Part
+    {
+        std::unique_ptr<ProfileReader> reader;
+        QList<SeriesDestination> destinations = {}; ///< for each of ProfileReader::series()
+    };
+
+    /// \p report must have its source. It receives the description of the plan, and any question.
+    ImportPlan(ImportOptions options, ImportContext context, ImportReport &report);
+    Q_DISABLE_COPY_MOVE(ImportPlan)
+
+    /// Fails with Canceled, or with an importFileError() if an option or a given profile does not suit the
+    /// file. The other functions require that it has succeeded without a question. Call it only once.
+    Result<void> build(const Progress &progress);
+
+    const std::vector<Part> &parts() const { return m_parts; }
+    const ImportOptions &options() const { return m_options; }
+    const Tracker &tracker(const QString &key) const { return *m_trackers.constFind(key); } ///< a destination
+    /// Returns the fields of \p entry, whose \p content comes from the reader of \p part. Fails if a
+    /// converted value is out of range.
+    Result<Fields> fieldsOf(const Part &part, const RowEntry &entry, const RowContent &content) const;
+    /// Returns the changes that the trackers need before they receive entries, by category.
+    QHash<QString, RecordChange> trackerChanges() const { return m_planner.changes(); }
+    /// Returns the profiles that the account lacks. Save them once the user has confirmed the import.
+    const QList<ConfirmedProfile> &profilesToSave() const { return m_profilesToSave; }
+
+private:
+    enum class Origin { Suggested, Shipped, Confirmed, Given };
+    struct Choice
+    {
+        ImportProfile profile;
+        Origin origin = Origin::Suggested;
+        bool isChanged = true;
+    };
+
+    Result<void> checkTableNames() const;
+    Choice chooseBase(const Table &table) const;
+    std::optional<Choice> chooseProfile(int index);
+    void planTable(Part &part, const Choice &choice);
+    void checkSign(const SourceSeries &series, const ImportProfile &profile, bool isConfirmed,
+                   SeriesDestination &destination);
+    ImportSeries describe(const Part &part, qsizetype series) const;
+
+    const ImportOptions m_options;
+    const ImportContext m_context;
+    ImportReport &m_report;
+    const ImportSource &m_source;
+    DestinationPlanner m_planner;
+    std::vector<Part> m_parts;
+    QHash<QString, Tracker> m_trackers;
+    QList<ImportProfile> m_profiles;
+    QList<ConfirmedProfile> m_profilesToSave;
+    QList<ImportQuestion> m_unusableTables;
+};
+
+} // namespace daybook

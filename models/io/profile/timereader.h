@@ -1,0 +1,54 @@
+#pragma once
+
+#include "models/io/csvreader.h"
+#include "models/io/profile/importprofile.h"
+#include "models/io/timeresolver.h"
+
+#include <map>
+
+namespace daybook {
+
+/// The time of a row.
+struct RowTime
+{
+    OffsetDateTime recordedAt;
+    std::chrono::minutes writtenOffset; ///< the instant plus this offset is the clock time in the file
+    bool isOffsetWritten = false;
+    /// Set if the clock time occurs twice on that day. `recordedAt` is then the earlier time.
+    std::optional<OffsetDateTime> laterTime = {};
+};
+
+/// Reads the times of one group of columns, in the order of the rows. See "Times" in import.md.
+class TimeReader
+{
+public:
+    /// \p profile must outlive the reader.
+    TimeReader(const ImportProfile &profile, const QString &group);
+
+    /// Returns no value if the time is missing or invalid.
+    std::optional<RowTime> read(const CsvRow &row);
+    int dateColumn() const { return m_date >= 0 ? m_date : m_year; }
+    /// Returns the column that has made the last read() fail.
+    int invalidColumn() const
+    {
+        return m_lastDate.isValid() && m_timeOfDay >= 0 ? m_timeOfDay : dateColumn();
+    }
+    bool hasConvertedUtc() const { return m_hasConvertedUtc; }
+    bool hasIgnoredZone() const { return m_hasIgnoredZone; } ///< see ParsedDateTime::hasAmbiguousZone
+
+private:
+    QStringView cell(const CsvRow &row, int column) const;
+    std::optional<ParsedDateTime> parse(const CsvRow &row);
+    TimeResolver *zoneNamed(const QString &name);
+
+    const ImportProfile &m_profile;
+    int m_date, m_year, m_month, m_day, m_timeOfDay, m_minute, m_meridiem, m_zone;
+    std::optional<Milliseconds> m_groupTime;
+    QDate m_lastDate;
+    bool m_hasConvertedUtc = false;
+    bool m_hasIgnoredZone = false;
+    TimeResolver m_localZone;
+    std::map<QString, std::optional<TimeResolver>> m_zones; ///< by name; empty if the name is unknown
+};
+
+} // namespace daybook

@@ -1,0 +1,125 @@
+#include "models/io/unitspelling.h"
+
+#include "models/tracker/tracker.h"
+
+#include <QHash>
+
+namespace daybook {
+
+namespace {
+
+/// The words of one line are spellings of the same unit.
+constexpr QStringView unitSpellings[] = {u"kg kgs кг",
+                                         u"g gram grams gramm",
+                                         u"mg",
+                                         u"µg μg ug mcg",
+                                         u"lb lbs pounds",
+                                         u"oz",
+                                         u"st",
+                                         u"mmhg",
+                                         u"kpa",
+                                         u"hpa mbar mb",
+                                         u"pa",
+                                         u"bar",
+                                         u"psi",
+                                         u"inhg",
+                                         u"bpm /min 1/min beats/min",
+                                         u"mmol",
+                                         u"mol",
+                                         u"dl",
+                                         u"ml",
+                                         u"l liter liters litre litres",
+                                         u"gal gallons",
+                                         u"m³ m3",
+                                         u"m² m2",
+                                         u"ft³ ft3 cf",
+                                         u"ccf",
+                                         u"therm therms",
+                                         u"w",
+                                         u"kw",
+                                         u"wh",
+                                         u"kwh",
+                                         u"mwh",
+                                         u"kvarh",
+                                         u"gj",
+                                         u"mj",
+                                         u"kj",
+                                         u"kcal cal",
+                                         u"v",
+                                         u"°c ℃ ºc degc celsius c",
+                                         u"°f ℉ ºf degf fahrenheit f",
+                                         u"% percent pct %rh",
+                                         u"ppm",
+                                         u"ppb",
+                                         u"db dba",
+                                         u"lx lux",
+                                         u"mm",
+                                         u"cm",
+                                         u"m meters metres",
+                                         u"km",
+                                         u"mi miles",
+                                         u"ft",
+                                         u"in inch inches",
+                                         u"mph",
+                                         u"kmh km/h kph",
+                                         u"mpg",
+                                         u"ms",
+                                         u"s sec secs seconds",
+                                         u"min mins minutes",
+                                         u"h hr hrs hours std",
+                                         u"u iu ie unit units",
+                                         u"steps",
+                                         u"count",
+                                         u"€ eur euro euros",
+                                         u"£ gbp",
+                                         u"$ usd us$",
+                                         u"₩ krw 원",
+                                         u"¥ jpy 円",
+                                         u"zł pln",
+                                         u"kč czk",
+                                         u"₽ rub руб",
+                                         u"₹ inr rs rs.",
+                                         u"r$ brl"};
+
+const QHash<QString, qsizetype> &unitIndexes()
+{
+    static const auto indexes = [] {
+        QHash<QString, qsizetype> result;
+        for (qsizetype i = 0; i < std::ssize(unitSpellings); ++i) {
+            for (const QStringView spelling : unitSpellings[i].split(u' '))
+                result.insert(spelling.toString(), i);
+        }
+        return result;
+    }();
+    return indexes;
+}
+
+} // namespace
+
+bool isUnit(QStringView text)
+{
+    if (text.isEmpty() || text.size() > maximumUnitCodePoints)
+        return false;
+    if (unitIndexes().contains(text.toString().toLower()) || isCurrency(text))
+        return true;
+    const qsizetype slash = text.indexOf(u'/');
+    const QStringView divisor = text.sliced(slash + 1);
+    return slash > 0 && isUnit(text.first(slash)) &&
+           isUnit(divisor.startsWith(u"100") ? divisor.sliced(3) : divisor);
+}
+
+bool isSameUnit(const QString &a, const QString &b)
+{
+    return a.compare(b, Qt::CaseInsensitive) == 0 ||
+           unitIndexes().value(a.toLower(), -1) == unitIndexes().value(b.toLower(), -2);
+}
+
+QString standardUnit(const QString &unit)
+{
+    const qsizetype index = unitIndexes().value(unit.toLower(), -1);
+    const QString usual =
+        dimensionOf(unit) || index < 0 ? unit : unitSpellings[index].toString().section(u' ', 0, 0);
+    return dimensionOf(usual) ? unitSymbol(usual) : unit;
+}
+
+} // namespace daybook
