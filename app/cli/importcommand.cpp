@@ -392,6 +392,7 @@ void addImportCommand(Command parent)
         {"similar", "ACTION", "For changed rows: update, keep-both or skip"},
         {"allow", "CHECK", "Overrule mismatches, far-values or copies"},
         {"dates", "ORDER", "day-first, month-first or year-first"},
+        {"year", "YEAR", "The year of the first row, if dates have none"},
         {"decimal", "NAME", "Decimal separator: point or comma"},
         {"zone", "ZONE", "Time zone of times without an offset"},
         {"encoding", "NAME", "Encoding, such as utf-8 or windows-1250"},

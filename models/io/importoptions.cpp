@@ -243,6 +243,10 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
         tracker = value;
     } else if (isOneOf(u"table skip-table"_s)) {
         (name == u"table" ? tables : skippedTables) += value;
+    } else if (name == u"year") {
+        year = value.toInt();
+        if (year < 1900 || year > 2200)
+            return unexpected(u"a year such as 2026"_s, value);
     } else if (name == u"allow") {
         TRY_ASSIGN(const size_t index, indexOfChoice(u"mismatches far-values copies"_s.split(u' '), value));
         overruledChecks |= int(1U << index);

@@ -120,6 +120,7 @@ struct ImportOptions
     QMap<QString, TrackerKind> kinds = {}; ///< kinds of new trackers, by ImportSeries::name
     QStringList tables = {};               ///< names or numbers; if empty, the usual tables are imported
     QStringList skippedTables = {};
+    int year = 0;            ///< of the first row, if the dates have none
     int overruledChecks = 0; ///< a combination of Check
     std::optional<SimilarRows> similarRows = {};
 

@@ -122,6 +122,7 @@ struct ImportQuestion
         OtherTracker,
         SimilarRows,
         Table,
+        Year,
     };
 
     Topic topic = Topic::Encoding;

@@ -99,12 +99,14 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"descrip* descriz* descrição *omschrijving* mededeling* libellé concepto verwendungszweck *text "
      u"payee merchant details narrative particulars opis tytuł zpráva poznámka описание комментарий "
      u"*메모* *비고* *적요* *내용* *摘要* *備考* *备注* *メモ*"},
-    {Term::Systolic, u"sys systol* sistol* sist sbp skurczowe bovendruk систол* верхнее *수축기* *최고혈압* "
-                     u"*최고_혈압* *最高血圧* "
-                     u"*収縮期* *收缩压*"},
-    {Term::Diastolic, u"dia diastol* diast dbp rozkurczowe onderdruk диастол* нижнее *이완기* *최저혈압* "
-                      u"*최저_혈압* *最低血圧* "
-                      u"*拡張期* *舒张压*"},
+    {Term::Systolic,
+     u"=upper sys systol* sistol* sist sbp skurczowe bovendruk систол* верхнее *수축기* *최고혈압* "
+     u"*최고_혈압* *最高血圧* "
+     u"*収縮期* *收缩压*"},
+    {Term::Diastolic,
+     u"=lower dia diastol* diast dbp rozkurczowe onderdruk диастол* нижнее *이완기* *최저혈압* "
+     u"*최저_혈압* *最低血圧* "
+     u"*拡張期* *舒张压*"},
     {Term::Pulse,
      u"pul puls* pouls polso pols heart_rate heartrate hr herzfrequenz hartslag tętno пульс *맥박* *심박* "
      u"*脈拍* *心率*"},

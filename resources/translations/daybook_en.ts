@@ -386,20 +386,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln unsynced change(s) reapplied.</source>
-        <translation>
-            <numerusform>%Ln unsynced change reapplied.</numerusform>
-            <numerusform>%Ln unsynced changes reapplied.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln unsynced change(s) can be reapplied.</source>
-        <translation>
-            <numerusform>%Ln unsynced change can be reapplied.</numerusform>
-            <numerusform>%Ln unsynced changes can be reapplied.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln entry(s) already exist.</source>
         <translation>
             <numerusform>%Ln entry already exists.</numerusform>
@@ -432,6 +418,34 @@
         <translation>
             <numerusform>%Ln entry that you have deleted is skipped.</numerusform>
             <numerusform>%Ln entries that you have deleted are skipped.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new tracker(s): %1.</source>
+        <translation>
+            <numerusform>%n new tracker: %1.</numerusform>
+            <numerusform>%n new trackers: %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) added to %1.</source>
+        <translation>
+            <numerusform>%Ln entry added to %1.</numerusform>
+            <numerusform>%Ln entries added to %1.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) updated.</source>
+        <translation>
+            <numerusform>%Ln entry updated.</numerusform>
+            <numerusform>%Ln entries updated.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) can be updated.</source>
+        <translation>
+            <numerusform>%Ln entry can be updated.</numerusform>
+            <numerusform>%Ln entries can be updated.</numerusform>
         </translation>
     </message>
 </context>
@@ -693,6 +707,16 @@ Select a single entry to see its sync details.</numerusform>
         <translation>
             <numerusform>The server lost %Ln deletion.</numerusform>
             <numerusform>The server lost %Ln deletions.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerController</name>
+    <message numerus="yes">
+        <source>Both trackers have imported the same %Ln row(s). Are they duplicates?</source>
+        <translation>
+            <numerusform>Both trackers have imported the same %Ln row. Are they duplicates?</numerusform>
+            <numerusform>Both trackers have imported the same %Ln rows. Are they duplicates?</numerusform>
         </translation>
     </message>
 </context>

@@ -356,61 +356,6 @@
     </message>
 </context>
 <context>
-    <name>CsvImport</name>
-    <message>
-        <source>The file is a workbook, a document or an archive. Save or extract the data as a CSV file, and import that file.</source>
-        <translation>통합 문서, 문서 또는 압축 파일입니다. 데이터를 CSV 파일로 저장하거나 압축을 푼 후 그 파일을 가져오세요.</translation>
-    </message>
-    <message>
-        <source>Table %1 has no column %2. Choose an existing column.</source>
-        <translation>표 %1에는 %2번 열이 없습니다. 파일에 있는 열을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>The file has no series named “%1”. Preview the import to see the names.</source>
-        <translation>파일에 “%1” 계열이 없습니다. 미리 보기에서 이름을 확인하세요.</translation>
-    </message>
-    <message>
-        <source>The encoding of the file is not supported. Save the file as UTF-8 and try again.</source>
-        <translation>파일의 인코딩이 지원되지 않습니다. 파일을 UTF-8로 저장한 후 다시 시도하세요.</translation>
-    </message>
-    <message>
-        <source>The encoding of the file is uncertain. With %1, the text reads “%2”.</source>
-        <translation>파일의 인코딩이 확실하지 않습니다. %1 인코딩으로 읽은 텍스트: “%2”.</translation>
-    </message>
-    <message>
-        <source>Some characters are invalid in the encoding %1 and are replaced.</source>
-        <translation>%1 인코딩에서 유효하지 않은 일부 문자가 대체됩니다.</translation>
-    </message>
-    <message>
-        <source>The file contains no rows.</source>
-        <translation>파일에 행이 없습니다.</translation>
-    </message>
-    <message>
-        <source>The table in line %1 is not imported. %2</source>
-        <translation>%1번째 줄의 표는 가져오지 않습니다. %2</translation>
-    </message>
-    <message>
-        <source>The number “%1” is ambiguous.</source>
-        <translation>숫자 “%1”의 형식이 모호합니다.</translation>
-    </message>
-    <message>
-        <source>The date “%1” is ambiguous.</source>
-        <translation>날짜 “%1”의 형식이 모호합니다.</translation>
-    </message>
-    <message>
-        <source>Most amounts in the file are negative, so they would lower the totals of the tracker “%1”.</source>
-        <translation>파일의 금액 대부분이 음수이므로 “%1” 트래커의 합계가 줄어듭니다.</translation>
-    </message>
-    <message>
-        <source>The signs are reversed, because spending is positive in the tracker “%1”.</source>
-        <translation>트래커 “%1”에서는 지출이 양수이므로 부호를 반대로 바꿉니다.</translation>
-    </message>
-    <message>
-        <source>Line %1: %2</source>
-        <translation>%1행: %2</translation>
-    </message>
-</context>
-<context>
     <name>DateTimeFormat</name>
     <message>
         <source>Today</source>
@@ -419,6 +364,29 @@
     <message>
         <source>Yesterday</source>
         <translation>어제</translation>
+    </message>
+</context>
+<context>
+    <name>DestinationPlanner</name>
+    <message>
+        <source>Import Into “%1”</source>
+        <translation>“%1”(으)로 가져오기</translation>
+    </message>
+    <message>
+        <source>“%1” and “%2” are different series, which cannot share one tracker.</source>
+        <translation>“%1”과(와) “%2”은(는) 서로 다른 계열이므로 한 트래커에 넣을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>“%1” has more than %2 values.</source>
+        <translation>“%1”의 값이 %2개를 넘습니다.</translation>
+    </message>
+    <message>
+        <source>The fields or units of “%1” do not match the tracker “%2”.</source>
+        <translation>“%1”의 필드 또는 단위가 “%2” 트래커와 맞지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Several trackers fit “%1”.</source>
+        <translation>“%1”에 맞는 트래커가 여러 개입니다.</translation>
     </message>
 </context>
 <context>
@@ -726,6 +694,10 @@
     <message>
         <source>Target of “%1”</source>
         <translation>“%1”의 목표</translation>
+    </message>
+    <message>
+        <source>Import profile</source>
+        <translation>가져오기 프로필</translation>
     </message>
 </context>
 <context>
@@ -1188,6 +1160,25 @@
     </message>
 </context>
 <context>
+    <name>ExportReader</name>
+    <message>
+        <source>The entries of a JSON export keep their trackers. Import it without choosing a tracker, and then merge the trackers.</source>
+        <translation>JSON으로 내보낸 기록은 원래 트래커를 유지합니다. 트래커를 선택하지 않고 가져온 다음 트래커를 병합하세요.</translation>
+    </message>
+    <message>
+        <source>The unit %1 in line %2 does not match the tracker “%3”.</source>
+        <translation>%2행의 단위(%1)가 트래커 “%3”과(와) 맞지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Import Into “%1”</source>
+        <translation>“%1”(으)로 가져오기</translation>
+    </message>
+    <message>
+        <source>“%1” has other units or fields in the file than in this account. Its new entries get a tracker of their own, which you can merge.</source>
+        <translation>파일의 “%1”은(는) 이 계정과 단위나 필드가 다릅니다. 새 기록은 별도의 트래커에 저장되며, 나중에 병합할 수 있습니다.</translation>
+    </message>
+</context>
+<context>
     <name>Exporter</name>
     <message>
         <source>Cannot write the entries to %1 (%2). Choose another location.</source>
@@ -1577,6 +1568,156 @@
     </message>
 </context>
 <context>
+    <name>ImportPlan</name>
+    <message>
+        <source>%1 used</source>
+        <translation>%1 사용</translation>
+    </message>
+    <message>
+        <source>%1 spent, %2 received</source>
+        <translation>지출 %1, 수입 %2</translation>
+    </message>
+    <message>
+        <source>%1 in total</source>
+        <translation>합계 %1</translation>
+    </message>
+    <message>
+        <source>%1 to %2</source>
+        <translation>%1~%2</translation>
+    </message>
+    <message>
+        <source>The profile does not suit the columns of the file. Choose another profile, or import without one.</source>
+        <translation>프로필이 파일의 열과 맞지 않습니다. 다른 프로필을 선택하거나 프로필 없이 가져오세요.</translation>
+    </message>
+    <message>
+        <source>Choose the tables to import.</source>
+        <translation>가져올 표를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>These tables are not selected, or have no dates or values: %1.</source>
+        <translation>다음 표는 선택되지 않았거나 날짜 또는 값이 없습니다: %1.</translation>
+    </message>
+    <message>
+        <source>The file would create more than %1 trackers.</source>
+        <translation>이 파일을 가져오면 트래커가 %1개 넘게 만들어집니다.</translation>
+    </message>
+    <message>
+        <source>The file has no series named “%1”. Preview the import to see the names.</source>
+        <translation>파일에 “%1” 계열이 없습니다. 미리 보기에서 이름을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Table %1 has no column %2. Choose an existing column.</source>
+        <translation>표 %1에는 %2번 열이 없습니다. 파일에 있는 열을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The file has no table named “%1”. Preview the import to see the names.</source>
+        <translation>파일에 “%1” 표가 없습니다. 가져오기를 미리 보고 이름을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The profile does not describe the numbers in the column “%1”.</source>
+        <translation>프로필에 “%1” 열의 숫자에 대한 설명이 없습니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Skip This Table</source>
+        <translation>이 표 건너뛰기</translation>
+    </message>
+    <message>
+        <source>The signs are reversed, because spending is positive in the tracker “%1”.</source>
+        <translation>트래커 “%1”에서는 지출이 양수이므로 부호를 반대로 바꿉니다.</translation>
+    </message>
+    <message>
+        <source>The signs are reversed, because spending is negative in the tracker “%1”.</source>
+        <translation>트래커 “%1”에서는 지출이 음수이므로 부호를 반대로 바꿉니다.</translation>
+    </message>
+    <message>
+        <source>Payments seem to be negative in the file, but positive in the tracker “%1”.</source>
+        <translation>지출이 파일에서는 음수이지만 트래커 “%1”에서는 양수인 것 같습니다.</translation>
+    </message>
+    <message>
+        <source>Payments seem to be positive in the file, but negative in the tracker “%1”.</source>
+        <translation>지출이 파일에서는 양수이지만 트래커 “%1”에서는 음수인 것 같습니다.</translation>
+    </message>
+    <message>
+        <source>Reverse the Signs</source>
+        <translation>부호 바꾸기</translation>
+    </message>
+    <message>
+        <source>Keep the Signs</source>
+        <translation>부호 유지</translation>
+    </message>
+</context>
+<context>
+    <name>ImportSource</name>
+    <message>
+        <source>The file cannot be read (%1). Export or download it again.</source>
+        <translation>파일을 읽을 수 없습니다(%1). 다시 내보내거나 내려받으세요.</translation>
+    </message>
+    <message>
+        <source>Workouts, sleep stages and other records without a number are not imported. Records left out: %L1.</source>
+        <translation>운동, 수면 단계 등 숫자가 없는 레코드는 가져오지 않습니다. 제외된 레코드: %L1개.</translation>
+    </message>
+    <message>
+        <source>binary data</source>
+        <translation>이진 데이터</translation>
+    </message>
+    <message>
+        <source>The file is larger than %1 MB. Split it into smaller files.</source>
+        <translation>파일이 %1MB보다 큽니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+    <message>
+        <source>Daybook cannot import this format (%1). Export or save the data as a CSV, XLSX or ODS file without a password, and import that file.</source>
+        <translation>Daybook은 이 형식(%1)을 가져올 수 없습니다. 데이터를 암호 없는 CSV, XLSX 또는 ODS 파일로 저장한 다음 그 파일을 가져오세요.</translation>
+    </message>
+    <message>
+        <source>The file contains no rows.</source>
+        <translation>파일에 행이 없습니다.</translation>
+    </message>
+    <message>
+        <source>These files in the archive have no table and are skipped: %1.</source>
+        <translation>압축 파일 안의 다음 파일에는 표가 없어 건너뜁니다: %1.</translation>
+    </message>
+    <message>
+        <source>The encoding of the file is not supported. Save the file as UTF-8 and try again.</source>
+        <translation>파일의 인코딩이 지원되지 않습니다. 파일을 UTF-8로 저장한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The encoding of the file is uncertain. With %1, the text reads “%2”.</source>
+        <translation>파일의 인코딩이 확실하지 않습니다. %1 인코딩으로 읽은 텍스트: “%2”.</translation>
+    </message>
+    <message>
+        <source>Use This Encoding</source>
+        <translation>이 인코딩 사용</translation>
+    </message>
+    <message>
+        <source>Some characters are invalid in the encoding %1 and are replaced.</source>
+        <translation>%1 인코딩에서 유효하지 않은 일부 문자가 대체됩니다.</translation>
+    </message>
+    <message>
+        <source>Table %1</source>
+        <translation>표 %1</translation>
+    </message>
+    <message>
+        <source>The JSON data is incomplete or invalid (%1). Export or download the file again.</source>
+        <translation>JSON 데이터가 불완전하거나 올바르지 않습니다(%1). 파일을 다시 내보내거나 내려받으세요.</translation>
+    </message>
+    <message>
+        <source>The statement is incomplete. Download it again.</source>
+        <translation>거래 내역이 불완전합니다. 다시 내려받으세요.</translation>
+    </message>
+    <message>
+        <source>The elements are nested too deeply.</source>
+        <translation>요소가 너무 깊게 중첩되어 있습니다.</translation>
+    </message>
+    <message>
+        <source>The workbook is too large. Split it into smaller files.</source>
+        <translation>통합 문서가 너무 큽니다. 더 작은 파일로 나누세요.</translation>
+    </message>
+</context>
+<context>
     <name>Importer</name>
     <message>
         <source>not a regular file</source>
@@ -1587,24 +1728,16 @@
         <translation>%1 파일을 읽을 수 없습니다(%2). 파일과 권한을 확인하거나 다른 파일을 선택하세요.</translation>
     </message>
     <message>
-        <source>The file is larger than %1 MB. Split it into smaller files.</source>
-        <translation>파일이 %1MB보다 큽니다. 더 작은 파일로 나누세요.</translation>
+        <source>The profile cannot be saved for the next file (%1).</source>
+        <translation>다음 파일에 쓸 프로필을 저장할 수 없습니다(%1).</translation>
     </message>
     <message>
-        <source>The choices cannot be saved for the next file. Check the permissions of the data folder.</source>
-        <translation>다음 파일을 위해 선택 사항을 저장할 수 없습니다. 데이터 폴더의 권한을 확인하세요.</translation>
+        <source>The command line cannot undo this import. Check the free space and the permissions of the data folder.</source>
+        <translation>명령줄에서 이 가져오기를 실행 취소할 수 없습니다. 데이터 폴더의 여유 공간과 권한을 확인하세요.</translation>
     </message>
     <message>
-        <source>Only the import of a CSV file from another application can be undone.</source>
-        <translation>다른 앱의 CSV 파일을 가져온 경우에만 실행 취소할 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Some new entries have the same time as an existing entry. If the file was edited after an earlier import, check them for duplicates. Entries affected: %L1.</source>
-        <translation>일부 새 기록의 시간이 기존 기록과 같습니다. 이전에 가져온 후 파일을 수정했다면 중복 여부를 확인하세요. 해당 기록: %L1개.</translation>
-    </message>
-    <message>
-        <source>“%1” has other units or fields in the file than in this account. Its new entries get a tracker of their own, which you can merge.</source>
-        <translation>파일의 “%1”은(는) 이 계정과 단위나 필드가 다릅니다. 새 기록은 별도의 트래커에 저장되며, 나중에 병합할 수 있습니다.</translation>
+        <source>This device has no record of entries from this file. Pass the file exactly as it was imported, or delete the entries in the list.</source>
+        <translation>이 기기에는 이 파일에서 기록을 가져온 이력이 없습니다. 가져올 때와 똑같은 파일을 지정하거나 목록에서 기록을 삭제하세요.</translation>
     </message>
 </context>
 <context>
@@ -2423,6 +2556,167 @@
     </message>
 </context>
 <context>
+    <name>ProfileCodec</name>
+    <message>
+        <source>The profile is invalid: %1. Correct it, or import without it.</source>
+        <translation>프로필이 올바르지 않습니다: %1. 프로필을 고치거나 프로필 없이 가져오세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is unknown, missing or has a wrong value</source>
+        <translation>“%1”을(를) 알 수 없거나, 빠졌거나, 값이 잘못되었습니다</translation>
+    </message>
+</context>
+<context>
+    <name>ProfileReader</name>
+    <message>
+        <source>Values are rounded to three decimal places, first in line %1. Rows affected: %L2.</source>
+        <translation>값을 소수점 셋째 자리까지 반올림합니다(첫 위치: %1번째 줄). 해당 행: %L2개.</translation>
+    </message>
+    <message>
+        <source>An unmatched quotation mark is read as text, first in line %1. Rows affected: %L2.</source>
+        <translation>짝이 없는 따옴표는 텍스트로 읽습니다(첫 위치: %1번째 줄). 해당 행: %L2개.</translation>
+    </message>
+    <message>
+        <source>CST, CDT and IST name several time zones and are ignored. Set the time zone if the times are not local.</source>
+        <translation>CST, CDT, IST는 여러 시간대를 뜻하므로 무시됩니다. 현지 시간이 아니라면 시간대를 설정하세요.</translation>
+    </message>
+    <message>
+        <source>Times in UTC are converted to local time.</source>
+        <translation>UTC 시간은 현지 시간으로 변환됩니다.</translation>
+    </message>
+    <message>
+        <source>It is unknown whether “%1” in the column “%2” means outgoing or incoming money.</source>
+        <translation>“%2” 열의 “%1” 값이 출금인지 입금인지 알 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Money Out</source>
+        <translation>출금</translation>
+    </message>
+    <message>
+        <source>Money In</source>
+        <translation>입금</translation>
+    </message>
+    <message>
+        <source>Skip These Rows</source>
+        <translation>이 행 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Use Column as Note</source>
+        <translation>열을 메모로 사용</translation>
+    </message>
+    <message>
+        <source>Which number does “%1” in the column “%2” stand for?</source>
+        <translation>“%2” 열의 “%1”은(는) 어떤 숫자를 뜻합니까?</translation>
+    </message>
+    <message>
+        <source>No Value</source>
+        <translation>값 없음</translation>
+    </message>
+    <message>
+        <source>The amount in line %1 does not match the change of the balance: “%2”. Either the amount is wrong, or the file omits rows. Rows affected: %L3.</source>
+        <translation>%1행의 금액이 잔액의 변화와 맞지 않습니다: “%2”. 금액이 잘못되었거나 파일에 빠진 행이 있습니다. 해당 행: %L3개.</translation>
+    </message>
+    <message>
+        <source>Ignore the Balance</source>
+        <translation>잔액 무시</translation>
+    </message>
+</context>
+<context>
+    <name>ProfileSuggester</name>
+    <message>
+        <source>No column has dates in a supported format.</source>
+        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
+    </message>
+    <message>
+        <source>No column with values was found.</source>
+        <translation>값이 있는 열을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The column “%1” can contain times of day or durations.</source>
+        <translation>“%1” 열의 내용은 시각일 수도 있고 지속 시간일 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>The numbers in the column “%1” cannot be read.</source>
+        <translation>“%1” 열의 숫자를 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money.</source>
+        <translation>각 행에서 두 열 중 하나에만 값이 있으므로 “%1” 열은 출금 또는 입금일 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Several columns have units. Does “%1” belong to another amount?</source>
+        <translation>단위가 있는 열이 여러 개입니다. “%1”은(는) 다른 금액의 단위입니까?</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>%1번 열</translation>
+    </message>
+    <message>
+        <source>These columns are not imported: %1.</source>
+        <translation>다음 열은 가져오지 않습니다: %1.</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>수량</translation>
+    </message>
+    <message>
+        <source>Blood Pressure</source>
+        <translation>혈압</translation>
+    </message>
+    <message>
+        <source>Systolic</source>
+        <translation>수축기</translation>
+    </message>
+    <message>
+        <source>Diastolic</source>
+        <translation>이완기</translation>
+    </message>
+    <message>
+        <source>Pulse</source>
+        <translation>맥박</translation>
+    </message>
+    <message>
+        <source>A row without a date gets the date of the row above.</source>
+        <translation>날짜가 없는 행에는 윗행의 날짜를 적용합니다.</translation>
+    </message>
+    <message>
+        <source>The number “%1” is ambiguous.</source>
+        <translation>숫자 “%1”의 형식이 모호합니다.</translation>
+    </message>
+    <message>
+        <source>1,234.5</source>
+        <translation>1,234.5</translation>
+    </message>
+    <message>
+        <source>1.234,5</source>
+        <translation>1.234,5</translation>
+    </message>
+    <message>
+        <source>The date “%1” is ambiguous.</source>
+        <translation>날짜 “%1”의 형식이 모호합니다.</translation>
+    </message>
+    <message>
+        <source>Day, Month, Year</source>
+        <translation>일, 월, 연도</translation>
+    </message>
+    <message>
+        <source>Month, Day, Year</source>
+        <translation>월, 일, 연도</translation>
+    </message>
+    <message>
+        <source>Year, Month, Day</source>
+        <translation>연도, 월, 일</translation>
+    </message>
+    <message>
+        <source>The times are read as clock times in the zone of the column “%1”. If the application writes UTC, set the time zone to UTC.</source>
+        <translation>시간은 “%1” 열에 있는 시간대의 현지 시간으로 읽습니다. 앱이 UTC로 기록한다면 시간대를 UTC로 설정하세요.</translation>
+    </message>
+    <message>
+        <source>The dates have no year. In which year is the first row?</source>
+        <translation>날짜에 연도가 없습니다. 첫 행은 몇 년입니까?</translation>
+    </message>
+</context>
+<context>
     <name>RecoveryFlow</name>
     <message>
         <source>Recovering entries…</source>
@@ -2576,30 +2870,129 @@
     </message>
 </context>
 <context>
-    <name>RoleDetector</name>
+    <name>RoleTitles</name>
     <message>
-        <source>No column with values was found.</source>
-        <translation>값이 있는 열을 찾지 못했습니다.</translation>
+        <source>Do not import</source>
+        <translation>가져오지 않음</translation>
     </message>
     <message>
-        <source>The column “%1” can contain times of day or durations.</source>
-        <translation>“%1” 열의 내용은 시각일 수도 있고 지속 시간일 수도 있습니다.</translation>
+        <source>Date</source>
+        <translation>날짜</translation>
     </message>
     <message>
-        <source>The numbers in the column “%1” cannot be read.</source>
-        <translation>“%1” 열의 숫자를 읽을 수 없습니다.</translation>
+        <source>Time of day</source>
+        <translation>시각</translation>
     </message>
     <message>
-        <source>The file has no header, so the meaning of column %1 is unknown.</source>
-        <translation>파일에 머리글이 없어 %1번 열의 의미를 알 수 없습니다.</translation>
+        <source>Time zone</source>
+        <translation>시간대</translation>
     </message>
     <message>
-        <source>No column has dates in a supported format.</source>
-        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
+        <source>Value</source>
+        <translation>값</translation>
     </message>
     <message>
-        <source>Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money.</source>
-        <translation>각 행에서 두 열 중 하나에만 값이 있으므로 “%1” 열은 출금 또는 입금일 수 있습니다.</translation>
+        <source>Money out</source>
+        <translation>출금</translation>
+    </message>
+    <message>
+        <source>Money in</source>
+        <translation>입금</translation>
+    </message>
+    <message>
+        <source>Out or in</source>
+        <translation>입출금 구분</translation>
+    </message>
+    <message>
+        <source>Balance</source>
+        <translation>잔액</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>단위</translation>
+    </message>
+    <message>
+        <source>Tracker</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>Note</source>
+        <translation>메모</translation>
+    </message>
+    <message>
+        <source>Year</source>
+        <translation>연</translation>
+    </message>
+    <message>
+        <source>Month</source>
+        <translation>월</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>일</translation>
+    </message>
+    <message>
+        <source>Minute</source>
+        <translation>분</translation>
+    </message>
+    <message>
+        <source>AM or PM</source>
+        <translation>오전 또는 오후</translation>
+    </message>
+    <message>
+        <source>Row ID</source>
+        <translation>행 ID</translation>
+    </message>
+    <message>
+        <source>Account</source>
+        <translation>계정</translation>
+    </message>
+</context>
+<context>
+    <name>RowMatcher</name>
+    <message>
+        <source>%1 Rows that resemble an existing entry: %L2.</source>
+        <translation>%1 기존 기록과 비슷한 행: %L2개.</translation>
+    </message>
+    <message>
+        <source>Update Entries</source>
+        <translation>기록 업데이트</translation>
+    </message>
+    <message>
+        <source>Keep Both</source>
+        <translation>둘 다 유지</translation>
+    </message>
+    <message>
+        <source>Skip These Rows</source>
+        <translation>이 행 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Line %1 has “%2”, and “%3” already has “%4”.</source>
+        <translation>%1행은 “%2”이고, “%3”에는 이미 “%4”이(가) 있습니다.</translation>
+    </message>
+    <message>
+        <source>The tracker “%1” already has nearly all values of “%2”.</source>
+        <translation>트래커 “%1”에 “%2”의 값이 이미 거의 모두 있습니다.</translation>
+    </message>
+    <message>
+        <source>Import Anyway</source>
+        <translation>그래도 가져오기</translation>
+    </message>
+    <message>
+        <source>Import Into “%1”</source>
+        <translation>“%1”(으)로 가져오기</translation>
+    </message>
+    <message>
+        <source>The values do not fit the tracker “%1”. %2</source>
+        <translation>값이 트래커 “%1”과(와) 맞지 않습니다. %2</translation>
+    </message>
+    <message>
+        <source>The File Has %1</source>
+        <translation>파일의 단위는 %1</translation>
+    </message>
+    <message>
+        <source>Line %1: %2</source>
+        <translation>%1행: %2</translation>
     </message>
 </context>
 <context>
@@ -2881,10 +3274,18 @@
     </message>
 </context>
 <context>
-    <name>SeriesBuilder</name>
+    <name>SpreadsheetFormatter</name>
     <message>
-        <source>Blood Pressure</source>
-        <translation>혈압</translation>
+        <source>%1 of the replaced meter</source>
+        <translation>교체된 계량기의 %1</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>날짜</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>시간</translation>
     </message>
 </context>
 <context>
@@ -3039,73 +3440,6 @@
     </message>
 </context>
 <context>
-    <name>TableReader</name>
-    <message>
-        <source>Systolic</source>
-        <translation>수축기</translation>
-    </message>
-    <message>
-        <source>Diastolic</source>
-        <translation>이완기</translation>
-    </message>
-    <message>
-        <source>Pulse</source>
-        <translation>맥박</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>금액</translation>
-    </message>
-    <message>
-        <source>It is unknown whether “%1” in the column “%2” means outgoing or incoming money.</source>
-        <translation>“%2” 열의 “%1” 값이 출금인지 입금인지 알 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>These columns are not imported: %1.</source>
-        <translation>다음 열은 가져오지 않습니다: %1.</translation>
-    </message>
-    <message>
-        <source>These columns contain only zeros and are not imported: %1.</source>
-        <translation>다음 열은 값이 모두 0이므로 가져오지 않습니다: %1.</translation>
-    </message>
-    <message>
-        <source>A body measurement of 0 means “not measured”. Values left out: %L1.</source>
-        <translation>신체 측정값 0은 “측정하지 않음”을 뜻합니다. 제외된 값: %L1개.</translation>
-    </message>
-    <message>
-        <source>Values are rounded to three decimal places, first in line %1. Rows affected: %L2.</source>
-        <translation>값을 소수점 셋째 자리까지 반올림합니다(첫 위치: %1번째 줄). 해당 행: %L2개.</translation>
-    </message>
-    <message>
-        <source>An unmatched quotation mark is read as text, first in line %1. Rows affected: %L2.</source>
-        <translation>짝이 없는 따옴표는 텍스트로 읽습니다(첫 위치: %1번째 줄). 해당 행: %L2개.</translation>
-    </message>
-    <message>
-        <source>Durations such as 7:30 are read as hours and minutes.</source>
-        <translation>7:30과 같은 지속 시간은 시간과 분으로 읽습니다.</translation>
-    </message>
-    <message>
-        <source>The times are read as clock times in the zone of the column “%1”. If the application writes UTC, set the time zone to UTC.</source>
-        <translation>시간은 “%1” 열에 있는 시간대의 현지 시간으로 읽습니다. 앱이 UTC로 기록한다면 시간대를 UTC로 설정하세요.</translation>
-    </message>
-    <message>
-        <source>Times in UTC are converted to local time.</source>
-        <translation>UTC 시간은 현지 시간으로 변환됩니다.</translation>
-    </message>
-    <message>
-        <source>column %1</source>
-        <translation>%1번 열</translation>
-    </message>
-    <message>
-        <source>Most amounts are positive, and no column shows whether they are payments or income. Reverse the signs if necessary.</source>
-        <translation>금액 대부분이 양수이며 지출인지 수입인지 알려 주는 열이 없습니다. 필요하면 부호를 반전하세요.</translation>
-    </message>
-    <message>
-        <source>CST, CDT and IST name several time zones and are ignored. Set the time zone if the times are not local.</source>
-        <translation>CST, CDT, IST는 여러 시간대를 뜻하므로 무시됩니다. 현지 시간이 아니라면 시간대를 설정하세요.</translation>
-    </message>
-</context>
-<context>
     <name>TimeText</name>
     <message>
         <source>%1 s</source>
@@ -3172,21 +3506,6 @@
     <message>
         <source>An entry has a value for which “%1” has no field. Sync, then try again.</source>
         <translation>“%1”에 해당 필드가 없는 값이 기록에 있습니다. 동기화한 후 다시 시도하세요.</translation>
-    </message>
-</context>
-<context>
-    <name>TrackerPlanner</name>
-    <message>
-        <source>The fields or units of “%1” do not match the tracker “%2”.</source>
-        <translation>“%1”의 필드 또는 단위가 “%2” 트래커와 맞지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The file has several series, which cannot share one tracker: %1.</source>
-        <translation>파일에 여러 계열이 있어 하나의 트래커에 함께 넣을 수 없습니다: %1.</translation>
-    </message>
-    <message>
-        <source>Several trackers are named “%1”.</source>
-        <translation>이름이 “%1”인 트래커가 여러 개 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -3305,6 +3624,40 @@
     </message>
 </context>
 <context>
+    <name>XmlReader</name>
+    <message>
+        <source>Entities are not allowed.</source>
+        <translation>엔터티는 허용되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The XML data is incomplete or invalid: %1 Export or download the file again.</source>
+        <translation>XML 데이터가 불완전하거나 올바르지 않습니다: %1 파일을 다시 내보내거나 내려받으세요.</translation>
+    </message>
+</context>
+<context>
+    <name>ZipArchive</name>
+    <message>
+        <source>the archive is damaged</source>
+        <translation>압축 파일이 손상됨</translation>
+    </message>
+    <message>
+        <source>The archive or workbook is incomplete or damaged (%1). Export or download it again.</source>
+        <translation>압축 파일 또는 통합 문서가 불완전하거나 손상되었습니다(%1). 다시 내보내거나 내려받으세요.</translation>
+    </message>
+    <message>
+        <source>The archive is encrypted. Extract it with its password, and import the extracted files.</source>
+        <translation>압축 파일이 암호화되어 있습니다. 암호로 압축을 푼 다음 그 파일을 가져오세요.</translation>
+    </message>
+    <message>
+        <source>The path “%1” leads out of the archive, so the archive is unsafe. Export it again.</source>
+        <translation>경로 “%1”이(가) 압축 파일 밖을 가리키므로 안전하지 않습니다. 다시 내보내세요.</translation>
+    </message>
+    <message>
+        <source>The archive expands to an implausible size. If you trust it, extract it and import the extracted files.</source>
+        <translation>압축을 풀면 크기가 비정상적으로 커집니다. 신뢰할 수 있는 파일이면 압축을 푼 다음 그 파일을 가져오세요.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::AboutDialog</name>
     <message>
         <source>Daybook %1</source>
@@ -3417,6 +3770,10 @@
     <message>
         <source>Encoding detection</source>
         <translation>인코딩 감지</translation>
+    </message>
+    <message>
+        <source>Archives and workbooks</source>
+        <translation>압축 파일과 통합 문서</translation>
     </message>
 </context>
 <context>
@@ -3717,54 +4074,6 @@ Last error: %2</source>
 </context>
 <context>
     <name>daybook::ColumnRoleHeader</name>
-    <message>
-        <source>Do not import</source>
-        <translation>가져오지 않음</translation>
-    </message>
-    <message>
-        <source>Date</source>
-        <translation>날짜</translation>
-    </message>
-    <message>
-        <source>Time of day</source>
-        <translation>시각</translation>
-    </message>
-    <message>
-        <source>Time zone</source>
-        <translation>시간대</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>값</translation>
-    </message>
-    <message>
-        <source>Money out</source>
-        <translation>출금</translation>
-    </message>
-    <message>
-        <source>Money in</source>
-        <translation>입금</translation>
-    </message>
-    <message>
-        <source>Out or in</source>
-        <translation>입출금 구분</translation>
-    </message>
-    <message>
-        <source>Balance</source>
-        <translation>잔액</translation>
-    </message>
-    <message>
-        <source>Unit</source>
-        <translation>단위</translation>
-    </message>
-    <message>
-        <source>Tracker</source>
-        <translation>트래커</translation>
-    </message>
-    <message>
-        <source>Note</source>
-        <translation>메모</translation>
-    </message>
     <message>
         <source>Role of column %1</source>
         <translation>%1번 열의 역할</translation>
@@ -4292,46 +4601,6 @@ Last error: %2</source>
         <translation>파일의 행</translation>
     </message>
     <message>
-        <source>%1 of %2</source>
-        <translation>%2개 중 %1번째</translation>
-    </message>
-    <message>
-        <source>Confirm the encoding, or choose another one above.</source>
-        <translation>이 인코딩을 사용하거나 위에서 다른 인코딩을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Choose the number format.</source>
-        <translation>숫자 형식을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Choose the date format.</source>
-        <translation>날짜 형식을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Choose “%1” above the column with the dates.</source>
-        <translation>날짜가 있는 열 위에서 “%1” 항목을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Choose “%1” above the column with the values.</source>
-        <translation>값이 있는 열 위에서 “%1” 항목을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Choose the role of the column.</source>
-        <translation>열의 역할을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Choose its meaning.</source>
-        <translation>의미를 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Choose another tracker, or enter a new name.</source>
-        <translation>다른 트래커를 선택하거나 새 이름을 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Use This Encoding</source>
-        <translation>이 인코딩 사용</translation>
-    </message>
-    <message>
         <source>Si&amp;gns:</source>
         <translation>부호(&amp;G):</translation>
     </message>
@@ -4344,12 +4613,8 @@ Last error: %2</source>
         <translation>반전</translation>
     </message>
     <message>
-        <source>Reverse the signs to import payments as positive amounts.</source>
-        <translation>지출을 양수로 가져오려면 부호를 반전하세요.</translation>
-    </message>
-    <message>
-        <source>Use Column as Note</source>
-        <translation>열을 메모로 사용</translation>
+        <source>&amp;Advanced</source>
+        <translation>고급(&amp;A)</translation>
     </message>
 </context>
 <context>
@@ -5376,18 +5641,6 @@ Sign in to sync your entries with other devices.</source>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln unsynced change(s) reapplied.</source>
-        <translation>
-            <numerusform>동기화되지 않은 변경 사항 %Ln개를 다시 적용했습니다.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln unsynced change(s) can be reapplied.</source>
-        <translation>
-            <numerusform>동기화되지 않은 변경 사항 %Ln개를 다시 적용할 수 있습니다.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln entry(s) already exist.</source>
         <translation>
             <numerusform>기록 %Ln개는 이미 있습니다.</numerusform>
@@ -5449,16 +5702,119 @@ Sign in to sync your entries with other devices.</source>
         <source>Some data is left out or changed; see the Skipped tab.</source>
         <translation>일부 데이터가 제외되거나 변경됩니다. 건너뜀 탭을 확인하세요.</translation>
     </message>
+    <message>
+        <source>Columns</source>
+        <translation>열</translation>
+    </message>
+    <message>
+        <source>Import i&amp;nto:</source>
+        <translation>가져올 위치(&amp;N):</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>“%1”</translation>
+    </message>
+    <message>
+        <source>The trackers in the file</source>
+        <translation>파일에 있는 트래커</translation>
+    </message>
+    <message>
+        <source>Several trackers, as listed below</source>
+        <translation>아래에 나열된 여러 트래커</translation>
+    </message>
+    <message>
+        <source>The file covers %1 to %2.</source>
+        <translation>파일의 기간은 %1~%2입니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n new tracker(s): %1.</source>
+        <translation>
+            <numerusform>새 트래커 %n개: %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Layout: %1.</source>
+        <translation>양식: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) added to %1.</source>
+        <translation>
+            <numerusform>%1에 기록 %Ln개를 추가했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) updated.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 업데이트했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) can be updated.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 업데이트할 수 있습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check the tracker, the units and the results above.</source>
+        <translation>위의 트래커, 단위, 결과를 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Confirm it, or choose another one under Advanced.</source>
+        <translation>인코딩을 확인하거나 고급에서 다른 인코딩을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Choose the role of each column above its name.</source>
+        <translation>각 열의 이름 위에서 역할을 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ImportEffectView</name>
+    <message>
+        <source>Imported values</source>
+        <translation>가져오는 값</translation>
+    </message>
+    <message>
+        <source>Column</source>
+        <translation>열</translation>
+    </message>
+    <message>
+        <source>Tracker</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>필드</translation>
+    </message>
+    <message>
+        <source>Unit in File</source>
+        <translation>파일의 단위</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>종류</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>%1, in a new field</source>
+        <translation>%1, 새 필드에 저장</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>%1 of value %2</source>
+        <translation>값 %2의 %1</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportExportController</name>
     <message>
         <source>Import Entries</source>
         <translation>기록 가져오기</translation>
-    </message>
-    <message>
-        <source>CSV and JSON files (*.csv *.tsv *.txt *.json)</source>
-        <translation>CSV 및 JSON 파일 (*.csv *.tsv *.txt *.json)</translation>
     </message>
     <message>
         <source>All files (*)</source>
@@ -5471,10 +5827,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Export Entries</source>
         <translation>기록 내보내기</translation>
-    </message>
-    <message>
-        <source>CSV files (*.csv)</source>
-        <translation>CSV 파일 (*.csv)</translation>
     </message>
     <message>
         <source>JSON files (*.json)</source>
@@ -5512,6 +5864,18 @@ Sign in to sync your entries with other devices.</source>
         <source>An import of more than %L1 entries cannot be undone.</source>
         <translation>기록이 %L1개를 넘는 가져오기는 실행 취소할 수 없습니다.</translation>
     </message>
+    <message>
+        <source>Tables, statements and archives (%1)</source>
+        <translation>표, 거래 내역, 압축 파일 (%1)</translation>
+    </message>
+    <message>
+        <source>CSV files with all details (*.csv)</source>
+        <translation>모든 세부 정보가 있는 CSV 파일 (*.csv)</translation>
+    </message>
+    <message>
+        <source>CSV files for spreadsheets (*.csv)</source>
+        <translation>스프레드시트용 CSV 파일 (*.csv)</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportResultView</name>
@@ -5522,26 +5886,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Entries</source>
         <translation>기록</translation>
-    </message>
-    <message>
-        <source>Trackers</source>
-        <translation>트래커</translation>
-    </message>
-    <message>
-        <source>Series</source>
-        <translation>계열</translation>
-    </message>
-    <message>
-        <source>Import into</source>
-        <translation>가져올 트래커</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>종류</translation>
-    </message>
-    <message>
-        <source>Fields</source>
-        <translation>필드</translation>
     </message>
     <message>
         <source>Skipped</source>
@@ -5570,22 +5914,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Entries (%L1)</source>
         <translation>기록(%L1)</translation>
-    </message>
-    <message>
-        <source>Trackers (%L1)</source>
-        <translation>트래커(%L1)</translation>
-    </message>
-    <message>
-        <source>New tracker: %1</source>
-        <translation>새 트래커: %1</translation>
-    </message>
-    <message>
-        <source>Tracker for %1</source>
-        <translation>%1의 트래커</translation>
-    </message>
-    <message>
-        <source>Kind of %1</source>
-        <translation>%1의 종류</translation>
     </message>
     <message>
         <source>Skipped (%L1)</source>
@@ -5650,6 +5978,38 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Deleted after an earlier import</source>
         <translation>이전에 가져온 후 삭제됨</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>표</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>표</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>행</translation>
+    </message>
+    <message>
+        <source>Tables (%L1 of %L2)</source>
+        <translation>표(%L2개 중 %L1개)</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%2의 %1</translation>
+    </message>
+    <message>
+        <source>This hour occurs twice; import a longer period</source>
+        <translation>두 번 반복되는 시간대임. 더 긴 기간을 가져오세요</translation>
+    </message>
+    <message>
+        <source>Contradicts the balance</source>
+        <translation>잔액과 맞지 않음</translation>
+    </message>
+    <message>
+        <source>Excluded by the profile</source>
+        <translation>프로필에서 제외함</translation>
     </message>
 </context>
 <context>
@@ -7835,6 +8195,27 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Show or hide this field in the chart</source>
         <translation>차트에서 이 필드 표시 또는 숨기기</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerController</name>
+    <message>
+        <source>Merge Tracker</source>
+        <translation>트래커 병합</translation>
+    </message>
+    <message numerus="yes">
+        <source>Both trackers have imported the same %Ln row(s). Are they duplicates?</source>
+        <translation>
+            <numerusform>두 트래커가 같은 행 %Ln개를 가져왔습니다. 중복입니까?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Remove Duplicates</source>
+        <translation>중복 제거(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep Both</source>
+        <translation>둘 다 유지(&amp;K)</translation>
     </message>
 </context>
 <context>

@@ -76,7 +76,8 @@ private Q_SLOTS:
             QVERIFY2(help.exitCode == 0 &&
                          help.output.contains("Examples:\n  daybook-cli " + command.toUtf8()),
                      help.description());
-            QVERIFY2(help.output.contains("--data") && help.output.count('\n') < 45, help.output);
+            const int maxLines = command == "import"_L1 ? 60 : 45; // It has an option for each answer.
+            QVERIFY2(help.output.contains("--data") && help.output.count('\n') < maxLines, help.output);
             QCOMPARE(help.output.contains("--fault"), command == "sync"_L1);
         }
         QCOMPARE(commandCount, 37);

@@ -96,7 +96,13 @@ private Q_SLOTS:
         QCOMPARE(setup.client.runCli({u"edit"_s, ids[0], u"--tracker"_s, u"Food"_s}).exitCode, 0);
         QCOMPARE(setup.client.runCli({u"delete"_s, ids[1]}).exitCode, 0);
         QCOMPARE(setup.sync().exitCode, 0);
-        const auto onServer = setup.serverEntries();
+        const auto serverEntries = [&setup] { // Each device also saves its profile.
+            auto entries = setup.serverEntries();
+            entries.removeIf(
+                [](const auto &entry) { return !RecordId::fromString(entry.key())->isDerived(); });
+            return entries;
+        };
+        const auto onServer = serverEntries();
 
         const Installation fresh(setup.path(u"fresh"_s));
         QVERIFY(setup.signInOn(local) && setup.signInOn(fresh));
@@ -110,11 +116,10 @@ private Q_SLOTS:
             QCOMPARE(import(*device), 0);
             QCOMPARE(exportedRows(*device), exportedRows(setup.client));
         }
-        QVERIFY(setup.serverEntries() == onServer);
+        QVERIFY(serverEntries() == onServer);
         QCOMPARE(import(fresh, {u"--restore-deleted"_s}), 1);
         QCOMPARE(fresh.runCli({u"sync"_s}).exitCode, 0);
-        QVERIFY(setup.serverEntries().size() == onServer.size() &&
-                !setup.serverEntries().value(ids[1]).deleted);
+        QVERIFY(serverEntries().size() == onServer.size() && !setup.serverEntries().value(ids[1]).deleted);
     }
 
     void removingDataRemovesImportHistory()

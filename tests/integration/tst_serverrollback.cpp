@@ -62,10 +62,10 @@ bool startAndSignIn(ServerProcess &server, const Installation &device)
 /// Adds one entry for each value from \p first to \p last.
 bool addValues(const Installation &device, int first, int last, const QStringList &importOptions = {})
 {
-    QByteArray csv = "time,value\n";
+    QByteArray csv = "recordedAt,value\n";
     for (int value = first; value <= last; ++value)
         csv += "2026-05-01T09:00:00Z," + QByteArray::number(value) + '\n';
-    return device.runCli(QStringList{u"import"_s, u"-"_s, u"--accept"_s} + importOptions, csv).exitCode == 0;
+    return device.runCli(QStringList{u"import"_s, u"-"_s} + importOptions, csv).exitCode == 0;
 }
 
 int syncOn(const Installation &device) { return device.runCli({u"sync"_s}).exitCode; }

@@ -117,12 +117,12 @@ private Q_SLOTS:
         const QString csv = m_fixture->path(u"scale.csv"_s);
         QVERIFY(overwriteFile(csv, "Date,Mass\n2026-01-13,70\n2026-01-14,71\n"));
         QCOMPARE(cli({u"import"_s, csv, u"--accept"_s, u"--map"_s, u"Mass=secretTracker"_s}).exitCode, 0);
-        QVERIFY(overwriteFile(m_fixture->client.dataFolder() + u"/import-options-1.ini"_s,
-                              "[a]\ntrackers=Mass, secretTracker\n"));
+        QVERIFY(
+            overwriteFile(m_fixture->client.dataFolder() + u"/import-options-1.ini"_s, // From version 1.0.
+                          "[a]\ntrackers=Mass, secretTracker\n"));
         takeSnapshot();
         run(u"delete ID; as ana; adopt; sync; sign-out; add 2 --note unrelated; as ana"_s);
-        QVERIFY(overwriteFile(m_fixture->client.dataFolder() + u"/import-options-1.ini"_s,
-                              "[a]\ntrackers=Mass, secretTracker\n"));
+        QVERIFY(!filesWith("secret").filter(u"import-options"_s).isEmpty());
         // The id in the mark of a reminder is derived from the name of its tracker.
         QVERIFY(overwriteFile(m_fixture->client.dataFolder() + "/settings.ini"_L1,
                               "[reminders]\nshown=2026-01-14/3/secret\n"));

@@ -45,6 +45,7 @@ public:
         const Phrase &phrase = m_summary.name.phrase;
         const QString &unit = m_summary.name.unit;
         m_isPrice = phrase.has(Term::Price);
+        m_isNamedDate = phrase.has(Term::Date) && !phrase.has(Term::Day) && !phrase.namesMeasurement();
         m_lacksThousandths =
             phrase.has(Term::Steps) ||
             (!m_isPrice && (isCurrency(unit) ||
@@ -76,6 +77,13 @@ public:
         const auto time = ParsedDateTime::parse(cell);
         if (time && time->hasValidDate() && cell.count(u'/') != 1)
             return addDate(cell, *time);
+        // The leap year makes February 29 valid.
+        const auto completed =
+            m_isNamedDate && !time ? ParsedDateTime::parse(cell.toString() + " 2000"_L1) : std::nullopt;
+        if (completed && completed->hasValidDate() && completed->parts[2].digits == 4) {
+            ++m_summary.yearlessDates;
+            return addDate(cell, *completed);
+        }
         m_summary.timesOfDay += time && !time->hasDate ? 1 : 0;
         m_summary.epochs += ParsedDateTime::parseEpoch(cell) ? 1 : 0;
         m_summary.codes += looksLikeCode(cell) ? 1 : 0;
@@ -164,6 +172,7 @@ private:
     QMap<QString, qint64> m_units;
     std::optional<qint64> m_previous;
     QString m_lastZero;
+    bool m_isNamedDate = false;
     bool m_isPrice = false;
     bool m_lacksThousandths = false; ///< three digits after a separator are a group, not a fraction
     bool m_groupsWithComma = false;

@@ -78,6 +78,7 @@ struct ColumnSummary
     qint64 dates = 0;
     qint64 timedDates = 0; ///< excludes midnight, which databases append to plain dates
     qint64 isoDates = 0;   ///< dates that start with a four-digit year
+    qint64 yearlessDates = 0;
     qint64 epochs = 0;
     qint64 timesOfDay = 0;
     qint64 durations = 0;

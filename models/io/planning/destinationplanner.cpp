@@ -58,7 +58,7 @@ DestinationPlanner::DestinationPlanner(const TrackerList &trackers, const Import
 }
 
 SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const ImportProfile &profile,
-                                           const QStringList &earlierKeys)
+                                           const QString &columnTracker, const QStringList &earlierKeys)
 {
     const SeriesField &primary = series.isNamedByFile
                                      ? *std::ranges::find_if(series.fields, &SeriesField::count)
@@ -72,10 +72,10 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Imp
         destination.name = fitTrackerName(destination.name, u" (%1)"_s.arg(primary.unit));
     SourceFields fields = describe(series, profile, destination.name);
 
-    const bool isMoved = std::ranges::count(m_options.fields, series.name, &FieldChoice::tracker) > 0 &&
-                         !series.name.isEmpty();
     QString chosen = fitTrackerName(
-        m_options.trackers.value(destination.name, isMoved ? destination.name : m_options.tracker).trimmed());
+        m_options.trackers
+            .value(destination.name, columnTracker.isEmpty() ? m_options.tracker : columnTracker)
+            .trimmed());
     const auto askForOther = [&](const QString &text, const QString &other) {
         m_report.ask({ImportQuestion::Topic::Tracker,
                       text,

@@ -35,9 +35,10 @@ public:
                        ImportReport &report);
 
     /// Plans \p series, which must have entries, or adds a question to the report. \p earlierKeys are the
-    /// trackers that have received files with the same header.
+    /// trackers that have received files with the same header. \p columnTracker is the FieldChoice::tracker
+    /// of its first value.
     SeriesDestination plan(const SourceSeries &series, const ImportProfile &profile,
-                           const QStringList &earlierKeys);
+                           const QString &columnTracker, const QStringList &earlierKeys);
     /// Returns the tracker \p key with the planned changes.
     Tracker tracker(const QString &key) const;
     /// Returns the changes that create or extend trackers, by category.

@@ -277,7 +277,7 @@ std::optional<ImportPlan::Choice> ImportPlan::chooseProfile(int index)
         m_report.invertsSigns = suggestion.profile.invertsSigns;
     }
     m_report.usedSavedProfile |= choice.origin == Origin::Confirmed;
-    return Choice{suggestion.profile, choice.origin, suggestion.isChanged || !hasBase};
+    return Choice{suggestion.profile, choice.origin, suggestion.isChanged || !hasBase, options.fields};
 }
 
 void ImportPlan::planTable(Part &part, const Choice &choice)
@@ -296,8 +296,14 @@ void ImportPlan::planTable(Part &part, const Choice &choice)
     bool isCertain = !choice.isChanged;
     for (const SourceSeries &series : reader.series()) {
         SeriesDestination &destination = part.destinations.emplaceBack(
-            series.entryCount == 0 ? SeriesDestination()
-                                   : m_planner.plan(series, reader.profile(), earlierKeys));
+            series.entryCount == 0
+                ? SeriesDestination()
+                : m_planner.plan(series, reader.profile(),
+                                 choice.fields
+                                     .value({reader.index(),
+                                             reader.profile().columns[series.fields.first().rule].column})
+                                     .tracker,
+                                 earlierKeys));
         if (series.entryCount == 0)
             continue;
         const Tracker tracker = m_planner.tracker(destination.trackerKey);
@@ -320,6 +326,7 @@ void ImportPlan::planTable(Part &part, const Choice &choice)
         }
     }
     m_report.needsConfirmation |= !isCertain && choice.origin != Origin::Given;
+    result.profile.year = 0;
     result.profile.format.encoding = m_source.chosenFormat.encoding;
     result.profile.format.separator = m_source.chosenFormat.separator;
     if (!m_profiles.contains(result.profile))

@@ -71,6 +71,7 @@ private:
         ImportProfile profile;
         Origin origin = Origin::Suggested;
         bool isChanged = true;
+        QMap<ColumnIndex, FieldChoice> fields = {};
     };
 
     Result<void> checkTableNames() const;

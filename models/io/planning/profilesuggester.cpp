@@ -904,7 +904,16 @@ void ProfileSuggester::suggestFormat(ImportProfile &base, QDate today)
                   {{tr("1,234.5"), u"decimal"_s, u"point"_s}, {tr("1.234,5"), u"decimal"_s, u"comma"_s}}});
     }
     const qsizetype time = m_roles.indexOf(ColumnRole::Time);
-    if (const ColumnSummary dates = m_columns.value(time); dates.isoDates < dates.dates) {
+    const ColumnSummary dates = m_columns.value(time);
+    base.year = m_profile.year = dates.yearlessDates > 0 ? m_options.year : 0;
+    if (dates.isMostly(dates.yearlessDates) && m_options.year == 0) {
+        ImportQuestion question{ImportQuestion::Topic::Year,
+                                tr("The dates have no year. In which year is the first row?")};
+        for (int year = today.year(); year > today.year() - 6; --year)
+            question.answers.append({QString::number(year), u"year"_s, QString::number(year)});
+        ask(question);
+    }
+    if (dates.isoDates < dates.dates) {
         // A known order stays, unless another one reads more dates.
         const auto &counts = dates.dateFormats.parsedCount;
         const bool staysValid =
@@ -938,6 +947,7 @@ void ProfileSuggester::applyChosenFields()
 {
     m_profile.invertsSigns = m_options.invertsSigns ? m_options.invertsSigns : m_profile.invertsSigns;
     const QList<ColumnRule> before = m_profile.columns;
+    QHash<QString, QString> movedSeries; // By tracker. A profile must not name its destination.
     const auto first = std::ranges::find_if(before, isValueRole, &ColumnRule::role);
     const QString firstSeries = first == before.end() ? QString() : first->series;
     for (ColumnRule &rule : m_profile.columns) {
@@ -965,7 +975,11 @@ void ProfileSuggester::applyChosenFields()
             rule.unit = choice.unit ? choice.unit : rule.unit;
             rule.kind = choice.kind ? choice.kind : rule.kind;
             rule.scale = choice.scale && sibling.column == rule.column ? choice.scale : rule.scale;
-            rule.series = choice.tracker.isEmpty() ? rule.series : choice.tracker;
+            if (!choice.tracker.isEmpty() && !movedSeries.contains(choice.tracker))
+                movedSeries[choice.tracker] = std::ranges::count(before, rule.field, &ColumnRule::series) > 0
+                                                  ? u"%1 %2"_s.arg(rule.field).arg(rule.column + 1)
+                                                  : rule.field;
+            rule.series = movedSeries.value(choice.tracker, rule.series);
         }
     }
     for (ColumnRule &rule : m_profile.columns) {

@@ -61,7 +61,8 @@ struct ImportProfile
     QStringList match = {}; ///< a table needs all these columns
     QString fileName = {};  ///< if set, a wildcard pattern for Table::fileName
     CsvFormat format = {};
-    bool inheritsDate = false;    ///< a row without a date has the date of the row above
+    int year = 0;              ///< see ImportOptions::year; applies to one file, and is not part of the JSON
+    bool inheritsDate = false; ///< a row without a date has the date of the row above
     bool usesLocalOffset = false; ///< the offsets in the file are not those of the user's clock at the time
     QStringList missing = {};     ///< texts that mean "no value" in any column, in addition to an empty cell
     Signs signs = Signs::Written;

@@ -55,6 +55,22 @@ std::optional<ParsedDateTime> TimeReader::parse(const CsvRow &row)
     auto parsed = dateText.isEmpty() ? ParsedDateTime() : ParsedDateTime::parse(dateText);
     if (!parsed)
         parsed = ParsedDateTime::parseEpoch(dateText);
+    // A date without a year is the one that is nearest to the date of the previous row.
+    if (m_profile.year > 0 && !dateText.isEmpty() && !(parsed && (parsed->hasDate || parsed->timeOfDay))) {
+        const int year = m_lastYearless.isValid() ? m_lastYearless.year() : m_profile.year;
+        for (const int candidate : {year, year + 1, year - 1}) {
+            const auto completed = ParsedDateTime::parse(u"%1 %2"_s.arg(dateText).arg(candidate));
+            const QDate date = completed
+                                   ? completed->date(m_profile.format.dateOrder.value_or(DateOrder::DayFirst))
+                                   : QDate();
+            if (date.isValid() && (m_lastYearless.isValid() ? std::abs(m_lastYearless.daysTo(date)) <= 183
+                                                            : candidate == year)) {
+                parsed = completed;
+                m_lastYearless = date;
+                break;
+            }
+        }
+    }
     // After an invalid date, the following rows must not get an earlier date.
     if (!parsed || parsed->hasDate || !m_profile.inheritsDate) {
         const DateOrder order =

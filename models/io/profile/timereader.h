@@ -45,6 +45,7 @@ private:
     int m_date, m_year, m_month, m_day, m_timeOfDay, m_minute, m_meridiem, m_zone;
     std::optional<Milliseconds> m_groupTime;
     QDate m_lastDate;
+    QDate m_lastYearless;
     bool m_hasConvertedUtc = false;
     bool m_hasIgnoredZone = false;
     TimeResolver m_localZone;

@@ -472,6 +472,9 @@ void TestImportPlan::appliesOptions_data()
         "question: word");
     row("number for a word", "Date,Mood\n2026-02-03,fine\n2026-02-04,so-so\n",
         "word=2:fine=4 word=2:so-so=none", "02-03 Mood: 4");
+    row("dates without a year", "Date,Glucose\n30-Dec,90\n2-Jan,95\n", "year=2025",
+        "2025-12-30 Glucose: 90; 01-02 Glucose: 95");
+    row("numeric dates without a year", "Datum;Gewicht\n03.02.;70\n", "year=2026", "02-03 Gewicht: 70");
     row("reversed signs", "Date,Amount\n2026-02-03,-5\n", "invert", "02-03 Amount (amount): 5");
     row("one of two amount columns", "Pvm,Aa,Bb\n2026-02-03,5.25,\n2026-02-04,,7\n", "role=2=debit",
         "02-03 Amount (amount): -5.25; 02-04 Amount (amount): 7");
