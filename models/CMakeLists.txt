@@ -60,7 +60,9 @@ add_library(daybook_io STATIC
   io/planning/columnsummary.cpp io/planning/columnsummary.h
   io/planning/destinationplanner.cpp io/planning/destinationplanner.h
   io/planning/importplan.cpp io/planning/importplan.h
+  io/planning/profilebinding.cpp io/planning/profilebinding.h
   io/planning/profilesuggester.cpp io/planning/profilesuggester.h
+  io/planning/roledetector.cpp io/planning/roledetector.h
   io/profile/importprofile.cpp io/profile/importprofile.h
   io/profile/profilereader.cpp io/profile/profilereader.h
   io/profile/rowparser.cpp io/profile/rowparser.h

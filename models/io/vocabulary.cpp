@@ -1,5 +1,6 @@
 #include "models/io/vocabulary.h"
 
+#include "models/entry/fieldtext.h"
 #include "sync/core/textsearch.h"
 
 #include <QRegularExpression>
@@ -226,6 +227,26 @@ ColumnName ColumnName::parse(QStringView text)
     if (name.isEmpty())
         name = unit;
     return {name, unit, Phrase(name)};
+}
+
+QString standardFieldKey(const QString &name)
+{
+    const Phrase phrase(name);
+    for (const auto &[term, key] : {std::pair(Term::Systolic, "systolic"_L1),
+                                    {Term::Diastolic, "diastolic"_L1},
+                                    {Term::Weight, "weight"_L1},
+                                    {Term::Glucose, "glucose"_L1},
+                                    {Term::Pulse, "pulse"_L1}}) {
+        if (phrase.has(term) && !phrase.has(Term::Statistic)) // An average is another measurement.
+            return key;
+    }
+    return {};
+}
+
+bool isGenericFieldName(const QString &name)
+{
+    return name.isEmpty() || Phrase(name).hasAny({Term::Value, Term::Money}) ||
+           name.startsWith(fieldTitle(u"value"_s));
 }
 
 bool isMissingValue(QStringView text)

@@ -87,6 +87,11 @@ struct ColumnName
     static ColumnName parse(QStringView text);
 };
 
+/// Returns the key that the tracker templates use for a field named \p name, or an empty string.
+QString standardFieldKey(const QString &name);
+/// Returns true if \p name, such as `Value` or `Amount`, could describe the field of any tracker.
+bool isGenericFieldName(const QString &name);
+
 /// Returns true if the trimmed \p text is empty or means "not measured", such as `--` or `null`.
 bool isMissingValue(QStringView text);
 /// Returns true for a tick mark or a word such as `yes`, false for the opposite, and otherwise no value.

@@ -2624,30 +2624,6 @@
 <context>
     <name>ProfileSuggester</name>
     <message>
-        <source>No column has dates in a supported format.</source>
-        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
-    </message>
-    <message>
-        <source>No column with values was found.</source>
-        <translation>값이 있는 열을 찾지 못했습니다.</translation>
-    </message>
-    <message>
-        <source>The column “%1” can contain times of day or durations.</source>
-        <translation>“%1” 열의 내용은 시각일 수도 있고 지속 시간일 수도 있습니다.</translation>
-    </message>
-    <message>
-        <source>The numbers in the column “%1” cannot be read.</source>
-        <translation>“%1” 열의 숫자를 읽을 수 없습니다.</translation>
-    </message>
-    <message>
-        <source>Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money.</source>
-        <translation>각 행에서 두 열 중 하나에만 값이 있으므로 “%1” 열은 출금 또는 입금일 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Several columns have units. Does “%1” belong to another amount?</source>
-        <translation>단위가 있는 열이 여러 개입니다. “%1”은(는) 다른 금액의 단위입니까?</translation>
-    </message>
-    <message>
         <source>column %1</source>
         <translation>%1번 열</translation>
     </message>
@@ -2867,6 +2843,33 @@
     <message>
         <source>%1 (suspect)</source>
         <translation>%1(의심)</translation>
+    </message>
+</context>
+<context>
+    <name>RoleDetector</name>
+    <message>
+        <source>No column has dates in a supported format.</source>
+        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
+    </message>
+    <message>
+        <source>No column with values was found.</source>
+        <translation>값이 있는 열을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The column “%1” can contain times of day or durations.</source>
+        <translation>“%1” 열의 내용은 시각일 수도 있고 지속 시간일 수도 있습니다.</translation>
+    </message>
+    <message>
+        <source>The numbers in the column “%1” cannot be read.</source>
+        <translation>“%1” 열의 숫자를 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money.</source>
+        <translation>각 행에서 두 열 중 하나에만 값이 있으므로 “%1” 열은 출금 또는 입금일 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Several columns have units. Does “%1” belong to another amount?</source>
+        <translation>단위가 있는 열이 여러 개입니다. “%1”은(는) 다른 금액의 단위입니까?</translation>
     </message>
 </context>
 <context>

@@ -80,8 +80,10 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
     connect(m_message, &InlineMessage::suggestionChosen, this, [this](const QString &text) {
         const QList<ImportAnswer> answers = m_report.question.value_or(ImportQuestion()).answers;
         if (const auto answer = std::ranges::find(answers, text, &ImportAnswer::text);
-            answer != answers.end())
+            answer != answers.end()) {
+            m_result->setFocus(); // The button disappears, and Enter should import.
             chooseOption(answer->option, answer->value);
+        }
     });
     connect(m_copyButton, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_result->skippedText()); });

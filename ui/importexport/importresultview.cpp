@@ -105,7 +105,8 @@ void ImportResultView::setReport(const ImportReport &report)
     showEntries(report);
     showTables(report.tables);
     showSkipped(report);
-    setTabText(indexOf(m_entryList), tr("Entries (%L1)").arg(report.added + report.changed));
+    setTabText(indexOf(m_entryList),
+               report.question ? tr("Entries") : tr("Entries (%L1)").arg(report.added + report.changed));
 }
 
 void ImportResultView::showEntries(const ImportReport &report)

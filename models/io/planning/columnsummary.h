@@ -110,6 +110,22 @@ struct ColumnSummary
     }
     /// Returns true if the name or the unit indicates money.
     bool isMoney() const;
+    /// Returns false if the column has the name or the unit of something else than money.
+    bool canBeMoney() const
+    {
+        return isMoney() || (unit.isEmpty() && (!name.phrase.namesMeasurement() || isNamed({Term::Value})));
+    }
+    bool isNamed(std::initializer_list<Term> terms) const { return name.phrase.hasAny(terms); }
+    bool namesUser() const { return isNamed({Term::Source}) || name.phrase.words() == u" name "; }
+    bool hasTicks() const
+    {
+        return allTextsMatch([](const QString &text) { return tickOf(text).has_value(); });
+    }
+    template<typename Predicate>
+    bool allTextsMatch(const Predicate &matches) const
+    {
+        return filled > 0 && std::all_of(texts.keyBegin(), texts.keyEnd(), matches);
+    }
 };
 
 QList<ColumnSummary> summarizeColumns(const Table &table);

@@ -1,5 +1,6 @@
 #include "models/io/planning/importplan.h"
 
+#include "models/io/planning/profilebinding.h"
 #include "models/io/planning/profilesuggester.h"
 #include "models/tracker/valuetext.h"
 
