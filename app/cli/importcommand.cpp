@@ -70,7 +70,7 @@ QString describeReason(SkippedRow::Reason reason)
     case NotAnEntry: return u"not an entry"_s;
     case Summary: return u"total or balance"_s;
     case NoValues: return u"no values"_s;
-    case FailedPayment: return u"failed or canceled payment"_s;
+    case FailedPayment: return u"failed, canceled or pending payment"_s;
     case Filtered: return u"excluded by the profile"_s;
     case Existing: return u"already exists"_s;
     case Deleted: return u"deleted after an earlier import"_s;
@@ -134,8 +134,8 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
                                   {u"kind"_s, kind},
                                   {u"effect"_s, field.effect}};
             text +=
-                toSingleLine(u"  column %1: %2%3 (%4, %5): %6"_s.arg(
-                    field.column.toString(),
+                toSingleLine(u"  column %1 '%2': %3%4 (%5, %6): %7"_s.arg(
+                    field.column.toString(), field.header,
                     field.isNew && !series.isNewTracker && !series.tracker.name.isEmpty() ? u"new field "_s
                                                                                           : QString(),
                     field.name, kind, field.unit.isEmpty() ? u"no unit"_s : field.unit, field.effect)) +

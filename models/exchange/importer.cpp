@@ -211,6 +211,9 @@ private:
             return {};
         RowMatcher matcher(*m_store, m_context.trackers, plan, m_request, m_report);
         TRY(matcher.match(stage(share * 0.8, share)));
+        if (m_report.needsConfirmation && isImported())
+            m_report.notices += Importer::tr("This file was imported before. If it was read wrongly, undo "
+                                             "that import or delete its entries first.");
         const bool isConfirmed = m_request.isAccepted || !m_report.needsConfirmation;
         m_report.needsConfirmation = !isConfirmed && m_report.importedCount() > 0;
         if (m_report.question || !m_request.writeEntries || !isConfirmed)
@@ -240,6 +243,14 @@ private:
             saveProfiles(plan);
         std::ignore = progress.report({.fraction = 1});
         return {};
+    }
+
+    /// Returns true if the file has added an entry that still exists.
+    bool isImported() const
+    {
+        const auto digests = m_history.addedBy(m_input.fingerprint);
+        const auto states = m_store->idStates(digests ? digests->keys().mid(0, 100) : QList<RecordId>());
+        return states && states->contains(IdState::Present);
     }
 
     void saveProfiles(const ImportPlan &plan)

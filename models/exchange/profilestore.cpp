@@ -41,6 +41,7 @@ Result<QList<ConfirmedProfile>> confirmedProfiles(const RecordStore &store)
         const auto profiles = parseProfiles(record.fields.get<QString>(u"profile"_s).toUtf8());
         if (profiles && !profiles->isEmpty())
             confirmed.prepend({record.fields.get<QString>(u"signature"_s),
+                               record.fields.get<QString>(u"variant"_s),
                                record.fields.get<QString>(u"trackers"_s).split(u'\n'), profiles->first()});
     }
     return confirmed;
@@ -53,12 +54,14 @@ Result<void> saveProfile(RecordStore &store, const ConfirmedProfile &confirmed)
     TRY_ASSIGN(const auto outdated,
                store.records(Query(collection)
                                  .where(u"signature"_s, Query::Equal, confirmed.signature)
+                                 .where(u"variant"_s, Query::Equal, confirmed.variant)
                                  .where(u"trackers"_s, Query::Equal, trackers)));
     return store.transaction([&]() -> Result<void> {
         for (const Record &record : outdated)
             TRY(store.remove(record));
         TRY(store.create(collection,
                          {{u"signature"_s, confirmed.signature},
+                          {u"variant"_s, confirmed.variant},
                           {u"trackers"_s, trackers},
                           {u"profile"_s, QString::fromUtf8(encodeProfiles({confirmed.profile}))}}));
         return {};

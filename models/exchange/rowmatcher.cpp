@@ -218,21 +218,21 @@ Result<void> RowMatcher::deriveIds(const Progress &progress)
     return {};
 }
 
-/// Equal rows of one table are different entries. Equal rows of different tables overlap.
+/// Equal rows of one file are different entries. Equal rows in two files of an archive overlap.
 void RowMatcher::numberOccurrences()
 {
     std::vector<qint32> order(size_t(m_ids.size()));
     std::iota(order.begin(), order.end(), 0);
     std::ranges::sort(order, {}, [this](qint32 i) { return std::tuple(m_ids.at(i), i); });
     RecordId first;
-    const ImportPlan::Part *part = nullptr;
+    const Table *table = nullptr;
     int occurrence = 0;
     int usedCount = 0;
     for (const qint32 i : order) {
         const bool isRepeated = m_ids[i] == first;
-        const ImportPlan::Part *previous = std::exchange(part, rowAt(i).part);
+        const Table *previous = std::exchange(table, &rowAt(i).part->reader->table());
         first = m_ids[i];
-        occurrence = isRepeated && previous == part ? occurrence + 1 : 0;
+        occurrence = isRepeated && previous && previous->fileName == table->fileName ? occurrence + 1 : 0;
         usedCount = isRepeated ? usedCount : 0;
         if (occurrence > 0)
             m_ids[i] = IdScope(u"#%1"_s.arg(occurrence)).apply(first);
@@ -421,8 +421,8 @@ Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress
     const Tracker &tracker = m_plan.tracker(trackerKey);
     const bool isAmount = tracker.aggregationOf(tracker.fields.first()) == TrackerKind::Amount;
     // An entry goes to the row that resembles it most.
-    enum Resemblance { Same, SameValues, SameTime };
-    for (const Resemblance resemblance : {Same, SameValues, SameTime}) {
+    enum Resemblance { Same, SameValues, SameText, SameTime };
+    for (const Resemblance resemblance : {Same, SameValues, SameText, SameTime}) {
         for (const qsizetype i : std::as_const(rows)) {
             TRY(progress.check());
             if (m_outcomes[i] != Outcome::New)
@@ -431,7 +431,8 @@ Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress
             const EntryFields entry = EntryFields::from(fields);
             const OffsetDateTime &time = entry.recordedAt;
             const ImportProfile &profile = rowAt(i).part->reader->profile();
-            const bool hasSource = profile.find(ColumnRole::Id) || profile.find(ColumnRole::Account);
+            const bool hasSource = profile.find(ColumnRole::Id) || profile.find(ColumnRole::Account) ||
+                                   !rowAt(i).part->reader->table().account.isEmpty();
             const QList<const Candidate *> near =
                 byTime.values(slotOf(time)) + (hasTimeOfDay(time) ? byTime.values({false, dayNumberOf(time)})
                                                                   : timedByDay.values(dayNumberOf(time)));
@@ -445,8 +446,14 @@ Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress
                 const EntryFields stored = EntryFields::from(other->stored);
                 const ValueComparison values(entry, stored);
                 const bool isImported = other->id.isDerived();
+                const bool hasSameText = stored.note == entry.note && stored.label == entry.label;
+                if (resemblance == SameText)
+                    return isAtTime(other) && hasSameText && values.hasDifferent &&
+                           !(entry.note + entry.label).isEmpty();
                 if (resemblance == SameTime)
-                    return isAtTime(other) && (values.hasDifferent || !isAmount) &&
+                    return isAtTime(other) &&
+                           (!isAmount ||
+                            (values.hasDifferent && (stored.note.isEmpty() || entry.note.isEmpty()))) &&
                            std::ranges::count_if(near, isAtTime) == 1 &&
                            (stored.label == entry.label || stored.label.isEmpty() || isAmount) &&
                            std::ranges::count_if(rowsByTime.values(slotOf(time)), [&](qsizetype row) {
@@ -602,7 +609,7 @@ void RowMatcher::addPlausibilityNotices(const QList<qsizetype> &rows)
     constexpr int maxNotices = 5;
     QList<qsizetype> sorted = rows;
     std::ranges::stable_sort(sorted, {}, [this](qsizetype i) { return rowAt(i).entry->instant; });
-    AdjacentEntries adjacent;
+    AdjacentEntries adjacent{.earlier = {}, .later = {}, .now = m_store.handle().clock->now()};
     for (const qsizetype i : std::as_const(sorted)) {
         const EntryFields entry = EntryFields::from(*fieldsAt(i));
         if (const auto unusual = findUnusualValue(m_plan.tracker(entry.trackerKey), entry, adjacent);

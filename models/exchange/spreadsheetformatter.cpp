@@ -33,7 +33,7 @@ QList<std::pair<QString, QString>> SpreadsheetFormatter::valuesOf(const EntryFie
             if (!value)
                 continue;
             TrackerField titled = field;
-            titled.name = key == field.key ? field.name : tr("%1 of the replaced meter").arg(field.name);
+            titled.name = key == field.key ? field.name : field.name + replacedMeterSuffix;
             const bool isTime = field.isDuration() && field.displayUnit() == u"h";
             field.type = isTime || field.type == FieldType::CheckMark ? field.type : FieldType::Number;
             const Rational number = field.toDisplay(*value);
@@ -61,6 +61,7 @@ void SpreadsheetFormatter::addColumnsFor(const QList<Record> &entries)
                 m_valueTitles.insert(position, value->first);
             position = m_valueTitles.indexOf(value->first);
         }
+        m_hasZoneColumn |= !zoneOf(entry.fields.get<OffsetDateTime>(u"recordedAt"_s)).isEmpty();
         for (const Field &field : additionalEntryFields()) {
             if (entry.fields.contains(field.name) && !m_textFields.contains(field.name))
                 m_textFields += field.name;
@@ -73,6 +74,8 @@ QByteArray SpreadsheetFormatter::header() const
     QStringList titles = QStringList{tr("Date"), tr("Time"), fieldTitle(u"category"_s)} + m_valueTitles;
     for (const QStringList names = m_textFields + QStringList(u"note"_s); const QString &name : names)
         titles += fieldTitle(name);
+    if (m_hasZoneColumn)
+        titles += u"UTC offset"_s;
     std::ranges::transform(titles, titles.begin(), escapeFormula);
     return "\xEF\xBB\xBF" + toLine(titles); // Without the byte order mark, Excel assumes a legacy encoding.
 }
@@ -93,9 +96,20 @@ QByteArray SpreadsheetFormatter::format(const QList<Record> &entries) const
             cells[firstValue + m_valueTitles.indexOf(title)] = value;
         for (const QString &name : m_textFields)
             cells += toCsvCell(record.fields.value(name), m_locale);
-        text += toLine(cells << escapeFormula(entry.note));
+        cells += escapeFormula(entry.note);
+        if (m_hasZoneColumn)
+            cells += zoneOf(entry.recordedAt);
+        text += toLine(cells);
     }
     return text;
+}
+
+/// Returns the UTC offset of \p time, or an empty string if its clock time identifies it in the local zone.
+QString SpreadsheetFormatter::zoneOf(const OffsetDateTime &time) const
+{
+    if (!hasTimeOfDay(time) || m_localZone.resolve(time.instant + time.utcOffset) == QList{time})
+        return {};
+    return time.utcOffset.count() == 0 ? u"UTC"_s : u"UTC"_s + time.toRfc3339().right(6);
 }
 
 QByteArray SpreadsheetFormatter::toLine(const QStringList &cells) const

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/io/timeresolver.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QCoreApplication>
@@ -23,6 +24,7 @@ public:
 private:
     /// Returns the titles and the texts of the values of \p entry.
     QList<std::pair<QString, QString>> valuesOf(const EntryFields &entry) const;
+    QString zoneOf(const OffsetDateTime &time) const;
     QByteArray toLine(const QStringList &cells) const;
 
     TrackerList m_trackers;
@@ -30,6 +32,8 @@ private:
     QString m_dateFormat;
     QStringList m_valueTitles;
     QStringList m_textFields;
+    bool m_hasZoneColumn = false;
+    mutable TimeResolver m_localZone;
 };
 
 } // namespace daybook

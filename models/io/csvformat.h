@@ -19,6 +19,9 @@ constexpr QLatin1StringView trackerColumnName("tracker");
 constexpr QLatin1StringView unitColumnName("unit");
 /// The column of a Daybook export that holds the definition of the tracker, in the first row of each tracker.
 constexpr QLatin1StringView definitionColumnName("definition");
+/// In the layout for spreadsheets, follows the name of a field in the column for the last reading of a
+/// replaced meter.
+constexpr QLatin1StringView replacedMeterSuffix(", replaced meter");
 /// Followed by a key, names the column of a Daybook export that holds a member of EntryFields::values.
 constexpr QLatin1StringView valueColumnPrefix("values.");
 

@@ -334,7 +334,7 @@ std::optional<ParsedDateTime> ParsedDateTime::parseEpoch(QStringView text)
 
 std::optional<ParsedDateTime> ParsedDateTime::parseNumericTime(QStringView text)
 {
-    static const QRegularExpression pattern(uR"(^(\d\d?)(?:\.?(\d\d)(?:\.?(\d\d))?)?(\s*\p{L}.*)?$)"_s);
+    static const QRegularExpression pattern(uR"(^(\d\d?)(?:[.,]?(\d\d)(?:\.?(\d\d))?)?(\s*\p{L}.*)?$)"_s);
     const QRegularExpressionMatch match = pattern.match(text.toString());
     if (!match.hasMatch())
         return std::nullopt;

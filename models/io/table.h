@@ -15,6 +15,7 @@ public:
     QStringList header; ///< has an element for each column, which is empty if the column has no name
     QString unit;       ///< a unit that the lines above the header state
     QString zone;       ///< a time zone that the lines above the header state
+    QString account;    ///< an account number that the lines above the header state
     QChar separator = u',';
     bool isRagged = false;   ///< many rows omit empty cells at their end
     bool isOptional = false; ///< one of many data types; imported only if it is selected or has a profile

@@ -33,8 +33,7 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
     {Term::Year, u"=year =yyyy =jahr =année =año =ano =anno =jaar =år =rok =год =년 =연도 =年"},
     {Term::Month, u"=month =monat =mois =mes =mese =maand =månad =miesiąc =месяц =월 =月"},
     {Term::Day, u"=day =tag =jour =dia =giorno =dag =dzień =день =일 =日"},
-    {Term::Account,
-     u"=account account_number account_no =konto kontonummer auftragskonto =compte =cuenta =rekening =iban"},
+    {Term::Account, u"=account account_number account_no *konto kontonummer =compte =cuenta =rekening =iban"},
     {Term::Duration,
      u"duration *dauer durée duración duração durata duur *sleep* *schlaf* sommeil sueño sonno slaap "
      u"elapsed moving total length pace awake in_bed hours stunden screen work* arbeit* *수면* *睡眠*"},
@@ -80,9 +79,9 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"latitude lon lng longitude prm pdl cups mpan mprn ean *번호* *番号* *编号* *순번* *코드*"},
     {Term::Count, u"number_of no_of nr_of número_de count anzahl"},
     {Term::Status, u"=status =state =statut =estado =stato =статус *상태* *状态*"},
-    {Term::Failed,
-     u"failed declined reverted cancelled canceled denied rejected fehlgeschlagen abgelehnt storniert "
-     u"annulé refusé cancelado rechazado *실패* *失败* *交易关闭*"},
+    {Term::Failed, u"pending vorgemerkt ausstehend failed declined reverted cancelled canceled denied "
+                   u"rejected fehlgeschlagen abgelehnt storniert "
+                   u"annulé refusé cancelado rechazado *실패* *失败* *交易关闭*"},
     {Term::Unit, u"unit units uom *einheit unité unidad unità eenheid enhet jednostka currency ccy *währung "
                  u"devise moneda "
                  u"divisa moeda =valuta munt waluta měna валюта *단위* *통화* *単位* *通貨* *币种*"},

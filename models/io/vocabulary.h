@@ -35,7 +35,7 @@ enum class Term {
     Identifier,
     Count, ///< overrides Identifier, as in "Number of steps"
     Status,
-    Failed, ///< the status of a payment that was not made
+    Failed, ///< the status of a payment that was not made, or not yet
     Unit,
     Tracker,
     Category,

@@ -13,6 +13,7 @@ const Collection &profileCollection()
     static const Collection collection{
         .name = u"profiles"_s,
         .fields = {{.name = u"signature"_s, .isRequired = true, .maximumCodePoints = 64},
+                   {.name = u"variant"_s, .maximumCodePoints = 64},
                    {.name = u"trackers"_s, .maximumCodePoints = 8000},
                    {.name = u"profile"_s, .isRequired = true, .maximumCodePoints = 16'000}}};
     return collection;

@@ -1739,6 +1739,10 @@
         <source>This device has no record of entries from this file. Pass the file exactly as it was imported, or delete the entries in the list.</source>
         <translation>이 기기에는 이 파일에서 기록을 가져온 이력이 없습니다. 가져올 때와 똑같은 파일을 지정하거나 목록에서 기록을 삭제하세요.</translation>
     </message>
+    <message>
+        <source>This file was imported before. If it was read wrongly, undo that import or delete its entries first.</source>
+        <translation>이 파일은 이전에 가져온 적이 있습니다. 잘못 읽혔다면 먼저 그 가져오기를 실행 취소하거나 해당 기록을 삭제하세요.</translation>
+    </message>
 </context>
 <context>
     <name>Language</name>
@@ -2620,6 +2624,10 @@
         <source>Ignore the Balance</source>
         <translation>잔액 무시</translation>
     </message>
+    <message>
+        <source>Most payments are negative already, so the column “%1” would reverse them.</source>
+        <translation>지출이 대부분 이미 음수이므로 “%1” 열을 적용하면 부호가 뒤집힙니다.</translation>
+    </message>
 </context>
 <context>
     <name>ProfileSuggester</name>
@@ -3278,10 +3286,6 @@
 </context>
 <context>
     <name>SpreadsheetFormatter</name>
-    <message>
-        <source>%1 of the replaced meter</source>
-        <translation>교체된 계량기의 %1</translation>
-    </message>
     <message>
         <source>Date</source>
         <translation>날짜</translation>
@@ -5971,10 +5975,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>값 없음</translation>
     </message>
     <message>
-        <source>Failed or canceled payment</source>
-        <translation>실패했거나 취소된 결제</translation>
-    </message>
-    <message>
         <source>Already exists</source>
         <translation>이미 있음</translation>
     </message>
@@ -6013,6 +6013,10 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Excluded by the profile</source>
         <translation>프로필에서 제외함</translation>
+    </message>
+    <message>
+        <source>Failed, canceled or pending payment</source>
+        <translation>실패했거나 취소되었거나 대기 중인 결제</translation>
     </message>
 </context>
 <context>

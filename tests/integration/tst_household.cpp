@@ -277,6 +277,34 @@ private Q_SLOTS:
             B: import FOLDER/1.csv --accept
             B: import FOLDER/2.csv --similar keep-both => added: 2, changed: 0, duplicates: 1,
             B: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 3,)");
+        row("a corrected payment among others", R"(
+            file 1.csv: Date,Payee,Amount|2026-03-01,Bakery,-3|2026-03-01,Rent,-80|2026-03-02,Kiosk,-1
+            file 2.csv: Date,Payee,Amount|2026-03-01,Bakery,-3|2026-03-01,Rent,-800|2026-03-02,Pharmacy,-17
+            A: import FOLDER/1.csv --accept
+            A: import FOLDER/2.csv => Rent.*resemble an existing entry: 1\.
+            A: import FOLDER/2.csv --similar update => added: 1, changed: 1, duplicates: 1,)");
+        row("one header for two banks or accounts", R"(
+            file 1.csv: Account;DE11 1111||Date;Payee;Amount|2026-03-01;Fee;-5
+            file 2.csv: Account;DE22 2222||Date;Payee;Amount|2026-03-01;Fee;-5
+            file 3.csv: Account;DE11 1111||Date;Payee;Amount|2026-03-02;Tea;2|2026-03-03;Bus;3|2026-03-04;Cake;4
+            A: import FOLDER/1.csv --accept
+            A: import FOLDER/2.csv => resemble
+            A: import FOLDER/3.csv => Add --invert)");
+        row("each sheet keeps its profile", R"x(
+            A: import SAMPLES/sheets-with-one-header.ods --scale 2.2=10 --accept => added: 4,
+            A: import SAMPLES/sheets-with-one-header.ods => added: 0, changed: 0, duplicates: 4,
+            A: list --tracker "Weight (Dog)" => ^\S+ 2026-02-14 45 )x");
+        row("a spreadsheet export has replaced meters and other zones", R"(
+            A: tracker add Gas --template gas
+            A: add 900 --tracker Gas --at 2026-01-01
+            A: add 5 --tracker Gas --at 2026-02-01 --old-meter 950
+            A: add 25 --tracker Gas --at 2026-03-01T09:00+09:00
+            A: add 7 --at 2026-03-02
+            A: export FOLDER/sheet.csv --spreadsheet
+            A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 4,
+            B: import FOLDER/sheet.csv --accept => added: 4,
+            AB: stats Gas --json => "exactTotal": "70"
+            B: list => ^\S+ 2026-03-02 7 \S+ \S+ 2026-03-01T09:00:00\+09:00 25 )");
         row("equal payments", R"(
             file 1.csv: Date,Account,Payee,Amount|2026-02-14,1000000001,Bus,-5|2026-02-14,1000000001,Bus,-5
             file 2.csv: Date,Account,Payee,Amount|2026-02-14,1000000002,Bus,-5

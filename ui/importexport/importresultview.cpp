@@ -198,7 +198,7 @@ QString ImportResultView::reasonText(const SkippedRow &row)
     case NotAnEntry: return tr("Not an entry");
     case Summary: return tr("Total or balance");
     case NoValues: return tr("No values");
-    case FailedPayment: return tr("Failed or canceled payment");
+    case FailedPayment: return tr("Failed, canceled or pending payment");
     case Filtered: return tr("Excluded by the profile");
     case Existing: return tr("Already exists");
     case Deleted: return tr("Deleted after an earlier import");

@@ -97,8 +97,10 @@ public:
             for (const QStringView part : parts)
                 addNumber(part);
             m_summary.zeros = 0;
-        } else if (parseDuration(cell)) {
+        } else if (const auto duration = parseDuration(cell)) {
             ++m_summary.durations;
+            m_summary.secondDurations += cell.count(u':') == 2 ? 1 : 0;
+            m_summary.hasSeconds |= duration->count() % 60'000 != 0;
         } else if (containsDecimalNumber(cell)) {
             ++m_summary.unreadableNumbers;
         }

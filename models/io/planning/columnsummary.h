@@ -82,7 +82,9 @@ struct ColumnSummary
     qint64 epochs = 0;
     qint64 timesOfDay = 0;
     qint64 durations = 0;
-    qint64 numbers = 0; ///< including cells with several numbers
+    qint64 secondDurations = 0; ///< with hours, minutes and seconds
+    bool hasSeconds = false;    ///< one of them is not a whole number of minutes
+    qint64 numbers = 0;         ///< including cells with several numbers
     qint64 zeros = 0;
     qint64 negatives = 0;
     qint64 fractions = 0;

@@ -1,5 +1,6 @@
 #include "models/io/planning/destinationplanner.h"
 
+#include "models/io/csvformat.h"
 #include "models/io/planning/profilesuggester.h"
 #include "sync/core/text.h"
 
@@ -115,6 +116,19 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Imp
                     unusedName(tracker->name, fields));
         destination.trackerKey = tracker->key;
     }
+    // The last reading of a replaced meter has no field of its own.
+    for (qsizetype i = 0; i < series.fields.size(); ++i) {
+        const QString &name = profile.columns[series.fields[i].rule].field;
+        if (series.fields[i].count == 0 || !destination.fields[i].key.isEmpty())
+            continue;
+        const auto meter = std::ranges::find_if(fields, [&name](const SourceField &field) {
+            return field.definition.name + replacedMeterSuffix == name;
+        });
+        SeriesDestination::Target &target = destination.fields[i] =
+            destination.fields[(meter == fields.end() ? fields.first() : *meter).index];
+        target.key = TrackerField{target.key}.replacedMeterKey();
+    }
+
     return destination;
 }
 
@@ -142,7 +156,8 @@ DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries
         const SeriesField &values = series.fields[i];
         const ColumnRule &rule = profile.columns[values.rule];
         // A file without the first value must not give the tracker another primary field.
-        if (values.count == 0 && (i > 0 || series.isNamedByFile))
+        if ((values.count == 0 && (i > 0 || series.isNamedByFile)) ||
+            (!fields.isEmpty() && rule.field.endsWith(replacedMeterSuffix)))
             continue;
         TrackerField definition{rule.key, fitTrackerName(removeUnstorableCharacters(rule.field)),
                                 removeUnstorableCharacters(values.unit)};
@@ -152,6 +167,11 @@ DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries
         definition.aggregation = fields.isEmpty() && m_options.kinds.contains(name) ? m_options.kinds[name]
                                  : rule.kind                                        ? *rule.kind
                                              : suggestKind(isGeneric ? series.name : rule.field, values);
+        if (std::ranges::any_of(series.fields, [&](const SeriesField &other) {
+                return other.count > 0 &&
+                       profile.columns[other.rule].field == rule.field + replacedMeterSuffix;
+            }))
+            definition.aggregation = TrackerKind::Meter;
         fields.append({i, definition, &values, isGeneric});
     }
     return fields;
@@ -167,10 +187,14 @@ Tracker DestinationPlanner::resolve(const QString &name) const
     if (!titled &&
         (candidates.size() != 1 || !(name.contains(randomKeySeparator) || candidates.first().mergedInto)))
         return Tracker::forKey(name);
-    // A merged tracker leads to its target.
-    const Tracker named = titled.value_or(candidates.value(0));
+    return successorOf(titled.value_or(candidates.value(0)));
+}
+
+/// Returns the tracker into which \p merged was merged. After opposite merges, that is the tracker itself.
+Tracker DestinationPlanner::successorOf(const Tracker &merged) const
+{
     return tracker(
-        m_trackers.followMerges({.value = Decimal(), .recordedAt = {}, .trackerKey = named.key, .note = {}})
+        m_trackers.followMerges({.value = Decimal(), .recordedAt = {}, .trackerKey = merged.key, .note = {}})
             .trackerKey);
 }
 
@@ -212,11 +236,12 @@ std::optional<Tracker> DestinationPlanner::suggest(const SourceSeries &series, c
     const Tracker preferred = tracker(m_options.preferredTrackerKey);
     const bool isSameKind =
         preferred.aggregationOf(preferred.fields.first()) == primary.definition.aggregation;
-    if (!preferred.key.isEmpty() && !series.isNamedByFile && fits(fields, preferred, true) &&
+    if (!preferred.key.isEmpty() && !series.isNamedByFile && !series.name.endsWith(u')') &&
+        fits(fields, preferred, true) &&
         (hasField(preferred) ||
          (!m_planned.contains(preferred.key) && (isSameKind || series.name.isEmpty()))))
         return preferred;
-    if (series.name.isEmpty() && earlierKeys.isEmpty())
+    if (series.name.isEmpty() && (earlierKeys.isEmpty() || series.isNamedByFile))
         return Tracker::forKey({});
     if (m_plannedKeys.contains(foldTrackerKey(destination.name)))
         return {};
@@ -224,12 +249,13 @@ std::optional<Tracker> DestinationPlanner::suggest(const SourceSeries &series, c
         series.isNamedByFile ? m_trackers.named(destination.name) : m_trackers.listed();
     candidates.removeIf([&](const Tracker &candidate) {
         // A name such as "Weight (Sample)" restricts the tracker to certain entries.
-        const bool isSimilar = hasField(candidate) && !primary.isGeneric && !candidate.name.endsWith(u')');
+        const bool isSimilar = hasField(candidate) && !primary.isGeneric && !candidate.name.endsWith(u')') &&
+                               !series.name.endsWith(u')');
         const bool isEarlier = earlierKeys.contains(candidate.key) &&
                                (hasField(candidate) || primary.isGeneric) &&
                                !m_planned.contains(candidate.key);
         const bool isNamed = hasNameOf(candidate, series, primary.definition);
-        return candidate.key.isEmpty() || candidate.mergedInto ||
+        return candidate.key.isEmpty() || successorOf(candidate).key != candidate.key ||
                !(isNamed || ((isSimilar || isEarlier) && !candidate.isArchived)) ||
                !fits(fields, candidate, isNamed || isEarlier);
     });

@@ -58,6 +58,7 @@ private:
     SourceFields describe(const SourceSeries &series, const ImportProfile &profile,
                           const QString &name) const;
     Tracker resolve(const QString &name) const;
+    Tracker successorOf(const Tracker &merged) const;
     bool fits(const SourceFields &fields, const Tracker &candidate, bool acceptsAnyField) const;
     std::optional<Tracker> suggest(const SourceSeries &series, const SourceFields &fields,
                                    const QStringList &earlierKeys, SeriesDestination &destination);

@@ -1,8 +1,10 @@
 #include "models/io/planning/importplan.h"
 
+#include "models/io/csvformat.h"
 #include "models/io/planning/profilebinding.h"
 #include "models/io/planning/profilesuggester.h"
 #include "models/tracker/valuetext.h"
+#include "sync/core/text.h"
 
 #include <cmath>
 
@@ -48,10 +50,17 @@ QString effectOf(const SeriesField &values, const TrackerField &field, TrackerKi
     const auto text = [&](double thousandths) {
         constexpr double limit = 9e18;
         const Rational number(std::llround(std::clamp(thousandths, -limit, limit)), 1000);
-        return withUnit(formatNumber(shown, toHours(number), 3, locale), shown.unit, locale);
+        return withUnit(formatNumber(shown,
+                                     values.isDuration ? (number * Rational(60)).rounded() / Rational(60)
+                                                       : toHours(number),
+                                     3, locale),
+                        shown.unit, locale);
     };
     if (kind == TrackerKind::Meter)
-        return ImportPlan::tr("%1 used").arg(text(double(values.latest.second - values.earliest.second)));
+        return ImportPlan::tr("%1 used").arg(
+            text(values.latest.second < values.earliest.second
+                     ? values.riseSum
+                     : double(values.latest.second - values.earliest.second)));
     if (kind == TrackerKind::Amount && spendingSign != 0) {
         const double spent = spendingSign > 0 ? values.positiveSum : -values.negativeSum;
         return ImportPlan::tr("%1 spent, %2 received")
@@ -173,6 +182,20 @@ Result<void> ImportPlan::checkTableNames() const
     return {};
 }
 
+bool ImportPlan::hasTwin(const Table &table) const
+{
+    return m_source.hasSeveralParts && std::ranges::count(m_source.tables, table.header, &Table::header) > 1;
+}
+
+/// Tables that are named after periods, such as the sheets for several months, are one variant.
+QString ImportPlan::variantOf(const Table &table) const
+{
+    const QString name = table.name.section(u'/', -1);
+    const bool isPeriod =
+        std::ranges::any_of(name, [](QChar c) { return c.isDigit(); }) || isDateText(name + " 2000"_L1);
+    return fitTrackerName(removeUnstorableCharacters(hasTwin(table) && !isPeriod ? name : table.account));
+}
+
 /// Returns the most specific profile that suits \p table.
 ImportPlan::Choice ImportPlan::chooseBase(const Table &table) const
 {
@@ -195,6 +218,9 @@ ImportPlan::Choice ImportPlan::chooseBase(const Table &table) const
     confirmed.removeIf([signature = table.signature()](const ConfirmedProfile &other) {
         return other.signature != signature;
     });
+    if (std::ranges::count(confirmed, variantOf(table), &ConfirmedProfile::variant) > 0)
+        confirmed.removeIf(
+            [variant = variantOf(table)](const ConfirmedProfile &other) { return other.variant != variant; });
     const QStringList chosenNames = m_options.trackers.values() << m_options.tracker;
     const auto isChosen = [&](const QString &key) {
         return !key.isEmpty() &&
@@ -236,10 +262,15 @@ std::optional<ImportPlan::Choice> ImportPlan::chooseProfile(int index)
     for (int column = 0; column < table.header.size() && twin != index; ++column) {
         if (options.roles.contains({twin, column}) && !options.roles.contains({index, column}))
             options.roles[{index, column}] = options.roles[{twin, column}];
-        if (options.fields.contains({twin, column}) && !options.fields.contains({index, column}))
-            options.fields[{index, column}] = options.fields[{twin, column}];
+        if (options.fields.contains({twin, column}) && !options.fields.contains({index, column})) {
+            const FieldChoice shared = options.fields[{twin, column}];
+            options.fields[{index, column}] = {
+                .name = shared.name, .unit = shared.unit, .kind = shared.kind, .words = shared.words};
+        }
     }
     if (choice.origin == Origin::Given) {
+        options.invertsSigns = options.invertsSigns ? options.invertsSigns : choice.profile.invertsSigns;
+
         options.format.dateOrder =
             options.format.dateOrder ? options.format.dateOrder : choice.profile.format.dateOrder;
         options.format.decimalPoint =
@@ -247,6 +278,14 @@ std::optional<ImportPlan::Choice> ImportPlan::chooseProfile(int index)
     }
     auto suggestion = ProfileSuggester(table, index, options, m_context.trackers)
                           .suggest(choice.profile, m_source.hasSeveralParts, m_context.today);
+    // Sheets for two people or accounts must not share a tracker.
+    for (ColumnRule &rule : suggestion.profile.columns) {
+        const bool isSeparate =
+            table.isOptional ? !hasBase : hasTwin(table) && variantOf(table) != table.account;
+        if (isSeparate && isValueRole(rule.role) && !rule.series.contains(u'{'))
+            rule.series =
+                table.isOptional ? tablePlaceholder : u"%1 (%2)"_s.arg(rule.series, tablePlaceholder);
+    }
     if (choice.origin == Origin::Given && !suggestion.unassignedNumbers.isEmpty()) {
         const QString column = ColumnIndex{index, suggestion.unassignedNumbers.first()}.toString();
         suggestion.question = {ImportQuestion::Topic::Role,
@@ -284,13 +323,14 @@ std::optional<ImportPlan::Choice> ImportPlan::chooseProfile(int index)
 void ImportPlan::planTable(Part &part, const Choice &choice)
 {
     const ProfileReader &reader = *part.reader;
-    ConfirmedProfile result{reader.table().signature(), {}, reader.profile()};
+    ConfirmedProfile result{reader.table().signature(), variantOf(reader.table()), {}, reader.profile()};
     QStringList earlierKeys;
     QStringList confirmedKeys;
     for (const ConfirmedProfile &other : m_context.confirmedProfiles) {
-        if (other.signature == result.signature)
-            earlierKeys += other.trackerKeys;
-        if (other.signature == result.signature && other.profile.columns == choice.profile.columns &&
+        if (other.signature != result.signature || other.variant != result.variant)
+            continue;
+        earlierKeys += other.trackerKeys;
+        if (other.profile.columns == choice.profile.columns &&
             other.profile.invertsSigns == choice.profile.invertsSigns)
             confirmedKeys += other.trackerKeys;
     }
@@ -390,7 +430,7 @@ ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
         const SeriesField &values = series.fields[i];
         const ColumnRule &rule = profile.columns[values.rule];
         const SeriesDestination::Target &target = destination.fields[i];
-        if (values.count == 0)
+        if (values.count == 0 || (!described.fields.isEmpty() && rule.field.endsWith(replacedMeterSuffix)))
             continue;
         const TrackerField field =
             tracker.field(target.key) ? *tracker.field(target.key) : TrackerField{{}, rule.field};
@@ -398,13 +438,16 @@ ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
         const int spendingSign = field.spendingSign != 0           ? field.spendingSign * target.sign
                                  : i == 0 && !profile.invertsSigns ? profile.spendingSign
                                                                    : 0;
-        described.fields.append({{part.reader->index(), rule.column},
-                                 part.reader->table().titleOf(rule.column),
-                                 field.name,
-                                 values.unit.isEmpty() && !values.isDuration ? field.unit : values.unit,
-                                 kind,
-                                 target.isNew,
-                                 effectOf(values, field, kind, target.sign, spendingSign)});
+        described.fields.append(
+            {{part.reader->index(), rule.column},
+             m_parts.size() > 1
+                 ? tr("%1: %2").arg(part.reader->table().name, part.reader->table().titleOf(rule.column))
+                 : part.reader->table().titleOf(rule.column),
+             field.name,
+             values.unit.isEmpty() && !values.isDuration ? field.unit : values.unit,
+             kind,
+             target.isNew,
+             effectOf(values, field, kind, target.sign, spendingSign)});
     }
     return described;
 }

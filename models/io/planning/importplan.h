@@ -9,6 +9,9 @@ namespace daybook {
 struct ConfirmedProfile
 {
     QString signature; ///< see Table::signature()
+    /// Distinguishes tables with one header, by their account or their name. A profile for another variant is
+    /// only a suggestion.
+    QString variant;
     QStringList trackerKeys;
     ImportProfile profile;
 
@@ -75,6 +78,8 @@ private:
     };
 
     Result<void> checkTableNames() const;
+    bool hasTwin(const Table &table) const;
+    QString variantOf(const Table &table) const;
     Choice chooseBase(const Table &table) const;
     std::optional<Choice> chooseProfile(int index);
     void planTable(Part &part, const Choice &choice);

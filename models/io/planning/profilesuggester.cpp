@@ -44,7 +44,7 @@ TrackerKind suggestKind(const QString &name, const SeriesField &values)
         return TrackerKind::Measurement;
     const bool isCounter =
         values.unit.isEmpty() && !phrase.has(Sum) && values.minimum >= 1'000'000 && values.rises > 1;
-    if (values.canBeMeter() && !phrase.has(Steps) &&
+    if (values.canBeMeter() && !phrase.has(Steps) && !hasUnit(u"mL steps"_s) &&
         (isCounter || (isConsumption && values.rises > 0) ||
          (phrase.has(Meter) && (isConsumption || values.unit.isEmpty()))))
         return TrackerKind::Meter;
@@ -84,6 +84,8 @@ ProfileSuggester::Suggestion ProfileSuggester::suggest(ImportProfile base, bool 
     if (!m_detector.valueColumns().isEmpty() &&
         (!hadValues || m_profile.roles(m_roles.size()) != base.roles(m_roles.size())))
         suggestSigns();
+    reviewSigns();
+
     suggestFilters();
 
     suggestFormat(base, today);
@@ -245,12 +247,20 @@ void ProfileSuggester::addValueRules(int index, const QString &series)
         rule.format = column.fractions > 0 ? u"2"_s : QString();
     }
     if (column.durations > 0) {
-        const bool isInMinutes = column.name.phrase.words().contains(" pace "_L1) ||
+        static const QRegularExpression minutesFirst(uR"(\bpace\b|(?<![h:])\b(mm?|min):(ss?|se[ck])\b)"_s,
+                                                     QRegularExpression::CaseInsensitiveOption);
+        // Beside 1:55:00, 25:30 is less than an hour.
+        const bool isInMinutes = m_table.header[index].contains(minutesFirst) ||
                                  isSameUnit(column.name.unit.section(u'/', 0, 0), u"min"_s) ||
-                                 (Phrase(m_table.header[index]).words().contains(" mm ss "_L1) &&
-                                  !m_table.header[index].contains("h:"_L1, Qt::CaseInsensitive));
+                                 (column.secondDurations > 0 && column.secondDurations < column.durations);
         rule.durationUnit = isInMinutes ? u"min"_s : u"h"_s;
-        rule.unit = !isInMinutes ? QString() : column.name.unit.isEmpty() ? u"min"_s : column.name.unit;
+        rule.unit = isInMinutes ? column.name.unit : QString();
+        if (rule.unit->isEmpty() && column.durations == column.filled && (isInMinutes || column.hasSeconds)) {
+            rule.unit = u"s"_s; // Thousandths of an hour cannot hold seconds.
+            rule.format = u"duration"_s;
+        } else if (isInMinutes && rule.unit->isEmpty()) {
+            rule.unit = u"min"_s;
+        }
     }
     rule.hasWords = column.isText() && column.unreadableNumbers == 0;
     if (column.hasTicks()) {
@@ -300,6 +310,27 @@ void ProfileSuggester::suggestSigns()
         m_profile.spendingSign = -1;
 }
 
+/// Two banks can use one header with opposite signs, so a convention holds only while most amounts follow it.
+void ProfileSuggester::reviewSigns()
+{
+    const int first = m_detector.valueColumns().value(0, -1);
+    if (first < 0 || m_roles[first] != ColumnRole::Value || !m_columns[first].isMoney() ||
+        !m_profile.name.isEmpty() || m_profile.signs != ImportProfile::Signs::Written ||
+        m_profile.find(ColumnRole::Direction) || m_profile.find(ColumnRole::Balance))
+        return;
+    const ColumnSummary &amount = m_columns[first];
+    const bool isReversed =
+        std::ranges::find(m_profile.columns, first, &ColumnRule::column)->scale.value_or(Decimal()) <
+        Decimal();
+    const int majority = (amount.negatives * 2 > amount.numbers) != isReversed ? -1 : 1;
+    if (majority * m_profile.spendingSign < 0 && amount.numbers >= 3) {
+        m_profile.spendingSign = 0;
+        m_profile.invertsSigns.reset();
+    }
+    if (m_options.invertsSigns && m_profile.spendingSign == 0)
+        m_profile.spendingSign = majority;
+}
+
 /// Excludes totals, carried balances and failed payments, and finds out whether rows inherit their date.
 void ProfileSuggester::suggestFilters()
 {
@@ -339,7 +370,7 @@ void ProfileSuggester::suggestFilters()
         });
         // In an unknown language, a total is recognized by its value.
         const bool isTotal = (named != row.cells.end() && std::ranges::any_of(row.cells, isNumberText)) ||
-                             (isUndated && isSum && index + 1 == m_table.rowCount());
+                             (isUndated && isSum && (subtotalRows > 2 || index + 1 == m_table.rowCount()));
         const QString header =
             named == row.cells.end() ? QString() : m_table.header.value(named - row.cells.begin());
         // A payee can be named "Total".
@@ -465,6 +496,8 @@ void ProfileSuggester::applyChosenFields()
                 rule.field = name;
                 rule.key = standardFieldKey(name);
             }
+            if (!rule.durationUnit.isEmpty() && (choice.unit == u"min" || choice.unit == u"h"))
+                rule.durationUnit = *choice.unit;
             rule.unit = choice.unit ? choice.unit : rule.unit;
             rule.kind = choice.kind ? choice.kind : rule.kind;
             rule.scale = choice.scale && sibling.column == rule.column ? choice.scale : rule.scale;

@@ -42,6 +42,7 @@ private:
     void addValueRules(int index, const QString &series);
     QString seriesFor(int index, QHash<int, QString> &seriesNames) const;
     void suggestSigns();
+    void reviewSigns();
     void suggestFilters();
     void suggestFormat(ImportProfile &base, QDate today);
     void applyChosenFields();

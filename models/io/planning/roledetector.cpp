@@ -182,7 +182,7 @@ void RoleDetector::detectTimeOfDay()
         const bool isClock = column.isMostly(column.timesOfDay) ||
                              (isNamedTime && column.allTextsMatch([&column](const QString &text) {
                                  return ParsedDateTime::parseNumericTime(text) &&
-                                        (text.size() > 2 || column.isNamed({Term::Hour}));
+                                        (column.maxLength > 2 || column.isNamed({Term::Hour}));
                              }) &&
                               (!column.isNamed({Term::Day}) || column.timesOfDay > 0));
         if (m_roles[i] || !isClock || column.isNamed({Term::Duration}) ||
@@ -343,20 +343,35 @@ void RoleDetector::detectDirection()
 {
     const int first = valueColumns().value(0, -1);
     if (first < 0 || m_roles[first] != ColumnRole::Value || !m_unassignedNumbers.contains(first) ||
-        m_columns[first].negatives > 0 || !m_columns[first].canBeMoney())
+        !m_columns[first].canBeMoney())
         return;
     const bool isMoney = m_columns[first].isMoney() || m_roles.contains(ColumnRole::Balance);
-    const bool isKnown = assignWhere(ColumnRole::Direction, [isMoney](const ColumnSummary &column) {
+    // If the payments are negative already, the words add nothing.
+    const auto hasUnsignedPayments = [this, first](const ColumnSummary &column) {
+        qint64 balance = 0;
+        for (qsizetype i = 0;
+             m_columns[first].negatives > 0 && i < std::min(m_table.rowCount(), relationSampleSize); ++i) {
+            const CsvRow row = m_table.row(i);
+            if (directionOf(row.cell(&column - m_columns.constData())) < 0)
+                balance += row.cell(first).contains(u'-') || row.cell(first).contains(u'(') ||
+                                   row.cell(first).contains(u'−')
+                               ? -1
+                               : 1;
+        }
+        return m_columns[first].negatives == 0 || balance > 0;
+    };
+    const bool isKnown = assignWhere(ColumnRole::Direction, [&](const ColumnSummary &column) {
         qint64 knownCount =
             column.missingTexts.contains(u"-") && column.texts.contains(u"+"_s) ? column.filled : 0;
         for (const auto &[text, count] : column.texts.asKeyValueRange())
             knownCount += (isMoney || text.size() > 3) && directionOf(text) != 0 ? count : 0;
         return column.isText() && !column.isNamed({Term::Note}) &&
                (column.isMostly(knownCount) ||
-                (column.isNamed({Term::Debit}) && column.isNamed({Term::Credit})));
+                (column.isNamed({Term::Debit}) && column.isNamed({Term::Credit}))) &&
+               hasUnsignedPayments(column);
     });
     // Two short codes may be the direction in an unknown language.
-    if (!isKnown && isMoney && !m_roles.contains(ColumnRole::Balance))
+    if (!isKnown && isMoney && m_columns[first].negatives == 0 && !m_roles.contains(ColumnRole::Balance))
         assignWhere(ColumnRole::Direction, [](const ColumnSummary &column) {
             return column.isText() && column.filled == column.rowCount && column.texts.size() == 2 &&
                    column.rowCount > 2 && column.maxLength <= 2 && !column.hasTicks() &&

@@ -37,8 +37,11 @@ void SeriesField::add(const Sample &sample)
         earliest = latest = previous = sample;
         minimum = maximum = value;
     }
-    if (previous.first != time && previous.second != value)
-        ++((previous.first < time) == (previous.second < value) ? rises : falls);
+    if (previous.first != time && previous.second != value) {
+        const bool isRise = (previous.first < time) == (previous.second < value);
+        ++(isRise ? rises : falls);
+        riseSum += isRise ? double(std::abs(value - previous.second)) : 0;
+    }
     previous = sample;
     earliest = std::min(earliest, sample);
     latest = std::max(latest, sample);
@@ -73,6 +76,13 @@ Result<void> ProfileReader::read(ImportReport &report, bool skipsMismatches, con
             TRY(progress.report({.fraction = double(i) / double(m_table.rowCount())}));
         readRow(i);
     }
+    if (const ColumnRule *rule = m_profile.find(ColumnRole::Direction); rule && m_refundExcess > 0)
+        report.ask({ImportQuestion::Topic::Direction,
+                    tr("Most payments are negative already, so the column “%1” would reverse them.")
+                        .arg(m_table.titleOf(rule->column)),
+                    {{tr("Use Column as Note"), u"role"_s,
+                      ColumnIndex{m_index, rule->column}.toString() + u"=note"_s}},
+                    m_index});
     resolveRepeatedHours();
     rejectMisplacedSeparators();
     applyBalance(skipsMismatches);
@@ -185,11 +195,13 @@ std::optional<bool> ProfileReader::isOutgoing(const CsvRow &row, const CellValue
                         {tr("Use Column as Note"), u"role"_s,
                          ColumnIndex{m_index, rule->column}.toString() + u"=note"_s}},
                        m_index});
-    // A negative payment can be a refund, or just have its sign twice.
-    if (sign && (*sign > Decimal() || amount.number >= Decimal()))
-        return (*sign < Decimal()) != (amount.number < Decimal());
-    skip(row, sign ? SkipReason::UnknownDirection : SkipReason::Filtered);
-    return {};
+    if (!sign) {
+        skip(row, SkipReason::Filtered);
+        return {};
+    }
+    // A negative payment is a refund.
+    m_refundExcess += *sign > Decimal() ? 0 : amount.number < Decimal() ? 1 : -1;
+    return *sign < Decimal() || amount.number < Decimal();
 }
 
 void ProfileReader::askForWord(const CsvRow &row, const ColumnRule &rule)
@@ -228,7 +240,7 @@ qint32 ProfileReader::seriesFor(const CsvRow &row, const EntryLayout &layout, co
     name.replace(tablePlaceholder, QString(m_table.name).remove(folderAndSuffix))
         .replace(trackerPlaceholder, tracker);
     SourceSeries series{fitTrackerName(removeUnstorableCharacters(name.remove(" ()"_L1)).simplified()),
-                        layout.series.contains(trackerPlaceholder) && !tracker.isEmpty()};
+                        layout.series.contains(trackerPlaceholder)};
     for (const int rule : m_parser.fieldRules(layout.series)) {
         const auto &value = values[series.fields.size()];
         series.fields.append({rule, standardUnit(value && !value->unit.isEmpty()
@@ -412,7 +424,7 @@ RowContent ProfileReader::contentOf(const RowEntry &entry) const
 
 QString ProfileReader::textOf(const CsvRow &row, ColumnRole role) const
 {
-    QString text;
+    QString text = role == ColumnRole::Account ? m_table.account : QString();
     for (const ColumnRule &rule : m_profile.columns) {
         if (rule.role == role)
             text += m_parser.cell(row, &rule);

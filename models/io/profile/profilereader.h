@@ -21,6 +21,7 @@ struct SeriesField
     double negativeSum = 0;
     qint64 rises = 0; ///< between adjacent rows, in the order of their times
     qint64 falls = 0;
+    double riseSum = 0;
     /// A time and a value.
     using Sample = std::pair<Instant, qint64>;
     Sample earliest = {};
@@ -118,6 +119,7 @@ private:
     QList<RowEntry> m_entries;
     /// The entries in a repeated hour with their later time, by their series, filled fields and day.
     QMap<QString, QList<std::pair<qsizetype, OffsetDateTime>>> m_repeatedHours;
+    qint64 m_refundExcess = 0; ///< the number of refunds less that of payments
     QSet<qint32> m_rejectedRows;
     QList<qint64> m_roundedLines;
     QList<qint64> m_unmatchedQuoteLines;

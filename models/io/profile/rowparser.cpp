@@ -93,10 +93,13 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
         return true;
     if (const auto duration = rule.durationUnit.isEmpty() ? std::nullopt : parseDuration(text)) {
         // parseDuration() reads 25:30 as hours and minutes.
-        const bool isInMinutes = rule.durationUnit == u"min";
-        const qint64 perUnit = isInMinutes && text.count(u':') != 1 ? 60'000 : 3'600'000;
-        value = {
-            *Decimal::fromThousandths((duration->count() * 1000 + perUnit / 2) / perUnit), {}, !isInMinutes};
+        const qint64 milliseconds =
+            duration->count() / (rule.durationUnit == u"min" && text.count(u':') == 1 ? 60 : 1);
+        const bool isInHours = rule.unit.value_or(QString()).isEmpty();
+        const qint64 perUnit = rule.unit == u"s"                        ? 1000
+                               : isInHours || rule.durationUnit == u"h" ? 3'600'000
+                                                                        : 60'000;
+        value = {*Decimal::fromThousandths((milliseconds * 1000 + perUnit / 2) / perUnit), {}, isInHours};
         return true;
     }
     if (rule.part > 0) {

@@ -7,7 +7,8 @@ namespace daybook {
 
 namespace {
 
-/// A later year belongs to another calendar, or is a typing error.
+/// Any other year belongs to another calendar, or is a typing error.
+constexpr int firstPlausibleYear = 1900;
 constexpr int lastPlausibleYear = 2200;
 
 int columnFor(const ImportProfile &profile, ColumnRole role, const QString &group)
@@ -38,6 +39,26 @@ QStringView TimeReader::cell(const CsvRow &row, int column) const
     return m_profile.missing.contains(text) ? QStringView() : text;
 }
 
+/// The year changes when a date would lead far against the order of the earlier rows.
+std::optional<ParsedDateTime> TimeReader::addYear(QStringView text)
+{
+    const int year = m_lastYearless.isValid() ? m_lastYearless.year() : m_profile.year;
+    for (const int candidate : {year, year + 1, year - 1}) {
+        const auto parsed = ParsedDateTime::parse(u"%1 %2"_s.arg(text).arg(candidate));
+        const QDate date =
+            parsed ? parsed->date(m_profile.format.dateOrder.value_or(DateOrder::DayFirst)) : QDate();
+        const qint64 step = m_lastYearless.daysTo(date);
+        const bool fits =
+            m_direction == 0 ? std::abs(step) <= 300 : step * m_direction > -60 && std::abs(step) < 366;
+        if (date.isValid() && fits && (m_lastYearless.isValid() || candidate == year)) {
+            m_direction = m_direction != 0 ? m_direction : int(std::clamp<qint64>(step, -1, 1));
+            m_lastYearless = date;
+            return parsed;
+        }
+    }
+    return {};
+}
+
 /// Combines the cells of \p row. The date of the result is in m_lastDate.
 std::optional<ParsedDateTime> TimeReader::parse(const CsvRow &row)
 {
@@ -55,29 +76,16 @@ std::optional<ParsedDateTime> TimeReader::parse(const CsvRow &row)
     auto parsed = dateText.isEmpty() ? ParsedDateTime() : ParsedDateTime::parse(dateText);
     if (!parsed)
         parsed = ParsedDateTime::parseEpoch(dateText);
-    // A date without a year is the one that is nearest to the date of the previous row.
-    if (m_profile.year > 0 && !dateText.isEmpty() && !(parsed && (parsed->hasDate || parsed->timeOfDay))) {
-        const int year = m_lastYearless.isValid() ? m_lastYearless.year() : m_profile.year;
-        for (const int candidate : {year, year + 1, year - 1}) {
-            const auto completed = ParsedDateTime::parse(u"%1 %2"_s.arg(dateText).arg(candidate));
-            const QDate date = completed
-                                   ? completed->date(m_profile.format.dateOrder.value_or(DateOrder::DayFirst))
-                                   : QDate();
-            if (date.isValid() && (m_lastYearless.isValid() ? std::abs(m_lastYearless.daysTo(date)) <= 183
-                                                            : candidate == year)) {
-                parsed = completed;
-                m_lastYearless = date;
-                break;
-            }
-        }
-    }
+    if (m_profile.year > 0 && !dateText.isEmpty() && !(parsed && (parsed->hasDate || parsed->timeOfDay)))
+        parsed = addYear(dateText);
     // After an invalid date, the following rows must not get an earlier date.
     if (!parsed || parsed->hasDate || !m_profile.inheritsDate) {
         const DateOrder order =
             m_date < 0 ? DateOrder::YearFirst : m_profile.format.dateOrder.value_or(DateOrder::YearFirst);
         m_lastDate = parsed ? parsed->date(order) : QDate();
     }
-    if (!m_lastDate.isValid() || m_lastDate.year() > lastPlausibleYear)
+    if (!m_lastDate.isValid() || m_lastDate.year() < firstPlausibleYear ||
+        m_lastDate.year() > lastPlausibleYear)
         return {};
     if (const QStringView hour = cell(row, m_timeOfDay); !hour.isEmpty()) {
         auto time = m_minute < 0 ? ParsedDateTime::parse(hour)
@@ -120,7 +128,7 @@ std::optional<RowTime> TimeReader::read(const CsvRow &row)
     // The start of a day can fall into the gap when daylight saving time begins.
     if (times.isEmpty() && parsed->timeOfDay == 0ms)
         times = zoneNamed(writtenZone)->resolve(clockTime + 1h);
-    if (times.isEmpty() || times.first().instant < clockTimeOf({1, 1, 1}, 0ms))
+    if (times.isEmpty())
         return {};
     RowTime time{times.first(), times.first().utcOffset, parsed->utcOffset.has_value(),
                  times.size() > 1 ? std::optional(times.last()) : std::nullopt};

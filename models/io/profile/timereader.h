@@ -39,6 +39,7 @@ public:
 private:
     QStringView cell(const CsvRow &row, int column) const;
     std::optional<ParsedDateTime> parse(const CsvRow &row);
+    std::optional<ParsedDateTime> addYear(QStringView text);
     TimeResolver *zoneNamed(const QString &name);
 
     const ImportProfile &m_profile;
@@ -46,6 +47,7 @@ private:
     std::optional<Milliseconds> m_groupTime;
     QDate m_lastDate;
     QDate m_lastYearless;
+    int m_direction = 0; ///< 1 if the dates without a year ascend, and -1 if they descend
     bool m_hasConvertedUtc = false;
     bool m_hasIgnoredZone = false;
     TimeResolver m_localZone;

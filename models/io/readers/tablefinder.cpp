@@ -252,6 +252,9 @@ public:
         for (Table &table : layout.tables) {
             table.unit = layout.tables.size() == 1 ? findStated(preamble, Term::Unit, isUnit) : QString();
             table.zone = zone;
+            table.account = findStated(preamble, Term::Account, [](QStringView text) {
+                                return std::ranges::count_if(text, [](QChar c) { return c.isDigit(); }) > 3;
+                            }).remove(u' ');
         }
         return layout;
     }

@@ -4,6 +4,7 @@
 #include "models/io/readers/importsource.h"
 #include "models/io/readers/xmlreader.h"
 #include "models/io/readers/ziparchive.h"
+#include "models/io/unitspelling.h"
 
 #include <QDateTime>
 #include <QHash>
@@ -152,6 +153,14 @@ private:
         return code.contains(u'%') || isIn(9, 10) ? Style::Percent : Style::Number;
     }
 
+    /// Returns the unit in a format such as `0.0 "kg"` or `[$€-407]`, or an empty string.
+    static QString unitOf(QString code)
+    {
+        static const QRegularExpression notation(
+            uR"(\[\$|-\w+\]|\[[^$\]]*\]|[_*].|General|[0#?.,"\\\]() ]|;.*)"_s);
+        return isUnit(code.remove(notation)) ? code : QString();
+    }
+
     Result<void> readStyles()
     {
         QHash<int, QString> codes;
@@ -163,7 +172,8 @@ private:
             else if (xml.isStartOf(u"numFmt") && m_styles.isEmpty())
                 codes[id] = xml.attribute(u"formatCode");
             else if (xml.isStartOf(u"xf") && isInCellFormats)
-                m_styles += styleOf(codes.contains(id) ? -1 : id, codes.value(id));
+                m_styles.emplaceBack(styleOf(codes.contains(id) ? -1 : id, codes.value(id)),
+                                     unitOf(codes.value(id)));
         });
     }
 
@@ -196,13 +206,13 @@ private:
                     number = c.isLetter() ? number * 26 + c.unicode() - u'A' + 1 : number;
                 column = std::max(column + 1, number - 1);
                 const QString type = xml.attribute(u"t");
-                const Style style = m_styles.value(xml.attribute(u"s").toInt());
-                m_writer.setCell(column, cellText(readText(xml, u"c"), type, style));
+                const auto [style, unit] = m_styles.value(xml.attribute(u"s").toInt());
+                m_writer.setCell(column, cellText(readText(xml, u"c"), type, style, unit));
             }
         });
     }
 
-    QString cellText(const QString &value, const QString &type, Style style) const
+    QString cellText(const QString &value, const QString &type, Style style, const QString &unit) const
     {
         bool isNumber = false;
         const double number = value.toDouble(&isNumber);
@@ -216,7 +226,7 @@ private:
             return cellNumberText(number * 100) + u'%';
         constexpr double lastDay = 2'958'465; // December 31, 9999
         if (style == Style::Number || !(number >= 0 && number <= lastDay))
-            return cellNumberText(number);
+            return cellNumberText(number) + u' ' + unit;
         const qint64 seconds = std::llround(number * secondsPerDay);
         if (style == Style::Duration || (style != Style::Date && seconds < secondsPerDay * 7))
             return clockText(seconds);
@@ -229,7 +239,7 @@ private:
     const ZipArchive &m_archive;
     const Progress &m_progress;
     QDate m_firstDay{1899, 12, 30};
-    QList<Style> m_styles;
+    QList<std::pair<Style, QString>> m_styles; ///< with their units
     QStringList m_strings;
     SheetWriter m_writer;
 };

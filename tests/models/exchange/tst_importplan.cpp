@@ -407,6 +407,23 @@ void TestImportPlan::appliesRule_data()
         "02-03 Weight: 70; 02-04 Weight: 71");
     row("year and month", "Jahr;Monat;Strom (kWh)\n2026;Januar;210\n;Februar;190\n",
         "01-01 Strom (amount): 210 kWh; 02-01 Strom (amount): 190 kWh");
+    row("minutes and seconds in the header", "Date,Plank (min:sec)\n2026-02-03,1:30\n",
+        "02-03 Plank (min:sec): 0.025 hours");
+    row("durations with and without hours", "Date,Duration\n2026-02-03,25:30\n2026-02-04,1:30:00\n",
+        "02-03 Duration: 0.425 hours; 02-04 Duration: 1.5 hours");
+    row("refund among unsigned payments",
+        "Date,Type,Amount\n2026-02-03,Expense,10\n2026-02-04,Income,90\n2026-02-05,Expense,20\n2026-02-06,"
+        "Expense,-5\n",
+        "02-03 Amount (amount): -10; 02-04 Amount (amount): 90; 02-05 Amount (amount): -20; 02-06 Amount "
+        "(amount): 5");
+    row("signed payments with a direction", "Date,Type,Amount\n2026-02-03,Debit,-10\n2026-02-04,Credit,90\n",
+        "02-03 Amount (amount): -10 | Debit; 02-04 Amount (amount): 90 | Credit");
+    row("pending payment", "Date,Amount,Status\n2026-02-03,-5,Pending\n2026-02-04,-7,Done\n",
+        "02-04 Amount (amount): -7");
+    row("drinks are no meter", "Date,Water\n2026-02-03,500 ml\n2026-02-04,750 ml\n",
+        "02-03 Water (amount): 500 mL; 02-04 Water (amount): 750 mL");
+    row("time with a comma", "Datum;Uhrzeit;Gewicht\n03.02.2026;7,30;70\n04.02.2026;8;71\n",
+        "02-03T07:30:00 Gewicht: 70; 02-04T08:00:00 Gewicht: 71");
     row("repeated hour without context", "Date,Value\n2026-10-25 02:15,1\n2026-10-25 03:15,2\n",
         "10-25T03:15:00 : 2; invalid: line 2");
 
@@ -474,6 +491,9 @@ void TestImportPlan::appliesOptions_data()
         "word=2:fine=4 word=2:so-so=none", "02-03 Mood: 4");
     row("dates without a year", "Date,Glucose\n30-Dec,90\n2-Jan,95\n", "year=2025",
         "2025-12-30 Glucose: 90; 01-02 Glucose: 95");
+    row("gap between dates without a year", "Date,Weight\n14 Jan,80\n20 Feb,81\n15 Oct,82\n3 Mar,83\n",
+        "year=2025",
+        "2025-01-14 Weight: 80; 2025-02-20 Weight: 81; 2025-10-15+02:00 Weight: 82; 03-03 Weight: 83");
     row("numeric dates without a year", "Datum;Gewicht\n03.02.;70\n", "year=2026", "02-03 Gewicht: 70");
     row("reversed signs", "Date,Amount\n2026-02-03,-5\n", "invert", "02-03 Amount (amount): 5");
     row("one of two amount columns", "Pvm,Aa,Bb\n2026-02-03,5.25,\n2026-02-04,,7\n", "role=2=debit",
