@@ -316,10 +316,12 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
     TRY_ASSIGN(const auto store, EntryStore::open(database));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
-    TRY_ASSIGN(const auto entries, readEntries(*store, digests.keys()));
+    QList<RecordId> ids = digests.keys();
+    std::sort(ids.begin(), ids.end()); // Adjacent ids share database pages.
+    TRY_ASSIGN(const auto entries, readEntries(*store, ids));
     QList<RecordChange> changes;
     for (const Entry &entry : entries) {
-        TRY_ASSIGN(const Record record, store->record(entry.id));
+        TRY_ASSIGN(const Record record, store->record(entry.id)); // Has the fields that Entry omits.
         TRY_ASSIGN(const bool isOwn, record.server &&record.server->version == 1
                                          ? store->isCreatedHere(record.id)
                                          : Result<bool>(true));

@@ -1898,8 +1898,8 @@
         <translation>새 값을 입력합니다</translation>
     </message>
     <message>
-        <source>Import entries from a CSV or JSON file</source>
-        <translation>CSV 또는 JSON 파일에서 기록을 가져옵니다</translation>
+        <source>Import entries from a file</source>
+        <translation>파일에서 기록을 가져옵니다</translation>
     </message>
     <message>
         <source>Quit Daybook</source>

@@ -71,8 +71,7 @@ QString redoText(const std::optional<MutationKind> &kind, const QString &collect
 MainWindowActions::MainWindowActions(QMainWindow *window)
     : newEntry(createAction(window, "add", Menus::tr("&New Entry"), Menus::tr("Enter a new value"),
                             QKeySequence::New)),
-      importEntries(createAction(window, "", Menus::tr("&Import…"),
-                                 Menus::tr("Import entries from a CSV or JSON file"),
+      importEntries(createAction(window, "", Menus::tr("&Import…"), Menus::tr("Import entries from a file"),
                                  Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
       exportEntries(createAction(window, "", Menus::tr("&Export…"), Menus::tr("Export entries to a file"),
                                  Qt::CTRL | Qt::SHIFT | Qt::Key_E)),

@@ -281,7 +281,7 @@ void ProfileSuggester::addValueRules(int index, const QString &series)
     const QStringList pressureKeys = {u"systolic"_s, u"diastolic"_s, u"pulse"_s};
     for (int part = 0; part < column.numbersPerCell; ++part) {
         ColumnRule &added = m_profile.columns.emplaceBack(rule);
-        const bool isPressure = series == tr("Blood Pressure");
+        const bool isPressure = rule.series == tr("Blood Pressure");
         if (column.numbersPerCell > 1) {
             added.part = part + 1;
             added.field = isPressure ? pressureNames[part] : u"%1 %2"_s.arg(rule.field).arg(part + 1);
@@ -482,7 +482,7 @@ void ProfileSuggester::applyChosenFields()
         rule.words.insert(m_options.fields.value({m_index, rule.column}).words);
         rule.series = m_options.tracker.isEmpty() ? rule.series : firstSeries;
         // A choice applies to all columns of a field, such as those for the morning and the evening.
-        const ColumnRule original = before[&rule - m_profile.columns.data()];
+        const ColumnRule &original = before[&rule - m_profile.columns.data()];
         for (const ColumnRule &sibling : before) {
             if (!isValueRole(sibling.role) || sibling.field != original.field ||
                 sibling.series != original.series)

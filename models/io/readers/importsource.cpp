@@ -134,7 +134,7 @@ private:
     Result<void> addArchive(const ZipArchive &archive)
     {
         QStringList skipped;
-        const QStringList names = archive.names();
+        const QStringList &names = archive.names();
         for (const QString &name : names) {
             TRY(m_progress.check());
             const QString fileName = name.section(u'/', -1);
