@@ -603,6 +603,9 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
         filter.trackerKey = tracker ? tracker->key : *arguments.tracker;
     }
     EntryOrder order = arguments.order;
+    filter.trackerNames = trackers.titles();
+    if (!order.isByTime())
+        order.trackerNames = filter.trackerNames;
     if (arguments.reverse)
         order.direction = order.direction == Qt::AscendingOrder ? Qt::DescendingOrder : Qt::AscendingOrder;
     // The extra id shows whether the list continues.

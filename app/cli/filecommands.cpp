@@ -122,8 +122,9 @@ Result<ExportScope> makeExportScope(const CommandContext &context, const ExportA
     TRY_ASSIGN(const auto store, context.openStore(account));
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     filter.dayStartHour = settings.dayStartHour;
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    filter.trackerNames = trackers.titles();
     if (!names.isEmpty()) {
-        TRY_ASSIGN(const TrackerList trackers, store->trackers());
         TRY_ASSIGN(const Tracker tracker, findTracker(trackers, names.first()));
         filter.trackerKey = tracker.key;
     }

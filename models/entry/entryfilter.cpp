@@ -20,7 +20,10 @@ QList<SyncState> syncStatesOf(EntryFilter::Sync sync)
 
 Query EntryFilter::toQuery(const EntryOrder &order) const
 {
-    Query query = Query(entryCollection().name).search(search);
+    const auto trackerName = [names = trackerNames](const QString &key) {
+        return names.value(foldTrackerKey(key), key);
+    };
+    Query query = Query(entryCollection().name).search(search, {{u"category"_s, trackerName}});
     if (sync != Sync::All)
         query = query.whereSyncState(syncStatesOf(sync)).including(Query::AllDeletions);
     if (errorCode)

@@ -19,6 +19,8 @@ struct EntryFilter
     QDate from{};                        ///< the first day according to entryDay(); unbounded if null
     QDate to{};                          ///< the last day, inclusive; unbounded if null
     int dayStartHour = 0;
+    /// The names that `search` examines instead of the keys of the trackers. See TrackerList::titles().
+    QMap<QString, QString> trackerNames{};
 
     /// Returns the query for the matching entries. For a list that is sorted by time and has no search or
     /// sync filter, the cost is proportional to the number of entries that are read.

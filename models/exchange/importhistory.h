@@ -9,16 +9,16 @@
 
 namespace daybook {
 
-/// Keeps what one device knows about the earlier imports of an account, in files beside the database. Usable
-/// in any thread. Functions that write fail with StoreReadOnly.
+/// Records the imports of one account on this device, in files beside the database. Usable in any thread.
+/// Functions that write fail with StoreReadOnly.
 class ImportHistory
 {
 public:
     explicit ImportHistory(const DatabaseHandle &database);
 
-    /// Notes that the file with \p fingerprint has added the entries that \p changes create.
+    /// Records that the file with \p fingerprint has added the entries that \p changes create.
     Result<void> record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const;
-    /// Returns the digestOf() each entry that the file with \p fingerprint was the last to add.
+    /// Returns the digest of each entry that was last added by the file with \p fingerprint.
     Result<QHash<RecordId, QByteArray>> addedBy(const QByteArray &fingerprint) const;
     static QByteArray digestOf(const Fields &fields);
 

@@ -54,15 +54,16 @@ EntryValues storedValues(const EntryFields &entry)
 /// Describes how the values of a row relate to those of an entry.
 struct ValueComparison
 {
-    bool hasEqual = false;
+    bool hasEqual = false; ///< without any values, the notes are compared
     bool hasDifferent = false;
     bool hasAdditional = false; ///< the row has a value other than 0 that the entry lacks
 
     ValueComparison(const EntryFields &row, const EntryFields &entry)
     {
         const EntryValues stored = storedValues(entry);
-        for (const EntryValues values = storedValues(row);
-             const auto &[key, value] : values.asKeyValueRange()) {
+        const EntryValues values = storedValues(row);
+        hasEqual = stored.isEmpty() && values.isEmpty() && row.note.simplified() == entry.note.simplified();
+        for (const auto &[key, value] : values.asKeyValueRange()) {
             hasEqual |= stored.contains(key) && stored[key] == value;
             hasDifferent |= stored.contains(key) && stored[key] != value;
             hasAdditional |= !stored.contains(key) && value != Decimal();
@@ -518,8 +519,10 @@ Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
     for (const qsizetype i : sample) {
         const Row row = rowAt(i);
         const CellValues values = row.content().values;
-        const qint64 first = std::abs(
-            (*std::ranges::find_if(values, &std::optional<CellValue>::has_value))->number.thousandths());
+        const auto *filled = std::ranges::find_if(values, &std::optional<CellValue>::has_value);
+        if (filled == values.end())
+            continue;
+        const qint64 first = std::abs((*filled)->number.thousandths());
         const QDateTime clock = row.entry->recordedAt().wallClock();
         TRY_ASSIGN(const auto records,
                    m_store.records(Query(entryCollection().name)

@@ -78,11 +78,31 @@ int takeExponent(QStringView &text)
     return exponent;
 }
 
+/// Parses a common fraction such as `1/2`, `1 3/4` or `2½`. Any other pair of numbers is not one value.
+std::optional<NumberCell> parseFraction(QStringView text)
+{
+    static const QRegularExpression pattern(uR"(\A(?:(\d{1,6})(?: |(?=\D)))?(1/[234]|2/3|3/4|[½⅓¼⅔¾]) ?)"_s);
+    const QRegularExpressionMatch match = pattern.match(text.toString());
+    const QStringView unit = text.sliced(std::max<qsizetype>(match.capturedEnd(), 0));
+    if (!match.hasMatch() || !(unit.isEmpty() || isUnit(unit)))
+        return std::nullopt;
+    const QString fraction = match.captured(2).normalized(QString::NormalizationForm_KD);
+    const int denominator = fraction.back().digitValue();
+    const int thousandths = (fraction.front().digitValue() * 1000 + denominator / 2) / denominator;
+    return NumberCell{.value =
+                          *Decimal::fromThousandths(match.capturedView(1).toLongLong() * 1000 + thousandths),
+                      .unit = unit,
+                      .isRounded = denominator == 3};
+}
+
 } // namespace
 
 std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
 {
     text = text.trimmed();
+    const auto isFractionMark = [](QChar c) { return c == u'/' || c.category() == QChar::Number_Other; };
+    if (const auto fraction = std::ranges::any_of(text, isFractionMark) ? parseFraction(text) : std::nullopt)
+        return fraction;
     const auto *begin = std::ranges::find_if(text, [](QChar c) { return c.isDigit(); });
     if (begin == text.end())
         return std::nullopt;

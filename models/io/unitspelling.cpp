@@ -8,7 +8,7 @@ namespace daybook {
 
 namespace {
 
-/// The words of one line are spellings of the same unit.
+/// The words of one line are spellings of the same unit. A symbol such as ¥ can be on several lines.
 constexpr QStringView unitSpellings[] = {u"kg kgs кг",
                                          u"g gram grams gramm",
                                          u"mg",
@@ -74,17 +74,18 @@ constexpr QStringView unitSpellings[] = {u"kg kgs кг",
                                          u"£ gbp",
                                          u"$ usd us$",
                                          u"₩ krw 원",
-                                         u"¥ jpy 円",
+                                         u"¥ ￥ jpy 円",
+                                         u"¥ ￥ cny rmb 元",
                                          u"zł pln",
                                          u"kč czk",
                                          u"₽ rub руб",
                                          u"₹ inr rs rs.",
                                          u"r$ brl"};
 
-const QHash<QString, qsizetype> &unitIndexes()
+const QMultiHash<QString, qsizetype> &unitIndexes()
 {
     static const auto indexes = [] {
-        QHash<QString, qsizetype> result;
+        QMultiHash<QString, qsizetype> result;
         for (qsizetype i = 0; i < std::ssize(unitSpellings); ++i) {
             for (const QStringView spelling : unitSpellings[i].split(u' '))
                 result.insert(spelling.toString(), i);
@@ -110,8 +111,9 @@ bool isUnit(QStringView text)
 
 bool isSameUnit(const QString &a, const QString &b)
 {
+    const auto isSpellingOfB = [&b](qsizetype index) { return unitIndexes().contains(b.toLower(), index); };
     return a.compare(b, Qt::CaseInsensitive) == 0 ||
-           unitIndexes().value(a.toLower(), -1) == unitIndexes().value(b.toLower(), -2);
+           std::ranges::any_of(unitIndexes().values(a.toLower()), isSpellingOfB);
 }
 
 QString standardUnit(const QString &unit)

@@ -133,21 +133,22 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"electricity strom gas water wasser *지침* *검침*"},
 };
 
-/// Returns the substrings of Phrase::words() that mean \p term. An equals sign marks a complete phrase.
-const QStringList &needlesOf(Term term)
+/// Returns the expression that matches Phrase::words() if the phrase has \p term.
+const QRegularExpression &expressionFor(Term term)
 {
-    static const auto needles = [] {
-        std::array<QStringList, std::size(termPatterns)> result;
+    static const auto expressions = [] {
+        std::array<QRegularExpression, std::size(termPatterns)> result;
         for (const auto &[meaning, patterns] : termPatterns) {
-            for (const QString &pattern : foldText(patterns.toString()).split(u' ')) {
-                QString needle = u' ' + pattern + u' ';
-                result.at(static_cast<size_t>(meaning)) +=
-                    needle.replace(u'_', u' ').remove(u" *"_s).remove(u"* "_s).replace(u" ="_s, u"= "_s);
-            }
+            QStringList alternatives;
+            for (const QString &pattern : foldText(patterns.toString()).split(u' '))
+                alternatives +=
+                    pattern.startsWith(u'=') ? u"^ %1 $"_s.arg(pattern.sliced(1)) : u' ' + pattern + u' ';
+            result.at(static_cast<size_t>(meaning))
+                .setPattern(alternatives.join(u'|').replace(u'_', u' ').remove(u" *"_s).remove(u"* "_s));
         }
         return result;
     }();
-    return needles.at(static_cast<size_t>(term));
+    return expressions.at(static_cast<size_t>(term));
 }
 
 bool isOneOf(QStringView text, std::initializer_list<QStringView> words)
@@ -172,12 +173,7 @@ Phrase::Phrase(QStringView text)
     m_words = u' ' + foldText(spaced).simplified() + u' ';
 }
 
-bool Phrase::has(Term term) const
-{
-    return std::ranges::any_of(needlesOf(term), [this](QStringView needle) {
-        return needle.startsWith(u'=') ? m_words == needle.sliced(1) : m_words.contains(needle);
-    });
-}
+bool Phrase::has(Term term) const { return m_words.contains(expressionFor(term)); }
 
 bool Phrase::hasAny(std::initializer_list<Term> terms) const
 {

@@ -156,12 +156,8 @@ EntryOrder EntryColumns::order(int column, Qt::SortOrder direction) const
         field && field->key != m_tracker->fields.first().key)
         return {EntryOrder::valuesPrefix + field->key, direction};
     EntryOrder order{columnFields().at(column), direction};
-    if (column == EntryTableModel::Category) {
-        for (const Tracker &tracker : m_trackers.listed()) {
-            if (tracker.name != tracker.key)
-                order.trackerNames.insert(foldTrackerKey(tracker.key), tracker.title());
-        }
-    }
+    if (column == EntryTableModel::Category)
+        order.trackerNames = m_trackers.titles();
     return order;
 }
 

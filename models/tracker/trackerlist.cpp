@@ -74,6 +74,16 @@ TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Insta
     m_listed = byName.values();
 }
 
+QMap<QString, QString> TrackerList::titles() const
+{
+    QMap<QString, QString> result;
+    for (const auto &[key, tracker] : m_trackers.asKeyValueRange()) {
+        if (!tracker.name.isEmpty())
+            result.insert(key, tracker.title());
+    }
+    return result;
+}
+
 Tracker TrackerList::forKey(const QString &trackerKey) const
 {
     const auto tracker = m_trackers.constFind(foldTrackerKey(trackerKey));

@@ -15,6 +15,8 @@ public:
 
     /// Returns the trackers for which Tracker::isListed() is true, including archived ones, sorted by name.
     QList<Tracker> listed() const { return m_listed; }
+    /// Returns the Tracker::title() of each tracker that has a name, by its key after foldTrackerKey().
+    QMap<QString, QString> titles() const;
     /// Returns the tracker of entries with \p trackerKey. It is Tracker::forKey() if the list has none.
     Tracker forKey(const QString &trackerKey) const;
     /// Returns the listed trackers whose name is \p name, ignoring case.

@@ -1716,6 +1716,10 @@
         <source>The workbook is too large. Split it into smaller files.</source>
         <translation>통합 문서가 너무 큽니다. 더 작은 파일로 나누세요.</translation>
     </message>
+    <message>
+        <source>A measurement that several sources have saved is imported once. Copies left out: %L1.</source>
+        <translation>여러 소스가 저장한 같은 측정값은 한 번만 가져옵니다. 제외한 사본: %L1개.</translation>
+    </message>
 </context>
 <context>
     <name>Importer</name>
@@ -2627,6 +2631,10 @@
     <message>
         <source>Most payments are negative already, so the column “%1” would reverse them.</source>
         <translation>지출이 대부분 이미 음수이므로 “%1” 열을 적용하면 부호가 뒤집힙니다.</translation>
+    </message>
+    <message>
+        <source>A time after midnight that follows an evening is read as the next day.</source>
+        <translation>저녁 기록 다음에 오는 자정 이후의 시각은 다음 날로 읽습니다.</translation>
     </message>
 </context>
 <context>

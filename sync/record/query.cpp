@@ -60,12 +60,15 @@ bool isInLocalTimeRange(const Record &record, const QueryData::LocalTimeRange &r
            (!range.until || (time && time->instant + time->utcOffset < *range.until));
 }
 
-QString searchedTextOf(const Record &record)
+QString searchedTextOf(const Record &record, const QHash<QString, Query::SearchedText> &texts)
 {
     QString text;
     for (const Field &field : record.collection.fields) {
-        if (field.type == Field::Text)
-            text += record.fields.get<QString>(field.name) + u' ';
+        if (field.type != Field::Text)
+            continue;
+        const auto stored = record.fields.get<QString>(field.name);
+        const Query::SearchedText map = texts.value(field.name);
+        text += (map ? map(stored) : stored) + u' ';
     }
     return text;
 }
@@ -122,10 +125,11 @@ Query Query::including(Deletions deletions) const
     return query;
 }
 
-Query Query::search(const QString &words) const
+Query Query::search(const QString &words, const QHash<QString, SearchedText> &texts) const
 {
     Query query = *this;
     query.d->search = words;
+    query.d->searchedTexts = texts;
     return query;
 }
 
@@ -162,7 +166,7 @@ bool Query::matches(const Record &record) const
            (!d->errorCode || *d->errorCode == record.sync.errorCode) &&
            std::ranges::all_of(*conditions, std::bind_front(meetsCondition, std::cref(record))) &&
            std::ranges::all_of(d->localTimeRanges, std::bind_front(isInLocalTimeRange, std::cref(record))) &&
-           (d->search.isEmpty() || TextSearch(d->search).matches(searchedTextOf(record)));
+           (d->search.isEmpty() || TextSearch(d->search).matches(searchedTextOf(record, d->searchedTexts)));
 }
 
 bool Query::precedes(const Record &a, const Record &b) const

@@ -3,6 +3,7 @@
 #include <DaybookSync/Record>
 #include <DaybookSync/Result>
 
+#include <QHash>
 #include <QSharedDataPointer>
 #include <QVariant>
 
@@ -51,6 +52,9 @@ public:
 
     /// Maps the value of a field to the value by which its record is ordered. It can be called in any thread.
     using SortKey = std::function<FieldValue(const FieldValue &)>;
+    /// Maps the stored text of a field, such as a key, to the text that a search examines. It can be called
+    /// in any thread.
+    using SearchedText = std::function<QString(const QString &)>;
 
     /// Selects all records of \p collection in ascending order of their ids. For generated ids, this is the
     /// order of creation.
@@ -73,7 +77,10 @@ public:
     [[nodiscard]] Query including(Deletions deletions) const;
     /// Selects the records in which each of \p words occurs in a text field, ignoring case and accents.
     /// Replaces an earlier search. A search reads all records that meet the other conditions.
-    [[nodiscard]] Query search(const QString &words) const;
+    ///
+    /// \p texts has the mappings by the names of their fields. A search caches their results, so use them for
+    /// fields with few distinct values.
+    [[nodiscard]] Query search(const QString &words, const QHash<QString, SearchedText> &texts = {}) const;
 
     /// Orders the records that are equal in all earlier orderBy() calls by \p field, or by its \p key.
     ///

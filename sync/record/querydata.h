@@ -72,6 +72,7 @@ struct QueryData : QSharedData
     std::optional<QString> errorCode;
     Query::Deletions deletions = Query::NoDeletions;
     QString search;
+    QHash<QString, Query::SearchedText> searchedTexts;
     QList<Order> orders;
     int limit = Query::noLimit;
 };

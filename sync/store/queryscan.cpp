@@ -176,10 +176,13 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
         TRY_ASSIGN(selected.emplaceBack(), QueryData::findField(table->collection(), name));
         columns += selectedExpression(selected.last());
     }
+    std::vector<SearchedColumn> searched;
     if (!TextSearch(data.search).isEmpty()) {
         for (const Field &field : table->collection().fields) {
-            if (field.type == Field::Text)
-                columns += selectedExpression(field);
+            if (field.type != Field::Text)
+                continue;
+            columns += selectedExpression(field);
+            searched.push_back({data.searchedTexts.value(field.name)});
         }
     }
 
@@ -201,7 +204,7 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
     scan->m_fields = selected;
     scan->m_values.resize(size_t(selected.size()));
     scan->m_firstFieldColumn = int(firstFieldColumn);
-    scan->m_searchedColumnCount = int(columns.size() - firstFieldColumn - selected.size());
+    scan->m_searchedColumns = std::move(searched);
     return scan;
 }
 
@@ -241,9 +244,14 @@ Result<Record> QueryScan::record() const
 bool QueryScan::matchesSearch()
 {
     m_searchedText.clear();
-    const int first = m_firstFieldColumn + int(m_fields.size());
-    for (int column = first; column < first + m_searchedColumnCount; ++column) {
-        const QByteArray text = m_row.bytes(column);
+    int column = m_firstFieldColumn + int(m_fields.size());
+    for (auto &[map, cache] : m_searchedColumns) {
+        QByteArray text = m_row.bytes(column++);
+        if (map) {
+            const auto known = cache.constFind(text);
+            text =
+                known != cache.cend() ? *known : *cache.insert(text, map(QString::fromUtf8(text)).toUtf8());
+        }
         m_searchedText.append(text.constData(), static_cast<size_t>(text.size()));
         m_searchedText += ' '; // A search word cannot contain a space.
     }

@@ -47,6 +47,12 @@ public:
     const std::vector<FieldValue> &values() const { return m_values; } ///< one for each requested field
 
 private:
+    struct SearchedColumn
+    {
+        Query::SearchedText map;                  ///< can be null
+        QHash<QByteArray, QByteArray> cache = {}; ///< the arguments and results of `map`, in UTF-8
+    };
+
     QueryScan(const StoreContext &context, const QString &sql, const CollectionTable &table,
               const QueryData &query);
 
@@ -61,7 +67,7 @@ private:
     QList<Field> m_fields;
     std::vector<FieldValue> m_values;
     int m_firstFieldColumn = 0; ///< the searched columns follow the fields
-    int m_searchedColumnCount = 0;
+    std::vector<SearchedColumn> m_searchedColumns;
     std::string m_searchedText; ///< keeps its capacity between rows, and appends faster than QByteArray
 };
 

@@ -218,7 +218,7 @@ void TestCli::filtersList()
     QTemporaryDir folder;
     const Installation client(folder.path());
     for (const char *line :
-         {"1 --category Weight --note morning", "2 --category Weight --note 100%", "3.5 --category Water"})
+         {"1 --category Weight --note morning", "2 --category Weight --note 100%", "3 --category Water"})
         QCOMPARE(client
                      .runCli(QStringList{QStringLiteral("add")} +
                              QString::fromLatin1(line).split(QLatin1Char(' ')))
@@ -235,7 +235,7 @@ void TestCli::filtersList()
     QCOMPARE(count({QStringLiteral("--limit"), QStringLiteral("2")}), 2);
     QCOMPARE(count({QStringLiteral("--category"), QStringLiteral("Weight")}), 2);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("MORN")}), 1);
-    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 3.5")}), 0);
+    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 3")}), 0);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("100 weig")}), 1);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("ing")}), 1);
     QCOMPARE(count({QStringLiteral("--show"), QStringLiteral("attention"), QStringLiteral("--cause"),

@@ -305,6 +305,28 @@ private Q_SLOTS:
             B: import FOLDER/sheet.csv --accept => added: 4,
             AB: stats Gas --json => "exactTotal": "70"
             B: list => ^\S+ 2026-03-02 7 \S+ \S+ 2026-03-01T09:00:00\+09:00 25 )");
+        row("a spreadsheet export has entries without values", R"(
+            A: tracker add Weight --template weight
+            A: tracker add Diary --field Value
+            A: add 80 --tracker Weight --at 2026-01-01
+            A: add --tracker Weight --note away --at 2026-01-02
+            A: add --tracker Diary --note rain --at 2026-01-03
+            A: add --note idea --at 2026-01-04
+            A: export FOLDER/sheet.csv --spreadsheet
+            A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 4,
+            B: import FOLDER/sheet.csv --accept => added: 4,
+            B: import FOLDER/sheet.csv => added: 0, changed: 0, duplicates: 4,
+            AB: list => 2026-01-04 .*idea.* 2026-01-03 .*Diary.*rain.* 2026-01-02 .*Weight.*away)");
+        row("search and sorting use the names of trackers", R"(
+            A: tracker add Apples --field Count
+            A: tracker add Beans --field Count
+            A: add 1 --tracker Apples
+            A: add 2 --tracker Beans
+            A: tracker rename Apples Pears
+            A: list --search pear => ^\S+ \S+ 1 \S+ Pears$
+            A: list --search apples --json => "entries": \[ ?\]
+            A: list --search ~ --json => "entries": \[ ?\]
+            A: list --sort category => Beans .* Pears$)");
         row("equal payments", R"(
             file 1.csv: Date,Account,Payee,Amount|2026-02-14,1000000001,Bus,-5|2026-02-14,1000000001,Bus,-5
             file 2.csv: Date,Account,Payee,Amount|2026-02-14,1000000002,Bus,-5

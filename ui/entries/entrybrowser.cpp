@@ -178,6 +178,8 @@ void EntryBrowser::updateTrackers(const TrackerList &trackers)
     m_detailsPanel->setTrackers(trackers);
     if (m_model)
         m_model->setTrackers(trackers);
+    if (m_model && m_model->filter().trackerNames != filter().trackerNames)
+        applyFilter();
     updatePlaceholderText();
 }
 
@@ -208,6 +210,8 @@ EntryFilter EntryBrowser::filter() const
 {
     EntryFilter result = m_scope;
     result.search = m_searchField->search();
+    if (!result.search.isEmpty())
+        result.trackerNames = m_state.trackers().titles();
     if (result.sync == EntryFilter::Sync::NeedsAttention)
         result.errorCode = m_failureSummary->selectedCause();
     if (result.from.isValid())

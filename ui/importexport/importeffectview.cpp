@@ -29,6 +29,7 @@ ImportEffectView::ImportEffectView(QStringList trackerNames, QWidget *parent)
     setHeaderLabels({tr("Column"), tr("Tracker"), tr("Field"), tr("Unit in File"), tr("Kind"), tr("Result")});
     setRootIsDecorated(false);
     setSelectionMode(QAbstractItemView::NoSelection);
+    setTextElideMode(Qt::ElideMiddle); // The name of a column follows that of its table.
     header()->setSectionsMovable(false);
     const int width = fontMetrics().averageCharWidth();
     for (int column = 0; const int characters : {19, 25, 19, 14, 21})

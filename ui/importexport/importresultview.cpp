@@ -80,8 +80,8 @@ ImportResultView::ImportResultView(const TrackerList &trackers, QWidget *parent)
         else
             Q_EMIT tablesChosen(numbers);
     });
-    new PlaceholderLabel(tr("No new entries"), m_entryList);
-    new PlaceholderLabel(tr("Nothing is skipped"), m_skippedList);
+    m_entryPlaceholder = new PlaceholderLabel({}, m_entryList);
+    m_skippedPlaceholder = new PlaceholderLabel({}, m_skippedList);
 }
 
 QTreeWidget *ImportResultView::addList(const QString &title, const QString &name, const QStringList &columns)
@@ -102,6 +102,10 @@ QTreeWidget *ImportResultView::addList(const QString &title, const QString &name
 
 void ImportResultView::setReport(const ImportReport &report)
 {
+    // An empty list proves nothing until the whole file has been examined.
+    const bool isComplete = !report.question && !report.error && !report.isCanceled;
+    m_entryPlaceholder->setText(isComplete ? tr("No new entries") : QString());
+    m_skippedPlaceholder->setText(isComplete ? tr("Nothing is skipped") : QString());
     showEntries(report);
     showTables(report.tables);
     showSkipped(report);

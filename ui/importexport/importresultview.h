@@ -5,6 +5,7 @@
 
 #include <QTabWidget>
 
+class QLabel;
 class QTreeWidget;
 
 namespace daybook {
@@ -38,6 +39,8 @@ private:
     QTreeWidget *m_entryList;
     QTreeWidget *m_tableList;
     QTreeWidget *m_skippedList;
+    QLabel *m_entryPlaceholder;
+    QLabel *m_skippedPlaceholder;
 };
 
 } // namespace daybook

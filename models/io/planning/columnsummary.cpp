@@ -72,7 +72,7 @@ public:
             ++m_summary.texts[cell.toString()];
         ++m_summary.filled;
         m_summary.maxLength = std::max(m_summary.maxLength, cell.size());
-        if (std::ranges::none_of(cell, [](QChar c) { return c.isDigit(); }))
+        if (std::ranges::none_of(cell, [](QChar c) { return c.isNumber(); }))
             return;
         const auto time = ParsedDateTime::parse(cell);
         if (time && time->hasValidDate() && cell.count(u'/') != 1)

@@ -61,9 +61,9 @@ DestinationPlanner::DestinationPlanner(const TrackerList &trackers, const Import
 SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const ImportProfile &profile,
                                            const QString &columnTracker, const QStringList &earlierKeys)
 {
-    const SeriesField &primary = series.isNamedByFile
-                                     ? *std::ranges::find_if(series.fields, &SeriesField::count)
-                                     : series.fields.first();
+    const auto filled = std::ranges::find_if(series.fields, &SeriesField::count);
+    const SeriesField &primary =
+        series.isNamedByFile && filled != series.fields.end() ? *filled : series.fields.first();
     SeriesDestination destination{series.name.isEmpty() ? profile.columns[primary.rule].field : series.name};
     destination.fields.resize(series.fields.size());
     // Amounts in different currencies need different trackers.
@@ -173,6 +173,11 @@ DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries
             }))
             definition.aggregation = TrackerKind::Meter;
         fields.append({i, definition, &values, isGeneric});
+    }
+    if (fields.isEmpty()) { // The entries have only notes.
+        TrackerField definition{{}, fieldTitle(u"value"_s)};
+        definition.aggregation = TrackerKind::Measurement;
+        fields.append({0, definition, series.fields.data(), true});
     }
     return fields;
 }

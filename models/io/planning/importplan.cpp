@@ -399,7 +399,8 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
                             : m_context.usualSign && field == tracker.fields.constData()
                                 ? m_context.usualSign(tracker.key)
                                 : 0;
-    if (fileSign * trackerSign >= 0 || (isKnown && isConfirmed && field->spendingSign == 0))
+    if (values.count == 0 || fileSign * trackerSign >= 0 ||
+        (isKnown && isConfirmed && field->spendingSign == 0))
         return;
     if (isKnown && field->spendingSign != 0) {
         target.sign = -1;

@@ -29,6 +29,21 @@ QString zoneInColumnName(const QString &name)
     return {};
 }
 
+/// Returns true if the second day of \p table is before the first.
+bool isNewestFirst(const Table &table, const ImportProfile &profile)
+{
+    TimeReader reader(profile, {});
+    QDate first;
+    for (qsizetype i = 0; i < table.rowCount(); ++i) {
+        const auto time = reader.read(table.row(i));
+        const QDate day = time ? entryDay(time->recordedAt, 0) : first;
+        if (first.isValid() && day != first)
+            return day < first;
+        first = day;
+    }
+    return false;
+}
+
 } // namespace
 
 TrackerKind suggestKind(const QString &name, const SeriesField &values)
@@ -89,6 +104,8 @@ ProfileSuggester::Suggestion ProfileSuggester::suggest(ImportProfile base, bool 
     suggestFilters();
 
     suggestFormat(base, today);
+    if (m_profile.inheritsDate && !base.inheritsDate)
+        m_profile.passesMidnight = !isNewestFirst(m_table, m_profile);
     applyChosenFields();
     m_result.isChanged = m_profile != base;
     return m_result;
@@ -104,6 +121,9 @@ void ProfileSuggester::addRules(bool usesTableName)
     const bool hasWholeNames =
         tracker >= 0 && !values.isEmpty() &&
         (m_columns[tracker].isNamed({Term::Tracker}) || isGenericFieldName(m_columns[values[0]].name.name));
+    // Daybook's own layout has such a column.
+    m_profile.importsNotes |=
+        tracker >= 0 && !hasRule(tracker) && m_columns[tracker].isNamed({Term::Tracker});
     QHash<int, QString> seriesNames;
     for (const int i : values) {
         QString series = seriesFor(i, seriesNames);

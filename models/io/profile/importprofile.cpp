@@ -66,6 +66,8 @@ private:
             profile.format = options.format;
         }
         member(u"inheritsDate"_s, profile.inheritsDate);
+        member(u"passesMidnight"_s, profile.passesMidnight);
+        member(u"importsNotes"_s, profile.importsNotes);
         member(u"usesLocalOffset"_s, profile.usesLocalOffset);
         member(u"missing"_s, profile.missing);
         choice(u"signs"_s, profile.signs,

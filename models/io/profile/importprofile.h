@@ -63,6 +63,8 @@ struct ImportProfile
     CsvFormat format = {};
     int year = 0;              ///< see ImportOptions::year; applies to one file, and is not part of the JSON
     bool inheritsDate = false; ///< a row without a date has the date of the row above
+    bool passesMidnight = false; ///< such a row belongs to the next day if it is early and follows a late one
+    bool importsNotes = false;   ///< a row with a note but no value is an entry
     bool usesLocalOffset = false; ///< the offsets in the file are not those of the user's clock at the time
     QStringList missing = {};     ///< texts that mean "no value" in any column, in addition to an empty cell
     Signs signs = Signs::Written;

@@ -101,6 +101,8 @@ Result<void> ProfileReader::read(ImportReport &report, bool skipsMismatches, con
     if (std::ranges::any_of(m_times, &TimeReader::hasIgnoredZone))
         notices += tr("CST, CDT and IST name several time zones and are ignored. Set the time zone if the "
                       "times are not local.");
+    if (std::ranges::any_of(m_times, &TimeReader::hasPassedMidnight))
+        notices += tr("A time after midnight that follows an evening is read as the next day.");
     if (std::ranges::any_of(m_times, &TimeReader::hasConvertedUtc))
         notices += tr("Times in UTC are converted to local time.");
     return {};
@@ -123,19 +125,24 @@ void ProfileReader::readRow(qint32 index)
         return skip(row, SkipReason::Malformed);
 
     QVarLengthArray<CellValues, 2> values(times.size());
+    Fields firstTexts; // An invalid text is reported below.
+    const bool hasNote =
+        m_profile.importsNotes && (m_parser.readTexts(row, m_parser.layouts().first(), firstTexts) ||
+                                   !firstTexts.get<QString>(u"note"_s).isEmpty());
+    const auto isFilled = [&](qsizetype i) { return hasAnyValue(values[i]) || (i == 0 && hasNote); };
     for (qsizetype i = 0; i < times.size(); ++i) {
         const EntryLayout &layout = m_parser.layouts()[i];
         Fields texts;
         auto error = m_parser.readValues(row, layout, values[i]);
-        if (!times[i] && (error || hasAnyValue(values[i])))
+        if (!times[i] && (error || isFilled(i)))
             return skip(row, SkipReason::InvalidTime, m_times[size_t(i)].invalidColumn());
-        error = error || !hasAnyValue(values[i]) ? error : m_parser.readTexts(row, layout, texts);
+        error = error || !isFilled(i) ? error : m_parser.readTexts(row, layout, texts);
         if (error && error->rule->hasWords && !hasDigit(row.cell(error->rule->column)))
             askForWord(row, *error->rule);
         if (error)
             return skip(row, error->reason, error->rule->column);
     }
-    if (std::ranges::none_of(values, hasAnyValue)) {
+    if (!hasNote && std::ranges::none_of(values, hasAnyValue)) {
         const int column = m_times.front().dateColumn();
         return times.first() || !hasDigit(row.cell(column)) ? skip(row, SkipReason::NoValues)
                                                             : skip(row, SkipReason::InvalidTime, column);
@@ -143,7 +150,7 @@ void ProfileReader::readRow(qint32 index)
     const std::optional<CellValue> &amount = values[0][0];
     const std::optional<bool> isNegated = amount ? isOutgoing(row, *amount) : false;
     for (qsizetype i = 0; i < times.size() && isNegated; ++i) {
-        if (!hasAnyValue(values[i]))
+        if (!isFilled(i))
             continue;
         const RowTime &time = *times[i];
         m_entries.append({time.recordedAt.instant, index, seriesFor(row, m_parser.layouts()[i], values[i]),

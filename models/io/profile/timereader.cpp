@@ -10,6 +10,7 @@ namespace {
 /// Any other year belongs to another calendar, or is a typing error.
 constexpr int firstPlausibleYear = 1900;
 constexpr int lastPlausibleYear = 2200;
+constexpr Milliseconds endOfNight = 6h;
 
 int columnFor(const ImportProfile &profile, ColumnRole role, const QString &group)
 {
@@ -83,6 +84,8 @@ std::optional<ParsedDateTime> TimeReader::parse(const CsvRow &row)
         const DateOrder order =
             m_date < 0 ? DateOrder::YearFirst : m_profile.format.dateOrder.value_or(DateOrder::YearFirst);
         m_lastDate = parsed ? parsed->date(order) : QDate();
+        m_lastTimeOfDay.reset();
+        m_isNextDay = false;
     }
     if (!m_lastDate.isValid() || m_lastDate.year() < firstPlausibleYear ||
         m_lastDate.year() > lastPlausibleYear)
@@ -112,7 +115,15 @@ std::optional<RowTime> TimeReader::read(const CsvRow &row)
     const auto parsed = parse(row);
     if (!parsed)
         return {};
-    const Instant clockTime = clockTimeOf(m_lastDate, parsed->timeOfDay.value_or(12h));
+    if (m_profile.passesMidnight && parsed->timeOfDay) {
+        // A later time after midnight continues the night. Any other time is on the written day again.
+        m_isNextDay =
+            parsed->timeOfDay < endOfNight && (m_isNextDay || m_lastTimeOfDay >= *parsed->timeOfDay + 12h);
+        m_lastTimeOfDay = parsed->timeOfDay;
+    }
+    const std::chrono::days shift(m_isNextDay && parsed->timeOfDay ? 1 : 0);
+    m_hasPassedMidnight |= m_isNextDay;
+    const Instant clockTime = clockTimeOf(m_lastDate, parsed->timeOfDay.value_or(12h)) + shift;
     if (!parsed->timeOfDay) {
         const auto offset = m_localZone.at(clockTime).utcOffset;
         return RowTime{dateWithoutTime(m_lastDate, offset), offset};
@@ -140,6 +151,7 @@ std::optional<RowTime> TimeReader::read(const CsvRow &row)
         time.recordedAt = zoneNamed(isUtc(shownZone) ? QString() : shownZone)->at(time.recordedAt.instant);
         m_hasConvertedUtc |= !m_profile.usesLocalOffset;
     }
+    time.writtenOffset -= shift;
     return time;
 }
 

@@ -33,6 +33,7 @@ public:
     {
         return m_lastDate.isValid() && m_timeOfDay >= 0 ? m_timeOfDay : dateColumn();
     }
+    bool hasPassedMidnight() const { return m_hasPassedMidnight; }
     bool hasConvertedUtc() const { return m_hasConvertedUtc; }
     bool hasIgnoredZone() const { return m_hasIgnoredZone; } ///< see ParsedDateTime::hasAmbiguousZone
 
@@ -46,8 +47,11 @@ private:
     int m_date, m_year, m_month, m_day, m_timeOfDay, m_minute, m_meridiem, m_zone;
     std::optional<Milliseconds> m_groupTime;
     QDate m_lastDate;
+    std::optional<Milliseconds> m_lastTimeOfDay; ///< since m_lastDate was written
+    bool m_isNextDay = false;                    ///< the rows under m_lastDate have passed midnight
     QDate m_lastYearless;
     int m_direction = 0; ///< 1 if the dates without a year ascend, and -1 if they descend
+    bool m_hasPassedMidnight = false;
     bool m_hasConvertedUtc = false;
     bool m_hasIgnoredZone = false;
     TimeResolver m_localZone;

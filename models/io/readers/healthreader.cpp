@@ -81,8 +81,14 @@ public:
             for (qsizetype i = 0; i < std::max(systolic.size(), diastolic.size()); ++i)
                 pressures.pairs.append({systolic.value(i), diastolic.value(i)});
             for (const Pressure &pair : std::as_const(pressures.pairs))
-                m_tables[m_pressureTable].append(pressures.line, {time, pair[0], pair[1]});
+                append(m_pressureTable, pair[0].source,
+                       {pressures.line, {time, pair[0].value, pair[1].value}});
         }
+        if (m_copyCount > 0)
+            notices +=
+                ImportSource::tr(
+                    "A measurement that several sources have saved is imported once. Copies left out: %L1.")
+                    .arg(m_copyCount);
         return m_tables;
     }
 
@@ -92,14 +98,44 @@ private:
         qint64 line;
         QStringView type, unit, source, time, value;
     };
-    using Pressure = std::array<QString, 2>; ///< systolic and diastolic
+    struct Member
+    {
+        QString value, source;
+
+        bool operator==(const Member &) const = default;
+    };
+    using Pressure = std::array<Member, 2>; ///< systolic and diastolic
     /// The blood pressure records with one time.
     struct Pressures
     {
         qint64 line = 0;
         QList<Pressure> pairs;
-        std::array<QStringList, 2> single;
+        std::array<QList<Member>, 2> single;
     };
+    /// The first row with a certain content.
+    struct Original
+    {
+        quint32 row;
+        quint32 sourceHash;
+    };
+
+    /// Skips \p row if another source has the same time and values. An application copies the samples of a
+    /// scale, but one source can have two equal samples, such as two servings.
+    void append(qsizetype index, QStringView source, const CsvRow &row)
+    {
+        Table &table = m_tables[index];
+        const auto sourceHash = quint32(qHash(source));
+        const size_t key = qHashRange(row.cells.begin(), row.cells.end(), size_t(index));
+        const auto original = m_originals.constFind(key);
+        if (original == m_originals.cend()) {
+            m_originals.insert(key, {quint32(table.rowCount()), sourceHash});
+        } else if (original->sourceHash != sourceHash && original->row < table.rowCount() &&
+                   table.row(original->row).cells == row.cells) {
+            ++m_copyCount;
+            return;
+        }
+        table.append(row);
+    }
 
     qsizetype addTable(QString name, const QStringList &columns)
     {
@@ -135,12 +171,12 @@ private:
         Table &table = m_tables[m_lastTable];
         bool isFraction = false; // HealthKit stores 18.3% as 0.183.
         const double fraction = sample.unit == u"%" ? sample.value.toDouble(&isFraction) : 0;
+        const QString percent = isFraction ? QString::number(fraction * 100, 'g', 12) : QString();
         if (table.rowCount() >= maxUnselectedRows && !m_isTableSelected[m_lastTable])
             ++table.omittedRowCount;
-        else if (isFraction)
-            table.append(sample.line, {sample.time.toString(), QString::number(fraction * 100, 'g', 12)});
         else
-            table.append({sample.line, {sample.time, sample.value}});
+            append(m_lastTable, sample.source,
+                   {sample.line, {sample.time, isFraction ? percent : sample.value}});
     }
 
     void addPressure(const Sample &sample)
@@ -152,10 +188,11 @@ private:
         Pressures &pressures = m_pressures[sample.time.toString()];
         pressures.line = sample.line;
         const size_t side = sample.type.endsWith(u"Diastolic") ? 1 : 0;
+        const Member member{sample.value.toString(), sample.source.toString()};
         if (!m_isInCorrelation)
-            return pressures.single[side].append(sample.value.toString());
-        m_correlated[side] = sample.value.toString();
-        if (!m_correlated[1 - side].isEmpty())
+            return pressures.single[side].append(member);
+        m_correlated[side] = member;
+        if (!m_correlated[1 - side].value.isEmpty())
             pressures.pairs += std::exchange(m_correlated, {});
     }
 
@@ -169,6 +206,8 @@ private:
     std::map<QString, Pressures> m_pressures;
     Pressure m_correlated;
     bool m_isInCorrelation = false;
+    QHash<size_t, Original> m_originals; ///< by a hash of the table and the cells
+    qint64 m_copyCount = 0;
     qint64 m_otherCount = 0;
 };
 

@@ -352,6 +352,9 @@ void TestImportPlan::appliesRule_data()
         "02-04 Amount (amount): -7 | Total");
     row("failed payment", "Date,Amount,State\n2026-02-03,-5,DECLINED\n2026-02-04,-7,OK\n",
         "02-04 Amount (amount): -7");
+    row("yen and yuan", "Date,Amount,Currency\n2026-02-03,-5,JPY\n2026-02-04,-7,CNY\n",
+        "02-03 Amount (amount): -5 JPY; 02-04 Amount (CNY) (amount): -7 CNY");
+    row("the symbol of the yuan", "Date,Amount (CNY)\n2026-02-03,-¥5\n", "02-03 Amount (amount): -5 CNY");
     row("two currencies", "Date,Amount,Currency\n2026-02-03,-5,EUR\n2026-02-04,-7,USD\n",
         "02-03 Amount (amount): -5 EUR; 02-04 Amount (USD) (amount): -7 USD");
 
@@ -392,6 +395,19 @@ void TestImportPlan::appliesRule_data()
         "Date,Item,Cost\n2026-02-03,Tea,2\n,Bus,3\n2026-02-04,Tea,2\n,Cake,4\nTotal,,11\n",
         "02-03 Cost (amount): 2 | Tea; 02-03 Cost (amount): 3 | Bus; 02-04 Cost (amount): 2 | Tea; 02-04 "
         "Cost (amount): 4 | Cake");
+    row("fractions",
+        "Date,Tablets\n2026-02-03,1/2\n2026-02-04,1\n2026-02-05,1 1/4\n2026-02-06,2¾\n2026-02-07,⅔\n",
+        "02-03 Tablets: 0.5; 02-04 Tablets: 1; 02-05 Tablets: 1.25; 02-06 Tablets: 2.75; 02-07 Tablets: "
+        "0.667");
+    row("pairs that are no fractions", "Date,Goals\n2026-02-03,1/2\n2026-02-04,11/2\n",
+        "02-03 Goals: Goals 1 1, Goals 2 2; 02-04 Goals: Goals 1 11, Goals 2 2");
+    row("after midnight",
+        "Date,Time,Value\n2026-02-03,22:00,1\n,0:30,2\n,3:00,3\n2026-02-04,4:00,4\n,5:00,5\n",
+        "02-03T22:00:00 : 1; 02-04T00:30:00 : 2; 02-04T03:00:00 : 3; 02-04T04:00:00 : 4; 02-04T05:00:00 : 5");
+    row("after midnight, newest first", "Date,Time,Value\n2026-02-04,22:00,1\n,0:30,2\n2026-02-03,8:00,3\n",
+        "02-04T22:00:00 : 1; 02-04T00:30:00 : 2; 02-03T08:00:00 : 3");
+    row("forgotten morning", "Date,Time,Value\n2026-02-03,22:00,1\n,8:00,2\n",
+        "02-03T22:00:00 : 1; 02-03T08:00:00 : 2");
     row("morning and evening", "Datum;Gewicht morgens;Gewicht abends\n03.02.2026;70,1;70,9\n04.02.2026;;71\n",
         "02-03 Gewicht: 70.1 #morgens; 02-03 Gewicht: 70.9 #abends; 02-04 Gewicht: 71 #abends");
     row("pressure in the morning and the evening", "Date,Morning,Evening\n2026-02-03,120/80,130/85\n",

@@ -103,6 +103,9 @@ private Q_SLOTS:
         row("two conditions", all.where(u"price"_s, Query::Less, 10).where(u"latitude"_s, Query::Greater, 0),
             "d");
         row("search", all.search(u"ILE b"_s), "b");
+        const auto region = [](const QString &site) { return site == u"Île" ? u"Paris"_s : QString(); };
+        row("search in mapped text", all.search(u"paris"_s, {{u"site"_s, region}}), "b");
+        row("search in replaced text", all.search(u"north"_s, {{u"site"_s, region}}), "");
         row("sync state", all.whereSyncState({SyncState::Synced, SyncState::Conflict}), "");
         row("by decimal", all.orderBy(u"price"_s), "cdba");
         row("by date", all.orderBy(u"due"_s, Qt::DescendingOrder).limit(2), "ab");
