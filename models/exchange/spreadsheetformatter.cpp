@@ -71,7 +71,8 @@ void SpreadsheetFormatter::addColumnsFor(const QList<Record> &entries)
 
 QByteArray SpreadsheetFormatter::header() const
 {
-    QStringList titles = QStringList{tr("Date"), tr("Time"), fieldTitle(u"category"_s)} + m_valueTitles;
+    QStringList titles =
+        QStringList{tr("Date"), fieldTitle(u"recordedAt"_s), fieldTitle(u"category"_s)} + m_valueTitles;
     for (const QStringList names = m_textFields + QStringList(u"note"_s); const QString &name : names)
         titles += fieldTitle(name);
     if (m_hasZoneColumn)

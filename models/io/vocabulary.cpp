@@ -221,6 +221,12 @@ ColumnName ColumnName::parse(QStringView text)
         unit = name;
     if (name.isEmpty())
         name = unit;
+    // The spreadsheet export has translated titles, also in a language that the vocabulary lacks.
+    for (const auto &[field, word] :
+         {std::pair(u"category"_s, u"tracker"), {u"recordedAt"_s, u"time"}, {u"note"_s, u"note"}}) {
+        if (name == fieldTitle(field))
+            return {name, unit, Phrase(word)};
+    }
     return {name, unit, Phrase(name)};
 }
 

@@ -3298,10 +3298,6 @@
         <source>Date</source>
         <translation>날짜</translation>
     </message>
-    <message>
-        <source>Time</source>
-        <translation>시간</translation>
-    </message>
 </context>
 <context>
     <name>SyncBadge</name>

@@ -2,6 +2,7 @@
 
 #include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
+#include "models/entry/fieldtext.h"
 #include "models/exchange/exporter.h"
 #include "models/io/jsonarraysplitter.h"
 #include "models/store/daybookschema.h"
@@ -608,8 +609,9 @@ void TestImporter::readsSpreadsheetEditOfExport()
 {
     runImport(paths(), write("recordedAt;value;category;note\n2026-01-13T09:10:00Z;72,5; a;-\n"));
     runImport(paths(), write("recordedAt;value\n2026-01-14;1.234\n"));
-    QCOMPARE(describeAccount("data"), (QStringList{u"  2026-01-14T23:59:59.998+01:00 Value=1.234"_s,
-                                                   u" - 2026-01-13T09:10:00Z Value=72.5"_s}));
+    QCOMPARE(describeAccount("data"),
+             (QStringList{u"  2026-01-14T23:59:59.998+01:00 %1=1.234"_s.arg(fieldTitle(u"value"_s)),
+                          u" - 2026-01-13T09:10:00Z %1=72.5"_s.arg(fieldTitle(u"value"_s))}));
 }
 
 void TestImporter::undoesEntriesAndTrackerInOneStep()
