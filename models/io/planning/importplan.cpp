@@ -153,8 +153,9 @@ Result<void> ImportPlan::build(const Progress &progress)
     }
     m_report.profileJson = encodeProfiles(m_profiles);
     m_report.notices.removeDuplicates();
-    for (const QStringList names = m_options.trackers.keys() + m_options.kinds.keys();
-         const QString &name : names) {
+    QStringList names = m_options.trackers.keys();
+    names += m_options.kinds.keys();
+    for (const QString &name : std::as_const(names)) {
         if (std::ranges::count(m_report.series, name, &ImportSeries::name) == 0)
             return importFileError(
                 tr("The file has no series named “%1”. Preview the import to see the names.").arg(name));
@@ -164,8 +165,9 @@ Result<void> ImportPlan::build(const Progress &progress)
 
 Result<void> ImportPlan::checkTableNames() const
 {
-    for (const QList<ColumnIndex> indexes = m_options.roles.keys() + m_options.fields.keys();
-         const ColumnIndex &index : indexes) {
+    QList<ColumnIndex> indexes = m_options.roles.keys();
+    indexes += m_options.fields.keys();
+    for (const ColumnIndex &index : std::as_const(indexes)) {
         if (index.column >= m_report.tables.value(index.table).header.size())
             return importFileError(tr("Table %1 has no column %2. Choose an existing column.")
                                        .arg(index.table + 1)
@@ -221,7 +223,8 @@ ImportPlan::Choice ImportPlan::chooseBase(const Table &table) const
     if (std::ranges::count(confirmed, variantOf(table), &ConfirmedProfile::variant) > 0)
         confirmed.removeIf(
             [variant = variantOf(table)](const ConfirmedProfile &other) { return other.variant != variant; });
-    const QStringList chosenNames = m_options.trackers.values() << m_options.tracker;
+    QStringList chosenNames = m_options.trackers.values();
+    chosenNames += m_options.tracker;
     const auto isChosen = [&](const QString &key) {
         return !key.isEmpty() &&
                (key == m_options.preferredTrackerKey || chosenNames.contains(key) ||

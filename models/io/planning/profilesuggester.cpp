@@ -171,8 +171,9 @@ void ProfileSuggester::addRules(bool usesTableName)
                                                        : values[0];
             rule.field = std::ranges::find(m_profile.columns, owner, &ColumnRule::column)->field;
         }
+        const QStringList texts = column.texts.keys();
         for (const QString &text :
-             role == ColumnRole::Direction ? column.texts.keys() + column.missingTexts : QStringList()) {
+             role == ColumnRole::Direction ? texts + column.missingTexts : QStringList()) {
             if (Phrase(text).has(Term::Neutral))
                 rule.words[text] = std::nullopt;
             else if (directionOf(text) != 0)
@@ -217,9 +218,9 @@ QString ProfileSuggester::seriesFor(int index, QHash<int, QString> &seriesNames)
         topic = Weight;
     } else if (key == u"glucose" || m_trackers.findByTitle(name) ||
                (column.hasTicks() && !seriesNames.contains(Pressure))) {
-        topic = key == u"glucose"                                                  ? -1
-                : index == m_detector.valueColumns().first() && !column.hasTicks() ? topic
-                                                                                   : Count + index;
+        topic = key == u"glucose"                                                       ? -1
+                : index == m_detector.valueColumns().constFirst() && !column.hasTicks() ? topic
+                                                                                        : Count + index;
     } else if (topic == Others && !isLedger && !column.isNamed({Term::Score, Term::Duration, Term::Pulse})) {
         topic = seriesNames.contains(Weight) ? Weight : seriesNames.contains(Pressure) ? Pressure : Others;
     }
@@ -240,7 +241,7 @@ void ProfileSuggester::addValueRules(int index, const QString &series)
 {
     const ColumnSummary &column = m_columns[index];
     const bool isSide = m_roles[index] != ColumnRole::Value;
-    const bool isFirst = index == m_detector.valueColumns().first();
+    const bool isFirst = index == m_detector.valueColumns().constFirst();
     ColumnRule rule{.headers = {m_table.header[index]},
                     .column = index,
                     .role = *m_roles[index],
@@ -314,7 +315,7 @@ void ProfileSuggester::addValueRules(int index, const QString &series)
 void ProfileSuggester::suggestSigns()
 {
     using Signs = ImportProfile::Signs;
-    const int first = m_detector.valueColumns().first();
+    const int first = m_detector.valueColumns().constFirst();
     const ColumnSummary &amount = m_columns[first];
     const int balance = int(m_roles.indexOf(ColumnRole::Balance));
     const bool hasDirection = m_roles.contains(ColumnRole::Direction) || m_roles[first] != ColumnRole::Value;

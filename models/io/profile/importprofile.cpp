@@ -271,7 +271,7 @@ Result<QList<ImportProfile>> parseProfiles(const QByteArray &json)
         return ProfileCodec::invalid(error.errorString());
     QList<ImportProfile> profiles;
     for (const QJsonArray array = document.isArray() ? document.array() : QJsonArray{document.object()};
-         const QJsonValue element : array) {
+         const auto &element : array) {
         TRY_ASSIGN(const ImportProfile profile, ProfileCodec::read<ImportProfile>(element));
         profiles += profile;
     }
@@ -284,7 +284,7 @@ QByteArray encodeProfiles(const QList<ImportProfile> &profiles)
     for (const ImportProfile &profile : profiles) {
         QJsonObject object = ProfileCodec::write(profile);
         QByteArrayList rules;
-        for (const QJsonArray array = object.take(u"columns").toArray(); const QJsonValue rule : array)
+        for (const QJsonArray array = object.take(u"columns").toArray(); const auto &rule : array)
             rules += "\n  " + compactJson(rule.toObject());
         objects += compactJson(object).chopped(1) + (object.isEmpty() ? "" : ",") + "\"columns\":[" +
                    rules.join(',') + "\n]}";

@@ -250,10 +250,8 @@ private:
             table.isOptional = m_hasHealthData;
             m_source.tables += table;
         }
-        for (SkippedRow row : m_hasHealthData ? QList<SkippedRow>() : layout.otherRows) {
-            row.table = part;
-            m_source.otherRows += row;
-        }
+        for (const SkippedRow &row : m_hasHealthData ? QList<SkippedRow>() : layout.otherRows)
+            m_source.otherRows.emplaceBack(row).table = part;
         return true;
     }
 

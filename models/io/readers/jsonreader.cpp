@@ -19,7 +19,7 @@ QString jsonCellText(const QJsonValue &value)
         return value.toInteger(0) != 0 ? QString::number(value.toInteger())
                                        : QString::number(value.toDouble(), 'g', 15);
     QStringList elements;
-    for (const QJsonArray array = value.toArray(); const QJsonValue element : array)
+    for (const QJsonArray array = value.toArray(); const auto &element : array)
         elements += element.toString();
     elements.removeAll(QString());
     return value.isArray() ? elements.join(", "_L1) : value.toVariant().toString();
@@ -42,7 +42,7 @@ Table tableFromJson(const QJsonArray &array, const QString &name)
     table.name = name;
     table.isRagged = true;
     QHash<QString, qsizetype> columns;
-    for (qint64 position = 0; const QJsonValue element : array) {
+    for (qint64 position = 0; const auto &element : array) {
         QStringList cells;
         forEachJsonCell(element.toObject(), {}, [&](const QString &key, const QJsonValue &value) {
             if (!columns.contains(key) && columns.size() < CsvDocument::maxColumns) {
