@@ -16,16 +16,16 @@ bool isLineBreak(QChar c) { return c == u'\n' || c == u'\r'; }
 
 qsizetype CsvRow::filledCount() const
 {
-    return std::ranges::count_if(cells, [](QStringView text) { return !text.trimmed().isEmpty(); });
+    return std::ranges::count_if(cells, [](QStringView content) { return !content.trimmed().isEmpty(); });
 }
 
 QString CsvRow::excerpt(QChar separator) const
 {
     constexpr qsizetype maxLength = 200;
-    QString text;
-    for (qsizetype i = 0; i < cells.size() && text.size() < maxLength; ++i)
-        text.append(separator).append(cells[i].left(maxLength));
-    return text.mid(1);
+    QString joined;
+    for (qsizetype i = 0; i < cells.size() && joined.size() < maxLength; ++i)
+        joined.append(separator).append(cells[i].left(maxLength));
+    return joined.mid(1);
 }
 
 CsvDocument::CsvDocument(QString text, QChar separator, Quoting quoting)

@@ -1,5 +1,6 @@
 #include "models/io/planning/destinationplanner.h"
 
+#include "models/entry/fieldtext.h"
 #include "models/io/csvformat.h"
 #include "models/io/planning/profilesuggester.h"
 #include "sync/core/text.h"
@@ -310,9 +311,10 @@ QList<qsizetype> DestinationPlanner::matchFields(const SourceFields &fields, con
             }
         }
     };
-    using Field = const TrackerField &;
-    match([](Field a, Field b) { return foldTrackerKey(a.name) == foldTrackerKey(b.name); });
-    match([](Field a, Field b) {
+    match([](const TrackerField &a, const TrackerField &b) {
+        return foldTrackerKey(a.name) == foldTrackerKey(b.name);
+    });
+    match([](const TrackerField &a, const TrackerField &b) {
         return !a.key.isEmpty() && (a.key == b.key || a.key == standardFieldKey(b.name));
     });
     // The first value can fill the primary field, unless their names show different measurements.

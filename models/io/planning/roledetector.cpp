@@ -3,6 +3,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/io/numberparser.h"
 #include "models/io/profile/runningbalance.h"
+#include "models/io/table.h"
 #include "models/io/timeresolver.h"
 
 #include <numeric>
