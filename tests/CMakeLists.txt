@@ -138,6 +138,9 @@ endforeach()
 # This test checks the cost of password hashing, which the test presets lower.
 set_tests_properties(tst_service PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TEST_FAST_PASSWORD_HASH=unset:)
 
+# This test imports each sample five times, which takes minutes with sanitizers.
+set_tests_properties(tst_importer PROPERTIES TIMEOUT 900)
+
 daybook_rapidcheck_parameters("max_success=10" tst_importer)
 daybook_rapidcheck_parameters("max_success=6" tst_typingproperties)
 daybook_rapidcheck_parameters("max_success=60 max_size=12" tst_idempotencyproperties tst_idempotencyproperties_postgresql)
