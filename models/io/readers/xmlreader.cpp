@@ -10,6 +10,9 @@ bool XmlReader::advance()
         const TokenType token = readNext();
         if (token == StartElement || token == EndElement || token == Characters)
             return true;
+        // After a read error, the device is not at its end, and atEnd() waits for more data forever.
+        if (token == Invalid)
+            return false;
         if (token == EntityReference || (token == DTD && !entityDeclarations().isEmpty()))
             raiseError(tr("Entities are not allowed."));
     }

@@ -217,6 +217,8 @@ void TestImportPlan::refusesFile_data()
     row("encrypted archive", patched(8, "\x01"), "encrypted");
     row("decompression bomb", patched(24, "\xff\xff\xff\x7f"), "implausible size");
     row("member larger than stated", patched(24, "\x05"), "damaged");
+    row("damaged member of a workbook",
+        fileContents(QFINDTESTDATA("../../fuzz/corpus/import/damaged-member")), "again");
     row("path that leaves the archive", QByteArray(archive).replace("README.txt", "../a/b.txt"),
         "../a/b.txt");
     const QByteArray entities =
