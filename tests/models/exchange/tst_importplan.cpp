@@ -652,4 +652,5 @@ DAYBOOK_TEST(TestImportPlan)
 
 } // namespace daybook::tst_importplan
 
+#include "tests/support/storefixture.h"
 #include "tst_importplan.moc"
