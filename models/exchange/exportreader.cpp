@@ -209,7 +209,8 @@ Result<void> ExportReader::readCsv(const Table &table)
         const Tracker tracker = trackerOf(row, columns);
         const QString unit = unescapeFormula(row.cell(columns.unit).toString());
         const QString other = fitTrackerName(tracker.name, u" (%1)"_s.arg(unit));
-        if (!tracker.fields.first().accepts(unit) && !isSameUnit(unit, tracker.fields.first().storageUnit()))
+        if (!tracker.fields.first().accepts(unit) &&
+            !isSpellingOf(unit, tracker.fields.first().storageUnit()))
             m_report.ask({ImportQuestion::Topic::Tracker,
                           tr("The unit %1 in line %2 does not match the tracker “%3”.")
                               .arg(unit, QString::number(row.line), tracker.title()),
@@ -282,7 +283,7 @@ ExportReader::Row ExportReader::parseCsvRow(const Table &table, const CsvRow &ro
     const QString unit = unescapeFormula(row.cell(columns.unit).toString());
     const TrackerField &primary = tracker.fields.first();
     const bool converts = values.value && !unit.isEmpty() && !primary.storageUnit().isEmpty() &&
-                          !isSameUnit(unit, primary.storageUnit());
+                          !isSpellingOf(unit, primary.storageUnit());
     if ((!values.value && !isMissingValue(row.cell(columns.value))) ||
         (converts && !tracker.setValue(values, primary.key, Quantity(*values.value, unit))))
         return invalid(InvalidValue, columns.value);

@@ -162,7 +162,9 @@ std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
     for (qsizetype i = std::max<qsizetype>(keptCount, 0); i < digits->values.size(); ++i)
         quantity.isRounded |= digits->values[i] != 0;
     const auto value = Decimal::fromThousandths(minusCount > 0 ? -thousandths : thousandths);
-    if (!value)
+    // 7/10 is a score, but 160/100 is a pair.
+    const qint64 maximum = scoreMaximum(suffix) * 1000LL;
+    if (!value || (maximum > 0 && thousandths > maximum))
         return std::nullopt;
     quantity.value = *value;
     return quantity;

@@ -23,8 +23,8 @@ struct NumberCell
 /// digits.
 ///
 /// Accepts group separators, an exponent, halves, thirds and quarters such as `1 1/2`, a unit after the
-/// number, and a currency on either side. The number is negative if it has a leading or trailing minus sign,
-/// is in parentheses, or ends in `DR`.
+/// number, and a currency on either side. A score such as `7/10` has the unit `/10`. The number is negative
+/// if it has a leading or trailing minus sign, is in parentheses, or ends in `DR`.
 std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint);
 
 /// Returns true if \p text is a number with either decimal point, and has a known unit or none.

@@ -3,6 +3,7 @@
 #include "models/tracker/tracker.h"
 
 #include <QHash>
+#include <QLocale>
 
 namespace daybook {
 
@@ -70,6 +71,9 @@ constexpr QStringView unitSpellings[] = {u"kg kgs кг",
                                          u"u iu ie unit units",
                                          u"steps",
                                          u"count",
+                                         u"/5",
+                                         u"/10",
+                                         u"/100",
                                          u"€ eur euro euros",
                                          u"£ gbp",
                                          u"$ usd us$",
@@ -115,6 +119,17 @@ bool isSameUnit(const QString &a, const QString &b)
     return a.compare(b, Qt::CaseInsensitive) == 0 ||
            std::ranges::any_of(unitIndexes().values(a.toLower()), isSpellingOfB);
 }
+
+bool isSpellingOf(const QString &written, const QString &trackerUnit)
+{
+    using namespace Qt::StringLiterals;
+    if (unitIndexes().count(trackerUnit) < 2)
+        return isSameUnit(written, trackerUnit);
+    return isSameUnit(written,
+                      QLocale().currencySymbol(QLocale::CurrencyIsoCode) == u"CNY" ? u"CNY"_s : u"JPY"_s);
+}
+
+int scoreMaximum(QStringView unit) { return unit.startsWith(u'/') ? unit.sliced(1).toInt() : 0; }
 
 QString standardUnit(const QString &unit)
 {

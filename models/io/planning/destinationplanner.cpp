@@ -24,12 +24,12 @@ quint64 seedOf(const QByteArray &content)
 std::optional<QString> unitIn(const TrackerField &source, const TrackerField &field)
 {
     const QString own = source.storageUnit();
-    if (source.type == FieldType::Rating && field.type == FieldType::Rating &&
-        source.ratingWords.size() != field.ratingWords.size())
+    const qsizetype points = source.type == FieldType::Rating ? source.ratingWords.size() : scoreMaximum(own);
+    if (field.type == FieldType::Rating && points > 0 && points != field.ratingWords.size())
         return {};
-    if (field.storageUnit().isEmpty() || isSameUnit(own, field.storageUnit()))
+    if (field.storageUnit().isEmpty() || isSpellingOf(own, field.storageUnit()))
         return QString();
-    if (own.isEmpty() || isSameUnit(own, field.displayUnit()))
+    if (own.isEmpty() || isSpellingOf(own, field.displayUnit()))
         return field.displayed({}).unit;
     return field.accepts(own) ? std::optional(own) : std::nullopt;
 }

@@ -403,6 +403,12 @@ void TestImportPlan::appliesRule_data()
         "0.667");
     row("pairs that are no fractions", "Date,Goals\n2026-02-03,1/2\n2026-02-04,11/2\n",
         "02-03 Goals: Goals 1 1, Goals 2 2; 02-04 Goals: Goals 1 11, Goals 2 2");
+    row("scores", "Date,Pain\n2026-02-03,7/10\n2026-02-04,10 /10\n2026-02-05,6.5/10\n2026-02-06,3\n",
+        "02-03 Pain: 7 /10; 02-04 Pain: 10 /10; 02-05 Pain: 6.5 /10; 02-06 Pain: 3 /10");
+    row("scores of two scales", "Date,Pain\n2026-02-03,7/10\n2026-02-04,6/10\n2026-02-05,4/5\n",
+        "02-03 Pain: 7 /10; 02-04 Pain: 6 /10; 02-05 Pain (/5): 4 /5");
+    row("pressure that resembles a score", "Date,BP\n2026-02-03,160/100\n",
+        "02-03 Blood Pressure: Systolic 160, Diastolic 100");
     row("after midnight",
         "Date,Time,Value\n2026-02-03,22:00,1\n,0:30,2\n,3:00,3\n2026-02-04,4:00,4\n,5:00,5\n",
         "02-03T22:00:00 : 1; 02-04T00:30:00 : 2; 02-04T03:00:00 : 3; 02-04T04:00:00 : 4; 02-04T05:00:00 : 5");
@@ -540,8 +546,11 @@ void TestImportPlan::usesExistingTrackers_data()
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("tracker");
     QTest::addColumn<QString>("result");
-    const auto row = [](const char *name, const char *text, const char *tracker, const char *result) {
-        QTest::newRow(name) << QByteArray(text) << QString::fromUtf8(tracker) << QString::fromUtf8(result);
+    QTest::addColumn<QLocale>("locale");
+    const auto row = [](const char *name, const char *text, const char *tracker, const char *result,
+                        QStringView locale = u"C") {
+        QTest::newRow(name) << QByteArray(text) << QString::fromUtf8(tracker) << QString::fromUtf8(result)
+                            << QLocale(locale);
     };
     row("same meaning and unit", "Datum;Gewicht (kg);Fett\n03.02.2026;80;20\n", "",
         "02-03 Scale: Weight 80 kg, Fett 20");
@@ -557,6 +566,12 @@ void TestImportPlan::usesExistingTrackers_data()
         "02-03 Scale: 176 lb kg");
     row("incompatible unit in the chosen tracker", "Date,Weight (cm)\n2026-02-03,176\n", "Scale",
         "question: tracker");
+    row("score with the scale of a rating", "Date,Energy\n2026-02-03,3/5\n", "Energy", "02-03 Energy: 3");
+    row("score with another scale", "Date,Energy\n2026-02-03,3/10\n", "Energy", "question: tracker");
+    row("yen and their symbol", "Date,Amount (JPY)\n2026-02-03,5\n", "Cash", "02-03 Cash: 5 ¥");
+    row("yuan outside China", "Date,Amount (CNY)\n2026-02-03,5\n", "Cash", "question: tracker");
+    row("yuan in China", "Date,Amount (CNY)\n2026-02-03,5\n", "Cash", "02-03 Cash: 5 ¥", u"zh_CN");
+    row("yen in China", "Date,Amount (JPY)\n2026-02-03,5\n", "Cash", "question: tracker", u"zh_CN");
     row("pulse alone", "Date,Pulse\n2026-02-03,60\n", "혈압", "02-03 혈압: 맥박 60");
     row("another measurement in the chosen tracker", "Date,Pulse\n2026-02-03,60\n", "Scale",
         "02-03 Scale: Pulse 60");
@@ -572,9 +587,16 @@ void TestImportPlan::usesExistingTrackers()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, tracker);
+    QFETCH(QLocale, locale);
+    const auto restoreLocale = qScopeGuard([previous = QLocale()] { QLocale::setDefault(previous); });
+    QLocale::setDefault(locale);
+    TrackerField rating{u"energy"_s, u"Energy"_s};
+    QVERIFY(rating.setFormat(u"rating=A,B,C,D,E"_s));
     const TrackerList trackers = trackersWith(
         {{u"Scale"_s, {{u"weight"_s, u"Weight"_s, u"kg"_s}}},
          {u"Mood (Sample)"_s, {{u"mood"_s, u"Mood"_s}}},
+         {u"Energy"_s, {rating}},
+         {u"Cash"_s, {{u"amount"_s, u"Amount"_s, u"¥"_s}}},
          {u"혈압"_s,
           {{u"systolic"_s, u"수축기"_s}, {u"diastolic"_s, u"이완기"_s}, {u"pulse"_s, u"맥박"_s}}}});
     QTEST(describeImport(text, u"tracker="_s + tracker, {trackers}).join("; "_L1), "result");
