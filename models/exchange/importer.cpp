@@ -318,22 +318,24 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
     const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
     QList<RecordId> ids = digests.keys();
     std::sort(ids.begin(), ids.end()); // Adjacent ids share database pages.
-    TRY_ASSIGN(const auto entries, readEntries(*store, ids));
+    TRY_ASSIGN(const auto records, store->recordsById(entryCollection().name, ids));
     QList<RecordChange> changes;
-    for (const Entry &entry : entries) {
-        TRY_ASSIGN(const Record record, store->record(entry.id)); // Has the fields that Entry omits.
+    for (const Record &record : records) {
         TRY_ASSIGN(const bool isOwn, record.server &&record.server->version == 1
                                          ? store->isCreatedHere(record.id)
                                          : Result<bool>(true));
         const bool isSelected =
             request.options.tracker.isEmpty() ||
-            std::ranges::count(named, trackers.forKey(entry.fields.trackerKey).id(), &Tracker::id) > 0;
+            std::ranges::count(named, trackers.forKey(EntryFields::from(record.fields).trackerKey).id(),
+                               &Tracker::id) > 0;
         if (isOwn && isSelected && !record.deleted &&
             ImportHistory::digestOf(record.fields) == digests[record.id])
             changes.append({record.id, std::nullopt, record.fields, entryCollection().name});
     }
     if (!request.writeEntries)
         return changes.size();
+    // An fsync after every batch would dominate the time.
+    TRY(store->setFlushesEachCommit(false));
     qint64 count = 0;
     for (qsizetype i = 0; i < changes.size(); i += UndoHistory::maxChanges) {
         store->recordUndo(MutationKind::BulkInsert, changes.mid(i, UndoHistory::maxChanges));
@@ -342,6 +344,7 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
             return undone.error();
         count += store->takeUndoHistory().next(UndoHistory::Direction::Redo).size();
     }
+    TRY(store->flush());
     return count;
 }
 

@@ -52,6 +52,7 @@ private Q_SLOTS:
         for (ChangePage page{.changes = {}, .nextCursor = {}, .hasMore = true}; page.hasMore;) {
             const ServerResponse response =
                 m_service->send(changesRequest("collections=notes", page.nextCursor));
+            QVERIFY2(response.status == 200, response.body.constData());
             QVERIFY(response.body.size() <= 1024 * 1024);
             page = decode(response);
             QVERIFY(!page.changes.empty());
