@@ -147,6 +147,10 @@ std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
     minusCount += int(isDebit);
     quantity.isMarkedAsCredit |= leadingSign > 0;
 
+    // The unit of "7 / 10" has no space.
+    const qint64 maximum = scoreMaximum(suffix);
+    for (const QStringView scale : {u"/5", u"/10", u"/100"})
+        suffix = maximum > 0 && maximum == scoreMaximum(scale) ? scale : suffix;
     quantity.unit = suffix.isEmpty() ? prefix : suffix;
     const bool isValidSuffix = suffix.isEmpty() || isUnit(suffix) ||
                                (suffix.size() > 1 && suffix.size() <= maximumUnitCodePoints &&
@@ -163,8 +167,7 @@ std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
         quantity.isRounded |= digits->values[i] != 0;
     const auto value = Decimal::fromThousandths(minusCount > 0 ? -thousandths : thousandths);
     // 7/10 is a score, but 160/100 is a pair.
-    const qint64 maximum = scoreMaximum(suffix) * 1000LL;
-    if (!value || (maximum > 0 && thousandths > maximum))
+    if (!value || (maximum > 0 && thousandths > maximum * 1000))
         return std::nullopt;
     quantity.value = *value;
     return quantity;

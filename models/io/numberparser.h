@@ -13,7 +13,7 @@ inline constexpr std::array<QChar, 2> allDecimalPoints = {u'.', u','};
 struct NumberCell
 {
     Decimal value;
-    QStringView unit = {};         ///< a view into the parsed text; may be a word that isUnit() rejects
+    QStringView unit = {};         ///< can point into the parsed text; may be a word that isUnit() rejects
     qsizetype fractionDigits = 0;  ///< as written
     bool isRounded = false;        ///< the text has more than three significant fraction digits
     bool isMarkedAsCredit = false; ///< the text starts with a plus sign or ends in `CR`

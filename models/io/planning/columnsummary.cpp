@@ -114,7 +114,9 @@ public:
         for (auto unit = m_units.cbegin(); unit != m_units.cend(); ++unit) {
             if (!isUnit(unit.key()) && (unit != usual || *unit * 2 <= m_summary.filled))
                 m_summary.numbers -= *unit;
-            else if (unit == usual && m_summary.unit.isEmpty())
+            else if (unit == usual && m_summary.unit.isEmpty() &&
+                     (m_summary.numbersPerCell == 1 ||
+                      scoreMaximum(unit.key()) == 0)) // Among pairs, 7/10 is a pair.
                 m_summary.unit = unit.key();
         }
         m_summary.isSequence &= m_summary.numbers == m_summary.rowCount && m_summary.rowCount > 1;

@@ -403,10 +403,12 @@ void TestImportPlan::appliesRule_data()
         "0.667");
     row("pairs that are no fractions", "Date,Goals\n2026-02-03,1/2\n2026-02-04,11/2\n",
         "02-03 Goals: Goals 1 1, Goals 2 2; 02-04 Goals: Goals 1 11, Goals 2 2");
-    row("scores", "Date,Pain\n2026-02-03,7/10\n2026-02-04,10 /10\n2026-02-05,6.5/10\n2026-02-06,3\n",
+    row("scores", "Date,Pain\n2026-02-03,7/10\n2026-02-04,10 / 10\n2026-02-05,6.5/10\n2026-02-06,3\n",
         "02-03 Pain: 7 /10; 02-04 Pain: 10 /10; 02-05 Pain: 6.5 /10; 02-06 Pain: 3 /10");
     row("scores of two scales", "Date,Pain\n2026-02-03,7/10\n2026-02-04,6/10\n2026-02-05,4/5\n",
         "02-03 Pain: 7 /10; 02-04 Pain: 6 /10; 02-05 Pain (/5): 4 /5");
+    row("pairs that resemble scores", "Date,Hits\n2026-02-03,7/10\n2026-02-04,8/12\n",
+        "02-03 Hits: Hits 1 7, Hits 2 10; 02-04 Hits: Hits 1 8, Hits 2 12");
     row("pressure that resembles a score", "Date,BP\n2026-02-03,160/100\n",
         "02-03 Blood Pressure: Systolic 160, Diastolic 100");
     row("after midnight",
