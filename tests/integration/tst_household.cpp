@@ -416,7 +416,12 @@ private:
                             QProcess::splitCommand(command)
                                 .replaceInStrings(u"FOLDER"_s, system.path({}))
                                 .replaceInStrings(u"SAMPLES"_s, QFINDTESTDATA("../models/exchange/samples")));
-                const QString output = QString::fromUtf8(result.errorOutput + result.output).simplified();
+                // Qt has its own locale data, but newer versions print a notice if the C library lacks the
+                // locale.
+                static const QRegularExpression localeNotice(
+                    u"^Detected locale .*? for more information. ?"_s);
+                const QString output =
+                    QString::fromUtf8(result.errorOutput + result.output).simplified().remove(localeNotice);
                 QVERIFY2(pattern.isEmpty() ? result.exitCode == 0
                                            : output.contains(QRegularExpression(pattern)),
                          (device + u": "_s + line + u'\n').toUtf8() + result.description());
