@@ -4,6 +4,7 @@
 #include "models/exchange/rowidentity.h"
 #include "models/tracker/trackertemplates.h"
 #include "tests/support/files.h"
+#include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 
 #include <QBuffer>
