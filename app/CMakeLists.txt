@@ -1,5 +1,6 @@
 # Code that daybook and daybook-cli share.
 add_library(daybook_profile STATIC
+  platform/autostart.cpp platform/autostart.h
   platform/passwordprompt.cpp platform/passwordprompt.h
   platform/platform.cpp platform/platform.h
   platform/terminationsignals.cpp platform/terminationsignals.h
@@ -25,9 +26,12 @@ add_library(daybook_application STATIC
   controllers/accountsession.cpp controllers/accountsession.h
   controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
+  controllers/correlationcontroller.cpp controllers/correlationcontroller.h
+  controllers/daycontroller.cpp controllers/daycontroller.h
   controllers/entrycontroller.cpp controllers/entrycontroller.h
   controllers/importexportcontroller.cpp controllers/importexportcontroller.h
   controllers/preferences.cpp controllers/preferences.h
+  controllers/recurrencecontroller.cpp controllers/recurrencecontroller.h
   controllers/reminderscheduler.cpp controllers/reminderscheduler.h
   controllers/reportcontroller.cpp controllers/reportcontroller.h
   controllers/settingscontroller.cpp controllers/settingscontroller.h

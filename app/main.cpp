@@ -50,6 +50,7 @@ struct Options
     QString dataFolder;
     std::optional<ScenarioOptions> scenario;
     QString reportRequest; ///< Empty unless a report is requested instead of the window.
+    bool isInBackground = false;
 };
 
 /// Parses the command line. Prints an error and returns nothing if it is invalid. `--help` and `--version`
@@ -61,6 +62,7 @@ std::optional<Options> parseOptions()
     parser.addHelpOption();
     parser.addVersionOption();
     parser.addOption({u"data"_s, u"Use DIR as the data folder instead of the default."_s, u"DIR"_s});
+    parser.addOption({u"background"_s, u"Start in the system tray, or minimized if there is none."_s});
     parser.addOption(
         {u"scenario"_s,
          u"Run the sync scenario NAME, or all, on a throwaway profile and server. Needs no display."_s,
@@ -80,7 +82,7 @@ std::optional<Options> parseOptions()
         parser.showHelp(0);
     if (parser.isSet(u"version"_s))
         parser.showVersion();
-    Options options{parser.value(u"data"_s), {}, parser.value(u"report"_s)};
+    Options options{parser.value(u"data"_s), {}, parser.value(u"report"_s), parser.isSet(u"background"_s)};
     if (parser.isSet(u"scenario"_s)) {
         options.scenario = {parser.value(u"scenario"_s), parser.value(u"screenshot"_s),
                             parser.isSet(u"watch"_s)};
@@ -140,14 +142,15 @@ int activateRunningInstance(const ProfilePaths &paths)
 
 /// Shows the main window and runs the event loop. Returns the exit code, or an error if the database cannot
 /// be opened.
-Result<int> runApplication(const ProfilePaths &paths, const TerminationSignals &termination)
+Result<int> runApplication(const ProfilePaths &paths, const TerminationSignals &termination,
+                           bool isInBackground)
 {
     Application application(paths);
     QObject::connect(&application.window(), &MainWindow::closed, qApp, [] { QApplication::exit(); });
     QObject::connect(&termination, &TerminationSignals::received, &application.window(), &MainWindow::quit);
     if (!application.singleInstance().listen(paths))
-        return activateRunningInstance(paths);
-    TRY(application.start());
+        return isInBackground ? 0 : activateRunningInstance(paths);
+    TRY(application.start(isInBackground));
 
     const int exitCode = QApplication::exec();
     application.singleInstance().close(); // A process that starts during shutdown must open its own window.
@@ -209,7 +212,7 @@ int main(int argc, char **argv)
     if (options->scenario)
         return playScenarios(*options->scenario, termination);
     for (;;) {
-        const Result<int> result = runApplication(paths, termination);
+        const Result<int> result = runApplication(paths, termination, options->isInBackground);
         if (result && *result != Application::recoveryExitCode)
             return *result;
         if (!handleFailure(result, paths, termination))

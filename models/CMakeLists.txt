@@ -8,8 +8,12 @@ add_library(daybook_entry STATIC
   entry/signedoutaccount.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
 
-# Trackers, account settings and statistics. Depends only on Qt Core.
+# Trackers, account settings and statistics. Needs no other Qt module than Qt Core.
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(muparser REQUIRED IMPORTED_TARGET muparser)
 add_library(daybook_tracker STATIC
+  statistics/calculatedreadings.cpp statistics/calculatedreadings.h
+  statistics/correlation.cpp statistics/correlation.h
   statistics/dailyseries.cpp statistics/dailyseries.h
   statistics/dailytotals.cpp statistics/dailytotals.h
   statistics/downsampler.cpp statistics/downsampler.h
@@ -22,24 +26,29 @@ add_library(daybook_tracker STATIC
   statistics/suspects.cpp statistics/suspects.h
   statistics/tally.cpp statistics/tally.h
   tracker/accountsettings.cpp tracker/accountsettings.h
+  tracker/calculator.cpp tracker/calculator.h
   tracker/calendar.cpp tracker/calendar.h
   tracker/datepattern.cpp tracker/datepattern.h
   tracker/rational.cpp tracker/rational.h
+  tracker/recurrence.cpp tracker/recurrence.h
+  tracker/schedule.cpp tracker/schedule.h
   tracker/tracker.cpp tracker/tracker.h
   tracker/trackerfield.cpp tracker/trackerfield.h
   tracker/trackerlist.cpp tracker/trackerlist.h
   tracker/trackermapping.cpp tracker/trackermapping.h
   tracker/trackerrecord.cpp
+  tracker/trackersettings.cpp tracker/trackersettings.h
   tracker/trackertemplates.cpp tracker/trackertemplates.h
   tracker/unit.cpp tracker/unit.h
   tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h)
-target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_protocol Boost::headers)
+target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_protocol Boost::headers PkgConfig::muparser)
 # Boost.Multiprecision is slow to compile, so changes to other files should not rebuild it.
 set_source_files_properties(tracker/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# The headers of muparser define macros.
+set_source_files_properties(tracker/calculator.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # File formats and import profiles. Does not access the database.
-find_package(PkgConfig REQUIRED)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 add_library(daybook_io STATIC
@@ -85,7 +94,8 @@ add_library(daybook_entrystore STATIC
   store/entrycursor.cpp store/entrycursor.h
   store/entrystore.cpp store/entrystore.h
   store/readingquery.cpp store/readingquery.h
-  store/readingscanner.cpp store/readingscanner.h)
+  store/readingscanner.cpp store/readingscanner.h
+  store/recurringentries.cpp store/recurringentries.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
 
 # Imports and exports files.

@@ -15,10 +15,13 @@ add_library(daybook_ui STATIC
   backup/backupbanners.cpp backup/backupbanners.h
   backup/backupfolderedit.cpp backup/backupfolderedit.h
   backup/restoredialog.cpp backup/restoredialog.h
+  chart/calendarrenderer.cpp chart/calendarrenderer.h
   chart/chartaxis.cpp chart/chartaxis.h
   chart/chartdata.cpp chart/chartdata.h
   chart/chartrenderer.cpp chart/chartrenderer.h
   chart/chartview.cpp chart/chartview.h
+  chart/correlationrenderer.cpp chart/correlationrenderer.h
+  chart/habitcalendar.cpp chart/habitcalendar.h
   chart/labelbreakdown.cpp chart/labelbreakdown.h
   chart/trackerchart.cpp chart/trackerchart.h
   conflict/conflictdialog.cpp conflict/conflictdialog.h conflict/conflictdialog.ui
@@ -41,6 +44,7 @@ add_library(daybook_ui STATIC
   editor/timestampedit.cpp editor/timestampedit.h
   editor/valueedit.cpp editor/valueedit.h
   entries/columnlayout.cpp entries/columnlayout.h
+  entries/daygriddialog.cpp entries/daygriddialog.h
   entries/deletedentrymodel.cpp entries/deletedentrymodel.h
   entries/entryactions.cpp entries/entryactions.h
   entries/entrybrowser.cpp entries/entrybrowser.h
@@ -69,12 +73,14 @@ add_library(daybook_ui STATIC
   mainwindow/notificationpolicy.cpp mainwindow/notificationpolicy.h
   mainwindow/statusbarbuttons.cpp mainwindow/statusbarbuttons.h
   mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
+  mainwindow/toast.cpp mainwindow/toast.h
   mainwindow/trayicon.cpp mainwindow/trayicon.h
   overview/figuretiles.cpp overview/figuretiles.h
   overview/overviewpage.cpp overview/overviewpage.h
   overview/tilelayout.cpp overview/tilelayout.h
   overview/trackercard.cpp overview/trackercard.h
   overview/welcomepage.cpp overview/welcomepage.h
+  pages/correlationdialog.cpp pages/correlationdialog.h
   pages/entrypage.cpp pages/entrypage.h
   pages/pagearea.cpp pages/pagearea.h
   pages/periodselector.cpp pages/periodselector.h
@@ -97,7 +103,12 @@ add_library(daybook_ui STATIC
   sidebar/sidebar.cpp sidebar/sidebar.h
   sidebar/sidebardelegate.cpp sidebar/sidebardelegate.h
   sidebar/sidebarmodel.cpp sidebar/sidebarmodel.h
+  trackers/formulaeditor.cpp trackers/formulaeditor.h
   trackers/mappingeditor.cpp trackers/mappingeditor.h
+  trackers/recurrenceeditdialog.cpp trackers/recurrenceeditdialog.h
+  trackers/recurrencelistdialog.cpp trackers/recurrencelistdialog.h
+  trackers/scheduleedit.cpp trackers/scheduleedit.h
+  trackers/tariffdialog.cpp trackers/tariffdialog.h
   trackers/trackeractions.cpp trackers/trackeractions.h
   trackers/trackerchoicedialog.cpp trackers/trackerchoicedialog.h
   trackers/trackerdialog.cpp trackers/trackerdialog.h

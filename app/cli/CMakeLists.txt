@@ -16,6 +16,7 @@ add_executable(daybook-cli
   main.cpp
   queuecommands.cpp
   sampledata.cpp sampledata.h
+  settingcommands.cpp
   sharedoptions.cpp sharedoptions.h
   statscommand.cpp
   synccommands.cpp

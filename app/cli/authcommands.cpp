@@ -511,7 +511,7 @@ Result<ExitCode> runAdopt(const CommandContext &context, const AccountSelector &
         return onlySource ? context.accounts.recordCount(*onlySource, collections)
                           : context.accounts.transferableCount(collections);
     };
-    const QStringList otherCollections{trackerCollection().name, targetCollection().name,
+    const QStringList otherCollections{trackerCollection().name, trackerSettingCollection().name,
                                        settingCollection().name, profileCollection().name};
     TRY_ASSIGN(const qint64 othersBefore, remainingCount(otherCollections));
     TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, {}, onlySource));

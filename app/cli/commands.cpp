@@ -3,6 +3,7 @@
 #include "app/platform/passwordprompt.h"
 #include "app/platform/platform.h"
 #include "app/profile/singleinstance.h"
+#include "models/store/recurringentries.h"
 
 namespace daybook {
 
@@ -45,6 +46,22 @@ Result<Account> CommandContext::signedInAccount() const
 }
 
 void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceMessage::DataChanged); }
+
+bool CommandContext::updateRecurringEntries(EntryStore &store) const
+{
+    auto recurring = RecurringEntries::open(store);
+    const auto outcome = recurring ? recurring->update() : recurring.error();
+    if (!outcome)
+        return false;
+    if (const auto &[count, since, today] = outcome->unconfirmed; count > 0)
+        console.printWarning(
+            u"Recurring entries have been due since %1, and today is %2. If that date is correct, run 'daybook-cli recurring catch-up' to create all %3, or add --skip."_s
+                .arg(since.toString(Qt::ISODate), today.toString(Qt::ISODate))
+                .arg(count));
+    if (outcome->isChanged)
+        notifyDataChanged();
+    return outcome->isChanged;
+}
 
 Error incompleteRemovalError(Error cause)
 {
@@ -92,23 +109,28 @@ Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
                  u"No tracker is named '%1'. Run 'daybook-cli tracker list' to see the names."_s.arg(name)};
 }
 
+Result<QString> findFieldKey(const Tracker &tracker, const QString &name)
+{
+    QList<TrackerField> fields = tracker.visibleFields();
+    for (const CalculatedField &field : tracker.shownCalculatedFields())
+        fields += field.toField();
+    for (const TrackerField &field : std::as_const(fields)) {
+        if (foldTrackerKey(field.name) == foldTrackerKey(name) || field.key == name)
+            return field.key;
+    }
+    return Error{
+        ErrorKind::InvalidArgument,
+        u"The tracker '%1' has no field '%2'. Run 'daybook-cli tracker list' to see the fields."_s.arg(
+            tracker.title(), name)};
+}
+
 Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments)
 {
-    const auto keyOf = [](const Tracker &tracker, const QString &name) -> Result<QString> {
-        for (const TrackerField &field : tracker.visibleFields()) {
-            if (foldTrackerKey(field.name) == foldTrackerKey(name) || field.key == name)
-                return field.key;
-        }
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"The tracker '%1' has no field '%2'. Run 'daybook-cli tracker list' to see the fields."_s.arg(
-                tracker.title(), name)};
-    };
     for (const QString &assignment : assignments) {
-        TRY_ASSIGN(const QString from, keyOf(mapping.source, assignment.section(u'=', 0, 0)));
+        TRY_ASSIGN(const QString from, findFieldKey(mapping.source, assignment.section(u'=', 0, 0)));
         mapping.keys.remove(from);
         if (const QString to = assignment.section(u'=', 1); !to.isEmpty()) {
-            TRY_ASSIGN(mapping.keys[from], keyOf(mapping.target, to));
+            TRY_ASSIGN(mapping.keys[from], findFieldKey(mapping.target, to));
         }
     }
     if (const auto checked = mapping.check(); !checked)

@@ -22,6 +22,10 @@ struct CommandContext
     Result<std::unique_ptr<EntryStore>> openStore(AccountId account) const;
     /// Returns the current account. Fails with notSignedInError() if it is the local-only account.
     Result<Account> signedInAccount() const;
+    /// Creates the recurring entries that are due, and prints a warning if the user must confirm them.
+    /// Ignores errors, because a database can be read-only. \returns true if it has changed a record.
+    bool updateRecurringEntries(EntryStore &store) const;
+
     /// Makes a running desktop application reload its data.
     void notifyDataChanged() const;
 };
@@ -45,6 +49,9 @@ Result<QString> readConfirmedPassword(const QString &prompt);
 Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const QString &name);
 /// Returns the listed tracker that \p name resolves to. Fails with NotFound if there is none.
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name);
+/// Returns the key of the visible or calculated field \p name of \p tracker. Fails if there is none.
+Result<QString> findFieldKey(const Tracker &tracker, const QString &name);
+
 /// Returns \p mapping with the \p assignments of `--map`. Fails if it is invalid, or ambiguous without them.
 Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments);
 
@@ -58,7 +65,9 @@ void addEntryCommands(Command parent);
 void addResolutionCommands(Command parent); ///< in entrycommands.cpp
 void addTrackerCommands(Command parent);
 void addStatsCommand(Command parent);
-void addSetupCommands(Command parent); ///< in trackercommands.cpp
+void addTrackerSettingCommands(Command tracker); ///< in settingcommands.cpp
+void addRecurringCommands(Command parent);       ///< in settingcommands.cpp
+void addSetupCommands(Command parent);           ///< in trackercommands.cpp
 void addSyncCommands(Command parent);
 void addQueueCommands(Command parent);
 void addAuthCommands(Command parent);

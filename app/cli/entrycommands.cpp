@@ -198,35 +198,6 @@ Result<ExitCode> mutateRecord(const CommandContext &context, const QString &entr
     return reportChange(context, *store, id);
 }
 
-/// Assigns \p texts to the visible fields by position. If \p isOldMeter is true, they are the last readings
-/// of a replaced meter.
-Result<void> assignValues(Console &console, const Tracker &tracker, const QStringList &texts, bool isOldMeter,
-                          EntryFields &entry)
-{
-    const QList<TrackerField> fields = tracker.visibleFields();
-    if (texts.size() > fields.size())
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"%1 values were given, but the tracker takes at most %2. Check --tracker, or define the "
-            "fields with 'daybook-cli tracker'."_s.arg(texts.size())
-                .arg(fields.size())};
-    for (qsizetype i = 0; i < texts.size(); ++i) {
-        const QString key = isOldMeter ? fields[i].replacedMeterKey() : fields[i].key;
-        if (isOldMeter && !texts[i].isEmpty() && tracker.aggregationOf(fields[i]) != TrackerKind::Meter)
-            return Error{
-                ErrorKind::InvalidArgument,
-                u"'%1' is not a meter. Omit --old-meter, or choose another tracker."_s.arg(fields[i].name)};
-        if (texts[i] == "-"_L1) {
-            TRY(tracker.setValue(entry, key, std::nullopt));
-        } else if (!texts[i].isEmpty()) {
-            TRY_ASSIGN(const Quantity value, parseValueArgument(fields[i], texts[i]));
-            TRY(tracker.setValue(entry, key, value));
-            warnAboutStoredUnit(console, fields[i], texts[i]);
-        }
-    }
-    return {};
-}
-
 /// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
 Result<Fields> withFieldOptions(Console &console, const Tracker &tracker, EntryFields entry,
                                 const EntryArguments &arguments)
@@ -285,8 +256,8 @@ const Collection &collectionOf(const Revision &revision)
 {
     if (revision.fields.contains(EntryOrder::timeField))
         return entryCollection();
-    if (revision.fields.contains(u"field"_s))
-        return targetCollection();
+    if (revision.fields.contains(u"kind"_s) && !revision.fields.contains(u"color"_s))
+        return trackerSettingCollection();
     if (revision.fields.contains(u"profile"_s))
         return profileCollection();
     return Tracker::from(revision.fields) ? trackerCollection() : settingCollection();
@@ -595,6 +566,8 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
                                Query::noLimit - 1);
     TRY(checkDateRange(arguments.filter));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    if (!trackers.recurrences().isEmpty())
+        context.updateRecurringEntries(*store);
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     EntryFilter filter = arguments.filter;
     filter.dayStartHour = settings.dayStartHour;

@@ -3,6 +3,7 @@
 #include "models/entry/entryfilter.h"
 #include "models/entry/fieldtext.h"
 #include "models/store/daybookschema.h"
+#include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
 #include "sync/core/text.h"
 
@@ -109,11 +110,21 @@ QStringList reminderDays(const Reminder &reminder)
 {
     QStringList days;
     for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
-        if ((reminder.weekdays >> (day - Qt::Monday) & 1) != 0)
+        if (reminder.days.hasWeekday(day) && !reminder.days.isMonthly())
             days += weekdayName(day);
     }
     return days;
 }
+
+QStringList reminderTimes(const Reminder &reminder)
+{
+    QStringList times;
+    for (const QTime time : reminder.times)
+        times += time.toString(u"HH:mm");
+    return times;
+}
+
+QJsonValue toJsonOrNull(QDate day) { return day.isValid() ? day.toString(Qt::ISODate) : QJsonValue(); }
 
 /// Describes the tracker itself in the first element, and one visible field in each further element.
 QStringList describeTracker(const Tracker &tracker)
@@ -122,10 +133,19 @@ QStringList describeTracker(const Tracker &tracker)
     if (tracker.defaultValue)
         heading += "default="_L1 + formatNumber(tracker.fields.first(), tracker.defaultValue);
     if (const auto &reminder = tracker.reminder) {
-        const QStringList days =
-            reminder->weekdays == Reminder().weekdays ? QStringList() : reminderDays(*reminder);
-        heading += "reminder="_L1 + (QStringList(reminder->time.toString(u"HH:mm")) + days).join(u',');
+        const QStringList days = reminder->days.isMonthly()     ? QStringList(reminder->days.toString())
+                                 : reminder->days == Schedule() ? QStringList()
+                                                                : reminderDays(*reminder);
+        heading += "reminder="_L1 + (reminderTimes(*reminder) + days).join(u',');
     }
+    if (tracker.targetDays != Schedule())
+        heading += "days="_L1 + tracker.targetDays.toString();
+    if (!tracker.skippedDays.isEmpty())
+        heading += u"skipped=%1"_s.arg(tracker.skippedDays.size());
+    if (tracker.monthStartDay != 1)
+        heading += u"month-start=%1"_s.arg(tracker.monthStartDay);
+    if (!tracker.group.isEmpty())
+        heading += "group="_L1 + tracker.group;
     if (tracker.mergedInto)
         heading += u"[merged]"_s;
     if (tracker.isArchived)
@@ -148,7 +168,23 @@ QStringList describeTracker(const Tracker &tracker)
                                              formatNumber(field, field.maximum));
         if (field.hasTarget() && !isAveraged(tracker.aggregationOf(field)))
             line += " per "_L1 + periodUnitName(tracker.targetPeriod);
+        if (field.goal)
+            line += "  goal="_L1 + formatNumber(field, field.goal->value);
+        if (field.isIncome)
+            line += "  income"_L1;
         lines += line;
+        for (const Tariff &tariff : field.tariffs)
+            lines += u"  price=%1 %2/%3  standing-charge=%4 per %5  %6"_s.arg(
+                tariff.price.toString(6), tariff.currency, tariff.unit, tariff.standingCharge.toString(6),
+                periodUnitName(tariff.period),
+                tariff.from.isValid() ? "from "_L1 + tariff.from.toString(Qt::ISODate)
+                                      : u"from the beginning"_s);
+    }
+    for (const CalculatedField &field : tracker.calculatedFields) {
+        const QString units = Calculator::unitsText(tracker, field.formula);
+        lines += field.toField().title() + " = "_L1 +
+                 Calculator::formulaText(tracker, field.formula, QLocale::c()) +
+                 (units.isEmpty() ? units : u"  [%1]"_s.arg(units));
     }
     return lines;
 }
@@ -166,11 +202,15 @@ QString formatFields(const Collection &collection, const Fields &fields, const T
             u"setting  %1=%2"_s.arg(fields.get<QString>(u"name"_s), fields.get<QString>(u"value"_s)));
     if (collection.name == profileCollection().name)
         return u"import profile"_s;
-    if (collection.name == targetCollection().name)
-        return toSingleLine(u"target  %1  %2=%3..%4  %5"_s.arg(
-            trackers.forKey(fields.get<QString>(u"tracker"_s)).title(), fields.get<QString>(u"field"_s),
-            fields.get<QString>(u"minimum"_s), fields.get<QString>(u"maximum"_s),
-            fields.get<QString>(u"from"_s)));
+    if (collection.name == trackerSettingCollection().name) {
+        QStringList parts{fields.get<QString>(u"kind"_s),
+                          trackers.forKey(fields.get<QString>(u"tracker"_s)).title()};
+        for (const Field &field : collection.fields.sliced(2)) {
+            if (fields.contains(field.name))
+                parts += field.name + u'=' + formatFieldValue(fields.value(field.name));
+        }
+        return toSingleLine(parts.join("  "_L1));
+    }
     const auto tracker = Tracker::from(fields);
     if (!tracker)
         return toSingleLine("tracker  "_L1 + tracker.error().detail);
@@ -274,21 +314,43 @@ QJsonObject toJson(const Record &record, const TrackerList &trackers)
 QJsonObject toJson(const Tracker &tracker)
 {
     QJsonArray fields;
-    for (const TrackerField &field : tracker.visibleFields())
-        fields.append(QJsonObject{{u"key"_s, field.key},
-                                  {u"name"_s, field.name},
-                                  {u"unit"_s, field.storedUnit.isEmpty() ? field.unit : field.storedUnit},
-                                  {u"displayUnit"_s, field.unit},
-                                  {u"format"_s, field.format()},
-                                  {u"kind"_s, trackerKindName(tracker.aggregationOf(field))},
-                                  {u"decimals"_s, field.decimals ? *field.decimals : QJsonValue()},
-                                  {u"duration"_s, field.isDuration()},
-                                  {u"min"_s, toJsonOrNull(field, field.minimum)},
-                                  {u"max"_s, toJsonOrNull(field, field.maximum)}});
+    for (const TrackerField &field : tracker.visibleFields()) {
+        QJsonArray prices;
+        for (const Tariff &tariff : field.tariffs)
+            prices.append(QJsonObject{{u"from"_s, toJsonOrNull(tariff.from)},
+                                      {u"price"_s, tariff.price.toDouble()},
+                                      {u"unit"_s, tariff.unit},
+                                      {u"standingCharge"_s, tariff.standingCharge.toDouble()},
+                                      {u"per"_s, periodUnitName(tariff.period)},
+                                      {u"currency"_s, tariff.currency}});
+        fields.append(
+            QJsonObject{{u"key"_s, field.key},
+                        {u"name"_s, field.name},
+                        {u"unit"_s, field.storedUnit.isEmpty() ? field.unit : field.storedUnit},
+                        {u"displayUnit"_s, field.unit},
+                        {u"format"_s, field.format()},
+                        {u"kind"_s, trackerKindName(tracker.aggregationOf(field))},
+                        {u"decimals"_s, field.decimals ? *field.decimals : QJsonValue()},
+                        {u"duration"_s, field.isDuration()},
+                        {u"min"_s, toJsonOrNull(field, field.minimum)},
+                        {u"max"_s, toJsonOrNull(field, field.maximum)},
+                        {u"goal"_s, field.goal ? toJsonOrNull(field, field.goal->value) : QJsonValue()},
+                        {u"income"_s, field.isIncome},
+                        {u"prices"_s, prices}});
+    }
+    QJsonArray formulas;
+    for (const CalculatedField &field : tracker.calculatedFields)
+        formulas.append(
+            QJsonObject{{u"name"_s, field.name},
+                        {u"unit"_s, field.unit},
+                        {u"formula"_s, Calculator::formulaText(tracker, field.formula, QLocale::c())}});
     QJsonValue reminder;
-    if (tracker.reminder)
-        reminder = QJsonObject{{u"time"_s, tracker.reminder->time.toString(u"HH:mm")},
-                               {u"days"_s, QJsonArray::fromStringList(reminderDays(*tracker.reminder))}};
+    if (const auto &stored = tracker.reminder)
+        reminder =
+            QJsonObject{{u"time"_s, reminderTimes(*stored).constFirst()},
+                        {u"times"_s, QJsonArray::fromStringList(reminderTimes(*stored))},
+                        {u"days"_s, QJsonArray::fromStringList(reminderDays(*stored))},
+                        {u"dayOfMonth"_s, stored->days.isMonthly() ? stored->days.dayOfMonth : QJsonValue()}};
     return {{u"id"_s, tracker.id().toString()},
             {u"key"_s, tracker.key},
             {u"name"_s, tracker.name},
@@ -298,6 +360,10 @@ QJsonObject toJson(const Tracker &tracker)
             {u"targetPeriod"_s, periodUnitName(tracker.targetPeriod)},
             {u"defaultValue"_s, toJsonOrNull(tracker.fields.first(), tracker.defaultValue)},
             {u"reminder"_s, reminder},
+            {u"calculatedFields"_s, formulas},
+            {u"days"_s, tracker.targetDays.toString()},
+            {u"monthStart"_s, tracker.monthStartDay},
+            {u"group"_s, tracker.group},
             {u"archived"_s, tracker.isArchived},
             {u"latestEntryAt"_s, toJsonOrNull(tracker.latestEntryAt)},
             {u"syncState"_s, tracker.record ? QString(name(tracker.record->sync.state)) : QJsonValue()}};

@@ -21,6 +21,7 @@ void addAllCommands(Command program)
     addEntryCommands(program);
     program.beginSection("Tracker commands");
     addTrackerCommands(program);
+    addRecurringCommands(program);
     addStatsCommand(program);
     addSetupCommands(program);
     program.beginSection("Sync commands");

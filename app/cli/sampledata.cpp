@@ -45,6 +45,8 @@ public:
         addElectricity();
         addSleep();
         addHabit();
+        addMood();
+        addCar();
         m_data.entries.removeIf(
             [this](const EntryFields &entry) { return entry.recordedAt.instant > m_now; });
         return m_data;
@@ -111,7 +113,9 @@ private:
 
     void addWeight()
     {
-        addTracker(u"weight"_s, u"Weight"_s).fields[0].maximum = rounded(72);
+        Tracker &tracker = addTracker(u"bmi"_s, u"Weight"_s);
+        tracker.fields[0].goal = Goal{rounded(70)};
+        tracker.calculatedFields[0].formula = u"1.76"_s;
         for (int age = sampleDayCount - 1; age >= 0; --age) {
             const double vacationGain = 1.3 * std::exp(-std::pow((age - 140) / 18.0, 2));
             const double trend = 72.6 + 6.5 * std::pow(double(age) / sampleDayCount, 1.2) + vacationGain;
@@ -137,9 +141,17 @@ private:
             {u"Transport"_s, 17, 14, {{}, u"Train ticket"_s}},
             {u"Leisure"_s, 9, 28, {u"Movie tickets"_s, u"Books"_s, u"Concert"_s}},
             {u"Household"_s, 7, 42, {{}, u"Hardware store"_s}}};
-        Tracker &tracker = addTracker(u"expenses"_s, u"Expenses"_s);
-        tracker.targetPeriod = PeriodUnit::Month;
-        tracker.fields[0].maximum = rounded(800);
+        Tracker &tracker = addTracker(u"budget"_s, u"Expenses"_s);
+        tracker.fields[0].maximum = rounded(1600);
+        const EntryFields rent{rounded(780), {}, tracker.key, u"Rent"_s, u"Housing"_s};
+        const EntryFields salary{{}, {}, tracker.key, u"Salary"_s, {}, {{u"income"_s, rounded(2150)}}};
+        for (const auto &[entry, dayOfMonth] : {std::pair(rent, 1), std::pair(salary, 25)}) {
+            const Schedule monthly{.dayOfMonth = dayOfMonth};
+            tracker.recurrences.append({entry.note + " (Sample)"_L1, entry, monthly, monthly.next(day(-1))});
+            for (QDate due = monthly.next(day(sampleDayCount - 1)); due <= m_today;
+                 due = monthly.next(due.addDays(1)))
+                m_data.entries.emplaceBack(entry).recordedAt = dateWithoutTime(due);
+        }
         for (int age = sampleDayCount - 1; age >= 0; --age) {
             for (const Purchase &purchase : purchases) {
                 if (!chance(purchase.percentPerDay))
@@ -155,8 +167,11 @@ private:
     void addElectricity()
     {
         constexpr int replacementAge = 200;
-        const QString replacedKey =
-            addTracker(u"electricity"_s, u"Electricity"_s).fields[0].replacedMeterKey();
+        TrackerField &field = addTracker(u"electricity"_s, u"Electricity"_s).fields[0];
+        field.tariffs = {
+            {{}, Rational(31, 100), Rational(11), PeriodUnit::Month, field.unit, u"€"_s},
+            {day(90), Rational(3350, 10'000), Rational(12), PeriodUnit::Month, field.unit, u"€"_s}};
+        const QString replacedKey = field.replacedMeterKey();
         double reading = 48'210;
         int nextAge = sampleDayCount - 1;
         for (int age = nextAge; age >= 0; --age) {
@@ -180,7 +195,7 @@ private:
             if (!isRecorded(age, 80))
                 continue;
             const bool isWeekend = day(age).dayOfWeek() >= Qt::Saturday;
-            const double hours = around(isWeekend ? 8 : 7.2, 1.3);
+            const double hours = m_sleepHours[age] = around(isWeekend ? 8 : 7.2, 1.3);
             addEntry(age, isWeekend ? 8 : 6,
                      {rounded(std::round(hours * 12) / 12, 3)}); // Steps of 5 minutes.
         }
@@ -188,18 +203,41 @@ private:
 
     void addHabit()
     {
-        addTracker(u"habit"_s, u"Daily Walk"_s);
+        addTracker(u"habit"_s, u"Daily Walk"_s).skippedDays = {day(9), day(10)};
         bool isDone = false;
         for (int age = sampleDayCount - 1; age > 0; --age) { // Today's entry is left to the user.
             isDone = isRecorded(age, isDone ? 78 : 42);
-            if (isDone)
+            if (isDone && age != 9 && age != 10)
                 addEntry(age, 18, {rounded(1)});
+        }
+    }
+
+    void addMood()
+    {
+        addTracker(u"mood"_s, u"Mood"_s);
+        for (int age = 120; age >= 0; --age) {
+            const double mood = around(3.4 + (m_sleepHours.value(age, 7.4) - 7.4) * 0.7, 1.4);
+            if (isRecorded(age, 85) || age == 16)
+                addEntry(age, 20, {rounded(std::clamp(mood, 1.0, 5.0))}).note =
+                    age == 16 ? u"Started new tablets"_s : QString();
+        }
+    }
+
+    void addCar()
+    {
+        addTracker(u"fuel"_s, u"Car"_s);
+        for (int age = sampleDayCount - 5; age > 0; age -= m_random.bounded(10, 24)) {
+            const double distance = around(520, 140);
+            const double liters = distance / 100 * around(6.3 + 0.5 * winterFactor(day(age)), 0.5);
+            addEntry(age, 17,
+                     {rounded(liters, 2), rounded(distance), rounded(liters * around(1.72, 0.1), 2)});
         }
     }
 
     Instant m_now;
     QDate m_today;
     QRandomGenerator m_random{19};
+    QHash<int, double> m_sleepHours; ///< by age
     SampleData m_data;
 };
 

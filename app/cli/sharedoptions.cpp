@@ -44,6 +44,40 @@ void warnAboutStoredUnit(Console &console, const TrackerField &field, const QStr
                 .arg(text, field.storedUnit, field.unit == stonesAndPounds ? u"st"_s : field.unit));
 }
 
+Result<void> assignValues(Console &console, const Tracker &tracker, const QStringList &texts, bool isOldMeter,
+                          EntryFields &entry)
+{
+    const QList<TrackerField> fields = tracker.visibleFields();
+    if (texts.size() > fields.size())
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"%1 values were given, but the tracker takes at most %2. Check --tracker, or define the "
+            "fields with 'daybook-cli tracker'."_s.arg(texts.size())
+                .arg(fields.size())};
+    for (qsizetype i = 0; i < texts.size(); ++i) {
+        const QString key = isOldMeter ? fields[i].replacedMeterKey() : fields[i].key;
+        if (isOldMeter && !texts[i].isEmpty() && tracker.aggregationOf(fields[i]) != TrackerKind::Meter)
+            return Error{
+                ErrorKind::InvalidArgument,
+                u"'%1' is not a meter. Omit --old-meter, or choose another tracker."_s.arg(fields[i].name)};
+        if (texts[i] == "-"_L1) {
+            TRY(tracker.setValue(entry, key, std::nullopt));
+        } else if (!texts[i].isEmpty()) {
+            TRY_ASSIGN(const Quantity value, parseValueArgument(fields[i], texts[i]));
+            TRY(tracker.setValue(entry, key, value));
+            warnAboutStoredUnit(console, fields[i], texts[i]);
+        }
+    }
+    return {};
+}
+
+Result<Schedule> parseSchedule(const QString &text)
+{
+    if (const auto schedule = Schedule::fromString(text))
+        return *schedule;
+    return expectedError(u"daily, weekdays such as mon,thu, or a day of the month such as 31"_s, text);
+}
+
 Result<QString> parseServerOrigin(const QString &text)
 {
     if (const QString address = canonicalServerAddress(text); !address.isEmpty())

@@ -19,7 +19,13 @@ constexpr int defaultSyncTimeoutSeconds = 60;
 Result<Quantity> parseValueArgument(TrackerField field, const QString &text);
 /// Warns if \p text is a bare number, and the display unit of \p field is not its stored unit.
 void warnAboutStoredUnit(Console &console, const TrackerField &field, const QString &text);
+/// Assigns \p texts to the visible fields by position. If \p isOldMeter is true, they are the last readings
+/// of a replaced meter.
+Result<void> assignValues(Console &console, const Tracker &tracker, const QStringList &texts, bool isOldMeter,
+                          EntryFields &entry);
+
 Result<QDate> parseDate(const QString &text);
+Result<Schedule> parseSchedule(const QString &text); ///< see Schedule::toString()
 Result<QString> parseServerOrigin(const QString &text);
 
 /// Adds `--tracker` and its former name, `--category`.

@@ -2,6 +2,7 @@
 #include "app/cli/sharedoptions.h"
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
+#include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
 #include "sync/core/text.h"
 
@@ -43,6 +44,13 @@ QJsonObject targetCountsJson(const TargetCounts &counts)
     return {{"below"_L1, counts.below}, {"within"_L1, counts.within}, {"above"_L1, counts.above}};
 }
 
+QJsonObject costJson(const Cost &cost)
+{
+    return {{"total"_L1, cost.total.toString(2).toDouble()},
+            {"currency"_L1, cost.currency},
+            {"lacksPrice"_L1, cost.lacksPrice}};
+}
+
 QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
 {
     const QList<TrackerField> fields = tracker.visibleFields();
@@ -61,6 +69,13 @@ QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
         fieldsJson[fields[index].name] = json;
     }
     QJsonObject json{{"fields"_L1, fieldsJson}};
+    if (bucket.cost)
+        json["cost"_L1] = costJson(*bucket.cost);
+    if (const auto flow = cashFlowOf(tracker, bucket)) {
+        json["spending"_L1] = statsNumber(flow->spending);
+        json["income"_L1] = statsNumber(flow->income);
+        json["balance"_L1] = statsNumber(flow->income - flow->spending);
+    }
     if (bucket.range.isBounded()) {
         const DateRange &days = bucket.period.unit ? bucket.period.range : bucket.range;
         json["start"_L1] = days.from.toString(Qt::ISODate);
@@ -83,6 +98,14 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
     if (statistics.streak)
         json["streak"_L1] =
             QJsonObject{{"current"_L1, statistics.streak->current}, {"best"_L1, statistics.streak->best}};
+    if (const auto &goal = statistics.goal)
+        json["goal"_L1] = QJsonObject{{"value"_L1, statsNumber(goal->goal)},
+                                      {"start"_L1, statsNumber(goal->start)},
+                                      {"current"_L1, statsNumber(goal->current)},
+                                      {"percent"_L1, goal->percentage()},
+                                      {"changePerWeek"_L1, statsNumber(goal->changePerWeek())}};
+    if (statistics.forecast)
+        json["forecast"_L1] = costJson(*statistics.forecast);
     QJsonArray items;
     QJsonArray suspects;
     switch (tracker.kind) {
@@ -139,6 +162,9 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
     QList<QStringList> rows{{toSingleLine(field.title()), u"count"_s}};
     for (const StatsColumn &column : columns)
         rows.first().append(tracker.kind == TrackerKind::Meter ? "consumption"_L1 : column.name);
+    const bool hasCost = statistics.overall.cost && statistics.overall.fields.size() == 1;
+    if (hasCost)
+        rows.first().append(u"cost"_s);
     const auto addRow = [&](const QString &title, const Bucket &bucket) {
         QStringList row{bucket.isPartial ? title + " (partial)"_L1 : title,
                         QString::number(bucket.fields[index].count)};
@@ -150,6 +176,8 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
                            ? formatNumber(field, *value, 3, QLocale::c())
                            : formatExact(field, *value, QLocale::c()));
         }
+        if (hasCost)
+            row.append(bucket.cost ? bucket.cost->total.toString(2, 2) : u"-"_s);
         rows.append(row);
     };
     for (const Bucket &bucket : buckets)
@@ -185,6 +213,15 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
                          formatPercentage(label.percentage, QLocale::c())});
         sections.append(alignedTable(rows));
     }
+    // The tables already have the other figures of the window.
+    static const QStringList ids = u"progress goal rate income balance cost forecast"_s.split(u' ');
+    QString figures;
+    for (const Figure &figure : summaryFigures(statistics, QLocale::c())) {
+        if (ids.contains(figure.id))
+            figures += toSingleLine(u"%1  %2 (%3)"_s.arg(figure.title, figure.value, figure.detail)) + u'\n';
+    }
+    if (!figures.isEmpty())
+        sections.append(figures);
     if (const auto &streak = statistics.streak)
         sections.append(u"streak in %1s: %2 (best: %3)\n"_s.arg(periodUnitName(tracker.targetPeriod))
                             .arg(streak->current)
@@ -197,24 +234,61 @@ struct StatsArguments
     QString tracker;
     EntryFilter filter; ///< only the dates
     std::optional<PeriodUnit> bucketUnit;
+    std::optional<int> lastDays;
+    std::optional<QString> label;
+    QString field;
+    QString comparedTracker;
+    QString comparedField;
+    bool isNextDay = false;
 };
+
+Result<ExitCode> runComparison(const CommandContext &context, const StatsArguments &arguments,
+                               const ReadingQuery &query, const TrackerList &trackers, const DateRange &range)
+{
+    const auto sideOf = [&trackers](const QString &name,
+                                    const QString &field) -> Result<CorrelationRequest::Side> {
+        TRY_ASSIGN(const Tracker tracker, findTracker(trackers, name));
+        TRY_ASSIGN(const QString key, field.isEmpty() ? Result(field) : findFieldKey(tracker, field));
+        return CorrelationRequest::Side{tracker.key, key};
+    };
+    TRY_ASSIGN(const auto first, sideOf(arguments.tracker, arguments.field));
+    TRY_ASSIGN(const auto second, sideOf(arguments.comparedTracker, arguments.comparedField));
+    TRY_ASSIGN(const Correlation correlation,
+               query.correlation({first, second, range, arguments.isNextDay}, context.clock.now()));
+    const auto coefficient = correlation.coefficient();
+    context.console.printResult(
+        {{"days"_L1, correlation.pairs().size()}, {"spearman"_L1, coefficient ? *coefficient : QJsonValue()}},
+        toSingleLine(correlation.sentence(QLocale::c())) + u'\n');
+    return ExitCode::Success;
+}
 
 Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &arguments)
 {
     TRY(checkDateRange(arguments.filter));
     TRY_ASSIGN(const auto store, context.openStore());
+    context.updateRecurringEntries(*store);
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const AccountSettings settings, store->settings());
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker));
     TRY_ASSIGN(const auto reader, RecordReader::open(store->handle()));
+    Period period{{arguments.filter.from, arguments.filter.to}};
+    if (arguments.lastDays && (period != Period() || *arguments.lastDays > Correlation::maxDays))
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"Use --last with at most %1 days, and without --from and --to."_s.arg(Correlation::maxDays)};
+    if (arguments.lastDays)
+        period = Period::lastDays(*arguments.lastDays, Calendar(settings).dayAt(context.clock.now()));
+    if (!arguments.comparedTracker.isEmpty())
+        return runComparison(context, arguments, ReadingQuery(*reader), trackers, period.range);
+    if (arguments.label && tracker.focusedOn().kind == TrackerKind::Meter)
+        return Error{ErrorKind::InvalidArgument,
+                     u"The consumption of a meter needs all readings. Omit --label."_s};
     const bool isSplit = arguments.bucketUnit.has_value();
     QJsonObject json;
     QStringList texts;
-    for (const QString &fieldKey : tracker.leadingFieldKeys()) {
-        const StatisticsRequest request{tracker.key,
-                                        {{arguments.filter.from, arguments.filter.to}},
-                                        arguments.bucketUnit,
-                                        fieldKey,
-                                        context.console.isJson()};
+    for (const QString &fieldKey : viewKeys(tracker)) {
+        const StatisticsRequest request{
+            tracker.key, period, arguments.bucketUnit, fieldKey, context.console.isJson(), arguments.label};
         TRY_ASSIGN(const auto statistics, ReadingQuery(*reader).statistics(request, context.clock.now()));
         for (const auto &[reading, field, verdict] : statistics.irregularReadings) {
             const QString problem =
@@ -244,7 +318,8 @@ void addStatsCommand(Command parent)
 {
     const Command command =
         parent.addCommand("stats", "Print the statistics of a tracker",
-                          {"Weight", "Electricity --from 2026-01-01 --to 2026-03-31 --by month --json"});
+                          {"Weight --last 90", "Sleep --compare Mood",
+                           "Electricity --from 2026-01-01 --to 2026-03-31 --by month --json"});
     StatsArguments &arguments = command.setHandler(runStats);
     command.addOption("NAME", "", "The name of the tracker", arguments.tracker).required();
     addRangeOptions(command, arguments.filter);
@@ -253,6 +328,21 @@ void addStatsCommand(Command parent)
                                                 {"week", PeriodUnit::Week},
                                                 {"month", PeriodUnit::Month},
                                                 {"year", PeriodUnit::Year}});
+    command.addOption("--last", "DAYS", "Only the last days, including today", arguments.lastDays,
+                      parsePositive);
+    const Option label =
+        command.addOption("--label", "TEXT", "Only entries with this label", arguments.label);
+    const Option compare =
+        command
+            .addOption("--compare", "NAME", "Correlate the days with those of another tracker",
+                       arguments.comparedTracker, parseNonEmpty)
+            .excludes(label);
+    command.addOption("--field", "NAME", "The field to compare (default: the first)", arguments.field)
+        .needs(compare);
+    command.addOption("--with-field", "NAME", "The field of the other tracker", arguments.comparedField)
+        .needs(compare);
+    command.addFlag("--next-day", "Use the following day of the other tracker", arguments.isNextDay)
+        .needs(compare);
 }
 
 } // namespace daybook

@@ -133,7 +133,8 @@ Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arg
     };
     maintain();
     Result<SyncRun> result = runUntilIdle(context, arguments);
-    if (result && result->status.isPullComplete && arguments.faults.isEmpty() && maintain()) {
+    if (result && result->status.isPullComplete && arguments.faults.isEmpty() &&
+        (int{maintain()} + int{context.updateRecurringEntries(*store)}) > 0) {
         const ServiceStatus first = result->status;
         result = runUntilIdle(context, arguments);
         if (result) {

@@ -3,6 +3,7 @@
 #include "app/cli/sampledata.h"
 #include "app/cli/sharedoptions.h"
 #include "models/exchange/importwriter.h"
+#include "models/tracker/calculator.h"
 #include "models/tracker/trackertemplates.h"
 #include "sync/core/text.h"
 
@@ -18,10 +19,12 @@ constexpr const char *definitionHelp =
     R"(FIELD is NAME[:UNIT[:FORMAT]]. FORMAT is auto, 0 to 3 decimals, duration, check,
 rating5, or rating=Low,Medium,High. A new UNIT converts the display only.
 KIND is measurement, amount, daily-total or meter, and for a field also
-net-meter, which can run backward.
+net-meter, which can run backward, or income.
 RANGE is [NAME=]MIN..MAX. Either limit can be empty, and NAME defaults to the
-first field. TIME is 07:30, or 07:30,mon,thu for certain days. An empty RANGE,
-VALUE or TIME removes the setting.)";
+first field. GOAL is 75, or 75,2026-01-01 to count the progress from that day.
+FORMULA is NAME[:UNIT[:DECIMALS]]=TEXT, such as 'BMI::1=Weight/Height^2'.
+TIMES is 07:30, 07:30,20:00,mon,thu for certain days, or 07:30,15 for a day of
+the month. An empty RANGE, GOAL, TEXT, VALUE or TIMES removes the setting.)";
 
 /// The arguments of `tracker add` and `tracker edit`. An empty member leaves the tracker unchanged.
 ///
@@ -59,6 +62,11 @@ struct TrackerOptions
     std::optional<QString> defaultValue;             ///< empty text removes the default value
     std::optional<std::optional<Reminder>> reminder; ///< an empty inner value removes the reminder
     std::optional<QString> color;
+    std::optional<QString> goal;
+    std::optional<Schedule> days;
+    std::optional<int> monthStartDay;
+    std::optional<QString> group;
+    QStringList formulas;
 };
 
 Result<Tracker> parseTemplate(const QString &text)
@@ -98,7 +106,8 @@ Result<std::pair<QString, QString>> parseRenaming(const QString &text)
 
 Result<std::pair<QString, QString>> parseFieldKind(const QString &text)
 {
-    if (const QString kind = text.section(u'=', -1); trackerKindFromName(kind) || kind == "net-meter"_L1)
+    if (const QString kind = text.section(u'=', -1);
+        trackerKindFromName(kind) || kind == "net-meter"_L1 || kind == "income"_L1)
         return std::pair(text.section(u'=', 0, -2), kind);
     return expectedError(u"a field and a kind, such as Odometer=meter"_s, text);
 }
@@ -132,16 +141,30 @@ Result<std::optional<Reminder>> parseReminder(const QString &text)
     if (text.isEmpty())
         return std::optional<Reminder>();
     QStringList parts = text.split(u',');
-    Reminder reminder{QTime::fromString(parts.takeFirst(), u"H:mm")};
-    if (!reminder.time.isValid())
-        return expectedError(u"a time such as 07:30 or 07:30,mon,thu"_s, text);
-    if (!parts.isEmpty())
-        reminder.weekdays = 0;
-    for (const QString &part : std::as_const(parts)) {
-        TRY_ASSIGN(const Qt::DayOfWeek day, parseWeekday(part));
-        reminder.weekdays |= 1 << (day - Qt::Monday);
-    }
+    Reminder reminder;
+    while (!parts.isEmpty() && QTime::fromString(parts.first(), u"H:mm").isValid())
+        reminder.times += QTime::fromString(parts.takeFirst(), u"H:mm");
+    std::ranges::sort(reminder.times);
+    const auto days = parts.isEmpty() ? Schedule() : Schedule::fromString(parts.join(u','));
+    if (reminder.times.isEmpty() || reminder.times.size() > maximumReminderTimes || !days ||
+        days->interval > 1)
+        return expectedError(u"times and optional days, such as 07:30 or 07:30,20:00,mon,thu"_s, text);
+    reminder.days = *days;
     return std::optional(reminder);
+}
+
+Result<Schedule> parseWeekdays(const QString &text)
+{
+    if (const auto days = Schedule::fromString(text); days && !days->isMonthly() && days->interval == 1)
+        return *days;
+    return expectedError(u"daily, or weekdays such as mon,wed,fri"_s, text);
+}
+
+Result<int> parseDayOfMonth(const QString &text)
+{
+    if (const int day = text.toInt(); day >= 1 && day <= 31)
+        return day;
+    return expectedError(u"a day from 1 to 31"_s, text);
 }
 
 Result<QString> parseColor(const QString &text)
@@ -175,9 +198,16 @@ void addDefinitionOptions(Command command, TrackerOptions &options)
                                                 {"week", PeriodUnit::Week},
                                                 {"month", PeriodUnit::Month}});
     command.addOption("--default", "VALUE", "The value for 'add' without a value", options.defaultValue);
-    command.addOption("--reminder", "TIME", "Remind in the desktop application", options.reminder,
+    command.addOption("--reminder", "TIMES", "Remind in the desktop application", options.reminder,
                       parseReminder);
     command.addOption("--color", "COLOR", "The color, such as '#2a78d6'", options.color, parseColor);
+    command.addOption("--goal", "GOAL", "The value toward which a measurement should move", options.goal);
+    command.addOption("--days", "DAYS", "The weekdays of a daily target, such as mon,fri", options.days,
+                      parseWeekdays);
+    command.addOption("--month-start", "DAY", "The first day of a month, such as payday",
+                      options.monthStartDay, parseDayOfMonth);
+    command.addListOption("--formula", "FORMULA", "Set a calculated field", options.formulas, parseText);
+    command.addOption("--group", "TEXT", "The heading in the sidebar", options.group);
 }
 
 Error invalidDefinition(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
@@ -242,8 +272,10 @@ Result<void> applyFieldOptions(Tracker &tracker, const TrackerOptions &options)
     }
     for (const auto &[name, kind] : options.fieldKinds) {
         TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, name));
-        field->aggregation = trackerKindFromName(kind).value_or(TrackerKind::Meter);
-        field->canRunBackward = !trackerKindFromName(kind);
+        field->isIncome = kind == "income"_L1;
+        field->canRunBackward = kind == "net-meter"_L1;
+        field->aggregation =
+            trackerKindFromName(kind).value_or(field->isIncome ? TrackerKind::Amount : TrackerKind::Meter);
     }
     for (TrackerField &field : tracker.fields) {
         if (isCurrency(field.unit))
@@ -261,6 +293,45 @@ Result<std::optional<Quantity>> parseOptionalValue(Console &console, const Track
     TRY_ASSIGN(const Quantity value, parseValueArgument(field, text));
     warnAboutStoredUnit(console, field, text);
     return std::optional(value);
+}
+
+Result<void> applyFormulas(Tracker &tracker, const QStringList &formulas)
+{
+    for (const QString &formula : formulas) {
+        TRY_ASSIGN(const TrackerOptions::Field option, parseField(formula.section(u'=', 0, 0)));
+        if (const TrackerField *stored = findField(tracker, option.name); stored && !stored->isHidden)
+            return invalidDefinition(
+                u"The tracker already has a field '%1'. Choose another name."_s.arg(option.name));
+        QList<CalculatedField> &fields = tracker.calculatedFields;
+        auto field = std::ranges::find(fields, foldTrackerKey(option.name), [](const CalculatedField &other) {
+            return foldTrackerKey(other.name);
+        });
+        if (field == fields.end())
+            field = fields.insert(field, {uniqueKey(u"formula"_s, systemRandom()), option.name});
+        field->unit = option.unit.value_or(field->unit);
+        field->decimals = option.format ? option.format->toInt() : field->decimals;
+        TRY_ASSIGN(field->formula,
+                   Calculator::parseFormula(tracker, field->key, formula.section(u'=', 1), QLocale::c()));
+        if (field->formula.isEmpty())
+            fields.erase(field);
+    }
+    for (const CalculatedField &field : std::as_const(tracker.calculatedFields)) {
+        if (const QString problem = Calculator(tracker, field.key).problem(); !problem.isEmpty())
+            return invalidDefinition(problem + " Use --formula."_L1);
+    }
+    return {};
+}
+
+Result<void> applyGoal(Console &console, Tracker &tracker, const QString &text)
+{
+    TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, {}));
+    if (!isAveraged(tracker.aggregationOf(*field)))
+        return invalidDefinition(
+            u"Only a measurement has such a goal. For a total, use --target with a minimum."_s);
+    TRY_ASSIGN(const auto value, parseOptionalValue(console, *field, text.section(u',', 0, 0)));
+    TRY_ASSIGN(const QDate since, text.contains(u',') ? parseDate(text.section(u',', 1)) : QDate());
+    field->goal = value ? std::optional(Goal{*value, since}) : std::nullopt;
+    return {};
 }
 
 /// Returns \p tracker with the members that \p options sets. EntryStore::saveTracker() validates the result.
@@ -282,6 +353,12 @@ Result<Tracker> withTrackerOptions(Console &console, Tracker tracker, const Trac
     tracker.targetPeriod = options.targetPeriod.value_or(tracker.targetPeriod);
     tracker.color = options.color.value_or(tracker.color);
     tracker.reminder = options.reminder.value_or(tracker.reminder);
+    tracker.targetDays = options.days.value_or(tracker.targetDays);
+    tracker.monthStartDay = options.monthStartDay.value_or(tracker.monthStartDay);
+    tracker.group = options.group.value_or(tracker.group);
+    if (options.goal)
+        TRY(applyGoal(console, tracker, *options.goal));
+    TRY(applyFormulas(tracker, options.formulas));
     return tracker;
 }
 
@@ -369,13 +446,14 @@ void addTrackerAddCommand(Command parent)
 {
     const Command command = parent.addCommand(
         "add", "Add a tracker",
-        {"Weight --template weight --target ..72", "Fuel --kind amount --field Cost:EUR:2 --field Volume:l"},
+        {"Weight --template weight --goal 72", "Fuel --kind amount --field Cost:EUR:2 --field Volume:l"},
         definitionHelp);
     TrackerOptions &options = command.setHandler(runTrackerAdd);
     addTrackerName(command, options.name);
     command.addOption("--template", "ID",
                       "weight, blood-pressure, glucose-mmol, glucose-mg,\n"
-                      "expenses, electricity, gas, water, sleep or habit",
+                      "expenses, electricity, gas, water, sleep, habit,\n"
+                      "budget, bmi, fuel, mood, medication or journal",
                       options.templateDefinition, parseTemplate);
     addDefinitionOptions(command, options);
 }
@@ -386,7 +464,7 @@ Result<ExitCode> runTrackerList(const CommandContext &context)
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     QJsonArray array;
     QString text;
-    for (const Tracker &tracker : trackers.listed()) {
+    for (const Tracker &tracker : trackers.ordered()) {
         array.append(toJson(tracker));
         text += toText(tracker);
     }
@@ -652,6 +730,7 @@ Result<ExitCode> runSampleData(const CommandContext &context)
             return reportSampleData(context.console, 0, 0);
         usedCount += stored.latestEntryAt ? 1 : 0;
         definitions += definition.toChanges();
+        definitions += definition.settingChanges();
     }
     if (trackers.listed().size() > usedCount)
         return Error{ErrorKind::Rejected, u"Sample data can only be added to an empty account. Use --data "
@@ -674,6 +753,7 @@ void addTrackerCommands(Command parent)
     addTrackerAddCommand(tracker);
     tracker.addCommand("list", "List the trackers and their fields", {"--json"}).setHandler(runTrackerList);
     addTrackerEditCommand(tracker);
+    addTrackerSettingCommands(tracker);
     addTrackerRenameCommand(tracker);
     addTrackerMergeCommand(tracker);
     addTrackerArchiveCommands(tracker);

@@ -15,6 +15,7 @@
 #include <QAction>
 #include <QProgressDialog>
 
+#include <QFileInfo>
 #include <utility>
 
 namespace daybook {
@@ -100,8 +101,9 @@ void BackupController::backUp(const QString &path)
                [this, path](const Result<qint64> &count, bool) {
                    m_progressDialog.reset();
                    if (count)
-                       m_window.showSuccess(
-                           tr("%Ln record(s) backed up to %1.", nullptr, static_cast<int>(*count)).arg(path));
+                       m_window.showSaved(
+                           tr("%Ln record(s) backed up to %1.", nullptr, static_cast<int>(*count)).arg(path),
+                           QFileInfo(path).path());
                    else if (count.error().kind != ErrorKind::Canceled)
                        m_window.showWarning(errorText(count.error()));
                });

@@ -8,6 +8,7 @@
 #include "ui/editor/entryform.h"
 #include "ui/editor/entryinputs.h"
 #include "ui/entries/entrybrowser.h"
+#include "ui/entries/entrytableview.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/entries/recentlydeleteddialog.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -39,8 +40,8 @@ QString revertedText(const QList<RecordChange> &changes, const TrackerList &trac
     if (count == 0) {
         const RecordChange &change = changes.first();
         const auto tracker = Tracker::from(change.before.value_or(Fields()));
-        if (change.collection == targetCollection().name)
-            return EntryController::tr("The target was changed back.");
+        if (change.collection == trackerSettingCollection().name)
+            return EntryController::tr("The settings of the tracker were changed back.");
         if (change.collection != trackerCollection().name || !tracker)
             return EntryController::tr("The settings were changed back.");
         const bool isRemoved = tracker->isHidden && !trackers.forKey(tracker->key).latestEntryAt;
@@ -173,8 +174,8 @@ void EntryController::connectWindowActions()
     const MainWindowActions &actions = m_window.windowActions();
     connect(actions.undo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Undo); });
     connect(actions.redo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Redo); });
-    connect(&m_window.message(), &InlineMessage::suggestionChosen, this,
-            [redo = actions.redo] { redo->trigger(); });
+    connect(actions.markAsIncome, &QAction::triggered, this, &EntryController::markAsIncome);
+    connect(&store(), &EntryStore::recordsChanged, &m_window, &MainWindow::withdrawUndoOffer);
     connect(actions.recentlyDeleted, &QAction::triggered, this, &EntryController::openRecentlyDeleted);
 }
 
@@ -269,18 +270,42 @@ void EntryController::resolveAllConflicts(KeptVersion kept)
 
 void EntryController::deleteEntries(const QList<RecordId> &ids)
 {
-    applyEdit(ids.size(), [ids](EntryStore &target) { return target.remove(ids); });
+    applyUndoable(
+        ids.size(), [ids](EntryStore &target) { return target.remove(ids); },
+        tr("%Ln entry(s) moved to Recently Deleted.", nullptr, static_cast<int>(ids.size())));
+}
+
+void EntryController::markAsIncome()
+{
+    const QList<RecordId> ids = m_window.browser().table().selectedIds();
+    const Tracker tracker =
+        m_window.state().trackers().forKey(m_window.pages().currentTrackerKey().value_or(QString()));
+    applyUndoable(
+        ids.size(),
+        [ids, tracker, name = tr("Income")](EntryStore &target) {
+            return target.markAsIncome(ids, tracker, name);
+        },
+        tr("%Ln entry(s) marked as income.", nullptr, static_cast<int>(ids.size())));
+}
+
+void EntryController::applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text)
+{
+    const auto earlier = entryCount <= BulkEditJob::maxSynchronousEntries
+                             ? store().changesToRevert(UndoHistory::Direction::Undo)
+                             : QList<RecordChange>();
+    applyEdit(entryCount, edit, [this, text, earlier](const Result<void> &result) {
+        // An edit that changes nothing adds no undo step.
+        if (reportIfFailed(result) && store().changesToRevert(UndoHistory::Direction::Undo) != earlier)
+            m_window.showUndoable(text);
+    });
 }
 
 void EntryController::moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings)
 {
-    applyEdit(
+    applyUndoable(
         ids.size(), [ids, mappings](EntryStore &entries) { return entries.moveEntries(ids, mappings); },
-        [this, count = static_cast<int>(ids.size()),
-         title = mappings.first().target.title()](const Result<void> &result) {
-            if (reportIfFailed(result))
-                m_window.showSuccess(tr("%Ln entry(s) moved to “%1”.", nullptr, count).arg(title));
-        });
+        tr("%Ln entry(s) moved to “%1”.", nullptr, static_cast<int>(ids.size()))
+            .arg(mappings.first().target.title()));
 }
 
 void EntryController::revert(UndoHistory::Direction direction)
@@ -302,7 +327,8 @@ void EntryController::showReverted(const QList<RecordChange> &changes, bool isUn
     m_undoState = store().undoState();
     m_revertedText = revertedText(changes, m_window.state().trackers(), m_window.locale());
     if (isUndo && m_undoState.redo)
-        m_window.message().showOffer(m_revertedText, tr("Redo"));
+        m_window.message().showWithButton(m_revertedText, tr("Redo"),
+                                          [redo = m_window.windowActions().redo] { redo->trigger(); });
     else
         m_window.showSuccess(m_revertedText);
 }
@@ -393,7 +419,7 @@ void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &e
 
 QStringList EntryController::labels(const QString &key) const
 {
-    const auto found = store().labels(key, maxLabelSuggestions);
+    const auto found = recentLabels(store(), key, maxLabelSuggestions);
     return found ? *found : QStringList();
 }
 

@@ -49,6 +49,10 @@ public:
 
     /// Asks whether to discard the unsynced changes of the record \p id, and then discards them.
     void confirmDiscard(const RecordId &id);
+    /// Asks whether to delete \p entry, and then deletes it.
+    void confirmDeletion(const Entry &entry) { m_entryActions.confirmDeletion({entry}); }
+    /// Runs \p edit like applyEdit(), and then confirms it with \p text and an Undo button.
+    void applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text);
 
     QStringList labels(const QString &key) const override;
     AdjacentEntries adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
@@ -71,6 +75,7 @@ private:
     void resolveConflict(const ConflictResolution &resolution);
     void resolveAllConflicts(KeptVersion kept);
     void deleteEntries(const QList<RecordId> &ids);
+    void markAsIncome();
     void moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
     void revert(UndoHistory::Direction direction);
     void showReverted(const QList<RecordChange> &changes, bool isUndo);

@@ -228,8 +228,8 @@ void ImportExportController::startExport(const QString &path, const ExportScope 
             m_exportDialog.reset();
             m_window.dismissOutdatedConfirmation();
             if (count)
-                m_window.showSuccess(
-                    tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count)).arg(path));
+                m_window.showSaved(
+                    tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count)).arg(path), path);
             else if (count.error().kind != ErrorKind::Canceled)
                 m_window.showError(count.error());
         },

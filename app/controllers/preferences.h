@@ -33,7 +33,7 @@ public:
     qint64 declinedLocalEntryCount() const;
     void setDeclinedLocalEntryCount(qint64 count);
 
-    /// Returns the marks with which ReminderScheduler avoids repeating a reminder after a restart.
+    /// Returns the marks with which ReminderScheduler remembers dismissed reminders across restarts.
     QStringList shownReminders() const;
     void setShownReminders(const QStringList &marks);
 

@@ -19,6 +19,7 @@ void ReminderScheduler::setAccount(AccountId account, const RecordSource *entrie
     m_account = account;
     m_entries = entries;
     m_trackers.clear();
+    m_summaries.clear();
     check();
 }
 
@@ -35,44 +36,114 @@ void ReminderScheduler::setTrackers(const TrackerList &trackers, int dayStartHou
 void ReminderScheduler::check()
 {
     const OffsetDateTime now = withLocalOffset(m_clock.now());
-    const QString today = entryDay(now, m_dayStartHour).toString(Qt::ISODate);
-    QStringList history = m_preferences.shownReminders().filter(today);
+    const QDate today = entryDay(now, m_dayStartHour);
+    QMap<QString, qint64> due;
     QStringList keys;
     QStringList titles;
     for (const Tracker &tracker : std::as_const(m_trackers)) {
-        const QString mark =
-            QStringList{today, QString::number(m_account.key()), tracker.id().toString()}.join(u'/');
-        const bool isNew = !history.contains(mark);
-        if ((!isNew && !m_shownKeys.contains(tracker.key)) || !isDue(tracker, now))
+        // A new or changed reminder starts today. A mark in the future is from a wrong clock.
+        qint64 dismissed = m_preferences.shownReminders()
+                               .filter(markPrefix(tracker))
+                               .value(0)
+                               .section(u'/', -1)
+                               .toLongLong();
+        if (const qint64 dayStart = Slot{today, {0}}.number();
+            dismissed == 0 || dismissed >= Slot{today.addDays(2), {0}}.number())
+            setMark(tracker, dismissed = dayStart - 1);
+        const auto slot = latestSlot(tracker, now);
+        if (!slot || slot->number() <= dismissed || isDone(tracker, *slot, today))
             continue;
+        due.insert(tracker.key, slot->number());
         keys += tracker.key;
         titles += tracker.title();
-        if (isNew) {
-            history += mark;
-            m_preferences.setShownReminders(history);
-            m_shownKeys.removeAll(tracker.key); // Yesterday's reminder may still be shown after a suspend.
-        }
     }
-    if (std::exchange(m_shownKeys, keys) == keys)
+    if (std::exchange(m_shown, due) == due)
         return;
     //: %1 is a list of trackers.
-    const QString text =
-        tr("Reminder: there is no entry for %1 today.").arg(QLocale().createSeparatedList(titles));
+    const QString text = tr("Reminder: an entry is due for %1.").arg(QLocale().createSeparatedList(titles));
     Q_EMIT reminderChanged(keys.isEmpty() ? QString() : text, keys.value(0));
 }
 
-bool ReminderScheduler::isDue(const Tracker &tracker, const OffsetDateTime &now) const
+void ReminderScheduler::dismiss()
 {
-    // A time before the day start hour belongs to the end of the day.
-    const auto sinceDayStart = [this](QTime time) { return time.addSecs(-3600 * m_dayStartHour); };
+    for (const Tracker &tracker : std::as_const(m_trackers)) {
+        if (m_shown.contains(tracker.key))
+            setMark(tracker, m_shown.take(tracker.key));
+    }
+}
+
+/// A time before the day start hour belongs to the end of the day.
+int ReminderScheduler::minuteOf(QTime time) const
+{
+    return time.addSecs(-3600 * m_dayStartHour).msecsSinceStartOfDay() / 60'000;
+}
+
+std::optional<ReminderScheduler::Slot> ReminderScheduler::latestSlot(const Tracker &tracker,
+                                                                     const OffsetDateTime &now) const
+{
     const QDate today = entryDay(now, m_dayStartHour);
-    if (!m_entries || !tracker.reminder || !tracker.reminder->includes(today) ||
-        sinceDayStart(now.wallClock().time()) < sinceDayStart(tracker.reminder->time))
-        return false;
+    QList<int> minutes;
+    for (const QTime time : tracker.reminder->times)
+        minutes += minuteOf(time);
+    std::ranges::sort(minutes);
+    for (QDate day = today; day.daysTo(today) <= 31; day = day.addDays(-1)) {
+        const auto later =
+            day < today ? minutes.end() : std::ranges::upper_bound(minutes, minuteOf(now.wallClock().time()));
+        if (later != minutes.begin() && tracker.reminder->days.includes(day) && !tracker.isExcused(day))
+            return Slot{day, minutes, later - minutes.begin() - 1};
+    }
+    return {};
+}
+
+/// Returns true after a read error, because the next check tries again.
+bool ReminderScheduler::isDone(const Tracker &tracker, const Slot &slot, QDate today) const
+{
+    const Tracker view = tracker.focusedOn();
+    if (const auto index = targetFieldIndex(view);
+        index && view.kind == TrackerKind::Amount && view.visibleFields().at(*index).hasPositiveMinimum()) {
+        const auto summary = m_summaries.constFind(tracker.key);
+        if (summary == m_summaries.cend())
+            return true;
+        const double progress = summary->progress.value_or(0);
+        // The times of a day divide a daily goal, so the morning dose of two settles the morning reminder.
+        if (view.targetPeriod == PeriodUnit::Day && slot.day == today)
+            return progress * double(slot.minutes.size()) + 1e-9 >= double(slot.index + 1);
+        if (progress >= 1)
+            return true;
+    }
+    // An entry shortly before a time counts for it, unless it is nearer to the previous time.
+    constexpr int maxEarlyMinutes = 3 * 60;
+    const int minute = slot.minutes[slot.index];
+    const int earliest =
+        slot.index == 0 ? 0 : std::max(minute - maxEarlyMinutes, (slot.minutes[slot.index - 1] + minute) / 2);
     const EntryFilter filter{
-        .trackerKey = tracker.key, .from = today, .to = today, .dayStartHour = m_dayStartHour};
-    const auto ids = m_entries->ids(filter.toQuery().limit(1));
-    return ids && ids->isEmpty(); // After a read error, the next check tries again.
+        .trackerKey = tracker.key, .from = slot.day, .to = today, .dayStartHour = m_dayStartHour};
+    const auto ids = m_entries->ids(filter.toQuery().limit(50));
+    const auto entries = ids ? readEntries(*m_entries, *ids) : ids.error();
+    return !entries || std::ranges::any_of(*entries, [&](const Entry &entry) {
+        const OffsetDateTime &time = entry.fields.recordedAt;
+        return !untouchedRevision(entry.fields) &&
+               (entryDay(time, m_dayStartHour) > slot.day ||
+                (hasTimeOfDay(time) ? minuteOf(time.wallClock().time()) : 0) >= earliest);
+    });
+}
+
+/// A mark is this prefix, followed by the Slot::number() up to which the reminder is dismissed.
+QString ReminderScheduler::markPrefix(const Tracker &tracker) const
+{
+    QString definition = tracker.reminder->days.toString();
+    for (const QTime time : tracker.reminder->times)
+        definition += time.toString(QStringLiteral(" HHmm"));
+    return QStringList{tracker.id().toString(), QString::number(m_account.key()), definition, {}}.join(u'/');
+}
+
+void ReminderScheduler::setMark(const Tracker &tracker, qint64 slotNumber)
+{
+    const QString prefix = markPrefix(tracker);
+    QStringList marks = m_preferences.shownReminders();
+    marks.removeIf(
+        [&prefix](const QString &mark) { return mark.section(u'/', 0, 1) == prefix.section(u'/', 0, 1); });
+    m_preferences.setShownReminders(marks << prefix + QString::number(slotNumber));
 }
 
 } // namespace daybook

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Query>
@@ -12,8 +13,8 @@ class Preferences;
 
 /// Decides which trackers to remind the user of.
 ///
-/// A reminder is due from its time until the end of the day, unless the day has an entry. It is shown once
-/// per day, also across restarts. The scheduler has no timer; the owner calls check().
+/// A reminder stays until it is done or dismissed, also across days and restarts. See "Reminders" in
+/// trackers.md. The scheduler has no timer; the owner calls check().
 class ReminderScheduler final : public QObject
 {
     Q_OBJECT
@@ -26,10 +27,12 @@ public:
     /// open.
     void setAccount(AccountId account, const RecordSource *entries);
     void setTrackers(const TrackerList &trackers, int dayStartHour);
+    /// Sets the progress toward the goals. A tracker with a goal is not due before it has a summary.
+    void setSummaries(const TrackerSummaries &summaries) { m_summaries = summaries; }
     /// Shows the reminders that have become due, and withdraws those that are no longer due.
     void check();
-    /// Records that the user has closed the reminder, so that later changes do not show it again.
-    void dismiss() { m_shownKeys.clear(); }
+    /// Records that the user has closed the reminder, so that it returns only at its next time.
+    void dismiss();
 
 Q_SIGNALS:
     /// Replaces the reminder. \p text is empty if there is none. \p trackerKey is the first tracker that it
@@ -37,7 +40,21 @@ Q_SIGNALS:
     void reminderChanged(const QString &text, const QString &trackerKey);
 
 private:
-    bool isDue(const Tracker &tracker, const OffsetDateTime &now) const;
+    /// One of the times of a reminder on one day.
+    struct Slot
+    {
+        QDate day;
+        QList<int> minutes;  ///< all times of that day since its start, in ascending order
+        qsizetype index = 0; ///< in `minutes`
+
+        qint64 number() const { return day.toJulianDay() * 24 * 60 + minutes[index]; }
+    };
+
+    int minuteOf(QTime time) const;
+    std::optional<Slot> latestSlot(const Tracker &tracker, const OffsetDateTime &now) const;
+    bool isDone(const Tracker &tracker, const Slot &slot, QDate today) const;
+    QString markPrefix(const Tracker &tracker) const;
+    void setMark(const Tracker &tracker, qint64 slotNumber);
 
     const Clock &m_clock;
     Preferences &m_preferences;
@@ -45,7 +62,8 @@ private:
     const RecordSource *m_entries = nullptr;
     QList<Tracker> m_trackers; ///< only the trackers with an active reminder
     int m_dayStartHour = 0;
-    QStringList m_shownKeys;
+    TrackerSummaries m_summaries;
+    QMap<QString, qint64> m_shown; ///< the Slot::number() by tracker key
 };
 
 } // namespace daybook

@@ -13,7 +13,7 @@
 
 namespace daybook {
 
-ReportController::ReportController(const EntryStore &store, MainWindow &window, QObject *parent)
+ReportController::ReportController(EntryStore &store, MainWindow &window, QObject *parent)
     : QObject(parent),
       m_store(store),
       m_window(window)
@@ -23,7 +23,8 @@ ReportController::ReportController(const EntryStore &store, MainWindow &window, 
     });
 }
 
-void ReportController::openDialog(const std::optional<QString> &trackerKey, const Period &period)
+void ReportController::openDialog(const std::optional<QString> &trackerKey, const Period &period,
+                                  const std::optional<CorrelationRequest> &comparison)
 {
     if (m_dialog)
         return;
@@ -36,17 +37,23 @@ void ReportController::openDialog(const std::optional<QString> &trackerKey, cons
         return;
     }
     const Calendar calendar(*settings);
-    const QList<Tracker> listed = trackers->listed();
-    ReportRequest request{
-        .range = period.range, .name = m_store.account().displayName, .paperSize = defaultPaperSize()};
+    const QList<Tracker> listed = trackers->ordered();
+    ReportRequest request{.range = period.range,
+                          .paperSize = defaultPaperSize(),
+                          .label = trackerKey ? m_window.pages().entryPage().labelFilter() : std::nullopt,
+                          .comparison = comparison};
     for (const Tracker &tracker : listed) {
-        if (trackerKey ? foldTrackerKey(tracker.key) == foldTrackerKey(*trackerKey)
-                       : tracker.latestEntryAt && !tracker.isArchived)
+        if (comparison
+                ? tracker.key == comparison->first.trackerKey || tracker.key == comparison->second.trackerKey
+            : trackerKey ? foldTrackerKey(tracker.key) == foldTrackerKey(*trackerKey)
+                         : tracker.latestEntryAt && !tracker.isArchived)
             request.trackerKeys += tracker.key;
     }
-
-    m_dialog.reset(new ReportDialog(listed, calendar, calendar.dayAt(m_store.handle().clock->now()), request,
-                                    &m_window));
+    const Tracker current = trackers->forKey(trackerKey.value_or(QString()));
+    m_dialog.reset(new ReportDialog(listed, calendar.withMonthStart(current.monthStartDay),
+                                    calendar.dayAt(m_store.handle().clock->now()), request, &m_window));
+    if (const auto labels = trackerKey ? recentLabels(m_store, current.key, 100) : QStringList())
+        m_dialog->addLabels(*labels);
     connect(m_dialog.get(), &ReportDialog::documentRequested, this,
             [this, calendar](const ReportRequest &changed) { load(changed, calendar); });
     connect(m_dialog.get(), &ReportDialog::saveRequested, this, &ReportController::save);
@@ -77,7 +84,9 @@ void ReportController::save(const Document &document, const QString &path)
             return writeExportFile(path, pdf, ExistingFile::Replace);
         },
         [this, path](const Result<void> &result, bool) {
-            finish(result, tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)));
+            if (finish(result))
+                m_window.showSaved(tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)),
+                                   path);
         });
 }
 
@@ -85,19 +94,34 @@ void ReportController::print(const Document &document, const std::shared_ptr<QPr
 {
     m_jobs.run([document, printer](const Progress &progress) { return document->print(*printer, progress); },
                [this](const Result<void> &result, bool) {
-                   finish(result, tr("The report was sent to the printer."));
+                   if (finish(result))
+                       m_window.showSuccess(tr("The report was sent to the printer."));
                });
 }
 
-/// Closes the dialog and reports \p successText, or shows the error in the dialog.
-void ReportController::finish(const Result<void> &result, const QString &successText)
+/// Closes the dialog and returns true, or shows the error in the dialog.
+bool ReportController::finish(const Result<void> &result)
 {
     if (!result) {
         m_dialog->showOutputError(result.error());
-        return;
+        return false;
     }
+    std::ignore = rememberName(m_dialog->request()); // The report itself has succeeded.
     m_dialog->accept();
-    m_window.showSuccess(successText);
+    return true;
+}
+
+Result<void> ReportController::rememberName(const ReportRequest &request)
+{
+    TRY_ASSIGN(const TrackerList trackers, m_store.trackers());
+    return m_store.transaction([&]() -> Result<void> {
+        for (const QString &key : request.trackerKeys) {
+            Tracker tracker = trackers.forKey(key);
+            if (request.name && std::exchange(tracker.person, *request.name) != *request.name)
+                TRY(m_store.saveTracker(tracker));
+        }
+        return {};
+    });
 }
 
 } // namespace daybook

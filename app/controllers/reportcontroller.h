@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/statistics/correlation.h"
 #include "models/tracker/calendar.h"
 #include "sync/widgets/support/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
@@ -24,11 +25,12 @@ class ReportController final : public QObject
 
 public:
     /// \p store and \p window must outlive the controller.
-    ReportController(const EntryStore &store, MainWindow &window, QObject *parent = nullptr);
+    ReportController(EntryStore &store, MainWindow &window, QObject *parent = nullptr);
 
     /// Opens the dialog for \p period. It selects the tracker \p trackerKey, or else all trackers that have
-    /// entries and are not archived.
-    void openDialog(const std::optional<QString> &trackerKey, const Period &period);
+    /// entries and are not archived. With \p comparison, it selects the compared trackers instead.
+    void openDialog(const std::optional<QString> &trackerKey, const Period &period,
+                    const std::optional<CorrelationRequest> &comparison = {});
 
 Q_SIGNALS:
     /// Emitted after the user has been shown \p error, so that the application can offer recovery.
@@ -40,9 +42,10 @@ private:
     void load(const ReportRequest &request, const Calendar &calendar);
     void save(const Document &document, const QString &path);
     void print(const Document &document, const std::shared_ptr<QPrinter> &printer);
-    void finish(const Result<void> &result, const QString &successText);
+    bool finish(const Result<void> &result);
+    Result<void> rememberName(const ReportRequest &request);
 
-    const EntryStore &m_store;
+    EntryStore &m_store;
     MainWindow &m_window;
     DialogPointer<ReportDialog> m_dialog; ///< not null while there are jobs
     JobQueue m_jobs;

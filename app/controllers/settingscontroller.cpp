@@ -2,6 +2,7 @@
 
 #include "app/controllers/backupscheduler.h"
 #include "app/controllers/preferences.h"
+#include "app/platform/autostart.h"
 #include "models/store/entrystore.h"
 #include "ui/backup/backupfolderedit.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -25,7 +26,8 @@ SettingsController::SettingsController(EntryStore &store, MainWindow &window, Pr
 void SettingsController::openDialog()
 {
     const DeviceSettings device{m_preferences.theme(), m_preferences.language(),
-                                m_window.showsNotifications(), m_window.keepsRunning()};
+                                m_window.showsNotifications(), m_window.keepsRunning(),
+                                startsAtLogin(m_window.dataFolder())};
     auto *dialog = new SettingsDialog(device, m_window.state().calendar().settings(), &m_window);
     m_dialog.reset(dialog);
     connect(dialog, &SettingsDialog::deviceSettingsChanged, this, &SettingsController::saveDeviceSettings);
@@ -54,6 +56,11 @@ void SettingsController::saveDeviceSettings(const DeviceSettings &settings)
         m_preferences.setLanguage(settings.language); // Takes effect after a restart.
     m_window.setDesktopOptions(settings.showsNotifications, settings.keepsRunning);
     m_preferences.setWindowState(m_window.saveUiState());
+    if (m_window.state().status().isTemporaryProfile)
+        return;
+    if (const auto saved = setStartsAtLogin(m_window.dataFolder(), settings.startsAtLogin); !saved)
+        m_dialog->showError(tr("The start at login could not be changed. Check that you can write to %1.")
+                                .arg(saved.error().detail));
 }
 
 void SettingsController::saveAccountSettings(const AccountSettings &settings)

@@ -55,9 +55,19 @@ TrackerController::TrackerController(AccountSession &session, MainWindow &window
     m_minuteTimer.start(firstReminderDelay);
 }
 
+TrackerController::~TrackerController() { m_window.trackerActions().setEntryCounter({}); }
+
 void TrackerController::connectCommands()
 {
-    const TrackerActions *actions = &m_window.trackerActions();
+    TrackerActions *actions = &m_window.trackerActions();
+    actions->setEntryCounter([this](const QString &key) {
+        const auto count = m_session.store().count(EntryFilter{.trackerKey = key}.toQuery());
+        return count ? std::optional(*count) : std::nullopt;
+    });
+    connect(actions, &TrackerActions::settingsSaveRequested, this,
+            [this](const Tracker &original, const Tracker &edited) {
+                finishRequest(m_session.store().saveTrackerSettings(original, edited));
+            });
     connect(actions, &TrackerActions::saveRequested, this, [this](const Tracker &tracker, QDate targetStart) {
         finishRequest(m_session.store().saveTracker(tracker, targetStart));
     });
@@ -169,6 +179,7 @@ void TrackerController::showTrackers(const TrackerList &trackers, const AccountS
 
 void TrackerController::showOverview(const TrackerOverview &overview)
 {
+    m_reminders.setSummaries(overview.summaries);
     showTrackers(overview.trackers, overview.settings);
     m_window.state().setSummaries(overview.summaries);
     m_window.state().setUnsyncedRecords(overview.unsyncedRecords);
@@ -214,10 +225,11 @@ void TrackerController::checkTime()
     const Instant now = m_clock.now();
     m_minuteTimer.start(minute - now.time_since_epoch() % minute);
     const QDate today = m_window.state().calendar().dayAt(now);
-    if (std::exchange(m_today, today) != today)
-        m_loader.reload();
     m_areRemindersStarted = true;
-    m_reminders.check();
+    if (std::exchange(m_today, today) == today)
+        return m_reminders.check();
+    m_loader.reload(); // The reminders need the summaries of the new day.
+    Q_EMIT dayChanged();
 }
 
 } // namespace daybook

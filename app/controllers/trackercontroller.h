@@ -30,10 +30,12 @@ public:
 
     /// Updates the window's trackers and calendar without waiting for the background load.
     void readTrackers();
+    ~TrackerController() override;
 
 Q_SIGNALS:
     /// Emitted after the window has shown \p error, so that the application can offer recovery.
     void storeFailed(const daybook::Error &error);
+    void dayChanged();
 
 private:
     void connectCommands();

@@ -36,7 +36,7 @@ Application::~Application()
     m_workspace.reset();
 }
 
-Result<void> Application::start()
+Result<void> Application::start(bool isInBackground)
 {
     TRY(openProfile(nullptr));
     if (const auto writable = m_database.store().checkWritable(); !writable)
@@ -45,7 +45,10 @@ Result<void> Application::start()
     connectNotifier();
     m_window.setDataFolder(m_paths.path());
     m_window.restoreUiState(m_preferences.windowState());
-    m_window.show();
+    if (isInBackground)
+        m_window.showInBackground();
+    else
+        m_window.show();
     m_accounts.startMaintenance();
     m_backups.start();
     return {};

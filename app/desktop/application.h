@@ -34,7 +34,8 @@ public:
     ~Application() override;
 
     /// Opens the session of the current account and shows the window. Fails if the database cannot be opened.
-    Result<void> start();
+    /// If \p isInBackground is true, see MainWindow::showInBackground().
+    Result<void> start(bool isInBackground = false);
     /// Works like start() for a profile that is deleted afterward, and shows \p title and \p notice in the
     /// window. The user cannot sign in or out, and the application writes no snapshots and shows no
     /// notifications. See DatabaseOptions for \p sessionOwner.

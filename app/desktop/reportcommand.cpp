@@ -29,7 +29,7 @@ Result<void> runReportCommand(const ProfilePaths &paths, const QString &request)
     const ReportRequest report{.trackerKeys = trackerKeys,
                                .range = {QDate::fromString(json["from"_L1].toString(), Qt::ISODate),
                                          QDate::fromString(json["to"_L1].toString(), Qt::ISODate)},
-                               .name = store->account().displayName,
+
                                .includesNotes = json["notes"_L1].toBool(true),
                                .paperSize = paper.isEmpty()        ? defaultPaperSize()
                                             : paper == "letter"_L1 ? PaperSize::Letter

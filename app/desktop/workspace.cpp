@@ -13,9 +13,12 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_window(services.window),
       m_entries(m_session, m_window),
       m_trackers(m_session, m_window, m_entries, services.preferences),
+      m_days(m_session.store(), m_window, m_entries),
+      m_recurrences(m_session, m_window),
       m_settings(m_session.store(), m_window, services.preferences, services.backups),
       m_importExport(services.paths, m_session, m_window),
       m_reports(m_session.store(), m_window),
+      m_correlations(m_session.store().handle(), m_window, m_reports),
       m_backups(services.paths, m_session, m_window, services.backups),
       m_comparison(m_session, m_window),
       m_credentials(services.clock, services.database, m_window),
@@ -31,6 +34,8 @@ Workspace::Workspace(const Services &services, QObject *parent)
         m_window.showTracker(key);
     });
     connect(&m_trackers, &TrackerController::storeFailed, this, &Workspace::storeFailed);
+    connect(&m_trackers, &TrackerController::dayChanged, &m_recurrences,
+            &RecurrenceController::scheduleUpdate);
     connect(&m_settings, &SettingsController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_inspector, &InspectorController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_reports, &ReportController::storeFailed, this, &Workspace::storeFailed);
@@ -64,7 +69,8 @@ PendingWork Workspace::pendingWork() const
     if (lostCount > 0)
         warnings << tr("%Ln unsynced change(s) in a temporary profile will be lost.", nullptr,
                        static_cast<int>(lostCount));
-    return {warnings, m_entries.hasUnsavedEdit()};
+    return {warnings,
+            m_entries.hasUnsavedEdit() || m_days.hasUnsavedEdit() || m_recurrences.hasUnsavedEdit()};
 }
 
 void Workspace::openSecondDevice()

@@ -4,10 +4,13 @@
 #include "app/controllers/account/signoutcontroller.h"
 #include "app/controllers/accountsession.h"
 #include "app/controllers/backupcontroller.h"
+#include "app/controllers/correlationcontroller.h"
+#include "app/controllers/daycontroller.h"
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 #include "app/controllers/diagnostics/inspectorcontroller.h"
 #include "app/controllers/entrycontroller.h"
 #include "app/controllers/importexportcontroller.h"
+#include "app/controllers/recurrencecontroller.h"
 #include "app/controllers/reportcontroller.h"
 #include "app/controllers/settingscontroller.h"
 #include "app/controllers/trackercontroller.h"
@@ -65,9 +68,12 @@ private:
     MainWindow &m_window;
     EntryController m_entries; ///< First, because it resets the window.
     TrackerController m_trackers;
+    DayController m_days;
+    RecurrenceController m_recurrences;
     SettingsController m_settings;
     ImportExportController m_importExport;
     ReportController m_reports;
+    CorrelationController m_correlations;
     BackupController m_backups;
     ComparisonController m_comparison;
     CredentialController m_credentials;

@@ -3,6 +3,7 @@
 #include "models/entry/entryfilter.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
+#include "models/tracker/calculator.h"
 
 #include <DaybookSync/RecordReader>
 
@@ -38,7 +39,8 @@ Result<QList<EntryFields>> readReportEntries(const RecordReader &reader, const T
     const EntryFilter filter{.trackerKey = statistics.tracker.key,
                              .from = statistics.period.range.from,
                              .to = statistics.period.range.to,
-                             .dayStartHour = statistics.calendar.dayStartHour()};
+                             .dayStartHour = statistics.calendar.dayStartHour(),
+                             .label = statistics.label};
     TRY_ASSIGN(const auto ids,
                reader.ids(filter.toQuery({.direction = Qt::AscendingOrder}).limit(limit), progress));
     QList<EntryFields> entries;
@@ -66,12 +68,21 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
     const TrackerList trackers(records, {});
     QList<StatisticsRequest> parts;
     for (const QString &key : request.trackerKeys) {
-        for (const QString &fieldKey : trackers.forKey(key).leadingFieldKeys())
-            parts.append({key, reportPeriodOf(request.range, calendar), {}, fieldKey});
+        const Tracker tracker = trackers.forKey(key);
+        for (const QString &fieldKey : viewKeys(tracker))
+            parts.append({key,
+                          reportPeriodOf(request.range, calendar.withMonthStart(tracker.monthStartDay)),
+                          {},
+                          fieldKey,
+                          false,
+                          request.label});
     }
     for (const StatisticsRequest &part : std::as_const(parts)) {
         TRY_ASSIGN(const auto statistics, query.statistics(part, now));
-        TRY_ASSIGN(const auto entries, readReportEntries(*reader, statistics, remaining + 1, progress));
+        // The entries of the stored fields already have a column for each calculated field.
+        TRY_ASSIGN(const auto entries, statistics.tracker.calculatedField(part.fieldKey)
+                                           ? QList<EntryFields>()
+                                           : readReportEntries(*reader, statistics, remaining + 1, progress));
         remaining -= static_cast<int>(entries.size());
         if (remaining < 0)
             return Error{ErrorKind::InvalidArgument,
@@ -81,7 +92,12 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
                          u"FILE_ERROR"_s};
         sections.append({statistics, entries});
     }
-    auto document = std::make_shared<const ReportDocument>(request, sections, progress);
+    std::optional<Correlation> correlation;
+    if (auto comparison = request.comparison) {
+        comparison->range = request.range;
+        TRY_ASSIGN(correlation, query.correlation(*comparison, now));
+    }
+    auto document = std::make_shared<const ReportDocument>(request, sections, progress, correlation);
     TRY(progress.check());
     return document;
 }

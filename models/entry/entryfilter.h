@@ -13,7 +13,7 @@ struct EntryFilter
     enum class Sync { All, NotSynced, NeedsAttention, Conflicts };
 
     Sync sync = Sync::All;
-    QString search{};                    ///< each word must occur in a text field; see TextSearch
+    QString search{};                    ///< each word must occur in a text field or a value; see TextSearch
     std::optional<QString> trackerKey{}; ///< the key of a tracker; compared after foldTrackerKey()
     std::optional<QString> errorCode{};  ///< matches SyncStatus::errorCode
     QDate from{};                        ///< the first day according to entryDay(); unbounded if null
@@ -21,6 +21,7 @@ struct EntryFilter
     int dayStartHour = 0;
     /// The names that `search` examines instead of the keys of the trackers. See TrackerList::titles().
     QMap<QString, QString> trackerNames{};
+    std::optional<QString> label{}; ///< compared ignoring case
 
     /// Returns the query for the matching entries. For a list that is sorted by time and has no search or
     /// sync filter, the cost is proportional to the number of entries that are read.

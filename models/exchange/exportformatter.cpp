@@ -33,10 +33,10 @@ QByteArray encodeExportedTracker(const Tracker &tracker)
             fields.set(field.name, QString::fromUtf8(fields.get<JsonText>(field.name).json));
     }
     QByteArrayList targets;
-    for (const RecordChange &change : tracker.targetRecords())
+    for (const RecordChange &change : tracker.settingChanges())
         targets += encodeFields(change.after.value_or(Fields()));
     if (!targets.isEmpty())
-        fields.set(targetCollection().name, QString::fromUtf8('[' + targets.join(',') + ']'));
+        fields.set(trackerSettingCollection().name, QString::fromUtf8('[' + targets.join(',') + ']'));
     return encodeFields(fields);
 }
 
@@ -49,14 +49,14 @@ Result<Tracker> decodeExportedTracker(const QByteArray &json)
         if (field.type == Field::Json && std::holds_alternative<QString>(fields.value(field.name)))
             fields.set(field.name, JsonText{fields.get<QString>(field.name).toUtf8()});
     }
-    const QByteArray targetsJson = fields.get<QString>(targetCollection().name).toUtf8();
+    const QByteArray targetsJson = fields.get<QString>(trackerSettingCollection().name).toUtf8();
     TRY_ASSIGN(const auto targets,
-               decodeFieldsList(targetCollection(), targetsJson.isEmpty() ? "[]" : targetsJson));
-    TRY_ASSIGN(fields, prepareFields(trackerCollection(), fields.set(targetCollection().name, {})));
+               decodeFieldsList(trackerSettingCollection(), targetsJson.isEmpty() ? "[]" : targetsJson));
+    TRY_ASSIGN(fields, prepareFields(trackerCollection(), fields.set(trackerSettingCollection().name, {})));
     TRY_ASSIGN(Tracker tracker, Tracker::from(fields));
     tracker.record = Record{trackerCollection(), tracker.id(), fields};
     for (const Fields &target : targets)
-        tracker.addTarget(target);
+        tracker.addSetting(target);
     return tracker;
 }
 

@@ -335,6 +335,7 @@ Result<void> ExportReader::restoreTracker(const QByteArray &json, qint64 line)
                                                 encodeFieldValue(tracker->toFields().value(u"fields"_s)))
                                 .data1);
         existing = m_trackers.forKey(uniqueKey(tracker->name, random));
+        tracker->recurrences.clear(); // They still belong to the other tracker.
         m_separatedKeys.insert(foldTrackerKey(std::exchange(tracker->key, existing.key)), existing.key);
         m_report.notices += tr("“%1” has other units or fields in the file than in this account. Its new "
                                "entries get a tracker of their own, which you can merge.")
@@ -351,7 +352,7 @@ Result<void> ExportReader::restoreTracker(const QByteArray &json, qint64 line)
         tracker->isHidden = false;
         const Fields fields = tracker->toFields();
         changes = {{tracker->id(), Fields(fields).set(u"hidden"_s, true), fields, trackerCollection().name}};
-        changes += tracker->targetRecords();
+        changes += tracker->settingChanges();
     }
     if (changes.isEmpty())
         return {};

@@ -231,7 +231,7 @@ private:
             const qint64 before = m_report.importedCount();
             for (const RecordChange &change : changes)
                 (change.before ? m_report.changed : m_report.added) +=
-                    change.collection == entryCollection().name ? 1 : 0;
+                    change.after && change.collection == entryCollection().name ? 1 : 0;
             record(changes);
             // An interrupted import continues with the same profile.
             if (before == 0 && m_report.importedCount() > 0)
@@ -343,6 +343,15 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
         if (const auto undone = store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
             return undone.error();
         count += store->takeUndoHistory().next(UndoHistory::Direction::Redo).size();
+    }
+    // A row that stays may be the one that has replaced a recurring entry.
+    const QList<RecordId> replaced = digests.keys(ImportHistory::digestOf({}));
+    if (count > 0 && count + replaced.size() == digests.size()) {
+        for (const RecordId &id : replaced) {
+            if (const auto restored = store->undoDeletion(id);
+                !restored && restored.error().kind != ErrorKind::Stale)
+                return restored.error();
+        }
     }
     TRY(store->flush());
     return count;

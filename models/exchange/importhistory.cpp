@@ -65,8 +65,9 @@ Result<void> ImportHistory::record(const QByteArray &fingerprint, const QList<Re
 {
     QByteArray records;
     for (const RecordChange &change : changes) {
-        if (!change.before && change.after && change.collection == entryCollection().name)
-            records += fingerprint.first(hashSize) + change.id.uuid().toRfc4122() + digestOf(*change.after);
+        if ((!change.before || !change.after) && change.collection == entryCollection().name)
+            records += fingerprint.first(hashSize) + change.id.uuid().toRfc4122() +
+                       digestOf(change.after.value_or(Fields()));
     }
     return records.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, records);
 }

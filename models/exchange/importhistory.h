@@ -16,9 +16,11 @@ class ImportHistory
 public:
     explicit ImportHistory(const DatabaseHandle &database);
 
-    /// Records that the file with \p fingerprint has added the entries that \p changes create.
+    /// Records that the file with \p fingerprint has added or replaced the entries that \p changes create or
+    /// delete.
     Result<void> record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const;
-    /// Returns the digest of each entry that was last added by the file with \p fingerprint.
+    /// Returns the digest of each entry that was last added by the file with \p fingerprint. A replaced entry
+    /// has the digest of empty fields.
     Result<QHash<RecordId, QByteArray>> addedBy(const QByteArray &fingerprint) const;
     static QByteArray digestOf(const Fields &fields);
 

@@ -91,10 +91,21 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<RecordChange> &chang
 {
     if (changes.isEmpty())
         return changes;
+    // A recurring entry can be replaced before it is due. Creating it is no part of the undo step.
+    QList<NewRecord> replaced;
+    for (const RecordChange &change : changes) {
+        if (!change.after)
+            replaced.append({change.id, *change.before});
+    }
+    if (!replaced.isEmpty()) {
+        TRY(m_store->insert(entryCollection().name, replaced,
+                            {.ifOnServer = InsertPolicy::IfOnServer::Adopt}));
+        takeChanges();
+    }
     TRY(m_store->transaction([&]() -> Result<void> {
         QList<NewRecord> additions;
         for (const RecordChange &change : changes) {
-            const auto tracker = m_trackerChanges.isEmpty()
+            const auto tracker = m_trackerChanges.isEmpty() || !change.after
                                      ? m_trackerChanges.cend()
                                      : m_trackerChanges.constFind(change.after->get<QString>(u"category"_s));
             if (tracker != m_trackerChanges.cend()) {

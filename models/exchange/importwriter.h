@@ -50,8 +50,9 @@ public:
     void restoreDeletedEntries() { m_restoresDeleted = true; }
     /// Sets the changes, by category, that write() applies together with the first entry of that category.
     void setTrackerChanges(const QHash<QString, RecordChange> &changes) { m_trackerChanges = changes; }
-    /// Makes \p changes, which add entries with derived ids or update entries, in one transaction. Skips an
-    /// addition whose id is in use. \returns the changes that were made, including those of trackers.
+    /// Makes \p changes, which add entries with derived ids, or update or delete entries, in one transaction.
+    /// Skips an addition whose id is in use. \returns the changes that were made, including those of
+    /// trackers.
     Result<QList<RecordChange>> write(const QList<RecordChange> &changes);
     /// Imports \p entries and returns the number that were not skipped. Uses one transaction, so the list
     /// should be short.

@@ -3,6 +3,7 @@
 #include "models/entry/importedid.h"
 #include "models/exchange/rowidentity.h"
 #include "models/store/entrystore.h"
+#include "models/store/recurringentries.h"
 #include "models/tracker/valuetext.h"
 
 #include <map>
@@ -134,8 +135,10 @@ Result<void> RowMatcher::match(const Progress &progress)
     }
     if (!keys.isEmpty())
         TRY(matchVersion1Ids());
-    for (const QString &key : std::as_const(keys))
+    for (const QString &key : std::as_const(keys)) {
+        TRY(matchRecurring(key));
         TRY(matchContents(key, progress));
+    }
 
     std::map<const SeriesDestination *, QList<qsizetype>> newRows;
     QSet<const SeriesDestination *> known;
@@ -161,7 +164,8 @@ Result<void> RowMatcher::match(const Progress &progress)
         m_report.ask(
             {ImportQuestion::Topic::SimilarRows,
              tr("%1 Rows that resemble an existing entry: %L2.").arg(m_similarExample).arg(m_similarCount),
-             {{tr("Update Entries"), u"similar"_s, u"update"_s},
+             {{m_recurringCount == m_similarCount ? tr("Replace Recurring Entries") : tr("Update Entries"),
+               u"similar"_s, u"update"_s},
               {tr("Keep Both"), u"similar"_s, u"keep-both"_s},
               {tr("Skip These Rows"), u"similar"_s, u"skip"_s}}});
     count();
@@ -174,6 +178,8 @@ QList<RecordChange> RowMatcher::changes(qsizetype first, qsizetype last) const
     for (qsizetype i = first; i < last; ++i) {
         if (m_outcomes[i] == Outcome::Updated)
             result += m_updates[i];
+        else if (m_replacements.contains(i))
+            result += m_replacements[i];
         else if (m_outcomes[i] == Outcome::New)
             result.append({m_ids[i], std::nullopt, *fieldsAt(i), entryCollection().name});
     }
@@ -379,6 +385,86 @@ Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const QString &t
     return candidates;
 }
 
+/// Offers to replace each untouched recurring payment with the row that resembles it most.
+Result<void> RowMatcher::matchRecurring(const QString &trackerKey)
+{
+    constexpr int maxDistance = 5; // A bank books on working days.
+    const Tracker &tracker = m_plan.tracker(trackerKey);
+    const TrackerField *spending = tracker.spendingField();
+    if (!spending || m_trackers.recurrences().isEmpty())
+        return {};
+    QMultiMap<QDate, qsizetype> rowsByDay;
+    for (qsizetype i = 0; i < entryCount(); ++i) {
+        if (m_outcomes[i] == Outcome::New && rowAt(i).destination().trackerKey == trackerKey)
+            rowsByDay.insert(entryDay(rowAt(i).entry->recordedAt(), 0), i);
+    }
+    if (rowsByDay.isEmpty())
+        return {};
+    const auto incomeField = [&tracker](const EntryFields &entry) {
+        return std::ranges::find_if(tracker.fields, [&](const TrackerField &field) {
+            return field.isIncome && tracker.valueOf(entry, field.key);
+        });
+    };
+    const auto spentIn = [&](const EntryFields &entry) {
+        const auto amountOf = [&](const QString &key) {
+            return tracker.valueOf(entry, key).value_or(Quantity()).number.thousandths();
+        };
+        const auto income = incomeField(entry);
+        return amountOf(spending->key) * (spending->spendingSign < 0 ? -1 : 1) -
+               (income == tracker.fields.end() ? 0 : amountOf(income->key));
+    };
+    const DateRange days{rowsByDay.firstKey().addDays(-maxDistance),
+                         rowsByDay.lastKey().addDays(maxDistance)};
+    TRY_ASSIGN(const auto entries,
+               m_store.entries({.trackerKey = trackerKey, .from = days.from, .to = days.to}));
+    TRY_ASSIGN(const auto upcoming,
+               RecurringEntries::missingOccurrences(m_store, m_trackers, trackerKey, days));
+    for (const Entry &occurrence : entries + upcoming) {
+        if (!untouchedRevision(occurrence.fields))
+            continue;
+        const QDate day = entryDay(occurrence.fields.recordedAt, 0);
+        const qint64 expected = spentIn(occurrence.fields);
+        std::map<std::pair<qint64, qint64>, qsizetype> byDifference;
+        for (auto row = rowsByDay.lowerBound(day.addDays(-maxDistance));
+             row != rowsByDay.end() && day.daysTo(row.key()) <= maxDistance; ++row) {
+            TRY_ASSIGN(const Fields fields, fieldsAt(*row));
+            const EntryFields entry = EntryFields::from(fields);
+            const qint64 difference = std::abs(spentIn(entry) - expected);
+            const auto isNamed = [&entry](const QString &name) {
+                return !name.isEmpty() && entry.note.contains(name, Qt::CaseInsensitive);
+            };
+            // A salary can vary. So can a bill, but then the row must name it.
+            if (difference == 0 ||
+                (difference * 4 <= std::abs(expected) &&
+                 (isNamed(occurrence.fields.note) || isNamed(occurrence.fields.label) || expected < 0)))
+                byDifference.try_emplace({difference, std::abs(day.daysTo(row.key()))}, *row);
+        }
+        if (byDifference.empty())
+            continue;
+        const qsizetype index = byDifference.begin()->second;
+        EntryFields entry = EntryFields::from(*fieldsAt(index));
+        rowsByDay.remove(entryDay(entry.recordedAt, 0), index);
+        m_matchedIds += occurrence.id;
+        const auto choice = m_plan.options().similarRows;
+        if (choice != SimilarRows::Update) {
+            m_recurringCount += choice ? 0 : 1;
+            m_outcomes[index] = Outcome::Existing;
+            resolveSimilar(index, entry, {occurrence.id, occurrence.fields});
+            continue;
+        }
+        // The row keeps its own id, so that the next import recognizes it.
+        entry.label = entry.label.isEmpty() ? occurrence.fields.label : entry.label;
+        if (const auto income = incomeField(occurrence.fields); income != tracker.fields.end()) {
+            const Decimal received = *Decimal::fromThousandths(-spentIn(entry));
+            TRY(tracker.setValue(entry, spending->key, {}));
+            TRY(tracker.setValue(entry, income->key, received));
+        }
+        m_replacements[index] = {{occurrence.id, occurrence.fields, std::nullopt, entryCollection().name},
+                                 {m_ids[index], std::nullopt, entry, entryCollection().name}};
+    }
+    return {};
+}
+
 /// Matches the remaining rows with entries that the user has typed or that came from another kind of file.
 Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress &progress)
 {
@@ -426,7 +512,7 @@ Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress
     for (const Resemblance resemblance : {Same, SameValues, SameText, SameTime}) {
         for (const qsizetype i : std::as_const(rows)) {
             TRY(progress.check());
-            if (m_outcomes[i] != Outcome::New)
+            if (m_outcomes[i] != Outcome::New || m_replacements.contains(i))
                 continue;
             TRY_ASSIGN(const Fields fields, fieldsAt(i));
             const EntryFields entry = EntryFields::from(fields);

@@ -52,6 +52,7 @@ private:
     Result<void> matchIds(const Progress &progress);
     Result<void> matchVersion1Ids();
     Result<void> matchSourceId(qsizetype index, const RecordId &id);
+    Result<void> matchRecurring(const QString &trackerKey);
     Result<void> matchContents(const QString &trackerKey, const Progress &progress);
     Result<QList<Candidate>> loadCandidates(const QString &trackerKey, const QSet<qint64> &days) const;
     void resolveSimilar(qsizetype index, const Fields &fields, const Candidate &candidate);
@@ -70,6 +71,9 @@ private:
     QList<Outcome> m_outcomes;
     QSet<RecordId> m_matchedIds;              ///< the existing entries that belong to a row
     QHash<qsizetype, RecordChange> m_updates; ///< by the index of the entry
+    /// By the index of the entry: the deletion of the recurring entry that it replaces, and its own addition.
+    QHash<qsizetype, QList<RecordChange>> m_replacements;
+    qint64 m_recurringCount = 0; ///< the part of m_similarCount that resembles recurring entries
     qint64 m_similarCount = 0;
     QString m_similarExample;
     int m_noticeCount = 0;

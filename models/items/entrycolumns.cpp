@@ -50,11 +50,11 @@ QString readingText(const Tracker &tracker, const TrackerField &field, const Ent
                     const QLocale &locale)
 {
     const auto value = tracker.valueOf(entry, field.key);
-    const QString text = value ? formatValue(field, *value, locale) : QString();
+    const QString text = value ? formatGrouped(field, field.toDisplay(*value), locale) : QString();
     const auto oldReading = tracker.aggregationOf(field) == TrackerKind::Meter
                                 ? tracker.valueOf(entry, field.replacedMeterKey())
                                 : std::nullopt;
-    return oldReading ? formatValue(field, *oldReading, locale) + u" → "_s + text : text;
+    return oldReading ? formatGrouped(field, field.toDisplay(*oldReading), locale) + u" → "_s + text : text;
 }
 
 QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
@@ -93,6 +93,10 @@ EntryColumns::EntryColumns(TrackerList trackers, const std::optional<QString> &k
     if (key) {
         m_tracker = m_trackers.forKey(*key);
         m_fields = m_tracker->visibleFields();
+        for (const CalculatedField &field : m_tracker->shownCalculatedFields()) {
+            m_fields += field.toField();
+            m_calculators.insert(field.key, Calculator(*m_tracker, field.key));
+        }
     }
 }
 
@@ -150,7 +154,8 @@ Qt::Alignment EntryColumns::alignment(int column) const
 
 EntryOrder EntryColumns::order(int column, Qt::SortOrder direction) const
 {
-    if (column < 0 || column >= count() || (column == EntryTableModel::Category && m_tracker))
+    if (column < 0 || column >= count() || (column == EntryTableModel::Category && m_tracker) ||
+        (isNumeric(column) && m_calculators.contains(trackerField(column)->key)))
         return {};
     if (const TrackerField *field = trackerField(column);
         field && field->key != m_tracker->fields.first().key)
@@ -163,8 +168,13 @@ EntryOrder EntryColumns::order(int column, Qt::SortOrder direction) const
 
 QString EntryColumns::text(int column, const EntryFields &entry, QDate today) const
 {
-    if (const TrackerField *field = trackerField(column))
-        return readingText(*m_tracker, *field, entry, QLocale());
+    if (const TrackerField *field = trackerField(column)) {
+        const auto calculator = m_calculators.constFind(field->key);
+        if (calculator == m_calculators.cend())
+            return readingText(*m_tracker, *field, entry, QLocale());
+        const auto value = calculator->valueOf(entry);
+        return value ? formatGrouped(*field, *value) : QString();
+    }
     switch (column) {
     case EntryTableModel::Badge: return {};
     case EntryTableModel::Day: return dayText(m_calendar.dayOf(entry.recordedAt), today, QLocale());
@@ -178,6 +188,10 @@ QString EntryColumns::text(int column, const EntryFields &entry, QDate today) co
 
 QString EntryColumns::fullText(int column, const EntryFields &entry) const
 {
+    if (const TrackerField *field = trackerField(column); field && m_calculators.contains(field->key)) {
+        const QString number = text(column, entry, {});
+        return number.isEmpty() ? number : withUnit(number, field->unit);
+    }
     if (column == EntryTableModel::Value || isNumeric(column))
         return describeValues(column, entry);
     switch (column) {
@@ -220,7 +234,7 @@ QString EntryColumns::describeValues(int column, const EntryFields &entry) const
             line = tr("Meter replaced. The old meter ended at %1, and the new meter started at %2.")
                        .arg(withUnit(formatValue(field, *oldReading), field.unit), line);
         else if (const int comparison = compareWithTarget(tracker, field, entry); comparison != 0)
-            line = (comparison < 0 ? tr("%1, below the target") : tr("%1, above the target")).arg(line);
+            line = (comparison < 0 ? tr("%1, below the range") : tr("%1, above the range")).arg(line);
         lines += fields.size() > 1 ? tr("%1: %2").arg(field.name, line) : line;
     }
     return lines.join(u'\n');
@@ -245,7 +259,9 @@ int EntryColumns::compareWithTarget(const Tracker &tracker, const TrackerField &
     if (!value || tracker.aggregationOf(field) != TrackerKind::Measurement ||
         !(field.hasTarget() || field.hasHadTarget()))
         return 0;
-    return field.asOf(m_calendar.dayOf(entry.recordedAt)).compareWithTarget(field.toDisplay(*value));
+    return field.asOf(m_calendar.dayOf(entry.recordedAt))
+        .compareAsShown(field.toDisplay(*value),
+                        [&field](const Rational &number) { return formatValue(field, number); });
 }
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/entry/entryorder.h"
+#include "models/tracker/calculator.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QCoreApplication>
@@ -68,7 +69,8 @@ private:
 
     TrackerList m_trackers;
     std::optional<Tracker> m_tracker;
-    QList<TrackerField> m_fields; ///< the visible fields of m_tracker
+    QList<TrackerField> m_fields; ///< the visible fields of m_tracker, followed by its calculated fields
+    QMap<QString, Calculator> m_calculators; ///< by field key
     Calendar m_calendar;
 };
 

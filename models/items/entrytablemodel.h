@@ -48,6 +48,8 @@ public:
     std::optional<Entry> entry(int row) const;
     /// Reads the entries \p ids without caching them. See RecordSource::recordsById().
     Result<QList<Entry>> readEntries(const QList<RecordId> &ids) const;
+    /// Returns a function that lists the entries for \p filter in a worker thread.
+    RecordSource::IdScan idScan(const EntryFilter &filter) const { return m_source.idScan(filter.toQuery()); }
 
     int columnCount(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role = Qt::DisplayRole) const override;

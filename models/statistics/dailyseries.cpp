@@ -17,6 +17,8 @@ Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, con
             Tally &tally = current->second[field];
             if (!value)
                 continue;
+            if (scale.isRatio())
+                tally.addInputs(reading.inputs);
             if (scale.field().type != FieldType::CheckMark)
                 tally.add(*value, scale.compareWithTarget(*value, day));
             else if (const qint64 mark = *value > 0 ? scale.stepsPerUnit() : 0; mark > tally.maximum) {
@@ -74,8 +76,12 @@ QList<MovingAverage> DailySeries::movingAverages(size_t field, const DateRange &
             window.append({next->first, tally.sum.dividedBy(tally.count * m_scales[field].stepsPerUnit())});
             sum = sum + window.last().value;
         }
-        if (!window.isEmpty())
-            averages.append({day, sum / Rational(window.size())});
+        if (window.isEmpty())
+            continue;
+        const auto mean = m_scales[field].isRatio() ? bucket({firstDay, day}).fields[qsizetype(field)].mean
+                                                    : sum / Rational(window.size());
+        if (mean)
+            averages.append({day, *mean});
     }
     return averages;
 }

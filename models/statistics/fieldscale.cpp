@@ -21,6 +21,30 @@ FieldScale::FieldScale(const TrackerField &field) : m_field(field)
             {target.from, limit(target.minimum, -tolerance), limit(target.maximum, tolerance)});
 }
 
+std::vector<FieldScale> FieldScale::forView(const Tracker &view)
+{
+    std::vector<FieldScale> scales;
+    for (const TrackerField &field : view.visibleFields()) {
+        scales.emplace_back(field);
+        if (view.calculatedField(field.key)) {
+            if (const Calculator calculator(view, field.key); calculator.isRatio())
+                scales.back().m_ratio = calculator;
+        }
+    }
+    return scales;
+}
+
+std::optional<Rational> FieldScale::ratioOf(const QList<double> &inputSums, qint64 count) const
+{
+    const QList<TrackerField> inputs = m_ratio->inputs();
+    QList<double> means;
+    for (qsizetype i = 0; i < inputSums.size(); ++i)
+        means += inputSums[i] / double(count) / double(stepsPerUnit(inputs[i]));
+    const auto result = m_ratio->evaluate(means);
+    return result ? std::optional(Rational(std::llround(*result * double(stepsPerUnit())), stepsPerUnit()))
+                  : std::nullopt;
+}
+
 qint64 FieldScale::steps(const Quantity &value) const
 {
     if (value.unit.isEmpty())

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/calculator.h"
 #include "models/tracker/trackerfield.h"
 
 #include <limits>
@@ -13,12 +14,18 @@ class FieldScale
 {
 public:
     explicit FieldScale(const TrackerField &field);
+    /// Returns a scale for each visible field of \p view, a result of trackerView().
+    static std::vector<FieldScale> forView(const Tracker &view);
 
     static qint64 stepsPerUnit(const TrackerField &field) { return field.isDuration() ? 3600 : 1'000'000; }
     qint64 stepsPerUnit() const { return stepsPerUnit(m_field); }
     /// Returns the step to which interpolated values are rounded: a sixtieth of a duration, or a thousandth.
     qint64 roundingSteps() const { return m_field.isDuration() ? 60 : 1000; }
     const TrackerField &field() const { return m_field; }
+    /// Returns true for a calculated field whose mean is ratioOf() its inputs.
+    bool isRatio() const { return m_ratio.has_value(); }
+    /// Returns the result for \p inputSums, the sums of Reading::inputs of \p count readings.
+    std::optional<Rational> ratioOf(const QList<double> &inputSums, qint64 count) const;
 
     /// Converts \p value, whose magnitude in the display unit must be below 10^12; see fits().
     qint64 steps(const Quantity &value) const;
@@ -40,6 +47,7 @@ private:
     };
 
     TrackerField m_field;
+    std::optional<Calculator> m_ratio;
     std::optional<std::pair<double, double>>
         m_conversion;             ///< the factor and offset, unless the units are equal
     std::vector<Limits> m_limits; ///< oldest first

@@ -13,7 +13,7 @@ namespace daybook {
 
 namespace {
 
-constexpr int maxFigures = 5;
+constexpr int maxFigures = 5; ///< a further figure is shown only if it is important
 constexpr int maxFigureDecimals = 3;
 
 /// Provides the translation context.
@@ -92,8 +92,8 @@ QList<TrackerField> headlineFields(const Tracker &tracker)
 {
     constexpr qsizetype maxCount = 2;
     const QList<TrackerField> fields = tracker.visibleFields();
-    const bool isPair =
-        fields.size() >= maxCount && !fields[0].unit.isEmpty() && fields[0].unit == fields[1].unit;
+    const bool isPair = fields.size() >= maxCount && !fields[0].unit.isEmpty() &&
+                        fields[0].unit == fields[1].unit && !fields[1].isIncome;
     return fields.first(isPair ? maxCount : 1);
 }
 
@@ -125,7 +125,7 @@ QString bucketName(const Bucket &bucket, QDate today, const QLocale &locale)
 {
     const bool isWhole = bucket.range == bucket.period.range;
     const bool needsYear = bucket.range.to.year() != today.year();
-    if (isWhole && bucket.period.unit == PeriodUnit::Month && !needsYear)
+    if (isWhole && bucket.period.unit == PeriodUnit::Month && bucket.period.monthStartDay == 1 && !needsYear)
         return locale.standaloneMonthName(bucket.range.from.month());
     return isWhole && needsYear ? periodText(bucket.period, locale)
                                 : dayRangeText(bucket.range, needsYear, locale);
@@ -166,16 +166,17 @@ QString periodCountText(PeriodUnit unit, qint64 count)
 /// Describes how far the measured \p value is from the target range.
 QString targetDistanceText(const TrackerField &field, const Rational &value, const QLocale &locale)
 {
-    const int comparison = field.compareWithTarget(value);
+    const int comparison = field.compareAsShown(
+        value, [&](const Rational &number) { return formatRounded(field, number, locale); });
     if (comparison == 0)
-        return FigureText::tr("in target");
+        return FigureText::tr("in range");
     Rational distance =
         value - field.toDisplay((comparison < 0 ? field.minimum : field.maximum).value_or(Decimal()));
     if (field.isDuration() && distance.abs() >= Rational(1, 60) && value.abs() >= Rational(1))
         distance = (distance * Rational(60)).rounded() / Rational(60);
     const QString text =
         quantityText(field, formatMagnitude(field, distance, roundedDecimals(field, value), locale), locale);
-    return (comparison < 0 ? FigureText::tr("%1 below target") : FigureText::tr("%1 above target")).arg(text);
+    return (comparison < 0 ? FigureText::tr("%1 below range") : FigureText::tr("%1 above range")).arg(text);
 }
 
 /// Describes how far \p total is from the target of an amount or meter.
@@ -190,11 +191,27 @@ QString targetProgressText(TrackerKind kind, const TrackerField &field, const Ra
     if (comparison < 0)
         return FigureText::tr("%1 to go").arg(distanceTo(field.minimum));
     if (comparison > 0)
-        return FigureText::tr("%1 above target").arg(distanceTo(field.maximum));
+        return (field.minimum ? FigureText::tr("%1 above range") : FigureText::tr("%1 over budget"))
+            .arg(distanceTo(field.maximum));
     if (!field.maximum || field.hasPositiveMinimum())
-        return FigureText::tr("target reached");
+        return field.maximum ? FigureText::tr("in range") : FigureText::tr("goal reached");
     return FigureText::tr("%1 left of %2")
         .arg(distanceTo(field.maximum), exactQuantity(field, field.toDisplay(*field.maximum), locale));
+}
+
+/// Returns the first of \p texts for a budget, the second for a goal, and the third for a range.
+QString textForTarget(const Tracker &tracker, const QStringList &texts)
+{
+    const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
+    return texts.at(isAveraged(tracker.kind) || (field.minimum && field.maximum) ? 2 : field.maximum ? 0 : 1);
+}
+
+QString goalDistanceText(const TrackerField &field, const GoalProgress &progress, const QLocale &locale)
+{
+    return progress.remaining().sign() == 0
+               ? FigureText::tr("goal reached")
+               : FigureText::tr("%1 to go")
+                     .arg(quantityText(field, formatRounded(field, progress.remaining(), locale), locale));
 }
 
 /// Creates the figures for one TrackerStatistics.
@@ -212,16 +229,21 @@ public:
     QList<Figure> measurementFigures() const
     {
         QList<Figure> figures{mean(u"average"_s, FigureText::tr("Average"), m_statistics.overall)};
-        if (hasMorningAndEvening(m_statistics))
+        figures << calculated();
+        if (m_statistics.goal)
+            figures << trend() << goalFigures(*m_statistics.goal);
+        else if (hasMorningAndEvening(m_statistics))
             figures << mean(u"morning"_s, FigureText::tr("Morning"), m_statistics.dayPart(DayPart::Morning))
                     << mean(u"evening"_s, FigureText::tr("Evening"), m_statistics.dayPart(DayPart::Evening));
         else
             figures << trend() << range();
+        if (figures.size() > maxFigures)
+            figures.remove(2);
         if (targetFieldIndex(m_tracker)) {
             const TargetCounts &counts = m_statistics.readingsInTarget;
             figures << shareInTarget(counts, m_locale.toString(counts.total()));
         }
-        if (m_statistics.previous)
+        if (m_statistics.previous && figures.size() < maxFigures)
             figures << change(*m_statistics.previous, &FieldStatistics::mean, FigureText::tr("Change"));
         return figures;
     }
@@ -229,9 +251,13 @@ public:
     QList<Figure> totalFigures() const
     {
         const bool isMeter = m_tracker.kind == TrackerKind::Meter;
+        const auto flow = cashFlowOf(m_tracker, m_statistics.overall);
         QList<Figure> figures{total(u"total"_s,
-                                    isMeter ? FigureText::tr("Consumption") : FigureText::tr("Total"),
+                                    isMeter ? FigureText::tr("Consumption")
+                                    : flow  ? FigureText::tr("Spending")
+                                            : FigureText::tr("Total"),
                                     m_statistics.overall)};
+        figures << calculated() << costFigures();
         if (!m_statistics.irregularReadings.isEmpty())
             figures << fallingReading();
         bool hasStreak = false;
@@ -243,8 +269,11 @@ public:
                 figures << shareInTarget(counts, periodCountText(m_tracker.targetPeriod, counts.total()));
             hasStreak = m_fields[*index].hasPositiveMinimum();
         }
-        figures << (hasStreak ? streak() : dailyAverage());
-        if (const auto &previous = m_statistics.previous) {
+        if (flow)
+            figures << cashFigures(*flow);
+        else if (hasStreak || figures.size() < maxFigures)
+            figures << (hasStreak ? streak() : dailyAverage());
+        if (const auto &previous = m_statistics.previous; previous && figures.size() < maxFigures) {
             // A running or partly covered period is not comparable with the total of a whole period.
             const Figure difference =
                 isMeter ? change(*previous, &FieldStatistics::dailyMean, FigureText::tr("Change per day"))
@@ -291,6 +320,79 @@ private:
                                                           : readingCountText(count)};
     }
 
+    QList<Figure> calculated() const
+    {
+        const QList<CalculatedField> fields = m_tracker.shownCalculatedFields();
+        if (!m_statistics.calculated)
+            return {};
+        const TrackerField field = fields.first().toField();
+        return {{u"calculated"_s, field.name,
+                 quantityText(field, formatRounded(field, *m_statistics.calculated, m_locale), m_locale),
+                 FigureText::tr("for this period")}};
+    }
+
+    QList<Figure> goalFigures(const GoalProgress &progress) const
+    {
+        const TrackerField &field = m_fields.first();
+        const bool isMass = dimensionOf(field.unit) == Dimension::Mass;
+        const Rational change = progress.current - progress.start;
+        const bool isDown = (change.sign() == 0 ? progress.goal - progress.start : change).sign() < 0;
+        const QString title = isDown ? (isMass ? FigureText::tr("Lost") : FigureText::tr("Down"))
+                                     : (isMass ? FigureText::tr("Gained") : FigureText::tr("Up"));
+        const QString since =
+            dateText(progress.startDay, progress.startDay.year() != m_statistics.today.year(), m_locale);
+        Figure rate{u"rate"_s, FigureText::tr("Per week"), unknownFigure(),
+                    FigureText::tr("after the first week")};
+        if (const auto perWeek = progress.changePerWeek()) {
+            rate.value =
+                quantityText(field, formatChange(m_tracker.kind, field, *perWeek, {}, m_locale), m_locale);
+            rate.detail = FigureText::tr("since %1").arg(since);
+        }
+        return {
+            {u"progress"_s, title,
+             quantityText(field,
+                          formatMagnitude(field, change, roundedDecimals(field, progress.start), m_locale),
+                          m_locale),
+             //: The first and the latest reading
+             FigureText::tr("from %1 to %2")
+                 .arg(formatExact(field, progress.start, m_locale),
+                      exactQuantity(field, progress.current, m_locale))},
+            {u"goal"_s, FigureText::tr("Goal: %1").arg(exactQuantity(field, progress.goal, m_locale)),
+             formatPercentage(progress.percentage(), m_locale), goalDistanceText(field, progress, m_locale)},
+            rate};
+    }
+
+    QList<Figure> cashFigures(const CashFlow &flow) const
+    {
+        const TrackerField &field = m_fields.first();
+        return {
+            {u"income"_s, FigureText::tr("Income"), exactQuantity(field, flow.income, m_locale),
+             FigureText::tr("without refunds")},
+            {u"balance"_s, FigureText::tr("Balance"),
+             quantityText(field, formatChange(m_tracker.kind, field, flow.income, flow.spending, m_locale),
+                          m_locale),
+             FigureText::tr("income less spending")}};
+    }
+
+    QList<Figure> costFigures() const
+    {
+        const QString unpriced = FigureText::tr("some prices are missing");
+        QList<Figure> figures;
+        if (const auto &cost = m_statistics.overall.cost)
+            figures.append({u"cost"_s, FigureText::tr("Cost"), formatCost(*cost, m_locale),
+                            cost->lacksPrice ? unpriced : FigureText::tr("with standing charge"),
+                            cost->lacksPrice});
+        if (const auto &forecast = m_statistics.forecast) {
+            const QString amount =
+                withUnit(formatNumber({}, forecast->total, 0, m_locale), forecast->currency, m_locale);
+            figures.append({u"forecast"_s, FigureText::tr("Estimate for %1").arg(m_statistics.today.year()),
+                            u"≈ "_s + amount,
+                            forecast->lacksPrice ? unpriced : FigureText::tr("forecast for the whole year"),
+                            forecast->lacksPrice});
+        }
+        return figures;
+    }
+
     Figure trend() const
     {
         Figure figure{u"trend"_s, FigureText::tr("7-day average"), unknownFigure()};
@@ -325,7 +427,10 @@ private:
 
     Figure shareInTarget(const TargetCounts &counts, const QString &totalText) const
     {
-        Figure figure{u"inTarget"_s, FigureText::tr("In target"), unknownFigure()};
+        Figure figure{u"inTarget"_s,
+                      textForTarget(m_tracker, {FigureText::tr("Within budget"),
+                                                FigureText::tr("Goal reached"), FigureText::tr("In range")}),
+                      unknownFigure()};
         if (counts.total() > 0) {
             figure.value = formatPercentage(counts.percentages().at(1), m_locale);
             //: A part of a whole, such as "36 of 47" or "9 of 12 months".
@@ -360,7 +465,10 @@ private:
             return total ? formatTotal(m_tracker.kind, field, *total, m_locale) : QString();
         });
         if (m_tracker.kind == TrackerKind::Amount)
-            return {id, title, value, FigureText::tr("%Ln entry(s)", nullptr, pluralCount(bucket.count))};
+            return {id, title, value,
+                    FigureText::tr(
+                        "%Ln entry(s)", nullptr,
+                        pluralCount(m_tracker.hasIncome() ? bucket.fields.first().count : bucket.count))};
         if (!bucket.fields.first().total)
             return {id, title, value, FigureText::tr("not enough readings")};
         return {id, title, value,
@@ -371,7 +479,10 @@ private:
     Figure targetProgress(qsizetype index) const
     {
         const TrackerField &field = m_fields[index];
-        Figure figure{u"target"_s, FigureText::tr("Target"), unknownFigure(), targetText(field, m_locale)};
+        Figure figure{u"target"_s,
+                      textForTarget(m_tracker, {FigureText::tr("Budget"), FigureText::tr("Goal"),
+                                                FigureText::tr("Range")}),
+                      unknownFigure(), targetText(field, m_locale)};
         const std::optional<Rational> &total = m_statistics.overall.fields[index].total;
         if (!total)
             return figure;
@@ -440,6 +551,8 @@ void describeLatest(SummaryText &text, const Tracker &tracker, const Reading &la
     text.value = latest.hasValues() && !numbers.join(QString()).isEmpty()
                      ? joinValues(fields, numbers, locale)
                      : unknownFigure();
+    if (tracker.isJournal && !latest.note.isEmpty())
+        text.value = latest.note.simplified().left(40);
     text.when = text.lastEntry;
     text.line = text.value + u" \u00b7 "_s + text.when;
 }
@@ -496,6 +609,10 @@ SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary
         describeTotal(text, tracker, *summary.total, locale);
     else
         describeLatest(text, tracker, *summary.latest, locale);
+    if (summary.goal)
+        text.target = goalDistanceText(tracker.visibleFields().constFirst(), *summary.goal, locale);
+    if (summary.targetComparison < 0 && tracker.isExcused(summary.today))
+        text.target = FigureText::tr("day off");
     if (summary.streak > 0)
         text.streak = FigureText::tr("Streak: %1").arg(periodCountText(tracker.targetPeriod, summary.streak));
     return text;
@@ -510,7 +627,8 @@ QString periodText(const Period &period, const QLocale &locale)
         return FigureText::tr("Until %1").arg(dateText(to, true, locale));
     if (to.isNull())
         return FigureText::tr("Since %1").arg(dateText(from, true, locale));
-    if (period.unit == PeriodUnit::Month) { // Some languages inflect the month after a day.
+    if (period.unit == PeriodUnit::Month &&
+        period.monthStartDay == 1) { // Some languages inflect the month after a day.
         const QString month = locale.standaloneMonthName(from.month()).replace(u'\'', u"''"_s);
         return locale.toString(from, namedDateFormat(locale, u"yM").replace(u"MMM"_s, u"'%1'"_s.arg(month)));
     }
@@ -543,6 +661,28 @@ QString formatRounded(const TrackerField &field, const Rational &value, const QL
     const bool omitsSeconds = field.isDuration() && value.abs() >= Rational(1);
     return formatNumber(field, omitsSeconds ? (value * Rational(60)).rounded() / Rational(60) : value,
                         roundedDecimals(field, value), locale);
+}
+
+QString formatCost(const Cost &cost, const QLocale &locale)
+{
+    return withUnit(formatNumber({.key = {}, .decimals = 2}, cost.total, 2, locale), cost.currency, locale);
+}
+
+QString scheduleText(const Schedule &schedule, const QLocale &locale)
+{
+    if (schedule.isMonthly())
+        return (schedule.interval == 1
+                    ? FigureText::tr("Monthly on day %1")
+                    : FigureText::tr("Every %n month(s) on day %1", nullptr, schedule.interval))
+            .arg(locale.toString(schedule.dayOfMonth));
+    QStringList days;
+    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
+        if (schedule.hasWeekday(day))
+            days += locale.standaloneDayName(day, QLocale::ShortFormat);
+    }
+    if (schedule.interval > 1)
+        return FigureText::tr("Every %n week(s) on %1", nullptr, schedule.interval).arg(days.join(u", "_s));
+    return schedule.weekdays == Schedule::everyDay ? FigureText::tr("Every day") : days.join(u", "_s);
 }
 
 QString formatPercentage(int percentage, const QLocale &locale)

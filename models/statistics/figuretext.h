@@ -7,9 +7,10 @@ namespace daybook {
 /// The translated text of one summary tile.
 struct Figure
 {
-    /// Untranslated. Measurements: `average`, `morning`, `evening`, `trend`, `range`, `inTarget`, `change`.
-    /// Amounts and meters: `total`, `target`, `inTarget`, `streak`, `dailyAverage`, `previous`, `change`,
-    /// `fallingReading`.
+    /// Untranslated. Measurements: `average`, `morning`, `evening`, `trend`, `range`, `inTarget`, `change`,
+    /// `progress`, `goal`, `rate`. Amounts and meters: `total`, `target`, `inTarget`, `streak`,
+    /// `dailyAverage`, `previous`, `change`, `fallingReading`, `income`, `balance`, `cost`, `forecast`. Both:
+    /// `calculated`.
     QString id;
     QString title = {};
     QString value = {}; ///< a dash if it is unknown
@@ -19,7 +20,7 @@ struct Figure
     bool operator==(const Figure &) const = default;
 };
 
-/// Returns three to five figures that suit the tracker's kind and data, the most important first.
+/// Returns three to six figures that suit the tracker's kind and data, the most important first.
 QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale = {});
 
 /// Returns true if morning and evening averages are meaningful: for paired values such as blood pressure, and
@@ -52,6 +53,11 @@ QString formatExact(const TrackerField &field, const Rational &value, const QLoc
 /// Formats a mean or an interpolated consumption like formatExact(), but rounds it to TrackerField::decimals.
 /// Small numbers get more digits. If the field has no fixed decimals, about four significant digits are kept.
 QString formatRounded(const TrackerField &field, const Rational &value, const QLocale &locale = {});
+
+/// Formats an amount of money with two fraction digits, such as `€121.00`.
+QString formatCost(const Cost &cost, const QLocale &locale = {});
+/// Returns a text such as `Mon, Wed, Fri` or `Every 3 months on day 31`.
+QString scheduleText(const Schedule &schedule, const QLocale &locale = {});
 
 /// Formats \p percentage, such as `77%`.
 QString formatPercentage(int percentage, const QLocale &locale = {});

@@ -119,33 +119,100 @@ MeterSeries::Point MeterSeries::interpolate(const Curve &curve, Instant at, qint
     return point;
 }
 
+MeterSeries::Usage MeterSeries::usage(size_t field, const DateRange &days) const
+{
+    const TimeWindow window = windowOf(days);
+    const Point start = interpolate(m_curves[field], window.from, m_scales[field].roundingSteps());
+    const Point end = interpolate(m_curves[field], window.until, m_scales[field].roundingSteps());
+    const qint64 stepsPerUnit = m_scales[field].stepsPerUnit();
+    // A time zone can skip a whole day.
+    return {end.consumption.dividedBy(stepsPerUnit) - start.consumption.dividedBy(stepsPerUnit),
+            Rational((end.covered - start.covered).count(),
+                     std::max<qint64>((window.until - window.from).count(), 1))};
+}
+
 Bucket MeterSeries::bucket(const DateRange &days) const
 {
     const TimeWindow window = windowOf(days);
-    const Milliseconds length = window.until - window.from;
-    Bucket bucket{.range = days};
+    const Rational length((window.until - window.from).count(), Milliseconds(std::chrono::days(1)).count());
+    Bucket bucket{.range = days, .cost = cost(days, std::bind_front(&MeterSeries::usage, this))};
     for (size_t field = 0; field < m_scales.size(); ++field) {
         const Curve &curve = m_curves[field];
-        const Point start = interpolate(curve, window.from, m_scales[field].roundingSteps());
-        const Point end = interpolate(curve, window.until, m_scales[field].roundingSteps());
-        const qint64 stepsPerUnit = m_scales[field].stepsPerUnit();
-        const Rational total =
-            end.consumption.dividedBy(stepsPerUnit) - start.consumption.dividedBy(stepsPerUnit);
-        const qint64 coveredMs = (end.covered - start.covered).count();
-
+        const auto [total, coverage] = usage(field, days);
         FieldStatistics statistics{.count = firstPointFrom(curve, window.until) -
                                             firstPointFrom(curve, window.from)};
-        if (coveredMs > 0 || total.sign() != 0)
+        if (coverage.sign() > 0 || total.sign() != 0)
             statistics.total = total;
-        if (coveredMs > 0)
-            statistics.dailyMean = total * Rational(Milliseconds(std::chrono::days(1)).count(), coveredMs);
+        if (coverage.sign() > 0)
+            statistics.dailyMean = total / (coverage * length);
         // An optional field that is not in use does not make the range partial.
-        if (coveredMs < length.count() && (field == 0 || statistics.total))
+        if (coverage < Rational(1) && (field == 0 || statistics.total))
             bucket.isPartial = true;
         bucket.fields.append(statistics);
         bucket.count = std::max(bucket.count, statistics.count);
     }
     return bucket;
+}
+
+/// Prices \p days in parts that lie in one calendar month and have one tariff.
+std::optional<Cost> MeterSeries::cost(const DateRange &days, const UsageFunction &usageOf) const
+{
+    Cost cost;
+    bool isKnown = false;
+    for (size_t field = 0; field < m_scales.size(); ++field) {
+        const TrackerField &definition = m_scales[field].field();
+        const QList<Tariff> &tariffs = definition.tariffs;
+        if (tariffs.isEmpty())
+            continue;
+        cost.currency = cost.currency.isEmpty() ? tariffs.last().currency : cost.currency;
+        for (DateRange part{days.from}; part.from <= days.to; part.from = part.to.addDays(1)) {
+            const auto next = std::ranges::upper_bound(tariffs, part.from, std::less(), &Tariff::from);
+            part.to = std::min({days.to, dayInMonth(part.from, 31),
+                                next == tariffs.end() ? days.to : next->from.addDays(-1)});
+            const auto [total, coverage] = usageOf(field, part);
+            if (coverage.sign() == 0 && total.sign() == 0)
+                continue;
+            const Tariff *tariff = settingOn(tariffs, part.from);
+            const auto conversion =
+                tariff ? conversionBetween(definition.displayUnit(), tariff->unit) : std::nullopt;
+            if (!conversion || unitSymbol(tariff->currency) != unitSymbol(cost.currency)) {
+                cost.lacksPrice = true;
+                continue;
+            }
+            const Rational periods(part.dayCount(),
+                                   tariff->period == PeriodUnit::Day ? 1 : part.from.daysInMonth());
+            cost.total = cost.total + total * conversion->factor * tariff->price +
+                         tariff->standingCharge * periods * coverage;
+            isKnown = true;
+        }
+    }
+    const auto isUnpriced = [&](size_t field) {
+        return m_scales[field].field().tariffs.isEmpty() && usageOf(field, days).total.sign() != 0;
+    };
+    for (size_t field = 0; isKnown && field < m_scales.size(); ++field)
+        cost.lacksPrice = cost.lacksPrice || isUnpriced(field);
+    return isKnown ? std::optional(cost) : std::nullopt;
+}
+
+std::optional<Cost> MeterSeries::forecast(QDate today) const
+{
+    constexpr int minCoveredDays = 7;
+    const DateRange lastYear = Period::lastDays(365, today).range;
+    return cost(m_calendar.period(PeriodUnit::Year, today).range, [&](size_t field, const DateRange &days) {
+        const Usage recent = usage(field, lastYear);
+        const Rational coveredDays = recent.coverage * Rational(lastYear.dayCount());
+        if (coveredDays < Rational(minCoveredDays))
+            return Usage();
+        // The same days of the previous year have the same season.
+        const DateRange earlierDays{days.from.addYears(-1), days.to.addYears(-1)};
+        const Usage earlier = usage(field, earlierDays);
+        const Rational perDay = earlier.coverage == Rational(1)
+                                    ? earlier.total / Rational(earlierDays.dayCount())
+                                    : recent.total / coveredDays;
+        const Usage known = usage(field, days);
+        return Usage{known.total + perDay * Rational(days.dayCount()) * (Rational(1) - known.coverage),
+                     Rational(1)};
+    });
 }
 
 QList<MeterSeries::Irregularity> MeterSeries::irregularities(const DateRange &days, qsizetype limit) const

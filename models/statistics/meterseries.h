@@ -28,6 +28,9 @@ public:
                       const Observer &observe = {}) override;
     Bucket bucket(const DateRange &days) const override;
 
+    /// Estimates the cost of the calendar year of \p today. See "Costs" in statistics.md.
+    std::optional<Cost> forecast(QDate today) const;
+
     /// Returns up to \p limit irregularities that affect \p days, oldest first.
     QList<Irregularity> irregularities(const DateRange &days, qsizetype limit) const;
 
@@ -43,12 +46,21 @@ private:
         Milliseconds covered = {}; ///< the time since the first point for which the consumption is known
     };
     using Curve = std::vector<Point>;
+    /// The consumption of one field in a range of days.
+    struct Usage
+    {
+        Rational total;
+        Rational coverage; ///< the share of the time for which the consumption is known
+    };
+    using UsageFunction = std::function<Usage(size_t field, const DateRange &days)>;
 
     static Curve::const_iterator firstPointFrom(const Curve &curve, Instant at);
     static Point interpolate(const Curve &curve, Instant at, qint64 roundingSteps);
     static std::vector<MeterVerdict> judge(const Curve &curve);
     TimeWindow windowOf(const DateRange &days) const;
     void accumulate(size_t field);
+    Usage usage(size_t field, const DateRange &days) const;
+    std::optional<Cost> cost(const DateRange &days, const UsageFunction &usageOf) const;
 
     std::vector<Curve> m_curves; ///< by field
     QList<Irregularity> m_irregularities;

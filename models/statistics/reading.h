@@ -22,6 +22,7 @@ struct Reading
     Values replacedValues = {};
     QString label = {};
     QString note = {};
+    QList<double> inputs = {}; ///< of a calculated value, in steps; see Calculator::inputs()
 
     bool hasValues() const { return std::ranges::any_of(values, &std::optional<qint64>::has_value); }
 

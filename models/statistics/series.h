@@ -33,10 +33,9 @@ public:
     Series(const Tracker &tracker, const Calendar &calendar, const DateRange &history)
         : m_kind(tracker.kind),
           m_calendar(calendar),
-          m_history(history)
+          m_history(history),
+          m_scales(FieldScale::forView(tracker))
     {
-        for (const TrackerField &field : tracker.visibleFields())
-            m_scales.emplace_back(field);
     }
     virtual ~Series() = default;
 

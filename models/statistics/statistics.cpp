@@ -20,8 +20,6 @@ constexpr int maxIrregularReadings = 1000;
 constexpr int sparklineReadings = 12;
 constexpr int sparklinePeriods = 8;
 
-qint64 dayCountOf(const DateRange &days) { return days.from.daysTo(days.to) + 1; }
-
 /// Returns the days that both bounded ranges contain. If there are none, the result ends before it starts.
 DateRange commonDays(const DateRange &a, const DateRange &b)
 {
@@ -85,7 +83,7 @@ DateRange boundedRange(const DateRange &range, const DateRange &entryDays)
 
 PeriodUnit defaultBucketUnit(const DateRange &days)
 {
-    const qint64 count = dayCountOf(days);
+    const qint64 count = days.dayCount();
     if (count <= 62)
         return PeriodUnit::Day;
     if (count <= 26 * 7)
@@ -132,7 +130,7 @@ struct TargetOutcome
 
 /// Compares the target periods that overlap \p days with the target. Omits a period whose result is still
 /// open: a partial period can only reach a minimum or exceed a maximum. A period has the target of its last
-/// day.
+/// day. Also omits a period that misses the target but is excused.
 QList<TargetOutcome> targetOutcomes(const Series &series, const Tracker &tracker, const Calendar &calendar,
                                     const DateRange &days)
 {
@@ -151,6 +149,11 @@ QList<TargetOutcome> targetOutcomes(const Series &series, const Tracker &tracker
         if (!total || !field.hasTarget() || hasOtherPeriod)
             continue;
         const int comparison = field.compareWithTarget(*total);
+        const auto isSkipped = [&period](QDate day) { return period.range.contains(day); };
+        if (comparison != 0 && (period.unit == PeriodUnit::Day
+                                    ? tracker.isExcused(period.range.from)
+                                    : comparison < 0 && std::ranges::any_of(tracker.skippedDays, isSkipped)))
+            continue;
         if (!bucket.isPartial || comparison > 0 || (comparison == 0 && field.hasPositiveMinimum()))
             outcomes.append({period.range, comparison});
     }
@@ -244,8 +247,10 @@ private:
             if (!value)
                 continue;
             const std::optional<int> own = m_scales[field].compareWithTarget(*value, day);
-            if (hasTimeOfDay(reading.recordedAt))
+            if (hasTimeOfDay(reading.recordedAt)) {
                 tallies[field].add(*value, own);
+                tallies[field].addInputs(reading.inputs);
+            }
             if (own && comparison.value_or(0) == 0)
                 comparison = own;
         }
@@ -304,7 +309,7 @@ void addMovingAverages(TrackerStatistics &statistics, const DailySeries &series,
 {
     const QDate lastDay = std::clamp(statistics.today, entryDays.to, entryDays.to.addDays(6));
     const DateRange days = commonDays(statistics.overall.range, {entryDays.from, lastDay});
-    statistics.averageStep = static_cast<int>(std::max<qint64>(dayCountOf(days), 0) / maxMovingAverages + 1);
+    statistics.averageStep = static_cast<int>(std::max<qint64>(days.dayCount(), 0) / maxMovingAverages + 1);
     for (size_t field = 0; field < series.scales().size(); ++field)
         statistics.averages.append(days.from <= days.to
                                        ? series.movingAverages(field, days, statistics.averageStep)
@@ -324,6 +329,53 @@ void addTargetPeriods(TrackerStatistics &statistics, const Series &series, const
             requested.contains(outcome.days.to))
             statistics.periodsInTarget.add(*outcome.comparison);
     }
+}
+
+void addHabitDays(TrackerStatistics &statistics, const Series &series, const DateRange &history)
+{
+    const Tracker &tracker = statistics.tracker;
+    const TrackerField current = tracker.visibleFields().constFirst();
+    for (QDate day = statistics.overall.range.from; day <= statistics.overall.range.to;
+         day = day.addDays(1)) {
+        const TrackerField field = current.asOf(day);
+        const PeriodUnit period =
+            field.targetHistory.size() > 1 ? field.targetOn(day).period : tracker.targetPeriod;
+        const bool isDaily = field.hasPositiveMinimum() && period == PeriodUnit::Day;
+        const Rational total = series.bucket({day, day}).fields.constFirst().total.value_or(Rational());
+        const bool isDue = isDaily && day >= history.from && day < history.to && !tracker.isExcused(day);
+        const bool isDone = total.sign() > 0 && (!isDaily || field.compareWithTarget(total) >= 0);
+        statistics.habitDays[day] = {isDone                              ? HabitDay::Done
+                                     : tracker.skippedDays.contains(day) ? HabitDay::Skipped
+                                     : total.sign() > 0                  ? HabitDay::Begun
+                                     : isDue                             ? HabitDay::Missed
+                                                                         : HabitDay::Open,
+                                     total};
+    }
+}
+
+/// Returns the progress of the first field at the end of \p lastDay, or no value without a goal or a reading.
+Result<std::optional<GoalProgress>> findGoalProgress(ReadingSource &source, const Tracker &tracker,
+                                                     const Calendar &calendar, QDate lastDay)
+{
+    const TrackerField field = tracker.visibleFields().constFirst();
+    std::optional<GoalProgress> progress;
+    if (!field.goal || !isAveraged(tracker.kind))
+        return progress;
+    const DateRange days{field.goal->since, lastDay};
+    const Instant from = days.from.isValid() ? TimeWindow::around(days).from : Instant::min();
+    for (const Qt::SortOrder order : {Qt::AscendingOrder, Qt::DescendingOrder}) {
+        TRY(source.scan(
+            from, TimeWindow::around({lastDay, lastDay}).until, order, [&](const Reading &reading) {
+                const QDate day = calendar.dayOf(reading.recordedAt);
+                if (!reading.values.front() || !days.contains(day))
+                    return true;
+                const Rational value = fromSteps(field, *reading.values.front());
+                progress = {progress ? progress->startDay : day, progress ? progress->start : value, day,
+                            value, field.toDisplay(field.goal->value)};
+                return false;
+            }));
+    }
+    return progress;
 }
 
 /// Returns the current streak. Reads more of the history only while the streak reaches back that far.
@@ -403,6 +455,45 @@ QList<int> TargetCounts::percentages() const
     return percentagesOf({Rational(below), Rational(within), Rational(above)});
 }
 
+Rational GoalProgress::remaining() const
+{
+    const Rational distance = goal - current;
+    const bool isPassed = distance.sign() * (goal - start).sign() < 0;
+    return isPassed || distance.abs() < Rational(TrackerField::targetToleranceMillionths, 1'000'000)
+               ? Rational()
+               : distance.abs();
+}
+
+int GoalProgress::percentage() const
+{
+    if (remaining().sign() == 0 || start == goal)
+        return remaining().sign() == 0 ? 100 : 0;
+    return int(
+        std::clamp(((current - start) * Rational(100) / (goal - start)).rounded().toDouble(), 0.0, 99.0));
+}
+
+std::optional<Rational> GoalProgress::changePerWeek() const
+{
+    const qint64 days = startDay.daysTo(currentDay);
+    return days < 7 ? std::nullopt : std::optional((current - start) * Rational(7, days));
+}
+
+std::optional<CashFlow> cashFlowOf(const Tracker &tracker, const Bucket &bucket)
+{
+    const QList<TrackerField> fields = tracker.visibleFields();
+    if (!tracker.hasIncome() || !tracker.spendingField() ||
+        tracker.spendingField()->key != fields.first().key)
+        return {};
+    CashFlow flow{bucket.fields.first().total.value_or(Rational()) *
+                      Rational(fields.first().spendingSign < 0 ? -1 : 1),
+                  {}};
+    for (qsizetype i = 0; i < fields.size(); ++i) {
+        if (fields[i].isIncome && unitSymbol(fields[i].unit) == unitSymbol(fields.first().unit))
+            flow.income = flow.income + bucket.fields[i].total.value_or(Rational());
+    }
+    return flow;
+}
+
 Rational fromSteps(const TrackerField &field, qint64 steps)
 {
     return Rational(steps, FieldScale::stepsPerUnit(field));
@@ -446,9 +537,10 @@ QList<int> percentagesOf(const QList<Rational> &parts)
 }
 
 Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracker &view, const Period &period,
-                                            const Calendar &calendar, Instant now,
+                                            const Calendar &accountCalendar, Instant now,
                                             std::optional<PeriodUnit> bucketUnit)
 {
+    const Calendar calendar = accountCalendar.withMonthStart(view.monthStartDay);
     TRY_ASSIGN(const QDate today, findToday(entries, view, calendar, now));
     const Tracker tracker =
         period.range.to.isValid() && period.range.to < today ? withTargetsOf(period.range.to, view) : view;
@@ -504,9 +596,14 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
         addTargetPeriods(statistics, *series, foundFirst ? history : DateRange{today.addDays(1), today});
     if (isAveraged(tracker.kind))
         addMovingAverages(statistics, static_cast<const DailySeries &>(*series), {first.day, last.day});
+    TRY_ASSIGN(statistics.goal, findGoalProgress(source, tracker, calendar, std::min(days.to, today)));
+    if (tracker.isHabit() && days.dayCount() <= TrackerStatistics::maxHabitDays)
+        addHabitDays(statistics, *series, history);
     if (tracker.kind == TrackerKind::Meter) {
-        const auto found =
-            static_cast<const MeterSeries &>(*series).irregularities(days, maxIrregularReadings);
+        const auto &meter = static_cast<const MeterSeries &>(*series);
+        if (days.from.year() <= today.year() && days.to.year() >= today.year())
+            statistics.forecast = meter.forecast(today);
+        const auto found = meter.irregularities(days, maxIrregularReadings);
         QList<qint64> keys;
         for (const MeterSeries::Irregularity &irregularity : found)
             keys += irregularity.key;
@@ -518,8 +615,9 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
 }
 
 Result<TrackerSummary> computeSummary(ReadingSource &entries, const Tracker &tracker,
-                                      const Calendar &calendar, Instant now)
+                                      const Calendar &accountCalendar, Instant now)
 {
+    const Calendar calendar = accountCalendar.withMonthStart(tracker.monthStartDay);
     TRY_ASSIGN(const QDate today, findToday(entries, tracker, calendar, now));
     TrackerSummary summary{.today = today};
     DailyTotals totals(entries, calendar.dayStartHour());
@@ -530,7 +628,7 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const Tracker &tra
     std::optional<qint64> latestKey;
     bool hasValues = false;
     TRY(source.scan(Instant::min(), Instant::max(), Qt::DescendingOrder, [&](const Reading &reading) {
-        if (!latestKey || (!hasValues && reading.values.front()))
+        if (!latestKey || (!hasValues && reading.values.front() && !tracker.isJournal))
             latestKey = reading.key;
         hasValues = hasValues || reading.values.front();
         if (const auto &value = reading.values.front(); value && isAveraged(tracker.kind))
@@ -545,11 +643,7 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const Tracker &tra
     }
     if (!isAveraged(tracker.kind))
         TRY(summarizeTotals(summary, source, tracker, calendar));
-    const TimeWindow window = TimeWindow::around({today, today});
-    TRY(entries.scan(window.from, window.until, Qt::DescendingOrder, [&](const Reading &reading) {
-        summary.hasEntryToday = dayOfReading(reading, tracker, calendar) == today;
-        return !summary.hasEntryToday;
-    }));
+    TRY_ASSIGN(summary.goal, findGoalProgress(source, tracker, calendar, today));
     return summary;
 }
 

@@ -44,6 +44,16 @@ struct FieldStatistics
     bool operator==(const FieldStatistics &) const = default;
 };
 
+/// The price of the consumption of all fields that have tariffs, including the standing charges.
+struct Cost
+{
+    Rational total = {};
+    QString currency = {};
+    bool lacksPrice = false; ///< some consumption has no tariff in this currency
+
+    bool operator==(const Cost &) const = default;
+};
+
 /// The statistics of a range of days.
 struct Bucket
 {
@@ -54,6 +64,7 @@ struct Bucket
     bool isPartial = false;
     qint64 count = 0;                   ///< the number of readings of the field that has the most
     QList<FieldStatistics> fields = {}; ///< by field
+    std::optional<Cost> cost = {};      ///< of a meter, for the time that the readings cover
 
     bool operator==(const Bucket &) const = default;
 };
@@ -97,8 +108,11 @@ struct StatisticsRequest
     Period period = {};
     /// If empty, the unit follows the length of the period: days for a month, and months for a year.
     std::optional<PeriodUnit> bucketUnit = {};
-    QString fieldKey = {};        ///< see Tracker::focusedOn()
+    QString fieldKey = {};        ///< see trackerView()
     bool usesStoredUnits = false; ///< if true, ignores the display units
+    /// Counts only the entries with this label, ignoring case. A meter ignores it, and an amount then has no
+    /// target.
+    std::optional<QString> label = {};
 
     bool operator==(const StatisticsRequest &) const = default;
 };
@@ -113,10 +127,54 @@ struct IrregularReading
     bool operator==(const IrregularReading &) const = default;
 };
 
+/// The way from the first reading to the Goal of a measurement.
+struct GoalProgress
+{
+    QDate startDay;
+    Rational start;
+    QDate currentDay;
+    Rational current;
+    Rational goal;
+
+    /// Returns the distance to the goal, which is 0 once the goal is reached or passed.
+    Rational remaining() const;
+    int percentage() const;                        ///< from 0 to 100; it is 100 only if remaining() is 0
+    std::optional<Rational> changePerWeek() const; ///< empty during the first week
+
+    bool operator==(const GoalProgress &) const = default;
+};
+
+/// One day in the calendar of a habit.
+struct HabitDay
+{
+    enum State {
+        Done, ///< the daily target is reached, or there is none and the day has a total
+        Begun,
+        Missed,
+        Skipped,
+        Open, ///< today, or a day that is not scheduled, before the first entry or in the future
+    };
+
+    State state = Open;
+    Rational total = {};
+
+    bool operator==(const HabitDay &) const = default;
+};
+
+/// The note of an entry, for the chart.
+struct EntryNote
+{
+    OffsetDateTime recordedAt;
+    QString text;
+
+    bool operator==(const EntryNote &) const = default;
+};
+
 /// The statistics of one tracker for one period.
 struct TrackerStatistics
 {
     static constexpr int maxBuckets = 10'000;
+    static constexpr int maxHabitDays = 372;
 
     /// The Tracker::focusedOn() view, with the targets that applied at the end of the period.
     Tracker tracker = {};
@@ -131,6 +189,13 @@ struct TrackerStatistics
     std::optional<Bucket> previous = {}; ///< the preceding period; empty if `period` is unbounded
     /// The readings to draw, oldest first. More than about 1,000 readings are downsampled.
     QList<Reading> points = {};
+    // Set by ReadingQuery:
+    std::optional<QString> label = {}; ///< the StatisticsRequest::label that applies
+    QStringList usedLabels = {};       ///< those of the newest entries, most frequent first
+    QList<EntryNote> notes = {};       ///< oldest first; see "Notes" in statistics.md
+    /// The mean or total of the first of Tracker::shownCalculatedFields(), unless the view shows a calculated
+    /// field.
+    std::optional<Rational> calculated = {};
 
     // Measurements and daily totals only. The readings of a daily total are the sums of its days.
     std::array<Bucket, 3> dayParts = {}; ///< by DayPart; only `count` and `fields` are set
@@ -140,12 +205,14 @@ struct TrackerStatistics
     /// omitted. A period of many years has an average only for every `averageStep` days.
     QList<QList<MovingAverage>> averages = {};
     int averageStep = 1;
+    std::optional<GoalProgress> goal = {}; ///< of the first field, at the end of the period
 
     // Amounts only:
     QList<LabelTotal> labels = {}; ///< largest total first
     /// The start of the previous period, with as many days as have begun in this period. Set only while this
     /// period is running.
     std::optional<Bucket> previousToDate = {};
+    QMap<QDate, HabitDay> habitDays = {}; ///< `overall.range` of a habit, unless it exceeds maxHabitDays
 
     // Amounts and meters that have a targetFieldIndex():
     TargetCounts periodsInTarget = {}; ///< the target periods that lie in `period`, since the first entry
@@ -153,6 +220,7 @@ struct TrackerStatistics
 
     // Meters only:
     QList<IrregularReading> irregularReadings = {}; ///< up to 1,000 that affect this period, oldest first
+    std::optional<Cost> forecast = {};              ///< for the current year, if the period overlaps it
 
     const Bucket &dayPart(DayPart part) const { return dayParts[static_cast<size_t>(part)]; }
 
@@ -165,9 +233,10 @@ struct TrackerSummary
     QDate today = {};
     std::optional<Reading> latest = {};
     QDate latestDay = {}; ///< the day of `latest`
-    bool hasEntryToday = false;
+
     /// The latest primary values of a measurement, or else recent daily or weekly totals. Oldest first.
     QList<double> sparkline = {};
+    std::optional<GoalProgress> goal = {};
 
     // Amounts and meters only. The members refer to the field targetFieldIndex(), or else to the primary
     // field.
@@ -184,6 +253,16 @@ using TrackerSummaries = QHash<QString, TrackerSummary>;
 
 /// Returns \p steps, an element of Reading::values, in the display unit of \p field.
 Rational fromSteps(const TrackerField &field, qint64 steps);
+/// The money that was spent and received in a range of days. Both are positive, except after refunds.
+struct CashFlow
+{
+    Rational spending;
+    Rational income;
+};
+
+/// Returns no value unless the view \p tracker starts with its Tracker::spendingField() and has income.
+std::optional<CashFlow> cashFlowOf(const Tracker &tracker, const Bucket &bucket);
+
 /// Returns the index of the first visible field that has a target. Progress and streaks refer to this field.
 std::optional<qsizetype> targetFieldIndex(const Tracker &tracker);
 /// Returns the limit against which progress is measured: the minimum if it is positive, or else the maximum.
@@ -191,7 +270,7 @@ std::optional<Rational> targetLimit(const TrackerField &field);
 /// Returns the shares of \p parts, which add up to 100 if any part is positive. Other parts get 0.
 QList<int> percentagesOf(const QList<Rational> &parts);
 
-/// Computes the statistics of \p tracker, which is a Tracker::focusedOn() view, from \p source. See
+/// Computes the statistics of \p tracker, which is a trackerView(), from \p source. See
 /// StatisticsRequest for \p bucketUnit.
 ///
 /// Fails with InvalidArgument if the period ends before it starts or has more than

@@ -21,13 +21,27 @@ void Tally::add(const Tally &other)
     target.below += other.target.below;
     target.within += other.target.within;
     target.above += other.target.above;
+    addInputs(other.inputSums);
+}
+
+void Tally::addInputs(const QList<double> &inputs)
+{
+    if (inputs.isEmpty())
+        return;
+    inputSums.resize(inputs.size());
+    std::ranges::transform(inputSums, inputs, inputSums.begin(), std::plus());
+}
+
+std::optional<Rational> Tally::mean(const FieldScale &scale) const
+{
+    return scale.isRatio() ? scale.ratioOf(inputSums, count) : sum.dividedBy(count * scale.stepsPerUnit());
 }
 
 FieldStatistics Tally::toStatistics(const FieldScale &scale, TrackerKind kind) const
 {
     FieldStatistics statistics{.count = count};
     if (statistics.count > 0) {
-        statistics.mean = sum.dividedBy(statistics.count * scale.stepsPerUnit());
+        statistics.mean = mean(scale);
         statistics.minimum = Rational(minimum, scale.stepsPerUnit());
         statistics.maximum = Rational(maximum, scale.stepsPerUnit());
     }

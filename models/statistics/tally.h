@@ -48,10 +48,13 @@ struct Tally
     qint64 minimum = std::numeric_limits<qint64>::max();
     qint64 maximum = std::numeric_limits<qint64>::min();
     qint64 count = 0;
-    TargetCounts target; ///< counts the values of the days that had a target
+    TargetCounts target;     ///< counts the values of the days that had a target
+    QList<double> inputSums; ///< of Reading::inputs
 
     void add(qint64 steps, std::optional<int> targetComparison = {});
     void add(const Tally &other);
+    void addInputs(const QList<double> &inputs);
+    std::optional<Rational> mean(const FieldScale &scale) const; ///< `count` must be positive
     /// Returns the count, mean, minimum and maximum, and the members that depend on \p kind.
     FieldStatistics toStatistics(const FieldScale &scale, TrackerKind kind) const;
 };

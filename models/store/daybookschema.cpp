@@ -22,7 +22,7 @@ const Collection &profileCollection()
 const Schema &daybookSchema()
 {
     static const Schema schema{{entryCollection(), trackerCollection(), settingCollection(),
-                                targetCollection(), profileCollection()}};
+                                trackerSettingCollection(), profileCollection()}};
     return schema;
 }
 

@@ -12,7 +12,7 @@ namespace daybook {
 
 namespace {
 
-/// Keeps labels() fast enough for the GUI thread.
+/// Keeps recentLabels() fast enough for the GUI thread.
 constexpr int maxRecentEntries = 2000;
 
 /// Returns \p value, which is a value of \p field, with the same number in \p unit.
@@ -105,6 +105,15 @@ Result<RecordId> EntryStore::addEntry(const EntryFields &fields, const std::opti
     return id;
 }
 
+Result<void> EntryStore::addEntries(const QList<EntryFields> &entries)
+{
+    return transaction([&]() -> Result<void> {
+        for (const EntryFields &entry : entries)
+            TRY(create(entryCollection().name, entry));
+        return {};
+    });
+}
+
 Result<void> EntryStore::editEntry(const RecordEdit &edit, const std::optional<Tracker> &tracker)
 {
     if (!tracker)
@@ -174,6 +183,11 @@ Result<void> EntryStore::saveTracker(const Tracker &tracker, QDate targetStart)
     return apply(tracker.isInUse() ? MutationKind::Edit : MutationKind::Add, listed.toChanges(targetStart));
 }
 
+Result<void> EntryStore::saveTrackerSettings(const Tracker &original, const Tracker &edited)
+{
+    return apply(MutationKind::Edit, edited.settingChanges(&original));
+}
+
 Result<QString> EntryStore::correctUnits(const Tracker &edited)
 {
     TRY_ASSIGN(const auto all, trackers());
@@ -195,16 +209,20 @@ Result<QString> EntryStore::correctUnits(const Tracker &edited)
         };
         correct(field.minimum, old->minimum);
         correct(field.maximum, old->maximum);
+        if (field.goal && (field.goal == old->goal || field.storedUnit == field.unit))
+            field.goal->value = *relabeled(field.goal->value, field, field.unit);
+        for (Tariff &tariff : field.tariffs)
+            tariff.unit = field.unit;
         if (field.key == stored.fields.first().key)
             correct(corrected.defaultValue, stored.defaultValue);
         for (Target &target : field.targetHistory)
             target = {target.from, relabeled(target.minimum, field, field.unit),
-                      relabeled(target.maximum, field, field.unit), target.period};
+                      relabeled(target.maximum, field, field.unit), target.period, target.days};
         relabeledFields += field;
     }
     for (TrackerField &field : corrected.fields) { // The user may have edited the current target too.
         const Target current{field.targetHistory.isEmpty() ? QDate() : field.targetHistory.takeLast().from,
-                             field.minimum, field.maximum, corrected.targetPeriod};
+                             field.minimum, field.maximum, corrected.targetPeriod, corrected.targetDays};
         field.targetHistory += current;
     }
 
@@ -212,8 +230,16 @@ Result<QString> EntryStore::correctUnits(const Tracker &edited)
     TRY(target.checkEdit());
     Tracker withHistory = target;
     withHistory.fields = corrected.fields;
+    withHistory.recurrences = stored.recurrences;
+    for (Recurrence &rule : withHistory.recurrences) {
+        rule.entry.trackerKey = target.key;
+        for (const TrackerField &field : std::as_const(relabeledFields))
+            TRY(relabel(rule.entry, stored, target, field, field.unit));
+    }
+    Tracker previous = isReplaced ? Tracker{.key = target.key} : stored;
+    previous.recurrences = stored.recurrences;
     QList<RecordChange> changes{target.toChanges().constFirst()};
-    changes += withHistory.targetRecords(isReplaced ? nullptr : &stored);
+    changes += withHistory.settingChanges(&previous);
     if (isReplaced)
         changes += mergedTracker(TrackerMapping::identity(stored, target)).toChanges();
     TRY_ASSIGN(const auto ids, entryIds({.trackerKey = edited.key}));
@@ -442,6 +468,36 @@ Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &lab
     return applyInBatches(MutationKind::Edit, edits);
 }
 
+Result<void> EntryStore::markAsIncome(const QList<RecordId> &ids, Tracker tracker, const QString &fieldName)
+{
+    if (!tracker.spendingField())
+        return Error{ErrorKind::InvalidArgument, u"the tracker has no field for money"_s};
+    const TrackerField spending = *tracker.spendingField();
+    if (!tracker.hasIncome())
+        tracker.addField({.key = {},
+                          .name = fieldName,
+                          .unit = spending.unit,
+                          .decimals = spending.decimals,
+                          .aggregation = spending.aggregation,
+                          .isIncome = true},
+                         *handle().random);
+    const QList<TrackerField> fields = tracker.visibleFields();
+    const QString incomeKey = std::ranges::find(fields, true, &TrackerField::isIncome)->key;
+    TRY_ASSIGN(const auto changes, changesToSave(tracker));
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &entry) -> Result<void> {
+                   const auto amount = tracker.valueOf(entry, spending.key);
+                   if (!amount || foldTrackerKey(entry.trackerKey) != foldTrackerKey(tracker.key))
+                       return {};
+                   const qint64 earlier =
+                       tracker.valueOf(entry, incomeKey).value_or(Quantity()).number.thousandths();
+                   TRY_ASSIGN(const Decimal income,
+                              Decimal::fromThousandths(earlier + std::abs(amount->number.thousandths())));
+                   TRY(tracker.setValue(entry, spending.key, {}));
+                   return tracker.setValue(entry, incomeKey, income);
+               }));
+    return applyInBatches(MutationKind::Edit, changes + edits);
+}
+
 /// Returns the changes that \p edit makes to the entries \p ids.
 Result<QList<RecordChange>> EntryStore::editsOf(const QList<RecordId> &ids,
                                                 const std::function<Result<void>(EntryFields &)> &edit) const
@@ -459,11 +515,11 @@ Result<QList<RecordChange>> EntryStore::editsOf(const QList<RecordId> &ids,
 
 /// Ignores other spellings of \p key, because it runs in the GUI thread and finding them reads all
 /// categories.
-Result<QStringList> EntryStore::labels(const QString &key, int limit) const
+Result<QStringList> recentLabels(const RecordReader &reader, const QString &key, int limit)
 {
     const Query recent =
         EntryFilter().toQuery().where(u"category"_s, Query::Equal, key).limit(maxRecentEntries);
-    TRY_ASSIGN(auto rows, cursor(recent, {u"label"_s}));
+    TRY_ASSIGN(auto rows, reader.cursor(recent, {u"label"_s}));
     QMap<QString, int> counts;
     for (;;) {
         TRY_ASSIGN(const bool hasRow, rows.next());
@@ -524,7 +580,7 @@ Result<void> EntryStore::saveSettings(const AccountSettings &settings)
 Result<QList<Record>> trackerRecords(const RecordReader &reader)
 {
     TRY_ASSIGN(const auto trackers, reader.records(trackerCollection().name));
-    TRY_ASSIGN(const auto targets, reader.records(targetCollection().name));
+    TRY_ASSIGN(const auto targets, reader.records(trackerSettingCollection().name));
     return trackers + targets;
 }
 

@@ -28,6 +28,9 @@ public:
     /// Adds an entry and returns its id. See RecordStore::create(). If \p tracker is new or edited, it is
     /// saved in the same transaction.
     Result<RecordId> addEntry(const EntryFields &fields, const std::optional<Tracker> &tracker = {});
+    /// Adds all \p entries or none, as one undo step.
+    Result<void> addEntries(const QList<EntryFields> &entries);
+
     /// Applies \p edit, and saves \p tracker like addEntry().
     Result<void> editEntry(const RecordEdit &edit, const std::optional<Tracker> &tracker);
     Result<Entry> entry(const RecordId &id) const; ///< includes entries whose deletion is pending
@@ -48,6 +51,10 @@ public:
     /// Fails with InvalidArgument if the definition is invalid. The code is duplicateTrackerName if the
     /// tracker takes the name of another listed tracker.
     Result<void> saveTracker(const Tracker &tracker, QDate targetStart = {});
+    /// Saves the tariffs, skipped days and recurrences in which \p edited differs from \p original, which
+    /// must come from trackers(), as one undo step.
+    Result<void> saveTrackerSettings(const Tracker &original, const Tracker &edited);
+
     /// Saves \p edited, and declares that the numbers in its entries, targets and default value were meant in
     /// the display units that it changes: 80 kg becomes 80 lb. It is one undo step.
     ///
@@ -88,8 +95,10 @@ public:
 
     /// Sets the label of the entries \p ids as one undo step. An empty \p label removes it.
     Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
-    /// Returns up to \p limit labels of the newest entries of the tracker \p key, most frequent first.
-    Result<QStringList> labels(const QString &key, int limit) const;
+    /// Moves the Tracker::spendingField() value of those entries \p ids that belong to \p tracker to its
+    /// income field, without the sign, as one undo step. Adds that field with the name \p fieldName if it is
+    /// missing.
+    Result<void> markAsIncome(const QList<RecordId> &ids, Tracker tracker, const QString &fieldName);
     /// Returns the entries of \p tracker that findUnusualValue() needs for an entry at \p time. Omits the
     /// entry \p excludedId, which may be null.
     Result<AdjacentEntries> adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
@@ -108,8 +117,11 @@ private:
     Result<bool> settleConflict(const RecordId &id);
 };
 
-/// Returns the records of trackerCollection() and targetCollection(), as TrackerList needs them.
+/// Returns the records of trackerCollection() and trackerSettingCollection(), as TrackerList needs them.
 Result<QList<Record>> trackerRecords(const RecordReader &reader);
+/// Returns up to \p limit labels of the newest entries of the tracker \p key, most frequent first.
+Result<QStringList> recentLabels(const RecordReader &reader, const QString &key, int limit);
+
 /// Returns every category that an entry has, including the empty one, with the time of its newest entry.
 Result<QMap<QString, Instant>> trackerKeysInUse(const RecordReader &reader);
 

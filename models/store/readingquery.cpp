@@ -1,11 +1,14 @@
 #include "models/store/readingquery.h"
 
+#include "models/statistics/calculatedreadings.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
 
 #include <algorithm>
 
 namespace daybook {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -38,6 +41,34 @@ QHash<QString, QStringList> spellingsByTracker(const QMap<QString, Instant> &tra
     return spellings;
 }
 
+/// Returns the notes to mark in the chart of \p statistics. See "Notes" in statistics.md.
+Result<QList<EntryNote>> readNotes(const RecordReader &reader, const TrackerStatistics &statistics)
+{
+    constexpr int maxNotes = 1000;
+    constexpr int maxEntries = 20'000; // Finding the notes takes a second pass over the entries.
+    QList<EntryNote> notes;
+    if (statistics.overall.count > maxEntries)
+        return notes;
+    const EntryFilter filter{.trackerKey = statistics.tracker.key,
+                             .from = statistics.overall.range.from,
+                             .to = statistics.overall.range.to,
+                             .dayStartHour = statistics.calendar.dayStartHour()};
+    Query query =
+        filter.toQuery({.direction = Qt::AscendingOrder}).where(u"note"_s, Query::NotEqual, QString());
+    if (statistics.tracker.spendingField()) // The note of a payment only describes that payment.
+        query = query.where(u"value"_s, Query::Equal, {});
+    TRY_ASSIGN(const QList<Record> records, reader.records(query.limit(maxNotes + 1)));
+    for (const Record &record : records.size() > maxNotes ? QList<Record>() : records) {
+        const EntryFields entry = EntryFields::from(record.fields);
+        const bool hasValues = entry.value || !entry.values.isEmpty();
+        const bool isFiltered =
+            statistics.label && foldTrackerKey(entry.label) != foldTrackerKey(*statistics.label);
+        if (!hasValues || !(statistics.tracker.spendingField() || isFiltered))
+            notes.append({entry.recordedAt, entry.note.simplified()});
+    }
+    return notes;
+}
+
 } // namespace
 
 ReadingQuery::ReadingQuery(const RecordReader &reader, Progress progress)
@@ -52,13 +83,63 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
     TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(m_reader));
     const QStringList spellings = spellingsByTracker(trackerKeys).value(foldTrackerKey(request.trackerKey));
-    Tracker tracker =
-        TrackerList(definitions, trackerKeys).forKey(request.trackerKey).focusedOn(request.fieldKey);
+    Tracker tracker = TrackerList(definitions, trackerKeys).forKey(request.trackerKey);
     for (TrackerField &field : tracker.fields)
         field.unit = request.usesStoredUnits ? field.storedUnit : field.unit;
-    ReadingScanner source(m_reader, tracker, spellings, m_progress);
-    return computeStatistics(source, tracker, request.period, Calendar(AccountSettings::from(settingRecords)),
-                             now, request.bucketUnit);
+    const auto compute = [&](const QString &fieldKey) -> Result<TrackerStatistics> {
+        Tracker view = trackerView(tracker, fieldKey);
+        const auto label = view.kind == TrackerKind::Meter ? std::nullopt : request.label;
+        for (TrackerField &field : view.fields) {
+            if (label && view.kind == TrackerKind::Amount) { // The target is for the total of all labels.
+                field.minimum = field.maximum = std::nullopt;
+                field.targetHistory.clear();
+            }
+        }
+        const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
+        ReadingScanner scanner(m_reader, isCalculated ? CalculatedReadings::inputView(view) : view, spellings,
+                               m_progress, label);
+        std::optional<CalculatedReadings> results;
+        ReadingSource *source = &scanner;
+        if (isCalculated)
+            source = &results.emplace(scanner, view);
+        TRY_ASSIGN(TrackerStatistics computed,
+                   computeStatistics(*source, view, request.period,
+                                     Calendar(AccountSettings::from(settingRecords)), now,
+                                     request.bucketUnit));
+        computed.label = label;
+        return computed;
+    };
+    TRY_ASSIGN(TrackerStatistics statistics, compute(request.fieldKey));
+    if (const auto calculated = tracker.shownCalculatedFields();
+        !calculated.isEmpty() && !tracker.calculatedField(request.fieldKey)) {
+        TRY_ASSIGN(const TrackerStatistics other, compute(calculated.first().key));
+        const FieldStatistics &values = other.overall.fields.first();
+        statistics.calculated = isAveraged(other.tracker.kind) ? values.mean : values.total;
+    }
+    if (statistics.tracker.kind != TrackerKind::Meter) {
+        constexpr int maxLabels = 100;
+        TRY_ASSIGN(statistics.usedLabels, recentLabels(m_reader, tracker.key, maxLabels));
+    }
+    TRY_ASSIGN(statistics.notes, readNotes(m_reader, statistics));
+    return statistics;
+}
+
+Result<Correlation> ReadingQuery::correlation(const CorrelationRequest &request, Instant now) const
+{
+    TRY_ASSIGN(const auto definitions, trackerRecords(m_reader));
+    const TrackerList trackers(definitions, {});
+    // Tomorrow in UTC is today or later in every time zone.
+    const QDate last = request.range.to.isValid() ? request.range.to : entryDay({now, {}}, 0).addDays(1);
+    const DateRange range{std::max(request.range.from, last.addDays(1 - Correlation::maxDays)), last};
+    const auto valuesOf = [&](const CorrelationRequest::Side &side, int offset) -> Result<DayValues> {
+        const Period period{{range.from.addDays(offset), range.to.addDays(offset)}};
+        TRY_ASSIGN(const auto days,
+                   statistics({side.trackerKey, period, PeriodUnit::Day, side.fieldKey}, now));
+        return DayValues::from(trackers.forKey(side.trackerKey), days);
+    };
+    TRY_ASSIGN(const DayValues first, valuesOf(request.first, 0));
+    TRY_ASSIGN(const DayValues second, valuesOf(request.second, request.isNextDay ? 1 : 0));
+    return Correlation{first, second, request.isNextDay};
 }
 
 Result<TrackerOverview> ReadingQuery::overview(Instant now) const

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/statistics/correlation.h"
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
 
@@ -38,6 +39,7 @@ public:
     /// Uses the stored tracker and account settings. See computeStatistics() for further errors.
     Result<TrackerStatistics> statistics(const StatisticsRequest &request, Instant now) const;
     Result<TrackerOverview> overview(Instant now) const;
+    Result<Correlation> correlation(const CorrelationRequest &request, Instant now) const;
 
 private:
     const RecordReader &m_reader;

@@ -67,11 +67,12 @@ Result<Decimal> parseCanonicalNumber(std::string_view text)
 } // namespace
 
 ReadingScanner::ReadingScanner(const RecordReader &reader, const Tracker &tracker, QStringList spellings,
-                               Progress progress)
+                               Progress progress, const std::optional<QString> &label)
     : m_reader(reader),
       m_tracker(tracker),
       m_spellings(std::move(spellings)),
-      m_progress(std::move(progress))
+      m_progress(std::move(progress)),
+      m_label(label ? std::optional(foldTrackerKey(*label)) : std::nullopt)
 {
     for (const TrackerField &field : tracker.visibleFields()) {
         const auto index = qsizetype(m_scales.size());
@@ -88,7 +89,7 @@ ReadingScanner::ReadingScanner(const RecordReader &reader, const Tracker &tracke
 /// before it returns the first, and Qt SQL cannot interrupt that.
 Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit)
 {
-    const bool hasLabel = m_tracker.kind == TrackerKind::Amount;
+    const bool hasLabel = m_tracker.kind == TrackerKind::Amount || m_label;
     QStringList fields{EntryOrder::timeField, u"value"_s};
     if (m_readsMembers)
         fields += u"values"_s;
@@ -120,7 +121,7 @@ Result<void> ReadingScanner::scan(Instant from, Instant until, Qt::SortOrder ord
         TRY(readValues(row, reading));
         if (hasLabel)
             reading.label = cursorValue<QString>(row, labelField);
-        if (!visit(reading))
+        if ((!m_label || foldTrackerKey(reading.label) == *m_label) && !visit(reading))
             break;
         TRY_ASSIGN(const bool hasRow, row.next());
         if (!hasRow)

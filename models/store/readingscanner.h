@@ -16,9 +16,9 @@ class ReadingScanner final : public ReadingSource
 {
 public:
     /// \p tracker is a Tracker::focusedOn() view, and \p spellings are its categories. A scan fails with
-    /// Canceled if \p progress cancels it.
+    /// Canceled if \p progress cancels it. If \p label is set, a scan omits the entries with another label.
     ReadingScanner(const RecordReader &reader, const Tracker &tracker, QStringList spellings,
-                   Progress progress);
+                   Progress progress, const std::optional<QString> &label = {});
 
     Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) override;
     Result<QList<Reading>> readings(const QList<qint64> &keys) override;
@@ -44,6 +44,7 @@ private:
     bool m_readsMembers = false;      ///< the JSON object `values` can affect a reading
     QStringList m_spellings;
     Progress m_progress;
+    std::optional<QString> m_label; ///< folded
     std::vector<Member> m_members;
 };
 

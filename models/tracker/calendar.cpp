@@ -1,6 +1,7 @@
 #include "models/tracker/calendar.h"
 
 #include "models/entry/entry.h"
+#include "models/tracker/schedule.h"
 
 using namespace Qt::StringLiterals;
 
@@ -30,6 +31,13 @@ Period periodStartingOn(QDate first, PeriodUnit unit)
     return {{first, addPeriods(first, unit, 1).addDays(-1)}, unit};
 }
 
+Period monthStartingIn(QDate month, int startDay)
+{
+    return {{dayInMonth(month, startDay), dayInMonth(month.addMonths(1), startDay).addDays(-1)},
+            PeriodUnit::Month,
+            startDay};
+}
+
 } // namespace
 
 QString periodUnitName(PeriodUnit unit) { return periodUnitNames().at(static_cast<int>(unit)); }
@@ -44,9 +52,11 @@ Period Period::shifted(int count) const
 {
     if (!range.isBounded())
         return *this;
+    if (unit == PeriodUnit::Month)
+        return monthStartingIn(range.from.addMonths(count), monthStartDay);
     if (unit)
         return periodStartingOn(addPeriods(range.from, *unit, count), *unit);
-    const qint64 days = (range.from.daysTo(range.to) + 1) * count;
+    const qint64 days = range.dayCount() * count;
     return {{range.from.addDays(days), range.to.addDays(days)}};
 }
 
@@ -55,6 +65,13 @@ Calendar::Calendar(const AccountSettings &settings) : m_settings(settings)
     if (const QByteArray id = settings.timeZone.isEmpty() ? settings.automaticTimeZone : settings.timeZone;
         !id.isEmpty())
         m_timeZone = QTimeZone(id);
+}
+
+Calendar Calendar::withMonthStart(int dayOfMonth) const
+{
+    Calendar calendar = *this;
+    calendar.m_monthStartDay = dayOfMonth;
+    return calendar;
 }
 
 Qt::DayOfWeek Calendar::weekStart() const
@@ -105,7 +122,9 @@ Period Calendar::period(PeriodUnit unit, QDate day) const
     case PeriodUnit::Day: return periodStartingOn(day, unit);
     case PeriodUnit::Week:
         return periodStartingOn(day.addDays(-((day.dayOfWeek() - weekStart() + 7) % 7)), unit);
-    case PeriodUnit::Month: return periodStartingOn(day.addDays(1 - day.day()), unit);
+    case PeriodUnit::Month:
+        return monthStartingIn(day.addMonths(day < dayInMonth(day, m_monthStartDay) ? -1 : 0),
+                               m_monthStartDay);
     case PeriodUnit::Year: return periodStartingOn(day.addDays(1 - day.dayOfYear()), unit);
     }
     Q_UNREACHABLE();

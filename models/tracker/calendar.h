@@ -20,6 +20,7 @@ struct DateRange
     QDate to = {};
 
     bool isBounded() const { return from.isValid() && to.isValid(); }
+    qint64 dayCount() const { return from.daysTo(to) + 1; } ///< of a bounded range
     bool contains(QDate day) const { return (from.isNull() || day >= from) && (to.isNull() || day <= to); }
 
     bool operator==(const DateRange &) const = default;
@@ -30,6 +31,14 @@ struct Period
 {
     DateRange range = {};
     std::optional<PeriodUnit> unit = {}; ///< empty for a custom range, and for all days
+    int monthStartDay = 1;               ///< of a month; see Calendar::withMonthStart()
+    bool isRolling = false;              ///< true for the result of lastDays()
+
+    /// Returns the \p count days that end with \p today.
+    static Period lastDays(int count, QDate today)
+    {
+        return {{today.addDays(1 - count), today}, {}, 1, true};
+    }
 
     /// Returns the period of the same unit or length that is \p count periods later. An unbounded period is
     /// unchanged.
@@ -50,6 +59,9 @@ public:
     int dayStartHour() const { return m_settings.dayStartHour; }
     QTimeZone timeZone() const;
 
+    /// Returns this calendar with months that start on \p dayOfMonth, from 1 to 31; see dayInMonth().
+    Calendar withMonthStart(int dayOfMonth) const;
+
     /// Returns the day of an entry, which depends on the entry's own clock and not on timeZone().
     QDate dayOf(const OffsetDateTime &recordedAt) const;
     /// Returns the day that contains \p instant in timeZone(). Use it for meters and for "today".
@@ -59,10 +71,14 @@ public:
     /// Returns the calendar period that contains \p day.
     Period period(PeriodUnit unit, QDate day) const;
 
-    bool operator==(const Calendar &other) const { return m_settings == other.m_settings; }
+    bool operator==(const Calendar &other) const
+    {
+        return m_settings == other.m_settings && m_monthStartDay == other.m_monthStartDay;
+    }
 
 private:
     AccountSettings m_settings;
+    int m_monthStartDay = 1;
     QTimeZone m_timeZone; ///< invalid if the system time zone applies
 };
 

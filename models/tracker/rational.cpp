@@ -1,5 +1,6 @@
 #include "models/tracker/rational.h"
 
+#include <QRegularExpression>
 #include <boost/multiprecision/cpp_int.hpp>
 
 namespace daybook {
@@ -32,6 +33,18 @@ Rational::Rational(Private value)
     value.numerator /= divisor;
     value.denominator /= divisor;
     d = std::make_shared<const Private>(std::move(value));
+}
+
+std::optional<Rational> Rational::fromUserText(const QString &text, const QLocale &locale)
+{
+    if (const auto number = Decimal::fromUserText(text, locale))
+        return Rational(*number);
+    // Four or more digits cannot be a group.
+    static const QRegularExpression pattern(QStringLiteral(R"(\A\s*(-?[0-9]{1,9})([.,])([0-9]{4,6})\s*\z)"));
+    const QRegularExpressionMatch match = pattern.match(text);
+    if (!match.hasMatch() || (match.captured(2) != u"." && match.captured(2) != locale.decimalPoint()))
+        return {};
+    return Rational((match.captured(1) + match.captured(3).leftJustified(6, u'0')).toLongLong(), 1'000'000);
 }
 
 const Rational::Private &Rational::data() const

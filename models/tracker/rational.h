@@ -14,6 +14,8 @@ public:
     /// \p denominator must be positive.
     explicit Rational(qint64 numerator, qint64 denominator = 1);
     explicit Rational(Decimal value) : Rational(value.thousandths(), 1000) {}
+    /// Parses user input like Decimal::fromUserText(), but with up to six fraction digits.
+    static std::optional<Rational> fromUserText(const QString &text, const QLocale &locale);
 
     int sign() const; ///< -1, 0 or 1
     Rational abs() const { return sign() < 0 ? Rational() - *this : *this; }

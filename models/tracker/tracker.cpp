@@ -71,6 +71,49 @@ const TrackerField *Tracker::field(const QString &fieldKey) const
     return found == fields.end() ? nullptr : &*found;
 }
 
+const CalculatedField *Tracker::calculatedField(const QString &fieldKey) const
+{
+    const auto found = std::ranges::find(calculatedFields, fieldKey, &CalculatedField::key);
+    return found == calculatedFields.end() ? nullptr : &*found;
+}
+
+QList<CalculatedField> Tracker::shownCalculatedFields() const
+{
+    QList<CalculatedField> shown = calculatedFields;
+    shown.removeIf(std::mem_fn(&CalculatedField::isConstant));
+    return shown;
+}
+
+const TrackerField *Tracker::spendingField() const
+{
+    const auto found = std::ranges::find_if(fields, [this](const TrackerField &candidate) {
+        return !candidate.isHidden && !candidate.isIncome &&
+               aggregationOf(candidate) == TrackerKind::Amount &&
+               (candidate.spendingSign != 0 || isCurrency(candidate.unit));
+    });
+    return found == fields.end() ? nullptr : &*found;
+}
+
+bool Tracker::hasIncome() const { return std::ranges::any_of(visibleFields(), &TrackerField::isIncome); }
+
+bool Tracker::isHabit() const
+{
+    const auto first = std::ranges::find(fields, false, &TrackerField::isHidden);
+    return first != fields.end() && aggregationOf(*first) == TrackerKind::Amount &&
+           (first->type == FieldType::CheckMark ||
+            (first == fields.begin() && defaultValue && first->hasPositiveMinimum()));
+}
+
+bool Tracker::isExcused(QDate day) const
+{
+    const auto field = std::ranges::find_if(
+        fields, [](const TrackerField &other) { return other.hasTarget() && !other.isHidden; });
+    const Target target = field != fields.end() && field->targetHistory.size() > 1
+                              ? field->targetOn(day)
+                              : Target{.period = targetPeriod, .days = targetDays};
+    return skippedDays.contains(day) || (target.period == PeriodUnit::Day && !target.days.includes(day));
+}
+
 void Tracker::addField(TrackerField field, Random &random)
 {
     // The readable part has no punctuation, so the key cannot equal that of a replaced meter or a typed
@@ -83,6 +126,7 @@ void Tracker::addField(TrackerField field, Random &random)
     for (int counter = 2; this->field(field.key); ++counter)
         field.key = words + u'_' + QString::number(counter);
     field.targetHistory.clear();
+    field.tariffs.clear();
     fields += field;
 }
 
@@ -99,7 +143,8 @@ bool Tracker::contradicts(const Tracker &other) const
     return !hasSamePrimary || !isSameUnit(fields.first(), other.fields.first()) ||
            std::ranges::any_of(fields, [&](const TrackerField &own) {
                const TrackerField *theirs = other.field(own.key);
-               return theirs && (!isSameUnit(own, *theirs) || own.spendingSign * theirs->spendingSign < 0);
+               return theirs && (!isSameUnit(own, *theirs) || own.spendingSign * theirs->spendingSign < 0 ||
+                                 own.isIncome != theirs->isIncome);
            });
 }
 
@@ -176,8 +221,9 @@ Result<void> Tracker::setValue(EntryFields &entry, const QString &fieldKey,
         TRY_ASSIGN(stored, definition.toStored(*value));
     }
     const QString prefix = fieldKey + typedUnitSeparator;
-    entry.values.removeIf(
-        [&prefix](const EntryValues::iterator &member) { return member.key().startsWith(prefix); });
+    entry.values.removeIf([&prefix](const EntryValues::iterator &member) {
+        return member.key().startsWith(prefix) || member.key() == occurrenceMember;
+    });
     if (fieldKey == fields.first().key)
         entry.value = stored;
     else if (stored)

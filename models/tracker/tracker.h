@@ -1,13 +1,17 @@
 #pragma once
 
 #include "models/entry/entry.h"
+#include "models/tracker/recurrence.h"
 #include "models/tracker/trackerfield.h"
 
+#include <QSet>
 #include <QTime>
 
 namespace daybook {
 
 constexpr int maximumTrackerFields = 16; ///< not counting hidden fields
+constexpr int maximumCalculatedFields = 8;
+constexpr int maximumReminderTimes = 12;
 /// Length limits in Unicode code points.
 constexpr int maximumTrackerNameCodePoints = 64; ///< also applies to the names of fields
 constexpr int maximumUnitCodePoints = 16;
@@ -16,19 +20,34 @@ constexpr int maximumUnitCodePoints = 16;
 inline constexpr QLatin1StringView duplicateTrackerName{"DUPLICATE_TRACKER_NAME"};
 inline constexpr QLatin1StringView incompatibleTrackers{"INCOMPATIBLE_TRACKERS"};
 
-/// Return the descriptors of the collections `trackers` and `targets`. See trackers.md.
+/// Return the descriptors of the collections `trackers` and `tracker_settings`. See trackers.md.
 const Collection &trackerCollection();
-const Collection &targetCollection();
+const Collection &trackerSettingCollection();
 
-/// The time at which the user wants to be reminded if the day has no entry yet.
+/// The times at which the user wants to be reminded of a tracker.
 struct Reminder
 {
-    QTime time;          ///< on the device's clock, in whole minutes
-    int weekdays = 0x7f; ///< bit 0 is Monday, and bit 6 is Sunday; at least one bit is set
-
-    bool includes(QDate day) const { return (weekdays >> (day.dayOfWeek() - 1) & 1) != 0; }
+    QList<QTime> times; ///< at least one, in ascending order; on the device's clock, in whole minutes
+    Schedule days = {}; ///< without an interval
 
     bool operator==(const Reminder &) const = default;
+};
+
+/// A value that is computed from other fields of an entry, and is never stored. See Calculator.
+struct CalculatedField
+{
+    QString key; ///< unique among all fields of the tracker
+    QString name = {};
+    QString unit = {};
+    int decimals = 2;     ///< from 0 to 3
+    QString formula = {}; ///< the result of parseFormula()
+
+    /// Returns true if the formula refers to no field. Such a field is an input for other formulas, and is
+    /// not displayed.
+    bool isConstant() const { return !formula.contains(u'{'); }
+    TrackerField toField() const { return {.key = key, .name = name, .unit = unit, .decimals = decimals}; }
+
+    bool operator==(const CalculatedField &) const = default;
 };
 
 /// Describes the entries of one category.
@@ -47,6 +66,15 @@ struct Tracker
     PeriodUnit targetPeriod = PeriodUnit::Day; ///< Day, Week or Month
     std::optional<Quantity> defaultValue = {}; ///< the primary value of a one-click entry
     std::optional<Reminder> reminder = {};
+    Schedule targetDays = {}; ///< the current Target::days
+    int monthStartDay = 1;    ///< see Calendar::withMonthStart()
+    QList<CalculatedField> calculatedFields = {};
+    QSet<QDate> skippedDays = {}; ///< see isExcused()
+    QList<Recurrence> recurrences = {};
+    QString group = {};     ///< the heading under which the tracker is listed; can be empty
+    QString position = {};  ///< see TrackerList::ordered()
+    QString person = {};    ///< the name on reports
+    bool isJournal = false; ///< an entry is mainly its note
     bool isArchived = false;
     bool isHidden = false; ///< merged or deleted; see isListed()
     /// The key of the tracker into which this hidden tracker was merged. See TrackerMapping::recorded().
@@ -65,17 +93,21 @@ struct Tracker
     /// Converts \p fields of trackerCollection(). Fails with InvalidArgument and names the problem if they
     /// are invalid. Ignores the options of fields that it does not understand.
     static Result<Tracker> from(const Fields &fields);
-    /// Adds the target that \p stored, a record of targetCollection(), describes. Ignores invalid records.
-    void addTarget(const Fields &stored);
-    /// Returns the fields of `record` with the changes of this tracker, except for changes of targets.
+    /// Adds the target, tariff, skipped day or recurrence in \p stored, a record of
+    /// trackerSettingCollection().
+    /// Ignores invalid records.
+    void addSetting(const Fields &stored);
+    /// Returns the fields of `record` with the changes of this tracker, except for its settings.
     Fields toFields() const;
     /// Returns the changes for RecordStore::apply() that store this tracker. The first is for its own record.
     ///
-    /// A changed target applies from \p targetStart, or for all time if that is null.
+    /// A changed target applies from \p targetStart, or for all time if that is null. For the other settings,
+    /// see settingChanges().
     QList<RecordChange> toChanges(QDate targetStart = {}) const;
-    /// Returns the changes that store each TrackerField::targetHistory. \p stored is this tracker with the
-    /// targets that are stored now, or null if it has none beyond those of toFields().
-    QList<RecordChange> targetRecords(const Tracker *stored = nullptr) const;
+    /// Returns the changes that store the target histories, tariffs, skipped days and recurrences. \p stored
+    /// is this tracker with the settings that are stored now, or null if it has none beyond those of
+    /// toFields().
+    QList<RecordChange> settingChanges(const Tracker *stored = nullptr) const;
     /// Checks the rules that only a local edit must satisfy. A merge with another device's edit may break
     /// them.
     Result<void> checkEdit() const;
@@ -94,6 +126,19 @@ struct Tracker
     QList<TrackerField> visibleFields() const;
     /// Returns the field \p fieldKey, or null. The key can be a TrackerField::replacedMeterKey().
     const TrackerField *field(const QString &fieldKey) const;
+    const CalculatedField *calculatedField(const QString &fieldKey) const; ///< null if there is none
+    /// Returns the calculated fields that are not constant.
+    QList<CalculatedField> shownCalculatedFields() const;
+    /// Returns the first visible field that adds up money and is no income, or null.
+    const TrackerField *spendingField() const;
+    bool hasIncome() const; ///< true if a visible field is income
+
+    /// Returns true if the first visible field is a check mark, or an amount with a goal and a default value.
+    bool isHabit() const;
+    /// Returns true if missing the target on \p day has no effect, because the day is skipped or not
+    /// scheduled.
+    bool isExcused(QDate day) const;
+
     /// Appends \p field with a new key. If the tracker has a record or entries, the key has a random part,
     /// because another device may add a field at the same time.
     void addField(TrackerField field, Random &random = systemRandom());

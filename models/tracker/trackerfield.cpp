@@ -125,8 +125,8 @@ bool TrackerField::hasHadTarget() const
 
 Target TrackerField::targetOn(QDate day) const
 {
-    return *std::prev(std::partition_point(std::next(targetHistory.begin()), targetHistory.end(),
-                                           [day](const Target &target) { return target.from <= day; }));
+    const Target *target = settingOn(targetHistory, day);
+    return target ? *target : targetHistory.first();
 }
 
 TrackerField TrackerField::asOf(QDate day) const
@@ -145,6 +145,15 @@ int TrackerField::compareWithTarget(const Rational &value) const
     if (minimum && value + tolerance < toDisplay(*minimum))
         return -1;
     return maximum && value - tolerance > toDisplay(*maximum) ? 1 : 0;
+}
+
+int TrackerField::compareAsShown(const Rational &value,
+                                 const std::function<QString(const Rational &)> &format) const
+{
+    const int comparison = compareWithTarget(value);
+    return comparison != 0 && format(value) == format(toDisplay(comparison < 0 ? *minimum : *maximum))
+               ? 0
+               : comparison;
 }
 
 } // namespace daybook

@@ -1,7 +1,10 @@
 #pragma once
 
 #include "models/tracker/calendar.h"
+#include "models/tracker/schedule.h"
 #include "models/tracker/unit.h"
+#include <algorithm>
+#include <functional>
 
 namespace daybook {
 
@@ -40,8 +43,49 @@ struct Target
     std::optional<Quantity> minimum = {};
     std::optional<Quantity> maximum = {};
     PeriodUnit period = PeriodUnit::Day;
+    Schedule days = {}; ///< the days on which a daily target applies
 
     bool operator==(const Target &) const = default;
+};
+
+/// The price of a meter's consumption from a certain day.
+struct Tariff
+{
+    QDate from = {};                       ///< null for the tariff that applies from the beginning
+    Rational price = {};                   ///< per `unit`, with up to six fraction digits
+    Rational standingCharge = {};          ///< per `period`
+    PeriodUnit period = PeriodUnit::Month; ///< Day or Month
+    QString unit = {};                     ///< the display unit of the field when the price was typed
+    QString currency = {};
+
+    bool operator==(const Tariff &) const = default;
+};
+
+/// Returns the element of \p settings that applies on \p day, or null. \p settings is sorted by `from`.
+template<typename Setting>
+const Setting *settingOn(const QList<Setting> &settings, QDate day)
+{
+    const auto later = std::ranges::upper_bound(settings, day, std::less(), &Setting::from);
+    return later == settings.begin() ? nullptr : &*std::prev(later);
+}
+
+/// Adds \p setting to the sorted \p settings. It replaces an element with the same `from`.
+template<typename Setting>
+void insertSetting(QList<Setting> &settings, const Setting &setting)
+{
+    settings.removeIf([&setting](const Setting &other) { return other.from == setting.from; });
+    settings.insert(
+        std::ranges::upper_bound(std::as_const(settings), setting.from, std::less(), &Setting::from),
+        setting);
+}
+
+/// The value toward which the user works. Unlike a limit, it marks no value as wrong.
+struct Goal
+{
+    Quantity value;
+    QDate since = {}; ///< progress counts from the first reading on or after this day, which can be null
+
+    bool operator==(const Goal &) const = default;
 };
 
 /// Describes one value of a tracker's entries.
@@ -71,6 +115,9 @@ struct TrackerField
     QStringList ratingWords = {}; ///< one for each point of a rating; they can be empty
     /// The stored targets, oldest first; the last is the current one. Empty if the field is not stored yet.
     QList<Target> targetHistory = {};
+    std::optional<Goal> goal = {}; ///< of a measurement
+    QList<Tariff> tariffs = {};    ///< of a meter, oldest first
+    bool isIncome = false;         ///< the values are money received, and never count as spending
 
     /// Returns the name with the display unit, such as `Weight (kg)`.
     QString title() const;
@@ -111,6 +158,10 @@ struct TrackerField
     /// 0 otherwise. Differences of up to targetTolerance come from conversions, and are ignored.
     int compareWithTarget(const Rational &value) const;
     static constexpr qint64 targetToleranceMillionths = 400;
+
+    /// Works like compareWithTarget(), but returns 0 if \p format gives the same text for \p value and for
+    /// the limit that it exceeds.
+    int compareAsShown(const Rational &value, const std::function<QString(const Rational &)> &format) const;
 
     /// Returns the key in EntryFields::values for the last reading of a replaced meter. The field's ordinary
     /// value in that entry is the first reading of the new meter.

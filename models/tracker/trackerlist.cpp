@@ -36,13 +36,38 @@ void numberNamesakes(QMap<QString, Tracker> &trackers)
     }
 }
 
+/// Returns the position as the digits of a hexadecimal fraction. It follows from the name unless the user has
+/// moved the tracker, so a move changes only one record.
+QByteArray positionOf(const Tracker &tracker)
+{
+    if (!tracker.position.isEmpty())
+        return tracker.position.toLatin1();
+    return foldText(tracker.name).toUtf8().toHex() + "00" +
+           QByteArray::number(tracker.namesakeNumber + 1, 16).rightJustified(4, '0') + '8';
+}
+
+/// Returns a fraction between \p lower and \p upper. An empty \p upper means 1.
+QByteArray positionBetween(const QByteArray &lower, const QByteArray &upper)
+{
+    QByteArray digits;
+    for (bool isBounded = lower < upper;;) {
+        const int low = lower.mid(digits.size(), 1).toInt(nullptr, 16);
+        const int high =
+            isBounded && digits.size() < upper.size() ? upper.mid(digits.size(), 1).toInt(nullptr, 16) : 16;
+        if (high - low > 1)
+            return digits + QByteArray::number((low + high) / 2, 16);
+        digits += QByteArray::number(low, 16);
+        isBounded = isBounded && high == low;
+    }
+}
+
 } // namespace
 
 TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Instant> &trackerKeys)
 {
     QList<Fields> targets;
     for (const Record &record : records) {
-        if (!record.deleted && record.collection.name == targetCollection().name) {
+        if (!record.deleted && record.collection.name == trackerSettingCollection().name) {
             targets += record.fields;
             continue;
         }
@@ -63,7 +88,7 @@ TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Insta
     for (const Fields &target : std::as_const(targets)) {
         if (const auto tracker = m_trackers.find(target.get<QString>(u"tracker"_s));
             tracker != m_trackers.end())
-            tracker->addTarget(target);
+            tracker->addSetting(target);
     }
     numberNamesakes(m_trackers);
     QMultiMap<std::pair<QString, int>, Tracker> byName;
@@ -74,6 +99,37 @@ TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Insta
     m_listed = byName.values();
 }
 
+QList<Tracker> TrackerList::ordered() const
+{
+    const auto isArranged = [](const Tracker &tracker) {
+        return !tracker.group.isEmpty() || !tracker.position.isEmpty();
+    };
+    if (std::ranges::none_of(m_listed, isArranged))
+        return m_listed;
+    QMap<std::tuple<QString, QByteArray, QString>, Tracker> sorted;
+    for (const Tracker &tracker : m_listed)
+        sorted.insert({foldTrackerKey(tracker.group), positionOf(tracker), tracker.key}, tracker);
+    return sorted.values();
+}
+
+std::optional<Tracker> TrackerList::moved(Tracker tracker, int step) const
+{
+    QList<Tracker> group = ordered();
+    group.removeIf([&tracker](const Tracker &other) {
+        return other.isArchived != tracker.isArchived ||
+               foldTrackerKey(other.group) != foldTrackerKey(tracker.group);
+    });
+    const qsizetype index = std::ranges::find(group, tracker.key, &Tracker::key) - group.begin();
+    if (index == group.size() || index + step < 0 || index + step == group.size())
+        return {};
+    group.remove(index);
+    const qsizetype next = index + step;
+    tracker.position =
+        QString::fromLatin1(positionBetween(next > 0 ? positionOf(group.at(next - 1)) : QByteArray(),
+                                            next < group.size() ? positionOf(group.at(next)) : QByteArray()));
+    return tracker;
+}
+
 QMap<QString, QString> TrackerList::titles() const
 {
     QMap<QString, QString> result;
@@ -82,6 +138,14 @@ QMap<QString, QString> TrackerList::titles() const
             result.insert(key, tracker.title());
     }
     return result;
+}
+
+QList<Recurrence> TrackerList::recurrences() const
+{
+    QList<Recurrence> rules;
+    for (const Tracker &tracker : m_trackers)
+        rules += tracker.recurrences;
+    return rules;
 }
 
 Tracker TrackerList::forKey(const QString &trackerKey) const
@@ -178,6 +242,13 @@ Tracker newTracker(Tracker definition, Random &random)
                     .targetPeriod = definition.targetPeriod,
                     .defaultValue = definition.defaultValue,
                     .reminder = definition.reminder,
+                    .targetDays = definition.targetDays,
+                    .monthStartDay = definition.monthStartDay,
+                    .calculatedFields = definition.calculatedFields,
+                    .skippedDays = definition.skippedDays,
+                    .group = definition.group,
+                    .person = definition.person,
+                    .isJournal = definition.isJournal,
                     .isArchived = definition.isArchived};
     for (TrackerField &field : tracker.fields) {
         field.targetHistory.clear();

@@ -9,14 +9,22 @@ class TrackerList
 {
 public:
     TrackerList() = default;
-    /// Combines \p records of trackerCollection() and targetCollection() with \p trackerKeys, which maps each
-    /// category in use to the time of its newest entry.
+    /// Combines \p records of trackerCollection() and trackerSettingCollection() with \p trackerKeys, which
+    /// maps each category in use to the time of its newest entry.
     TrackerList(const QList<Record> &records, const QMap<QString, Instant> &trackerKeys);
 
     /// Returns the trackers for which Tracker::isListed() is true, including archived ones, sorted by name.
     QList<Tracker> listed() const { return m_listed; }
+    /// Returns listed() by Tracker::group, and within a group in the order that the user has chosen.
+    QList<Tracker> ordered() const;
+    /// Returns \p tracker with a Tracker::position that moves it by one place within its group. \p step is -1
+    /// or 1. Returns no value at the end of the group.
+    std::optional<Tracker> moved(Tracker tracker, int step) const;
+
     /// Returns the Tracker::title() of each tracker that has a name, by its key after foldTrackerKey().
     QMap<QString, QString> titles() const;
+    QList<Recurrence> recurrences() const; ///< of all trackers, including hidden ones
+
     /// Returns the tracker of entries with \p trackerKey. It is Tracker::forKey() if the list has none.
     Tracker forKey(const QString &trackerKey) const;
     /// Returns the listed trackers whose name is \p name, ignoring case.

@@ -90,7 +90,7 @@ bool TrackerMapping::isCompatible(const TrackerField &from, const TrackerField &
     const auto category = [](const Tracker &tracker, const TrackerField &field) {
         const TrackerKind kind = tracker.aggregationOf(field);
         return std::tuple(kind == TrackerKind::DailyTotal ? TrackerKind::Measurement : kind,
-                          field.ratingWords.size());
+                          field.ratingWords.size(), field.isIncome);
     };
     return isUndescribed(source, from) ||
            (to.accepts(from.storageUnit()) &&
@@ -101,8 +101,8 @@ bool TrackerMapping::needsSpendingSigns(const TrackerField &from) const
 {
     const TrackerField *to = target.field(keys.value(from.key));
     // A new tracker is a copy of the source, and has its convention.
-    return to && (target.record || target.latestEntryAt) && isCurrency(from.unit) && isCurrency(to->unit) &&
-           target.aggregationOf(*to) == TrackerKind::Amount;
+    return to && !from.isIncome && (target.record || target.latestEntryAt) && isCurrency(from.unit) &&
+           isCurrency(to->unit) && target.aggregationOf(*to) == TrackerKind::Amount;
 }
 
 Result<void> TrackerMapping::check() const
@@ -151,7 +151,8 @@ TrackerMapping TrackerMapping::toNewTracker(const Tracker &source, const QString
                                         .kind = source.kind,
                                         .fields = source.fields,
                                         .targetPeriod = source.targetPeriod,
-                                        .defaultValue = source.defaultValue},
+                                        .defaultValue = source.defaultValue,
+                                        .calculatedFields = source.calculatedFields},
                                        random));
 }
 
@@ -201,7 +202,7 @@ Quantity TrackerMapping::convert(const TrackerField &from, Quantity value) const
         value = *from.toStored(value);
     else if (value.unit.isEmpty() && from.storageUnit() != to->storageUnit())
         value.unit = from.storageUnit();
-    if (from.spendingSign * to->spendingSign < 0)
+    if (from.spendingSign * to->spendingSign < 0 && !from.isIncome)
         value.number = *Decimal::fromThousandths(-value.number.thousandths());
     return value;
 }

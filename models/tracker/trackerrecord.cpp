@@ -2,6 +2,7 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/tracker/tracker.h"
+#include "models/tracker/trackersettings.h"
 
 #include <DaybookSync/Collection>
 
@@ -49,8 +50,6 @@ FieldValue objectOrAbsent(const Fields &members)
 {
     return members.isEmpty() ? FieldValue() : JsonText{encodeFields(members)};
 }
-
-QString quantityText(const std::optional<Quantity> &value) { return value ? value->toString() : QString(); }
 
 // --- The initial definitions of fields, in the form of version 1.0 -----------------------------------------
 
@@ -176,6 +175,17 @@ const FieldOption fieldOptions[] = {
      [](TrackerField &field, const QString &text) { field.canRunBackward = text == netMeter; }},
     {"spendingSigns"_L1, [](const TrackerField &field) { return QString::number(field.spendingSign); },
      [](TrackerField &field, const QString &text) { field.spendingSign = std::clamp(text.toInt(), -1, 1); }},
+    {"incomes"_L1, [](const TrackerField &field) { return field.isIncome ? u"income"_s : QString(); },
+     [](TrackerField &field, const QString &text) { field.isIncome = text == "income"_L1; }},
+    {"goals"_L1,
+     [](const TrackerField &field) {
+         return field.goal ? field.goal->since.toString(Qt::ISODate) + u';' + field.goal->value.toString()
+                           : QString();
+     },
+     [](TrackerField &field, const QString &text) {
+         if (const auto value = Quantity::fromString(text.section(u';', 1)))
+             field.goal = Goal{*value, QDate::fromString(text.section(u';', 0, 0), Qt::ISODate)};
+     }},
     {"fieldStates"_L1, [](const TrackerField &field) { return field.isHidden ? u"hidden"_s : u"shown"_s; },
      [](TrackerField &field, const QString &text) { field.isHidden = text == "hidden"_L1; }}};
 
@@ -271,47 +281,65 @@ Result<void> validateTracker(const Fields &fields)
     return {};
 }
 
-// --- Targets -----------------------------------------------------------------------------------------------
+// --- Reminders and calculated fields -----------------------------------------------------------------------
 
-/// Returns the record of a target without its limits and its period. Such a record has no effect.
-Fields inactiveTarget(Fields fields)
+Result<std::optional<Reminder>> decodeReminder(const Fields &fields)
 {
-    return fields.set(u"minimum"_s, {}).set(u"maximum"_s, {}).set(u"period"_s, {});
+    if (!fields.contains(u"reminderTime"_s))
+        return std::optional<Reminder>();
+    Reminder reminder;
+    const QString times =
+        fields.get<QString>(u"reminderTime"_s) + u',' + fields.get<QString>(u"laterReminderTimes"_s);
+    for (const QStringList texts = times.split(u',', Qt::SkipEmptyParts); const QString &text : texts)
+        reminder.times += QTime::fromString(text, Qt::ISODate);
+    if (reminder.times.isEmpty() ||
+        !std::ranges::all_of(reminder.times, [](QTime time) { return time.isValid(); }))
+        return trackerError(u"the time of the reminder must have the form HH:MM"_s);
+    std::ranges::sort(reminder.times);
+    TRY_ASSIGN(reminder.days.weekdays, numberInRange(fields, u"reminderDays"_s, 1, Schedule::everyDay));
+    TRY_ASSIGN(reminder.days.dayOfMonth, numberInRange(fields, u"reminderDayOfMonth"_s, 0, 31));
+    return std::optional(reminder);
 }
 
-Fields encodeTarget(const Tracker &tracker, const TrackerField &field, const Target &target)
+void encodeReminder(const std::optional<Reminder> &reminder, Fields &stored)
 {
-    return {{u"tracker"_s, foldTrackerKey(tracker.key)},    {u"field"_s, field.key},
-            {u"from"_s, target.from.toString(Qt::ISODate)}, {u"minimum"_s, quantityText(target.minimum)},
-            {u"maximum"_s, quantityText(target.maximum)},   {u"period"_s, periodUnitName(target.period)}};
+    QStringList times;
+    for (const QTime time : reminder ? reminder->times : QList<QTime>())
+        times += time.toString(u"HH:mm"_s);
+    stored.set(u"reminderTime"_s, times.value(0))
+        .set(u"laterReminderTimes"_s, times.mid(1).join(u','))
+        .set(u"reminderDays"_s, reminder ? wholeNumber(reminder->days.weekdays) : FieldValue())
+        .set(u"reminderDayOfMonth"_s,
+             reminder && reminder->days.isMonthly() ? wholeNumber(reminder->days.dayOfMonth) : FieldValue());
 }
 
-RecordChange targetChange(const Tracker &tracker, const Fields &before, const Fields &after)
+QList<CalculatedField> decodeCalculatedFields(const Fields &stored)
 {
-    const QString name = after.get<QString>(u"field"_s) + u' ' + after.get<QString>(u"from"_s);
-    return {RecordId(QUuid::createUuidV5(tracker.id().uuid(), name)), before, after, targetCollection().name};
-}
-
-/// Returns the changes that turn the stored targets \p history into the target of \p field from \p start.
-QList<RecordChange> targetChanges(const Tracker &tracker, const TrackerField &field,
-                                  const QList<Target> &history, QDate start)
-{
-    const Target &current = history.last();
-    if (current.minimum == field.minimum && current.maximum == field.maximum &&
-        (current.period == tracker.targetPeriod ||
-         (!field.hasTarget() && field.key != tracker.fields.first().key)))
-        return {};
-    const Fields after =
-        encodeTarget(tracker, field, {start, field.minimum, field.maximum, tracker.targetPeriod});
-    QList<RecordChange> changes{targetChange(tracker, inactiveTarget(after), after)};
-    for (const Target &target : history) {
-        const Fields stored = encodeTarget(tracker, field, target);
-        if (target.from == start)
-            changes.first().before = stored;
-        else if (target.from > start)
-            changes += targetChange(tracker, stored, inactiveTarget(stored));
+    const Fields formulas = membersOf(stored, u"formulas"_s);
+    QMap<std::pair<Decimal, QString>, CalculatedField> byPosition;
+    for (const QString &key : formulas.names()) {
+        const Fields object = membersOf(formulas, key);
+        const auto decimals = numberInRange(object, u"decimals"_s, 0, 3);
+        byPosition.insert({object.get<Decimal>(u"position"_s), key},
+                          {key, object.get<QString>(u"name"_s), object.get<QString>(u"unit"_s),
+                           decimals ? *decimals : 3, object.get<QString>(u"formula"_s)});
     }
-    return changes;
+    return byPosition.values();
+}
+
+FieldValue encodeCalculatedFields(const QList<CalculatedField> &fields, const Fields &stored)
+{
+    const Fields known = membersOf(stored, u"formulas"_s);
+    Fields formulas;
+    for (int position = 0; const CalculatedField &field : fields) {
+        Fields object = membersOf(known, field.key);
+        position = object.isEmpty() ? position + 1
+                                    : int(object.get<Decimal>(u"position"_s).thousandths() / 1000 % 1000);
+        object.set(u"name"_s, field.name).set(u"unit"_s, field.unit).set(u"formula"_s, field.formula);
+        formulas.set(field.key, objectOrAbsent(object.set(u"decimals"_s, wholeNumber(field.decimals))
+                                                   .set(u"position"_s, wholeNumber(position))));
+    }
+    return objectOrAbsent(formulas);
 }
 
 } // namespace
@@ -338,6 +366,14 @@ const Collection &trackerCollection()
                  {.name = u"mergedInto"_s, .mergeGroup = HiddenGroup},
                  {.name = u"mergedFields"_s, .type = Field::Map, .mergeGroup = HiddenGroup},
                  {.name = u"distinctFrom"_s, .type = Field::TextSet},
+                 {.name = u"laterReminderTimes"_s, .mergeGroup = ReminderGroup},
+                 {.name = u"reminderDayOfMonth"_s, .type = Field::Decimal, .mergeGroup = ReminderGroup},
+                 {.name = u"monthStartDay"_s, .type = Field::Decimal},
+                 {.name = u"formulas"_s, .type = Field::Map},
+                 {.name = u"groupName"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
+                 {.name = u"position"_s},
+                 {.name = u"person"_s, .maximumCodePoints = 100},
+                 {.name = u"journal"_s, .type = Field::Boolean},
                  {.name = u"addedFields"_s, .type = Field::Map, .keepsKeys = true}},
             .validate = validateTracker,
             .implicitState = [](const Fields &fields) {
@@ -350,20 +386,6 @@ const Collection &trackerCollection()
     return collection;
 }
 
-const Collection &targetCollection()
-{
-    static const Collection collection{
-        .name = u"targets"_s,
-        .fields = {{.name = u"tracker"_s},
-                   {.name = u"field"_s, .isRequired = true},
-                   {.name = u"from"_s, .type = Field::Date},
-                   {.name = u"minimum"_s, .mergeGroup = 1},
-                   {.name = u"maximum"_s, .mergeGroup = 1},
-                   {.name = u"period"_s, .mergeGroup = 1}},
-        .implicitState = [](const Fields &fields) { return inactiveTarget(fields); }};
-    return collection;
-}
-
 Result<Tracker> Tracker::from(const Fields &fields)
 {
     static const QRegularExpression colorPattern(uR"(\A#[0-9a-fA-F]{6}\z)"_s);
@@ -371,6 +393,11 @@ Result<Tracker> Tracker::from(const Fields &fields)
                     .name = fields.get<QString>(u"name"_s),
                     .color = fields.get<QString>(u"color"_s),
                     .defaultValue = optionalDecimal(fields, u"defaultValue"_s),
+                    .calculatedFields = decodeCalculatedFields(fields),
+                    .group = fields.get<QString>(u"groupName"_s),
+                    .position = fields.get<QString>(u"position"_s),
+                    .person = fields.get<QString>(u"person"_s),
+                    .isJournal = fields.get<bool>(u"journal"_s),
                     .isArchived = fields.get<bool>(u"archived"_s),
                     .isHidden = fields.get<bool>(u"hidden"_s)};
     if (tracker.name.isEmpty() && !tracker.key.isEmpty())
@@ -395,12 +422,9 @@ Result<Tracker> Tracker::from(const Fields &fields)
             stored && tracker.defaultValue == Quantity(*stored))
             tracker.defaultValue = typed;
     }
-    if (fields.contains(u"reminderTime"_s)) {
-        Reminder reminder{QTime::fromString(fields.get<QString>(u"reminderTime"_s), Qt::ISODate)};
-        if (!reminder.time.isValid())
-            return trackerError(u"the time of the reminder must have the form HH:MM"_s);
-        TRY_ASSIGN(reminder.weekdays, numberInRange(fields, u"reminderDays"_s, 1, Reminder().weekdays));
-        tracker.reminder = reminder;
+    TRY_ASSIGN(tracker.reminder, decodeReminder(fields));
+    if (fields.contains(u"monthStartDay"_s)) {
+        TRY_ASSIGN(tracker.monthStartDay, numberInRange(fields, u"monthStartDay"_s, 1, 31));
     }
     if (const Fields merged = membersOf(fields, u"mergedFields"_s); tracker.isHidden && !merged.isEmpty()) {
         tracker.mergedInto = fields.get<QString>(u"mergedInto"_s);
@@ -412,37 +436,14 @@ Result<Tracker> Tracker::from(const Fields &fields)
     return tracker;
 }
 
-void Tracker::addTarget(const Fields &stored)
-{
-    const auto field = std::ranges::find(fields, stored.get<QString>(u"field"_s), &TrackerField::key);
-    const auto period = periodUnitFromName(stored.get<QString>(u"period"_s));
-    if (field == fields.end() || !period || period == PeriodUnit::Year)
-        return;
-    const Target target{QDate::fromString(stored.get<QString>(u"from"_s), Qt::ISODate),
-                        Quantity::fromString(stored.get<QString>(u"minimum"_s)),
-                        Quantity::fromString(stored.get<QString>(u"maximum"_s)), *period};
-    QList<Target> &history = field->targetHistory;
-    if (history.isEmpty())
-        history.append({.period = targetPeriod});
-    history.removeIf([&target](const Target &other) { return other.from == target.from; });
-    history.insert(std::ranges::upper_bound(std::as_const(history), target.from, std::less(), &Target::from),
-                   target);
-    field->minimum = history.last().minimum;
-    field->maximum = history.last().maximum;
-    // Statistics use the first field that has a target.
-    const auto leading = std::ranges::find_if(
-        fields, [](const TrackerField &other) { return other.hasTarget() && !other.isHidden; });
-    if (const TrackerField &source = leading == fields.end() ? fields.first() : *leading;
-        !source.targetHistory.isEmpty())
-        targetPeriod = source.targetHistory.last().period;
-}
-
 Fields Tracker::toFields() const
 {
     Fields stored = record              ? record->fields
                     : isImplicit(*this) ? implicitTrackerFields(key)
                                         : initialMembers(*this);
     encodeTrackerFields(fields, stored);
+    encodeReminder(reminder, stored);
+    stored.set(u"formulas"_s, encodeCalculatedFields(calculatedFields, stored));
     const auto defaultNumber = defaultValue && !fields.isEmpty() && !fields.first().isHidden
                                    ? fields.first().toStored(*defaultValue)
                                    : Result<Decimal>(Error());
@@ -459,8 +460,11 @@ Fields Tracker::toFields() const
         .set(u"defaultValue"_s, defaultNumber ? *defaultNumber : FieldValue())
         .set(u"typedDefaultValue"_s,
              defaultNumber && !defaultValue->unit.isEmpty() ? defaultValue->toString() : QString())
-        .set(u"reminderTime"_s, reminder ? reminder->time.toString(u"HH:mm"_s) : QString())
-        .set(u"reminderDays"_s, reminder ? wholeNumber(reminder->weekdays) : FieldValue())
+        .set(u"monthStartDay"_s, monthStartDay == 1 ? FieldValue() : wholeNumber(monthStartDay))
+        .set(u"groupName"_s, group)
+        .set(u"position"_s, position)
+        .set(u"person"_s, person)
+        .set(u"journal"_s, trueOrAbsent(isJournal))
         .set(u"archived"_s, trueOrAbsent(isArchived))
         .set(u"hidden"_s, trueOrAbsent(isHidden))
         .set(u"mergedInto"_s, isMerged ? *mergedInto : QString())
@@ -488,27 +492,6 @@ QList<RecordChange> Tracker::toChanges(QDate targetStart) const
     return changes;
 }
 
-QList<RecordChange> Tracker::targetRecords(const Tracker *stored) const
-{
-    QList<RecordChange> changes;
-    const auto initial = from(toFields());
-    for (const TrackerField &field : initial ? fields : QList<TrackerField>()) {
-        const TrackerField *old =
-            stored && stored->field(field.key) ? stored->field(field.key) : initial->field(field.key);
-        const QList<Target> history = old ? old->targetHistory : QList<Target>();
-        for (const Target &target : field.targetHistory) {
-            const Fields after = encodeTarget(*this, field, target);
-            const auto replaced = std::ranges::find(history, target.from, &Target::from);
-            if (replaced == history.end() || *replaced != target)
-                changes += targetChange(*this,
-                                        replaced == history.end() ? inactiveTarget(after)
-                                                                  : encodeTarget(*this, field, *replaced),
-                                        after);
-        }
-    }
-    return changes;
-}
-
 bool Tracker::rescalesRating(const TrackerField &edited) const
 {
     const auto stored = record && latestEntryAt && edited.type == FieldType::Rating
@@ -523,6 +506,9 @@ Result<void> Tracker::checkEdit() const
     const qsizetype count = visibleFields().size();
     if (count == 0 || count > maximumTrackerFields)
         return trackerError(u"a tracker must have 1 to %1 fields"_s.arg(maximumTrackerFields));
+    if (calculatedFields.size() > maximumCalculatedFields)
+        return trackerError(
+            u"a tracker can have at most %1 calculated fields"_s.arg(maximumCalculatedFields));
     for (const TrackerField &field : fields) {
         TRY(decodeTrackerField(encodeTrackerField(field)));
         if (field.minimum && field.maximum &&

@@ -9,7 +9,8 @@ namespace daybook {
 struct TrackerTemplate
 {
     /// Untranslated: `weight`, `blood-pressure`, `glucose-mmol`, `glucose-mg`, `expenses`, `electricity`,
-    /// `gas`, `water`, `sleep`, `habit` or `custom`.
+    /// `gas`, `water`, `sleep`, `habit`, `budget`, `bmi`, `fuel`, `mood`, `medication`, `journal` or
+    /// `custom`.
     QString id;
     QString description; ///< one translated line
     Tracker tracker;     ///< has translated names and no key; see newTracker()

@@ -67,6 +67,76 @@ QString formatStones(const Rational &magnitude, int maxDecimals, const QLocale &
            localizedNumber(pounds.toString(), locale);
 }
 
+/// Converts \p value, a duration in the display unit of \p field.
+Result<Quantity> durationQuantity(const TrackerField &field, const Rational &value)
+{
+    // Three fraction digits identify each minute of an hour, but not each second.
+    const bool isPlain =
+        field.displayed({}).unit.isEmpty() && (value * Rational(60)).rounded() == value * Rational(60);
+    const Rational number =
+        isPlain ? value : conversionBetween(field.displayUnit(), u"s"_s).value_or(UnitConversion())(value);
+    TRY_ASSIGN(const Decimal rounded, Decimal::fromJsonNumber(number.toString().toStdString()));
+    return Quantity(rounded, isPlain ? QString() : u"s"_s);
+}
+
+/// Returns the seconds of a text such as `7h 30m`, `7h30` or `45m`.
+std::optional<qint64> parseTimeUnits(const QString &text)
+{
+    static const QRegularExpression pattern(
+        uR"(\A(?:(\d{1,6}) ?h ?([0-5]\d)|(?:(\d{1,6}) ?h ?)?(?:(\d{1,6}) ?m(?:in)? ?)?(?:(\d{1,6}) ?s)?)\z)"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = pattern.match(text);
+    const auto part = [&match](int index) { return match.captured(index).toLongLong(); };
+    if (text.isEmpty() || !match.hasMatch())
+        return {};
+    return (part(1) + part(3)) * 3600 + (part(2) + part(4)) * 60 + part(5);
+}
+
+/// Returns the seconds from one time of day to the next occurrence of another, as in `23:15-6:45`.
+std::optional<qint64> parseTimeSpan(const QString &text, const QLocale &locale)
+{
+    static const QString time = uR"(([01]?\d|2[0-4])(?::([0-5]\d)|(?= ?[ap]m))(?: ?([ap])m)?)"_s;
+    static const QRegularExpression pattern(uR"(\A%1 ?[-–] ?%1\z)"_s.arg(time),
+                                            QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = pattern.match(text);
+    if (!match.hasMatch() || match.hasCaptured(3) != match.hasCaptured(6))
+        return {};
+    // On a 12-hour clock, 9:00-5:00 lasts eight hours.
+    bool isHalfDay =
+        !match.hasCaptured(3) && locale.timeFormat(QLocale::ShortFormat).contains(u'a', Qt::CaseInsensitive);
+    const auto minutesAt = [&](int index) {
+        int hour = match.captured(index).toInt();
+        isHalfDay = isHalfDay && hour <= 12 && !match.captured(index).startsWith(u'0');
+        if (match.hasCaptured(index + 2))
+            hour = hour % 12 + (match.captured(index + 2).toLower() == u"p" ? 12 : 0);
+        return hour * 60 + match.captured(index + 1).toInt();
+    };
+    const int start = minutesAt(1);
+    const int minutes = minutesAt(4) - start + 2 * 24 * 60;
+    return minutes % (isHalfDay ? 12 * 60 : 24 * 60) * 60;
+}
+
+/// Parses a sum of numbers, each of which can have the currency of \p field.
+std::optional<Decimal> parseSum(const TrackerField &field, const QString &text, const QLocale &locale)
+{
+    const QStringList terms = text.split(u'+');
+    qint64 sum = 0;
+    for (QString term : terms) {
+        static const QRegularExpression money(
+            uR"(\A\s*([-−]?)\s*([^\d\s.,\-−]*)\s*(.*[\d])\s*(\D*?)\s*\z)"_s);
+        const QRegularExpressionMatch match = money.match(term);
+        if (isCurrency(field.unit) &&
+            unitSymbol(match.captured(2) + match.captured(4)) == unitSymbol(field.unit))
+            term = match.captured(1) + match.captured(3);
+        const auto number = Decimal::fromUserText(term, locale);
+        if (!number || terms.size() > 1000)
+            return {};
+        sum += number->thousandths();
+    }
+    const auto total = Decimal::fromThousandths(sum);
+    return total ? std::optional(*total) : std::nullopt;
+}
+
 Result<Quantity> parseDuration(const TrackerField &field, const QString &text, const QLocale &locale)
 {
     const Error invalid = valueError(u"a duration must be hours and minutes, such as 7:30"_s);
@@ -86,13 +156,7 @@ Result<Quantity> parseDuration(const TrackerField &field, const QString &text, c
             return invalid;
         value = value + Rational(*number) * Rational(sign, divisor *= 60);
     }
-    // Three fraction digits identify each minute of an hour, but not each second.
-    const bool isPlain =
-        field.displayed({}).unit.isEmpty() && (value * Rational(60)).rounded() == value * Rational(60);
-    const Rational number =
-        isPlain ? value : conversionBetween(field.displayUnit(), u"s"_s).value_or(UnitConversion())(value);
-    TRY_ASSIGN(const Decimal rounded, Decimal::fromJsonNumber(number.toString().toStdString()));
-    return Quantity(rounded, isPlain ? QString() : u"s"_s);
+    return durationQuantity(field, value);
 }
 
 Result<Quantity> parseSymbol(const TrackerField &field, const QString &text, const QLocale &locale)
@@ -162,11 +226,16 @@ int shownDecimals(const TrackerField &field, const Rational &value)
 
 QString formatValue(const TrackerField &field, const Rational &value, const QLocale &locale)
 {
-    if (field.type == FieldType::CheckMark && (value.sign() == 0 || value == Rational(1)))
-        return value.sign() == 0 ? u"✗"_s : checkMark.toString();
     QLocale ungrouped = locale;
     ungrouped.setNumberOptions(QLocale::OmitGroupSeparator);
-    const QString number = formatNumber(field, value, shownDecimals(field, value), ungrouped);
+    return formatGrouped(field, value, ungrouped);
+}
+
+QString formatGrouped(const TrackerField &field, const Rational &value, const QLocale &locale)
+{
+    if (field.type == FieldType::CheckMark && (value.sign() == 0 || value == Rational(1)))
+        return value.sign() == 0 ? u"✗"_s : checkMark.toString();
+    const QString number = formatNumber(field, value, shownDecimals(field, value), locale);
     const QString word =
         field.ratingWords.isEmpty() ? QString() : field.ratingWords.value(value.toString().toInt() - 1);
     return word.isEmpty() ? number : number + u' ' + word;
@@ -203,7 +272,10 @@ QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers
     for (qsizetype i = 0; i < fields.size(); ++i) {
         if (!numbers.at(i).isEmpty())
             group += numbers.at(i);
-        if (!group.isEmpty() && (i + 1 == fields.size() || fields.at(i + 1).unit != fields.at(i).unit))
+        if (!group.isEmpty() && fields.at(i).isIncome)
+            groups += fields.at(i).name + u' ' + withUnit(group.takeLast(), fields.at(i).unit, locale);
+        else if (!group.isEmpty() && (i + 1 == fields.size() || fields.at(i + 1).unit != fields.at(i).unit ||
+                                      fields.at(i + 1).isIncome))
             groups += withUnit(std::exchange(group, {}).join(u'/'), fields.at(i).unit, locale);
     }
     return groups.join(u", "_s);
@@ -236,8 +308,16 @@ Result<Quantity> parseValue(const TrackerField &field, const QString &text, cons
     const auto number = Decimal::fromUserText(text, locale);
     const std::optional<Quantity> withOwnUnit = number ? std::nullopt : parseWithUnit(field, trimmed, locale);
     Result<Quantity> value = number ? Result<Quantity>(field.displayed(*number)) : number.error();
+    const auto sum = number || field.isDuration() ? std::nullopt : parseSum(field, trimmed, locale);
+    const auto span = field.isDuration() ? parseTimeSpan(trimmed, locale) : std::nullopt;
     if (withOwnUnit)
         value = *withOwnUnit;
+    else if (sum)
+        value = field.displayed(*sum);
+    else if (const auto seconds = span || !field.isDuration() ? span : parseTimeUnits(trimmed))
+        value = durationQuantity(
+            field,
+            conversionBetween(u"s"_s, field.displayUnit()).value_or(UnitConversion())(Rational(*seconds)));
     else if (field.isDuration() && text.contains(u':'))
         value = parseDuration(field, trimmed, locale);
     if (value)
@@ -249,7 +329,10 @@ QStringList splitValues(const QString &text)
 {
     static const QRegularExpression separator(
         uR"(\s*;\s*|\s*(?:(?<!\p{L})/|/(?![dD]?[lL]\b))\s*|(?<!st)\s+(?![\s\p{L}°℃℉]))"_s);
-    return text.trimmed().split(separator);
+    // The spaces within a sum, a time span or "7h 30m", and after a currency symbol, separate nothing.
+    static const QRegularExpression innerSpace(
+        uR"((?<=\S) +(?=\+ )|(?<=[+\p{Sc}]) +(?=\p{Sc}?\d)(?<!\d\p{Sc} )|(?<=:\d\d) +(?=[-–] )|(?<=:\d\d[-–]|:\d\d [-–]) +|(?<=[hm]) +(?=\d+ ?(?:m|min|s)\b)(?<![ck]m )| +(?=\p{Sc}(?!\d)))"_s);
+    return text.trimmed().remove(innerSpace).split(separator);
 }
 
 bool mayGroupDigits(const QString &text, const QLocale &locale)
@@ -275,7 +358,9 @@ Result<void> parseValues(const Tracker &tracker, const QString &text, EntryField
     if (meanings.size() > 1)
         return Error{ErrorKind::InvalidValue, u"write either %1"_s.arg(meanings.join(" or "_L1))};
     // With one field, a space can be a group separator in any locale.
-    const QStringList texts = fields.size() == 1 && (!text.contains(u'/') || splitValues(text).size() == 1)
+    // Income needs a slash, because it must be explicit.
+    const QStringList texts = (fields.size() == 1 || fields.at(1).isIncome) &&
+                                      (!text.contains(u'/') || splitValues(text).size() == 1)
                                   ? QStringList{text}
                                   : splitValues(meanings.first());
     if (texts.size() > fields.size())

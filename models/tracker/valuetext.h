@@ -16,6 +16,9 @@ int shownDecimals(const TrackerField &field, const Rational &value);
 /// separators, so parseValue() accepts the result.
 QString formatValue(const TrackerField &field, const Quantity &value, const QLocale &locale = {});
 QString formatValue(const TrackerField &field, const Rational &value, const QLocale &locale = {});
+/// Formats \p value like formatValue(), but with the group separators of \p locale.
+QString formatGrouped(const TrackerField &field, const Rational &value, const QLocale &locale = {});
+
 /// Formats \p value like formatValue(), followed by the display unit.
 QString formatQuantity(const TrackerField &field, const Quantity &value, const QLocale &locale = {});
 
@@ -34,7 +37,8 @@ QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLo
 bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale);
 
 /// Parses user input. A number is in the display unit, unless a compatible unit follows it, as in `176.4 lb`
-/// and `12 st 8`. A duration can be `1:30` or `0:32:15`. A rating can be one of its words.
+/// and `12 st 8`. A duration can be `1:30`, `0:32:15`, `7h 30m` or `23:15-6:45`. A rating can be one of its
+/// words. Money can have the currency of the field, as in `$8`. A number can be a sum, such as `12.50+3.20`.
 ///
 /// Fails with InvalidValue, also if a duration is ambiguous.
 Result<Quantity> parseValue(const TrackerField &field, const QString &text, const QLocale &locale = {});

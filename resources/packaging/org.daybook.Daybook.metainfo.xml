@@ -15,6 +15,7 @@
     <ul>
       <li>Offers templates and custom trackers with several fields, units, targets and reminders</li>
       <li>Shows averages, totals, consumption and streaks, with a chart for any period</li>
+      <li>Supports goals, income, recurring entries, energy costs and calculated fields</li>
       <li>Prints reports and saves them as PDF</li>
       <li>Works offline, without losing or duplicating entries</li>
       <li>Shows the sync status of each entry and explains sync errors</li>

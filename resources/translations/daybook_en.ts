@@ -22,6 +22,30 @@
     </message>
 </context>
 <context>
+    <name>Correlation</name>
+    <message numerus="yes">
+        <source>Both values are known for %Ln day(s). A comparison needs at least %1 days.</source>
+        <translation>
+            <numerusform>Both values are known for %Ln day. A comparison needs at least %1 days.</numerusform>
+            <numerusform>Both values are known for %Ln days. A comparison needs at least %1 days.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>One of the values was the same on all %Ln day(s), so there is nothing to compare.</source>
+        <translation>
+            <numerusform>One of the values was the same on %Ln day, so there is nothing to compare.</numerusform>
+            <numerusform>One of the values was the same on all %Ln days, so there is nothing to compare.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The rank correlation is %1 over %Ln day(s).</source>
+        <translation>
+            <numerusform>The rank correlation is %1 over %Ln day.</numerusform>
+            <numerusform>The rank correlation is %1 over %Ln days.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>EntryText</name>
     <message numerus="yes">
         <source>%n decimal place(s)</source>
@@ -93,6 +117,20 @@
         <translation>
             <numerusform>%Ln entry</numerusform>
             <numerusform>%Ln entries</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n month(s) on day %1</source>
+        <translation>
+            <numerusform>Every %n month on day %1</numerusform>
+            <numerusform>Every %n months on day %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n week(s) on %1</source>
+        <translation>
+            <numerusform>Every %n week on %1</numerusform>
+            <numerusform>Every %n weeks on %1</numerusform>
         </translation>
     </message>
 </context>
@@ -233,6 +271,26 @@
     </message>
 </context>
 <context>
+    <name>daybook::DayController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) added.</source>
+        <translation>
+            <numerusform>%Ln entry added.</numerusform>
+            <numerusform>%Ln entries added.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DayGridDialog</name>
+    <message numerus="yes">
+        <source>%Ln day(s) have not been saved.</source>
+        <translation>
+            <numerusform>%Ln day has not been saved.</numerusform>
+            <numerusform>%Ln days have not been saved.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::Diagnostics</name>
     <message numerus="yes">
         <source>%Ln problem(s) were found.</source>
@@ -296,6 +354,13 @@
             <numerusform>This device has %Ln local entries outside this account. To sync local entries, choose Account &gt; Move Local Entries to Account.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln in Other Periods</source>
+        <translation>
+            <numerusform>%Ln in Other Periods</numerusform>
+            <numerusform>%Ln in Other Periods</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryController</name>
@@ -325,6 +390,13 @@
         <translation>
             <numerusform>%Ln entry changed back.</numerusform>
             <numerusform>%Ln entries changed back.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) marked as income.</source>
+        <translation>
+            <numerusform>%Ln entry marked as income.</numerusform>
+            <numerusform>%Ln entries marked as income.</numerusform>
         </translation>
     </message>
 </context>
@@ -359,6 +431,16 @@
         <translation>
             <numerusform>%Ln deleted entry reappeared on the server. The restore from a backup may have been meant to bring it back. Choose whether to delete it again or keep it.</numerusform>
             <numerusform>%Ln deleted entries reappeared on the server. The restore from a backup may have been meant to bring them back. Choose whether to delete them again or keep them.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::FormulaEditor</name>
+    <message numerus="yes">
+        <source>%n decimal(s)</source>
+        <translation>
+            <numerusform>%n decimal</numerusform>
+            <numerusform>%n decimals</numerusform>
         </translation>
     </message>
 </context>
@@ -497,12 +579,39 @@
     </message>
 </context>
 <context>
+    <name>daybook::PeriodSelector</name>
+    <message numerus="yes">
+        <source>%Ln Day(s)</source>
+        <translation>
+            <numerusform>%Ln Day</numerusform>
+            <numerusform>%Ln Days</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::RecentlyDeletedDialog</name>
     <message numerus="yes">
         <source>%Ln entry(s) restored.</source>
         <translation>
             <numerusform>%Ln entry restored.</numerusform>
             <numerusform>%Ln entries restored.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RecurrenceController</name>
+    <message numerus="yes">
+        <source>%Ln recurring entry(s) became due since %1. If today is not %2, correct the clock of this computer first.</source>
+        <translation>
+            <numerusform>%Ln recurring entry became due since %1. If today is not %2, correct the clock of this computer first.</numerusform>
+            <numerusform>%Ln recurring entries became due since %1. If today is not %2, correct the clock of this computer first.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %Ln past entry(s)?</source>
+        <translation>
+            <numerusform>Create %Ln past entry?</numerusform>
+            <numerusform>Create %Ln past entries?</numerusform>
         </translation>
     </message>
 </context>
@@ -532,6 +641,13 @@
             <numerusform>%Ln pages</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Last %Ln Day(s)</source>
+        <translation>
+            <numerusform>Last %Ln Day</numerusform>
+            <numerusform>Last %Ln Days</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::RestoreDialog</name>
@@ -550,6 +666,23 @@
         <translation>
             <numerusform>The client and the server differ in %Ln record.</numerusform>
             <numerusform>The client and the server differ in %Ln records.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ScheduleEdit</name>
+    <message numerus="yes">
+        <source>Every %n week(s)</source>
+        <translation>
+            <numerusform>Every %n week</numerusform>
+            <numerusform>Every %n weeks</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n month(s)</source>
+        <translation>
+            <numerusform>Every %n month</numerusform>
+            <numerusform>Every %n months</numerusform>
         </translation>
     </message>
 </context>
@@ -707,6 +840,16 @@ Select a single entry to see its sync details.</numerusform>
         <translation>
             <numerusform>The server lost %Ln deletion.</numerusform>
             <numerusform>The server lost %Ln deletions.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TrackerActions</name>
+    <message numerus="yes">
+        <source>Delete the tracker “%1” and its %Ln entry(s)?</source>
+        <translation>
+            <numerusform>Delete the tracker “%1” and its %Ln entry?</numerusform>
+            <numerusform>Delete the tracker “%1” and its %Ln entries?</numerusform>
         </translation>
     </message>
 </context>

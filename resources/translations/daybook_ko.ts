@@ -263,6 +263,81 @@
     </message>
 </context>
 <context>
+    <name>Calculator</name>
+    <message>
+        <source>The formula of “%1” uses a field that was removed. Correct the formula.</source>
+        <translation>“%1”의 수식이 제거된 필드를 사용합니다. 수식을 수정하세요.</translation>
+    </message>
+    <message>
+        <source>The formula of “%1” refers to itself. Use other fields.</source>
+        <translation>“%1”의 수식이 자기 자신을 참조합니다. 다른 필드를 사용하세요.</translation>
+    </message>
+    <message>
+        <source>The formula of “%1” expects “%2” in %3. Check that the formula and its unit suit the new unit.</source>
+        <translation>“%1”의 수식에는 %3 단위의 “%2” 값이 필요합니다. 수식과 수식의 단위가 새 단위에 맞는지 확인하세요.</translation>
+    </message>
+    <message>
+        <source>A formula cannot use the meter “%1”. Add a field for the amount since the last entry.</source>
+        <translation>수식에는 “%1” 계량기를 사용할 수 없습니다. 마지막 기록 이후의 수량을 입력할 필드를 추가하세요.</translation>
+    </message>
+    <message>
+        <source>The parentheses in the formula of “%1” do not match. Correct them.</source>
+        <translation>“%1”의 수식에서 괄호의 짝이 맞지 않습니다. 괄호를 수정하세요.</translation>
+    </message>
+    <message>
+        <source>Enter a number or a formula for “%1”.</source>
+        <translation>“%1”에 숫자나 수식을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The formula of “%1” is incomplete. Put +, -, *, / or ^ between each two values.</source>
+        <translation>“%1”의 수식이 불완전합니다. 값과 값 사이에 +, -, *, /, ^ 중 하나를 넣으세요.</translation>
+    </message>
+    <message>
+        <source>The formula is too long. Shorten it to %1 characters.</source>
+        <translation>수식이 너무 깁니다. %1자 이하로 줄이세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a clear number. Write it like %2, without group separators.</source>
+        <translation>“%1”은(는) 명확한 숫자가 아닙니다. 자릿수 구분 기호 없이 입력하세요(예: %2).</translation>
+    </message>
+    <message>
+        <source>“%1” is not a field. Use numbers, + - * / ^ and these names: %2.</source>
+        <translation>“%1”은(는) 필드가 아닙니다. 숫자, + - * / ^ 기호와 다음 이름을 사용하세요: %2.</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <extracomment>A field and a unit, such as &quot;Weight in kg&quot;</extracomment>
+        <translation>%1(%2)</translation>
+    </message>
+</context>
+<context>
+    <name>CalendarRenderer</name>
+    <message>
+        <source>done</source>
+        <translation>완료</translation>
+    </message>
+    <message>
+        <source>begun</source>
+        <translation>일부 완료</translation>
+    </message>
+    <message>
+        <source>missed</source>
+        <translation>놓침</translation>
+    </message>
+    <message>
+        <source>skipped</source>
+        <translation>건너뜀</translation>
+    </message>
+    <message>
+        <source>day off</source>
+        <translation>쉬는 날</translation>
+    </message>
+    <message>
+        <source>no entry</source>
+        <translation>기록 없음</translation>
+    </message>
+</context>
+<context>
     <name>ChartData</name>
     <message>
         <source>%1 (partial)</source>
@@ -313,14 +388,6 @@
         <translation>선: 7일 평균</translation>
     </message>
     <message>
-        <source>Dashed: target</source>
-        <translation>점선: 목표</translation>
-    </message>
-    <message>
-        <source>Band: target</source>
-        <translation>띠: 목표</translation>
-    </message>
-    <message>
         <source>Select a field in the legend.</source>
         <translation>범례에서 필드를 선택하세요.</translation>
     </message>
@@ -353,6 +420,79 @@
     <message>
         <source>⚠ Suspect or falling reading</source>
         <translation>⚠ 의심스럽거나 감소한 지침</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Filled: done  ·  Dash: skipped</source>
+        <translation>채운 칸: 완료  ·  줄표: 건너뜀</translation>
+    </message>
+    <message>
+        <source>Dashed: goal</source>
+        <translation>파선: 목표</translation>
+    </message>
+    <message>
+        <source>Dashed: range</source>
+        <translation>파선: 범위</translation>
+    </message>
+    <message>
+        <source>Band: range</source>
+        <translation>띠: 범위</translation>
+    </message>
+    <message>
+        <source>Dotted: limit</source>
+        <translation>점선: 한계값</translation>
+    </message>
+    <message>
+        <source>Dashed: budget</source>
+        <translation>파선: 예산</translation>
+    </message>
+</context>
+<context>
+    <name>Correlation</name>
+    <message numerus="yes">
+        <source>Both values are known for %Ln day(s). A comparison needs at least %1 days.</source>
+        <translation>
+            <numerusform>두 값이 모두 있는 날은 %Ln일입니다. 비교하려면 %1일 이상이 필요합니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>One of the values was the same on all %Ln day(s), so there is nothing to compare.</source>
+        <translation>
+            <numerusform>한쪽 값이 %Ln일 내내 같아서 비교할 수 없습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>There is no clear relation between “%1” and “%2”.</source>
+        <translation>“%1”과(와) “%2” 사이에 뚜렷한 관계가 없습니다.</translation>
+    </message>
+    <message>
+        <source>When “%1” was higher, “%2” tended to be higher on the next day.</source>
+        <translation>“%1” 값이 높을수록 다음 날 “%2” 값도 높은 경향이 있었습니다.</translation>
+    </message>
+    <message>
+        <source>When “%1” was higher, “%2” tended to be lower on the next day.</source>
+        <translation>“%1” 값이 높을수록 다음 날 “%2” 값은 낮은 경향이 있었습니다.</translation>
+    </message>
+    <message>
+        <source>When “%1” was higher, “%2” tended to be higher on the same day.</source>
+        <translation>“%1” 값이 높을수록 같은 날 “%2” 값도 높은 경향이 있었습니다.</translation>
+    </message>
+    <message>
+        <source>When “%1” was higher, “%2” tended to be lower on the same day.</source>
+        <translation>“%1” 값이 높을수록 같은 날 “%2” 값은 낮은 경향이 있었습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The rank correlation is %1 over %Ln day(s).</source>
+        <translation>
+            <numerusform>%Ln일 동안의 순위 상관계수는 %1입니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This does not show that one causes the other.</source>
+        <translation>이 결과가 인과 관계를 뜻하지는 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -463,20 +603,20 @@
         <translation>계량기를 교체했습니다. 이전 계량기의 마지막 지침은 %1, 새 계량기의 첫 지침은 %2입니다.</translation>
     </message>
     <message>
-        <source>%1, below the target</source>
-        <translation>%1, 목표보다 낮음</translation>
-    </message>
-    <message>
-        <source>%1, above the target</source>
-        <translation>%1, 목표보다 높음</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
     <message>
         <source>%1 (old meter)</source>
         <translation>%1(이전 계량기)</translation>
+    </message>
+    <message>
+        <source>%1, below the range</source>
+        <translation>%1, 범위 미만</translation>
+    </message>
+    <message>
+        <source>%1, above the range</source>
+        <translation>%1, 범위 초과</translation>
     </message>
 </context>
 <context>
@@ -684,20 +824,76 @@
         <translation>목표</translation>
     </message>
     <message>
-        <source>Target of a tracker</source>
-        <translation>트래커의 목표</translation>
-    </message>
-    <message>
         <source>Automatic week start and time zone</source>
         <translation>자동 주 시작 요일 및 시간대</translation>
     </message>
     <message>
-        <source>Target of “%1”</source>
-        <translation>“%1”의 목표</translation>
-    </message>
-    <message>
         <source>Import profile</source>
         <translation>가져오기 프로필</translation>
+    </message>
+    <message>
+        <source>income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>goal %1</source>
+        <translation>목표 %1</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>단가</translation>
+    </message>
+    <message>
+        <source>Skipped day</source>
+        <translation>건너뛴 날</translation>
+    </message>
+    <message>
+        <source>Recurring entry</source>
+        <translation>반복 기록</translation>
+    </message>
+    <message>
+        <source>%1 per %2</source>
+        <translation>%2당 %1</translation>
+    </message>
+    <message>
+        <source>%1 per day</source>
+        <translation>하루 %1</translation>
+    </message>
+    <message>
+        <source>%1 per month</source>
+        <translation>월 %1</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>설정</translation>
+    </message>
+    <message>
+        <source>First day of a month</source>
+        <translation>월 시작일</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>그룹</translation>
+    </message>
+    <message>
+        <source>Position in the sidebar</source>
+        <translation>사이드바 내 위치</translation>
+    </message>
+    <message>
+        <source>Name on reports</source>
+        <translation>보고서에 표시할 이름</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>일기</translation>
+    </message>
+    <message>
+        <source>%1 of a tracker</source>
+        <translation>트래커의 %1</translation>
+    </message>
+    <message>
+        <source>%1 of “%2”</source>
+        <translation>“%2”의 %1</translation>
     </message>
 </context>
 <context>
@@ -741,10 +937,6 @@
         <translation>“%1”에는 트래커의 필드 수보다 많은 값이 있습니다. 필드마다 숫자를 하나씩 입력하세요.</translation>
     </message>
     <message>
-        <source>“%1” is not a duration. Enter hours and minutes, for example 1:30.</source>
-        <translation>“%1”은(는) 올바른 시간이 아닙니다. 1:30처럼 시간과 분을 입력하세요.</translation>
-    </message>
-    <message>
         <source>Type x to check “%1”, or leave it empty.</source>
         <translation>“%1”을(를) 체크하려면 x를 입력하고, 아니면 비워 두세요.</translation>
     </message>
@@ -755,6 +947,10 @@
     <message>
         <source>“%1” cannot be converted to %2. Enter the value in %2.</source>
         <translation>“%1”은(는) %2(으)로 환산할 수 없습니다. 값을 %2 단위로 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a duration. Enter hours and minutes, for example 1:30, 1h 30m or 23:15-6:45.</source>
+        <translation>“%1” 값은 시간 형식이 아닙니다. 시간과 분을 입력하세요(예: 1:30, 1h 30m, 23:15-6:45).</translation>
     </message>
 </context>
 <context>
@@ -1402,24 +1598,8 @@
         </translation>
     </message>
     <message>
-        <source>in target</source>
-        <translation>목표 범위 내</translation>
-    </message>
-    <message>
-        <source>%1 below target</source>
-        <translation>목표보다 %1 낮음</translation>
-    </message>
-    <message>
-        <source>%1 above target</source>
-        <translation>목표보다 %1 높음</translation>
-    </message>
-    <message>
         <source>%1 to go</source>
         <translation>목표까지 %1</translation>
-    </message>
-    <message>
-        <source>target reached</source>
-        <translation>목표 달성</translation>
     </message>
     <message>
         <source>%1 left of %2</source>
@@ -1466,10 +1646,6 @@
         <translation>최고 %1</translation>
     </message>
     <message>
-        <source>In target</source>
-        <translation>목표 범위 내</translation>
-    </message>
-    <message>
         <source>%1 of %2</source>
         <extracomment>A part of a whole, such as &quot;36 of 47&quot; or &quot;9 of 12 months&quot;.</extracomment>
         <translation>%2 중 %1</translation>
@@ -1495,10 +1671,6 @@
     <message>
         <source>partly covered by readings</source>
         <translation>일부 기간만 검침됨</translation>
-    </message>
-    <message>
-        <source>Target</source>
-        <translation>목표</translation>
     </message>
     <message>
         <source>Streak</source>
@@ -1565,6 +1737,155 @@
     <message>
         <source>left out of the figures</source>
         <translation>통계에서 제외됨</translation>
+    </message>
+    <message>
+        <source>in range</source>
+        <translation>범위 내</translation>
+    </message>
+    <message>
+        <source>%1 below range</source>
+        <translation>범위보다 %1 낮음</translation>
+    </message>
+    <message>
+        <source>%1 above range</source>
+        <translation>범위보다 %1 높음</translation>
+    </message>
+    <message>
+        <source>%1 over budget</source>
+        <translation>예산 %1 초과</translation>
+    </message>
+    <message>
+        <source>goal reached</source>
+        <translation>목표 달성</translation>
+    </message>
+    <message>
+        <source>Spending</source>
+        <translation>지출</translation>
+    </message>
+    <message>
+        <source>for this period</source>
+        <translation>이 기간 기준</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>감량</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>감소</translation>
+    </message>
+    <message>
+        <source>Gained</source>
+        <translation>증량</translation>
+    </message>
+    <message>
+        <source>Up</source>
+        <translation>증가</translation>
+    </message>
+    <message>
+        <source>Per week</source>
+        <translation>주당 변화</translation>
+    </message>
+    <message>
+        <source>after the first week</source>
+        <translation>첫 주가 지나면 표시</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>%1부터</translation>
+    </message>
+    <message>
+        <source>from %1 to %2</source>
+        <extracomment>The first and the latest reading</extracomment>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>Goal: %1</source>
+        <translation>목표: %1</translation>
+    </message>
+    <message>
+        <source>Income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>without refunds</source>
+        <translation>환불 제외</translation>
+    </message>
+    <message>
+        <source>Balance</source>
+        <translation>수지</translation>
+    </message>
+    <message>
+        <source>income less spending</source>
+        <translation>수입에서 지출을 뺀 금액</translation>
+    </message>
+    <message>
+        <source>some prices are missing</source>
+        <translation>일부 단가 없음</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>비용</translation>
+    </message>
+    <message>
+        <source>with standing charge</source>
+        <translation>기본요금 포함</translation>
+    </message>
+    <message>
+        <source>Estimate for %1</source>
+        <translation>%1년 예상 비용</translation>
+    </message>
+    <message>
+        <source>forecast for the whole year</source>
+        <translation>연간 예상치</translation>
+    </message>
+    <message>
+        <source>Within budget</source>
+        <translation>예산 내</translation>
+    </message>
+    <message>
+        <source>Goal reached</source>
+        <translation>목표 달성</translation>
+    </message>
+    <message>
+        <source>In range</source>
+        <translation>범위 내</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>예산</translation>
+    </message>
+    <message>
+        <source>Goal</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>Range</source>
+        <translation>범위</translation>
+    </message>
+    <message>
+        <source>day off</source>
+        <translation>쉬는 날</translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n month(s) on day %1</source>
+        <translation>
+            <numerusform>%n개월마다 %1일</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n week(s) on %1</source>
+        <translation>
+            <numerusform>%n주마다 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Every day</source>
+        <translation>매일</translation>
+    </message>
+    <message>
+        <source>Monthly on day %1</source>
+        <translation>매월 %1일</translation>
     </message>
 </context>
 <context>
@@ -2146,10 +2467,6 @@
         <translation>페이지나 트래커를 선택합니다</translation>
     </message>
     <message>
-        <source>&amp;Previous Period</source>
-        <translation>이전 기간(&amp;P)</translation>
-    </message>
-    <message>
         <source>Ne&amp;xt Period</source>
         <translation>다음 기간(&amp;X)</translation>
     </message>
@@ -2232,6 +2549,54 @@
     <message>
         <source>Keep the numbers of the selected entries, but give them another unit</source>
         <translation>선택한 기록의 숫자는 그대로 두고 단위만 바꿉니다</translation>
+    </message>
+    <message>
+        <source>Enter Past &amp;Days…</source>
+        <translation>지난 날짜 입력(&amp;D)…</translation>
+    </message>
+    <message>
+        <source>Type the values of several days in a grid</source>
+        <translation>여러 날의 값을 표에 입력합니다</translation>
+    </message>
+    <message>
+        <source>Mark &amp;as Income</source>
+        <translation>수입으로 표시(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Count the selected entries as income instead of spending</source>
+        <translation>선택한 기록을 지출 대신 수입으로 계산합니다</translation>
+    </message>
+    <message>
+        <source>Recurr&amp;ing Entries…</source>
+        <translation>반복 기록(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>Create entries on a schedule, such as the rent</source>
+        <translation>월세처럼 반복되는 기록을 일정에 따라 만듭니다</translation>
+    </message>
+    <message>
+        <source>&amp;Prices…</source>
+        <translation>요금(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>Set the price and the standing charge of this meter</source>
+        <translation>이 계량기의 단가와 기본요금을 설정합니다</translation>
+    </message>
+    <message>
+        <source>&amp;Compare…</source>
+        <translation>비교(&amp;C)…</translation>
+    </message>
+    <message>
+        <source>See whether two fields vary together</source>
+        <translation>두 필드가 함께 변하는지 확인합니다</translation>
+    </message>
+    <message>
+        <source>P&amp;revious Period</source>
+        <translation>이전 기간(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Entry &amp;Details</source>
+        <translation>기록 정보(&amp;D)</translation>
     </message>
 </context>
 <context>
@@ -2733,6 +3098,14 @@
         <source>Page %1 of %2</source>
         <translation>%1 / %2쪽</translation>
     </message>
+    <message>
+        <source>Comparison</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>Label: %1</source>
+        <translation>라벨: %1</translation>
+    </message>
 </context>
 <context>
     <name>ReportLoader</name>
@@ -2746,10 +3119,6 @@
     <message>
         <source>Values</source>
         <translation>값</translation>
-    </message>
-    <message>
-        <source>▲ above target   ▼ below target</source>
-        <translation>▲ 목표 초과   ▼ 목표 미만</translation>
     </message>
     <message>
         <source>%1: %2</source>
@@ -2770,10 +3139,6 @@
     <message>
         <source>Highest</source>
         <translation>최고</translation>
-    </message>
-    <message>
-        <source>Target</source>
-        <translation>목표</translation>
     </message>
     <message>
         <source>Below</source>
@@ -2859,6 +3224,18 @@
     <message>
         <source>%1 (suspect)</source>
         <translation>%1(의심)</translation>
+    </message>
+    <message>
+        <source>▲ above the limit   ▼ below the limit</source>
+        <translation>▲ 상한 초과   ▼ 하한 미만</translation>
+    </message>
+    <message>
+        <source>Range</source>
+        <translation>범위</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>비용</translation>
     </message>
 </context>
 <context>
@@ -3012,6 +3389,10 @@
     <message>
         <source>Line %1: %2</source>
         <translation>%1행: %2</translation>
+    </message>
+    <message>
+        <source>Replace Recurring Entries</source>
+        <translation>반복 기록 대체</translation>
     </message>
 </context>
 <context>
@@ -3633,6 +4014,106 @@
         <source>Value</source>
         <translation>값</translation>
     </message>
+    <message>
+        <source>Weight and BMI</source>
+        <translation>체중과 BMI</translation>
+    </message>
+    <message>
+        <source>Height</source>
+        <translation>키</translation>
+    </message>
+    <message>
+        <source>BMI</source>
+        <translation>BMI</translation>
+    </message>
+    <message>
+        <source>Car</source>
+        <translation>자동차</translation>
+    </message>
+    <message>
+        <source>Fuel</source>
+        <translation>주유량</translation>
+    </message>
+    <message>
+        <source>Distance</source>
+        <translation>주행 거리</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>비용</translation>
+    </message>
+    <message>
+        <source>Economy</source>
+        <translation>연비</translation>
+    </message>
+    <message>
+        <source>Mood</source>
+        <translation>기분</translation>
+    </message>
+    <message>
+        <source>Awful</source>
+        <translation>매우 나쁨</translation>
+    </message>
+    <message>
+        <source>Bad</source>
+        <translation>나쁨</translation>
+    </message>
+    <message>
+        <source>Okay</source>
+        <translation>보통</translation>
+    </message>
+    <message>
+        <source>Good</source>
+        <translation>좋음</translation>
+    </message>
+    <message>
+        <source>Great</source>
+        <translation>매우 좋음</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>일기</translation>
+    </message>
+    <message>
+        <source>Spending, income and balance</source>
+        <translation>지출, 수입과 수지</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>가계부</translation>
+    </message>
+    <message>
+        <source>Income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>Calculated from your height</source>
+        <translation>키를 바탕으로 계산</translation>
+    </message>
+    <message>
+        <source>Fuel economy per trip</source>
+        <translation>주행별 연비</translation>
+    </message>
+    <message>
+        <source>A rating and a note</source>
+        <translation>평점과 메모</translation>
+    </message>
+    <message>
+        <source>Doses, with the drug as label</source>
+        <translation>복용 횟수, 약 이름은 라벨로 기록</translation>
+    </message>
+    <message>
+        <source>Medication</source>
+        <translation>복약</translation>
+    </message>
+    <message>
+        <source>Doses</source>
+        <translation>복용 횟수</translation>
+    </message>
+    <message>
+        <source>Notes by day</source>
+        <translation>날짜별 메모</translation>
+    </message>
 </context>
 <context>
     <name>XmlReader</name>
@@ -3785,6 +4266,10 @@
     <message>
         <source>Archives and workbooks</source>
         <translation>압축 파일과 통합 문서</translation>
+    </message>
+    <message>
+        <source>Calculated fields</source>
+        <translation>계산 필드</translation>
     </message>
 </context>
 <context>
@@ -4016,6 +4501,14 @@ Last error: %2</source>
     <message>
         <source>Check Again</source>
         <translation>다시 확인</translation>
+    </message>
+    <message>
+        <source>Create</source>
+        <translation>만들기</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>건너뛰기</translation>
     </message>
 </context>
 <context>
@@ -4333,6 +4826,41 @@ Last error: %2</source>
     <message>
         <source>(differences only)</source>
         <translation>(다른 부분만)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::CorrelationDialog</name>
+    <message>
+        <source>&amp;Report…</source>
+        <translation>보고서(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>on the same day</source>
+        <translation>같은 날</translation>
+    </message>
+    <message>
+        <source>on the next day</source>
+        <translation>다음 날</translation>
+    </message>
+    <message>
+        <source>Day of the second field</source>
+        <translation>두 번째 필드의 기준일</translation>
+    </message>
+    <message>
+        <source>A comparison needs two fields. Add another tracker first.</source>
+        <translation>비교하려면 필드가 두 개 필요합니다. 먼저 트래커를 하나 더 추가하세요.</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare:</source>
+        <translation>기준(&amp;O):</translation>
+    </message>
+    <message>
+        <source>&amp;With:</source>
+        <translation>비교 대상(&amp;W):</translation>
     </message>
 </context>
 <context>
@@ -4765,6 +5293,88 @@ If you have moved the database, quit and put it back in this folder:
     </message>
 </context>
 <context>
+    <name>daybook::DayController</name>
+    <message numerus="yes">
+        <source>%Ln entry(s) added.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 추가했습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The entry of %1 was deleted.</source>
+        <translation>%1의 기록을 삭제했습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DayGridDialog</name>
+    <message>
+        <source>Past Days of %1</source>
+        <translation>%1의 지난 날짜 입력</translation>
+    </message>
+    <message>
+        <source>&amp;Add Entries</source>
+        <translation>기록 추가(&amp;A)</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>&amp;From:</source>
+        <translation>시작(&amp;F):</translation>
+    </message>
+    <message>
+        <source>&amp;Time:</source>
+        <translation>시간(&amp;T):</translation>
+    </message>
+    <message>
+        <source>&amp;Label:</source>
+        <translation>라벨(&amp;L):</translation>
+    </message>
+    <message>
+        <source>Already Recorded</source>
+        <translation>기존 기록</translation>
+    </message>
+    <message>
+        <source>Days</source>
+        <translation>날짜별 기록</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>This time does not exist because the clocks move forward. Choose another time.</source>
+        <translation>일광 절약 시간 전환으로 존재하지 않는 시간입니다. 다른 시간을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>To keep the value, choose Add Entries again.</source>
+        <translation>이 값을 유지하려면 기록 추가를 다시 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Type a value for at least one day.</source>
+        <translation>하루 이상의 값을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Discard the typed values?</source>
+        <translation>입력한 값을 폐기하시겠습니까?</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln day(s) have not been saved.</source>
+        <translation>
+            <numerusform>%Ln일분의 값이 저장되지 않았습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Discard</source>
+        <translation>폐기(&amp;D)</translation>
+    </message>
+    <message>
+        <source>This day already has such an entry.</source>
+        <translation>이 날짜에는 같은 기록이 이미 있습니다.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::DeletedEntryModel</name>
     <message>
         <source>Entry</source>
@@ -5086,6 +5696,20 @@ Sign in to sync your entries with other devices.</source>
         <source>No entries in this period.</source>
         <translation>이 기간에는 기록이 없습니다.</translation>
     </message>
+    <message>
+        <source>Search all periods</source>
+        <translation>전체 기간에서 검색합니다</translation>
+    </message>
+    <message>
+        <source>Entry Details</source>
+        <translation>기록 정보</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln in Other Periods</source>
+        <translation>
+            <numerusform>다른 기간에 %Ln개</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryController</name>
@@ -5146,8 +5770,18 @@ Sign in to sync your entries with other devices.</source>
         <translation>다시 실행</translation>
     </message>
     <message>
-        <source>The target was changed back.</source>
-        <translation>목표를 되돌렸습니다.</translation>
+        <source>The settings of the tracker were changed back.</source>
+        <translation>트래커 설정을 되돌렸습니다.</translation>
+    </message>
+    <message>
+        <source>Income</source>
+        <translation>수입</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) marked as income.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 수입으로 표시했습니다.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -5272,6 +5906,22 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Field for the figures and the chart</source>
         <translation>통계와 차트에 표시할 필드</translation>
+    </message>
+    <message>
+        <source>Tracker settings</source>
+        <translation>트래커 설정</translation>
+    </message>
+    <message>
+        <source>Past days, comparison and more</source>
+        <translation>지난 날짜 입력, 비교 등</translation>
+    </message>
+    <message>
+        <source>Label of the entries to show</source>
+        <translation>표시할 기록의 라벨</translation>
+    </message>
+    <message>
+        <source>All Labels</source>
+        <translation>모든 라벨</translation>
     </message>
 </context>
 <context>
@@ -5538,6 +6188,82 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The fault as text. You can edit it.</source>
         <translation>텍스트로 나타낸 장애입니다. 직접 편집할 수 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::FormulaEditor</name>
+    <message>
+        <source>Calculated fields</source>
+        <translation>계산 필드</translation>
+    </message>
+    <message>
+        <source>Add Ca&amp;lculated Field</source>
+        <translation>계산 필드 추가(&amp;L)</translation>
+    </message>
+    <message>
+        <source>Compute a value from other fields, or name a constant</source>
+        <translation>다른 필드로 값을 계산하거나 상수에 이름을 붙입니다</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Number or formula</source>
+        <translation>숫자 또는 수식</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>단위</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n decimal(s)</source>
+        <translation>
+            <numerusform>소수 %n자리</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Remove calculated field</source>
+        <translation>계산 필드 제거</translation>
+    </message>
+    <message>
+        <source>Calculated field</source>
+        <translation>계산 필드</translation>
+    </message>
+    <message>
+        <source>Decimals</source>
+        <translation>소수 자릿수</translation>
+    </message>
+    <message>
+        <source>Another field has this name. Choose a different name.</source>
+        <translation>같은 이름의 필드가 있습니다. 다른 이름을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The unit is too long. Shorten it to %1 characters.</source>
+        <translation>단위가 너무 깁니다. %1자 이하로 줄이세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::HabitCalendar</name>
+    <message>
+        <source>Calendar</source>
+        <translation>달력</translation>
+    </message>
+    <message>
+        <source>Un&amp;check</source>
+        <translation>체크 해제(&amp;C)</translation>
+    </message>
+    <message>
+        <source>&amp;Check</source>
+        <translation>체크(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Do Not &amp;Skip</source>
+        <translation>건너뛰기 취소(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Skip This Day</source>
+        <translation>이날 건너뛰기(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -6121,6 +6847,18 @@ Sign in to sync your entries with other devices.</source>
         <source>The tracker that you are editing has not been saved.</source>
         <translation>편집 중인 트래커가 저장되지 않았습니다.</translation>
     </message>
+    <message>
+        <source>Undo</source>
+        <translation>실행 취소</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>열기</translation>
+    </message>
+    <message>
+        <source>No program could open %1. Open it from your file manager.</source>
+        <translation>%1을(를) 열 수 있는 프로그램이 없습니다. 파일 관리자에서 여세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::MappingEditor</name>
@@ -6308,6 +7046,12 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Go to Month…</source>
         <translation>월로 이동…</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln Day(s)</source>
+        <translation>
+            <numerusform>%Ln일</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -6513,11 +7257,144 @@ Last error: %2 %3</source>
     </message>
 </context>
 <context>
+    <name>daybook::RecurrenceController</name>
+    <message>
+        <source>The recurring entries could not be created. %1</source>
+        <translation>반복 기록을 만들지 못했습니다. %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln recurring entry(s) became due since %1. If today is not %2, correct the clock of this computer first.</source>
+        <translation>
+            <numerusform>%1부터 예정일이 된 반복 기록이 %Ln개 있습니다. 오늘이 %2이(가) 아니라면 먼저 이 컴퓨터의 시계를 맞추세요.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The recurring entry was stopped. Its past entries are kept.</source>
+        <translation>반복 기록을 중지했습니다. 지난 기록은 그대로 유지됩니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Create %Ln past entry(s)?</source>
+        <translation>
+            <numerusform>지난 기록 %Ln개를 만드시겠습니까?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>If you have recorded these entries already, cancel and choose a later date.</source>
+        <translation>이미 입력한 기록이라면 취소하고 더 늦은 날짜를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>C&amp;reate</source>
+        <translation>만들기(&amp;R)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RecurrenceEditDialog</name>
+    <message>
+        <source>Edit Recurring Entry</source>
+        <translation>반복 기록 수정</translation>
+    </message>
+    <message>
+        <source>New Recurring Entry</source>
+        <translation>새 반복 기록</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>저장(&amp;S)</translation>
+    </message>
+    <message>
+        <source>&amp;Note</source>
+        <translation>메모(&amp;N)</translation>
+    </message>
+    <message>
+        <source>No end</source>
+        <translation>종료일 없음</translation>
+    </message>
+    <message>
+        <source>&amp;Repeat:</source>
+        <translation>반복(&amp;R):</translation>
+    </message>
+    <message>
+        <source>Change &amp;from:</source>
+        <translation>변경 시작일(&amp;F):</translation>
+    </message>
+    <message>
+        <source>&amp;From:</source>
+        <translation>시작(&amp;F):</translation>
+    </message>
+    <message>
+        <source>&amp;Until:</source>
+        <translation>종료(&amp;U):</translation>
+    </message>
+    <message>
+        <source>Entries on %1</source>
+        <translation>기록 예정일: %1</translation>
+    </message>
+    <message>
+        <source>Select at least one day.</source>
+        <translation>요일을 하나 이상 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The schedule has no day before this end. Choose a later end.</source>
+        <translation>종료일까지 일정에 해당하는 날이 없습니다. 더 늦은 종료일을 선택하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RecurrenceListDialog</name>
+    <message>
+        <source>&amp;Edit…</source>
+        <translation>수정(&amp;E)…</translation>
+    </message>
+    <message>
+        <source>Change the selected recurring entry</source>
+        <translation>선택한 반복 기록을 수정합니다</translation>
+    </message>
+    <message>
+        <source>S&amp;top</source>
+        <translation>중지(&amp;T)</translation>
+    </message>
+    <message>
+        <source>Create no further entries, and keep the existing ones</source>
+        <translation>기록을 더 만들지 않고 기존 기록은 유지합니다</translation>
+    </message>
+    <message>
+        <source>Recurring Entries</source>
+        <translation>반복 기록</translation>
+    </message>
+    <message>
+        <source>Daybook adds these entries when they are due. You can edit or delete each one afterward.</source>
+        <translation>예정일이 되면 Daybook이 이 기록을 추가합니다. 추가된 기록은 각각 수정하거나 삭제할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Add…</source>
+        <translation>추가(&amp;A)…</translation>
+    </message>
+    <message>
+        <source>Add a recurring entry</source>
+        <translation>반복 기록을 추가합니다</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>값</translation>
+    </message>
+    <message>
+        <source>Repeats</source>
+        <translation>반복</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>다음 예정일</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>설명</translation>
+    </message>
+</context>
+<context>
     <name>daybook::ReminderScheduler</name>
     <message>
-        <source>Reminder: there is no entry for %1 today.</source>
+        <source>Reminder: an entry is due for %1.</source>
         <extracomment>%1 is a list of trackers.</extracomment>
-        <translation>알림: 오늘 %1 기록이 아직 없습니다.</translation>
+        <translation>미리 알림: %1 기록을 입력할 시간입니다.</translation>
     </message>
 </context>
 <context>
@@ -6683,10 +7560,6 @@ Last error: %2 %3</source>
         <translation>지난달</translation>
     </message>
     <message>
-        <source>Last 90 Days</source>
-        <translation>최근 90일</translation>
-    </message>
-    <message>
         <source>This Year</source>
         <translation>올해</translation>
     </message>
@@ -6749,6 +7622,24 @@ Last error: %2 %3</source>
     <message>
         <source>Trackers</source>
         <translation>트래커</translation>
+    </message>
+    <message>
+        <source>All Labels</source>
+        <translation>모든 라벨</translation>
+    </message>
+    <message>
+        <source>&amp;Label:</source>
+        <translation>라벨(&amp;L):</translation>
+    </message>
+    <message numerus="yes">
+        <source>Last %Ln Day(s)</source>
+        <translation>
+            <numerusform>최근 %Ln일</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>As saved for each tracker</source>
+        <translation>트래커별로 저장된 이름 사용</translation>
     </message>
 </context>
 <context>
@@ -6996,14 +7887,58 @@ Last error: %2 %3</source>
     </message>
 </context>
 <context>
+    <name>daybook::ScheduleEdit</name>
+    <message>
+        <source>Weekly</source>
+        <translation>매주</translation>
+    </message>
+    <message>
+        <source>Monthly</source>
+        <translation>매월</translation>
+    </message>
+    <message>
+        <source>Yearly</source>
+        <translation>매년</translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n week(s)</source>
+        <translation>
+            <numerusform>%n주마다</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n month(s)</source>
+        <translation>
+            <numerusform>%n개월마다</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Repetition</source>
+        <translation>반복 주기</translation>
+    </message>
+    <message>
+        <source>Day of the month</source>
+        <translation>매월 날짜</translation>
+    </message>
+    <message>
+        <source>The day of the month. In a shorter month, the last day applies.</source>
+        <translation>반복할 날짜입니다. 해당 날짜가 없는 달에는 말일이 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>on day %1</source>
+        <extracomment>The words before and after the number of a day of the month</extracomment>
+        <translation>%1일</translation>
+    </message>
+</context>
+<context>
     <name>daybook::SearchField</name>
     <message>
         <source>Search</source>
         <translation>검색</translation>
     </message>
     <message>
-        <source>Show only entries that contain these words (Ctrl+F)</source>
-        <translation>이 단어가 포함된 기록만 표시합니다 (Ctrl+F)</translation>
+        <source>Show only entries that contain these words or values (Ctrl+F)</source>
+        <translation>이 단어나 값이 포함된 기록만 표시합니다(Ctrl+F)</translation>
     </message>
 </context>
 <context>
@@ -7030,6 +7965,13 @@ Last error: %2 %3</source>
     <message>
         <source>Mean %1</source>
         <translation>평균 %1</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SettingsController</name>
+    <message>
+        <source>The start at login could not be changed. Check that you can write to %1.</source>
+        <translation>로그인 시 자동 시작 설정을 변경하지 못했습니다. %1에 쓰기 권한이 있는지 확인하세요.</translation>
     </message>
 </context>
 <context>
@@ -7121,6 +8063,10 @@ Last error: %2 %3</source>
     <message>
         <source>Account default (%1)</source>
         <translation>계정 기본값(%1)</translation>
+    </message>
+    <message>
+        <source>&amp;Start at login, for reminders</source>
+        <translation>미리 알림을 위해 컴퓨터 로그인 시 자동 시작(&amp;S)</translation>
     </message>
 </context>
 <context>
@@ -7929,6 +8875,77 @@ Select a single entry to see its sync details.</source>
     </message>
 </context>
 <context>
+    <name>daybook::TariffDialog</name>
+    <message>
+        <source>Prices</source>
+        <translation>요금</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>저장(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Each price applies from its date until the next one. To remove a price, clear it.</source>
+        <translation>각 요금은 시작일부터 다음 요금이 시작되기 전까지 적용됩니다. 요금을 제거하려면 단가를 지우세요.</translation>
+    </message>
+    <message>
+        <source>Meter</source>
+        <translation>계량기</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>시작일</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>단가</translation>
+    </message>
+    <message>
+        <source>Standing charge</source>
+        <translation>기본요금</translation>
+    </message>
+    <message>
+        <source>&amp;Add Price</source>
+        <translation>요금 추가(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Add a price from a later date</source>
+        <translation>이후 날짜부터 적용할 요금을 추가합니다</translation>
+    </message>
+    <message>
+        <source>C&amp;urrency:</source>
+        <translation>통화(&amp;U):</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>per month</source>
+        <translation>월 기준</translation>
+    </message>
+    <message>
+        <source>per day</source>
+        <translation>하루 기준</translation>
+    </message>
+    <message>
+        <source>Period of the standing charge</source>
+        <translation>기본요금 부과 주기</translation>
+    </message>
+    <message>
+        <source>“%1” is not a price. Enter a number with up to six decimals, for example %2.</source>
+        <translation>“%1” 값은 올바른 요금이 아닙니다. 소수점 이하 6자리까지의 숫자를 입력하세요(예: %2).</translation>
+    </message>
+    <message>
+        <source>Another price starts on this day. Choose a different date.</source>
+        <translation>이날 시작하는 다른 요금이 있습니다. 다른 날짜를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The start</source>
+        <translation>처음부터</translation>
+    </message>
+</context>
+<context>
     <name>daybook::TimestampEdit</name>
     <message>
         <source>This time occurs twice because the clocks move back</source>
@@ -7981,6 +8998,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Date Without Time</source>
         <translation>시간 없는 날짜</translation>
+    </message>
+    <message>
+        <source>Keep this date for the next entries</source>
+        <translation>다음 기록에도 이 날짜 유지</translation>
     </message>
 </context>
 <context>
@@ -8117,10 +9138,6 @@ Select a single entry to see its sync details.</source>
         <translation>삭제(&amp;D)</translation>
     </message>
     <message>
-        <source>“%1” was deleted. To restore it, choose Edit &gt; Undo.</source>
-        <translation>“%1” 트래커를 삭제했습니다. 복원하려면 편집 &gt; 실행 취소를 선택하세요.</translation>
-    </message>
-    <message>
         <source>Edit &gt; Recently Deleted restores the entries for 30 days. To keep them, archive the tracker instead.</source>
         <translation>30일 동안은 편집 &gt; 최근 삭제한 기록에서 복원할 수 있습니다. 기록을 유지하려면 트래커를 보관하세요.</translation>
     </message>
@@ -8168,6 +9185,28 @@ Select a single entry to see its sync details.</source>
         <source>Not offered because the kinds or units differ: %1</source>
         <translation>종류나 단위가 달라서 제외됨: %1</translation>
     </message>
+    <message>
+        <source>Move &amp;Up</source>
+        <translation>위로 이동(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Move Do&amp;wn</source>
+        <translation>아래로 이동(&amp;W)</translation>
+    </message>
+    <message>
+        <source>Delete the tracker “%1”? It has no entries.</source>
+        <translation>“%1” 트래커를 삭제하시겠습니까? 이 트래커에는 기록이 없습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Delete the tracker “%1” and its %Ln entry(s)?</source>
+        <translation>
+            <numerusform>“%1” 트래커와 기록 %Ln개를 삭제하시겠습니까?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>“%1” was deleted.</source>
+        <translation>“%1” 트래커를 삭제했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TrackerCard</name>
@@ -8200,12 +9239,20 @@ Select a single entry to see its sync details.</source>
         <source>“%1” is not valid. Enter numbers in this order: %2.</source>
         <translation>“%1”은(는) 올바르지 않습니다. 다음 순서로 숫자를 입력하세요: %2.</translation>
     </message>
+    <message>
+        <source>Note</source>
+        <translation>메모</translation>
+    </message>
 </context>
 <context>
     <name>daybook::TrackerChart</name>
     <message>
         <source>Show or hide this field in the chart</source>
         <translation>차트에서 이 필드 표시 또는 숨기기</translation>
+    </message>
+    <message>
+        <source>Click a day to check it, or right-click to skip it</source>
+        <translation>날짜를 클릭하여 체크하거나 오른쪽 클릭하여 건너뜁니다</translation>
     </message>
 </context>
 <context>
@@ -8303,14 +9350,6 @@ Select a single entry to see its sync details.</source>
         <translation>월</translation>
     </message>
     <message>
-        <source>Target &amp;period:</source>
-        <translation>목표 기간(&amp;P):</translation>
-    </message>
-    <message>
-        <source>If the day has no entry, remind me at</source>
-        <translation>그날 기록이 없으면 다음 시각에 알림</translation>
-    </message>
-    <message>
         <source>Reminder time</source>
         <translation>미리 알림 시각</translation>
     </message>
@@ -8335,20 +9374,8 @@ Select a single entry to see its sync details.</source>
         <translation>추가 옵션(&amp;M)</translation>
     </message>
     <message>
-        <source>Add or remove fields, and set formats and a default value</source>
-        <translation>필드를 추가하거나 제거하고 형식과 기본값을 설정합니다</translation>
-    </message>
-    <message>
         <source>The values of existing entries stay unchanged.</source>
         <translation>기존 기록의 값은 바뀌지 않습니다.</translation>
-    </message>
-    <message>
-        <source>The target is optional and applies to each value. Set one limit or both.</source>
-        <translation>목표는 선택 사항이며 각 값에 적용됩니다. 한쪽 한계만 설정해도 됩니다.</translation>
-    </message>
-    <message>
-        <source>The target is optional and applies to the total of each period. Set a minimum for a goal, or a maximum for a budget.</source>
-        <translation>목표는 선택 사항이며 각 기간의 합계에 적용됩니다. 달성 목표는 최솟값에, 예산은 최댓값에 입력하세요.</translation>
     </message>
     <message>
         <source>Select at least one day, or turn off the reminder.</source>
@@ -8359,12 +9386,76 @@ Select a single entry to see its sync details.</source>
         <translation>수면처럼 하루의 값을 더한 뒤 날짜별 평균을 냅니다.</translation>
     </message>
     <message>
-        <source>Apply the changed target to past periods too</source>
-        <translation>변경한 목표를 지난 기간에도 적용</translation>
+        <source>First reading</source>
+        <translation>첫 측정일</translation>
     </message>
     <message>
-        <source>The target is optional and applies to the total of each day. Set one limit or both.</source>
-        <translation>목표는 선택 사항이며 하루의 합계에 적용됩니다. 한계를 하나 또는 둘 다 설정하세요.</translation>
+        <source>Count &amp;from:</source>
+        <translation>시작일(&amp;F):</translation>
+    </message>
+    <message>
+        <source>&amp;Goal:</source>
+        <translation>목표(&amp;G):</translation>
+    </message>
+    <message>
+        <source>&amp;Period:</source>
+        <translation>기간(&amp;P):</translation>
+    </message>
+    <message>
+        <source>Da&amp;ys:</source>
+        <translation>요일(&amp;Y):</translation>
+    </message>
+    <message>
+        <source>The day on which a month of this tracker starts, such as payday</source>
+        <translation>이 트래커에서 한 달이 시작되는 날(예: 급여일)</translation>
+    </message>
+    <message>
+        <source>Month s&amp;tarts on:</source>
+        <translation>월 시작일(&amp;T):</translation>
+    </message>
+    <message>
+        <source>Apply the change to past periods too</source>
+        <translation>지난 기간에도 변경 사항 적용</translation>
+    </message>
+    <message>
+        <source>Remind me at</source>
+        <translation>알림 시각</translation>
+    </message>
+    <message>
+        <source>Add Time</source>
+        <translation>시각 추가</translation>
+    </message>
+    <message>
+        <source>Remind me at a further time. To remove a time, clear it.</source>
+        <translation>미리 알림 시각을 추가합니다. 시각을 제거하려면 입력란을 비우세요.</translation>
+    </message>
+    <message>
+        <source>A heading in the sidebar, such as the name of a person</source>
+        <translation>사이드바에 표시할 제목(예: 사람 이름)</translation>
+    </message>
+    <message>
+        <source>Gro&amp;up:</source>
+        <translation>그룹(&amp;U):</translation>
+    </message>
+    <message>
+        <source>Add fields and formulas, and set formats, a default value and a group</source>
+        <translation>필드와 수식을 추가하고 형식, 기본값, 그룹을 설정합니다</translation>
+    </message>
+    <message>
+        <source>The range is optional. A day whose total is outside it is marked.</source>
+        <translation>범위는 선택 사항입니다. 합계가 범위를 벗어난 날은 따로 표시됩니다.</translation>
+    </message>
+    <message>
+        <source>The range is optional. A value outside it is marked. Set one limit or both.</source>
+        <translation>범위는 선택 사항입니다. 범위를 벗어난 값은 따로 표시됩니다. 하한과 상한 중 하나 또는 둘 다 설정하세요.</translation>
+    </message>
+    <message>
+        <source>Goal and budget are optional, and apply to the total of each period.</source>
+        <translation>목표와 예산은 선택 사항이며 각 기간의 합계에 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>Select at least one day.</source>
+        <translation>요일을 하나 이상 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -8388,14 +9479,6 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Unit</source>
         <translation>단위</translation>
-    </message>
-    <message>
-        <source>Target minimum</source>
-        <translation>목표 최솟값</translation>
-    </message>
-    <message>
-        <source>Target maximum</source>
-        <translation>목표 최댓값</translation>
     </message>
     <message>
         <source>Restore</source>
@@ -8494,6 +9577,26 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Another scale would change the meaning of the ratings in “%1”. Keep the number of ratings, or add a new field.</source>
         <translation>척도를 바꾸면 “%1”의 평점이 뜻하는 바가 달라집니다. 평점 개수를 유지하거나 새 필드를 추가하세요.</translation>
+    </message>
+    <message>
+        <source>Income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>Goal (at least)</source>
+        <translation>목표(이상)</translation>
+    </message>
+    <message>
+        <source>Range from</source>
+        <translation>범위 하한</translation>
+    </message>
+    <message>
+        <source>Budget (at most)</source>
+        <translation>예산(이하)</translation>
+    </message>
+    <message>
+        <source>Range to</source>
+        <translation>범위 상한</translation>
     </message>
 </context>
 <context>

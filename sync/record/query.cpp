@@ -60,14 +60,14 @@ bool isInLocalTimeRange(const Record &record, const QueryData::LocalTimeRange &r
            (!range.until || (time && time->instant + time->utcOffset < *range.until));
 }
 
-QString searchedTextOf(const Record &record, const QHash<QString, Query::SearchedText> &texts)
+QString searchedTextOf(const Record &record, const QueryData &query)
 {
     QString text;
     for (const Field &field : record.collection.fields) {
-        if (field.type != Field::Text)
+        if (!query.isSearched(field))
             continue;
-        const auto stored = record.fields.get<QString>(field.name);
-        const Query::SearchedText map = texts.value(field.name);
+        const Query::SearchedText map = query.searchedTexts.value(field.name);
+        const QString stored = QueryData::searchedForm(field, record.fields.value(field.name));
         text += (map ? map(stored) : stored) + u' ';
     }
     return text;
@@ -140,6 +140,19 @@ Query Query::orderBy(const QString &field, Qt::SortOrder direction, const SortKe
     return query;
 }
 
+bool QueryData::isSearched(const Field &field) const
+{
+    return field.type == Field::Text ||
+           ((field.type == Field::Decimal || field.type == Field::Json) && searchedTexts.value(field.name));
+}
+
+QString QueryData::searchedForm(const Field &field, const FieldValue &value)
+{
+    if (const auto *text = std::get_if<QString>(&value); text && field.type == Field::Text)
+        return *text;
+    return field.accepts(value) ? QString::fromUtf8(encodeFieldValue(value)) : QString();
+}
+
 Query Query::unordered() const
 {
     Query query = *this;
@@ -166,7 +179,7 @@ bool Query::matches(const Record &record) const
            (!d->errorCode || *d->errorCode == record.sync.errorCode) &&
            std::ranges::all_of(*conditions, std::bind_front(meetsCondition, std::cref(record))) &&
            std::ranges::all_of(d->localTimeRanges, std::bind_front(isInLocalTimeRange, std::cref(record))) &&
-           (d->search.isEmpty() || TextSearch(d->search).matches(searchedTextOf(record, d->searchedTexts)));
+           (d->search.isEmpty() || TextSearch(d->search).matches(searchedTextOf(record, *d)));
 }
 
 bool Query::precedes(const Record &a, const Record &b) const

@@ -79,7 +79,8 @@ public:
     /// Replaces an earlier search. A search reads all records that meet the other conditions.
     ///
     /// \p texts has the mappings by the names of their fields. A search caches their results, so use them for
-    /// fields with few distinct values.
+    /// fields with few distinct values. A Field::Decimal or Field::Json is searched only if it has a mapping,
+    /// which receives the result of encodeFieldValue(), or empty text if the value is absent.
     [[nodiscard]] Query search(const QString &words, const QHash<QString, SearchedText> &texts = {}) const;
 
     /// Orders the records that are equal in all earlier orderBy() calls by \p field, or by its \p key.

@@ -65,6 +65,10 @@ struct QueryData : QSharedData
     /// Returns true if SQLite provides the last order. See Query::orderBy().
     bool isLastOrderInSql(const Collection &descriptor) const;
 
+    bool isSearched(const Field &field) const;
+    /// Returns the argument of a Query::SearchedText for \p value.
+    static QString searchedForm(const Field &field, const FieldValue &value);
+
     QString collection;
     QList<Condition> conditions;
     QList<LocalTimeRange> localTimeRanges;

@@ -179,10 +179,10 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
     std::vector<SearchedColumn> searched;
     if (!TextSearch(data.search).isEmpty()) {
         for (const Field &field : table->collection().fields) {
-            if (field.type != Field::Text)
+            if (!data.isSearched(field))
                 continue;
             columns += selectedExpression(field);
-            searched.push_back({data.searchedTexts.value(field.name)});
+            searched.push_back({field, data.searchedTexts.value(field.name)});
         }
     }
 
@@ -245,13 +245,21 @@ bool QueryScan::matchesSearch()
 {
     m_searchedText.clear();
     int column = m_firstFieldColumn + int(m_fields.size());
-    for (auto &[map, cache] : m_searchedColumns) {
-        QByteArray text = m_row.bytes(column++);
+    for (auto &[field, map, cache] : m_searchedColumns) {
+        QByteArray text = m_row.bytes(column);
         if (map) {
-            const auto known = cache.constFind(text);
-            text =
-                known != cache.cend() ? *known : *cache.insert(text, map(QString::fromUtf8(text)).toUtf8());
+            auto known = cache.constFind(text);
+            if (known == cache.cend()) {
+                QString stored = QString::fromUtf8(text);
+                if (field.type == Field::Decimal && !text.isEmpty()) {
+                    const auto number = CollectionTable::readColumn(field, m_row, column);
+                    stored = number ? QueryData::searchedForm(field, *number) : QString();
+                }
+                known = cache.insert(text, map(stored).toUtf8());
+            }
+            text = *known;
         }
+        ++column;
         m_searchedText.append(text.constData(), static_cast<size_t>(text.size()));
         m_searchedText += ' '; // A search word cannot contain a space.
     }

@@ -49,6 +49,7 @@ public:
 private:
     struct SearchedColumn
     {
+        Field field;
         Query::SearchedText map;                  ///< can be null
         QHash<QByteArray, QByteArray> cache = {}; ///< the arguments and results of `map`, in UTF-8
     };

@@ -20,7 +20,7 @@ Instant january(int day, int hour, int minute = 0)
     return fromEpochMilliseconds(QDateTime({2026, 1, day}, {hour, minute}).toMSecsSinceEpoch());
 }
 
-Tracker remindedTracker(const QString &name, const Reminder &reminder = {{20, 0}})
+Tracker remindedTracker(const QString &name, const Reminder &reminder = {{QTime(20, 0)}})
 {
     Tracker tracker = Tracker::forKey(name);
     tracker.reminder = reminder;
@@ -80,23 +80,78 @@ class TestReminderScheduler : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void remindsOncePerDayOnChosenWeekdays()
+    void staysUntilDoneOrDismissed()
     {
-        const QList<Tracker> trackers{remindedTracker(u"Run"_s, {{20, 0}, 0b1011})};
+        const QList<Tracker> trackers{remindedTracker(u"Run"_s, {{QTime(20, 0)}, {0b1011}})};
         Fixture fixture(trackers);
         QCOMPARE(fixture.checkAt(january(12, 19, 59)), QString());
         QCOMPARE(fixture.checkAt(january(12, 20)), u"Run"_s);
         QCOMPARE(fixture.checkAt(january(12, 20, 1)), QString());
         QCOMPARE(fixture.checkAt(january(13, 22)), u"Run"_s); // after a suspend
-        QCOMPARE(fixture.checkAt(january(14, 0)), u"none"_s);
+        QCOMPARE(fixture.checkAt(january(14, 0)), QString());
+        fixture.restart(trackers);
+        QCOMPARE(fixture.checkAt(january(14, 8)), u"Run"_s);
+        fixture.scheduler->dismiss();
         QCOMPARE(fixture.checkAt(january(14, 21)), QString()); // Wednesday is not chosen.
 
-        fixture.restart(trackers);
         QCOMPARE(fixture.checkAt(january(15, 23)), u"Run"_s);
+        fixture.scheduler->dismiss();
         fixture.restart(trackers);
         QCOMPARE(fixture.checkAt(january(15, 23, 30)), QString());
         fixture.restart(trackers, 0, AccountId(2));
         QCOMPARE(fixture.checkAt(january(15, 23, 30)), u"Run"_s);
+    }
+
+    void morningEntryDoesNotSilenceEvening()
+    {
+        Fixture fixture({remindedTracker(u"Pressure"_s, {{QTime(8, 0), QTime(20, 0)}})});
+        QCOMPARE(fixture.checkAt(january(12, 8)), u"Pressure"_s);
+        fixture.addEntry(u"Pressure"_s, january(12, 8, 10));
+        QCOMPARE(fixture.checkAt(january(12, 8, 10)), u"none"_s);
+        QCOMPARE(fixture.checkAt(january(12, 20)), u"Pressure"_s);
+        fixture.addEntry(u"Pressure"_s, january(13, 7));
+        QCOMPARE(fixture.checkAt(january(13, 8)), u"none"_s);
+        fixture.addEntry(u"Pressure"_s, january(13, 19, 30));
+        QCOMPARE(fixture.checkAt(january(13, 20)), QString());
+    }
+
+    void monthlyReminderUsesLastDayOfShortMonth()
+    {
+        Fixture fixture({remindedTracker(u"Gas"_s, {{QTime(9, 0)}, {.dayOfMonth = 31}})});
+        const auto february = [](int day) { return january(31, 9) + std::chrono::days(day); };
+        QCOMPARE(fixture.checkAt(february(1)), QString());
+        QCOMPARE(fixture.checkAt(february(27)), QString());
+        QCOMPARE(fixture.checkAt(february(28)), u"Gas"_s);
+    }
+
+    void followsProgressTowardGoal_data()
+    {
+        QTest::addColumn<PeriodUnit>("period");
+        QTest::addColumn<double>("progress");
+        QTest::addColumn<int>("entryDay");
+        QTest::addColumn<bool>("isDue");
+        QTest::newRow("water at 1 of 8") << PeriodUnit::Day << 1.0 / 8 << 15 << true;
+        QTest::newRow("water at 8 of 8") << PeriodUnit::Day << 1.0 << 15 << false;
+        QTest::newRow("gym at 3 of 3") << PeriodUnit::Week << 1.0 << 14 << false;
+        QTest::newRow("gym at 2 of 3") << PeriodUnit::Week << 2.0 / 3 << 14 << true;
+        QTest::newRow("gym at 2 of 3, including today") << PeriodUnit::Week << 2.0 / 3 << 15 << false;
+    }
+
+    void followsProgressTowardGoal()
+    {
+        QFETCH(PeriodUnit, period);
+        QFETCH(double, progress);
+        QFETCH(int, entryDay);
+        Tracker tracker = remindedTracker(u"Goal"_s);
+        tracker.kind = TrackerKind::Amount;
+        tracker.targetPeriod = period;
+        tracker.fields[0].minimum = *Decimal::fromThousandths(period == PeriodUnit::Day ? 8000 : 3000);
+        Fixture fixture({tracker});
+        fixture.addEntry(tracker.key, january(entryDay, 7));
+        TrackerSummaries summaries;
+        summaries[tracker.key].progress = progress;
+        fixture.scheduler->setSummaries(summaries);
+        QTEST(fixture.checkAt(january(15, 20)) == tracker.key, "isDue");
     }
 
     void ignoresArchivedTrackersAndDaysWithEntry()
@@ -140,11 +195,10 @@ private Q_SLOTS:
 
     void timeBeforeDayStartBelongsToPreviousDay()
     {
-        Fixture fixture({remindedTracker(u"Run"_s, {{1, 0}, 0b1})}, 4);
+        Fixture fixture({remindedTracker(u"Run"_s, {{QTime(1, 0)}, {0b1}})}, 4);
         QCOMPARE(fixture.checkAt(january(12, 1)), QString());
         QCOMPARE(fixture.checkAt(january(12, 23)), QString());
         QCOMPARE(fixture.checkAt(january(13, 1)), u"Run"_s);
-        QCOMPARE(fixture.checkAt(january(13, 4)), u"none"_s);
     }
 };
 

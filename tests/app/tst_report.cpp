@@ -96,6 +96,29 @@ private Q_SLOTS:
         QVERIFY(!pagesOf({{u"Pressure"_s}, m_march, {}, false}).join(u' ').contains(u"Headache"));
     }
 
+    void printsWhatWindowShows()
+    {
+        for (const char *command :
+             {"tracker add Sugar --field Sugar:mg/dL --formula Half=Sugar/2",
+              "add 95 --tracker Sugar --at 2026-03-02 --label fasting",
+              "add 99 --tracker Sugar --at 2026-03-09 --label fasting --note \"Started new tablets\"",
+              "add 170 --tracker Sugar --at 2026-03-10 --label meal"})
+            QCOMPARE(m_cli.runCli(QProcess::splitCommand(QString::fromUtf8(command))).exitCode, 0);
+        ReportRequest request{.trackerKeys = {store().trackers()->candidatesFor(u"Sugar"_s).constFirst().key},
+                              .range = m_march,
+                              .label = u"fasting"_s};
+        const QStringList pages = pagesOf(request);
+        VERIFY_CONTAINS(pages.first(), "Label: fasting", "97 mg/dL", "49.50");
+        QCOMPARE(pages.first().count(u"Started new tablets"), 2); // in the chart and in the list
+        QVERIFY(!pages.join(u' ').contains(u"170"));
+
+        request.includesNotes = false;
+        request.comparison = CorrelationRequest{{request.trackerKeys.first()}, {u"Pressure"_s}};
+        const QString text = pagesOf(request).join(u' ');
+        VERIFY_CONTAINS(text, "Comparison", "at least 14 days");
+        QVERIFY(!text.contains(u"tablets"));
+    }
+
     void extraDigitsOfOneValueDoNotAffectOthers()
     {
         const QString text = pagesOf({{u"Pressure"_s}, m_march}).join(u' ');

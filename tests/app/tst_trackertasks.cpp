@@ -4,6 +4,8 @@
 #include "tests/app/windowdriver.h"
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
+#include "ui/chart/chartview.h"
+#include "ui/chart/habitcalendar.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/help/aboutdialog.h"
@@ -98,6 +100,31 @@ public:
         type(keys);
         submitAt(time);
         QCOMPARE(childNamed<QLineEdit>(window(), "quickEntryValue")->text(), QString());
+    }
+
+    /// Types \p values into the grid of past days, so that the last one is that of today. An empty value
+    /// omits a day.
+    void enterDays(const QStringList &values) const
+    {
+        trigger("enterDaysAction");
+        if (values.size() != 14) {
+            press(Qt::ALT | Qt::Key_F);
+            replaceText(daysAgo(int(values.size()) - 1).toString(u"M/d/yyyy") + u'\n');
+        }
+        type(values.join(u'\n') + u"\n\n"_s);
+        QVERIFY(!driver().dialog<QDialog>());
+    }
+
+    void replaceText(const QString &text) const
+    {
+        press(Qt::CTRL | Qt::Key_A);
+        type(text);
+    }
+
+    void showLast30Days() const
+    {
+        tabTo("periodCombo");
+        type(u"30"_s);
     }
 
     /// Adds the values 1 to \p count like an older version or an import, which create no tracker record.
@@ -305,6 +332,237 @@ private Q_SLOTS:
         m_home->press(Qt::Key_Return); // Habit has the first card.
         WAIT_VERIFY(!reminder->isVisible());
         WAIT_VERIFY(visibleText(*m_home->focusWidget()->parentWidget(), "cardStreak").contains(u'2'));
+    }
+
+    void paperLogIsCopiedInOneStep()
+    {
+        m_home->createTracker(u"sleep"_s);
+        m_home->enterDays(u"7h 30m|23:15-6:45|7.5|7:30|8|8|8|8|8|7|7|7|7|7"_s.split(u'|'));
+        m_home->showLast30Days();
+        WAIT_COMPARE(m_home->tableValues(),
+                     u"7:00 7:00 7:00 7:00 7:00 8:00 8:00 8:00 8:00 8:00 7:30 7:30 7:30 7:30"_s);
+        QCOMPARE(entryDay(m_home->store().entries()->last().fields.recordedAt, 0), daysAgo(13).date());
+
+        m_home->trigger("enterDaysAction");
+        m_home->type(u"7:30\n"_s);
+        m_home->press(Qt::ALT | Qt::Key_A);
+        WAIT_VERIFY(childNamed<InlineMessage>(*m_home->driver().dialog<QDialog>(), "errorMessage")
+                        ->text()
+                        .contains(u"already has"));
+        m_home->press(Qt::Key_Delete);
+        m_home->press(Qt::Key_Escape);
+
+        m_home->chooseFromMenuBar(&m_home->driver().action("undoAction"));
+        WAIT_COMPARE(m_home->trackers(), u"Sleep 0"_s);
+    }
+
+    void formKeepsItsDate()
+    {
+        m_home->createTracker(u"expenses"_s);
+        m_home->type(u"$8"_s);
+        m_home->tabTo("timePresetComboBox");
+        m_home->press(Qt::Key_End);
+        m_home->type(monthsAgo(1, 5, 9).toString(u"M/d/yyyy h:mm AP"));
+        m_home->tabTo("keepTimeButton");
+        m_home->type(u" "_s);
+        m_home->tabTo("quickEntryValue");
+        m_home->type(u"\n12.50+3.20\n"_s);
+
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"$23.70"_s);
+        const QDate day = monthsAgo(1, 5).date();
+        QCOMPARE(m_home->store().entryIds({.from = day, .to = day})->size(), 2);
+    }
+
+    void habitIsCheckedAndSkippedInCalendar()
+    {
+        m_home->chooseTemplate(u"habit"_s);
+        m_home->tabTo(qPrintable(u"targetWeekday%1"_s.arg(daysAgo(1).date().dayOfWeek())));
+        m_home->type(u" \n"_s);
+        m_home->showLast30Days();
+        const auto *calendar = m_home->window().findChild<HabitCalendar *>();
+        WAIT_VERIFY(calendar->isVisible() && !m_home->figures({u"streak"_s}).isEmpty());
+        m_home->tabTo("habitCalendar");
+        // Yesterday is not scheduled, and the day before is skipped.
+        for (const auto &[key, state] :
+             {std::pair(" ", "done"), {"", "day off"}, {"s", "skipped"}, {" ", "done"}}) {
+            m_home->type(QLatin1StringView(key));
+            WAIT_VERIFY(calendar->accessibleDescription().endsWith(QLatin1StringView(state)));
+            m_home->press(Qt::Key_Left);
+        }
+        WAIT_COMPARE(m_home->figures({u"streak"_s}), u"2 days"_s);
+
+        m_home->press(Qt::Key_End);
+        m_home->type(u" "_s);
+        WAIT_COMPARE(m_home->trackers(), u"Habit 1"_s);
+    }
+
+    void weightLossShowsWayToGoal()
+    {
+        m_home->chooseTemplate(u"weight"_s);
+        m_home->tabTo("goalEdit");
+        m_home->type(u"75\n"_s);
+        m_home->addEntry(u"82.0"_s, daysAgo(14));
+        m_home->type(u"79.8\n"_s);
+
+        WAIT_COMPARE(m_home->figures({u"progress"_s, u"goal"_s, u"rate"_s, u"inTarget"_s}),
+                     u"2.2 lb | 31% | −1.1 lb | "_s);
+        WAIT_COMPARE(m_home->tableValues(), u"79.8 82.0"_s);
+        const QModelIndex value = m_home->table().model()->index(0, EntryTableModel::Value);
+        QVERIFY(!value.data(Qt::AccessibleTextRole).toString().contains(u"above"));
+    }
+
+    void secondReminderOfDayStaysUntilDismissed()
+    {
+        m_home->chooseTemplate(u"weight"_s);
+        m_home->tabTo("reminderCheckBox");
+        m_home->type(u" \t5:00 AM"_s);
+        m_home->tabTo("addTimeButton");
+        m_home->type(u" 11:00 AM\n"_s);
+        m_home->addEntry(u"80"_s, {QDate::currentDate(), {5, 10}});
+        m_home.emplace(m_folder->filePath(u"home"_s));
+        const auto *reminder = childNamed<QWidget>(m_home->window(), "reminderBanner");
+        WAIT_VERIFY(reminder->isVisible());
+        m_home->tabTo("dismissReminderButton");
+        m_home->press(Qt::Key_Space);
+        QVERIFY(!reminder->isVisible());
+
+        for (const bool starts : {true, false}) {
+            m_home->trigger("settingsAction");
+            m_home->tabTo("startAtLoginCheckBox");
+            m_home->type(u" \n"_s);
+            QCOMPARE(fileContents(m_folder->filePath(u"autostart/org.daybook.Daybook.desktop"_s))
+                         .contains(" --background "),
+                     starts);
+        }
+    }
+
+    void budgetHasIncomeAndRecurringRent()
+    {
+        m_home->createTracker(u"expenses"_s);
+        m_home->type(u"2000\n"_s);
+        WAIT_COMPARE(m_home->tableValues(), u"2,000.00"_s);
+        m_home->trigger("findAction");
+        m_home->press(Qt::Key_Down);
+        m_home->trigger("markAsIncomeAction");
+        m_home->trigger("recurringEntriesAction");
+        m_home->type(u"900\n"_s); // It starts today.
+        m_home->press(Qt::Key_Escape);
+
+        const QStringList ids{u"total"_s, u"income"_s, u"balance"_s};
+        WAIT_COMPARE(m_home->figures(ids), u"$900.00 | $2,000.00 | +$1,100.00"_s);
+        m_home->chooseFromMenuBar(&m_home->driver().action("undoAction"));
+        WAIT_COMPARE(m_home->figures(ids), u"$0.00 | $2,000.00 | +$2,000.00"_s);
+        QVERIFY(m_home->store().trackers()->recurrences().isEmpty());
+    }
+
+    void electricityHasCost()
+    {
+        m_home->createTracker(u"electricity"_s);
+        m_home->addEntry(u"1000"_s, twoYearsAgo(1, 1));
+        m_home->addEntry(u"1310"_s, twoYearsAgo(2, 1));
+        m_home->trigger("pricesAction");
+        m_home->type(u"0.30\t12"_s);
+        m_home->tabTo("addPriceButton");
+        m_home->type(u' ' + twoYearsAgo(1, 16).toString(u"M/d/yyyy") + u"\t0.40\n"_s);
+
+        WAIT_COMPARE(m_home->figures({u"total"_s, u"cost"_s}), u"310 kWh | $121.00"_s);
+    }
+
+    void bmiAndFuelEconomyAreCalculated()
+    {
+        m_home->chooseTemplate(u"bmi"_s);
+        m_home->press(Qt::Key_Return);
+        QCOMPARE(m_home->focusWidget()->objectName(), u"formulaEdit"_s); // The height is required.
+        m_home->type(u"1.80\t"_s);
+        m_home->replaceText(u"m\n"_s);
+        m_home->type(u"72kg\n"_s);
+        WAIT_COMPARE(m_home->figures({u"calculated"_s}), u"22.2"_s);
+
+        m_home->createTracker(u"fuel"_s);
+        m_home->type(u"10/500\n5/100\n3/\n"_s);
+        WAIT_COMPARE(m_home->figures({u"calculated"_s}), u"40.0 mpg"_s); // The mean of the trips is 35.
+    }
+
+    void noteIsMarkedInChart()
+    {
+        m_home->createTracker(u"mood"_s);
+        m_home->type(u"4"_s);
+        m_home->tabTo("quickEntryNote");
+        m_home->type(u"Started new tablets\n"_s);
+
+        const auto *chart = m_home->window().findChild<ChartView *>();
+        WAIT_VERIFY(chart->accessibleDescription().contains(u"Started new tablets"));
+    }
+
+    void sleepIsComparedWithMood()
+    {
+        m_home->createTracker(u"mood"_s);
+        m_home->enterDays(u"3 2 4 4 2 5 3 3 3 1 3 5 2 4"_s.split(u' '));
+        m_home->createTracker(u"sleep"_s);
+        m_home->enterDays(u"7 6 8 7 5 9 6 7 8 5 6 8 7 9"_s.split(u' '));
+
+        m_home->trigger("compareAction");
+        const QDialog *dialog = m_home->driver().dialog<QDialog>();
+        QVERIFY(dialog);
+        // The coefficient is that of scipy.stats.spearmanr().
+        WAIT_COMPARE(
+            visibleText(*dialog, "correlationSentence"),
+            u"When “Sleep” was higher, “Mood” tended to be higher on the same day. The rank correlation is 0.81 over 14 days. This does not show that one causes the other."_s);
+        m_home->tabTo("dayComboBox");
+        m_home->press(Qt::Key_Down);
+        WAIT_VERIFY(visibleText(*dialog, "correlationSentence").contains(u"known for 13 days"));
+    }
+
+    void glucoseIsFilteredByLabel()
+    {
+        m_home->createTracker(u"glucose-mg"_s);
+        m_home->type(u"95\tfasting\t\n170\tmeal\t\n99\tfasting\t\n160\tmeal\t\n"_s);
+        WAIT_COMPARE(m_home->figures({u"average"_s}), u"131 mg/dL"_s);
+
+        m_home->tabTo("labelComboBox");
+        m_home->press(Qt::Key_Down);
+        WAIT_COMPARE(m_home->figures({u"average"_s}), u"97 mg/dL"_s);
+        m_home->press(Qt::Key_Down);
+        WAIT_COMPARE(m_home->figures({u"average"_s}), u"165 mg/dL"_s);
+        WAIT_COMPARE(m_home->tableValues(), u"160 170"_s);
+        m_home->trigger("reportAction");
+        QCOMPARE(m_home->driver().dialog<ReportDialog>()->request().label, u"meal"_s);
+    }
+
+    void searchFindsValuesInOtherPeriods()
+    {
+        m_home->createTracker(u"expenses"_s);
+        m_home->addEntry(u"42.50"_s, monthsAgo(2));
+        m_home->type(u"142\n"_s);
+        m_home->trigger("findAction");
+        m_home->type(u"42"_s);
+        WAIT_VERIFY(childNamed<QPushButton>(m_home->window(), "otherMatchesButton")->isVisible());
+        WAIT_COMPARE(m_home->tableValues(), QString());
+        m_home->tabTo("otherMatchesButton");
+        m_home->press(Qt::Key_Space);
+        WAIT_COMPARE(m_home->tableValues(), u"42.50"_s);
+    }
+
+    void trackersAreReorderedAndGrouped()
+    {
+        const auto rows = [this] {
+            QStringList texts;
+            for (int row = 0; row < m_home->sidebar().model()->rowCount(); ++row)
+                texts += m_home->sidebar().model()->index(row, 0).data().toString();
+            return texts.join(u'|');
+        };
+        for (const QString &id : {u"mood"_s, u"sleep"_s, u"weight"_s})
+            m_home->createTracker(id);
+        m_home->trigger("moveTrackerUpAction");
+        WAIT_VERIFY(rows().contains(u"Trackers|Mood|Weight|Sleep|"));
+
+        m_home->tabTo("trackerSettingsButton");
+        m_home->press(Qt::Key_Space);
+        m_home->press(Qt::ALT | Qt::Key_M);
+        WAIT_VERIFY(childNamed<QLineEdit>(m_home->window(), "groupEdit")->isVisible());
+        m_home->tabTo("groupEdit");
+        m_home->type(u"Mom\n"_s);
+        WAIT_VERIFY(rows().contains(u"Trackers|Mood|Sleep|Mom|Weight|"));
     }
 
     void eachTidyingStepCanBeUndone()

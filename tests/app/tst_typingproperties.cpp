@@ -69,7 +69,7 @@ private Q_SLOTS:
         m_tracker.addField({.key = {}, .name = u"Duration"_s, .type = FieldType::Duration});
         m_tracker.addField({.key = {}, .name = u"Price"_s, .decimals = 2});
         m_tracker.defaultValue = testtrackers::number("1");
-        m_tracker.reminder = Reminder{QTime(20, 0)};
+        m_tracker.reminder = Reminder{{QTime(20, 0)}};
     }
 
     void init()
@@ -206,7 +206,7 @@ private Q_SLOTS:
             const Tracker stored = store().trackers()->forKey(m_tracker.key);
             RC_ASSERT((stored.fields.first().minimum == values[0] && stored.defaultValue == values[1] &&
                        stored.fields.first().maximum == values[2]));
-            RC_ASSERT(stored.reminder->time == time);
+            RC_ASSERT(stored.reminder->times == QList{time});
         }));
     }
 

@@ -15,7 +15,8 @@ using namespace Qt::StringLiterals;
 /// to single spaces. `AB:` runs the command on both devices. `sync` syncs both devices without a conflict,
 /// and `sign in B` signs in the device B, which starts without an account. Its locale is American, and that
 /// of A is German. `file NAME: TEXT` writes FOLDER/NAME, with `|` for a line break. SAMPLES is the folder of
-/// the import samples.
+/// the import samples. NEWEST is the id of the newest entry. `today is DATE` sets the clocks of both devices
+/// to the noon of that day.
 class TestHousehold : public QObject
 {
     Q_OBJECT
@@ -379,6 +380,169 @@ private Q_SLOTS:
 
     void importsEachRowOnce() { runScript(); }
 
+    void answersDailyQuestions_data()
+    {
+        QTest::addColumn<QString>("script");
+        const auto row = [](const char *name, const char *script) {
+            QTest::newRow(name) << QString::fromUtf8(script);
+        };
+        row("a streak counts the scheduled days", R"(
+            sign in B
+            today is 2026-02-24
+            file gym.csv: Date,Done|2026-02-02,1|2026-02-04,1|2026-02-06,1|2026-02-09,1|2026-02-11,1|2026-02-13,1|2026-02-16,1|2026-02-18,1|2026-02-20,1|2026-02-23,1
+            A: tracker add Gym --template habit --days mon,wed,fri
+            A: import FOLDER/gym.csv --tracker Gym --accept
+            sync
+            AB: stats Gym --json => "best": 10, "current": 10
+            today is 2026-02-26
+            AB: stats Gym --json => "best": 10, "current": 0
+            A: tracker skip Gym 2026-02-25
+            B: tracker skip Gym 2026-02-25
+            today is 2026-02-27
+            B: add --tracker Gym
+            sync
+            AB: stats Gym --json => "best": 11, "current": 11)");
+        row("the way to a goal", R"(
+            sign in B
+            today is 2026-03-29
+            A: tracker add Weight --template weight --goal 75
+            A: add 82.0 --tracker Weight --at 2026-03-01
+            A: add 79.8 --tracker Weight --at 2026-03-29
+            sync
+            AB: stats Weight => Lost 2\.2 kg .* 31% \(4\.8 kg to go\)
+            AB: stats Weight --json => "changePerWeek": -0\.55,
+            AB: stats Weight --last 28 => overall( \(partial\))? 1 79\.8
+            AB: stats Weight --last 29 => overall( \(partial\))? 2 80\.9)");
+        row("a salary does not reduce spending, but a refund does", R"(
+            sign in B
+            A: tracker add Home --template budget --month-start 25
+            A: add /2000 --tracker Home --at 2026-01-25
+            A: add 100 --tracker Home --at 2026-02-24
+            A: add --tracker Home --at 2026-02-24 -- -30
+            A: add 7 --tracker Home --at 2026-02-25
+            sync
+            AB: stats Home --by month --json => "balance": 1930,.* "from": "2026-01-25", "income": 2000,.* "spending": 70, "to": "2026-02-24")");
+        row("two offline devices create the rent once", R"(
+            sign in B
+            today is 2026-01-30
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 31 --note Rent
+            sync
+            today is 2026-03-01
+            AB: list => ^\S+ 2026-02-28 900.00 \S+ Home Rent \S+ 2026-01-31 900.00 \S+ Home Rent$
+            sync
+            AB: list => ^synced 2026-02-28 900.00 \S+ Home Rent synced 2026-01-31 900.00 \S+ Home Rent$)");
+        row("a deleted or edited occurrence stays so", R"(
+            sign in B
+            today is 2026-01-30
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent
+            sync
+            today is 2026-03-01
+            AB: list => 2026-03-01 .* 2026-02-01
+            A: delete NEWEST
+            A: edit NEWEST --value 850
+            B: sync
+            sync
+            AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent$
+            today is 2026-04-01
+            AB: list => ^\S+ 2026-04-01
+            A: delete NEWEST
+            sync
+            AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent$)");
+        row("an untouched occurrence yields to a newer rule", R"(
+            sign in B
+            today is 2026-01-30
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent
+            sync
+            A: recurring edit Rent 950 --on 3
+            today is 2026-02-02
+            B: list => ^\S+ 2026-02-01 900.00
+            B: sync
+            today is 2026-02-03
+            sync
+            AB: list => ^synced 2026-02-03 950.00 \S+ Home Rent$)");
+        row("a wrong clock creates no entries", R"(
+            today is 2026-01-30
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent
+            today is 2036-01-30
+            A: list --json => If that date is correct.* all 120.* "entries": \[ ?\]
+            today is 2026-02-01
+            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
+        row("a bank import replaces an occurrence, even before it is due", R"(
+            sign in B
+            today is 2026-01-01
+            file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-15,Shop,-12|2026-01-30,Landlord,-900
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent
+            today is 2026-01-31
+            A: import FOLDER/bank.csv --tracker Home --accept => resemble an existing entry: 2
+            A: import FOLDER/bank.csv --tracker Home --accept --similar update
+            today is 2026-02-01
+            sync
+            AB: list => ^synced 2026-01-30 900.00 \S+ Home Landlord synced 2026-01-15 12.00 \S+ Home Shop synced 2026-01-02 900.00 \S+ Home Landlord$
+            AB: import FOLDER/bank.csv --tracker Home --accept => added: 0, changed: 0, duplicates: 3,
+            A: import FOLDER/bank.csv --undo => Deleted 3 entries
+            sync
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+        row("the cost of electricity", R"(
+            sign in B
+            today is 2026-02-01
+            A: tracker add Power --template electricity
+            sync
+            A: add 1000 --tracker Power --at 2026-01-01T00:00
+            A: add 1310 --tracker Power --at 2026-02-01T00:00
+            A: tracker price Power 0.30 --standing-charge 12 --currency EUR
+            B: tracker price Power 0.40 --standing-charge 12 --currency EUR --from 2026-01-16
+            sync
+            AB: stats Power --from 2026-01-01 --to 2026-01-31 => Cost \D*121\.00.* Estimate for 2026 ≈ \D*1,?589\b)");
+        row("calculated fields", R"(
+            sign in B
+            A: tracker add Body --template bmi => Height
+            A: tracker add Body --template bmi --formula Height=1.80
+            A: add 72 --tracker Body
+            A: tracker add Car --template fuel
+            A: add 30/500 --tracker Car --at 2026-01-01
+            A: add 10/100 --tracker Car --at 2026-01-02
+            A: add 20/0 --tracker Car --at 2026-02-01
+            sync
+            AB: stats Body => BMI.* overall( \(partial\))? 1 22\.2
+            B: tracker edit Body --field Weight:lb
+            B: stats Body => BMI.* overall( \(partial\))? 1 22\.2
+            AB: stats Car --to 2026-01-31 => Economy.* overall( \(partial\))? 2 6\.67 6\.00 10\.00
+            AB: stats Car --from 2026-02-01 => Economy.* overall( \(partial\))? 0 -
+            A: tracker edit Car --formula Odd=Fuel/Speed => “Speed” is not a field
+            A: tracker edit Car --formula Odd=Odd+1 => refers to itself
+            A: tracker edit Car --formula Odd=(Fuel => parentheses)");
+        // The coefficients are those of scipy.stats.spearmanr().
+        row("sleep and mood", R"(
+            file sleep.csv: Date,Hours|2026-03-01,7|2026-03-02,6|2026-03-03,8|2026-03-04,7|2026-03-05,5|2026-03-06,9|2026-03-07,6|2026-03-08,7|2026-03-09,8|2026-03-10,5|2026-03-11,6|2026-03-12,8|2026-03-13,7|2026-03-14,9|2026-03-15,4|2026-03-16,7|2026-03-20,3
+            file mood.csv: Date,Score|2026-03-01,3|2026-03-02,2|2026-03-03,4|2026-03-04,4|2026-03-05,2|2026-03-06,5|2026-03-07,3|2026-03-08,3|2026-03-09,3|2026-03-10,1|2026-03-11,3|2026-03-12,5|2026-03-13,2|2026-03-14,4|2026-03-15,2|2026-03-16,4
+            A: import FOLDER/sleep.csv --tracker Sleep --accept
+            A: import FOLDER/mood.csv --tracker Mood --accept
+            today is 2026-04-01
+            A: stats Sleep --compare Mood --json => "days": 16, "spearman": 0\.802977260
+            A: stats Sleep --compare Mood --next-day --json => "days": 15, "spearman": -0\.574398979
+            A: stats Sleep --compare Mood --to 2026-03-14 => tended to be higher on the same day.* not show that one causes
+            A: stats Sleep --compare Mood --to 2026-03-13 => ^Both values are known for 13 days?\S*\. A comparison needs at least 14 days\.$)");
+        row("glucose by label", R"(
+            sign in B
+            A: tracker add Glucose --template glucose-mg
+            A: add 95 --tracker Glucose --label fasting
+            A: add 99 --tracker Glucose --label Fasting
+            A: add 170 --tracker Glucose --label "after meal"
+            A: add 160 --tracker Glucose --label "after meal"
+            sync
+            AB: stats Glucose --label fasting => overall( \(partial\))? 2 97 95 99
+            AB: stats Glucose --label "after meal" => overall( \(partial\))? 2 165 160 170
+            AB: list --search 170 => ^\S+ \S+ 170 [^0-9]*\S+ Glucose \S*after meal\S*$
+            AB: list --search 17 --json => "entries": \[ ?\])");
+    }
+
+    void answersDailyQuestions() { runScript(); }
+
 private:
     void runScript()
     {
@@ -399,6 +563,12 @@ private:
                                       line.section(u": "_s, 1).replace(u'|', u'\n').toUtf8()));
                 continue;
             }
+            if (line.startsWith(u"today is ")) {
+                const QDateTime noon(QDate::fromString(line.section(u' ', -1), Qt::ISODate), QTime(12, 0));
+                for (Installation *device : {&system.client, &second})
+                    device->setClockOffset(std::chrono::seconds(QDateTime::currentDateTime().secsTo(noon)));
+                continue;
+            }
             if (line == u"lose the server") {
                 QCOMPARE(system.server.terminate(), 0);
                 QVERIFY(QFile::remove(system.path(u"server.sqlite"_s)));
@@ -410,12 +580,15 @@ private:
             const QString command = isSync ? line : line.section(u": "_s, 1).section(u" => "_s, 0, 0);
             const QString pattern = line.section(u" => "_s, 1);
             for (const QChar device : isSync ? u"ABA"_s : line.section(u':', 0, 0)) {
-                const ProcessResult result =
-                    (device == u'A' ? system.client : second)
-                        .runCli(
-                            QProcess::splitCommand(command)
-                                .replaceInStrings(u"FOLDER"_s, system.path({}))
-                                .replaceInStrings(u"SAMPLES"_s, QFINDTESTDATA("../models/exchange/samples")));
+                const Installation &installation = device == u'A' ? system.client : second;
+                const QJsonObject list = command.contains(u"NEWEST")
+                                             ? installation.runCli({u"list"_s, u"--json"_s}).json()
+                                             : QJsonObject();
+                const ProcessResult result = installation.runCli(
+                    QProcess::splitCommand(command)
+                        .replaceInStrings(u"NEWEST"_s, stringField(list[u"entries"][0], "clientEntryId"))
+                        .replaceInStrings(u"FOLDER"_s, system.path({}))
+                        .replaceInStrings(u"SAMPLES"_s, QFINDTESTDATA("../models/exchange/samples")));
                 // Qt has its own locale data, but newer versions print a notice if the C library lacks the
                 // locale.
                 static const QRegularExpression localeNotice(

@@ -12,11 +12,11 @@ add_executable(daybook-simulation
   failpointtargets.h
   fieldchecker.cpp fieldchecker.h
   fieldgenerator.cpp fieldgenerator.h
-    main.cpp
+  main.cpp
   meaningoracle.cpp meaningoracle.h
-
   operationexchange.cpp operationexchange.h
   recoverychecker.cpp recoverychecker.h
+  recurringrent.cpp recurringrent.h
   release.cpp release.h
   rollbackinjector.cpp rollbackinjector.h
   scheduler.h
@@ -25,10 +25,9 @@ add_executable(daybook-simulation
   simulatedserver.cpp simulatedserver.h
   simulateduser.cpp simulateduser.h
   simulation.cpp simulation.h
-    trace.h
+  trace.h
   trackersimulation.cpp trackersimulation.h
   trackeruser.cpp trackeruser.h
-
   trafficchecker.cpp trafficchecker.h
   valuelineage.cpp valuelineage.h
   weightedchoice.h)
@@ -46,12 +45,14 @@ endfunction()
 add_simulation(simulation --seeds 16)
 add_simulation(simulation_lifecycle --seeds 6 --lifecycle)
 add_simulation(simulation_trackers --seeds 4 --trackers)
+add_simulation(simulation_recurring --seeds 4 --recurring)
 
 # For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
 add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_2 --first-seed 251 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_lifecycle --seeds 60 --lifecycle CONFIGURATIONS Full)
 add_simulation(simulation_long_trackers --seeds 40 --trackers --everything CONFIGURATIONS Full)
+add_simulation(simulation_long_recurring --seeds 40 --recurring --everything CONFIGURATIONS Full)
 set_tests_properties(simulation simulation_long_1 simulation_long_2 PROPERTIES COST 1000) # Start the longest tests first.
 
 # The mutants themselves run in tests/run --full, because each needs a build.

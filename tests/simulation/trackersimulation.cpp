@@ -17,7 +17,8 @@ constexpr int maxSyncRounds = 60;
 
 } // namespace
 
-TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage)
+TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage,
+                                     bool withRecurrence)
     : m_random(seed),
       m_server(snapshot),
       m_network(m_scheduler, m_random, m_server, coverage),
@@ -48,9 +49,14 @@ TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 see
         m_nodes.push_back({std::move(device), std::move(user), std::move(localUser)});
     }
 
-    m_events.add("work", 40, [](Node &node) { return node.user->performRandomAction(); });
-    m_events.add("work without account", 8, [](Node &node) { return node.localUser->performRandomAction(); });
-    m_events.add("adopt", 2, [this](Node &node) { return adopt(node); });
+    if (withRecurrence) {
+        addRentEvents();
+    } else {
+        m_events.add("work", 40, [](Node &node) { return node.user->performRandomAction(); });
+        m_events.add("work without account", 8,
+                     [](Node &node) { return node.localUser->performRandomAction(); });
+        m_events.add("adopt", 2, [this](Node &node) { return adopt(node); });
+    }
     m_events.add("connect or disconnect", 4, [](Node &node) {
         node.device->isConnected = !node.device->isConnected;
         return true;
@@ -65,6 +71,24 @@ TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 see
     m_events.add("restore server", 1, [this](Node &) {
         m_server.restore(m_backups[size_t(randomInt(m_backups.size()))], randomInt(4) == 0);
         m_network.wakeLongPolls();
+        return true;
+    });
+}
+
+void TrackerSimulation::addRentEvents()
+{
+    m_rent.emplace(m_random, m_trace).create(m_nodes.front().user->store());
+    m_events.add("create the rent", 12, [](Node &node) { return RecurringRent::update(node.user->store()); });
+    m_events.add("change the rule", 1, [this](Node &node) { return m_rent->changeRule(node.user->store()); });
+    m_events.add("edit the rent", 1,
+                 [this](Node &node) { return m_rent->changeOccurrence(node.user->store(), false); });
+    m_events.add("delete the rent", 1,
+                 [this](Node &node) { return m_rent->changeOccurrence(node.user->store(), true); });
+    m_events.add("days pass", 6, [this](Node &) {
+        const std::chrono::days days(1 + randomInt(5));
+        m_server.clock().setNow(m_server.clock().now() + days);
+        for (const Node &node : m_nodes)
+            node.device->setClock(node.device->clock.now() + days);
         return true;
     });
 }
@@ -95,8 +119,9 @@ void TrackerSimulation::advance(Milliseconds duration)
 bool TrackerSimulation::syncAll()
 {
     advance(std::chrono::minutes(2));
-    return std::ranges::all_of(m_nodes, [](const Node &node) {
-        return !node.user->resolveFailures() && node.device->app->status.isPullComplete &&
+    return std::ranges::all_of(m_nodes, [this](const Node &node) {
+        return !(m_rent && RecurringRent::update(node.user->store())) && !node.user->resolveFailures() &&
+               node.device->app->status.isPullComplete &&
                unwrap(node.user->store().queueSummary()).unfinished() == 0;
     });
 }
@@ -106,7 +131,8 @@ void TrackerSimulation::run()
     for (int step = 0; step < trackerStepsPerRun && m_trace.isPassing(); ++step) {
         Node &node = m_nodes[size_t(randomInt(m_nodes.size()))];
         m_trace.log(u"%1: %2"_s.arg(node.device->name, m_events.runRandom(node)));
-        node.user->checkEntries();
+        if (!m_rent)
+            node.user->checkEntries();
         node.localUser->checkEntries();
         advance(Milliseconds(randomInt(randomInt(3) == 0 ? 60'000 : 500)));
     }
@@ -121,9 +147,12 @@ void TrackerSimulation::run()
         if (round == maxSyncRounds)
             m_trace.fail(u"the devices never finish syncing"_s);
     }
-    const QStringList expected = m_nodes.front().user->checkFinalState();
+    const auto checkFinalState = [this](const Node &node) {
+        return m_rent ? m_rent->checkFinalState(node.user->store()) : node.user->checkFinalState();
+    };
+    const QStringList expected = checkFinalState(m_nodes.front());
     for (const Node &node : m_nodes) {
-        if (node.user->checkFinalState() != expected)
+        if (checkFinalState(node) != expected)
             m_trace.fail(node.device->name + " shows other entries than the first device"_L1);
     }
 }

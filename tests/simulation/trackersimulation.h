@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/simulation/device.h"
+#include "tests/simulation/recurringrent.h"
 #include "tests/simulation/trackeruser.h"
 
 namespace daybook {
@@ -13,7 +14,8 @@ namespace daybook {
 class TrackerSimulation
 {
 public:
-    TrackerSimulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage);
+    /// If \p withRecurrence is true, weeks pass, and the users work only with a RecurringRent.
+    TrackerSimulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage, bool withRecurrence);
     Q_DISABLE_COPY_MOVE(TrackerSimulation)
 
     void run();
@@ -27,6 +29,7 @@ private:
         std::unique_ptr<TrackerUser> localUser; ///< works without an account
     };
 
+    void addRentEvents();
     bool adopt(Node &node);
     void advance(Milliseconds duration);
     bool syncAll();
@@ -38,6 +41,7 @@ private:
     SimulatedServer m_server;
     SimulatedNetwork m_network;
     MeaningOracle m_oracle;
+    std::optional<RecurringRent> m_rent;
     std::vector<SimulatedServer::Backup> m_backups;
     std::vector<Node> m_nodes;
     WeightedChoice<Node &> m_events;

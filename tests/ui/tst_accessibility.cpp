@@ -346,7 +346,7 @@ private Q_SLOTS:
         add("tracker editor", TrackerEditDialog::staticMetaObject, [](WindowFixture &f) {
             Tracker tracker = Tracker::forKey(QStringLiteral("Running"));
             tracker.kind = TrackerKind::Amount;
-            tracker.reminder = Reminder{QTime(7, 0)};
+            tracker.reminder = Reminder{{QTime(7, 0)}};
             tracker.addField({.key = {}, .name = QStringLiteral("Distance")});
             tracker.addField({.key = {}, .name = QStringLiteral("Pace"), .isHidden = true});
             auto *dialog = new TrackerEditDialog(tracker, false, {}, &f.window);

@@ -38,7 +38,8 @@ QString undoText(const std::optional<MutationKind> &kind, const QString &collect
 {
     if (!kind)
         return Menus::tr("&Undo");
-    if (kind != MutationKind::BulkInsert && collection == trackerCollection().name)
+    if (kind != MutationKind::BulkInsert &&
+        (collection == trackerCollection().name || collection == trackerSettingCollection().name))
         return Menus::tr("&Undo Tracker Change");
     if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
         return Menus::tr("&Undo Settings Change");
@@ -55,7 +56,8 @@ QString redoText(const std::optional<MutationKind> &kind, const QString &collect
 {
     if (!kind)
         return Menus::tr("&Redo");
-    if (kind != MutationKind::BulkInsert && collection == trackerCollection().name)
+    if (kind != MutationKind::BulkInsert &&
+        (collection == trackerCollection().name || collection == trackerSettingCollection().name))
         return Menus::tr("&Redo Tracker Change");
     if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
         return Menus::tr("&Redo Settings Change");
@@ -71,6 +73,9 @@ QString redoText(const std::optional<MutationKind> &kind, const QString &collect
 MainWindowActions::MainWindowActions(QMainWindow *window)
     : newEntry(createAction(window, "add", Menus::tr("&New Entry"), Menus::tr("Enter a new value"),
                             QKeySequence::New)),
+      enterDays(createAction(window, "", Menus::tr("Enter Past &Days…"),
+                             Menus::tr("Type the values of several days in a grid"),
+                             Qt::CTRL | Qt::SHIFT | Qt::Key_D)),
       importEntries(createAction(window, "", Menus::tr("&Import…"), Menus::tr("Import entries from a file"),
                                  Qt::CTRL | Qt::SHIFT | Qt::Key_I)),
       exportEntries(createAction(window, "", Menus::tr("&Export…"), Menus::tr("Export entries to a file"),
@@ -113,6 +118,14 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       correctUnit(
           createAction(window, "", Menus::tr("Correct the Un&it…"),
                        Menus::tr("Keep the numbers of the selected entries, but give them another unit"))),
+      markAsIncome(createAction(window, "", Menus::tr("Mark &as Income"),
+                                Menus::tr("Count the selected entries as income instead of spending"))),
+      recurringEntries(createAction(window, "", Menus::tr("Recurr&ing Entries…"),
+                                    Menus::tr("Create entries on a schedule, such as the rent"))),
+      prices(createAction(window, "", Menus::tr("&Prices…"),
+                          Menus::tr("Set the price and the standing charge of this meter"))),
+      compare(createAction(window, "", Menus::tr("&Compare…"),
+                           Menus::tr("See whether two fields vary together"))),
       resolveConflict(createAction(window, "conflict", Menus::tr("Resolve &Conflict…"),
                                    Menus::tr("Compare both versions and choose which to keep"),
                                    Qt::CTRL | Qt::Key_J)),
@@ -135,7 +148,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       sidebar(createAction(window, "sidebar", Menus::tr("Go to Side&bar"),
                            Menus::tr("Choose a page or a tracker"), Qt::Key_F9)),
       previousPeriod(
-          createAction(window, "previous", Menus::tr("&Previous Period"), {}, Qt::ALT | Qt::Key_Left)),
+          createAction(window, "previous", Menus::tr("P&revious Period"), {}, Qt::ALT | Qt::Key_Left)),
       nextPeriod(createAction(window, "next", Menus::tr("Ne&xt Period"), {}, Qt::ALT | Qt::Key_Right)),
       today(createAction(window, "", Menus::tr("&Today"), {}, Qt::ALT | Qt::Key_Home)),
       goToMonth(createAction(window, "", Menus::tr("&Go to Month…"), {}, Qt::CTRL | Qt::Key_G)),
@@ -198,6 +211,11 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
 void MainWindowActions::setObjectNames() const
 {
     newEntry->setObjectName(u"newEntryAction"_s);
+    enterDays->setObjectName(u"enterDaysAction"_s);
+    markAsIncome->setObjectName(u"markAsIncomeAction"_s);
+    recurringEntries->setObjectName(u"recurringEntriesAction"_s);
+    prices->setObjectName(u"pricesAction"_s);
+    compare->setObjectName(u"compareAction"_s);
     importEntries->setObjectName(u"importEntriesAction"_s);
     exportEntries->setObjectName(u"exportEntriesAction"_s);
     backUp->setObjectName(u"backUpAction"_s);
@@ -264,20 +282,21 @@ void MainWindowActions::addMenus(QMainWindow *window)
         return menu;
     };
     addMenu(Menus::tr("&File"),
-            {{newEntry}, {importEntries, exportEntries, report}, {backUp, restore}, {quit}});
-    addMenu(Menus::tr("&Edit"), {{undo, redo, recentlyDeleted},
-                                 {copyEntries, pasteEntries},
-                                 {edit, moveToTracker, changeLabel, correctUnit, remove, undoDeletion},
-                                 {find},
-                                 {settings}});
-    addMenu(Menus::tr("Vie&w"), {QList<QAction *>(pages.begin(), pages.end()) << sidebar,
-                                 {previousPeriod, nextPeriod, today, goToMonth},
-                                 {chart, syncDetails, columnsMenu->menuAction()}})
-        ->setObjectName(u"viewMenu"_s);
+            {{newEntry, enterDays}, {importEntries, exportEntries, report}, {backUp, restore}, {quit}});
+    addMenu(Menus::tr("&Edit"),
+            {{undo, redo, recentlyDeleted},
+             {copyEntries, pasteEntries},
+             {edit, moveToTracker, changeLabel, correctUnit, markAsIncome, remove, undoDeletion},
+             {find},
+             {settings}});
+    viewMenu = addMenu(Menus::tr("Vie&w"), {QList<QAction *>(pages.begin(), pages.end()) << sidebar,
+                                            {previousPeriod, nextPeriod, today, goToMonth},
+                                            {chart, syncDetails, columnsMenu->menuAction()}});
+    viewMenu->setObjectName(u"viewMenu"_s);
     trackerMenu = addMenu(Menus::tr("&Tracker"), {});
-    addMenu(Menus::tr("S&ync"), {{syncNow, workOffline},
-                                 {resolveConflict, retry, sendAsNew, discard, copyDetails},
-                                 {compareWithServer, syncInspector}});
+    syncMenu = addMenu(Menus::tr("S&ync"), {{syncNow, workOffline},
+                                            {resolveConflict, retry, sendAsNew, discard, copyDetails},
+                                            {compareWithServer, syncInspector}});
     accountMenu = addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount},
                                                   {changePassword, credentials},
                                                   {moveLocalEntries, changeServer, certificate}});
@@ -295,7 +314,15 @@ void MainWindowActions::updateForState(const ViewState &viewState)
     compareWithServer->setEnabled(hasServer && !isOffline);
     using enum Destination::Page;
     for (const auto page : {NotSynced, Errors, Conflicts})
-        pageAction(page)->setEnabled(hasServer);
+        pageAction(page)->setVisible(hasServer);
+    for (QAction *action : {syncMenu->menuAction(), resolveConflict, retry, sendAsNew, discard, copyDetails})
+        action->setVisible(hasServer);
+    // The scenarios of the inspector need no account.
+    if (hasServer)
+        viewMenu->removeAction(syncInspector);
+    else if (!viewMenu->actions().contains(syncInspector))
+        viewMenu->addAction(syncInspector);
+    syncDetails->setText(hasServer ? Menus::tr("Sync &Details") : Menus::tr("Entry &Details"));
     signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);
     for (QAction *action : {signOut, switchAccount, changePassword, credentials, changeServer})
         action->setVisible(hasServer);
@@ -309,11 +336,25 @@ void MainWindowActions::updateForState(const ViewState &viewState)
     redo->setText(redoText(viewState.undo.redo, viewState.undo.redoCollection));
 }
 
+void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) const
+{
+    const auto hasKind = [&tracker](TrackerKind kind) {
+        return tracker && std::ranges::any_of(tracker->visibleFields(), [&](const TrackerField &field) {
+                   return tracker->aggregationOf(field) == kind;
+               });
+    };
+    enterDays->setEnabled(tracker.has_value());
+    markAsIncome->setVisible(tracker && tracker->spendingField());
+    recurringEntries->setVisible(tracker && ((hasKind(TrackerKind::Amount) && !tracker->isHabit()) ||
+                                             !tracker->recurrences.isEmpty()));
+    prices->setVisible(hasKind(TrackerKind::Meter));
+}
+
 void MainWindowActions::updateForSelection(int count, const std::optional<AvailableActions> &available)
 {
     const bool canEdit = !available || available->canEdit;
     edit->setEnabled(count == 1 && canEdit);
-    for (QAction *action : {remove, moveToTracker, changeLabel, correctUnit})
+    for (QAction *action : {remove, moveToTracker, changeLabel, correctUnit, markAsIncome})
         action->setEnabled(count > 0 && canEdit);
     undoDeletion->setEnabled(available && available->canUndoDeletion);
     copyEntries->setEnabled(count > 0);

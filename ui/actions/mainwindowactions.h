@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/tracker.h"
 #include "ui/actions/availableactions.h"
 #include "ui/actions/destination.h"
 #include "ui/presentation/viewstate.h"
@@ -22,10 +23,14 @@ struct MainWindowActions
     /// its details are known.
     void updateForSelection(int count, const std::optional<AvailableActions> &available);
 
+    /// Shows the actions that apply to \p tracker, which is empty unless the page of a tracker is open.
+    void updateForTracker(const std::optional<Tracker> &tracker) const;
+
     /// Returns the action that opens \p page, which must not be Page::Tracker.
     QAction *pageAction(Destination::Page page) const { return pages[static_cast<size_t>(page)]; }
 
     QAction *newEntry;
+    QAction *enterDays;
     QAction *importEntries;
     QAction *exportEntries;
     QAction *report;
@@ -45,6 +50,10 @@ struct MainWindowActions
     QAction *moveToTracker;
     QAction *changeLabel;
     QAction *correctUnit;
+    QAction *markAsIncome;
+    QAction *recurringEntries;
+    QAction *prices;
+    QAction *compare;
     QAction *resolveConflict;
     QAction *retry;
     QAction *sendAsNew;
@@ -75,6 +84,8 @@ struct MainWindowActions
     QMenu *columnsMenu;
     QMenu *trackerMenu = nullptr; ///< Initially empty; see TrackerActions.
     QMenu *accountMenu = nullptr;
+    QMenu *syncMenu = nullptr;
+    QMenu *viewMenu = nullptr;
 
 private:
     void setObjectNames() const;

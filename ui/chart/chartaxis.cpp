@@ -26,7 +26,8 @@ double firstFittingStep(const QList<double> &steps, const Predicate &fits)
 QString bucketTickText(const TrackerStatistics &statistics, QDate day, const QLocale &locale)
 {
     const DateRange &range = statistics.overall.range;
-    if (statistics.bucketUnit <= PeriodUnit::Week)
+    if (statistics.bucketUnit <= PeriodUnit::Week ||
+        (statistics.bucketUnit == PeriodUnit::Month && statistics.tracker.monthStartDay != 1))
         return locale.toString(day, namedDateFormat(locale, u"Md"));
     if (statistics.bucketUnit == PeriodUnit::Year ||
         (day.month() == 1 && range.from.year() != range.to.year()))

@@ -18,8 +18,10 @@ ChartData::ChartData(TrackerStatistics statistics, const QHash<QString, bool> &i
     for (qsizetype i = 0; i < m_definitions.size(); ++i) {
         const TrackerField &field = m_definitions[i];
         const TrackerField &primary = m_definitions.first();
-        if (isShown.value(field.key,
-                          field.unit == primary.unit && field.isDuration() == primary.isDuration()))
+        // A salary would flatten the bars of the days.
+        const bool isTooLarge = field.isIncome && i > 0 && m_statistics.bucketUnit < PeriodUnit::Month;
+        if (isShown.value(field.key, field.unit == primary.unit &&
+                                         field.isDuration() == primary.isDuration() && !isTooLarge))
             m_fields.append(i);
     }
     if (m_statistics.tracker.kind == TrackerKind::Amount && m_statistics.overall.count == 0)
@@ -59,6 +61,18 @@ bool ChartData::hasTarget(qsizetype field) const
            (!hasBars() || m_statistics.bucketUnit == m_statistics.tracker.targetPeriod);
 }
 
+std::optional<double> ChartData::goal(qsizetype field) const
+{
+    const auto &goal = definition(field).goal;
+    return goal && !hasBars() ? std::optional(definition(field).toDisplay(goal->value).toDouble())
+                              : std::nullopt;
+}
+
+QString ChartData::noteText(const EntryNote &note, const QLocale &locale)
+{
+    return tr("%1: %2").arg(dateTimeText(note.recordedAt, locale), note.text);
+}
+
 std::optional<RecordId> ChartData::entryId(qsizetype item) const
 {
     const QList<Reading> &points = m_statistics.points;
@@ -92,8 +106,11 @@ QStringList ChartData::itemText(qsizetype item, const QLocale &locale) const
         }
         const QString period =
             periodText(bucket.range == bucket.period.range ? bucket.period : Period{bucket.range}, locale);
-        return {bucket.isPartial ? tr("%1 (partial)").arg(period) : period,
-                joinValues(m_definitions, numbers, locale)};
+        QStringList lines{bucket.isPartial ? tr("%1 (partial)").arg(period) : period,
+                          joinValues(m_definitions, numbers, locale)};
+        if (bucket.cost)
+            lines += formatCost(*bucket.cost, locale);
+        return lines;
     }
     const Reading &point = m_statistics.points[source];
     for (qsizetype i = 0; i < m_definitions.size(); ++i)
@@ -146,6 +163,8 @@ QString ChartData::barCaption() const
 
 QString ChartData::caption() const
 {
+    if (isCalendar())
+        return tr("Filled: done  ·  Dash: skipped");
     if (m_items.isEmpty())
         return {};
     QStringList parts;
@@ -155,8 +174,18 @@ QString ChartData::caption() const
         parts += barCaption();
     if (!m_statistics.irregularReadings.isEmpty())
         parts += tr("⚠ Suspect or falling reading");
-    if (std::ranges::any_of(m_fields, [this](qsizetype field) { return hasTarget(field); }))
-        parts += hasBars() ? tr("Dashed: target") : tr("Band: target");
+    for (const qsizetype field : m_fields) {
+        const TrackerField &shown = definition(field);
+        if (goal(field))
+            parts += tr("Dashed: goal");
+        if (hasTarget(field) && shown.minimum && shown.maximum)
+            parts += hasBars() ? tr("Dashed: range") : tr("Band: range");
+        else if (hasTarget(field))
+            parts += !hasBars()      ? tr("Dotted: limit")
+                     : shown.maximum ? tr("Dashed: budget")
+                                     : tr("Dashed: goal");
+    }
+    parts.removeDuplicates();
     const auto isPartialBar = [this](const ChartItem &item) {
         return m_statistics.buckets[item.source].isPartial && item.values.first().value_or(0) != 0;
     };
@@ -188,6 +217,8 @@ QString ChartData::summary(const QLocale &locale) const
                              .arg(legendText(field), formatExact(definition(field), *values.minimum, locale),
                                   formatExact(definition(field), *values.maximum, locale));
     }
+    for (const EntryNote &note : m_statistics.notes.last(std::min<qsizetype>(m_statistics.notes.size(), 5)))
+        sentences += noteText(note, locale);
     return sentences.join(u' ');
 }
 

@@ -38,6 +38,13 @@ public:
     /// Returns true if \p field has a target that is comparable with the points or bars.
     bool hasTarget(qsizetype field) const;
 
+    /// Returns true if the chart is the calendar of a habit; see CalendarRenderer.
+    bool isCalendar() const { return !m_statistics.habitDays.isEmpty(); }
+    /// Returns the goal of \p field in its display unit, if it is a measurement with a goal.
+    std::optional<double> goal(qsizetype field) const;
+    /// Returns the date and the text of \p note.
+    static QString noteText(const EntryNote &note, const QLocale &locale);
+
     /// Returns the items that have a value, oldest first.
     const QList<ChartItem> &items() const { return m_items; }
     /// Returns the entry of a point, or the newest entry of a bar.

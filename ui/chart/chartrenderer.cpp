@@ -15,6 +15,7 @@ namespace {
 
 constexpr qreal chartHitRadius = 18;
 constexpr qreal maxBarWidth = 44;
+constexpr int maxConnectedGapDays = 35;
 
 QList<double> targetLimitsOf(const TrackerField &field)
 {
@@ -36,7 +37,8 @@ ChartRenderer::ChartRenderer(const ChartData &data, const QRectF &rect, const QF
       m_palette(palette),
       m_locale(locale),
       m_lineHeight(QFontMetricsF(font).height()),
-      m_plot(rect.adjusted(0, m_lineHeight * 0.6, -1, -m_lineHeight * 1.55))
+      m_plot(rect.adjusted(0, m_lineHeight * (data.statistics().notes.isEmpty() ? 0.6 : 1.4), -1,
+                           -m_lineHeight * 1.55))
 {
     if (data.items().isEmpty())
         return;
@@ -81,16 +83,15 @@ QList<AxisTick> ChartRenderer::createValueTicks() const
         // A distant target would flatten the values, so it stays outside the chart.
         const double reach = std::max((highest - lowest) * 4, std::abs(highest) / 4);
         const TrackerField &definition = m_data.definition(field);
-        for (const double limit : targetLimitsOf(definition)) {
-            if (!m_data.hasTarget(field) || limit < lowest - reach || limit > highest + reach)
+        QList<double> levels = m_data.hasTarget(field) ? targetLimitsOf(definition) : QList<double>();
+        if (const auto goal = m_data.goal(field))
+            levels += *goal;
+        for (const double level : std::as_const(levels)) {
+            if (level < lowest - reach || level > highest + reach)
                 continue;
-            values << limit;
-            // Leave room above a dashed line, and for the band on the open side of a limit.
-            const double margin = (std::max(highest, limit) - std::min(lowest, limit)) / 20;
-            if (m_data.hasBars() || !definition.maximum)
-                values << limit + margin;
-            else if (!definition.minimum)
-                values << limit - margin;
+            // Keep the line apart from the edge of the plot.
+            const double margin = (std::max(highest, level) - std::min(lowest, level)) / 20;
+            values << level + margin << (m_data.hasBars() ? level : level - margin);
         }
     }
     const bool areIntegers = std::ranges::all_of(m_data.items(), [](const ChartItem &item) {
@@ -130,13 +131,29 @@ qreal ChartRenderer::bucketX(qsizetype bucket) const
 
 qreal ChartRenderer::itemX(const ChartItem &item) const
 {
-    if (m_data.hasBars())
-        return bucketX(item.source);
+    return m_data.hasBars() ? bucketX(item.source)
+                            : timeX(m_data.statistics().points[item.source].recordedAt);
+}
+
+qreal ChartRenderer::timeX(const OffsetDateTime &recordedAt) const
+{
     const Calendar &calendar = m_data.statistics().calendar;
-    const OffsetDateTime &recordedAt = m_data.statistics().points[item.source].recordedAt;
+    const QDate day = calendar.dayOf(recordedAt);
+    if (const QList<Bucket> &buckets = m_data.statistics().buckets; m_data.hasBars())
+        return bucketX(std::ranges::partition_point(
+                           buckets, [day](const Bucket &bucket) { return bucket.range.to < day; }) -
+                       buckets.begin());
     const QTime time = recordedAt.wallClock().time().addSecs(calendar.dayStartHour() * -3600);
-    return dayX(calendar.dayOf(recordedAt),
-                hasTimeOfDay(recordedAt) ? time.msecsSinceStartOfDay() / 86'400'000.0 : 0.5);
+    return dayX(day, hasTimeOfDay(recordedAt) ? time.msecsSinceStartOfDay() / 86'400'000.0 : 0.5);
+}
+
+QList<EntryNote> ChartRenderer::notesAt(const QPointF &position) const
+{
+    QList<EntryNote> notes = position.y() < m_plot.top() ? m_data.statistics().notes : QList<EntryNote>();
+    notes.removeIf([&](const EntryNote &note) {
+        return std::abs(timeX(note.recordedAt) - position.x()) > m_lineHeight;
+    });
+    return notes;
 }
 
 /// Returns the position of \p value, limited to the plot area.
@@ -186,13 +203,15 @@ void ChartRenderer::paint(QPainter &painter) const
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setFont(m_font);
     paintAxes(painter);
+    paintNotes(painter);
     if (m_data.items().isEmpty()) {
         painter.setPen(m_palette.placeholderText().color());
         painter.drawText(m_plot, Qt::AlignCenter | Qt::TextWordWrap, m_data.summary(m_locale));
     } else {
-        const auto layers = m_data.hasBars() ? QList{&ChartRenderer::paintBars, &ChartRenderer::paintTarget}
-                                             : QList{&ChartRenderer::paintTarget, &ChartRenderer::paintPoints,
-                                                     &ChartRenderer::paintAverage};
+        const auto layers = m_data.hasBars()
+                                ? QList{&ChartRenderer::paintBars, &ChartRenderer::paintTarget}
+                                : QList{&ChartRenderer::paintTarget, &ChartRenderer::paintGoal,
+                                        &ChartRenderer::paintPoints, &ChartRenderer::paintAverage};
         for (const auto paintLayer : layers) {
             for (qsizetype series = 0; series < m_data.fields().size(); ++series)
                 (this->*paintLayer)(painter, series);
@@ -274,27 +293,66 @@ void ChartRenderer::paintIrregularReadings(QPainter &painter) const
     }
 }
 
+/// Marks each note, and writes as much of its text as fits before the next mark.
+void ChartRenderer::paintNotes(QPainter &painter) const
+{
+    constexpr qsizetype maxGuideLines = 12;
+    const QList<EntryNote> &notes = m_data.statistics().notes;
+    const QFontMetricsF metrics(m_font);
+    const QColor color = m_palette.placeholderText().color();
+    const qreal y = m_rect.top() + m_lineHeight / 2;
+    qreal freeFrom = m_rect.left();
+    for (qsizetype i = 0; i < notes.size(); ++i) {
+        const qreal x = timeX(notes[i].recordedAt);
+        painter.setPen(QPen(translucent(color, 0.5F), 1, Qt::DotLine));
+        if (notes.size() <= maxGuideLines)
+            painter.drawLine(QPointF(x, y), QPointF(x, m_plot.bottom()));
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(color);
+        painter.drawPolygon(QList<QPointF>{{x - 3.5, y - 3}, {x + 3.5, y - 3}, {x, y + 4}});
+        const qreal after = (i + 1 < notes.size() ? timeX(notes[i + 1].recordedAt) : m_rect.right()) - x - 14;
+        const qreal before = x - 7 - freeFrom;
+        const bool isBefore = after < metrics.horizontalAdvance(notes[i].text) && before > after;
+        const QString text = metrics.elidedText(notes[i].text, Qt::ElideRight, isBefore ? before : after);
+        const qreal width = metrics.horizontalAdvance(text);
+        freeFrom = x + 7;
+        if (text != notes[i].text && width < m_lineHeight * 4)
+            continue;
+        painter.setPen(m_palette.text().color());
+        painter.drawText(QRectF(isBefore ? x - 7 - width : x + 7, m_rect.top(), width, m_lineHeight),
+                         Qt::AlignVCenter | Qt::TextDontClip, text);
+        freeFrom += isBefore ? 0 : width + 7;
+    }
+}
+
+/// Draws a horizontal line at \p value with the current pen, unless it is outside the plot.
+void ChartRenderer::paintLevel(QPainter &painter, double value, qreal left, qreal right) const
+{
+    const qreal y = std::floor(valueY(value)) + 0.5;
+    if (value >= m_valueTicks.first().position && value <= m_valueTicks.last().position)
+        painter.drawLine(QPointF(left, y), QPointF(right, y));
+}
+
+void ChartRenderer::paintGoal(QPainter &painter, qsizetype series) const
+{
+    painter.setPen(QPen(seriesColor(series), 1.5, Qt::DashLine, Qt::FlatCap));
+    if (const auto goal = m_data.goal(m_data.fields()[series]))
+        paintLevel(painter, *goal, m_plot.left(), m_plot.right());
+}
+
 void ChartRenderer::paintTargetBetween(QPainter &painter, qsizetype series, const TrackerField &definition,
                                        qreal left, qreal right) const
 {
-    const auto [lowest, highest] = valueRange(series);
     const QList<double> limits = targetLimitsOf(definition);
-    if (!m_data.hasBars()) {
-        // With several fields, an open side ends near the field's values, so that the bands do not overlap.
-        const qreal margin = m_data.fields().size() > 1 ? m_lineHeight : m_plot.height();
-        const qreal top =
-            definition.maximum ? valueY(limits.last()) : valueY(std::max(highest, limits.first())) - margin;
-        const qreal bottom =
-            definition.minimum ? valueY(limits.first()) : valueY(std::min(lowest, limits.last())) + margin;
-        painter.fillRect(QRectF(left, top, right - left, bottom - top) & m_plot, seriesColor(series, 0.08F));
-    }
-    painter.setPen(m_data.hasBars() ? QPen(seriesColor(series), 1.5, Qt::DashLine, Qt::FlatCap)
-                                    : QPen(seriesColor(series, 0.3F), 1, Qt::SolidLine, Qt::FlatCap));
-    for (const double limit : limits) {
-        const qreal y = std::floor(valueY(limit)) + 0.5;
-        if (limit >= m_valueTicks.first().position && limit <= m_valueTicks.last().position)
-            painter.drawLine(QPointF(left, y), QPointF(right, y));
-    }
+    const bool isBand = !m_data.hasBars() && limits.size() == 2;
+    if (isBand)
+        painter.fillRect(QRectF(QPointF(left, valueY(limits.last())), QPointF(right, valueY(limits.first()))),
+                         seriesColor(series, 0.08F));
+    painter.setPen(
+        isBand ? QPen(seriesColor(series, 0.3F), 1, Qt::SolidLine, Qt::FlatCap)
+               : QPen(seriesColor(series), 1.5, m_data.hasBars() ? Qt::DashLine : Qt::DotLine, Qt::FlatCap));
+    for (const double limit : limits)
+        paintLevel(painter, limit, left, right);
 }
 
 void ChartRenderer::paintPoints(QPainter &painter, qsizetype series) const
@@ -316,12 +374,19 @@ void ChartRenderer::paintAverage(QPainter &painter, qsizetype series) const
     const TrackerStatistics &statistics = m_data.statistics();
     QPainterPath path;
     QDate previousDay;
+    QSet<QDate> readingDays;
+    for (const ChartItem &item : m_data.items()) {
+        if (item.values[series])
+            readingDays += statistics.calendar.dayOf(statistics.points[item.source].recordedAt);
+    }
     const QDate lastDay = statistics.calendar.dayOf(statistics.points.last().recordedAt);
     for (const MovingAverage &average : statistics.averages.value(m_data.fields()[series])) {
-        if (average.day > lastDay) // Later averages change only because old readings drop out.
-            break;
+        // On other days, the average changes only because old readings drop out, which would draw steps.
+        if (average.day > lastDay || (statistics.averageStep == 1 && !readingDays.contains(average.day)))
+            continue;
         const QPointF point(dayX(average.day, 0.5), valueY(average.value.toDouble()));
-        if (previousDay.isValid() && previousDay.daysTo(average.day) <= statistics.averageStep)
+        if (previousDay.isValid() &&
+            previousDay.daysTo(average.day) <= std::max(statistics.averageStep, maxConnectedGapDays))
             path.lineTo(point);
         else
             path.moveTo(point);

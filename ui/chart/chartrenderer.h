@@ -12,8 +12,9 @@ namespace daybook {
 
 /// Lays out and paints a chart on any paint device. The window and the report both use it.
 ///
-/// Measurements are drawn as points with their 7-day average and a band for the target. Amounts and meters
-/// are drawn as bars. The renderer paints no background, and can be used in any thread.
+/// Measurements are drawn as points with their 7-day average and a band for a range. Amounts and meters
+/// are drawn as bars. Notes are marked above the plot. The renderer paints no background, and can be used in
+/// any thread.
 class ChartRenderer
 {
 public:
@@ -27,6 +28,9 @@ public:
 
     /// Returns the point near \p position or the bar in its column, or -1.
     qsizetype itemAt(const QPointF &position) const;
+    /// Returns the notes whose marks are near \p position.
+    QList<EntryNote> notesAt(const QPointF &position) const;
+
     /// Returns the position of the highest point or bar of \p item.
     QPointF positionOf(qsizetype item) const;
 
@@ -44,6 +48,9 @@ private:
     void paintTargetBetween(QPainter &painter, qsizetype series, const TrackerField &definition, qreal left,
                             qreal right) const;
     void paintIrregularReadings(QPainter &painter) const;
+    void paintNotes(QPainter &painter) const;
+    void paintGoal(QPainter &painter, qsizetype series) const;
+    void paintLevel(QPainter &painter, double value, qreal left, qreal right) const;
     void paintPoints(QPainter &painter, qsizetype series) const;
     void paintAverage(QPainter &painter, qsizetype series) const;
     void paintBars(QPainter &painter, qsizetype series) const;
@@ -51,6 +58,7 @@ private:
     qreal dayX(QDate day, qreal fraction) const;
     qreal bucketX(qsizetype bucket) const;
     qreal itemX(const ChartItem &item) const;
+    qreal timeX(const OffsetDateTime &recordedAt) const;
     qreal bucketWidth() const;
     qreal valueY(double value) const;
     QColor seriesColor(qsizetype series, float opacity = 1) const;

@@ -1,6 +1,7 @@
 #include "ui/chart/chartview.h"
 
 #include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/widgetutils.h"
 #include "ui/chart/chartrenderer.h"
 #include "ui/presentation/theme.h"
 #include "ui/widgets/painting.h"
@@ -175,7 +176,12 @@ void ChartView::keyPressEvent(QKeyEvent *event)
 
 void ChartView::mouseMoveEvent(QMouseEvent *event)
 {
-    setHoveredItem(createRenderer().itemAt(event->position()));
+    const ChartRenderer renderer = createRenderer();
+    QStringList notes;
+    for (const EntryNote &note : renderer.notesAt(event->position()).mid(0, 10))
+        notes += ChartData::noteText(note, locale());
+    setToolTip(notes.isEmpty() ? QString() : plainToolTip(notes.join(u'\n')));
+    setHoveredItem(notes.isEmpty() ? renderer.itemAt(event->position()) : -1);
 }
 
 void ChartView::mousePressEvent(QMouseEvent *event)

@@ -3,6 +3,7 @@
 #include "sync/widgets/support/elidedlabel.h"
 #include "sync/widgets/support/flowlayout.h"
 #include "ui/chart/chartview.h"
+#include "ui/chart/habitcalendar.h"
 #include "ui/chart/labelbreakdown.h"
 #include "ui/presentation/theme.h"
 
@@ -85,9 +86,11 @@ TrackerChart::TrackerChart(QWidget *parent)
       m_fieldLabel(new ElidedLabel),
       m_caption(new ElidedLabel),
       m_view(new ChartView),
+      m_calendar(new HabitCalendar),
       m_labels(new LabelBreakdown)
 {
     m_view->setObjectName(u"chartView"_s);
+    m_calendar->setObjectName(u"habitCalendar"_s);
     m_labels->setObjectName(u"labelBreakdown"_s);
     for (QLabel *label : {m_fieldLabel, m_caption}) {
         label->setTextFormat(Qt::PlainText);
@@ -103,12 +106,14 @@ TrackerChart::TrackerChart(QWidget *parent)
     column->setSpacing(2);
     column->addLayout(header);
     column->addWidget(m_view, 1);
+    column->addWidget(m_calendar, 1);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(fontMetrics().height());
     row->addLayout(column, 3);
     row->addWidget(m_labels, 1);
-    setTabOrder(m_view, m_labels);
+    setTabOrder(m_view, m_calendar);
+    setTabOrder(m_calendar, m_labels);
 
     connect(m_view, &ChartView::entryActivated, this, &TrackerChart::entryActivated);
     updateLegend();
@@ -117,6 +122,7 @@ TrackerChart::TrackerChart(QWidget *parent)
 void TrackerChart::setStatistics(const TrackerStatistics &statistics)
 {
     m_view->setChartData(ChartData(statistics, m_shownFields.value(statistics.tracker.key)));
+    m_calendar->setStatistics(statistics);
     updateLegend();
 }
 
@@ -128,9 +134,12 @@ void TrackerChart::setSelectedEntry(const std::optional<RecordId> &id) { m_view-
 void TrackerChart::updateLegend()
 {
     const ChartData &chart = m_view->chartData();
-    const qsizetype fieldCount = chart.statistics().tracker.visibleFields().size();
+    const qsizetype fieldCount = chart.isCalendar() ? 1 : chart.statistics().tracker.visibleFields().size();
+    m_view->setHidden(chart.isCalendar());
+    m_calendar->setVisible(chart.isCalendar());
     // A tracker can lose its other fields while the primary field is hidden, so keep that button.
-    const qsizetype buttonCount = fieldCount == 1 && !chart.fields().isEmpty() ? 0 : fieldCount;
+    const qsizetype buttonCount =
+        fieldCount == 1 && (chart.isCalendar() || !chart.fields().isEmpty()) ? 0 : fieldCount;
     while (m_legendButtons.size() > buttonCount) {
         m_legendButtons.last()->hide();
         m_legendButtons.takeLast()->deleteLater();
@@ -153,7 +162,8 @@ void TrackerChart::updateLegend()
     }
     m_fieldLabel->setText(fieldCount == 1 ? chart.legendText(0) : QString());
     m_fieldLabel->setVisible(buttonCount == 0);
-    m_caption->setText(chart.caption());
+    m_caption->setText(chart.isCalendar() ? tr("Click a day to check it, or right-click to skip it")
+                                          : chart.caption());
     m_labels->setStatistics(chart.statistics(), chart.color(0, palette()));
     m_labels->setVisible(LabelBreakdown::appliesTo(chart.statistics()));
 }

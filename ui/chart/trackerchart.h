@@ -12,10 +12,12 @@ namespace daybook {
 
 class ChartView;
 class FlowLayout;
+class HabitCalendar;
 class LabelBreakdown;
 class LegendButton;
 
-/// Shows the chart of one tracker with its legend, and the totals by label if the tracker is an amount.
+/// Shows the chart of one tracker with its legend, and the totals by label if the tracker is an amount. A
+/// habit has a calendar instead.
 ///
 /// The legend shows and hides fields. Initially, the chart shows the fields that have the unit of the primary
 /// field.
@@ -30,6 +32,7 @@ public:
     void setStatistics(const TrackerStatistics &statistics);
     /// Shows an empty area until the next setStatistics().
     void clear();
+    HabitCalendar &calendar() { return *m_calendar; }
     /// Highlights the point of the entry \p id, or no point if the chart does not contain that entry.
     void setSelectedEntry(const std::optional<RecordId> &id);
 
@@ -48,6 +51,7 @@ private:
     QLabel *m_fieldLabel;                  ///< replaces the buttons if the tracker has only one field
     QLabel *m_caption;
     ChartView *m_view;
+    HabitCalendar *m_calendar;
     LabelBreakdown *m_labels;
     QHash<QString, QHash<QString, bool>> m_shownFields; ///< by tracker key and field key
 };

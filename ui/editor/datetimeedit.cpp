@@ -7,6 +7,7 @@
 #include <QKeyEvent>
 #include <QMenu>
 #include <QPainter>
+#include <QTextCharFormat>
 #include <QWidgetAction>
 
 namespace daybook {
@@ -93,6 +94,13 @@ void DateTimeEdit::showCalendar()
     auto *calendar = new QCalendarWidget;
     calendar->setVerticalHeaderFormat(QCalendarWidget::NoVerticalHeader);
     calendar->setDateEditEnabled(false);
+    // Qt paints weekends in pure red, which is illegible on a dark background.
+    for (const Qt::DayOfWeek day : {Qt::Saturday, Qt::Sunday, Qt::Friday})
+        calendar->setWeekdayTextFormat(day, {});
+    QTextCharFormat header;
+    header.setForeground(palette().placeholderText());
+    header.setBackground(palette().base());
+    calendar->setHeaderTextFormat(header);
     calendar->setSelectedDate(m_previous.date);
     auto *action = new QWidgetAction(menu);
     action->setDefaultWidget(calendar);

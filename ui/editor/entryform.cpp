@@ -52,6 +52,7 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
     const auto key = tracker ? std::optional(foldTrackerKey(tracker->key)) : std::nullopt;
     const Draft previous = draft();
     m_inputs->setTracker(tracker);
+    setFocusProxy(tracker && tracker->isJournal ? static_cast<QWidget *>(m_note) : m_inputs);
     if (key == m_key)
         return;
     m_drafts[std::exchange(m_key, key)] = previous;
@@ -84,8 +85,12 @@ std::optional<Tracker> EntryForm::trackerToSave() const { return m_inputs->track
 
 void EntryForm::clear()
 {
-    showDraft({.texts = {{u"category"_s, m_inputs->texts().value(u"category"_s)}}});
-    m_inputs->focusFirstValue();
+    showDraft({.texts = {{u"category"_s, m_inputs->texts().value(u"category"_s)}},
+               .time = m_time->isKept() ? draft().time : std::nullopt});
+    if (focusProxy() == m_note)
+        m_note->setFocus();
+    else
+        m_inputs->focusFirstValue();
 }
 
 void EntryForm::reset()

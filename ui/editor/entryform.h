@@ -39,7 +39,7 @@ public:
 
     /// Replaces the visible input with \p values, such as `120/80 64`, and acts as if the user pressed Enter.
     void submit(const QString &values);
-    /// Clears the visible input except for the chosen tracker, and focuses the first value.
+    /// Clears the visible input except for the chosen tracker and a kept time, and focuses the first value.
     void clear();
     /// Discards the visible input and all drafts. Call this when the account changes.
     void reset();

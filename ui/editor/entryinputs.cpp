@@ -408,7 +408,11 @@ bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
     if ((edit->text().isEmpty() || edit->selectedText() == edit->text()) && !isSecondSlash)
         return true;
     // A space can also precede the pounds in "12 st 8", and a slash can belong to a unit.
-    if (position + 1 == m_fields.size() || edit->text().endsWith("st"_L1) ||
+    // Sums and durations can contain spaces too.
+    const bool mayContinue =
+        isCurrency(m_fields[position].unit) || edit->text().endsWith(u'+') ||
+        (m_fields[position].isDuration() && edit->text().contains(QRegularExpression(u"[hm-]$"_s)));
+    if (position + 1 == m_fields.size() || edit->text().endsWith("st"_L1) || (typed == u" " && mayContinue) ||
         (typed == u"/" && edit->text().contains(QRegularExpression(u"(mg|mmol)$"_s))) ||
         mayGroupDigits(edit->text() + typed, locale()))
         return false;
@@ -421,7 +425,8 @@ bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
 void EntryInputs::distributeText(qsizetype position, const QString &text, qsizetype inputCount)
 {
     const QStringList parts = splitValues(text);
-    if (parts.size() < 2 || parts.size() > inputCount)
+    if (parts.size() < 2 || parts.size() > inputCount ||
+        (m_fields.value(position + 1).isIncome && !text.contains(u'/')))
         return;
     for (qsizetype i = 0; i < parts.size(); ++i)
         m_valueInputs[position + i].edit->setText(parts[i]);

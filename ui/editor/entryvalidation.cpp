@@ -93,9 +93,11 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
                     "“%1” has more values than the tracker has fields. Enter one number in each field.")
                     .arg(text.trimmed().left(40))};
     if (field.isDuration())
-        return {u"value"_s,
-                EntryValidation::tr("“%1” is not a duration. Enter hours and minutes, for example 1:30.")
-                    .arg(text.trimmed().left(40))};
+        return {
+            u"value"_s,
+            EntryValidation::tr(
+                "“%1” is not a duration. Enter hours and minutes, for example 1:30, 1h 30m or 23:15-6:45.")
+                .arg(text.trimmed().left(40))};
     return {u"value"_s, invalidNumberText(text.trimmed(), locale)};
 }
 

@@ -37,6 +37,7 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
       m_offset(new QLabel),
       m_occurrence(new QComboBox),
       m_nowButton(new QToolButton),
+      m_keepButton(new QToolButton),
       m_noTime(new QCheckBox(tr("No time")))
 {
     m_edit->setAccessibleName(tr("Time"));
@@ -71,6 +72,12 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     m_nowButton->setToolTip(tr("Use the current time"));
     m_nowButton->setAccessibleName(m_nowButton->toolTip());
     connect(m_nowButton, &QToolButton::clicked, this, &TimestampEdit::followClock);
+    m_keepButton->setObjectName(u"keepTimeButton"_s);
+    m_keepButton->setIcon(themedIcon("pin"_L1));
+    m_keepButton->setAutoRaise(true);
+    m_keepButton->setCheckable(true);
+    m_keepButton->setToolTip(tr("Keep this date for the next entries"));
+    m_keepButton->setAccessibleName(m_keepButton->toolTip());
 
     setFocusPolicy(Qt::StrongFocus); // A label ignores its mnemonic if the buddy accepts no focus.
     auto *row = new QHBoxLayout(this);
@@ -81,6 +88,7 @@ TimestampEdit::TimestampEdit(const Clock &clock, QWidget *parent)
     row->addWidget(m_offset);
     row->addWidget(m_occurrence);
     row->addWidget(m_nowButton);
+    row->addWidget(m_keepButton);
     row->addWidget(m_noTime);
 }
 
@@ -121,8 +129,10 @@ void TimestampEdit::setHasTime(bool hasTime)
 
 TimestampEdit::Draft TimestampEdit::draft() const
 {
-    return {m_initial, m_edit->previousValue(), m_edit->text(), m_occurrence->currentIndex()};
+    return {m_initial, m_edit->previousValue(), m_edit->text(), m_occurrence->currentIndex(), isKept()};
 }
+
+bool TimestampEdit::isKept() const { return m_keepButton->isChecked() && !m_isFollowingClock; }
 
 void TimestampEdit::setDraft(const Draft &draft)
 {
@@ -130,11 +140,13 @@ void TimestampEdit::setDraft(const Draft &draft)
     m_edit->setValue(draft.previous);
     m_edit->setText(draft.text);
     m_occurrence->setCurrentIndex(draft.occurrence);
+    m_keepButton->setChecked(draft.isKept);
 }
 
 void TimestampEdit::followClock()
 {
     m_canFollowClock = true;
+    m_keepButton->setChecked(false);
     m_presets->setCurrentIndex(0);
     display(withLocalOffset(m_clock.now()));
     setFollowingClock(true);
@@ -151,6 +163,7 @@ void TimestampEdit::setFollowingClock(bool isFollowing)
     setFocusProxy(shown);
     hidden->hide();
     m_nowButton->setVisible(m_canFollowClock && !isFollowing);
+    m_keepButton->setVisible(m_canFollowClock && !isFollowing);
     m_noTime->setHidden(m_canFollowClock); // A preset has the same effect.
     updateCandidates();
 }

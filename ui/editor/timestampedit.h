@@ -32,6 +32,7 @@ public:
         TypedDateTime previous;
         QString text;
         int occurrence;
+        bool isKept;
     };
 
     /// \p clock must outlive the widget.
@@ -40,6 +41,8 @@ public:
     /// Shows "Now" until the user chooses another time. After the first call, a button returns to "Now".
     void followClock();
     bool isFollowingClock() const { return m_isFollowingClock; }
+    /// Returns true if the user wants the shown time for the next entry too.
+    bool isKept() const;
     void setRecordedAt(const OffsetDateTime &recordedAt);
     /// Returns the time. Fails with InvalidTime and a message for the user if the text is invalid, or if the
     /// time is skipped at the start of daylight saving time.
@@ -64,6 +67,7 @@ private:
     QLabel *m_offset;
     QComboBox *m_occurrence; ///< Selects an element of m_candidates.
     QToolButton *m_nowButton;
+    QToolButton *m_keepButton;
     QCheckBox *m_noTime;
     bool m_isFollowingClock = false;
     bool m_canFollowClock = false;

@@ -14,6 +14,7 @@
 
 #include <QHeaderView>
 #include <QLabel>
+#include <QPushButton>
 #include <QScrollArea>
 #include <QSplitter>
 #include <QStyle>
@@ -42,6 +43,7 @@ EntryBrowser::EntryBrowser(const Clock &clock, const AccountState &state, QWidge
       m_state(state),
       m_proxyModel(new SyncBadgeProxyModel(clock, this)),
       m_busyLabel(new QLabel(tr("Loading…"))),
+      m_otherMatchesButton(new QPushButton),
       m_searchField(new SearchField),
       m_failureSummary(new FailureSummary),
       m_recordList(new UnsyncedRecordList(clock)),
@@ -93,6 +95,10 @@ void EntryBrowser::setupUi()
     headerRow->addWidget(createSectionHeading(tr("Entries")));
     headerRow->addWidget(new SelectionSummary(*m_table), 1);
     headerRow->addWidget(m_busyLabel);
+    m_otherMatchesButton->setObjectName(u"otherMatchesButton"_s);
+    m_otherMatchesButton->setToolTip(tr("Search all periods"));
+    connect(m_otherMatchesButton, &QPushButton::clicked, this, &EntryBrowser::allPeriodsRequested);
+    headerRow->addWidget(m_otherMatchesButton);
     headerRow->addWidget(m_searchField);
 
     setupDetailsPane();
@@ -115,6 +121,7 @@ void EntryBrowser::setupUi()
     mainLayout->addWidget(m_failureSummary);
     mainLayout->addWidget(m_detailsSplitter, 1);
     m_busyLabel->hide();
+    m_otherMatchesButton->hide();
     m_failureSummary->hide();
     m_detailsPane->hide();
 }
@@ -141,9 +148,9 @@ void EntryBrowser::setupDetailsPane()
 
     auto *grid = new QGridLayout(m_detailsPane);
     grid->setContentsMargins(0, 0, 0, 0);
-    QLabel *heading = createSectionHeading(tr("Sync Details"));
-    heading->setIndent(style()->pixelMetric(QStyle::PM_LayoutLeftMargin, nullptr, m_detailsPane));
-    grid->addWidget(heading, 0, 0);
+    m_detailsHeading = createSectionHeading(tr("Sync Details"));
+    m_detailsHeading->setIndent(style()->pixelMetric(QStyle::PM_LayoutLeftMargin, nullptr, m_detailsPane));
+    grid->addWidget(m_detailsHeading, 0, 0);
     grid->addWidget(closeButton, 0, 1);
     grid->addWidget(scrollArea, 1, 0, 1, 2);
 }
@@ -154,6 +161,7 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
     if (m_model)
         m_model->disconnect(this);
     m_model.clear();
+    countOtherMatches();
     resetSearch();
     m_failureSummary->setCauses({});
     m_hasFailures = false;
@@ -253,6 +261,7 @@ void EntryBrowser::focusList()
 
 void EntryBrowser::updateStatus(const ViewState &viewState)
 {
+    m_detailsHeading->setText(viewState.account.isLocalOnly() ? tr("Entry Details") : tr("Sync Details"));
     m_blocker = syncBlockerFor(viewState);
     m_proxyModel->setBlocker(m_blocker);
     m_detailsPanel->setBlocker(m_blocker);
@@ -397,8 +406,35 @@ void EntryBrowser::applyFilter()
             m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
         m_model->setFilter(filter());
         startBusyState();
+        countOtherMatches();
     }
     updatePlaceholderText();
+}
+
+/// Says how many entries outside the period match the search.
+void EntryBrowser::countOtherMatches()
+{
+    m_otherMatchJobs.abandonAll();
+    m_otherMatchesButton->hide();
+    const EntryFilter within = filter();
+    if (!m_model || within.search.isEmpty() || within.from.isNull())
+        return;
+    EntryFilter earlier = within;
+    EntryFilter later = within;
+    earlier.to = std::exchange(earlier.from, {}).addDays(-1);
+    later.from = std::exchange(later.to, {}).addDays(1);
+    m_otherMatchJobs.run(
+        [scanEarlier = m_model->idScan(earlier),
+         scanLater = m_model->idScan(later)](const Progress &progress) -> Result<qsizetype> {
+            TRY_ASSIGN(const auto earlierIds, scanEarlier(progress));
+            TRY_ASSIGN(const auto laterIds, scanLater(progress));
+            return earlierIds.size() + laterIds.size();
+        },
+        [this](const Result<qsizetype> &count, bool) {
+            m_otherMatchesButton->setText(
+                tr("%Ln in Other Periods", nullptr, count ? static_cast<int>(*count) : 0));
+            m_otherMatchesButton->setVisible(count && *count > 0);
+        });
 }
 
 void EntryBrowser::updateRecordList()
@@ -436,7 +472,7 @@ void EntryBrowser::handleSelectionChange()
 /// Explains why the table is empty.
 QString EntryBrowser::placeholderText() const
 {
-    if (!filter().search.isEmpty() || filter().errorCode)
+    if (!filter().search.isEmpty() || filter().errorCode || filter().label)
         return tr("No matching entries.");
     switch (m_scope.sync) {
     case EntryFilter::Sync::NotSynced: return tr("All entries are synced.");

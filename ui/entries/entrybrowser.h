@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/entry/entryfilter.h"
+#include "sync/widgets/support/jobqueue.h"
 #include "ui/actions/availableactions.h"
 #include "ui/presentation/accountstate.h"
 
@@ -13,6 +14,7 @@
 #include <QWidget>
 
 class QLabel;
+class QPushButton;
 class QSplitter;
 
 namespace daybook {
@@ -39,8 +41,8 @@ public:
 
     /// Shows \p model and resets the search, order and selection. \p model may be null and is not owned.
     void setEntryModel(EntryTableModel *model);
-    /// Sets the sync state, the tracker and the days to list. The browser adds the other members of the
-    /// filter.
+    /// Sets the sync state, the tracker, the label and the days to list. The browser adds the other members
+    /// of the filter.
     void setScope(const EntryFilter &scope);
     EntryFilter filter() const;
     EntryOrder order() const;
@@ -90,6 +92,7 @@ Q_SIGNALS:
     void badgeActivated();
     /// Requests a wider scope, because the table is empty. The search is already cleared.
     void showAllRequested();
+    void allPeriodsRequested(); ///< Requests to repeat the search without a period.
     void conflictsRequested();
     void detailsCloseRequested();
 
@@ -106,6 +109,7 @@ private:
     void handleSelectionChange();
     void finishReveal();
     void updateRecordList();
+    void countOtherMatches();
     void startBusyState();
     void endBusyState();
     bool mayHideEntries() const;
@@ -118,6 +122,7 @@ private:
     const AccountState &m_state;
     SyncBadgeProxyModel *m_proxyModel;
     QLabel *m_busyLabel;
+    QPushButton *m_otherMatchesButton;
     SearchField *m_searchField;
     FailureSummary *m_failureSummary;
     UnsyncedRecordList *m_recordList;
@@ -134,6 +139,8 @@ private:
     std::optional<RecordId> m_detailsRecordId; ///< The argument of the last detailsRequested().
     std::optional<RecordDetails> m_details;
     SyncBlocker m_blocker;
+    QLabel *m_detailsHeading = nullptr;
+    JobQueue m_otherMatchJobs;
 };
 
 } // namespace daybook

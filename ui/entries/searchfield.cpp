@@ -13,7 +13,7 @@ SearchField::SearchField(QWidget *parent) : QLineEdit(parent)
     setObjectName(u"searchEdit"_s);
     setAccessibleName(tr("Search"));
     setPlaceholderText(tr("Search"));
-    setToolTip(tr("Show only entries that contain these words (Ctrl+F)"));
+    setToolTip(tr("Show only entries that contain these words or values (Ctrl+F)"));
     setClearButtonEnabled(true);
     addAction(themedIcon("search"_L1, Severity::Muted), LeadingPosition);
     m_debounceTimer.setSingleShot(true);

@@ -1,7 +1,7 @@
 #include "ui/mainwindow/bannerarea.h"
 
 #include "sync/widgets/support/accessibility.h"
-#include "sync/widgets/support/inlinemessage.h"
+
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupbanners.h"
@@ -19,6 +19,31 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+struct BannerButton
+{
+    const char *name;
+    QString text;
+    std::function<void()> handler;
+};
+
+QWidget *createButtonRow(const QList<BannerButton> &definitions)
+{
+    auto *buttons = new QWidget;
+    auto *row = new QHBoxLayout(buttons);
+    row->setContentsMargins(0, 0, 0, 0);
+    for (const auto &[name, text, handler] : definitions) {
+        auto *button = new QPushButton(text);
+        button->setObjectName(QLatin1StringView(name));
+        QObject::connect(button, &QPushButton::clicked, button, handler);
+        row->addWidget(button);
+    }
+    return buttons;
+}
+
+} // namespace
+
 BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actions, QWidget *parent)
     : QWidget(parent),
       m_profileLabel(createWrappingLabel()),
@@ -27,7 +52,7 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
       m_faultBanner(new FaultBanner),
       m_invalidRecordsBanner(new InvalidRecordsBanner),
       m_reminderLabel(createWrappingLabel()),
-      m_message(new InlineMessage(InlineMessage::CloseMode::CloseButton))
+      m_recurringLabel(createWrappingLabel())
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -55,9 +80,19 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
     column->addWidget(m_faultBanner);
     column->addWidget(m_invalidRecordsBanner);
     m_backupBanners = new BackupBanners(actions.settings, this);
-    m_reminderBanner = addBanner("reminder", "waiting", m_reminderLabel, createReminderButtons());
-    column->addWidget(m_message);
-    m_message->setObjectName(u"windowMessage"_s);
+    const auto dismissReminder = [this] {
+        m_reminderBanner->hide();
+        Q_EMIT reminderDismissed();
+    };
+    m_reminderBanner =
+        addBanner("reminder", "waiting", m_reminderLabel,
+                  createButtonRow({{"openReminderButton", tr("Add Entry"),
+                                    [this] { Q_EMIT trackerRequested(m_reminderKey); }},
+                                   {"dismissReminderButton", tr("Dismiss"), dismissReminder}}));
+    m_recurringBanner = addBanner(
+        "recurring", "question", m_recurringLabel,
+        createButtonRow({{"createRecurringButton", tr("Create"), [this] { Q_EMIT recurringAnswered(true); }},
+                         {"skipRecurringButton", tr("Skip"), [this] { Q_EMIT recurringAnswered(false); }}}));
 
     connect(m_problemButton, &QPushButton::clicked, this, [this, &actions] {
         using enum Destination::Page;
@@ -89,23 +124,12 @@ Banner *BannerArea::addActionBanner(const char *name, const char *icon, const QS
     return addBanner(name, icon, label, button);
 }
 
-QWidget *BannerArea::createReminderButtons()
+void BannerArea::setRecurringQuestion(const QString &text)
 {
-    auto *openButton = new QPushButton(tr("Add Entry"));
-    auto *dismissButton = new QPushButton(tr("Dismiss"));
-    openButton->setObjectName(u"openReminderButton"_s);
-    dismissButton->setObjectName(u"dismissReminderButton"_s);
-    connect(openButton, &QPushButton::clicked, this, [this] { Q_EMIT trackerRequested(m_reminderKey); });
-    connect(dismissButton, &QPushButton::clicked, this, [this] {
-        m_reminderBanner->hide();
-        Q_EMIT reminderDismissed();
-    });
-    auto *buttons = new QWidget;
-    auto *row = new QHBoxLayout(buttons);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(openButton);
-    row->addWidget(dismissButton);
-    return buttons;
+    if (!text.isEmpty() && text != m_recurringLabel->text())
+        announce(this, text);
+    m_recurringLabel->setText(text);
+    m_recurringBanner->setHidden(text.isEmpty());
 }
 
 void BannerArea::updateStatus(const ViewState &viewState)

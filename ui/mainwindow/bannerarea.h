@@ -14,12 +14,12 @@ namespace daybook {
 class BackupBanners;
 class Banner;
 class FaultBanner;
-class InlineMessage;
+
 class InvalidRecordsBanner;
 struct MainWindowActions;
 
-/// Shows the conditions that need the user's action above the current page, each with a button, followed by
-/// the message about the last action. Takes no space while it is empty.
+/// Shows the conditions that need the user's action above the current page, each with a button.
+/// Takes no space while it is empty.
 class BannerArea final : public QWidget
 {
     Q_OBJECT
@@ -34,13 +34,15 @@ public:
     void setReminder(const QString &text, const QString &trackerKey);
     /// Shows \p text, which explains that the window belongs to a temporary profile.
     void setProfileNotice(const QString &text);
-    InlineMessage &message() { return *m_message; }
+    /// Asks \p text about recurring entries, or hides the question if \p text is empty.
+    void setRecurringQuestion(const QString &text);
     BackupBanners &backupBanners() { return *m_backupBanners; }
 
 Q_SIGNALS:
     void inspectorResetRequested(); ///< See FaultBanner::resetRequested().
     void diagnosticsRequested();
     void reminderDismissed();
+    void recurringAnswered(bool creates);
     void trackerRequested(const QString &key);
 
 protected:
@@ -51,7 +53,7 @@ private:
     Banner *addBanner(const char *name, const char *icon, QLabel *label, QWidget *button);
     Banner *addActionBanner(const char *name, const char *icon, const QString &text,
                             const QString &buttonText, QAction *action);
-    QWidget *createReminderButtons();
+
     void updateProblemBanner();
 
     Banner *m_profileBanner = nullptr;
@@ -68,7 +70,8 @@ private:
     BackupBanners *m_backupBanners = nullptr;
     Banner *m_reminderBanner = nullptr;
     QLabel *m_reminderLabel;
-    InlineMessage *m_message;
+    Banner *m_recurringBanner = nullptr;
+    QLabel *m_recurringLabel;
     QString m_reminderKey;
     RecordCounts m_counts;
     bool m_isProblemPageOpen = false;

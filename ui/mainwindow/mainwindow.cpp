@@ -27,6 +27,7 @@
 
 #include <QAction>
 #include <QCloseEvent>
+#include <QDesktopServices>
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QMenuBar>
@@ -34,6 +35,7 @@
 #include <QStatusBar>
 #include <QTimer>
 #include <QToolButton>
+#include <QUrl>
 
 namespace daybook {
 
@@ -76,8 +78,9 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     new ActivationGuard(this);
     m_trackerActions = new TrackerActions(clock, m_state, this);
     m_banners = new BannerArea(m_state, m_actions);
-    m_message = &m_banners->message();
     m_pages = new PageArea(clock, m_state, m_actions, m_banners);
+    m_message = new Toast(m_pages);
+    m_message->setObjectName(u"windowMessage"_s);
     m_browser = &m_pages->entryPage().browser();
     m_trayIcon = new TrayIcon(m_state, m_actions, this);
     m_notificationPolicy = new NotificationPolicy(m_state, this);
@@ -102,6 +105,7 @@ void MainWindow::setEntryModel(EntryTableModel *model)
     dismissPrompt(*this);
     closeFileDialogs(*this);
     setReminder({}, {});
+    m_banners->setRecurringQuestion({});
     m_message->clear();
     if (!m_viewState.account.isLocalOnly())
         m_pages->entryPage().form().reset(); // The input belongs to the previous account.
@@ -170,6 +174,12 @@ void MainWindow::showAndActivate()
     activateWindow();
 }
 
+void MainWindow::showInBackground()
+{
+    if (!m_trayIcon->isVisible())
+        showMinimized();
+}
+
 void MainWindow::quit()
 {
     Q_EMIT uiStateChanged();
@@ -208,6 +218,26 @@ void MainWindow::selectEntries(const QList<RecordId> &ids)
 void MainWindow::showError(const Error &error) { m_message->showError(errorText(error)); }
 
 void MainWindow::showSuccess(const QString &text) { m_message->showSuccess(text); }
+
+void MainWindow::showUndoable(const QString &text)
+{
+    m_undoableText = text;
+    m_message->showWithButton(text, tr("Undo"), [this] { m_actions.undo->trigger(); });
+}
+
+void MainWindow::withdrawUndoOffer()
+{
+    if (m_message->text() == std::exchange(m_undoableText, {}))
+        m_message->clear();
+}
+
+void MainWindow::showSaved(const QString &text, const QString &path)
+{
+    m_message->showWithButton(text, tr("Open"), [this, path] {
+        if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path)))
+            m_message->showError(tr("No program could open %1. Open it from your file manager.").arg(path));
+    });
+}
 
 void MainWindow::showWarning(const QString &text) { m_message->appendError(text); }
 
@@ -278,8 +308,8 @@ void MainWindow::setupUi()
     auto *separator = new QAction(this);
     separator->setSeparator(true);
     m_browser->table().addActions({m_actions.edit, m_actions.moveToTracker, m_actions.changeLabel,
-                                   m_actions.remove, m_actions.undoDeletion, m_actions.copyEntries,
-                                   m_actions.pasteEntries, separator});
+                                   m_actions.markAsIncome, m_actions.remove, m_actions.undoDeletion,
+                                   m_actions.copyEntries, m_actions.pasteEntries, separator});
     m_browser->table().addActions(syncActions);
     m_browser->recordList().addActions(syncActions);
     // These shortcuts apply only in the table, so that Del in a line edit deletes a character.
@@ -324,6 +354,10 @@ void MainWindow::connectTrackerActions()
     m_actions.trackerMenu->addAction(m_trackerActions->newAction());
     m_actions.trackerMenu->addSeparator();
     m_actions.trackerMenu->addActions(m_trackerActions->currentTrackerActions());
+    m_actions.trackerMenu->addSeparator();
+    m_actions.trackerMenu->addActions({m_actions.recurringEntries, m_actions.prices, m_actions.compare});
+    connect(m_actions.prices, &QAction::triggered, m_trackerActions, &TrackerActions::editPrices);
+    connect(&m_pages->entryPage(), &EntryPage::settingsRequested, m_trackerActions, &TrackerActions::edit);
     Sidebar *sidebar = &m_pages->sidebar();
     sidebar->addActions(m_trackerActions->currentTrackerActions());
     connect(sidebar, &Sidebar::newTrackerRequested, m_trackerActions->newAction(), &QAction::trigger);
@@ -334,7 +368,7 @@ void MainWindow::connectTrackerActions()
     connect(notice, &TrackerNotice::unitChangeRequested, m_trackerActions,
             [this](const Tracker &edited) { m_trackerActions->saveEdited(edited, {}); });
     connect(m_trackerActions, &TrackerActions::showTrackerRequested, this, &MainWindow::showTracker);
-    connect(m_trackerActions, &TrackerActions::succeeded, m_message, &InlineMessage::showSuccess);
+    connect(m_trackerActions, &TrackerActions::succeeded, this, &MainWindow::showUndoable);
     connect(m_trackerActions, &TrackerActions::failed, m_message, &InlineMessage::showError);
 }
 

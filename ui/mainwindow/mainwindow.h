@@ -2,6 +2,7 @@
 
 #include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/notificationpolicy.h"
+#include "ui/mainwindow/toast.h"
 #include "ui/presentation/accountstate.h"
 
 #include <DaybookSync/Clock>
@@ -21,7 +22,7 @@ class BannerArea;
 class Database;
 class EntryBrowser;
 class EntryTableModel;
-class InlineMessage;
+
 class InspectorDock;
 class PageArea;
 class TrackerActions;
@@ -53,7 +54,7 @@ public:
     PageArea &pages() { return *m_pages; }
     EntryBrowser &browser() { return *m_browser; }
     BannerArea &banners() { return *m_banners; }
-    InlineMessage &message() { return *m_message; } ///< The message about the last action.
+    Toast &message() { return *m_message; } ///< The message about the last action.
     NotificationPolicy &notificationPolicy() { return *m_notificationPolicy; }
 
     /// Shows the entries of another account. Resets state(), the search and the selection, dismisses prompts
@@ -68,7 +69,17 @@ public:
     /// Opens \p destination and focuses its first input.
     void showPage(const Destination &destination);
     void showTracker(const QString &key) { showPage(Destination::forTracker(key)); }
-    void setDataFolder(const QString &path) { m_dataFolder = path; } ///< For the About dialog.
+    const QString &dataFolder() const { return m_dataFolder; }
+    void setDataFolder(const QString &path) { m_dataFolder = path; }
+    /// Stays hidden if the system tray has an icon for the window, and otherwise shows it minimized.
+    void showInBackground();
+
+    /// Confirms the user's last change with \p text, and offers to undo it.
+    void showUndoable(const QString &text);
+    /// Removes the message of showUndoable(). Call this after each change.
+    void withdrawUndoOffer();
+    /// Confirms with \p text that a file was written, and offers to open the file or folder \p path.
+    void showSaved(const QString &text, const QString &path);
     /// Returns the layout, the last pages and the desktop options as values that QSettings can store.
     QVariantMap saveUiState() const;
     /// Restores a \p state from saveUiState(). Missing and invalid values are ignored.
@@ -142,7 +153,7 @@ private:
     MainWindowActions m_actions;
     TrackerActions *m_trackerActions = nullptr;
     BannerArea *m_banners = nullptr;
-    InlineMessage *m_message = nullptr;
+    Toast *m_message = nullptr;
     PageArea *m_pages = nullptr;
     EntryBrowser *m_browser = nullptr;
     TrayIcon *m_trayIcon = nullptr;
@@ -157,6 +168,7 @@ private:
     std::function<PendingWork()> m_pendingWork;
     QString m_dataFolder;
     QString m_syncErrorText; ///< The last message of syncFailed().
+    QString m_undoableText;  ///< The last message of showUndoable().
     QPointer<QDialog> m_leaveConfirmation;
     std::function<bool()> m_isWarningOutdated;
     bool m_isSessionEnding = false; ///< The user is logging out of the desktop.

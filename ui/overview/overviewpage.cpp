@@ -132,7 +132,7 @@ void OverviewPage::showEvent(QShowEvent *event)
 /// removed only if its tracker is gone or archived. A card with input is never removed.
 void OverviewPage::updateCards(bool keepsPositions)
 {
-    const QList<Tracker> listed = m_state.trackers().listed();
+    const QList<Tracker> listed = m_state.trackers().ordered();
     QList<TrackerCard *> unused = m_cards;
     QList<TrackerCard *> cards;
     const auto place = [&](const Tracker &tracker) {

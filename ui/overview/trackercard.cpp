@@ -119,10 +119,12 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     m_target->setToolTip(plainToolTip(texts.target));
     m_streak->setText(texts.streak);
     m_sparklineArea->setVisible(m_summary.sparkline.size() > 1);
-    const bool hasTarget = targetFieldIndex(tracker.focusedOn()).has_value();
+    const Tracker view = tracker.focusedOn();
+    const bool hasGoal = isAveraged(view.kind) && view.visibleFields().constFirst().goal;
+    const bool hasTarget = targetFieldIndex(view) || hasGoal;
     m_target->setVisible(hasTarget);
     m_streak->setVisible(hasTarget && !texts.streak.isEmpty());
-    m_progressArea->setVisible(hasTarget && !isAveraged(tracker.focusedOn().kind));
+    m_progressArea->setVisible(hasGoal || (hasTarget && !isAveraged(view.kind)));
     updateInput();
     update();
 }
@@ -134,8 +136,10 @@ void TrackerCard::updateInput()
     const QList<TrackerField> fields = m_tracker.visibleFields();
     const TrackerField &primary = fields.first();
     const QString names = fieldNamesOf(m_tracker);
-    m_input->setPlaceholderText(
-        fields.size() > 1 || primary.unit.isEmpty() ? names : u"%1 (%2)"_s.arg(names, primary.unit));
+    m_input->setPlaceholderText(m_tracker.isJournal ? tr("Note")
+                                : fields.size() > 1 || primary.unit.isEmpty()
+                                    ? names
+                                    : u"%1 (%2)"_s.arg(names, primary.unit));
     m_input->setAccessibleName(tr("New entry for %1").arg(m_tracker.title()));
     m_input->setAccessibleDescription(
         QStringList{m_value->text(), m_age->text(), m_target->text(), m_streak->text()}
@@ -176,9 +180,16 @@ void TrackerCard::submit()
     EntryFields fields{};
     fields.trackerKey = m_tracker.key;
     const bool addsDefault = text().isEmpty() && m_tracker.defaultValue;
-    if (!(addsDefault ? m_tracker.setValue(fields, m_tracker.fields.first().key, m_tracker.defaultValue)
-                      : parseValues(m_typedFor, text(), fields, locale())))
+    if (m_tracker.isJournal && !text().isEmpty()) {
+        const auto entry = validateTexts(fields, {{u"note"_s, text()}}, locale());
+        if (const auto *error = std::get_if<FieldError>(&entry))
+            return showError(error->text);
+        fields = std::get<EntryFields>(entry);
+    } else if (!(addsDefault
+                     ? m_tracker.setValue(fields, m_tracker.fields.first().key, m_tracker.defaultValue)
+                     : parseValues(m_typedFor, text(), fields, locale()))) {
         return showError(invalidInputText());
+    }
     Q_EMIT addRequested(fields);
 }
 
@@ -209,7 +220,9 @@ void TrackerCard::paintEvent(QPaintEvent *)
     painter.setPen(Qt::NoPen);
     painter.setBrush(separatorColor(palette()));
     painter.drawRoundedRect(bar, 3, 3);
-    bar.setWidth(bar.width() * std::clamp(m_summary.progress.value_or(0), 0.0, 1.0));
+    bar.setWidth(bar.width() * std::clamp(m_summary.goal ? m_summary.goal->percentage() / 100.0
+                                                         : m_summary.progress.value_or(0),
+                                          0.0, 1.0));
     painter.setBrush(m_summary.targetComparison > 0 ? severityColor(Severity::Error, palette()) : color);
     painter.drawRoundedRect(bar, 3, 3);
 }

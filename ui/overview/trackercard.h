@@ -35,7 +35,7 @@ public:
     void focusInput(); ///< Focuses the input for the values.
 
 Q_SIGNALS:
-    /// Emitted for valid input. Only the category and the values of \p fields are set.
+    /// Emitted for valid input. The time of \p fields is not set.
     void addRequested(const daybook::EntryFields &fields);
     void clicked(); ///< Emitted for a click outside the controls.
 

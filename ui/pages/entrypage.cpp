@@ -1,7 +1,9 @@
 #include "ui/pages/entrypage.h"
 
+#include "models/tracker/calculator.h"
 #include "sync/widgets/support/elidedlabel.h"
 #include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/chart/trackerchart.h"
@@ -18,6 +20,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QComboBox>
+#include <QMenu>
 #include <QPushButton>
 #include <QSplitter>
 #include <QToolButton>
@@ -51,6 +54,17 @@ QPushButton *createHeaderButton(const char *name, const QString &text, QAction *
     return button;
 }
 
+QToolButton *createTitleButton(const char *name, QLatin1StringView icon, const QString &text)
+{
+    auto *button = new QToolButton;
+    button->setObjectName(QLatin1StringView(name));
+    button->setIcon(themedIcon(icon, Severity::Muted));
+    button->setAutoRaise(true);
+    button->setToolTip(text);
+    button->setAccessibleName(text);
+    return button;
+}
+
 int preferredHeight(const QWidget &widget, int width)
 {
     return widget.hasHeightForWidth() ? widget.heightForWidth(width) : widget.sizeHint().height();
@@ -66,11 +80,16 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_actions(actions),
       m_title(new ElidedLabel),
       m_badgeButton(new QToolButton),
+      m_settingsButton(createTitleButton("trackerSettingsButton", "settings"_L1, tr("Tracker settings"))),
+      m_moreButton(createTitleButton("moreButton", "menu"_L1, tr("Past days, comparison and more"))),
+      m_header(new QHBoxLayout),
       m_periodSelector(new PeriodSelector(clock)),
       m_chartButton(createHeaderButton("chartButton", {}, actions.chart)),
       m_reportButton(createHeaderButton("reportButton", tr("Report…"), actions.report)),
       m_exportButton(createHeaderButton("exportButton", tr("Export…"), actions.exportEntries)),
       m_fieldBox(new QComboBox),
+      m_labelBox(new QComboBox),
+      m_filters(new QWidget),
       m_notice(new TrackerNotice),
       m_form(new EntryForm(clock)),
       m_tiles(new FigureTiles),
@@ -81,10 +100,19 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     setupUi();
     connectActions();
     connect(&state, &AccountState::trackersChanged, this, &EntryPage::updateTrackers);
-    connect(&state, &AccountState::calendarChanged, m_periodSelector, &PeriodSelector::setCalendar);
+    connect(&state, &AccountState::calendarChanged, this, &EntryPage::applyCalendar);
     connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryPage::updateHeader);
     connect(m_periodSelector, &PeriodSelector::periodChanged, this, &EntryPage::applyPeriod);
     connect(m_fieldBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
+    connect(m_labelBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
+    connect(m_settingsButton, &QToolButton::clicked, this, &EntryPage::settingsRequested);
+    connect(m_moreButton, &QToolButton::clicked, this, [this] {
+        auto *menu = new QMenu(this);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        menu->addActions(
+            {m_actions.enterDays, m_actions.recurringEntries, m_actions.prices, m_actions.compare});
+        menu->popup(m_moreButton->mapToGlobal(m_moreButton->rect().bottomLeft()));
+    });
     connect(m_browser, &EntryBrowser::detailsRequested, m_notice, &TrackerNotice::setSelectedEntry);
     connect(m_badgeButton, &QToolButton::clicked, this, [this] {
         if (const auto record = unsyncedTrackerRecord())
@@ -104,8 +132,11 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     connect(m_browser, &EntryBrowser::showAllRequested, this, [this] {
         if (isSyncPage())
             m_actions.pageAction(Destination::Page::AllEntries)->trigger();
+        m_labelBox->setCurrentIndex(0);
         m_periodSelector->setPeriod({});
+        applyPeriod();
     });
+    connect(m_browser, &EntryBrowser::allPeriodsRequested, this, [this] { m_periodSelector->setPeriod({}); });
 }
 
 void EntryPage::setupUi()
@@ -124,18 +155,26 @@ void EntryPage::setupUi()
     m_chartButton->setAccessibleName(tr("Chart"));
     m_chartButton->setCheckable(true);
 
-    auto *header = new QHBoxLayout;
-    header->addWidget(m_title);
-    header->addWidget(m_badgeButton);
-    header->addStretch(1);
-    header->addWidget(m_fieldBox);
-    header->addWidget(m_periodSelector);
-    header->addSpacing(fontMetrics().height() / 2);
-    header->addWidget(m_chartButton);
-    header->addWidget(m_reportButton);
-    header->addWidget(m_exportButton);
-    header->setSpacing(6);
-
+    m_labelBox->setObjectName(u"labelComboBox"_s);
+    m_labelBox->setAccessibleName(tr("Label of the entries to show"));
+    m_labelBox->setToolTip(m_labelBox->accessibleName());
+    m_labelBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_labelBox->setMinimumContentsLength(8);
+    auto *filterRow = new QHBoxLayout(m_filters);
+    filterRow->setContentsMargins({});
+    filterRow->addStretch();
+    filterRow->addWidget(m_fieldBox);
+    filterRow->addWidget(m_labelBox);
+    for (QWidget *widget : QWidgetList{m_title, m_settingsButton, m_moreButton, m_badgeButton})
+        m_header->addWidget(widget);
+    m_header->addStretch(1);
+    m_header->addWidget(m_filters);
+    m_header->addWidget(m_periodSelector);
+    m_header->addSpacing(fontMetrics().height() / 2);
+    m_header->addWidget(m_chartButton);
+    m_header->addWidget(m_reportButton);
+    m_header->addWidget(m_exportButton);
+    m_header->setSpacing(6);
     m_splitter->addWidget(m_chart);
     m_splitter->addWidget(m_browser);
     m_splitter->setChildrenCollapsible(false);
@@ -152,7 +191,7 @@ void EntryPage::setupUi()
             });
 
     auto *column = new QVBoxLayout(this);
-    column->addLayout(header);
+    column->addLayout(m_header);
     column->addWidget(periodError);
     column->addWidget(m_form);
     column->addWidget(m_notice);
@@ -188,12 +227,16 @@ void EntryPage::setDestination(const Destination &destination)
     m_notice->setTracker(m_tracker, m_state.trackers());
     m_fieldBox->clear();
     updateFieldBox();
+    m_labelBox->clear();
+    updateLabelBox({});
+    m_actions.updateForTracker(m_tracker);
     m_form->setHidden(isSyncPage());
     m_periodSelector->setHidden(isSyncPage());
     m_browser->resetSearch();
     m_browser->table().selectionModel()->clear();
     {
         const QSignalBlocker blocker(m_periodSelector);
+        applyCalendar();
         m_periodSelector->setPeriod(initialPeriod());
     }
     applyPeriod();
@@ -208,20 +251,57 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
     m_tracker = trackers.forKey(m_tracker->key);
     m_form->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, trackers);
+    m_actions.updateForTracker(m_tracker);
+    applyCalendar();
     updateFieldBox();
     updateSections();
 }
 
 void EntryPage::updateFieldBox()
 {
-    const bool hasSeveralKinds = m_tracker && m_tracker->leadingFieldKeys().size() > 1;
-    const QList<TrackerField> fields = hasSeveralKinds ? m_tracker->visibleFields() : QList<TrackerField>();
+    const bool hasSeveralViews = m_tracker && (viewKeys(*m_tracker).size() > 1);
+    QList<TrackerField> fields = hasSeveralViews ? m_tracker->visibleFields() : QList<TrackerField>();
+    for (const CalculatedField &field :
+         hasSeveralViews ? m_tracker->shownCalculatedFields() : QList<CalculatedField>())
+        fields += field.toField();
     const QVariant selected = m_fieldBox->currentData();
     m_fieldBox->clear();
-    for (const TrackerField &field : fields)
+    for (const TrackerField &field : std::as_const(fields))
         m_fieldBox->addItem(field.name, field.key);
     m_fieldBox->setCurrentIndex(std::max(m_fieldBox->findData(selected), 0));
-    m_fieldBox->setVisible(hasSeveralKinds);
+    m_fieldBox->setVisible(hasSeveralViews);
+}
+
+/// Offers \p labels, and keeps the selected label even if no entry has it any longer.
+void EntryPage::updateLabelBox(const QStringList &labels)
+{
+    const auto selected = labelFilter();
+    QMap<QString, QString> spellings;
+    for (const QString &label : selected ? QStringList(*selected) + labels : labels) {
+        if (!spellings.contains(foldTrackerKey(label)))
+            spellings.insert(foldTrackerKey(label), label);
+    }
+    const QStringList texts = QStringList(tr("All Labels")) + spellings.values();
+    bool isCurrent = m_labelBox->count() == texts.size();
+    for (int i = 0; isCurrent && i < texts.size(); ++i)
+        isCurrent = m_labelBox->itemText(i) == texts[i];
+    if (!isCurrent) {
+        m_labelBox->clear();
+        m_labelBox->addItems(texts);
+        m_labelBox->setCurrentIndex(selected ? int(texts.lastIndexOf(*selected)) : 0);
+    }
+    m_labelBox->setVisible(!spellings.isEmpty());
+}
+
+std::optional<QString> EntryPage::labelFilter() const
+{
+    return m_labelBox->currentIndex() > 0 ? std::optional(m_labelBox->currentText()) : std::nullopt;
+}
+
+void EntryPage::applyCalendar()
+{
+    m_periodSelector->setCalendar(
+        m_state.calendar().withMonthStart(m_tracker ? m_tracker->monthStartDay : 1));
 }
 
 void EntryPage::setStatistics(const TrackerStatistics &statistics)
@@ -231,6 +311,11 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
     m_tiles->setFigures(summaryFigures(statistics));
     m_chart->setStatistics(statistics);
     m_notice->setStatistics(statistics);
+    if (statistics.tracker.kind == TrackerKind::Meter && labelFilter()) { // A meter needs all readings.
+        m_labelBox->setCurrentIndex(0);
+        applyPeriod();
+    }
+    updateLabelBox(statistics.usedLabels);
     QSet<std::pair<RecordId, QString>> suspects;
     for (const auto &[reading, field, verdict] : statistics.irregularReadings) {
         if (verdict == MeterVerdict::Suspect)
@@ -264,6 +349,8 @@ void EntryPage::focusSearch()
 }
 
 const Period &EntryPage::period() const { return m_periodSelector->period(); }
+
+void EntryPage::showDay(QDate day) { m_periodSelector->showDay(day); }
 
 void EntryPage::saveState(QVariantMap &state) const
 {
@@ -305,12 +392,21 @@ Period EntryPage::initialPeriod() const
 {
     if (!m_tracker)
         return {};
-    // Meters are read too rarely for a monthly view.
-    const PeriodUnit defaultUnit =
-        m_tracker->focusedOn().kind == TrackerKind::Meter ? PeriodUnit::Year : PeriodUnit::Month;
-    const Instant instant = std::min(m_clock.now(), m_tracker->latestEntryAt.value_or(m_clock.now()));
-    return m_state.calendar().period(m_lastUnits.value(m_tracker->id(), defaultUnit),
-                                     m_state.calendar().dayAt(instant));
+    const Calendar calendar = m_state.calendar().withMonthStart(m_tracker->monthStartDay);
+    const QDate today = calendar.dayAt(m_clock.now());
+    const QDate day = std::min(today, calendar.dayAt(m_tracker->latestEntryAt.value_or(m_clock.now())));
+    const Tracker view = m_tracker->focusedOn();
+    // Meters are read too rarely for a monthly view, and the way to a goal spans months.
+    const Period usual =
+        isAveraged(view.kind) && view.visibleFields().constFirst().goal
+            ? Period::lastDays(90, today)
+            : Period{.unit = view.kind == TrackerKind::Meter ? PeriodUnit::Year : PeriodUnit::Month};
+    const Period last = m_lastPeriods.value(m_tracker->id(), usual);
+    if (const Period recent = Period::lastDays(int(last.range.dayCount()), today);
+        last.isRolling && recent.range.contains(day))
+        return recent;
+    // The user wants to check today in the calendar of a habit.
+    return calendar.period(last.unit.value_or(PeriodUnit::Month), view.isHabit() ? today : day);
 }
 
 std::optional<Record> EntryPage::unsyncedTrackerRecord() const
@@ -319,7 +415,7 @@ std::optional<Record> EntryPage::unsyncedTrackerRecord() const
         return {};
     const auto record = std::ranges::find_if(m_state.unsyncedRecords(), [this](const Record &other) {
         return other.id == m_tracker->id() ||
-               (other.collection.name == targetCollection().name &&
+               (other.collection.name == trackerSettingCollection().name &&
                 other.fields.get<QString>(u"tracker"_s) == foldTrackerKey(m_tracker->key));
     });
     return record == m_state.unsyncedRecords().end() ? std::nullopt : std::optional(*record);
@@ -327,20 +423,22 @@ std::optional<Record> EntryPage::unsyncedTrackerRecord() const
 
 void EntryPage::applyPeriod()
 {
-    if (m_tracker && period().unit)
-        m_lastUnits[m_tracker->id()] = *period().unit;
+    if (m_tracker && (period().unit || period().isRolling))
+        m_lastPeriods[m_tracker->id()] = period();
     m_browser->setScope({.sync = syncFilterOf(m_destination.page),
                          .trackerKey = m_tracker ? std::optional(m_tracker->key) : std::nullopt,
                          .from = period().range.from,
-                         .to = period().range.to});
+                         .to = period().range.to,
+                         .label = labelFilter()});
     for (QAction *action : {m_actions.previousPeriod, m_actions.nextPeriod, m_actions.today})
         action->setEnabled(period().range.isBounded());
     m_actions.goToMonth->setEnabled(m_tracker || m_destination.page == Destination::Page::AllEntries);
     updateHeader();
-    Q_EMIT statisticsRequested(m_tracker
-                                   ? std::optional(StatisticsRequest{
-                                         m_tracker->key, period(), {}, m_fieldBox->currentData().toString()})
-                                   : std::nullopt);
+    Q_EMIT statisticsRequested(
+        m_tracker
+            ? std::optional(StatisticsRequest{
+                  m_tracker->key, period(), {}, m_fieldBox->currentData().toString(), false, labelFilter()})
+            : std::nullopt);
 }
 
 void EntryPage::updateHeader()
@@ -350,8 +448,21 @@ void EntryPage::updateHeader()
     const int charWidth = fontMetrics().averageCharWidth();
     const int buttonsWidth =
         m_reportButton->sizeHint().width() + m_exportButton->sizeHint().width() + 18 * charWidth;
-    const bool isWide = width() >= std::min(m_title->sizeHint().width(), 45 * charWidth) +
-                                       m_periodSelector->sizeHint().width() + buttonsWidth;
+    const int titleWidth = std::min(m_title->sizeHint().width(), 45 * charWidth) +
+                           (m_tracker ? 2 * m_moreButton->sizeHint().width() : 0);
+    const int spareWidth = width() - titleWidth - m_periodSelector->sizeHint().width();
+    m_filters->setHidden(m_fieldBox->isHidden() && m_labelBox->isHidden());
+    const int filtersWidth = m_filters->isHidden() ? 0 : m_filters->sizeHint().width();
+    const bool isWide = spareWidth >= filtersWidth + buttonsWidth;
+    auto *column = static_cast<QVBoxLayout *>(layout());
+    if (const bool fits = spareWidth >= filtersWidth + 18 * charWidth;
+        fits != (m_header->indexOf(m_filters) >= 0)) {
+        (fits ? static_cast<QBoxLayout *>(column) : m_header)->removeWidget(m_filters);
+        (fits ? static_cast<QBoxLayout *>(m_header) : column)
+            ->insertWidget(fits ? m_header->indexOf(m_periodSelector) : 1, m_filters);
+    }
+    m_settingsButton->setVisible(m_tracker.has_value());
+    m_moreButton->setVisible(m_tracker.has_value());
     m_reportButton->setVisible(isWide && !isSyncPage());
     m_exportButton->setVisible(isWide);
     const auto record = unsyncedTrackerRecord();
@@ -370,6 +481,7 @@ void EntryPage::updateHeader()
 /// Shows as many sections as fit. The form and the table have priority, followed by the figures.
 void EntryPage::updateSections()
 {
+    updateHeader();
     const int line = fontMetrics().height();
     const int spacing = height() < 40 * line ? line * 2 / 3 : line;
     layout()->setSpacing(spacing);
@@ -381,6 +493,9 @@ void EntryPage::updateSections()
     const int spareHeight = area.height() - m_periodSelector->sizeHint().height() -
                             preferredHeight(*m_form, area.width()) - preferredHeight(*m_tiles, area.width()) -
                             3 * spacing - browserHeight -
+                            (m_filters->isHidden() || m_header->indexOf(m_filters) >= 0
+                                 ? 0
+                                 : m_filters->sizeHint().height() + spacing) -
                             (m_notice->isHidden() ? 0 : preferredHeight(*m_notice, area.width()) + spacing);
     m_hasRoomForBoth = spareHeight >= 11 * line;
     const bool showsChart = m_tracker && (m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable);
@@ -392,7 +507,6 @@ void EntryPage::updateSections()
     m_chartButton->setChecked(showsChart);
     m_actions.chart->setEnabled(m_tracker.has_value());
     m_actions.chart->setChecked(showsChart);
-    updateHeader();
 }
 
 void EntryPage::setChartShown(bool shown)

@@ -6,6 +6,7 @@
 #include <QWidget>
 
 class QComboBox;
+class QHBoxLayout;
 class QLabel;
 class QPushButton;
 class QSplitter;
@@ -47,8 +48,11 @@ public:
     void focusSearch();
 
     const Period &period() const;
+    void showDay(QDate day); ///< see PeriodSelector::showDay()
     TrackerNotice &notice() { return *m_notice; }
     EntryForm &form() { return *m_form; }
+    TrackerChart &chart() { return *m_chart; }
+    std::optional<QString> labelFilter() const; ///< empty for all labels
     EntryBrowser &browser() { return *m_browser; }
 
     /// Adds the visibility and the size of the chart to \p state.
@@ -64,6 +68,7 @@ Q_SIGNALS:
     void statisticsRequested(const std::optional<daybook::StatisticsRequest> &request);
     /// Emitted when the user clicks the sync badge of the tracker, whose state is \p record.
     void trackerBadgeClicked(const daybook::Record &record);
+    void settingsRequested(); ///< for the tracker
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -77,6 +82,8 @@ private:
     Period initialPeriod() const;
     std::optional<Record> unsyncedTrackerRecord() const;
     void updateFieldBox();
+    void updateLabelBox(const QStringList &labels);
+    void applyCalendar();
     void applyPeriod();
     void updateHeader();
     void updateSections();
@@ -87,11 +94,16 @@ private:
     const MainWindowActions &m_actions;
     QLabel *m_title;
     QToolButton *m_badgeButton;
+    QToolButton *m_settingsButton;
+    QToolButton *m_moreButton;
+    QHBoxLayout *m_header;
     PeriodSelector *m_periodSelector;
     QPushButton *m_chartButton;
     QPushButton *m_reportButton;
     QPushButton *m_exportButton;
     QComboBox *m_fieldBox; ///< selects the field of the figures if the fields differ in kind
+    QComboBox *m_labelBox; ///< filters the whole page
+    QWidget *m_filters;    ///< holds both boxes, in the header or in a row of its own
     TrackerNotice *m_notice;
     EntryForm *m_form;
     FigureTiles *m_tiles;
@@ -101,10 +113,10 @@ private:
 
     Destination m_destination;
     std::optional<Tracker> m_tracker;
-    QHash<RecordId, PeriodUnit> m_lastUnits; ///< the last period unit of each tracker
-    QDate m_savedDay;                        ///< the day of the entry that the form is saving
-    bool m_prefersChart = true;              ///< applies if there is room for the chart and the table
-    bool m_isChartReplacingTable = false;    ///< applies otherwise
+    QHash<RecordId, Period> m_lastPeriods; ///< has the last unit or rolling length of each tracker
+    QDate m_savedDay;                      ///< the day of the entry that the form is saving
+    bool m_prefersChart = true;            ///< applies if there is room for the chart and the table
+    bool m_isChartReplacingTable = false;  ///< applies otherwise
     bool m_hasRoomForBoth = true;
 };
 

@@ -21,11 +21,17 @@ namespace {
 
 /// Indexed by PeriodSelector::Length.
 constexpr std::array selectableUnits = {PeriodUnit::Week, PeriodUnit::Month, PeriodUnit::Year};
+/// Indexed by PeriodSelector::Length, from Last30Days.
+constexpr std::array rollingDayCounts = {30, 90, 365};
 
 PeriodSelector::Length lengthOf(const Period &period)
 {
     if (const auto unit = std::ranges::find(selectableUnits, period.unit); unit != selectableUnits.end())
         return static_cast<PeriodSelector::Length>(unit - selectableUnits.begin());
+    if (const auto count = std::ranges::find(rollingDayCounts, period.range.dayCount());
+        period.isRolling && count != rollingDayCounts.end())
+        return static_cast<PeriodSelector::Length>(PeriodSelector::Last30Days +
+                                                   (count - rollingDayCounts.begin()));
     return period.range.isBounded() ? PeriodSelector::Custom : PeriodSelector::AllTime;
 }
 
@@ -51,7 +57,10 @@ PeriodSelector::PeriodSelector(const Clock &clock, QWidget *parent)
 
     m_titleButton->setToolTip(tr("Go to a month or to today"));
     m_lengthCombo->setAccessibleName(tr("Length of the period"));
-    m_lengthCombo->addItems({tr("Week"), tr("Month"), tr("Year"), tr("All Time"), tr("Custom")});
+    m_lengthCombo->addItems({tr("Week"), tr("Month"), tr("Year")});
+    for (const int count : rollingDayCounts)
+        m_lengthCombo->addItem(tr("%Ln Day(s)", nullptr, count));
+    m_lengthCombo->addItems({tr("All Time"), tr("Custom")});
 
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
@@ -117,12 +126,21 @@ void PeriodSelector::setCalendar(const Calendar &calendar)
     followDate();
 }
 
-void PeriodSelector::shift(int count) { setPeriod(m_period.shifted(count)); }
+void PeriodSelector::shift(int count)
+{
+    Period shifted = m_period.shifted(count);
+    shifted.isRolling = m_period.isRolling;
+    setPeriod(shifted);
+}
 
 void PeriodSelector::showDay(QDate day)
 {
-    if (!m_period.range.contains(day))
-        setPeriod(m_calendar.period(m_period.unit.value_or(PeriodUnit::Month), day));
+    if (m_period.range.contains(day))
+        return;
+    const Period recent = Period::lastDays(int(m_period.range.dayCount()), m_today);
+    setPeriod(m_period.isRolling && recent.range.contains(day)
+                  ? recent
+                  : m_calendar.period(m_period.unit.value_or(PeriodUnit::Month), day));
 }
 
 void PeriodSelector::showMonthMenu()
@@ -138,7 +156,7 @@ void PeriodSelector::showMonthMenu()
     const QDate oldestRecentDay = m_calendar.period(PeriodUnit::Month, m_today.addMonths(-11)).range.from;
     const QDate newest = anchorDay() < oldestRecentDay ? QDate(anchorDay().year(), 12, 1) : m_today;
     for (int age = 0; age < 12; ++age) {
-        const Period month = m_calendar.period(PeriodUnit::Month, newest.addMonths(-age));
+        const Period month = m_calendar.period(PeriodUnit::Month, newest).shifted(-age);
         QAction *action = menu->addAction(periodText(month), this, [this, month] { setPeriod(month); });
         action->setData(month.range.from);
         action->setCheckable(month == m_period);
@@ -151,8 +169,10 @@ void PeriodSelector::setLength(Length length)
 {
     if (length == AllTime)
         setPeriod({});
-    else if (length != Custom)
+    else if (length <= Year)
         setPeriod(m_calendar.period(selectableUnits[length], anchorDay()));
+    else if (length != Custom)
+        setPeriod(Period::lastDays(rollingDayCounts[length - Last30Days], m_today));
     else
         setPeriod({m_period.range.isBounded() ? m_period.range : DateRange{m_today.addMonths(-1), m_today}});
 }
@@ -163,6 +183,8 @@ void PeriodSelector::followDate()
     m_today = m_dateWatcher.today();
     if (m_period.unit)
         setPeriod(m_calendar.period(*m_period.unit, wasCurrent ? m_today : anchorDay()));
+    else if (m_period.isRolling && wasCurrent)
+        setPeriod(Period::lastDays(int(m_period.range.dayCount()), m_today));
 }
 
 /// Returns the day that stays in view when the length changes: today if possible, or else the middle day.
@@ -184,7 +206,8 @@ void PeriodSelector::updateWidgets()
     m_titleButton->setFlat(length != AllTime);
     m_titleButton->setFont(scaledFont(font(), 1, length == AllTime ? QFont::Normal : QFont::Bold));
     // A common width keeps the Previous button under the pointer while the user steps through the periods.
-    const int titleWidth = fontMetrics().averageCharWidth() * (length == Week ? 28 : 20);
+    const int titleWidth = fontMetrics().averageCharWidth() *
+                           (length == Week || m_period.isRolling || m_period.monthStartDay != 1 ? 28 : 20);
     m_titleButton->setMinimumWidth(std::max(titleWidth, m_titleButton->sizeHint().width()));
     m_titleButton->setHidden(length == Custom);
     m_fromEdit->setHidden(length != Custom);

@@ -12,16 +12,18 @@ namespace daybook {
 
 class DateTimeEdit;
 
-/// Selects a week, a month, a year, all days or a custom range. The initial period is all days.
+/// Selects a week, a month, a year, the last days, all days or a custom range. The initial period is all
+/// days.
 ///
-/// The title of the period opens a menu of months. A calendar period that contains today follows the date.
+/// The title of the period opens a menu of months. The last days, and a calendar period that contains today,
+/// follow the date.
 class PeriodSelector final : public QWidget
 {
     Q_OBJECT
 
 public:
     /// The values are the indexes in the combo box.
-    enum Length { Week, Month, Year, AllTime, Custom };
+    enum Length { Week, Month, Year, Last30Days, Last90Days, Last365Days, AllTime, Custom };
 
     /// \p clock must outlive the widget.
     explicit PeriodSelector(const Clock &clock, QWidget *parent = nullptr);

@@ -5,6 +5,8 @@
 #include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
 #include "models/statistics/figuretext.h"
+#include "models/tracker/calculator.h"
+#include "models/tracker/trackersettings.h"
 #include "models/tracker/valuetext.h"
 
 #include <QColor>
@@ -53,7 +55,9 @@ QString fieldDefinitionText(const TrackerField &field, const QLocale &locale)
         parts += trackerKindTexts().at(static_cast<int>(*field.aggregation));
     if (field.canRunBackward)
         parts += EntryText::tr("can run backward");
-    if (field.spendingSign != 0)
+    if (field.isIncome)
+        parts += EntryText::tr("income");
+    else if (field.spendingSign != 0)
         parts += field.spendingSign > 0 ? EntryText::tr("spending is positive")
                                         : EntryText::tr("spending is negative");
     if (field.isDuration())
@@ -68,6 +72,10 @@ QString fieldDefinitionText(const TrackerField &field, const QLocale &locale)
         parts += EntryText::tr("%n decimal place(s)", nullptr, *field.decimals);
     if (field.hasTarget())
         parts += EntryText::tr("target %1").arg(targetText(field, locale));
+    if (field.goal)
+        parts += EntryText::tr("goal %1").arg(formatQuantity(field, field.goal->value, locale));
+    if (field.goal && field.goal->since.isValid())
+        parts += periodText({{field.goal->since, {}}}, locale);
     if (field.isHidden)
         parts += EntryText::tr("removed");
     return parts.join(u", "_s);
@@ -88,6 +96,8 @@ QString definitionText(const Tracker &tracker, const QLocale &locale)
     QStringList lines{kinds.value(static_cast<int>(tracker.kind))};
     for (const TrackerField &field : tracker.fields)
         lines += fieldDefinitionText(field, locale);
+    for (const CalculatedField &field : tracker.calculatedFields)
+        lines += field.toField().title() + u" = "_s + Calculator::formulaText(tracker, field.formula, locale);
     const bool hasTarget = std::ranges::any_of(tracker.fields, &TrackerField::hasTarget);
     if (tracker.targetPeriod != PeriodUnit::Day || (hasTarget && !isAveraged(tracker.kind)))
         lines += targetPeriodText(tracker.targetPeriod);
@@ -96,11 +106,11 @@ QString definitionText(const Tracker &tracker, const QLocale &locale)
 
 QString reminderText(const Reminder &reminder, const QLocale &locale)
 {
-    QStringList parts{locale.toString(reminder.time, timeFormat(locale))};
-    for (int day = Qt::Monday; day <= Qt::Sunday && reminder.weekdays != Reminder().weekdays; ++day) {
-        if ((reminder.weekdays >> (day - 1) & 1) != 0)
-            parts += locale.standaloneDayName(day, QLocale::ShortFormat);
-    }
+    QStringList parts;
+    for (const QTime time : reminder.times)
+        parts += locale.toString(time, timeFormat(locale));
+    if (reminder.days != Schedule())
+        parts += scheduleText(reminder.days, locale);
     return parts.join(u", "_s);
 }
 
@@ -112,19 +122,55 @@ bool isDefinitionMember(const QString &name)
            QStringList{u"kind"_s, u"dailyTotal"_s, u"fields"_s, u"targetPeriod"_s}.contains(name);
 }
 
-QString targetRecordText(const Fields &fields, const TrackerList &trackers, const QLocale &locale)
+QString settingKindTitle(const Fields &fields)
 {
-    const Tracker tracker = trackers.forKey(fields.get<QString>(u"tracker"_s));
-    const TrackerField *known = tracker.field(fields.get<QString>(u"field"_s));
-    TrackerField field = known ? *known : TrackerField();
-    field.minimum = Quantity::fromString(fields.get<QString>(u"minimum"_s));
-    field.maximum = Quantity::fromString(fields.get<QString>(u"maximum"_s));
-    QStringList parts{titledLine(field.name, fieldText(targetText(field, locale), locale))};
-    if (const auto period = periodUnitFromName(fields.get<QString>(u"period"_s));
-        period && !isAveraged(tracker.aggregationOf(field)))
-        parts += targetPeriodText(*period);
-    if (const QDate from = QDate::fromString(fields.get<QString>(u"from"_s), Qt::ISODate); from.isValid())
-        parts += periodText({{from, {}}}, locale);
+    const auto kind = fields.get<QString>(u"kind"_s);
+    return kind == settingkind::tariff       ? EntryText::tr("Price")
+           : kind == settingkind::skippedDay ? EntryText::tr("Skipped day")
+           : kind == settingkind::recurrence ? EntryText::tr("Recurring entry")
+                                             : EntryText::tr("Target");
+}
+
+QString trackerSettingText(const Fields &fields, const TrackerList &trackers, const QLocale &locale)
+{
+    Tracker tracker = trackers.forKey(fields.get<QString>(u"tracker"_s));
+    tracker.recurrences.clear();
+    for (TrackerField &field : tracker.fields) {
+        field.tariffs.clear();
+        field.targetHistory.clear();
+    }
+    tracker.addSetting(fields);
+    const TrackerField *field = tracker.field(fields.get<QString>(u"field"_s));
+    DateRange days{QDate::fromString(fields.get<QString>(u"from"_s), Qt::ISODate)};
+    QStringList parts;
+    if (!fields.contains(u"period"_s)) {
+        parts += fieldText({}, locale);
+    } else if (!tracker.recurrences.isEmpty()) {
+        const Recurrence &rule = tracker.recurrences.first();
+        parts << readingsText(tracker, rule.entry, locale) << rule.entry.label << rule.entry.note
+              << scheduleText(rule.schedule, locale);
+        days.to = rule.until;
+    } else if (field && !field->tariffs.isEmpty()) {
+        const Tariff &tariff = field->tariffs.first();
+        const auto money = [&](const Rational &amount) {
+            return withUnit(formatNumber({}, amount, 6, locale), tariff.currency, locale);
+        };
+        parts << EntryText::tr("%1 per %2").arg(money(tariff.price), tariff.unit)
+              << (tariff.period == PeriodUnit::Day ? EntryText::tr("%1 per day")
+                                                   : EntryText::tr("%1 per month"))
+                     .arg(money(tariff.standingCharge));
+    } else if (field && !field->targetHistory.isEmpty()) {
+        const Target &target = field->targetHistory.last();
+        parts += titledLine(field->name, fieldText(targetText(*field, locale), locale));
+        if (!isAveraged(tracker.aggregationOf(*field)))
+            parts += target.days == Schedule() ? targetPeriodText(target.period)
+                                               : scheduleText(target.days, locale);
+    } else {
+        days.to = days.from;
+    }
+    if (days.from.isValid())
+        parts += periodText({days}, locale);
+    parts.removeAll(QString());
     return parts.join(u", "_s);
 }
 
@@ -139,7 +185,7 @@ QString trackerFieldText(const Fields &fields, const QString &name, const QLocal
         return formatValue(tracker->fields.first(), *tracker->defaultValue, locale);
     if (tracker && name == u"color")
         return hueName(QColor(tracker->color));
-    if (name == u"archived" || name == u"hidden")
+    if (name == u"archived" || name == u"hidden" || name == u"journal")
         return fields.get<bool>(name) ? EntryText::tr("Yes") : EntryText::tr("No");
     return fieldText(fields.value(name), locale);
 }
@@ -162,7 +208,7 @@ bool holdsEntries(const Collection &collection) { return collection.name == entr
 QStringList activeTrackerNames(const TrackerList &trackers)
 {
     QStringList names;
-    for (const Tracker &tracker : trackers.listed()) {
+    for (const Tracker &tracker : trackers.ordered()) {
         if (!tracker.isArchived && !tracker.name.isEmpty())
             names += tracker.title();
     }
@@ -212,8 +258,8 @@ QString fieldText(const FieldValue &value, const QLocale &locale)
 
 QString recordFieldTitle(const Collection &collection, const QString &name)
 {
-    if (collection.name == targetCollection().name)
-        return name == u"period" ? EntryText::tr("Target") : QString();
+    if (collection.name == trackerSettingCollection().name)
+        return name == u"period" ? EntryText::tr("Setting") : QString();
     if (collection.name != trackerCollection().name)
         return name == u"values" ? QString() : fieldTitle(name);
     const QMap<QString, QString> titles{{u"key"_s, EntryText::tr("Original name")},
@@ -224,6 +270,11 @@ QString recordFieldTitle(const Collection &collection, const QString &name)
                                         {u"defaultValue"_s, EntryText::tr("Default value")},
                                         {u"reminderTime"_s, EntryText::tr("Reminder")},
 
+                                        {u"monthStartDay"_s, EntryText::tr("First day of a month")},
+                                        {u"groupName"_s, EntryText::tr("Group")},
+                                        {u"position"_s, EntryText::tr("Position in the sidebar")},
+                                        {u"person"_s, EntryText::tr("Name on reports")},
+                                        {u"journal"_s, EntryText::tr("Journal")},
                                         {u"archived"_s, EntryText::tr("Archived")},
                                         {u"hidden"_s, EntryText::tr("Deleted or merged")}};
     return titles.value(name, collection.field(name) ? QString() : name);
@@ -234,8 +285,8 @@ QString recordFieldText(const Collection &collection, const Fields &fields, cons
 {
     if (collection.name == trackerCollection().name)
         return trackerFieldText(fields, name, locale);
-    if (collection.name == targetCollection().name)
-        return targetRecordText(fields, trackers, locale);
+    if (collection.name == trackerSettingCollection().name)
+        return trackerSettingText(fields, trackers, locale);
     if (collection.name == settingCollection().name && name == u"value")
         return settingValueText(fields, locale);
     if (name != u"category" && name != u"value")
@@ -253,8 +304,8 @@ QString recordTitle(const Record &record)
     const auto name = record.fields.get<QString>(u"name"_s);
     if (record.collection.name == trackerCollection().name)
         return EntryText::tr("Tracker “%1”").arg(Tracker{.name = name}.title());
-    if (record.collection.name == targetCollection().name)
-        return EntryText::tr("Target of a tracker");
+    if (record.collection.name == trackerSettingCollection().name)
+        return EntryText::tr("%1 of a tracker").arg(settingKindTitle(record.fields));
     if (record.fields.contains(u"profile"_s))
         return EntryText::tr("Import profile");
     if (record.collection.name != settingCollection().name)
@@ -270,9 +321,9 @@ QString recordTitle(const Record &record)
 QString headlineText(const Collection &collection, const Fields &fields, const TrackerList &trackers,
                      const QLocale &locale)
 {
-    if (collection.name == targetCollection().name)
-        return EntryText::tr("Target of “%1”")
-            .arg(trackers.forKey(fields.get<QString>(u"tracker"_s)).title());
+    if (collection.name == trackerSettingCollection().name)
+        return EntryText::tr("%1 of “%2”")
+            .arg(settingKindTitle(fields), trackers.forKey(fields.get<QString>(u"tracker"_s)).title());
     if (!holdsEntries(collection))
         return recordTitle({collection, {}, fields});
     const EntryFields entry = EntryFields::from(fields);
@@ -334,6 +385,7 @@ QString clipboardText(const QList<Entry> &entries, const TrackerList &trackers, 
     for (const Entry &entry : entries)
         valueKeys += entry.fields.values.keys();
     valueKeys.removeDuplicates();
+    valueKeys.removeAll(occurrenceMember);
     // The import recognizes further values by these names, which fieldTitle() leaves unchanged.
     for (const QString &key : std::as_const(valueKeys))
         names.insert(names.indexOf(u"category"), valueColumnPrefix + key);

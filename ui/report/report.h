@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/statistics/correlation.h"
 #include "models/statistics/statistics.h"
 
 #include <QStringList>
@@ -30,9 +31,11 @@ struct ReportRequest
 {
     QStringList trackerKeys = {};
     DateRange range = {};
-    QString name = {}; ///< the user's name for the first page of each tracker; can be empty
+    std::optional<QString> name = {}; ///< for the first page of each tracker; replaces Tracker::person
     bool includesNotes = true;
     PaperSize paperSize = PaperSize::A4;
+    std::optional<QString> label = {};                 ///< see StatisticsRequest::label
+    std::optional<CorrelationRequest> comparison = {}; ///< adds a page; its range is ignored
 
     bool operator==(const ReportRequest &) const = default;
 };

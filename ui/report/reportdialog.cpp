@@ -44,15 +44,17 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
       m_period(new QComboBox),
       m_from(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
       m_to(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
-      m_name(new QLineEdit(initial.name)),
+      m_name(new QLineEdit(initial.name.value_or(QString()))),
       m_paperSize(new QComboBox),
+      m_label(new QComboBox),
       m_includesNotes(new QCheckBox(tr("Include n&otes"))),
       m_previewPrinter(std::make_unique<QPrinter>()),
       m_preview(new QPrintPreviewWidget(m_previewPrinter.get())),
       m_message(new InlineMessage),
       m_status(new ElidedLabel),
       m_saveButton(new QPushButton(tr("&Save PDF…"))),
-      m_printButton(new QPushButton(tr("&Print…")))
+      m_printButton(new QPushButton(tr("&Print…"))),
+      m_comparison(initial.comparison)
 {
     setWindowTitle(tr("Report"));
     m_previewPrinter->setOutputFormat(QPrinter::PdfFormat); // Supports every paper size.
@@ -60,16 +62,25 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
     for (const Tracker &tracker : trackers) {
         auto *item = new QListWidgetItem(tracker.title(), m_trackers);
         item->setData(reportTrackerKeyRole, tracker.key);
+        m_persons.insert(tracker.key, tracker.person);
         item->setCheckState(initial.trackerKeys.contains(tracker.key) ? Qt::Checked : Qt::Unchecked);
         if (item->checkState() == Qt::Checked && !m_trackers->currentItem())
             m_trackers->setCurrentItem(item, QItemSelectionModel::NoUpdate);
     }
     addPeriods(calendar, today, initial.range);
+    m_name->setModified(initial.name.has_value());
+    showPerson();
+    if (initial.label) {
+        addLabels({*initial.label});
+        m_label->setCurrentIndex(1);
+    }
     m_includesNotes->setChecked(initial.includesNotes);
     m_paperSize->setCurrentIndex(static_cast<int>(initial.paperSize));
 
     m_requestTimer.setSingleShot(true);
     connect(&m_requestTimer, &QTimer::timeout, this, [this] { Q_EMIT documentRequested(request()); });
+    connect(m_trackers, &QListWidget::itemChanged, this, &ReportDialog::showPerson);
+    connect(m_label, &QComboBox::currentIndexChanged, this, &ReportDialog::scheduleRequest);
     connect(m_trackers, &QListWidget::itemChanged, this, &ReportDialog::scheduleRequest);
     connect(m_period, &QComboBox::currentIndexChanged, this, &ReportDialog::applyPeriod);
     for (const DateTimeEdit *edit : {m_from, m_to}) {
@@ -78,7 +89,10 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
             scheduleRequest();
         });
     }
-    connect(m_name, &QLineEdit::textChanged, this, &ReportDialog::scheduleRequest);
+    connect(m_name, &QLineEdit::textChanged, this, [this] {
+        m_name->setModified(true);
+        scheduleRequest();
+    });
     connect(m_paperSize, &QComboBox::currentIndexChanged, this, &ReportDialog::scheduleRequest);
     connect(m_includesNotes, &QCheckBox::toggled, this, &ReportDialog::scheduleRequest);
     connect(m_preview, &QPrintPreviewWidget::paintRequested, this, &ReportDialog::paintPreview);
@@ -108,7 +122,9 @@ QWidget *ReportDialog::createOptions()
     m_from->setObjectName(u"reportFrom"_s);
     m_to->setObjectName(u"reportTo"_s);
     m_name->setObjectName(u"reportName"_s);
-    m_name->setPlaceholderText(tr("Optional"));
+    m_label->setObjectName(u"reportLabel"_s);
+    m_label->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_label->addItem(tr("All Labels"));
     m_name->setMaxLength(100);
     m_paperSize->setObjectName(u"reportPaperSize"_s);
     m_paperSize->addItems({tr("A4"), tr("Letter")}); // In the order of PaperSize.
@@ -120,6 +136,8 @@ QWidget *ReportDialog::createOptions()
     form->addRow(tr("P&eriod:"), m_period);
     form->addRow(tr("&From:"), m_from);
     form->addRow(tr("&To:"), m_to);
+    form->addRow(tr("&Label:"), m_label);
+    form->setRowVisible(m_label, false);
     form->addRow(tr("&Name:"), m_name);
     form->addRow(tr("P&aper:"), m_paperSize);
     form->addRow(QString(), m_includesNotes);
@@ -180,7 +198,8 @@ void ReportDialog::addPeriods(const Calendar &calendar, QDate today, const DateR
     const Period year = calendar.period(PeriodUnit::Year, today);
     add(tr("This Month"), month.range);
     add(tr("Last Month"), month.shifted(-1).range);
-    add(tr("Last 90 Days"), {today.addDays(-89), today});
+    for (const int count : {30, 90, 365})
+        add(tr("Last %Ln Day(s)", nullptr, count), Period::lastDays(count, today).range);
     add(tr("This Year"), year.range);
     add(tr("Last Year"), year.shifted(-1).range);
     add(tr("All Time"), {});
@@ -189,6 +208,29 @@ void ReportDialog::addPeriods(const Calendar &calendar, QDate today, const DateR
     m_to->setDate(initial.to.isValid() ? initial.to : today);
     const qsizetype index = m_ranges.indexOf(initial);
     m_period->setCurrentIndex(static_cast<int>(index < 0 ? m_ranges.size() : index));
+}
+
+void ReportDialog::addLabels(const QStringList &labels)
+{
+    for (const QString &label : labels) {
+        if (m_label->findText(label, Qt::MatchFixedString) < 1)
+            m_label->addItem(label);
+    }
+    m_options->findChild<QFormLayout *>()->setRowVisible(m_label, m_label->count() > 1);
+}
+
+/// Shows the name that the selected trackers have in common, unless the user has typed one.
+void ReportDialog::showPerson()
+{
+    QStringList names;
+    for (const QStringList keys = request().trackerKeys; const QString &key : keys)
+        names += m_persons.value(key);
+    names.removeDuplicates();
+    const QSignalBlocker blocker(m_name);
+    m_name->setPlaceholderText(names.size() > 1 && !m_name->isModified() ? tr("As saved for each tracker")
+                                                                         : tr("Optional"));
+    if (!m_name->isModified())
+        m_name->setText(names.size() == 1 ? names.first() : QString());
 }
 
 /// Copies the selected period to the date fields, so that a custom range starts from it.
@@ -207,10 +249,13 @@ void ReportDialog::applyPeriod()
 
 ReportRequest ReportDialog::request() const
 {
-    ReportRequest result{.range = m_ranges.value(m_period->currentIndex(), {m_from->date(), m_to->date()}),
-                         .name = m_name->text().simplified(),
-                         .includesNotes = m_includesNotes->isChecked(),
-                         .paperSize = static_cast<PaperSize>(m_paperSize->currentIndex())};
+    ReportRequest result{
+        .range = m_ranges.value(m_period->currentIndex(), {m_from->date(), m_to->date()}),
+        .name = m_name->isModified() ? std::optional(m_name->text().simplified()) : std::nullopt,
+        .includesNotes = m_includesNotes->isChecked(),
+        .paperSize = static_cast<PaperSize>(m_paperSize->currentIndex()),
+        .label = m_label->currentIndex() > 0 ? std::optional(m_label->currentText()) : std::nullopt,
+        .comparison = m_comparison};
     for (int row = 0; row < m_trackers->count(); ++row) {
         if (const QListWidgetItem *item = m_trackers->item(row); item->checkState() == Qt::Checked)
             result.trackerKeys += item->data(reportTrackerKeyRole).toString();

@@ -34,6 +34,8 @@ public:
     /// Offers \p trackers and the periods around \p today, and starts with the choices in \p initial.
     ReportDialog(const QList<Tracker> &trackers, const Calendar &calendar, QDate today,
                  const ReportRequest &initial, QWidget *parent = nullptr);
+    /// Offers to print only the entries with one of \p labels.
+    void addLabels(const QStringList &labels);
     ~ReportDialog() override;
 
     ReportRequest request() const;
@@ -54,6 +56,7 @@ private:
     void setupUi();
     void addPeriods(const Calendar &calendar, QDate today, const DateRange &initial);
     void applyPeriod();
+    void showPerson();
     void scheduleRequest();
     void paintPreview();
     void setBusy(const QString &status);
@@ -67,6 +70,7 @@ private:
     DateTimeEdit *m_to;
     QLineEdit *m_name;
     QComboBox *m_paperSize;
+    QComboBox *m_label;
     QCheckBox *m_includesNotes;
     QWidget *m_options = nullptr;
     std::unique_ptr<QPrinter> m_previewPrinter;
@@ -77,6 +81,8 @@ private:
     QPushButton *m_printButton;
     QList<DateRange> m_ranges; ///< by index in m_period, which ends with the custom range
     QTimer m_requestTimer;
+    std::optional<CorrelationRequest> m_comparison;
+    QHash<QString, QString> m_persons; ///< Tracker::person by key
     Document m_document;  ///< null while the choices are invalid or their document is being loaded
     QString m_busyStatus; ///< empty unless the document is being saved or printed
 };

@@ -3,7 +3,9 @@
 #include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
 #include "sync/widgets/support/themedicon.h"
+#include "ui/chart/calendarrenderer.h"
 #include "ui/chart/chartrenderer.h"
+#include "ui/chart/correlationrenderer.h"
 #include "ui/presentation/theme.h"
 #include "ui/report/reporttables.h"
 
@@ -55,24 +57,38 @@ Error reportPrintError()
 } // namespace
 
 ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
-                               const Progress &progress)
+                               const Progress &progress, const std::optional<Correlation> &correlation)
     : m_pageSize(request.paperSize == PaperSize::Letter ? QPageSize::Letter : QPageSize::A4),
       m_layout(m_pageSize.sizePixels(96))
 {
     QStringList names;
-    for (const auto &section : sections) {
-        const TrackerStatistics &statistics = section.statistics;
+    if (correlation) {
+        const TrackerStatistics &first = sections.first().statistics;
         m_layout.startPage();
-        addHeader(statistics, request.name);
+        addHeader(tr("Comparison"), periodText({request.range}, m_locale),
+                  request.name.value_or(first.tracker.person), first);
+        addCorrelation(*correlation);
+        m_footers += tr("Comparison");
+    }
+    for (const auto &section : sections) {
+        TrackerStatistics statistics = section.statistics;
+        if (!request.includesNotes)
+            statistics.notes.clear();
+        const QString name = request.name.value_or(statistics.tracker.person);
+        QString subtitle = periodText({statistics.overall.range}, m_locale);
+        if (statistics.label)
+            subtitle += u" · "_s + tr("Label: %1").arg(*statistics.label);
+        m_layout.startPage();
+        addHeader(statistics.tracker.title(), subtitle, name, statistics);
         if (statistics.overall.count > 0 || !ChartData(statistics).items().isEmpty())
             addFigures(statistics);
-        addChart(statistics);
+        addCharts(statistics);
         for (const PageTable &table : reportSummaryTables(statistics, m_locale))
             m_layout.addTable(table, progress);
         if (!section.entries.isEmpty())
             m_layout.addTable(reportEntryTable(section, request.includesNotes, m_locale), progress);
 
-        QStringList footer{request.name, statistics.tracker.title(), reportPeriodText(statistics, m_locale)};
+        QStringList footer{name, statistics.tracker.title(), reportPeriodText(statistics, m_locale)};
         footer.removeAll(QString());
         m_footers.resize(pageCount(), footer.join(u" · "_s));
         names += statistics.tracker.title();
@@ -82,9 +98,21 @@ ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportS
               periodText(sections.first().statistics.period, m_locale);
 }
 
-void ReportDocument::addHeader(const TrackerStatistics &statistics, const QString &name)
+void ReportDocument::addCorrelation(const Correlation &correlation)
 {
-    const QString title = statistics.tracker.title();
+    m_layout.addItem([correlation, rect = m_layout.allocate(300), locale = m_locale](QPainter &painter) {
+        CorrelationRenderer(correlation, mutedReportText(10).font(), lightPalette(), locale)
+            .paint(painter, rect);
+    });
+    m_layout.addSpacing(16);
+    for (const QString &line :
+         reportText(12).wrap(correlation.sentence(m_locale), m_layout.contentRect().width() - 4))
+        m_layout.addText(m_layout.allocate(18), line, reportText(12));
+}
+
+void ReportDocument::addHeader(const QString &title, const QString &subtitle, const QString &name,
+                               const TrackerStatistics &statistics)
+{
     QRectF line = m_layout.allocate(34);
     const qreal nameWidth =
         std::min(QFontMetricsF(reportText(13, true).font()).horizontalAdvance(name) + 2, line.width() * 0.4);
@@ -94,7 +122,7 @@ void ReportDocument::addHeader(const TrackerStatistics &statistics, const QStrin
     m_layout.addText(line, title, shrunkToFit(reportText(24, true), title, line.width()));
 
     line = m_layout.allocate(22);
-    m_layout.addText(line, periodText({statistics.overall.range}, m_locale), mutedReportText(13));
+    m_layout.addText(line.adjusted(0, 0, -150, 0), subtitle, mutedReportText(13));
     m_layout.addText(line, tr("Created on %1").arg(m_locale.toString(statistics.today, dateFormat(m_locale))),
                      mutedReportText(10), Qt::AlignRight);
     m_layout.addSpacing(8);
@@ -140,9 +168,33 @@ void ReportDocument::addFigures(const TrackerStatistics &statistics)
     m_layout.addSpacing(16);
 }
 
-void ReportDocument::addChart(const TrackerStatistics &statistics)
+/// Adds a chart for each unit, because paper has no legend to click.
+void ReportDocument::addCharts(const TrackerStatistics &statistics)
 {
-    const ChartData chart(statistics);
+    const QList<TrackerField> fields = statistics.tracker.visibleFields();
+    QSet<QString> units;
+    for (const TrackerField &field : fields) {
+        if (units.contains(field.displayUnit()))
+            continue;
+        QHash<QString, bool> isShown;
+        for (const TrackerField &other : fields)
+            isShown[other.key] = other.displayUnit() == field.displayUnit();
+        TrackerStatistics shown = statistics;
+        if (!units.isEmpty())
+            shown.habitDays.clear();
+        if (const ChartData chart(shown, isShown); units.isEmpty() || !chart.items().isEmpty())
+            addChart(chart);
+        units += field.displayUnit();
+    }
+}
+
+void ReportDocument::addChart(const ChartData &chart)
+{
+    const qreal height = chart.items().isEmpty() || chart.isCalendar() ? 150
+                         : chart.fields().contains(0)                  ? 250
+                                                                       : 170;
+    m_layout.addSpacing(
+        -m_layout.allocate(height + 24).height()); // Keeps the legend on the page of the chart.
     const qreal captionWidth = QFontMetricsF(mutedReportText(10).font()).horizontalAdvance(chart.caption());
     QRectF line = m_layout.allocate(20);
     m_layout.addText(line, chart.caption(), mutedReportText(10), Qt::AlignRight);
@@ -162,9 +214,12 @@ void ReportDocument::addChart(const TrackerStatistics &statistics)
         line.setLeft(line.left() + width);
     }
     m_layout.addSpacing(4);
-    m_layout.addItem([chart, rect = m_layout.allocate(chart.items().isEmpty() ? 120 : 250),
-                      locale = m_locale](QPainter &painter) {
-        ChartRenderer(chart, rect, mutedReportText(10).font(), lightPalette(), locale).paint(painter);
+    m_layout.addItem([chart, rect = m_layout.allocate(height), locale = m_locale](QPainter &painter) {
+        if (chart.isCalendar())
+            CalendarRenderer(chart.statistics(), rect, mutedReportText(10).font(), lightPalette(), locale)
+                .paint(painter);
+        else
+            ChartRenderer(chart, rect, mutedReportText(10).font(), lightPalette(), locale).paint(painter);
     });
 }
 

@@ -13,6 +13,8 @@ class QPrinter;
 
 namespace daybook {
 
+class ChartData;
+
 /// The pages of a report. Each tracker starts on a new page with its summary and chart, followed by its
 /// entries.
 ///
@@ -23,9 +25,9 @@ class ReportDocument
 
 public:
     /// Lays out \p sections, which must not be empty. The document is incomplete if \p progress has
-    /// returned true.
+    /// returned true. \p correlation gets the first page.
     ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
-                   const Progress &progress = {});
+                   const Progress &progress = {}, const std::optional<Correlation> &correlation = {});
 
     /// Returns the names of the trackers and the period.
     QString title() const { return m_title; }
@@ -43,9 +45,12 @@ public:
 
 private:
     Result<void> paintPages(QPainter &painter, QPagedPaintDevice &device, const Progress &progress) const;
-    void addHeader(const TrackerStatistics &statistics, const QString &name);
+    void addHeader(const QString &title, const QString &subtitle, const QString &name,
+                   const TrackerStatistics &statistics);
+    void addCorrelation(const Correlation &correlation);
     void addFigures(const TrackerStatistics &statistics);
-    void addChart(const TrackerStatistics &statistics);
+    void addCharts(const TrackerStatistics &statistics);
+    void addChart(const ChartData &chart);
 
     QLocale m_locale;
     QPageSize m_pageSize;

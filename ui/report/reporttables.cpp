@@ -3,6 +3,7 @@
 #include "models/items/datetimeformat.h"
 #include "models/statistics/fieldscale.h"
 #include "models/statistics/figuretext.h"
+#include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "ui/chart/chartdata.h"
@@ -50,7 +51,7 @@ void addFieldColumns(PageTable &table, const ChartData &chart,
         for (qsizetype field = 0; field < fieldCount; ++field) {
             const PageTable::Cell cell = cellOf(row, field);
             if (cell.color.isValid())
-                table.remark = ReportTables::tr("▲ above target   ▼ below target");
+                table.remark = ReportTables::tr("▲ above the limit   ▼ below the limit");
             if (!isShared)
                 table.rows[row] += cell;
             else if (!cell.text.isEmpty())
@@ -82,7 +83,7 @@ PageTable fieldSummaryTable(const ChartData &chart, const QLocale &locale)
     QStringList titles{ReportTables::tr("Readings"), ReportTables::tr("Average"), ReportTables::tr("Lowest"),
                        ReportTables::tr("Highest")};
     if (hasTarget)
-        titles << ReportTables::tr("Target") << ReportTables::tr("Below") << ReportTables::tr("Within")
+        titles << ReportTables::tr("Range") << ReportTables::tr("Below") << ReportTables::tr("Within")
                << ReportTables::tr("Above");
     PageTable table{ReportTables::tr("Summary"), {{}}};
     for (const QString &title : std::as_const(titles))
@@ -131,12 +132,16 @@ PageTable dayPartTable(const ChartData &chart, const QLocale &locale)
         const FieldStatistics &values = parts[row].fields[field];
         if (!values.mean)
             return {};
-        const QString mean = formatRounded(chart.definition(field), *values.mean, locale);
+        const auto format = [&](const Rational &number) {
+            return formatRounded(chart.definition(field), number, locale);
+        };
+        const QString mean = format(*values.mean);
+        const int comparison = chart.definition(field).compareAsShown(*values.mean, format);
         if (values.count == parts[row].count)
-            return markedCell(mean, chart.definition(field).compareWithTarget(*values.mean));
+            return markedCell(mean, comparison);
         //: An average and the number of values, such as "64 (n = 12)"
         return markedCell(ReportTables::tr("%1 (n = %2)").arg(mean, locale.toString(values.count)),
-                          chart.definition(field).compareWithTarget(*values.mean));
+                          comparison);
     });
     return table;
 }
@@ -155,14 +160,26 @@ PageTable periodTotalTable(const ChartData &chart, const QLocale &locale)
         const auto &total = bucket.fields[field].total;
         if (!total)
             return {};
-        const int comparison =
-            chart.hasTarget(field) ? definition.asOf(bucket.period.range.to).compareWithTarget(*total) : 0;
+        const int comparison = chart.hasTarget(field)
+                                   ? definition.asOf(bucket.period.range.to)
+                                         .compareAsShown(*total,
+                                                         [&](const Rational &number) {
+                                                             return chart.totalText(field, number, locale);
+                                                         })
+                                   : 0;
         // A partial period can still reach its minimum.
         return markedCell(chart.totalText(field, *total, locale),
                           bucket.isPartial ? std::max(comparison, 0) : comparison);
     });
     if (statistics.overall.fields.size() == 1)
         table.columns.last().title = chart.legendText(0);
+    if (statistics.overall.cost) {
+        table.columns.append({ReportTables::tr("Cost"), Qt::AlignRight});
+        for (qsizetype row = 0; row < table.rows.size(); ++row) {
+            const auto &cost = statistics.buckets[chart.items()[row].source].cost;
+            table.rows[row].append({cost ? formatCost(*cost, locale) : QString()});
+        }
+    }
     return table;
 }
 
@@ -233,12 +250,22 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
         if (replaced && tracker.kind == TrackerKind::Meter)
             return {ReportTables::tr("%1, then new meter at %2")
                         .arg(formatExact(field, field.toDisplay(*replaced), locale), text)};
-        return markedCell(text,
-                          tracker.kind == TrackerKind::Measurement
-                              ? field.asOf(section.statistics.calendar.dayOf(section.entries[row].recordedAt))
-                                    .compareWithTarget(number)
-                              : 0);
+        return markedCell(
+            text, tracker.kind == TrackerKind::Measurement
+                      ? field.asOf(section.statistics.calendar.dayOf(section.entries[row].recordedAt))
+                            .compareAsShown(
+                                number, [&field](const Rational &other) { return formatValue(field, other); })
+                      : 0);
     });
+    for (const CalculatedField &calculated :
+         fields.size() < maxReportValueColumns ? tracker.shownCalculatedFields() : QList<CalculatedField>()) {
+        const Calculator calculator(tracker, calculated.key);
+        table.columns.append({calculated.toField().title(), Qt::AlignRight});
+        for (qsizetype row = 0; row < table.rows.size(); ++row) {
+            const auto value = calculator.valueOf(section.entries[row]);
+            table.rows[row].append({value ? formatGrouped(calculated.toField(), *value, locale) : QString()});
+        }
+    }
     const auto addTextColumn = [&](const QString &title, QString EntryFields::*text) {
         if (std::ranges::all_of(section.entries, &QString::isEmpty, text))
             return;

@@ -118,6 +118,10 @@ void SettingsDialog::addDeviceRows(QFormLayout &form)
                               ? tr("Syncing and reminders continue after you close the window.")
                               : tr("Has no effect now, because this desktop has no system tray."));
 
+    m_startAtLogin = new QCheckBox(tr("&Start at login, for reminders"));
+    m_startAtLogin->setObjectName(u"startAtLoginCheckBox"_s);
+    m_startAtLogin->setChecked(m_device.startsAtLogin);
+    form.addRow(QString(), m_startAtLogin);
     m_backupFolder = new BackupFolderEdit;
     form.addRow(tr("Automatic backup:"), m_backupFolder);
 }
@@ -182,7 +186,7 @@ void SettingsDialog::showError(const QString &text)
 DeviceSettings SettingsDialog::editedDeviceSettings() const
 {
     return {static_cast<Theme>(m_theme->currentIndex()), m_language->currentData().toString(),
-            m_notifications->isChecked(), m_keepRunning->isChecked()};
+            m_notifications->isChecked(), m_keepRunning->isChecked(), m_startAtLogin->isChecked()};
 }
 
 AccountSettings SettingsDialog::editedAccountSettings() const
@@ -201,8 +205,9 @@ void SettingsDialog::save()
         return showError(tr("The day must start at a full hour. Choose a time from the list."));
     }
     if (const DeviceSettings device = editedDeviceSettings(); device != m_device) {
-        m_device = device;
         Q_EMIT deviceSettingsChanged(device);
+        if (m_error->text().isEmpty())
+            m_device = device;
     }
     if (const AccountSettings account = editedAccountSettings(); account != m_account)
         Q_EMIT accountSettingsSaveRequested(account);

@@ -21,6 +21,7 @@ struct DeviceSettings
     QString language = {}; ///< empty for the system language
     bool showsNotifications = true;
     bool keepsRunning = false; ///< closing the window hides it in the system tray
+    bool startsAtLogin = false;
 
     bool operator==(const DeviceSettings &) const = default;
 };
@@ -61,6 +62,7 @@ private:
     QComboBox *m_language = nullptr;
     QCheckBox *m_notifications = nullptr;
     QCheckBox *m_keepRunning = nullptr;
+    QCheckBox *m_startAtLogin = nullptr;
     BackupFolderEdit *m_backupFolder = nullptr;
     QComboBox *m_weekStart = nullptr;
     QComboBox *m_dayStart = nullptr;

@@ -43,7 +43,7 @@ void Sidebar::updateTrackers(const TrackerList &trackers)
         m_destination.trackerKey = trackers.forKey(m_destination.trackerKey).key;
     updateModel([&] {
         const bool wasArchived = m_model->isArchived(m_destination);
-        m_model->setTrackers(trackers.listed());
+        m_model->setTrackers(trackers.ordered());
         if (!wasArchived && m_model->isArchived(m_destination))
             m_model->setArchiveExpanded(true);
     });

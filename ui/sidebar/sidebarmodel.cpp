@@ -113,10 +113,18 @@ void SidebarModel::updateRows(const QList<Tracker> &trackers)
         trackerIndexes.append(trackerIndex);
     };
     const auto appendTrackers = [&](bool isArchived) {
+        std::optional<QString> group;
         for (qsizetype i = 0; i < trackers.size(); ++i) {
-            if (trackers.at(i).isArchived == isArchived)
-                append({.destination = Destination::forTracker(trackers.at(i).key)}, i);
+            const Tracker &tracker = trackers.at(i);
+            if (tracker.isArchived != isArchived)
+                continue;
+            if (!isArchived &&
+                std::exchange(group, foldTrackerKey(tracker.group)) != foldTrackerKey(tracker.group))
+                append({.type = Row::Type::Heading, .group = tracker.group});
+            append({.destination = Destination::forTracker(tracker.key)}, i);
         }
+        if (!isArchived && !group)
+            append({Row::Type::Heading});
     };
     append({.destination = {Page::Overview}});
     append({.destination = {Page::AllEntries}});
@@ -124,7 +132,6 @@ void SidebarModel::updateRows(const QList<Tracker> &trackers)
         if (page == m_currentPage || (m_hasAccount && (page == Page::NotSynced || countOf(page) > 0)))
             append({.destination = {page}});
     }
-    append({Row::Type::Heading});
     appendTrackers(false);
     append({Row::Type::NewTracker});
     m_archivedCount = std::ranges::count(trackers, true, &Tracker::isArchived);
@@ -161,7 +168,7 @@ QString SidebarModel::title(const QModelIndex &index) const
 {
     const Row row = rowAt(index);
     switch (row.type) {
-    case Row::Type::Heading: return tr("Trackers");
+    case Row::Type::Heading: return row.group.isEmpty() ? tr("Trackers") : row.group;
     case Row::Type::NewTracker: return tr("New Tracker…");
     case Row::Type::ArchiveHeading: return tr("Archived (%L1)").arg(m_archivedCount);
     case Row::Type::Page: break;

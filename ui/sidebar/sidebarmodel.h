@@ -27,6 +27,7 @@ public:
 
         Type type = Type::Page;
         Destination destination = {}; ///< only for Type::Page
+        QString group = {};           ///< only for Type::Heading; empty for the trackers without a group
 
         bool operator==(const Row &) const = default;
     };

@@ -5,6 +5,7 @@
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/trackers/mappingeditor.h"
+#include "ui/trackers/tariffdialog.h"
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
 #include "ui/widgets/prompts.h"
@@ -58,6 +59,10 @@ TrackerActions::TrackerActions(const Clock &clock, const AccountState &state, QW
     m_newAction = createAction(u"newTrackerAction"_s, tr("&New Tracker…"), &TrackerActions::chooseTemplate);
     m_editAction = createAction(u"editTrackerAction"_s, tr("&Edit Tracker…"), &TrackerActions::edit);
     m_renameAction = createAction(u"renameTrackerAction"_s, tr("&Rename…"), &TrackerActions::rename);
+    m_moveUpAction = createAction(u"moveTrackerUpAction"_s, tr("Move &Up"), &TrackerActions::moveUp);
+    m_moveDownAction = createAction(u"moveTrackerDownAction"_s, tr("Move Do&wn"), &TrackerActions::moveDown);
+    m_moveUpAction->setShortcut(Qt::ALT | Qt::SHIFT | Qt::Key_Up);
+    m_moveDownAction->setShortcut(Qt::ALT | Qt::SHIFT | Qt::Key_Down);
     m_mergeAction = createAction(u"mergeTrackerAction"_s, tr("&Merge Into…"), &TrackerActions::merge);
     m_archiveAction = createAction(u"archiveTrackerAction"_s, {}, &TrackerActions::toggleArchived);
     m_deleteAction =
@@ -75,7 +80,8 @@ TrackerActions::TrackerActions(const Clock &clock, const AccountState &state, QW
 
 QList<QAction *> TrackerActions::currentTrackerActions() const
 {
-    return {m_editAction, m_renameAction, m_separator, m_mergeAction, m_archiveAction, m_deleteAction};
+    return {m_editAction, m_renameAction, m_moveUpAction,  m_moveDownAction,
+            m_separator,  m_mergeAction,  m_archiveAction, m_deleteAction};
 }
 
 void TrackerActions::setCurrentTracker(const std::optional<QString> &key)
@@ -162,7 +168,7 @@ void TrackerActions::editTemplate(const QString &templateId, Tracker definition)
         definition.name.clear();
         definition.color = trackerColors()[m_state.trackers().listed().size() % trackerColors().size()];
     }
-    auto *dialog = new TrackerEditDialog(definition, true, {}, m_window);
+    auto *dialog = new TrackerEditDialog(definition, true, m_state.calendar().dayAt(m_clock.now()), m_window);
     connect(dialog, &TrackerEditDialog::saveRequested, this, &TrackerActions::create);
     openDialog(dialog);
 }
@@ -173,6 +179,23 @@ void TrackerActions::edit()
         new TrackerEditDialog(currentTracker(), false, m_state.calendar().dayAt(m_clock.now()), m_window);
     connect(dialog, &TrackerEditDialog::saveRequested, this, &TrackerActions::saveEdited);
     openDialog(dialog);
+}
+
+void TrackerActions::editPrices()
+{
+    const Tracker original = currentTracker();
+    auto *dialog = new TariffDialog(original, m_state.calendar().dayAt(m_clock.now()), m_window);
+    connect(dialog, &TariffDialog::saveRequested, this, [this, original](const Tracker &edited) {
+        m_completion = Completion();
+        Q_EMIT settingsSaveRequested(original, edited);
+    });
+    openDialog(dialog);
+}
+
+void TrackerActions::move(int step)
+{
+    if (const auto moved = m_state.trackers().moved(currentTracker(), step))
+        save(*moved, {});
 }
 
 void TrackerActions::saveEdited(const Tracker &edited, QDate targetStart)
@@ -324,8 +347,13 @@ void TrackerActions::toggleArchived()
 void TrackerActions::confirmDeletion()
 {
     const Tracker tracker = currentTracker();
+    const auto count = m_countEntries ? m_countEntries(tracker.key) : std::nullopt;
+    const QString question = !count        ? tr("Delete the tracker “%1” and all of its entries?")
+                             : *count == 0 ? tr("Delete the tracker “%1”? It has no entries.")
+                                           : tr("Delete the tracker “%1” and its %Ln entry(s)?", nullptr,
+                                                static_cast<int>(*count));
     const QString text =
-        tr("Delete the tracker “%1” and all of its entries?").arg(tracker.title()) + u"\n\n"_s +
+        question.arg(tracker.title()) + u"\n\n"_s +
         tr("Edit > Recently Deleted restores the entries for 30 days. To keep them, archive the "
            "tracker instead.");
     auto *box = new QMessageBox(QMessageBox::Warning, tr("Delete Tracker"), text, {}, m_window);
@@ -338,8 +366,7 @@ void TrackerActions::confirmDeletion()
                 if (button != deleteButton)
                     return;
                 const Tracker deleted = m_state.trackers().forKey(key);
-                m_completion = {
-                    tr("“%1” was deleted. To restore it, choose Edit > Undo.").arg(deleted.title())};
+                m_completion = {tr("“%1” was deleted.").arg(deleted.title())};
                 Q_EMIT deleteRequested(deleted);
             });
     openDialog(box);

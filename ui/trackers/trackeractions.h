@@ -12,7 +12,7 @@ namespace daybook {
 
 /// Provides the actions of the Tracker menu and opens their window-modal dialogs.
 ///
-/// The receiver of saveRequested(), mergeRequested() and deleteRequested() must complete each request with
+/// The receiver of a signal that requests a change must complete each request with
 /// requestSucceeded() or requestFailed(). Until then, the dialog stays open.
 class TrackerActions final : public QObject
 {
@@ -32,6 +32,13 @@ public:
 
     /// Opens the editor for a new tracker from the template \p templateId.
     void createFromTemplate(const QString &templateId);
+    void edit();       ///< opens the editor for the current tracker
+    void editPrices(); ///< opens the dialog for the tariffs of the current tracker
+    /// Sets the function that returns the number of entries of a tracker. It may be empty.
+    void setEntryCounter(const std::function<std::optional<qint64>(const QString &key)> &counter)
+    {
+        m_countEntries = counter;
+    }
     /// Opens the dialog that merges the current tracker, with the tracker \p targetKey selected.
     void mergeInto(const std::optional<QString> &targetKey);
     /// Requests to save \p edited. If it changes a unit, first asks what that means for the existing entries.
@@ -55,11 +62,13 @@ Q_SIGNALS:
     void saveRequested(const daybook::Tracker &tracker, QDate targetStart);
     void unitCorrectionRequested(const daybook::Tracker &edited); ///< requests EntryStore::correctUnits()
     void mergeRequested(const daybook::TrackerMapping &mapping);
+    /// Requests EntryStore::saveTrackerSettings().
+    void settingsSaveRequested(const daybook::Tracker &original, const daybook::Tracker &edited);
     void deleteRequested(const daybook::Tracker &tracker); ///< already confirmed by the user
 
     /// Emitted after the tracker \p key was created, or another tracker was merged into it.
     void showTrackerRequested(const QString &key);
-    void succeeded(const QString &text); ///< a confirmation to show in the window
+    void succeeded(const QString &text); ///< confirms a change that the user can undo
     void failed(const QString &text);    ///< an error to show in the window
 
 private:
@@ -75,7 +84,9 @@ private:
     void openDialog(QDialog *dialog);
     void chooseTemplate();
     void editTemplate(const QString &templateId, Tracker definition);
-    void edit();
+    void moveUp() { move(-1); }
+    void moveDown() { move(1); }
+    void move(int step);
     void rename();
     void merge() { mergeInto({}); }
     void toggleArchived();
@@ -87,6 +98,8 @@ private:
     QAction *m_newAction = nullptr;
     QAction *m_editAction = nullptr;
     QAction *m_renameAction = nullptr;
+    QAction *m_moveUpAction = nullptr;
+    QAction *m_moveDownAction = nullptr;
     QAction *m_mergeAction = nullptr;
     QAction *m_archiveAction = nullptr;
     QAction *m_deleteAction = nullptr;
@@ -95,6 +108,7 @@ private:
     const Clock &m_clock;
     const AccountState &m_state;
     std::optional<QString> m_currentKey;
+    std::function<std::optional<qint64>(const QString &)> m_countEntries;
     DialogPointer<QDialog> m_dialog;
     std::optional<Completion> m_completion; ///< set while a request is pending
 };

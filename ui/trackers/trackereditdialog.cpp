@@ -1,11 +1,14 @@
 #include "ui/trackers/trackereditdialog.h"
 
 #include "models/tracker/valuetext.h"
+#include "sync/widgets/support/flowlayout.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"
+#include "ui/trackers/formulaeditor.h"
+#include "ui/trackers/scheduleedit.h"
 #include "ui/trackers/trackerfieldseditor.h"
 #include "ui/widgets/screenfitter.h"
 
@@ -18,6 +21,7 @@
 #include <QScrollArea>
 #include <QTimer>
 
+#include <QSpinBox>
 #include <algorithm>
 
 namespace daybook {
@@ -83,23 +87,24 @@ TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, QDate t
     addWidget(m_scrollArea, 1);
 
     addNameAndKind();
+    addGoal();
     addFieldsAndTarget(isNew);
     addReminder();
     addMoreOptions();
 
-    const auto markEdited = [this] {
-        m_isEdited = true;
-        updateRows();
-    };
-    for (const QLineEdit *edit : {m_name, m_defaultValue})
-        connect(edit, &QLineEdit::textEdited, this, markEdited);
+    constexpr auto onEdited = &TrackerEditDialog::markEdited;
+    for (const QLineEdit *edit :
+         std::initializer_list<QLineEdit *>{m_name, m_defaultValue, m_goal, m_goalStart, m_group})
+        connect(edit, &QLineEdit::textEdited, this, onEdited);
     for (const QComboBox *box : {m_color, m_kind, m_targetPeriod})
-        connect(box, &QComboBox::currentIndexChanged, this, markEdited);
-    for (const QCheckBox *box : contents->findChildren<QCheckBox *>())
-        connect(box, &QCheckBox::toggled, this, markEdited);
-    connect(m_reminderTime, &QLineEdit::textChanged, this, markEdited);
-    connect(m_reminderTime, &QLineEdit::textChanged, m_reminderError, &InlineMessage::clear);
-    connect(m_fields, &TrackerFieldsEditor::edited, this, markEdited);
+        connect(box, &QComboBox::currentIndexChanged, this, onEdited);
+    for (const QCheckBox *box : {m_appliesToPast, m_reminder})
+        connect(box, &QCheckBox::toggled, this, onEdited);
+    for (const ScheduleEdit *edit : {m_targetDays, m_reminderDays})
+        connect(edit, &ScheduleEdit::edited, this, onEdited);
+    connect(m_monthStart, &QSpinBox::valueChanged, this, onEdited);
+    connect(m_fields, &TrackerFieldsEditor::edited, this, onEdited);
+    connect(m_formulas, &FormulaEditor::edited, this, onEdited);
     connect(this, &TrackerDialog::submitted, this, &TrackerEditDialog::save);
 
     updateRows();
@@ -108,6 +113,12 @@ TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, QDate t
     contents->installEventFilter(this);
     m_name->selectAll();
     m_name->setFocus();
+}
+
+void TrackerEditDialog::markEdited()
+{
+    m_isEdited = true;
+    updateRows();
 }
 
 InlineMessage *TrackerEditDialog::addMessageRow(const QString &objectName)
@@ -151,6 +162,28 @@ void TrackerEditDialog::addNameAndKind()
     m_form->addRow(createBuddyLabel(tr("&Kind:"), m_kind), kindRow);
 }
 
+void TrackerEditDialog::addGoal()
+{
+    const TrackerField field = m_tracker.visibleFields().constFirst();
+    m_goal = new ValueEdit(field.goal ? formatValue(field, field.goal->value, locale()) : QString());
+    m_goal->setObjectName(u"goalEdit"_s);
+    m_goal->setPlaceholderText(tr("None"));
+    m_goalStart = new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; });
+    m_goalStart->setObjectName(u"goalStartEdit"_s);
+    m_goalStart->setPlaceholderText(tr("First reading"));
+    m_goalStart->setDate(field.goal ? field.goal->since : QDate());
+    m_goalRow = new QWidget;
+    auto *row = new QHBoxLayout(m_goalRow);
+    row->setContentsMargins({});
+    row->addWidget(m_goal, 1);
+    row->addWidget(createBuddyLabel(tr("Count &from:"), m_goalStart));
+    row->addWidget(m_goalStart, 1);
+    m_form->addRow(createBuddyLabel(tr("&Goal:"), m_goal), m_goalRow);
+    m_goalError = addMessageRow(u"goalMessage"_s);
+    for (const QLineEdit *edit : std::initializer_list<QLineEdit *>{m_goal, m_goalStart})
+        connect(edit, &QLineEdit::textEdited, m_goalError, &InlineMessage::clear);
+}
+
 void TrackerEditDialog::addFieldsAndTarget(bool isNew)
 {
     m_fields = new TrackerFieldsEditor(m_tracker.fields, !isNew);
@@ -159,15 +192,34 @@ void TrackerEditDialog::addFieldsAndTarget(bool isNew)
     m_targetNote = createEditorNote();
     m_targetNote->setContentsMargins(0, 0, 0, 10);
     m_form->addRow(m_targetNote);
+    connect(m_fields, &TrackerFieldsEditor::primaryFieldChanged, this,
+            [this](const TrackerField &before, const TrackerField &after) {
+                if (const auto &goal = m_tracker.fields.first().goal; goal && !before.isHidden)
+                    TrackerFieldsEditor::followField(*m_goal, goal->value, before, after);
+            });
+    m_formulas = new FormulaEditor(m_tracker);
+    m_formulas->setContentsMargins(0, 0, 0, 10);
+    m_form->addRow(m_formulas);
 
     m_targetPeriod = new QComboBox;
     m_targetPeriod->setObjectName(u"targetPeriodComboBox"_s);
     m_targetPeriod->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     m_targetPeriod->addItems({tr("Day"), tr("Week"), tr("Month")}); // in the order of PeriodUnit
     m_targetPeriod->setCurrentIndex(static_cast<int>(m_tracker.targetPeriod));
-    m_form->addRow(tr("Target &period:"), m_targetPeriod);
+    m_form->addRow(tr("&Period:"), m_targetPeriod);
+    m_targetDays = new ScheduleEdit(u"target"_s, ScheduleEdit::Choices::Weekdays, m_tracker.targetDays);
+    m_form->addRow(tr("Da&ys:"), m_targetDays);
+    m_targetDaysError = addMessageRow(u"targetDaysMessage"_s);
+    connect(m_targetDays, &ScheduleEdit::edited, m_targetDaysError, &InlineMessage::clear);
+    m_monthStart = new QSpinBox;
+    m_monthStart->setObjectName(u"monthStartSpinBox"_s);
+    m_monthStart->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    m_monthStart->setToolTip(tr("The day on which a month of this tracker starts, such as payday"));
+    m_monthStart->setRange(1, 31);
+    m_monthStart->setValue(m_tracker.monthStartDay);
+    m_form->addRow(tr("Month s&tarts on:"), m_monthStart);
 
-    m_appliesToPast = new QCheckBox(tr("Apply the changed target to past periods too"));
+    m_appliesToPast = new QCheckBox(tr("Apply the change to past periods too"));
     m_appliesToPast->setObjectName(u"pastTargetCheckBox"_s);
     m_appliesToPast->setChecked(std::ranges::none_of(m_tracker.fields, &TrackerField::hasHadTarget));
     m_form->addRow(QString(), m_appliesToPast);
@@ -175,37 +227,49 @@ void TrackerEditDialog::addFieldsAndTarget(bool isNew)
 
 void TrackerEditDialog::addReminder()
 {
-    const Reminder reminder = m_tracker.reminder.value_or(Reminder{QTime(20, 0)});
-    m_reminder = new QCheckBox(tr("If the day has no entry, remind me at"));
+    const Reminder reminder = m_tracker.reminder.value_or(Reminder{{QTime(20, 0)}});
+    m_reminder = new QCheckBox(tr("Remind me at"));
     m_reminder->setObjectName(u"reminderCheckBox"_s);
     m_reminder->setChecked(m_tracker.reminder.has_value());
-    m_reminderTime = new DateTimeEdit(DateTimeEdit::Parts::Time);
-    m_reminderTime->setObjectName(u"reminderTimeEdit"_s);
-    m_reminderTime->setAccessibleName(tr("Reminder time"));
-    m_reminderTime->setValue({.time = reminder.time});
-    auto *timeRow = new QHBoxLayout;
-    timeRow->addWidget(m_reminder);
-    timeRow->addWidget(m_reminderTime);
-    timeRow->addStretch();
-    m_form->addRow(createBuddyLabel(tr("R&eminder:"), m_reminder), timeRow);
-
-    m_weekdayRow = new QWidget;
-    auto *weekdayLayout = new QHBoxLayout(m_weekdayRow);
-    weekdayLayout->setContentsMargins({});
-    m_form->addRow(QString(), m_weekdayRow);
+    m_addTimeButton = createIconButton("add"_L1, tr("Add Time"),
+                                       tr("Remind me at a further time. To remove a time, clear it."));
+    m_addTimeButton->setObjectName(u"addTimeButton"_s);
+    m_reminder->setMinimumHeight(m_addTimeButton->sizeHint().height());
+    auto *times = new QWidget;
+    times->setLayout(m_reminderRow = new FlowLayout);
+    m_reminderRow->setContentsMargins({});
+    m_reminderRow->addWidget(m_reminder);
+    m_reminderRow->addWidget(m_addTimeButton);
+    m_form->addRow(createBuddyLabel(tr("R&eminder:"), m_reminder), times);
+    m_reminderDays = new ScheduleEdit(u"reminder"_s, ScheduleEdit::Choices::WeekdaysOrMonthly, reminder.days);
+    m_form->addRow(QString(), m_reminderDays);
     m_reminderError = addMessageRow(u"reminderMessage"_s);
-    for (int i = 0; i < 7; ++i) {
-        const int bit = (locale().firstDayOfWeek() - 1 + i) % 7;
-        auto *box = new QCheckBox(locale().standaloneDayName(bit + 1, QLocale::ShortFormat));
-        box->setObjectName(u"weekdayCheckBox%1"_s.arg(bit + 1));
-        box->setAccessibleName(locale().standaloneDayName(bit + 1));
-        box->setChecked((reminder.weekdays >> bit & 1) != 0);
-        connect(box, &QCheckBox::toggled, m_reminderError, &InlineMessage::clear);
-        weekdayLayout->addWidget(box);
-        m_weekdays[static_cast<size_t>(bit)] = box;
-    }
-    weekdayLayout->addStretch();
+    for (const QTime time : reminder.times)
+        addReminderTime(time);
+    connect(m_reminderDays, &ScheduleEdit::edited, m_reminderError, &InlineMessage::clear);
     connect(m_reminder, &QCheckBox::toggled, m_reminderError, &InlineMessage::clear);
+    connect(m_addTimeButton, &QPushButton::clicked, this, [this] {
+        addReminderTime({});
+        m_reminderTimes.last()->show();
+        m_reminderTimes.last()->setFocus();
+        updateRows();
+    });
+}
+
+void TrackerEditDialog::addReminderTime(QTime time)
+{
+    auto *edit = new DateTimeEdit(DateTimeEdit::Parts::Time);
+    edit->setObjectName(u"reminderTimeEdit"_s + (m_reminderTimes.isEmpty()
+                                                     ? QString()
+                                                     : QString::number(m_reminderTimes.size() + 1)));
+    edit->setAccessibleName(tr("Reminder time"));
+    edit->setValue({.time = time});
+    m_reminderRow->insertWidget(m_reminderRow->indexOf(m_addTimeButton), edit);
+    setTabOrder(m_reminderTimes.isEmpty() ? static_cast<QWidget *>(m_reminder) : m_reminderTimes.last(),
+                edit);
+    m_reminderTimes += edit;
+    connect(edit, &QLineEdit::textChanged, this, &TrackerEditDialog::markEdited);
+    connect(edit, &QLineEdit::textChanged, m_reminderError, &InlineMessage::clear);
 }
 
 void TrackerEditDialog::addMoreOptions()
@@ -231,13 +295,21 @@ void TrackerEditDialog::addMoreOptions()
     m_defaultValueError = addMessageRow(u"defaultValueMessage"_s);
     connect(m_defaultValue, &QLineEdit::textEdited, m_defaultValueError, &InlineMessage::clear);
 
+    m_group = new QLineEdit(m_tracker.group);
+    m_group->setObjectName(u"groupEdit"_s);
+    m_group->setPlaceholderText(tr("A heading in the sidebar, such as the name of a person"));
+    m_group->setMaxLength(maximumTrackerNameCodePoints);
+    m_form->addRow(tr("Gro&up:"), m_group);
     auto *button = new QPushButton(tr("&More Options"));
     addExtraButton(button);
     button->setObjectName(u"moreOptionsButton"_s);
     button->setAutoDefault(false);
-    button->setToolTip(tr("Add or remove fields, and set formats and a default value"));
+    button->setToolTip(tr("Add fields and formulas, and set formats, a default value and a group"));
     connect(button, &QPushButton::clicked, this, [this, button, row] {
         m_fields->showAllOptions();
+        m_formulas->showAllOptions();
+        m_showsAllOptions = true;
+        updateRows();
         m_form->setRowVisible(row, true);
         m_fields->findChild<QLineEdit *>()->setFocus();
         button->hide();
@@ -254,19 +326,34 @@ void TrackerEditDialog::updateRows()
     m_kind->setAccessibleDescription(kindNote);
     m_fields->setKind(kind);
     const bool isMeasurement = !m_fields->hasTotals();
-    const bool isPeriodChanged = m_targetPeriod->currentIndex() != static_cast<int>(m_tracker.targetPeriod);
+    const auto period = static_cast<PeriodUnit>(m_targetPeriod->currentIndex());
+    const bool isPeriodChanged =
+        period != m_tracker.targetPeriod || m_targetDays->schedule() != m_tracker.targetDays;
     m_form->setRowVisible(m_appliesToPast,
                           m_tracker.latestEntryAt && (isPeriodChanged || m_fields->isTargetChanged()));
     m_targetNote->setText(
         isMeasurement && kind == TrackerKind::DailyTotal
-            ? tr("The target is optional and applies to the total of each day. Set one limit or both.")
-        : isMeasurement
-            ? tr("The target is optional and applies to each value. Set one limit or both.")
-            : tr("The target is optional and applies to the total of each period. Set a minimum for a "
-                 "goal, or a maximum for a budget."));
+            ? tr("The range is optional. A day whose total is outside it is marked.")
+        : isMeasurement ? tr("The range is optional. A value outside it is marked. Set one limit or both.")
+                        : tr("Goal and budget are optional, and apply to the total of each period."));
+    const TrackerField leading = m_fields->leadingField();
+    const bool suitsGoal = kind == TrackerKind::Measurement && leading.type == FieldType::Number &&
+                           m_tracker.visibleFields().size() == 1;
+    m_goal->setUnit(leading.unit);
+    m_form->setRowVisible(m_goalRow,
+                          isAveraged(Tracker{.kind = kind}.aggregationOf(leading)) &&
+                              (suitsGoal || m_showsAllOptions || leading.goal || !m_goal->text().isEmpty()));
+    m_form->setRowVisible(m_formulas, m_showsAllOptions || !m_tracker.calculatedFields.isEmpty());
     m_form->setRowVisible(m_targetPeriod, !isMeasurement);
-    m_reminderTime->setEnabled(m_reminder->isChecked());
-    m_form->setRowVisible(m_weekdayRow, m_reminder->isChecked());
+    m_form->setRowVisible(m_targetDays,
+                          !isMeasurement && period == PeriodUnit::Day && m_fields->hasMinimum());
+    m_form->setRowVisible(m_monthStart,
+                          (!isMeasurement && period == PeriodUnit::Month) || m_tracker.monthStartDay != 1);
+    m_form->setRowVisible(m_group, m_showsAllOptions || !m_tracker.group.isEmpty());
+    for (DateTimeEdit *edit : std::as_const(m_reminderTimes))
+        edit->setEnabled(m_reminder->isChecked());
+    m_addTimeButton->setVisible(m_reminder->isChecked() && m_reminderTimes.size() < maximumReminderTimes);
+    m_form->setRowVisible(m_reminderDays, m_reminder->isChecked());
 }
 
 bool TrackerEditDialog::eventFilter(QObject *watched, QEvent *event)
@@ -299,44 +386,83 @@ void TrackerEditDialog::showError(const Error &error)
     m_name->setFocus();
 }
 
+/// Shows \p text in \p message, focuses \p control and returns false.
+bool TrackerEditDialog::fail(InlineMessage *message, QWidget *control, const QString &text)
+{
+    message->showError(text);
+    control->setFocus();
+    m_scrollArea->ensureWidgetVisible(control);
+    return false;
+}
+
+bool TrackerEditDialog::applyGoal(Tracker &tracker)
+{
+    if (m_goalRow->isHidden())
+        return true;
+    TrackerField &field = *std::ranges::find(tracker.fields, false, &TrackerField::isHidden);
+    const auto value = TrackerFieldsEditor::parseOptional(
+        *m_goal, field, field.goal ? std::optional(field.goal->value) : std::nullopt);
+    if (!value)
+        return fail(m_goalError, m_goal, value.error().detail);
+    if (!m_goalStart->text().isEmpty() && !m_goalStart->value())
+        return fail(m_goalError, m_goalStart, m_goalStart->errorText());
+    field.goal = *value ? std::optional(Goal{**value, m_goalStart->date()}) : std::nullopt;
+    return true;
+}
+
+bool TrackerEditDialog::applyReminder(Tracker &tracker)
+{
+    tracker.reminder.reset();
+    if (!m_reminder->isChecked())
+        return true;
+    const auto days = m_reminderDays->schedule();
+    if (!days)
+        return fail(m_reminderError, m_reminder, tr("Select at least one day, or turn off the reminder."));
+    Reminder reminder{{}, *days};
+    for (DateTimeEdit *edit : std::as_const(m_reminderTimes)) {
+        const auto typed = edit->value();
+        if (!typed && !edit->text().isEmpty())
+            return fail(m_reminderError, edit, edit->errorText());
+        if (typed && !reminder.times.contains(typed->time))
+            reminder.times += typed->time;
+    }
+    if (reminder.times.isEmpty())
+        return fail(m_reminderError, m_reminderTimes.first(), m_reminderTimes.first()->errorText());
+    std::ranges::sort(reminder.times);
+    tracker.reminder = reminder;
+    return true;
+}
+
 void TrackerEditDialog::save()
 {
-    const auto fail = [this](InlineMessage *message, QWidget *control, const QString &text) {
-        message->showError(text);
-        control->setFocus();
-        m_scrollArea->ensureWidgetVisible(control);
-    };
     Tracker tracker = m_tracker;
     if (m_name->text() != m_tracker.name)
         tracker.name = cleanText(*m_name);
     // The tracker of the entries without a category may stay unnamed.
     const bool staysUnnamed = tracker.name.isEmpty() && m_tracker.name.isEmpty() && m_tracker.latestEntryAt;
-    if (const QString problem = nameProblem(tracker.name); !problem.isEmpty() && !staysUnnamed)
-        return fail(m_nameError, m_name, problem);
+    if (const QString problem = nameProblem(tracker.name); !problem.isEmpty() && !staysUnnamed) {
+        fail(m_nameError, m_name, problem);
+        return;
+    }
     tracker.color = m_color->currentData().toString();
     tracker.kind = static_cast<TrackerKind>(m_kind->currentIndex());
     tracker.targetPeriod = static_cast<PeriodUnit>(m_targetPeriod->currentIndex());
-    if (!m_fields->applyTo(tracker))
+    tracker.monthStartDay = m_monthStart->value();
+    tracker.group = cleanText(*m_group);
+    if (!m_fields->applyTo(tracker) || !applyGoal(tracker) || !m_formulas->applyTo(tracker) ||
+        !applyReminder(tracker))
         return;
-
-    tracker.reminder.reset();
-    if (m_reminder->isChecked()) {
-        int weekdays = 0;
-        for (size_t bit = 0; bit < m_weekdays.size(); ++bit)
-            weekdays |= m_weekdays[bit]->isChecked() ? 1 << bit : 0;
-        if (weekdays == 0)
-            return fail(m_reminderError, m_reminder,
-                        tr("Select at least one day, or turn off the reminder."));
-        const auto typed = m_reminderTime->value();
-        if (!typed)
-            return fail(m_reminderError, m_reminderTime, m_reminderTime->errorText());
-        tracker.reminder = Reminder{typed->time, weekdays};
+    if (!m_targetDays->isHidden() && !m_targetDays->schedule()) {
+        fail(m_targetDaysError, m_targetDays, tr("Select at least one day."));
+        return;
     }
-
+    tracker.targetDays = m_targetDays->isHidden() ? Schedule() : *m_targetDays->schedule();
     const auto defaultValue =
         TrackerFieldsEditor::parseOptional(*m_defaultValue, tracker.fields.first(), m_tracker.defaultValue);
-    if (!defaultValue)
-        return fail(m_defaultValueError, m_defaultValue, defaultValue.error().detail);
+    if (!defaultValue) {
+        fail(m_defaultValueError, m_defaultValue, defaultValue.error().detail);
+        return;
+    }
     tracker.defaultValue = *defaultValue;
     Q_EMIT saveRequested(tracker,
                          m_appliesToPast->isChecked() || !m_tracker.latestEntryAt ? QDate() : m_today);

@@ -3,17 +3,20 @@
 #include "models/tracker/tracker.h"
 #include "ui/trackers/trackerdialog.h"
 
-#include <array>
-
 class QCheckBox;
 class QComboBox;
 class QFormLayout;
 class QLabel;
+class QSpinBox;
 class QScrollArea;
 
 namespace daybook {
 
 class DateTimeEdit;
+class FlowLayout;
+class FormulaEditor;
+class ScheduleEdit;
+class ValueEdit;
 class TrackerFieldsEditor;
 
 /// Edits the definition of a new or existing tracker. Rarely needed options appear after More Options.
@@ -39,6 +42,12 @@ private:
     void addNameAndKind();
     void addFieldsAndTarget(bool isNew);
     void addReminder();
+    void addGoal();
+    void addReminderTime(QTime time);
+    void markEdited();
+    bool fail(InlineMessage *message, QWidget *control, const QString &text);
+    bool applyGoal(Tracker &tracker);
+    bool applyReminder(Tracker &tracker);
     void addMoreOptions();
     InlineMessage *addMessageRow(const QString &objectName);
     void updateRows();
@@ -48,6 +57,7 @@ private:
     Tracker m_tracker;
     QDate m_today;
     bool m_isEdited = false;
+    bool m_showsAllOptions = false;
     QScrollArea *m_scrollArea;
     QFormLayout *m_form = nullptr;
     QLineEdit *m_name = nullptr;
@@ -58,11 +68,21 @@ private:
     TrackerFieldsEditor *m_fields = nullptr;
     QLabel *m_targetNote = nullptr;
     QComboBox *m_targetPeriod = nullptr;
+    ScheduleEdit *m_targetDays = nullptr;
+    InlineMessage *m_targetDaysError = nullptr;
+    QSpinBox *m_monthStart = nullptr;
+    QWidget *m_goalRow = nullptr;
+    ValueEdit *m_goal = nullptr;
+    DateTimeEdit *m_goalStart = nullptr;
+    InlineMessage *m_goalError = nullptr;
+    FormulaEditor *m_formulas = nullptr;
+    QLineEdit *m_group = nullptr;
     QCheckBox *m_appliesToPast = nullptr;
     QCheckBox *m_reminder = nullptr;
-    DateTimeEdit *m_reminderTime = nullptr;
-    QWidget *m_weekdayRow = nullptr;
-    std::array<QCheckBox *, 7> m_weekdays{}; ///< Monday first
+    QList<DateTimeEdit *> m_reminderTimes;
+    FlowLayout *m_reminderRow = nullptr;
+    QPushButton *m_addTimeButton = nullptr;
+    ScheduleEdit *m_reminderDays = nullptr;
     InlineMessage *m_reminderError = nullptr;
     QLineEdit *m_defaultValue = nullptr;
     InlineMessage *m_defaultValueError = nullptr;

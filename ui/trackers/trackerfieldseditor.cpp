@@ -38,6 +38,8 @@ enum FieldGridColumn {
 
 /// The item data of the format box is a TrackerField::format(), or this text.
 constexpr QLatin1StringView ratingFormat("rating");
+/// The item data of the box for money is a TrackerField::spendingSign, or this number.
+constexpr int incomeChoice = 2;
 
 QString optionalValueText(const TrackerField &field, const std::optional<Quantity> &value,
                           const QLocale &locale)
@@ -68,8 +70,10 @@ TrackerFieldsEditor::TrackerFieldsEditor(const QList<TrackerField> &fields, bool
     layout->addLayout(m_grid);
     m_grid->setSpacing(6);
     int column = FieldName;
-    for (QLabel *heading : {m_nameHeading, new QLabel(tr("Unit")), new QLabel(tr("Target minimum")),
-                            new QLabel(tr("Target maximum")), m_formatHeading})
+    m_minimumHeading = new QLabel;
+    m_maximumHeading = new QLabel;
+    for (QLabel *heading :
+         {m_nameHeading, new QLabel(tr("Unit")), m_minimumHeading, m_maximumHeading, m_formatHeading})
         m_grid->addWidget(heading, 0, column++);
     for (const TrackerField &field : fields)
         addRow(field);
@@ -145,8 +149,8 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
     };
     addControl(row.name, u"fieldNameEdit"_s, tr("Field"), FieldName);
     addControl(row.unit, u"unitEdit"_s, tr("Unit"), FieldUnit);
-    addControl(row.minimum, u"minimumEdit"_s, tr("Target minimum"), FieldMinimum);
-    addControl(row.maximum, u"maximumEdit"_s, tr("Target maximum"), FieldMaximum);
+    addControl(row.minimum, u"minimumEdit"_s, {}, FieldMinimum);
+    addControl(row.maximum, u"maximumEdit"_s, {}, FieldMaximum);
     addControl(row.format, u"formatComboBox"_s, tr("Format"), FieldFormat);
     addControl(row.removeButton, u"removeFieldButton"_s, tr("Remove field"), FieldRemove);
     for (QWidget *option : QWidgetList{row.kind, row.canRunBackward, row.spendingSign, row.ratingScale})
@@ -192,8 +196,10 @@ void TrackerFieldsEditor::addOptions(Row &row)
     row.spendingSign->setAccessibleName(tr("Sign of spending"));
     row.spendingSign->addItem(tr("Spending is positive"), 1);
     row.spendingSign->addItem(tr("Spending is negative"), -1);
+    row.spendingSign->addItem(tr("Income"), incomeChoice);
     row.spendingSign->setPlaceholderText(row.spendingSign->accessibleName());
-    row.spendingSign->setCurrentIndex(row.spendingSign->findData(field.spendingSign));
+    row.spendingSign->setCurrentIndex(
+        row.spendingSign->findData(field.isIncome ? incomeChoice : field.spendingSign));
     const bool hasWords = !field.ratingWords.join(QString()).isEmpty();
     row.ratingScale =
         new QLineEdit(hasWords ? field.ratingWords.join(u", "_s)
@@ -244,6 +250,17 @@ bool TrackerFieldsEditor::hasTotals() const
     });
 }
 
+TrackerField TrackerFieldsEditor::leadingField() const
+{
+    return std::ranges::find(m_rows, false, [](const Row &row) { return row.field.isHidden; })->shown;
+}
+
+bool TrackerFieldsEditor::hasMinimum() const
+{
+    return std::ranges::any_of(
+        m_rows, [](const Row &row) { return !row.field.isHidden && !row.minimum->text().isEmpty(); });
+}
+
 bool TrackerFieldsEditor::isTargetChanged() const
 {
     return std::ranges::any_of(m_rows, [this](const Row &row) {
@@ -275,6 +292,8 @@ void TrackerFieldsEditor::updateRows()
         std::ranges::count_if(m_rows, [](const Row &row) { return !row.field.isHidden; });
     const bool showsNames = m_showsAllOptions || visibleCount > 1;
     const bool hasRoom = visibleCount < maximumTrackerFields;
+    m_minimumHeading->setText(hasTotals() ? tr("Goal (at least)") : tr("Range from"));
+    m_maximumHeading->setText(hasTotals() ? tr("Budget (at most)") : tr("Range to"));
     m_nameHeading->setVisible(showsNames);
     m_formatHeading->setVisible(m_showsAllOptions);
     m_addButton->setVisible(m_showsAllOptions);
@@ -287,6 +306,8 @@ void TrackerFieldsEditor::updateRows()
 
         const bool offersRestore = !isShown && isRestorable(row) && m_showsAllOptions;
         row.name->setVisible(isShown && showsNames);
+        row.minimum->setAccessibleName(m_minimumHeading->text());
+        row.maximum->setAccessibleName(m_maximumHeading->text());
         for (QLineEdit *edit : {row.unit, row.minimum, row.maximum})
             edit->setVisible(isShown);
         row.format->setVisible(isShown && m_showsAllOptions);
@@ -315,7 +336,9 @@ TrackerField TrackerFieldsEditor::withFormat(const Row &row)
     const int kind = row.kind->currentIndex() - 1;
     field.aggregation = kind < 0 ? std::nullopt : std::optional(static_cast<TrackerKind>(kind));
     field.canRunBackward = row.canRunBackward->isChecked();
-    field.spendingSign = row.spendingSign->currentData().toInt();
+    field.isIncome = row.spendingSign->currentData().toInt() == incomeChoice;
+    if (!field.isIncome)
+        field.spendingSign = row.spendingSign->currentData().toInt();
     if (field.unit != row.field.unit)
         field.disputedUnit.clear();
     return field;

@@ -32,6 +32,9 @@ public:
     void setKind(TrackerKind kind); ///< sets the default of the fields
     bool hasTotals() const;         ///< true if a visible field is an amount or a meter
     bool isTargetChanged() const;
+    /// Returns the first visible field with its edited unit and format.
+    TrackerField leadingField() const;
+    bool hasMinimum() const; ///< true if a visible field has a lower limit
     /// Replaces the fields of \p tracker. If the input is invalid, shows an error, focuses its control and
     /// returns false.
     bool applyTo(Tracker &tracker);
@@ -88,6 +91,8 @@ private:
     QGridLayout *m_grid;
     QLabel *m_nameHeading;
     QLabel *m_formatHeading;
+    QLabel *m_minimumHeading = nullptr;
+    QLabel *m_maximumHeading = nullptr;
     QPushButton *m_addButton;
 };
 

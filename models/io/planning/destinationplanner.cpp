@@ -320,11 +320,12 @@ QList<qsizetype> DestinationPlanner::matchFields(const SourceFields &fields, con
     // The first value can fill the primary field, unless their names show different measurements.
     const TrackerField &own = fields.first().definition;
     const TrackerField &primary = tracker.fields.first();
-    const bool isVague = fields.first().isGeneric || isGenericFieldName(primary.name) ||
-                         foldTrackerKey(own.name) == foldTrackerKey(tracker.name) ||
-                         QStringList{u"reading"_s, u"count"_s, u"duration"_s}.contains(primary.key) ||
-                         (fields.size() == 1 && tracker.visibleFields().size() == 1 &&
-                          (standardFieldKey(own.name).isEmpty() || standardFieldKey(primary.name).isEmpty()));
+    const bool isVague =
+        fields.first().isGeneric || isGenericFieldName(primary.name) ||
+        foldTrackerKey(own.name) == foldTrackerKey(tracker.name) ||
+        QStringList{u"reading"_s, u"count"_s, u"duration"_s}.contains(primary.key) ||
+        (fields.size() == 1 && tracker.visibleFields().size() == (tracker.hasIncome() ? 2 : 1) &&
+         (standardFieldKey(own.name).isEmpty() || standardFieldKey(primary.name).isEmpty()));
     if (!positions.contains(0) && positions.first() < 0 && isVague && !primary.isHidden &&
         m_primaryNames.value(tracker.key, own.name) == own.name)
         positions.first() = 0;

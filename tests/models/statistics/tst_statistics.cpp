@@ -464,7 +464,7 @@ private Q_SLOTS:
         QCOMPARE(habit.month(3).streak, (Streak{current, 4}));
         QCOMPARE(habit.month(4).streak, (Streak{current, 4}));
         QCOMPARE(habit.summary().streak, current);
-        QCOMPARE(habit.summary().hasEntryToday, now.startsWith(u"03-30"));
+        QCOMPARE(habit.summary().targetComparison == 0, now.startsWith(u"03-30"));
     }
 
     void travelersEntryCountsForToday_data()
@@ -483,7 +483,7 @@ private Q_SLOTS:
         QFETCH(QString, now);
         Scenario habit(u"habit"_s, entry);
         habit.now = now;
-        QTEST(habit.summary().hasEntryToday, "isDone");
+        QTEST(habit.summary().targetComparison == 0, "isDone");
         QCOMPARE(habit.summary().streak, 1);
         QCOMPARE(habit.month(3).today, habit.summary().today);
     }

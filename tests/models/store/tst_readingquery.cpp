@@ -89,7 +89,7 @@ private Q_SLOTS:
         for (int index = 0; index < count; ++index)
             unwrap(m_fixture->store->addEntry(fieldsWith(1, {}, QString::number(index), index * 1h)));
         Tracker reminded = Tracker::forKey(u"0"_s);
-        reminded.reminder = Reminder{QTime(8, 0)};
+        reminded.reminder = Reminder{{QTime(8, 0)}};
         unwrap(m_fixture->store->saveTracker(reminded));
         const TrackerOverview overview = unwrap(query().overview(now()));
         QCOMPARE(overview.trackers.listed().size(), count);

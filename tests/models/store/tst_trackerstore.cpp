@@ -162,7 +162,7 @@ private Q_SLOTS:
         unwrap(
             f.store->moveEntries(ids, {TrackerMapping::toNewTracker(f.tracker(u"Pressure"_s), u"Other"_s)}));
         unwrap(f.store->setLabel(ids, u"left"_s));
-        QCOMPARE(unwrap(f.store->labels(f.tracker(u"Other"_s).key, 5)), QStringList{u"left"_s});
+        QCOMPARE(unwrap(recentLabels(*f.store, f.tracker(u"Other"_s).key, 5)), QStringList{u"left"_s});
         QCOMPARE(unwrap(f.store->entry(ids.last())).fields.values, values);
         unwrap(f.store->undo());
         unwrap(f.store->undo());

@@ -46,7 +46,7 @@ private Q_SLOTS:
     {
         for (const TrackerTemplate &item : trackerTemplates()) {
             Tracker tracker = fromTemplate(item.id);
-            tracker.reminder = Reminder{QTime(7, 5), 0b101};
+            tracker.reminder = Reminder{{QTime(7, 5), QTime(19, 0)}, {0b101}};
             QVERIFY(trackerCollection().check(tracker.toFields()));
             Tracker decoded = *Tracker::from(tracker.toFields());
             for (TrackerField &field : decoded.fields) {
@@ -77,7 +77,7 @@ private Q_SLOTS:
         row("duplicate key", [](Tracker &t) { t.fields += t.fields.first(); });
         row("empty target", [](Tracker &t) { t.fields[0].maximum = Decimal(); });
         row("decimals", [](Tracker &t) { t.fields[0].decimals = 4; });
-        row("no weekday", [](Tracker &t) { t.reminder = Reminder{QTime(7, 0), 0}; });
+        row("no weekday", [](Tracker &t) { t.reminder = Reminder{{QTime(7, 0)}, {0}}; });
     }
 
     void rejectsInvalidDefinition()
@@ -290,6 +290,22 @@ private Q_SLOTS:
         row("sleep", "en", "7.30", "7:18");
         row("sleep", "en", "7:60", "");
         row("sleep", "en", "7:5", "");
+        row("sleep", "en", "7h 30m", "7:30");
+        row("sleep", "en", "7h30", "7:30");
+        row("sleep", "en", "45 min", "0:45");
+        row("sleep", "en", "23:15-6:45", "7:30");
+        row("sleep", "de", "23:15 - 6:45", "7:30");
+        row("sleep", "en", "11:15pm-6:45am", "7:30");
+        row("sleep", "en", "11:15-6:45", "7:30"); // a 12-hour clock
+        row("sleep", "de", "11:15-6:45", "19:30");
+        row("sleep", "en", "25:00-6:45", "");
+        row("expenses", "en", "€8", "€8.00");
+        row("expenses", "en", "$8", ""); // another currency
+        row("expenses", "en", "12.50+3.20", "€15.70");
+        row("expenses", "de", "12,50 € + 3,20", "15,70 €");
+        row("expenses", "en", "12.50+", "");
+        row("budget", "en", "1 200", ""); // A space never makes a number income.
+        row("budget", "en", "/1200", "Income €1200.00");
     }
 
     void parsesAndFormatsValues()

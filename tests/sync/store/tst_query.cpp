@@ -106,6 +106,10 @@ private Q_SLOTS:
         const auto region = [](const QString &site) { return site == u"Île" ? u"Paris"_s : QString(); };
         row("search in mapped text", all.search(u"paris"_s, {{u"site"_s, region}}), "b");
         row("search in replaced text", all.search(u"north"_s, {{u"site"_s, region}}), "");
+        const auto price = [](const QString &json) { return json.isEmpty() ? u"unknown"_s : u'$' + json; };
+        row("numbers are not searched", all.search(u"2.5"_s), "");
+        row("search in a mapped number", all.search(u"$2.5"_s, {{u"price"_s, price}}), "b");
+        row("search in an absent number", all.search(u"unknown"_s, {{u"price"_s, price}}), "c");
         row("sync state", all.whereSyncState({SyncState::Synced, SyncState::Conflict}), "");
         row("by decimal", all.orderBy(u"price"_s), "cdba");
         row("by date", all.orderBy(u"due"_s, Qt::DescendingOrder).limit(2), "ab");

@@ -113,14 +113,14 @@ private Q_SLOTS:
         f.type("nameEdit", u" Nights "_s);
         f.type("minimumEdit", u"7:30"_s);
         f.click("reminderCheckBox");
-        f.control<QCheckBox>("weekdayCheckBox7")->setChecked(false);
+        f.control<QCheckBox>("reminderWeekday7")->setChecked(false);
         QVERIFY(f.actions->hasUnsavedChanges());
         f.click("acceptButton");
 
         QCOMPARE(f.saved.size(), 1);
         QVERIFY(f.saved[0].key.startsWith(u"Nights~"));
         QCOMPARE(f.saved[0].fields[0].minimum->number.thousandths(), 7500);
-        QCOMPARE(f.saved[0].reminder->weekdays, 0x3f);
+        QCOMPARE(f.saved[0].reminder->days.weekdays, 0x3f);
         f.actions->requestFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(f.errorNames(), {u"errorMessage"_s});
         f.click("acceptButton");
@@ -241,7 +241,7 @@ private Q_SLOTS:
                        {.key = u"b"_s, .name = u"B"_s, .isHidden = true}};
         naps.targetPeriod = PeriodUnit::Week;
         naps.defaultValue = inexactMinutes;
-        naps.reminder = Reminder{QTime(6, 5), 0x41};
+        naps.reminder = Reminder{{QTime(6, 5)}, {0x41}};
         naps.isArchived = true;
         f.store(naps);
         f.action("editTrackerAction")->trigger();

@@ -1,0 +1,55 @@
+#include "app/controllers/correlationcontroller.h"
+
+#include "app/controllers/reportcontroller.h"
+#include "models/store/readingquery.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/correlationdialog.h"
+#include "ui/pages/pagearea.h"
+
+#include <DaybookSync/RecordReader>
+
+#include <QAction>
+
+namespace daybook {
+
+CorrelationController::CorrelationController(DatabaseHandle database, MainWindow &window,
+                                             ReportController &reports, QObject *parent)
+    : QObject(parent),
+      m_database(std::move(database)),
+      m_window(window),
+      m_reports(reports)
+{
+    connect(window.windowActions().compare, &QAction::triggered, this, &CorrelationController::openDialog);
+}
+
+void CorrelationController::openDialog()
+{
+    m_dialog.reset(new CorrelationDialog(*m_database.clock, m_window.state(),
+                                         m_window.pages().currentTrackerKey(), &m_window));
+    connect(m_dialog.get(), &CorrelationDialog::requestChanged, this, &CorrelationController::load);
+    connect(m_dialog.get(), &QDialog::finished, &m_jobs, &JobQueue::abandonAll);
+    connect(m_dialog.get(), &CorrelationDialog::reportRequested, this, [this] {
+        const auto request = m_dialog->request();
+        m_dialog->accept();
+        m_reports.openDialog({}, {request->range}, request);
+    });
+    m_dialog->open();
+    load();
+}
+
+void CorrelationController::load()
+{
+    m_jobs.abandonAll();
+    const auto request = m_dialog->request();
+    if (!request)
+        return;
+    m_jobs.run(
+        [database = m_database, request,
+         now = m_database.clock->now()](const Progress &progress) -> Result<Correlation> {
+            TRY_ASSIGN(const auto reader, RecordReader::open(database));
+            return ReadingQuery(*reader, progress).correlation(*request, now);
+        },
+        [this](const Result<Correlation> &result, bool) { m_dialog->setResult(result); });
+}
+
+} // namespace daybook

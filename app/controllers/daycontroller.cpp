@@ -1,0 +1,125 @@
+#include "app/controllers/daycontroller.h"
+
+#include "app/controllers/entrycontroller.h"
+#include "models/items/datetimeformat.h"
+#include "ui/chart/habitcalendar.h"
+#include "ui/chart/trackerchart.h"
+#include "ui/entries/daygriddialog.h"
+#include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
+
+#include <QAction>
+
+namespace daybook {
+
+DayController::DayController(EntryStore &store, MainWindow &window, EntryController &entries, QObject *parent)
+    : QObject(parent),
+      m_store(store),
+      m_window(window),
+      m_entries(entries)
+{
+    connect(window.windowActions().enterDays, &QAction::triggered, this, &DayController::openGrid);
+    const HabitCalendar *calendar = &window.pages().entryPage().chart().calendar();
+    connect(calendar, &HabitCalendar::checkRequested, this,
+            [this](QDate day, bool isChecked) { isChecked ? check(day) : uncheck(day); });
+    connect(calendar, &HabitCalendar::skipRequested, this, &DayController::skip);
+}
+
+bool DayController::hasUnsavedEdit() const
+{
+    return m_grid && m_grid->isVisible() && m_grid->hasUnsavedChanges();
+}
+
+Tracker DayController::currentTracker() const
+{
+    return m_window.state().trackers().forKey(m_window.pages().currentTrackerKey().value_or(QString()));
+}
+
+/// Returns the newest entries of \p days, oldest first. Their number is limited, because a sensor can have
+/// many.
+Result<QList<Entry>> DayController::entriesIn(const Tracker &tracker, const DateRange &days) const
+{
+    constexpr int maxEntries = 2000;
+    TRY_ASSIGN(QList<Entry> entries,
+               m_store.entries({.trackerKey = tracker.key,
+                                .from = days.from,
+                                .to = days.to,
+                                .dayStartHour = m_window.state().calendar().dayStartHour()},
+                               {}, maxEntries));
+    std::ranges::reverse(entries);
+    return entries;
+}
+
+void DayController::openGrid()
+{
+    const Tracker tracker = currentTracker();
+    const Calendar &calendar = m_window.state().calendar();
+    const auto read = [this, tracker](const DateRange &days) {
+        const auto entries = entriesIn(tracker, days);
+        return entries ? *entries : QList<Entry>();
+    };
+    m_grid.reset(
+        new DayGridDialog(tracker, calendar, calendar.dayAt(m_store.handle().clock->now()), read, &m_window));
+    connect(m_grid.get(), &DayGridDialog::saveRequested, this, [this](const QList<EntryFields> &entries) {
+        if (const auto added = m_store.addEntries(entries); !added)
+            return m_grid->showError(added.error());
+        m_grid->accept();
+        m_window.pages().entryPage().showDay(m_window.state().calendar().dayOf(entries.last().recordedAt));
+        m_window.showUndoable(tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
+    });
+    m_grid->open();
+}
+
+void DayController::check(QDate day)
+{
+    const Tracker tracker = currentTracker();
+    const TrackerField field = tracker.visibleFields().constFirst();
+    const OffsetDateTime now = withLocalOffset(m_store.handle().clock->now());
+    EntryFields entry{.value = {},
+                      .recordedAt =
+                          m_window.state().calendar().dayOf(now) == day ? now : dateWithoutTime(day),
+                      .trackerKey = tracker.key,
+                      .note = {},
+                      .label = m_window.pages().entryPage().labelFilter().value_or(QString())};
+    m_entries.applyEdit(1, [&](EntryStore &store) -> Result<void> {
+        TRY(tracker.setValue(entry, field.key,
+                             field.type == FieldType::CheckMark ? *Decimal::fromThousandths(1000)
+                                                                : tracker.defaultValue));
+        return store.addEntries({entry});
+    });
+}
+
+/// Deletes the last entry that checks \p day. Asks first if that entry has more than the check.
+void DayController::uncheck(QDate day)
+{
+    const Tracker tracker = currentTracker();
+    const TrackerField field = tracker.visibleFields().constFirst();
+    const auto label = m_window.pages().entryPage().labelFilter();
+    auto entries = entriesIn(tracker, {day, day});
+    if (!entries)
+        return m_window.showError(entries.error());
+    entries->removeIf([&](const Entry &entry) {
+        return tracker.valueOf(entry.fields, field.key).value_or(Quantity()).number <= Decimal() ||
+               (label && foldTrackerKey(entry.fields.label) != foldTrackerKey(*label));
+    });
+    if (entries->isEmpty())
+        return;
+    const Entry last = entries->last();
+    if (!last.fields.note.isEmpty() || last.fields.values.size() + int{last.fields.value.has_value()} > 1)
+        return m_entries.confirmDeletion(last);
+    m_entries.applyUndoable(
+        1, [&last](EntryStore &store) { return store.remove({last.id}); },
+        tr("The entry of %1 was deleted.").arg(QLocale().toString(day, dateFormat(QLocale()))));
+}
+
+void DayController::skip(QDate day, bool isSkipped)
+{
+    Tracker original = currentTracker();
+    Tracker edited = original;
+    (isSkipped ? edited : original).skippedDays = {day};
+    (isSkipped ? original : edited).skippedDays.clear();
+    m_entries.applyEdit(1, [&](EntryStore &store) { return store.saveTrackerSettings(original, edited); });
+}
+
+} // namespace daybook

@@ -1,0 +1,40 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+#include "ui/widgets/dialogpointer.h"
+
+namespace daybook {
+
+class DayGridDialog;
+class EntryController;
+class EntryStore;
+class MainWindow;
+
+/// Carries out the commands for whole days of the open tracker: the grid of past days, and checking and
+/// skipping a day of a habit. Lives on the GUI thread.
+class DayController final : public QObject
+{
+    Q_OBJECT
+
+public:
+    /// The objects passed by reference must outlive the controller.
+    DayController(EntryStore &store, MainWindow &window, EntryController &entries, QObject *parent = nullptr);
+
+    /// Returns true if the grid is open and has unsaved input.
+    bool hasUnsavedEdit() const;
+
+private:
+    Tracker currentTracker() const;
+    Result<QList<Entry>> entriesIn(const Tracker &tracker, const DateRange &days) const;
+    void openGrid();
+    void check(QDate day);
+    void uncheck(QDate day);
+    void skip(QDate day, bool isSkipped);
+
+    EntryStore &m_store;
+    MainWindow &m_window;
+    EntryController &m_entries;
+    DialogPointer<DayGridDialog> m_grid;
+};
+
+} // namespace daybook

@@ -1,0 +1,51 @@
+#include "models/statistics/calculatedreadings.h"
+
+#include <cmath>
+
+namespace daybook {
+
+Tracker CalculatedReadings::inputView(Tracker view)
+{
+    const QString key = view.fields.takeLast().key;
+    const QList<TrackerField> inputs = Calculator(view, key).inputs();
+    for (TrackerField &field : view.fields)
+        field.isHidden = std::ranges::find(inputs, field.key, &TrackerField::key) == inputs.end();
+    return view;
+}
+
+CalculatedReadings::CalculatedReadings(ReadingSource &source, const Tracker &view)
+    : m_source(source),
+      m_calculator(view, view.fields.last().key),
+      m_inputs(m_calculator.inputs())
+{
+}
+
+Result<void> CalculatedReadings::scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit)
+{
+    return m_source.scan(from, until, order,
+                         [&](const Reading &reading) { return visit(calculate(reading)); });
+}
+
+Result<QList<Reading>> CalculatedReadings::readings(const QList<qint64> &keys)
+{
+    TRY_ASSIGN(QList<Reading> found, m_source.readings(keys));
+    for (Reading &reading : found)
+        reading = calculate(reading);
+    return found;
+}
+
+Reading CalculatedReadings::calculate(Reading reading) const
+{
+    QList<double> values;
+    for (qsizetype i = 0; i < reading.values.size(); ++i) {
+        if (const auto &steps = reading.values[i]) {
+            reading.inputs += double(*steps);
+            values += double(*steps) / double(FieldScale::stepsPerUnit(m_inputs[i]));
+        }
+    }
+    const auto result = m_calculator.evaluate(values);
+    reading.values = {result ? std::optional<qint64>(std::llround(*result * 1e6)) : std::nullopt};
+    return reading;
+}
+
+} // namespace daybook

@@ -1,0 +1,29 @@
+#pragma once
+
+#include "models/statistics/fieldscale.h"
+#include "models/statistics/reading.h"
+
+namespace daybook {
+
+/// Presents the results of a calculated field as readings with one value.
+class CalculatedReadings final : public ReadingSource
+{
+public:
+    /// Returns \p view, the trackerView() of a calculated field, with the inputs as its visible fields.
+    static Tracker inputView(Tracker view);
+
+    /// \p source provides the readings of inputView(), and must outlive this object.
+    CalculatedReadings(ReadingSource &source, const Tracker &view);
+
+    Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) override;
+    Result<QList<Reading>> readings(const QList<qint64> &keys) override;
+
+private:
+    Reading calculate(Reading reading) const;
+
+    ReadingSource &m_source;
+    Calculator m_calculator;
+    QList<TrackerField> m_inputs;
+};
+
+} // namespace daybook

@@ -1,0 +1,310 @@
+#include "models/tracker/calculator.h"
+
+#include <QRegularExpression>
+
+#include <cmath>
+#include <deque>
+#include <muParser.h>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// A field in a stored formula, which has the form `{KEY@UNIT}`.
+struct Reference
+{
+    QString text;
+    QString key;
+    QString unit;
+};
+
+QList<Reference> referencesIn(const QString &formula)
+{
+    static const QRegularExpression pattern(uR"(\{([^{}@]*)@([^{}]*)\})"_s);
+    QList<Reference> references;
+    for (const QRegularExpressionMatch &match : pattern.globalMatch(formula)) {
+        if (std::ranges::find(references, match.captured(), &Reference::text) == references.end())
+            references.append({match.captured(), match.captured(1), match.captured(2)});
+    }
+    return references;
+}
+
+/// Returns the fields to which a formula can refer, visible ones first.
+QList<TrackerField> namedFields(const Tracker &tracker)
+{
+    QList<TrackerField> fields;
+    for (const CalculatedField &calculated : tracker.calculatedFields)
+        fields += calculated.toField();
+    fields += tracker.fields;
+    std::ranges::stable_sort(fields, {}, &TrackerField::isHidden);
+    return fields;
+}
+
+std::optional<TrackerField> namedField(const Tracker &tracker, const QString &key)
+{
+    const QList<TrackerField> fields = namedFields(tracker);
+    const auto found = std::ranges::find(fields, key, &TrackerField::key);
+    return found == fields.end() ? std::nullopt : std::optional(*found);
+}
+
+mu::string_type toParserText(const QString &text)
+{
+    const QByteArray ascii = text.toLatin1();
+    return {ascii.begin(), ascii.end()};
+}
+
+} // namespace
+
+struct Calculator::Private
+{
+    /// A variable of a parser.
+    struct Variable
+    {
+        const double *source; ///< in `values`
+        double factor;
+        double offset;
+        double value = 0;
+    };
+    /// Computes one calculated field.
+    struct Step
+    {
+        double *result = nullptr; ///< in `values`
+        std::deque<Variable> variables;
+        mu::Parser parser;
+    };
+
+    Tracker tracker;
+    int decimals = 0;
+    std::map<QString, double> values;         ///< by field key
+    std::vector<std::unique_ptr<Step>> steps; ///< each follows the steps on which it depends
+    QList<TrackerField> inputs;
+    QString problem;
+    bool hasAmounts = false;
+    bool isRatio = false;
+
+    void addStep(const CalculatedField &field, QStringList dependents);
+};
+
+/// \p dependents are the keys of the fields that wait for the result of \p field.
+void Calculator::Private::addStep(const CalculatedField &field, QStringList dependents)
+{
+    dependents += field.key;
+    auto step = std::make_unique<Step>();
+    QString expression = field.formula;
+    for (const Reference &reference : referencesIn(field.formula)) {
+        const auto source = namedField(tracker, reference.key);
+        const CalculatedField *calculated = tracker.calculatedField(reference.key);
+        const auto conversion =
+            source ? conversionBetween(source->displayUnit(),
+                                       reference.unit.isEmpty() ? source->storageUnit() : reference.unit)
+                   : std::nullopt;
+        if (!source)
+            problem =
+                tr("The formula of “%1” uses a field that was removed. Correct the formula.").arg(field.name);
+        else if (dependents.contains(reference.key))
+            problem = tr("The formula of “%1” refers to itself. Use other fields.").arg(source->name);
+        else if (!conversion)
+            problem = tr("The formula of “%1” expects “%2” in %3. Check that the formula and its unit suit "
+                         "the new unit.")
+                          .arg(field.name, source->name, reference.unit);
+        else if (!calculated && tracker.aggregationOf(*source) == TrackerKind::Meter)
+            problem =
+                tr("A formula cannot use the meter “%1”. Add a field for the amount since the last entry.")
+                    .arg(source->name);
+        else if (calculated && !values.contains(reference.key))
+            addStep(*calculated, dependents);
+        if (!problem.isEmpty())
+            return;
+        const QString name = u"v%1"_s.arg(step->variables.size());
+        step->variables.push_back(
+            {&values[reference.key], conversion->factor.toDouble(), conversion->offset.toDouble()});
+        step->parser.DefineVar(toParserText(name), &step->variables.back().value);
+        expression.replace(reference.text, u' ' + name + u' ');
+    }
+    step->result = &values[field.key];
+    try {
+        step->parser.SetExpr(toParserText(expression.replace(u';', u',')));
+        step->parser.Eval();
+        if (step->parser.GetNumResults() == 1)
+            return steps.push_back(std::move(step));
+    } catch (const mu::Parser::exception_type &error) {
+        if (error.GetCode() == mu::ecMISSING_PARENS || error.GetCode() == mu::ecUNEXPECTED_PARENS) {
+            problem =
+                tr("The parentheses in the formula of “%1” do not match. Correct them.").arg(field.name);
+            return;
+        }
+    }
+    problem = (expression.isEmpty()
+                   ? tr("Enter a number or a formula for “%1”.")
+                   : tr("The formula of “%1” is incomplete. Put +, -, *, / or ^ between each two values."))
+                  .arg(field.name);
+}
+
+Calculator::Calculator(const Tracker &tracker, const QString &fieldKey) : d(std::make_shared<Private>())
+{
+    d->tracker = tracker;
+    d->decimals = tracker.calculatedField(fieldKey)->decimals;
+    d->addStep(*tracker.calculatedField(fieldKey), {});
+    // A ratio keeps its value if all amounts are doubled. The numbers only have to avoid special cases.
+    QList<double> sample;
+    QList<double> doubled;
+    for (const TrackerField &field : tracker.fields) {
+        if (!d->values.contains(field.key) || tracker.calculatedField(field.key))
+            continue;
+        const bool isAmount = tracker.aggregationOf(field) == TrackerKind::Amount;
+        d->inputs += field;
+        d->hasAmounts = d->hasAmounts || isAmount;
+        sample += std::sqrt(double(sample.size()) * 10 + 7);
+        doubled += sample.last() * (isAmount ? 2 : 1);
+    }
+    const auto result = evaluate(sample);
+    const auto doubledResult = evaluate(doubled);
+    d->isRatio = d->hasAmounts && result && doubledResult && qFuzzyCompare(*result, *doubledResult);
+}
+
+QString Calculator::problem() const { return d->problem; }
+
+QList<TrackerField> Calculator::inputs() const { return d->inputs; }
+
+bool Calculator::isRatio() const { return d->isRatio; }
+
+TrackerKind Calculator::kind() const
+{
+    return d->hasAmounts && !d->isRatio ? TrackerKind::Amount : TrackerKind::Measurement;
+}
+
+std::optional<double> Calculator::evaluate(const QList<double> &values) const
+{
+    if (!d->problem.isEmpty() || values.size() != d->inputs.size())
+        return {};
+    for (qsizetype i = 0; i < values.size(); ++i)
+        d->values[d->inputs.at(i).key] = values[i];
+    for (const auto &step : d->steps) {
+        for (Private::Variable &variable : step->variables)
+            variable.value = *variable.source * variable.factor + variable.offset;
+        *step->result = step->parser.Eval(); // The first evaluation has found all syntax errors.
+        if (!std::isfinite(*step->result) || std::abs(*step->result) >= 1e12)
+            return {};
+    }
+    return *d->steps.back()->result;
+}
+
+std::optional<Rational> Calculator::valueOf(const EntryFields &entry) const
+{
+    QList<double> values;
+    for (const TrackerField &field : std::as_const(d->inputs)) {
+        if (const auto value = d->tracker.valueOf(entry, field.key))
+            values += field.toDisplay(*value).toDouble();
+    }
+    const auto result = evaluate(values);
+    if (!result)
+        return {};
+    // Millionths remove the binary error, which could round 1.005 down.
+    const Rational factor(std::llround(std::pow(10, d->decimals)));
+    return (Rational(std::llround(*result * 1e6), 1'000'000) * factor).rounded() / factor;
+}
+
+Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &fieldKey, const QString &text,
+                                         const QLocale &locale)
+{
+    static const QRegularExpression tokenPattern(
+        uR"((?<number>\d(?:[\d.,]*\d)?)|[\p{L}\p{M}_][\p{L}\p{M}\p{Nd}_]*|.)"_s);
+    static const QMap<QString, QString> synonyms{{u"×"_s, u"*"_s},  {u"÷"_s, u"/"_s},  {u"−"_s, u"-"_s},
+                                                 {u"²"_s, u"^2"_s}, {u"³"_s, u"^3"_s}, {u","_s, u";"_s}};
+    static const QStringList symbols = u" |+|-|*|/|^|(|)|;|abs|min|max|sqrt|ln|log10|exp"_s.split(u'|');
+    if (text.size() > maxFormulaLength)
+        return Error{ErrorKind::InvalidValue,
+                     tr("The formula is too long. Shorten it to %1 characters.").arg(maxFormulaLength)};
+    const QList<Reference> previous = referencesIn(tracker.calculatedField(fieldKey)->formula);
+    QList<TrackerField> fields = namedFields(tracker);
+    std::ranges::stable_sort(fields, std::greater(),
+                             [](const TrackerField &field) { return field.name.size(); });
+
+    QString formula;
+    for (QString rest = text.simplified(); !rest.isEmpty();) {
+        const QRegularExpressionMatch token = tokenPattern.match(rest);
+        const auto field = std::ranges::find_if(fields, [&](const TrackerField &candidate) {
+            return candidate.name.size() >= token.capturedLength() &&
+                   rest.startsWith(candidate.name, Qt::CaseInsensitive);
+        });
+        const QString word = token.captured().toLower();
+        const auto number =
+            token.hasCaptured(u"number"_s) ? Rational::fromUserText(word, locale) : std::nullopt;
+        if (field != fields.end()) {
+            const auto old = std::ranges::find(previous, field->key, &Reference::key);
+            const bool keepsUnit = old != previous.end() && !old->unit.isEmpty() &&
+                                   conversionBetween(field->displayUnit(), old->unit);
+            formula += u'{' + field->key + u'@' + (keepsUnit ? old->unit : field->displayUnit()) + u'}';
+        } else if (number) {
+            formula += number->toString(6);
+        } else if (symbols.contains(word) || synonyms.contains(word)) {
+            formula += synonyms.value(word, word);
+        } else if (token.hasCaptured(u"number"_s)) {
+            return Error{ErrorKind::InvalidValue,
+                         tr("“%1” is not a clear number. Write it like %2, without group separators.")
+                             .arg(word, locale.toString(1.75))};
+        } else {
+            QStringList names;
+            for (const TrackerField &known : namedFields(tracker)) {
+                if (!known.isHidden && known.key != fieldKey)
+                    names += known.name;
+            }
+            return Error{ErrorKind::InvalidValue,
+                         tr("“%1” is not a field. Use numbers, + - * / ^ and these names: %2.")
+                             .arg(token.captured(), names.join(u", "_s))};
+        }
+        rest.remove(0, field != fields.end() ? field->name.size() : token.capturedLength());
+    }
+    return formula;
+}
+
+QString Calculator::formulaText(const Tracker &tracker, const QString &formula, const QLocale &locale)
+{
+    static const QRegularExpression partPattern(uR"(\{([^{}@]*)@[^{}]*\}|.)"_s);
+    QString text;
+    for (const QRegularExpressionMatch &part : partPattern.globalMatch(formula)) {
+        if (part.hasCaptured(1))
+            text += namedField(tracker, part.captured(1)).value_or(TrackerField{{}, u"?"_s}).name;
+        else
+            text += part.captured() == u"." ? locale.decimalPoint() : part.captured();
+    }
+    return text;
+}
+
+QString Calculator::unitsText(const Tracker &tracker, const QString &formula)
+{
+    QStringList parts;
+    for (const Reference &reference : referencesIn(formula)) {
+        if (const auto field = namedField(tracker, reference.key); field && !reference.unit.isEmpty())
+            //: A field and a unit, such as "Weight in kg"
+            parts += tr("%1 in %2").arg(field->name, reference.unit);
+    }
+    return parts.join(u", "_s);
+}
+
+Tracker trackerView(const Tracker &tracker, const QString &fieldKey)
+{
+    const CalculatedField *calculated = tracker.calculatedField(fieldKey);
+    if (!calculated)
+        return tracker.focusedOn(fieldKey);
+    Tracker view = tracker;
+    for (TrackerField &field : view.fields) {
+        field.aggregation = tracker.aggregationOf(field);
+        field.isHidden = true;
+    }
+    view.kind = Calculator(tracker, fieldKey).kind();
+    view.fields += calculated->toField();
+    return view;
+}
+
+QStringList viewKeys(const Tracker &tracker)
+{
+    QStringList keys = tracker.leadingFieldKeys();
+    for (const CalculatedField &field : tracker.shownCalculatedFields())
+        keys += field.key;
+    return keys;
+}
+
+} // namespace daybook

@@ -1,0 +1,64 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+#include <QCoreApplication>
+
+#include <memory>
+
+namespace daybook {
+
+/// Evaluates one CalculatedField with muparser. See "Calculated fields" in statistics.md.
+///
+/// Copies share their state, so use a calculator and its copies in one thread at a time.
+class Calculator
+{
+    Q_DECLARE_TR_FUNCTIONS(Calculator)
+
+public:
+    static constexpr int maxFormulaLength = 200; ///< of the typed text
+
+    /// Prepares the calculated field \p fieldKey, which \p tracker must have.
+    Calculator(const Tracker &tracker, const QString &fieldKey);
+
+    /// Explains in a translated sentence why the formula never has a value. Empty if it is valid.
+    QString problem() const;
+    /// Returns the stored fields on which the result depends, in the order of Tracker::fields.
+    QList<TrackerField> inputs() const;
+    /// Returns true if the result divides amounts, so that a period has the quotient of their sums.
+    bool isRatio() const;
+    /// Returns Amount if an input is an amount and the result is no ratio, and otherwise Measurement.
+    TrackerKind kind() const;
+
+    /// Returns the result for \p values, which are those of inputs() in their display units. Returns no value
+    /// after a division by zero, or if the magnitude of the result is 10^12 or more.
+    std::optional<double> evaluate(const QList<double> &values) const;
+    /// Returns the result for \p entry, rounded to CalculatedField::decimals. Returns no value if an input is
+    /// empty.
+    std::optional<Rational> valueOf(const EntryFields &entry) const;
+
+    /// Converts the typed \p text to a CalculatedField::formula for the field \p fieldKey of \p tracker.
+    ///
+    /// The result refers to each field by its key and a unit. That is the unit in the field's current formula
+    /// if it can be converted, and otherwise the display unit. Fails with InvalidValue and a translated
+    /// sentence if \p text has an unknown word. For other errors, see problem().
+    static Result<QString> parseFormula(const Tracker &tracker, const QString &fieldKey, const QString &text,
+                                        const QLocale &locale);
+    /// Returns \p formula in the form that parseFormula() accepts.
+    static QString formulaText(const Tracker &tracker, const QString &formula, const QLocale &locale);
+    /// Lists the units in which \p formula reads its fields, such as `Weight in kg, Height in m`.
+    static QString unitsText(const Tracker &tracker, const QString &formula);
+
+private:
+    struct Private;
+    std::shared_ptr<Private> d;
+};
+
+/// Returns Tracker::focusedOn() for \p fieldKey, which can also be the key of a calculated field. The view
+/// then has that field as its only visible one.
+Tracker trackerView(const Tracker &tracker, const QString &fieldKey);
+
+/// Returns Tracker::leadingFieldKeys(), followed by the keys of Tracker::shownCalculatedFields().
+QStringList viewKeys(const Tracker &tracker);
+
+} // namespace daybook

@@ -1,0 +1,164 @@
+#include "ui/chart/correlationrenderer.h"
+
+#include "models/tracker/datepattern.h"
+#include "ui/widgets/painting.h"
+
+#include <QPainter>
+
+namespace daybook {
+
+qreal CorrelationRenderer::Axis::fractionOf(double value) const
+{
+    return (value - ticks.first().position) / (ticks.last().position - ticks.first().position);
+}
+
+CorrelationRenderer::CorrelationRenderer(const Correlation &correlation, const QFont &font,
+                                         const QPalette &palette, const QLocale &locale)
+    : m_correlation(correlation),
+      m_font(font),
+      m_palette(palette),
+      m_locale(locale),
+      m_line(QFontMetricsF(font).height())
+{
+}
+
+CorrelationRenderer::Axis CorrelationRenderer::axisFor(const QList<const DayValues *> &sides,
+                                                       qreal length) const
+{
+    QList<double> values;
+    for (const DayValues *side : sides) {
+        for (const Rational &value : side->values)
+            values += value.toDouble();
+    }
+    const auto [lowest, highest] = std::ranges::minmax(values.isEmpty() ? QList{0.0, 1.0} : values);
+    const bool areIntegers =
+        std::ranges::all_of(values, [](double value) { return value == std::floor(value); });
+    const AxisScale scale = sides.first()->field.isDuration() ? AxisScale::Duration
+                            : areIntegers                     ? AxisScale::Integer
+                                                              : AxisScale::Decimal;
+    return {valueAxisTicks(lowest, highest, scale,
+                           std::clamp(static_cast<int>(length / (m_line * 2.5)), 3, 7), m_locale)};
+}
+
+qreal CorrelationRenderer::labelWidth(const Axis &axis) const
+{
+    qreal width = 0;
+    for (const AxisTick &tick : axis.ticks)
+        width = std::max(width, QFontMetricsF(m_font).horizontalAdvance(tick.text));
+    return width + m_line / 2;
+}
+
+QColor CorrelationRenderer::colorOf(const DayValues &side) const
+{
+    // The colors of two trackers can be alike, whereas blue and orange suit color blindness too.
+    return trackerColor(trackerColors().at(&side == &m_correlation.first ? 1 : 2), m_palette);
+}
+
+void CorrelationRenderer::paintTitle(QPainter &painter, const QRectF &rect, const DayValues &side,
+                                     Qt::Alignment alignment) const
+{
+    const QString title = TrackerField{{}, side.title, side.field.unit}.title();
+    painter.setPen(colorOf(side));
+    painter.drawText(rect, static_cast<int>(alignment),
+                     QFontMetricsF(m_font).elidedText(title, Qt::ElideMiddle, rect.width()));
+}
+
+/// Paints the labels of \p axis outside \p edge of \p plot. The right axis has no grid lines.
+void CorrelationRenderer::paintAxis(QPainter &painter, const QRectF &plot, const Axis &axis, Qt::Edge edge,
+                                    const QColor &color) const
+{
+    const QColor gridColor = translucent(m_palette.text().color(), 0.08F);
+    const qreal width = labelWidth(axis);
+    painter.setPen(color);
+    for (const AxisTick &tick : axis.ticks) {
+        const qreal x = plot.left() + plot.width() * axis.fractionOf(tick.position);
+        const qreal y = plot.bottom() - plot.height() * axis.fractionOf(tick.position);
+        const QPointF center =
+            edge == Qt::BottomEdge
+                ? QPointF(x, plot.bottom() + m_line)
+                : QPointF(edge == Qt::LeftEdge ? plot.left() - width / 2 - 2 : plot.right() + width / 2 + 2,
+                          y);
+        painter.drawText(QRectF(center, QSizeF()), Qt::AlignCenter | Qt::TextDontClip, tick.text);
+        if (edge != Qt::RightEdge)
+            painter.fillRect(edge == Qt::BottomEdge ? QRectF(x, plot.top(), 1, plot.height())
+                                                    : QRectF(plot.left(), y, plot.width(), 1),
+                             gridColor);
+    }
+}
+
+void CorrelationRenderer::paintTimeline(QPainter &painter, const QRectF &rect) const
+{
+    const DayValues &first = m_correlation.first;
+    const DayValues &second = m_correlation.second;
+    const bool sharesAxis =
+        !first.field.displayUnit().isEmpty() && first.field.displayUnit() == second.field.displayUnit();
+    const Axis left = axisFor(sharesAxis ? QList{&first, &second} : QList{&first}, rect.height());
+    const Axis right = sharesAxis ? left : axisFor({&second}, rect.height());
+    const QRectF plot =
+        rect.adjusted(labelWidth(left), m_line * 2, sharesAxis ? -4 : -labelWidth(right), -m_line * 2.8);
+    const QRectF title(rect.topLeft(), QSizeF(rect.width() / 2 - 4, m_line));
+    paintTitle(painter, title, first, Qt::AlignLeft);
+    paintTitle(painter, title.translated(rect.width() / 2 + 4, 0), second, Qt::AlignRight);
+    paintAxis(painter, plot, left, Qt::LeftEdge,
+              sharesAxis ? m_palette.placeholderText().color() : colorOf(first));
+    if (!sharesAxis)
+        paintAxis(painter, plot, right, Qt::RightEdge, colorOf(second));
+    const QList<QDate> days = first.values.keys() + second.values.keys();
+    if (days.isEmpty())
+        return;
+
+    const auto [from, to] = std::ranges::minmax(days);
+    const DateRange range{from, to};
+    const qreal dayWidth = plot.width() / static_cast<qreal>(range.dayCount());
+    const auto dayX = [&](QDate day) {
+        return plot.left() + dayWidth * (static_cast<qreal>(range.from.daysTo(day)) + 0.5);
+    };
+    const QString format =
+        namedDateFormat(m_locale, range.dayCount() > 366 ? QStringView(u"yM") : QStringView(u"Md"));
+    const auto step = static_cast<qint64>(m_line * 5.5 / dayWidth) + 1;
+    painter.setPen(m_palette.placeholderText().color());
+    for (QDate day = from.addDays(step / 3); day <= to; day = day.addDays(step))
+        painter.drawText(QRectF(dayX(day), plot.bottom() + m_line, 0, 0), Qt::AlignCenter | Qt::TextDontClip,
+                         m_locale.toString(day, format));
+    for (const auto &[side, axis] : {std::pair(&first, &left), std::pair(&second, &right)}) {
+        QPointF previous;
+        painter.setBrush(colorOf(*side));
+        for (const auto &[day, value] : side->values.asKeyValueRange()) {
+            const QPointF point(dayX(day),
+                                plot.bottom() - plot.height() * axis->fractionOf(value.toDouble()));
+            painter.setPen(QPen(translucent(colorOf(*side), 0.45F), 1));
+            if (side->values.contains(day.addDays(-1)))
+                painter.drawLine(previous, point);
+            painter.drawEllipse(previous = point, dayWidth > 6 ? 2 : 1.2, dayWidth > 6 ? 2 : 1.2);
+        }
+    }
+}
+
+void CorrelationRenderer::paintScatter(QPainter &painter, const QRectF &rect) const
+{
+    const Axis x = axisFor({&m_correlation.first}, rect.width() * 0.7);
+    const Axis y = axisFor({&m_correlation.second}, rect.height());
+    const QRectF plot = rect.adjusted(labelWidth(y), m_line * 2, -labelWidth(x) / 2, -m_line * 2.8);
+    paintTitle(painter, rect, m_correlation.second, Qt::AlignLeft | Qt::AlignTop);
+    paintTitle(painter, rect, m_correlation.first, Qt::AlignRight | Qt::AlignBottom);
+    paintAxis(painter, plot, x, Qt::BottomEdge, colorOf(m_correlation.first));
+    paintAxis(painter, plot, y, Qt::LeftEdge, colorOf(m_correlation.second));
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(translucent(m_palette.text().color(), 0.35F));
+    for (const auto &[first, second] : m_correlation.pairs())
+        painter.drawEllipse(QPointF(plot.left() + plot.width() * x.fractionOf(first.toDouble()),
+                                    plot.bottom() - plot.height() * y.fractionOf(second.toDouble())),
+                            3, 3);
+}
+
+void CorrelationRenderer::paint(QPainter &painter, const QRectF &rect) const
+{
+    painter.save();
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setFont(m_font);
+    paintTimeline(painter, rect.adjusted(0, 0, -rect.width() * 0.38 - m_line * 1.5, 0));
+    paintScatter(painter, rect.adjusted(rect.width() * 0.62, 0, 0, 0));
+    painter.restore();
+}
+
+} // namespace daybook

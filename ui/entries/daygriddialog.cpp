@@ -1,0 +1,323 @@
+#include "ui/entries/daygriddialog.h"
+
+#include "models/entry/fieldtext.h"
+#include "models/items/datetimeformat.h"
+#include "models/items/entrycolumns.h"
+#include "models/tracker/valuetext.h"
+#include "ui/editor/datetimeedit.h"
+#include "ui/editor/entryvalidation.h"
+#include "ui/editor/valueedit.h"
+#include "ui/widgets/activationguard.h"
+#include "ui/widgets/prompts.h"
+#include "ui/widgets/screenfitter.h"
+
+#include <QBoxLayout>
+#include <QHeaderView>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QPushButton>
+#include <QStyledItemDelegate>
+#include <QTableWidget>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isEnterKey(const QEvent &event)
+{
+    const int key = event.type() == QEvent::KeyPress ? static_cast<const QKeyEvent &>(event).key() : 0;
+    return key == Qt::Key_Return || key == Qt::Key_Enter;
+}
+
+/// Commits a cell as soon as Enter is pressed. Qt queues that, which would lose the keys of a fast typist.
+class DayCellDelegate final : public QStyledItemDelegate
+{
+public:
+    DayCellDelegate(std::function<void()> onEnter, QObject *parent)
+        : QStyledItemDelegate(parent),
+          m_onEnter(std::move(onEnter))
+    {
+    }
+
+    QWidget *createEditor(QWidget *parent, const QStyleOptionViewItem &,
+                          const QModelIndex &index) const override
+    {
+        auto *edit = new ValueEdit(parent);
+        edit->setAccessibleName(index.model()->headerData(index.column(), Qt::Horizontal).toString());
+        return edit;
+    }
+
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        if (!isEnterKey(*event))
+            return QStyledItemDelegate::eventFilter(watched, event);
+        Q_EMIT commitData(static_cast<QWidget *>(watched));
+        Q_EMIT closeEditor(static_cast<QWidget *>(watched));
+        m_onEnter();
+        return true;
+    }
+
+private:
+    std::function<void()> m_onEnter;
+};
+
+} // namespace
+
+DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, QDate today,
+                             EntryReader readEntries, QWidget *parent)
+    : TrackerDialog(tr("Past Days of %1").arg(tracker.title()), tr("&Add Entries"), parent),
+      m_tracker(tracker),
+      m_fields(tracker.visibleFields()),
+      m_calendar(calendar),
+      m_today(today),
+      m_readEntries(std::move(readEntries)),
+      m_from(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
+      m_time(new DateTimeEdit(DateTimeEdit::Parts::Time)),
+      m_label(new QLineEdit),
+      m_table(new QTableWidget)
+{
+    m_from->setObjectName(u"gridFromEdit"_s);
+    m_from->setDate(today.addDays(-13));
+    m_time->setObjectName(u"gridTimeEdit"_s);
+    m_label->setObjectName(u"gridLabelEdit"_s);
+    for (QLineEdit *edit : {static_cast<QLineEdit *>(m_time), m_label})
+        edit->setPlaceholderText(tr("None"));
+    auto *options = new QWidget;
+    auto *row = new QHBoxLayout(options);
+    row->setContentsMargins({});
+    for (const auto &[text, edit] : QList<std::pair<QString, QLineEdit *>>{
+             {tr("&From:"), m_from}, {tr("&Time:"), m_time}, {tr("&Label:"), m_label}}) {
+        auto *label = new QLabel(text);
+        label->setBuddy(edit);
+        row->addWidget(label);
+        row->addWidget(edit, edit == m_label ? 1 : 0);
+        edit->installEventFilter(this);
+    }
+    addWidget(options);
+
+    QStringList titles;
+    for (const TrackerField &field : std::as_const(m_fields))
+        titles += field.title();
+    titles << fieldTitle(u"note"_s) << tr("Already Recorded");
+    m_table->setObjectName(u"dayGrid"_s);
+    m_table->setAccessibleName(tr("Days"));
+    m_table->setColumnCount(static_cast<int>(titles.size()));
+    m_table->setHorizontalHeaderLabels(titles);
+    m_table->horizontalHeader()->setDefaultSectionSize(fontMetrics().averageCharWidth() * 17);
+    m_table->horizontalHeader()->setStretchLastSection(true);
+    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
+    m_table->setCornerButtonEnabled(false);
+    m_table->setTabKeyNavigation(false);
+    m_table->setWordWrap(false);
+    m_table->setEditTriggers(QAbstractItemView::AnyKeyPressed | QAbstractItemView::EditKeyPressed |
+                             QAbstractItemView::DoubleClicked | QAbstractItemView::SelectedClicked);
+    m_table->setItemDelegate(new DayCellDelegate([this] { advance(); }, this));
+    m_table->installEventFilter(this);
+    ActivationGuard::exempt(*m_table);
+    addWidget(m_table, 1);
+    setTabOrder(m_label, m_table);
+    showDays();
+    m_table->setFocus();
+    resize(QSize(fontMetrics().averageCharWidth() * std::max(17 * int(titles.size()) + 30, 86),
+                 m_table->rowHeight(0) * 15 + fontMetrics().height() * 8)
+               .boundedTo(availableClientArea(*this).size()));
+
+    connect(m_from, &QLineEdit::editingFinished, this, &DayGridDialog::showDays);
+    connect(m_table, &QTableWidget::cellChanged, this, &DayGridDialog::storeCell);
+    connect(this, &TrackerDialog::submitted, this, &DayGridDialog::save);
+}
+
+void DayGridDialog::showDays()
+{
+    if (!m_from->value())
+        return showMessage(m_from->errorText());
+    // No typed day may be out of sight.
+    QDate first = std::min(m_from->date(), m_texts.isEmpty() ? m_today : m_texts.firstKey());
+    first = m_texts.isEmpty() ? first : std::max(first, m_texts.lastKey().addDays(1 - maxDays));
+    m_from->setDate(first);
+    if (std::exchange(m_firstDay, first) == first)
+        return;
+    const DateRange days{first, std::min(m_today, first.addDays(maxDays - 1))};
+    QMap<QDate, QStringList> recorded;
+    for (const Entry &entry : m_readEntries(days))
+        recorded[m_calendar.dayOf(entry.fields.recordedAt)] +=
+            (readingsText(m_tracker, entry.fields, locale()) + u' ' + entry.fields.note.simplified())
+                .trimmed();
+
+    const QSignalBlocker blocker(m_table);
+    m_table->setRowCount(static_cast<int>(days.dayCount()));
+    for (int row = 0; row < m_table->rowCount(); ++row) {
+        const QDate day = first.addDays(row);
+        m_table->setVerticalHeaderItem(row, new QTableWidgetItem(dayText(day, m_today, locale())));
+        for (int column = 0; column <= m_fields.size(); ++column)
+            m_table->setItem(row, column, new QTableWidgetItem(m_texts.value(day).value(column)));
+        auto *existing = new QTableWidgetItem(recorded.value(day).join(u"; "_s));
+        existing->setFlags(Qt::ItemIsEnabled);
+        existing->setForeground(palette().placeholderText());
+        m_table->setItem(row, m_table->columnCount() - 1, existing);
+    }
+    m_table->setCurrentCell(0, m_tracker.isJournal ? int(m_fields.size()) : 0);
+}
+
+void DayGridDialog::storeCell(int row, int column)
+{
+    QStringList &texts = m_texts[m_firstDay.addDays(row)];
+    texts.resize(m_fields.size() + 1);
+    texts[column] = m_table->item(row, column)->text().trimmed();
+    // Several values fill the following cells if they are empty.
+    const QStringList meanings = possibleMeanings(texts[column], m_fields.size() - column, locale());
+    const QStringList parts = splitValues(meanings.first());
+    if (meanings.size() == 1 && parts.size() > 1 && column + parts.size() <= m_fields.size() &&
+        texts.mid(column + 1, parts.size() - 1).join(QString()).isEmpty() &&
+        (!m_fields[column + 1].isIncome || texts[column].contains(u'/'))) {
+        const QSignalBlocker blocker(m_table);
+        for (int i = 0; i < parts.size(); ++i)
+            m_table->item(row, column + i)->setText(texts[column + i] = parts[i]);
+    }
+    if (texts.join(QString()).isEmpty())
+        m_texts.remove(m_firstDay.addDays(row));
+}
+
+void DayGridDialog::advance()
+{
+    if (m_table->currentRow() + 1 == m_table->rowCount())
+        acceptButton().setFocus();
+    else
+        m_table->setCurrentCell(m_table->currentRow() + 1, m_tracker.isJournal ? int(m_fields.size()) : 0);
+}
+
+bool DayGridDialog::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() != QEvent::KeyPress)
+        return TrackerDialog::eventFilter(watched, event);
+    const int key = static_cast<QKeyEvent *>(event)->key();
+    if (isEnterKey(*event) && watched == m_table)
+        advance();
+    else if (isEnterKey(*event))
+        m_table->setFocus();
+    else if (watched == m_table && (key == Qt::Key_Delete || key == Qt::Key_Backspace) &&
+             m_table->currentColumn() <= m_fields.size())
+        m_table->currentItem()->setText({});
+    else
+        return false;
+    return true;
+}
+
+void DayGridDialog::showCellError(QDate day, int column, const QString &text)
+{
+    showMessage(tr("%1: %2").arg(dayText(day, m_today, locale()), text));
+    m_table->setCurrentCell(static_cast<int>(m_firstDay.daysTo(day)), column);
+    m_table->setFocus();
+}
+
+/// Returns the entry that the row of \p day describes, or shows an error.
+std::optional<EntryFields> DayGridDialog::readDay(QDate day)
+{
+    const QStringList texts = m_texts.value(day);
+    EntryFields entry{
+        .value = {}, .recordedAt = dateWithoutTime(day), .trackerKey = m_tracker.key, .note = {}};
+    if (const auto typed = m_time->value()) {
+        // A time before the day start hour belongs to the end of the day.
+        const QDate date = day.addDays(typed->time.hour() < m_calendar.dayStartHour() ? 1 : 0);
+        const QList<OffsetDateTime> times = resolveLocalTime(QDateTime(date, typed->time, utcZone));
+        if (times.isEmpty()) {
+            showCellError(
+                day, 0, tr("This time does not exist because the clocks move forward. Choose another time."));
+            return {};
+        }
+        entry.recordedAt = times.first();
+    }
+    for (int column = 0; column < m_fields.size(); ++column) {
+        if (texts[column].isEmpty())
+            continue;
+        const QStringList meanings = possibleMeanings(texts[column], m_fields.size() - column, locale());
+        const auto value = meanings.size() > 1 ? ambiguousValueError(texts[column], meanings)
+                                               : validateValue(m_fields[column], texts[column], locale());
+        if (const auto *error = std::get_if<FieldError>(&value)) {
+            showCellError(day, column, error->text);
+            return {};
+        }
+        std::ignore =
+            m_tracker.setValue(entry, m_fields[column].key, std::get<Quantity>(value)); // It was validated.
+    }
+    const auto result =
+        validateTexts(entry, {{u"note"_s, texts.last()}, {u"label"_s, m_label->text().trimmed()}}, locale());
+    if (const auto *error = std::get_if<FieldError>(&result)) {
+        showCellError(day, int(m_fields.size()), error->text);
+        return {};
+    }
+    return std::get<EntryFields>(result);
+}
+
+/// Compares each of \p entries with its neighbors. Returns false after asking about the first one that is
+/// unusual or already recorded.
+bool DayGridDialog::confirmValues(const QList<EntryFields> &entries)
+{
+    constexpr int contextDays = 60;
+    QList<Entry> all =
+        m_readEntries({m_texts.firstKey().addDays(-contextDays), m_texts.lastKey().addDays(contextDays)});
+    for (const EntryFields &entry : entries)
+        all.append({{}, entry, false, {}, {}});
+    std::ranges::stable_sort(all, {}, [](const Entry &entry) { return entry.fields.recordedAt.instant; });
+    for (qsizetype i = 0; i < all.size(); ++i) {
+        if (!all[i].id.isNull() || m_questioned.contains(all[i].fields))
+            continue;
+        constexpr qsizetype neighborCount = 32;
+        AdjacentEntries adjacent{all.mid(i - neighborCount, neighborCount), all.mid(i + 1, neighborCount)};
+        std::ranges::reverse(adjacent.earlier);
+        const QDate day = m_calendar.dayOf(all[i].fields.recordedAt);
+        const auto unusual = findUnusualValue(m_tracker, all[i].fields, adjacent);
+        const bool isRecorded =
+            std::ranges::any_of(adjacent.earlier + adjacent.later, [&](const Entry &other) {
+                return m_calendar.dayOf(other.fields.recordedAt) == day &&
+                       readingsText(m_tracker, other.fields, locale()) ==
+                           readingsText(m_tracker, all[i].fields, locale());
+            });
+        if (unusual || isRecorded) {
+            m_questioned += all[i].fields;
+            const auto column =
+                unusual
+                    ? std::ranges::find(m_fields, unusual->field.key, &TrackerField::key) - m_fields.begin()
+                    : 0;
+            showCellError(
+                day, int(column),
+                (unusual ? unusual->question(locale()) : tr("This day already has such an entry.")) + u' ' +
+                    tr("To keep the value, choose Add Entries again."));
+            return false;
+        }
+    }
+    return true;
+}
+
+void DayGridDialog::save()
+{
+    if (!m_time->text().isEmpty() && !m_time->value()) {
+        m_time->setFocus();
+        return showMessage(m_time->errorText());
+    }
+    if (m_texts.isEmpty())
+        return showCellError(m_firstDay, 0, tr("Type a value for at least one day."));
+    QList<EntryFields> entries;
+    for (auto day = m_texts.keyBegin(); day != m_texts.keyEnd(); ++day) {
+        const auto entry = readDay(*day);
+        if (!entry)
+            return;
+        entries += *entry;
+    }
+    if (confirmValues(entries))
+        Q_EMIT saveRequested(entries);
+}
+
+void DayGridDialog::reject()
+{
+    if (m_texts.isEmpty())
+        return TrackerDialog::reject();
+    openConfirmation(this, tr("Discard the typed values?"),
+                     tr("%Ln day(s) have not been saved.", nullptr, static_cast<int>(m_texts.size())),
+                     tr("&Discard"), [this] { TrackerDialog::reject(); });
+}
+
+} // namespace daybook

@@ -1,0 +1,145 @@
+#include "ui/pages/correlationdialog.h"
+
+#include "sync/widgets/support/accessibility.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "ui/chart/correlationrenderer.h"
+#include "ui/pages/periodselector.h"
+#include "ui/presentation/errortext.h"
+#include "ui/widgets/painting.h"
+#include "ui/widgets/screenfitter.h"
+
+#include <QComboBox>
+#include <QDialogButtonBox>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPainter>
+#include <QPushButton>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+/// Shows the charts of a Correlation on a card.
+class CorrelationView final : public QWidget
+{
+public:
+    void setCorrelation(const std::optional<Correlation> &correlation)
+    {
+        m_correlation = correlation;
+        update();
+    }
+    QSize minimumSizeHint() const override { return QSize(24, 10) * fontMetrics().height(); }
+
+protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        drawCard(painter, rect(), palette());
+        if (m_correlation)
+            CorrelationRenderer(*m_correlation, scaledFont(font(), 0.9), palette(), locale())
+                .paint(painter, rect().adjusted(12, 10, -12, -8));
+    }
+
+private:
+    std::optional<Correlation> m_correlation;
+};
+
+CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &state,
+                                     const std::optional<QString> &trackerKey, QWidget *parent)
+    : QDialog(parent),
+      m_first(new QComboBox),
+      m_second(new QComboBox),
+      m_day(new QComboBox),
+      m_period(new PeriodSelector(clock)),
+      m_sentence(createWrappingLabel()),
+      m_view(new CorrelationView),
+      m_reportButton(new QPushButton(tr("&Report…")))
+{
+    setWindowTitle(tr("Compare"));
+    QStringList titles;
+    for (const Tracker &tracker : state.trackers().ordered()) {
+        QList<TrackerField> fields = tracker.visibleFields();
+        for (const CalculatedField &field : tracker.shownCalculatedFields())
+            fields += field.toField();
+        for (const TrackerField &field : std::as_const(fields)) {
+            m_sides.append({tracker.key, field.key});
+            titles += DayValues::titleOf(tracker, field);
+        }
+    }
+    for (QComboBox *box : {m_first, m_second}) {
+        box->addItems(titles);
+        box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+        box->setMinimumContentsLength(12);
+    }
+    const auto indexWhere = [this](const auto &predicate, qsizetype fallback) {
+        const auto found =
+            std::ranges::find_if(std::as_const(m_sides), predicate, &CorrelationRequest::Side::trackerKey);
+        return static_cast<int>(found == m_sides.cend() ? fallback : found - m_sides.cbegin());
+    };
+    m_first->setCurrentIndex(indexWhere([&](const QString &key) { return key == trackerKey; }, 0));
+    m_second->setCurrentIndex(indexWhere(
+        [this](const QString &key) { return key != m_sides.at(m_first->currentIndex()).trackerKey; },
+        m_sides.size() - 1));
+    m_day->addItems({tr("on the same day"), tr("on the next day")});
+    m_day->setAccessibleName(tr("Day of the second field"));
+    m_period->setCalendar(state.calendar());
+    m_period->setPeriod(Period::lastDays(90, state.calendar().dayAt(clock.now())));
+    m_first->setObjectName(u"firstFieldComboBox"_s);
+    m_second->setObjectName(u"secondFieldComboBox"_s);
+    m_day->setObjectName(u"dayComboBox"_s);
+    m_sentence->setObjectName(u"correlationSentence"_s);
+    m_sentence->setText(request() ? QString()
+                                  : tr("A comparison needs two fields. Add another tracker first."));
+    m_sentence->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    m_reportButton->setObjectName(u"correlationReportButton"_s);
+    m_reportButton->setEnabled(false);
+
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    buttons->addButton(m_reportButton, QDialogButtonBox::ActionRole);
+    auto *choices = new QHBoxLayout;
+    for (const auto &[text, box] : {std::pair(tr("C&ompare:"), m_first), std::pair(tr("&With:"), m_second)}) {
+        auto *label = new QLabel(text);
+        label->setBuddy(box);
+        choices->addWidget(label);
+        choices->addWidget(box, 1);
+    }
+    choices->addWidget(m_day);
+    auto *column = new QVBoxLayout(this);
+    column->setSpacing(10);
+    column->addLayout(choices);
+    column->addWidget(m_period, 0, Qt::AlignRight);
+    column->addWidget(m_view, 1);
+    column->addWidget(m_sentence);
+    column->addWidget(buttons);
+    for (QPushButton *button : findChildren<QPushButton *>())
+        button->setAutoDefault(false);
+    resize((QSize(58, 33) * fontMetrics().height()).boundedTo(availableClientArea(*this).size()));
+
+    for (const QComboBox *box : {m_first, m_second, m_day})
+        connect(box, &QComboBox::currentIndexChanged, this, &CorrelationDialog::requestChanged);
+    connect(m_period, &PeriodSelector::periodChanged, this, &CorrelationDialog::requestChanged);
+    connect(m_period, &PeriodSelector::inputErrorChanged, this, [this](const QString &text) {
+        if (!text.isEmpty())
+            m_sentence->setText(text);
+    });
+    connect(m_reportButton, &QPushButton::clicked, this, &CorrelationDialog::reportRequested);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+}
+
+std::optional<CorrelationRequest> CorrelationDialog::request() const
+{
+    if (m_sides.size() < 2)
+        return {};
+    return CorrelationRequest{m_sides.at(m_first->currentIndex()), m_sides.at(m_second->currentIndex()),
+                              m_period->period().range, m_day->currentIndex() == 1};
+}
+
+void CorrelationDialog::setResult(const Result<Correlation> &result)
+{
+    m_sentence->setText(result ? result->sentence(locale()) : readErrorText(result.error()));
+    m_view->setCorrelation(result ? std::optional(*result) : std::nullopt);
+    m_reportButton->setEnabled(bool(result));
+    announce(this, m_sentence->text());
+}
+
+} // namespace daybook

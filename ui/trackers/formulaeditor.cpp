@@ -1,0 +1,172 @@
+#include "ui/trackers/formulaeditor.h"
+
+#include "models/tracker/calculator.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/themedicon.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "ui/editor/valueedit.h"
+#include "ui/trackers/trackerdialog.h"
+
+#include <QComboBox>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QToolButton>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+FormulaEditor::FormulaEditor(const Tracker &tracker, QWidget *parent)
+    : QWidget(parent),
+      m_layout(new QVBoxLayout(this)),
+      m_heading(new QLabel(tr("Calculated fields"))),
+      m_addButton(createIconButton("add"_L1, tr("Add Ca&lculated Field"),
+                                   tr("Compute a value from other fields, or name a constant")))
+{
+    m_layout->setContentsMargins({});
+    m_layout->addWidget(m_heading);
+    m_layout->addWidget(m_addButton, 0, Qt::AlignLeft);
+    m_addButton->setObjectName(u"addFormulaButton"_s);
+    for (const CalculatedField &field : tracker.calculatedFields)
+        addRow(tracker, field);
+    connect(m_addButton, &QPushButton::clicked, this, [this] {
+        addRow({}, {uniqueKey(u"formula"_s, systemRandom())});
+        m_rows.last().widget->show();
+        m_rows.last().name->setFocus();
+        Q_EMIT edited();
+    });
+    updateRows();
+}
+
+void FormulaEditor::showAllOptions()
+{
+    m_showsAllOptions = true;
+    updateRows();
+}
+
+void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
+{
+    const QString text = Calculator::formulaText(tracker, field.formula, locale());
+    auto *removeButton = new QToolButton;
+    const Row row{field,
+                  text,
+                  new QWidget,
+                  new QLineEdit(field.name),
+                  new ValueEdit(text),
+                  new QLineEdit(field.unit),
+                  new QComboBox,
+                  removeButton,
+                  new InlineMessage};
+    row.name->setPlaceholderText(tr("Name"));
+    row.formula->setPlaceholderText(tr("Number or formula"));
+    row.unit->setPlaceholderText(tr("Unit"));
+    for (int decimals = 0; decimals <= 3; ++decimals)
+        row.decimals->addItem(tr("%n decimal(s)", nullptr, decimals));
+    row.decimals->setCurrentIndex(field.decimals);
+    removeButton->setIcon(themedIcon("close"_L1));
+    removeButton->setAutoRaise(true);
+    removeButton->setToolTip(tr("Remove calculated field"));
+    row.error->setObjectName(u"formulaMessage"_s);
+    QLabel *units = createElidedLabel(u"formulaUnits"_s, QPalette::PlaceholderText);
+    units->setText(Calculator::unitsText(tracker, field.formula));
+
+    auto *grid = new QGridLayout(row.widget);
+    grid->setContentsMargins({});
+    grid->setVerticalSpacing(2);
+    m_layout->insertWidget(m_layout->count() - 1, row.widget);
+    QWidget *previous = m_rows.isEmpty() ? m_addButton : m_rows.last().removeButton;
+    const auto addControl = [&](QWidget *control, const QString &objectName, const QString &accessibleName,
+                                int column, int stretch) {
+        control->setObjectName(objectName);
+        control->setAccessibleName(accessibleName);
+        control->setAccessibleDescription(field.name);
+        grid->addWidget(control, 0, column);
+        grid->setColumnStretch(column, stretch);
+        setTabOrder(std::exchange(previous, control), control);
+    };
+    addControl(row.name, u"formulaNameEdit"_s, tr("Calculated field"), 0, 2);
+    grid->addWidget(new QLabel(u"="_s), 0, 1);
+    addControl(row.formula, u"formulaEdit"_s, row.formula->placeholderText(), 2, 5);
+    addControl(row.unit, u"formulaUnitEdit"_s, tr("Unit"), 3, 2);
+    addControl(row.decimals, u"formulaDecimalsComboBox"_s, tr("Decimals"), 4, 0);
+    addControl(removeButton, u"removeFormulaButton"_s, removeButton->toolTip(), 5, 0);
+    grid->addWidget(units, 1, 2, 1, 4);
+    grid->addWidget(row.error, 2, 0, 1, 6);
+    units->setHidden(units->text().isEmpty());
+
+    for (const QLineEdit *edit : {row.name, row.formula, row.unit}) {
+        connect(edit, &QLineEdit::textEdited, row.error, &InlineMessage::clear);
+        connect(edit, &QLineEdit::textEdited, this, &FormulaEditor::edited);
+    }
+    connect(row.decimals, &QComboBox::activated, this, &FormulaEditor::edited);
+    connect(removeButton, &QToolButton::clicked, this, [this, widget = row.widget] {
+        m_rows.removeIf([widget](const Row &other) { return other.widget == widget; });
+        updateRows();
+        m_addButton->setFocus();
+        widget->hide();
+        widget->deleteLater();
+        Q_EMIT edited();
+    });
+    m_rows += row;
+    updateRows();
+}
+
+void FormulaEditor::updateRows()
+{
+    m_heading->setHidden(m_rows.isEmpty());
+    m_addButton->setVisible(m_showsAllOptions);
+    m_addButton->setEnabled(m_rows.size() < maximumCalculatedFields);
+    for (const Row &row : std::as_const(m_rows)) {
+        row.decimals->setVisible(m_showsAllOptions);
+        row.removeButton->setVisible(m_showsAllOptions);
+    }
+}
+
+bool FormulaEditor::applyTo(Tracker &tracker)
+{
+    const auto fail = [](const Row &row, QLineEdit *edit, const QString &text) {
+        row.error->showError(text);
+        edit->setFocus();
+        return false;
+    };
+    QStringList names;
+    for (const TrackerField &field : tracker.visibleFields())
+        names += field.name;
+    tracker.calculatedFields.clear();
+    for (const Row &row : std::as_const(m_rows)) {
+        row.error->clear();
+        const CalculatedField field{row.field.key, TrackerDialog::cleanText(*row.name),
+                                    TrackerDialog::cleanText(*row.unit), row.decimals->currentIndex(),
+                                    row.field.formula};
+        if (const QString problem = TrackerDialog::nameProblem(field.name); !problem.isEmpty())
+            return fail(row, row.name, problem);
+        if (names.contains(field.name, Qt::CaseInsensitive))
+            return fail(row, row.name, tr("Another field has this name. Choose a different name."));
+        if (field.unit.toUcs4().size() > maximumUnitCodePoints)
+            return fail(row, row.unit,
+                        tr("The unit is too long. Shorten it to %1 characters.").arg(maximumUnitCodePoints));
+        names += field.name;
+        tracker.calculatedFields += field;
+    }
+    // An unchanged text can have the former name of a field, and is not parsed again.
+    for (qsizetype i = 0; i < m_rows.size(); ++i) {
+        const Row &row = m_rows.at(i);
+        const auto formula =
+            row.formula->text() == row.initialText
+                ? row.field.formula
+                : Calculator::parseFormula(tracker, row.field.key, row.formula->text(), locale());
+        if (!formula)
+            return fail(row, row.formula, formula.error().detail);
+        tracker.calculatedFields[i].formula = *formula;
+    }
+    for (Row &row : m_rows) {
+        if (const QString problem = Calculator(tracker, row.field.key).problem(); !problem.isEmpty()) {
+            row.initialText.clear(); // Saving again confirms the formula for changed units.
+            return fail(row, row.formula, problem);
+        }
+    }
+    return true;
+}
+
+} // namespace daybook

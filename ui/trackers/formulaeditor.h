@@ -1,0 +1,58 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLabel;
+class QLineEdit;
+class QPushButton;
+class QVBoxLayout;
+
+namespace daybook {
+
+class InlineMessage;
+
+/// Edits the calculated fields of a tracker, with one row per field.
+class FormulaEditor final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    explicit FormulaEditor(const Tracker &tracker, QWidget *parent = nullptr);
+
+    /// Also shows the controls that add and remove fields, and set their decimals.
+    void showAllOptions();
+    /// Replaces the calculated fields of \p tracker, which must have its edited stored fields. If the input
+    /// is invalid, shows an error, focuses its control and returns false.
+    bool applyTo(Tracker &tracker);
+
+Q_SIGNALS:
+    void edited();
+
+private:
+    struct Row
+    {
+        CalculatedField field; ///< the initial state
+        QString initialText;   ///< of the formula
+        QWidget *widget;
+        QLineEdit *name;
+        QLineEdit *formula;
+        QLineEdit *unit;
+        QComboBox *decimals;
+        QWidget *removeButton;
+        InlineMessage *error;
+    };
+
+    void addRow(const Tracker &tracker, const CalculatedField &field);
+    void updateRows();
+
+    QList<Row> m_rows;
+    QVBoxLayout *m_layout;
+    QLabel *m_heading;
+    QPushButton *m_addButton;
+    bool m_showsAllOptions = false;
+};
+
+} // namespace daybook

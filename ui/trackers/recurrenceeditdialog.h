@@ -1,0 +1,41 @@
+#pragma once
+
+#include "models/tracker/trackerlist.h"
+#include "ui/trackers/trackerdialog.h"
+
+class QLabel;
+
+namespace daybook {
+
+class DateTimeEdit;
+class EntryInputs;
+class ScheduleEdit;
+
+/// Edits one Recurrence.
+class RecurrenceEditDialog final : public TrackerDialog
+{
+    Q_OBJECT
+
+public:
+    /// Edits \p rule, which belongs to \p tracker, or a new rule if it is empty.
+    RecurrenceEditDialog(const Tracker &tracker, const TrackerList &trackers,
+                         const std::optional<Recurrence> &rule, QDate today, QWidget *parent = nullptr);
+
+Q_SIGNALS:
+    void saveRequested(const daybook::Recurrence &rule); ///< emitted if the input is valid
+
+private:
+    std::optional<Recurrence> scheduledRule() const;
+    void updatePreview();
+    void save();
+
+    Recurrence m_rule;
+    EntryInputs *m_inputs;
+    QLineEdit *m_note;
+    ScheduleEdit *m_schedule;
+    DateTimeEdit *m_from;
+    DateTimeEdit *m_until;
+    QLabel *m_preview;
+};
+
+} // namespace daybook

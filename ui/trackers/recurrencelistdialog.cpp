@@ -1,0 +1,85 @@
+#include "ui/trackers/recurrencelistdialog.h"
+
+#include "models/items/datetimeformat.h"
+#include "models/items/entrycolumns.h"
+#include "models/statistics/figuretext.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "ui/widgets/screenfitter.h"
+
+#include <QBoxLayout>
+#include <QDialogButtonBox>
+#include <QHeaderView>
+#include <QLabel>
+#include <QPushButton>
+#include <QTreeWidget>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+RecurrenceListDialog::RecurrenceListDialog(QWidget *parent)
+    : QDialog(parent),
+      m_list(new QTreeWidget),
+      m_message(new InlineMessage),
+      m_editButton(createIconButton("edit"_L1, tr("&Edit…"), tr("Change the selected recurring entry"))),
+      m_endButton(createIconButton("delete"_L1, tr("S&top"),
+                                   tr("Create no further entries, and keep the existing ones")))
+{
+    setWindowTitle(tr("Recurring Entries"));
+    QLabel *explanation = createWrappingLabel();
+    explanation->setText(
+        tr("Daybook adds these entries when they are due. You can edit or delete each one afterward."));
+    QPushButton *addButton = createIconButton("add"_L1, tr("&Add…"), tr("Add a recurring entry"));
+    addButton->setObjectName(u"addRuleButton"_s);
+    m_editButton->setObjectName(u"editRuleButton"_s);
+    m_endButton->setObjectName(u"endRuleButton"_s);
+    m_list->setObjectName(u"ruleList"_s);
+    m_list->setAccessibleName(windowTitle());
+    m_list->setHeaderLabels({tr("Value"), tr("Repeats"), tr("Next"), tr("Description")});
+    m_list->setRootIsDecorated(false);
+    m_list->setAllColumnsShowFocus(true);
+    m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
+    buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
+    auto *row = new QHBoxLayout;
+    for (QWidget *widget : QWidgetList{addButton, m_editButton, m_endButton, buttons})
+        row->addWidget(widget);
+    auto *column = new QVBoxLayout(this);
+    column->addWidget(explanation);
+    column->addWidget(m_list, 1);
+    column->addWidget(m_message);
+    column->addLayout(row);
+    resize((QSize(40, 20) * fontMetrics().height()).boundedTo(availableClientArea(*this).size()));
+
+    const auto edit = [this] { Q_EMIT editRequested(m_rules.at(m_list->currentIndex().row())); };
+    connect(addButton, &QPushButton::clicked, this, [this] { Q_EMIT editRequested({}); });
+    connect(m_editButton, &QPushButton::clicked, this, edit);
+    connect(m_list, &QTreeWidget::activated, this, edit);
+    connect(m_endButton, &QPushButton::clicked, this,
+            [this] { Q_EMIT endRequested(Recurrence(m_rules.at(m_list->currentIndex().row()))); });
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+}
+
+void RecurrenceListDialog::setRules(const Tracker &tracker, const QList<Recurrence> &rules, QDate today)
+{
+    const int current = m_list->currentIndex().row();
+    m_rules = rules;
+    std::ranges::sort(m_rules, {}, [today](const Recurrence &rule) {
+        return std::pair(rule.next(today.addDays(1)), rule.key);
+    });
+    m_list->clear();
+    for (const Recurrence &rule : std::as_const(m_rules)) {
+        QStringList description{rule.entry.note.simplified(), rule.entry.label};
+        description.removeAll(QString());
+        new QTreeWidgetItem(
+            m_list, {readingsText(tracker, rule.entry, locale()), scheduleText(rule.schedule, locale()),
+                     dayText(rule.next(today.addDays(1)), today, locale()), description.join(u" · "_s)});
+    }
+    m_list->setCurrentItem(
+        m_list->topLevelItem(std::max(std::min(current, m_list->topLevelItemCount() - 1), 0)));
+    m_editButton->setEnabled(!rules.isEmpty());
+    m_endButton->setEnabled(!rules.isEmpty());
+}
+
+} // namespace daybook

@@ -1,0 +1,88 @@
+#include "ui/trackers/scheduleedit.h"
+
+#include "sync/widgets/support/flowlayout.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QSpinBox>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+ScheduleEdit::ScheduleEdit(const QString &namePrefix, Choices choices, const Schedule &schedule,
+                           QWidget *parent)
+    : QWidget(parent),
+      m_repeat(new QComboBox),
+      m_dayOfMonth(new QSpinBox)
+{
+    const int current = schedule.isMonthly() ? -schedule.interval : schedule.interval;
+    QList<int> intervals = choices == Choices::All ? QList{1, 2, 4, -1, -2, -3, -6, -12} : QList{1, -1};
+    if (!intervals.contains(current))
+        intervals += current;
+    for (const int interval : std::as_const(intervals))
+        m_repeat->addItem(interval == 1     ? tr("Weekly")
+                          : interval == -1  ? tr("Monthly")
+                          : interval == -12 ? tr("Yearly")
+                          : interval > 0    ? tr("Every %n week(s)", nullptr, interval)
+                                            : tr("Every %n month(s)", nullptr, -interval),
+                          interval);
+    m_repeat->setCurrentIndex(m_repeat->findData(current));
+    m_repeat->setObjectName(namePrefix + "RepeatComboBox"_L1);
+    m_repeat->setAccessibleName(tr("Repetition"));
+    m_dayOfMonth->setObjectName(namePrefix + "DaySpinBox"_L1);
+    m_dayOfMonth->setAccessibleName(tr("Day of the month"));
+    m_dayOfMonth->setToolTip(tr("The day of the month. In a shorter month, the last day applies."));
+    //: The words before and after the number of a day of the month
+    const QStringList affixes = tr("on day %1").split(u"%1"_s);
+    m_dayOfMonth->setPrefix(affixes.first());
+    m_dayOfMonth->setSuffix(affixes.value(1));
+    m_dayOfMonth->setRange(1, 31);
+    m_dayOfMonth->setValue(schedule.dayOfMonth);
+
+    auto *row = new FlowLayout;
+    setLayout(row);
+    row->setContentsMargins({});
+    row->addWidget(m_repeat);
+    row->addWidget(m_dayOfMonth);
+    m_repeat->setHidden(choices == Choices::Weekdays);
+    for (int i = 0; i < 7; ++i) {
+        const int day = (locale().firstDayOfWeek() - 1 + i) % 7 + 1;
+        auto *box = m_weekdays[static_cast<size_t>(day - 1)] =
+            new QCheckBox(locale().standaloneDayName(day, QLocale::ShortFormat));
+        box->setObjectName(u"%1Weekday%2"_s.arg(namePrefix).arg(day));
+        box->setAccessibleName(locale().standaloneDayName(day));
+        box->setChecked(schedule.hasWeekday(day));
+        box->setMinimumHeight(m_repeat->sizeHint().height());
+        row->addWidget(box);
+        connect(box, &QCheckBox::toggled, this, &ScheduleEdit::edited);
+    }
+    setFocusProxy(choices == Choices::Weekdays
+                      ? static_cast<QWidget *>(m_weekdays[static_cast<size_t>(locale().firstDayOfWeek() - 1)])
+                      : m_repeat);
+    updateControls();
+    connect(m_repeat, &QComboBox::currentIndexChanged, this, &ScheduleEdit::updateControls);
+    connect(m_repeat, &QComboBox::currentIndexChanged, this, &ScheduleEdit::edited);
+    connect(m_dayOfMonth, &QSpinBox::valueChanged, this, &ScheduleEdit::edited);
+}
+
+void ScheduleEdit::updateControls()
+{
+    const bool isMonthly = m_repeat->currentData().toInt() < 0;
+    m_dayOfMonth->setVisible(isMonthly);
+    for (QCheckBox *box : m_weekdays)
+        box->setHidden(isMonthly);
+}
+
+std::optional<Schedule> ScheduleEdit::schedule() const
+{
+    const int interval = m_repeat->currentData().toInt();
+    if (interval < 0)
+        return Schedule{.dayOfMonth = m_dayOfMonth->value(), .interval = -interval};
+    int weekdays = 0;
+    for (size_t bit = 0; bit < m_weekdays.size(); ++bit)
+        weekdays |= m_weekdays[bit]->isChecked() ? 1 << bit : 0;
+    return weekdays == 0 ? std::nullopt : std::optional(Schedule{.weekdays = weekdays, .interval = interval});
+}
+
+} // namespace daybook

@@ -1,0 +1,193 @@
+#include "ui/trackers/tariffdialog.h"
+
+#include "models/tracker/valuetext.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "ui/editor/datetimeedit.h"
+#include "ui/editor/valueedit.h"
+#include "ui/widgets/screenfitter.h"
+
+#include <QComboBox>
+#include <QGridLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
+    : TrackerDialog(tr("Prices"), tr("&Save"), parent),
+      m_tracker(tracker),
+      m_today(today),
+      m_meters(tracker.visibleFields()),
+      m_currency(new QLineEdit(locale().currencySymbol())),
+      m_grid(new QGridLayout)
+{
+    m_meters.removeIf(
+        [&tracker](const TrackerField &field) { return tracker.aggregationOf(field) != TrackerKind::Meter; });
+    QLabel *explanation = createWrappingLabel();
+    explanation->setText(
+        tr("Each price applies from its date until the next one. To remove a price, clear it."));
+    addWidget(explanation);
+    auto *rows = new QWidget;
+    auto *column = new QVBoxLayout(rows);
+    column->setContentsMargins({});
+    column->addLayout(m_grid);
+    column->addStretch();
+    addWidget(createScrollArea(rows), 1);
+    const QStringList headings{m_meters.size() > 1 ? tr("Meter") : QString(), tr("From"), tr("Price"),
+                               tr("Standing charge")};
+    for (int i = m_meters.size() > 1 ? 0 : 1; i < headings.size(); ++i)
+        m_grid->addWidget(new QLabel(headings[i]), 0, i);
+    m_grid->setColumnStretch(2, 1);
+
+    auto *footer = new QWidget;
+    auto *footerRow = new QHBoxLayout(footer);
+    footerRow->setContentsMargins({});
+    QPushButton *addButton =
+        createIconButton("add"_L1, tr("&Add Price"), tr("Add a price from a later date"));
+    addButton->setObjectName(u"addPriceButton"_s);
+    auto *currencyLabel = new QLabel(tr("C&urrency:"));
+    currencyLabel->setBuddy(m_currency);
+    m_currency->setObjectName(u"currencyEdit"_s);
+    m_currency->setMaxLength(maximumUnitCodePoints / 2);
+    m_currency->setMaximumWidth(fontMetrics().averageCharWidth() * 10);
+    footerRow->addWidget(addButton);
+    footerRow->addStretch();
+    footerRow->addWidget(currencyLabel);
+    footerRow->addWidget(m_currency);
+    addWidget(footer);
+    for (const TrackerField &meter : std::as_const(m_meters)) {
+        for (const Tariff &tariff : meter.tariffs) {
+            addRow(meter.key, tariff);
+            m_currency->setText(tariff.currency);
+        }
+        if (meter.tariffs.isEmpty())
+            addRow(meter.key, {});
+    }
+    setTabOrder(m_rows.last().period, addButton);
+    setTabOrder(addButton, m_currency);
+    updateUnits();
+    m_rows.last().price->setFocus();
+    resize((QSize(m_meters.size() > 1 ? 44 : 38, 20) * fontMetrics().height())
+               .boundedTo(availableClientArea(*this).size()));
+
+    connect(m_currency, &QLineEdit::textChanged, this, &TariffDialog::updateUnits);
+    connect(this, &TrackerDialog::submitted, this, &TariffDialog::save);
+    connect(addButton, &QPushButton::clicked, this, [this] {
+        const Row previous = m_rows.last();
+        addRow(previous.field->currentData().toString(), {});
+        const Row &row = m_rows.last();
+        row.charge->setText(previous.charge->text());
+        row.period->setCurrentIndex(previous.period->currentIndex());
+        row.from->setDate(m_today);
+        row.from->show();
+        row.from->selectAll();
+        row.from->setFocus();
+        updateUnits();
+    });
+}
+
+void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &tariff)
+{
+    const Row row{new QComboBox,
+                  new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; }),
+                  new ValueEdit,
+                  new ValueEdit,
+                  new QComboBox,
+                  new InlineMessage,
+                  tariff ? tariff->unit : QString()};
+    for (const TrackerField &meter : std::as_const(m_meters))
+        row.field->addItem(meter.name, meter.key);
+    row.field->setCurrentIndex(row.field->findData(fieldKey));
+    row.from->setPlaceholderText(tr("The start"));
+    row.charge->setPlaceholderText(tr("None"));
+    row.period->addItems({tr("per month"), tr("per day")});
+    row.error->setObjectName(u"priceMessage"_s);
+    if (tariff) {
+        QLocale ungrouped = locale();
+        ungrouped.setNumberOptions(QLocale::OmitGroupSeparator);
+        const auto text = [&ungrouped](const Rational &amount) {
+            return formatNumber({.key = {}, .decimals = 2}, amount, 6, ungrouped);
+        };
+        row.from->setDate(tariff->from);
+        row.price->setText(text(tariff->price));
+        row.charge->setText(tariff->standingCharge.sign() == 0 ? QString() : text(tariff->standingCharge));
+        row.period->setCurrentIndex(tariff->period == PeriodUnit::Day ? 1 : 0);
+    }
+    const int gridRow = static_cast<int>(1 + 2 * m_rows.size());
+    QWidget *previous = m_rows.isEmpty() ? nullptr : m_rows.last().period;
+    const std::tuple<QWidget *, const char *, QString> controls[] = {
+        {row.field, "meterComboBox", tr("Meter")},
+        {row.from, "priceFromEdit", tr("From")},
+        {row.price, "priceEdit", tr("Price")},
+        {row.charge, "standingChargeEdit", tr("Standing charge")},
+        {row.period, "chargePeriodComboBox", tr("Period of the standing charge")}};
+    for (int column = 0; const auto &[control, name, title] : controls) {
+        control->setObjectName(QLatin1StringView(name));
+        control->setAccessibleName(title);
+        m_grid->addWidget(control, gridRow, column++);
+        if (QWidget *before = std::exchange(previous, control))
+            setTabOrder(before, control);
+        if (const auto *edit = qobject_cast<QLineEdit *>(control))
+            connect(edit, &QLineEdit::textEdited, row.error, &InlineMessage::clear);
+    }
+    m_grid->addWidget(row.error, gridRow + 1, 0, 1, 5);
+    row.field->setVisible(m_meters.size() > 1);
+    connect(row.field, &QComboBox::currentIndexChanged, this, &TariffDialog::updateUnits);
+    m_rows += row;
+}
+
+QString TariffDialog::unitOf(const Row &row) const
+{
+    const TrackerField &meter = m_meters.at(row.field->currentIndex());
+    return row.unit.isEmpty() || !meter.accepts(row.unit) ? meter.displayUnit() : row.unit;
+}
+
+void TariffDialog::updateUnits()
+{
+    for (const Row &row : std::as_const(m_rows)) {
+        row.price->setUnit(cleanText(*m_currency) + (unitOf(row).isEmpty() ? QString() : u'/' + unitOf(row)));
+        row.charge->setUnit(cleanText(*m_currency));
+        row.price->update();
+    }
+}
+
+void TariffDialog::save()
+{
+    Tracker edited = m_tracker;
+    const auto tariffsOf = [&edited](const QString &key) -> QList<Tariff> & {
+        return std::ranges::find(edited.fields, key, &TrackerField::key)->tariffs;
+    };
+    for (const TrackerField &meter : std::as_const(m_meters))
+        tariffsOf(meter.key).clear();
+    for (const Row &row : std::as_const(m_rows)) {
+        const auto fail = [&row](QLineEdit *edit, const QString &text) {
+            row.error->showError(text);
+            edit->setFocus();
+        };
+        if (row.price->text().trimmed().isEmpty())
+            continue;
+        const auto price = Rational::fromUserText(row.price->text(), locale());
+        const auto charge = row.charge->text().trimmed().isEmpty()
+                                ? Rational()
+                                : Rational::fromUserText(row.charge->text(), locale());
+        if (QLineEdit *edit = price ? row.charge : row.price; !price || !charge)
+            return fail(edit,
+                        tr("“%1” is not a price. Enter a number with up to six decimals, for example %2.")
+                            .arg(edit->text().left(40), locale().toString(0.3245)));
+        if (!row.from->text().isEmpty() && !row.from->value())
+            return fail(row.from, row.from->errorText());
+        QList<Tariff> &tariffs = tariffsOf(row.field->currentData().toString());
+        if (std::ranges::find(tariffs, row.from->date(), &Tariff::from) != tariffs.end())
+            return fail(row.from, tr("Another price starts on this day. Choose a different date."));
+        insertSetting(tariffs, {row.from->date(), *price, *charge,
+                                row.period->currentIndex() == 1 ? PeriodUnit::Day : PeriodUnit::Month,
+                                unitOf(row), cleanText(*m_currency)});
+    }
+    Q_EMIT saveRequested(edited);
+}
+
+} // namespace daybook

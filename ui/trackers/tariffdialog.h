@@ -1,0 +1,52 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+#include "ui/trackers/trackerdialog.h"
+
+class QComboBox;
+class QGridLayout;
+
+namespace daybook {
+
+class DateTimeEdit;
+class ValueEdit;
+
+/// Edits the tariffs of all meters of a tracker, with one row per tariff.
+class TariffDialog final : public TrackerDialog
+{
+    Q_OBJECT
+
+public:
+    /// \p tracker must have a visible meter.
+    TariffDialog(const Tracker &tracker, QDate today, QWidget *parent = nullptr);
+
+Q_SIGNALS:
+    /// Emitted if the input is valid. \p edited differs from the initial tracker only in its tariffs.
+    void saveRequested(const daybook::Tracker &edited);
+
+private:
+    struct Row
+    {
+        QComboBox *field;
+        DateTimeEdit *from;
+        ValueEdit *price;
+        ValueEdit *charge;
+        QComboBox *period;
+        InlineMessage *error;
+        QString unit; ///< of the price; empty for the display unit of the field
+    };
+
+    void addRow(const QString &fieldKey, const std::optional<Tariff> &tariff);
+    void updateUnits();
+    QString unitOf(const Row &row) const;
+    void save();
+
+    Tracker m_tracker;
+    QDate m_today;
+    QList<TrackerField> m_meters;
+    QList<Row> m_rows;
+    QLineEdit *m_currency;
+    QGridLayout *m_grid;
+};
+
+} // namespace daybook
