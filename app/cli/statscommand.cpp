@@ -173,7 +173,9 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
             // A mean has three decimals, unless they would only show the remainder of a conversion.
             row.append(!value ? u"-"_s
                        : field.displayUnit() == field.storageUnit()
-                           ? formatNumber(field, *value, 3, QLocale::c())
+                           ? formatNumber(field, *value,
+                                          tracker.calculatedField(field.key) ? *field.decimals : 3,
+                                          QLocale::c())
                            : formatExact(field, *value, QLocale::c()));
         }
         if (hasCost)

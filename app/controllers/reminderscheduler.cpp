@@ -87,10 +87,12 @@ std::optional<ReminderScheduler::Slot> ReminderScheduler::latestSlot(const Track
         minutes += minuteOf(time);
     std::ranges::sort(minutes);
     for (QDate day = today; day.daysTo(today) <= 31; day = day.addDays(-1)) {
-        const auto later =
-            day < today ? minutes.end() : std::ranges::upper_bound(minutes, minuteOf(now.wallClock().time()));
-        if (later != minutes.begin() && tracker.reminder->days.includes(day) && !tracker.isExcused(day))
-            return Slot{day, minutes, later - minutes.begin() - 1};
+        const qsizetype dueCount =
+            day < today ? minutes.size() : std::ranges::count_if(minutes, [&](int minute) {
+                return minute <= minuteOf(now.wallClock().time());
+            });
+        if (dueCount > 0 && tracker.reminder->days.includes(day) && !tracker.isExcused(day))
+            return Slot{day, minutes, dueCount - 1};
     }
     return {};
 }

@@ -191,7 +191,7 @@ struct TrackerStatistics
     QList<Reading> points = {};
     // Set by ReadingQuery:
     std::optional<QString> label = {}; ///< the StatisticsRequest::label that applies
-    QStringList usedLabels = {};       ///< those of the newest entries, most frequent first
+    QStringList usedLabels = {};       ///< those of the newest entries
     QList<EntryNote> notes = {};       ///< oldest first; see "Notes" in statistics.md
     /// The mean or total of the first of Tracker::shownCalculatedFields(), unless the view shows a calculated
     /// field.

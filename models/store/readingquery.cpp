@@ -116,10 +116,13 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
         const FieldStatistics &values = other.overall.fields.first();
         statistics.calculated = isAveraged(other.tracker.kind) ? values.mean : values.total;
     }
-    if (statistics.tracker.kind != TrackerKind::Meter) {
+    for (const QString &spelling :
+         statistics.tracker.kind == TrackerKind::Meter ? QStringList() : spellings) {
         constexpr int maxLabels = 100;
-        TRY_ASSIGN(statistics.usedLabels, recentLabels(m_reader, tracker.key, maxLabels));
+        TRY_ASSIGN(const QStringList labels, recentLabels(m_reader, spelling, maxLabels));
+        statistics.usedLabels += labels;
     }
+    statistics.usedLabels.removeDuplicates();
     TRY_ASSIGN(statistics.notes, readNotes(m_reader, statistics));
     return statistics;
 }

@@ -117,6 +117,7 @@ private Q_SLOTS:
         const QString text = pagesOf(request).join(u' ');
         VERIFY_CONTAINS(text, "Comparison", "at least 14 days");
         QVERIFY(!text.contains(u"tablets"));
+        QVERIFY(store().deleteTracker(store().trackers()->forKey(request.trackerKeys.first())));
     }
 
     void extraDigitsOfOneValueDoNotAffectOthers()
@@ -134,7 +135,8 @@ private Q_SLOTS:
             VERIFY_CONTAINS(page, "Systolic", "Kim Lee");
         const QString text = pages.join(u' ');
         QCOMPARE(text.count(u"WWWWWWWW"), 220);
-        QCOMPARE(text.count(QRegularExpression(uR"(Reading\d+x)"_s)), 50);
+        // The chart has some of the notes too.
+        QCOMPARE(text.section(u"Entries"_s, 1).count(QRegularExpression(uR"(Reading\d+x)"_s)), 50);
     }
 
     void printsPageRangeAndCanBeCanceled()

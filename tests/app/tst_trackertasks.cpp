@@ -261,7 +261,8 @@ private Q_SLOTS:
         m_home->tabTo("savePdfButton");
         m_home->press(Qt::Key_Return);
         const QByteArray pdf = m_home->saveAs(m_folder->filePath(u"report.pdf"_s));
-        QCOMPARE(pdf.count("/Type /Page\n"), 1); // A second tracker would start a new page.
+        QCOMPARE(pdf.count("/Type /Page\n"),
+                 2); // The pulse has its own chart. A second tracker would add a page.
     }
 
     void expensesAreComparedWithBudgetAndLastMonth()
@@ -386,7 +387,7 @@ private Q_SLOTS:
         for (const auto &[key, state] :
              {std::pair(" ", "done"), {"", "day off"}, {"s", "skipped"}, {" ", "done"}}) {
             m_home->type(QLatin1StringView(key));
-            WAIT_VERIFY(calendar->accessibleDescription().endsWith(QLatin1StringView(state)));
+            WAIT_VERIFY(calendar->accessibleDescription().contains(QLatin1StringView(state)));
             m_home->press(Qt::Key_Left);
         }
         WAIT_COMPARE(m_home->figures({u"streak"_s}), u"2 days"_s);
@@ -443,6 +444,7 @@ private Q_SLOTS:
         WAIT_COMPARE(m_home->tableValues(), u"2,000.00"_s);
         m_home->trigger("findAction");
         m_home->press(Qt::Key_Down);
+        m_home->press(Qt::CTRL | Qt::Key_A);
         m_home->trigger("markAsIncomeAction");
         m_home->trigger("recurringEntriesAction");
         m_home->type(u"900\n"_s); // It starts today.

@@ -235,7 +235,8 @@ void TestCli::filtersList()
     QCOMPARE(count({QStringLiteral("--limit"), QStringLiteral("2")}), 2);
     QCOMPARE(count({QStringLiteral("--category"), QStringLiteral("Weight")}), 2);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("MORN")}), 1);
-    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 3")}), 0);
+    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 3")}), 1); // by its value
+    QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 4")}), 0);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("100 weig")}), 1);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("ing")}), 1);
     QCOMPARE(count({QStringLiteral("--show"), QStringLiteral("attention"), QStringLiteral("--cause"),

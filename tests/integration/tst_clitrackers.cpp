@@ -74,7 +74,8 @@ private Q_SLOTS:
                                        .json();
         QCOMPARE(members(edited["fields"_L1], "key"), (QStringList{u"systolic"_s, u"diastolic"_s}));
         QCOMPARE(edited["fields"_L1][1]["max"_L1].toInt(), 85);
-        QCOMPARE(edited["reminder"_L1], parseJson(R"({"time":"07:30","days":["monday"]})"));
+        QCOMPARE(edited["reminder"_L1],
+                 parseJson(R"({"time":"07:30","times":["07:30"],"days":["monday"],"dayOfMonth":null})"));
         QVERIFY(client.runCli({u"show"_s, id}).output.contains("1:00"));
         QCOMPARE(run(client, "tracker delete Pressure").exitCode, 2);
 
@@ -108,11 +109,11 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const Installation client(folder.filePath(u"empty"_s));
         const int count = run(client, "sample-data --json").json()["entries"_L1].toInt();
-        QVERIFY(count > 1400 && count < 1700);
+        QVERIFY(count > 1500 && count < 1900);
         QCOMPARE(runAll(client, {R"x(tracker delete "Electricity (Sample)" --yes)x"}), QByteArray());
         QCOMPARE(QJsonValue(run(client, "sample-data --json").json()),
                  parseJson(R"({"entries":0,"trackers":0})"));
-        QCOMPARE(trackerNames(client).size(), 5);
+        QCOMPARE(trackerNames(client).size(), 7);
 
         const Installation used(folder.filePath(u"used"_s));
         QCOMPARE(run(used, "add 1").exitCode, 0);

@@ -418,10 +418,10 @@ private Q_SLOTS:
             A: tracker add Home --template budget --month-start 25
             A: add /2000 --tracker Home --at 2026-01-25
             A: add 100 --tracker Home --at 2026-02-24
-            A: add --tracker Home --at 2026-02-24 -- -30
+            A: add -30 --tracker Home --at 2026-02-24
             A: add 7 --tracker Home --at 2026-02-25
             sync
-            AB: stats Home --by month --json => "balance": 1930,.* "from": "2026-01-25", "income": 2000,.* "spending": 70, "to": "2026-02-24")");
+            AB: stats Home --by month --json => "balance": 1930, "end": "2026-02-24",.* "income": 2000,.* "spending": 70, "start": "2026-01-25")");
         row("two offline devices create the rent once", R"(
             sign in B
             today is 2026-01-30
@@ -508,9 +508,9 @@ private Q_SLOTS:
             A: add 10/100 --tracker Car --at 2026-01-02
             A: add 20/0 --tracker Car --at 2026-02-01
             sync
-            AB: stats Body => BMI.* overall( \(partial\))? 1 22\.2
+            AB: stats Body => BMI.* overall( \(partial\))? 1 22\.2 22\.2
             B: tracker edit Body --field Weight:lb
-            B: stats Body => BMI.* overall( \(partial\))? 1 22\.2
+            B: stats Body => BMI.* overall( \(partial\))? 1 22\.2 22\.2
             AB: stats Car --to 2026-01-31 => Economy.* overall( \(partial\))? 2 6\.67 6\.00 10\.00
             AB: stats Car --from 2026-02-01 => Economy.* overall( \(partial\))? 0 -
             A: tracker edit Car --formula Odd=Fuel/Speed => “Speed” is not a field

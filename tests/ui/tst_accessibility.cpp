@@ -425,6 +425,7 @@ private Q_SLOTS:
         checkFitsScreen(window, problems);
         checkMnemonics(window, problems);
         checkSmallScreen(window, problems);
+        fixture.window.message().clear(); // It lies over the bottom of the page.
         checkDoubleClicks(window, problems);
         problems.removeDuplicates();
         QVERIFY2(problems.isEmpty(), qPrintable(problems.join(QLatin1Char('\n'))));

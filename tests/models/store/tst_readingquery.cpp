@@ -53,7 +53,10 @@ private Q_SLOTS:
 
         const Calendar calendar(unwrap(store.settings()));
         for (const Period &period : {Period(), calendar.period(PeriodUnit::Month, QDate(2026, 2, 1))}) {
-            const TrackerStatistics stored = unwrap(query().statistics({u"café"_s, period}, now()));
+            TrackerStatistics stored = unwrap(query().statistics({u"café"_s, period}, now()));
+            // Only the query reads the notes and the labels.
+            QCOMPARE(std::exchange(stored.notes, {}).size(), stored.overall.count);
+            QCOMPARE(std::exchange(stored.usedLabels, {}).size(), tracker.kind == TrackerKind::Meter ? 0 : 2);
             QCOMPARE(stored.tracker.kind, tracker.kind);
             ReadingList source(tracker, entries);
             QCOMPARE(withoutKeys(stored),
