@@ -39,7 +39,10 @@ struct PriceArguments
 {
     QString tracker;
     std::optional<Rational> price; ///< empty to remove the tariff
-    Tariff tariff;
+    QDate from;
+    std::optional<Rational> standingCharge;
+    std::optional<PeriodUnit> period;
+    QString currency;
     QString field;
     bool removes = false;
 };
@@ -58,20 +61,22 @@ Result<ExitCode> runPrice(const CommandContext &context, const PriceArguments &a
                          u"Only a meter has prices. Choose another tracker or field."_s};
         if (arguments.removes == arguments.price.has_value())
             return Error{ErrorKind::InvalidArgument, u"Give either a PRICE or --remove."_s};
-        Tariff tariff = arguments.tariff;
-        if (arguments.removes && field->tariffs.removeIf([&tariff](const Tariff &other) {
-                return other.from == tariff.from;
-            }) == 0)
+
+        if (arguments.removes &&
+            field->tariffs.removeIf([&](const Tariff &other) { return other.from == arguments.from; }) == 0)
             return Error{ErrorKind::NotFound,
                          u"No price starts on that day. Run 'daybook-cli tracker list' to see the prices."_s};
         if (arguments.removes)
             return {};
-        tariff.price = *arguments.price;
-        tariff.unit = field->storageUnit();
-        if (tariff.currency.isEmpty())
-            tariff.currency =
-                field->tariffs.isEmpty() ? QLocale().currencySymbol() : field->tariffs.last().currency;
-        insertSetting(field->tariffs, tariff);
+        const Tariff *previous = settingOn(field->tariffs, arguments.from);
+        const Tariff base =
+            previous ? *previous
+                     : Tariff{.currency = field->tariffs.isEmpty() ? QLocale().currencySymbol()
+                                                                   : field->tariffs.first().currency};
+        insertSetting(field->tariffs, {arguments.from, *arguments.price,
+                                       arguments.standingCharge.value_or(base.standingCharge),
+                                       arguments.period.value_or(base.period), field->storageUnit(),
+                                       arguments.currency.isEmpty() ? base.currency : arguments.currency});
         return {};
     });
 }
@@ -174,6 +179,7 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
     if (!originals.isEmpty() && !arguments.ends)
         rule.from = rule.next(recurring.today().addDays(1));
     rule.from = arguments.from.isValid() ? arguments.from : rule.from;
+    rule.skippedBefore = arguments.ends ? rule.skippedBefore : QDate();
     rule.schedule = arguments.schedule.value_or(rule.schedule);
     rule.until = arguments.ends ? recurring.today() : arguments.until.value_or(rule.until);
     TRY_ASSIGN(const auto backlog, recurring.backlogOf(rule));
@@ -231,18 +237,16 @@ void addTrackerSettingCommands(Command tracker)
     const Command price =
         tracker.addCommand("price", "Set the price of a meter's consumption",
                            {"Electricity 0.3245 --standing-charge 12 --from 2026-01-01 --currency EUR"},
-                           "PRICE is per stored unit of the field.");
+                           "PRICE is per stored unit of the field. The standing charge and the currency\n"
+                           "default to those of the previous price.");
     PriceArguments &prices = price.setHandler(runPrice);
     price.addOption("NAME", "", "The name of the tracker", prices.tracker).required();
     price.addOption("PRICE", "", "The price, with up to 6 decimals", prices.price, parsePrice);
-    price.addOption("--from", "DATE", "The first day (default: from the beginning)", prices.tariff.from,
-                    parseDate);
-    price.addOption("--standing-charge", "AMOUNT", "The fixed charge", prices.tariff.standingCharge,
-                    parsePrice);
-    price.addChoiceOption("--per", "PERIOD", "The period of the fixed charge", prices.tariff.period,
+    price.addOption("--from", "DATE", "The first day (default: from the beginning)", prices.from, parseDate);
+    price.addOption("--standing-charge", "AMOUNT", "The fixed charge", prices.standingCharge, parsePrice);
+    price.addChoiceOption("--per", "PERIOD", "The period of the fixed charge", prices.period,
                           Choices<PeriodUnit>{{"month", PeriodUnit::Month}, {"day", PeriodUnit::Day}});
-    price.addOption("--currency", "TEXT", "The currency (default: that of the last price)",
-                    prices.tariff.currency);
+    price.addOption("--currency", "TEXT", "The currency, such as EUR", prices.currency);
     price.addOption("--field", "NAME", "The field, if the tracker has several meters", prices.field);
     price.addFlag("--remove", "Remove the price that starts on that day", prices.removes);
 

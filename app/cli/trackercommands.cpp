@@ -485,8 +485,9 @@ Result<ExitCode> runTrackerEdit(const CommandContext &context, const TrackerOpti
     }
     const bool hasHadTarget = std::ranges::any_of(tracker.fields, &TrackerField::hasHadTarget);
     TRY(store->saveTracker(changed,
-                           options.targetStart.value_or(
-                               hasHadTarget ? Calendar(settings).dayAt(context.clock.now()) : QDate())));
+                           options.targetStart.value_or(hasHadTarget && tracker.latestEntryAt
+                                                            ? Calendar(settings).dayAt(context.clock.now())
+                                                            : QDate())));
     return reportTracker(context, *store, tracker.key);
 }
 

@@ -3,8 +3,6 @@
 #include "app/controllers/preferences.h"
 #include "models/entry/entryfilter.h"
 
-#include <QLocale>
-
 namespace daybook {
 
 ReminderScheduler::ReminderScheduler(const Clock &clock, Preferences &preferences, QObject *parent)
@@ -60,7 +58,7 @@ void ReminderScheduler::check()
     if (std::exchange(m_shown, due) == due)
         return;
     //: %1 is a list of trackers.
-    const QString text = tr("Reminder: an entry is due for %1.").arg(QLocale().createSeparatedList(titles));
+    const QString text = tr("Reminder: an entry is due for %1.").arg(titles.join(QStringLiteral(", ")));
     Q_EMIT reminderChanged(keys.isEmpty() ? QString() : text, keys.value(0));
 }
 

@@ -43,6 +43,8 @@ Reading CalculatedReadings::calculate(Reading reading) const
             values += double(*steps) / double(FieldScale::stepsPerUnit(m_inputs[i]));
         }
     }
+    if (values.size() < m_inputs.size())
+        reading.inputs.clear();
     const auto result = m_calculator.evaluate(values);
     reading.values = {result ? std::optional<qint64>(std::llround(*result * 1e6)) : std::nullopt};
     return reading;

@@ -15,10 +15,11 @@ Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, con
             const auto &value = reading.values[qsizetype(field)];
             const FieldScale &scale = m_scales[field];
             Tally &tally = current->second[field];
+            if (scale
+                    .isRatio()) // Fuel counts even if its entry has a distance of 0, and therefore no result.
+                tally.addInputs(reading.inputs);
             if (!value)
                 continue;
-            if (scale.isRatio())
-                tally.addInputs(reading.inputs);
             if (scale.field().type != FieldType::CheckMark)
                 tally.add(*value, scale.compareWithTarget(*value, day));
             else if (const qint64 mark = *value > 0 ? scale.stepsPerUnit() : 0; mark > tally.maximum) {

@@ -612,7 +612,7 @@ SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary
     if (summary.goal)
         text.target = goalDistanceText(tracker.visibleFields().constFirst(), *summary.goal, locale);
     if (summary.targetComparison < 0 && tracker.isExcused(summary.today))
-        text.target = FigureText::tr("day off");
+        text.line = text.target = FigureText::tr("day off");
     if (summary.streak > 0)
         text.streak = FigureText::tr("Streak: %1").arg(periodCountText(tracker.targetPeriod, summary.streak));
     return text;

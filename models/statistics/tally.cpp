@@ -21,20 +21,22 @@ void Tally::add(const Tally &other)
     target.below += other.target.below;
     target.within += other.target.within;
     target.above += other.target.above;
-    addInputs(other.inputSums);
+    addInputs(other.inputSums, other.inputCount);
 }
 
-void Tally::addInputs(const QList<double> &inputs)
+void Tally::addInputs(const QList<double> &inputs, qint64 readingCount)
 {
     if (inputs.isEmpty())
         return;
+    inputCount += readingCount;
     inputSums.resize(inputs.size());
     std::ranges::transform(inputSums, inputs, inputSums.begin(), std::plus());
 }
 
 std::optional<Rational> Tally::mean(const FieldScale &scale) const
 {
-    return scale.isRatio() ? scale.ratioOf(inputSums, count) : sum.dividedBy(count * scale.stepsPerUnit());
+    return scale.isRatio() ? scale.ratioOf(inputSums, inputCount)
+                           : sum.dividedBy(count * scale.stepsPerUnit());
 }
 
 FieldStatistics Tally::toStatistics(const FieldScale &scale, TrackerKind kind) const

@@ -93,7 +93,8 @@ Result<void> RecurringEntries::addToPlan(const Recurrence &rule, Plan &plan) con
         const QDate day = days.value(ids[i]);
         if (states[i] == IdState::Present) {
             present += ids[i];
-        } else if (states[i] == IdState::Unused && day.isValid() && day <= m_today) {
+        } else if (states[i] == IdState::Unused && day.isValid() && day <= m_today &&
+                   (day >= rule.skippedBefore || m_today < rule.skippedBefore)) {
             plan.additions.append({ids[i], occurrenceOn(day, rule, m_trackers)});
             plan.backlog = {plan.additions.size(),
                             plan.backlog.count == 0 ? day : std::min(day, plan.backlog.since), m_today};
@@ -211,8 +212,7 @@ Result<RecurringEntries::Outcome> RecurringEntries::update(Answer answer)
         for (const Recurrence &rule : skips ? rules : QList<Recurrence>()) {
             TRY_ASSIGN(const Backlog backlog, backlogOf(rule));
             Recurrence later = rule;
-            later.from = rule.schedule.next(m_today, rule.from);
-            ++later.revision;
+            later.skippedBefore = m_today;
             if (backlog.count > 0)
                 TRY(writeRule(later, &rule));
         }

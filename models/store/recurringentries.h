@@ -27,7 +27,7 @@ public:
     enum class Answer {
         None, ///< it remains
         Create,
-        Skip, ///< the rules start again today
+        Skip, ///< see Recurrence::skippedBefore
     };
 
     /// Reads the rules and the current day. \p store must outlive the result.

@@ -17,6 +17,9 @@ struct Recurrence
     QDate from = {};  ///< the first day for this revision; earlier occurrences stay as they are
     QDate until = {}; ///< the last day, or null
     int revision = 0; ///< increases with each change
+    /// No occurrence before this day is created. It has no effect on earlier days, so that skipping with a
+    /// wrong clock does no harm.
+    QDate skippedBefore = {};
 
     /// Returns the first day on or after \p day that has an occurrence, or a null date.
     QDate next(QDate day) const;

@@ -62,6 +62,7 @@ Fields encodeRecurrence(const Tracker &tracker, const Recurrence &rule)
         .set(u"tracker"_s, foldTrackerKey(rule.entry.trackerKey))
         .set(u"days"_s, rule.schedule.toString())
         .set(u"until"_s, rule.until.toString(Qt::ISODate))
+        .set(u"skippedBefore"_s, rule.skippedBefore.toString(Qt::ISODate))
         .set(u"revision"_s, QString::number(rule.revision))
         .set(u"entry"_s,
              JsonText{encodeFields(Fields(rule.entry).set(u"recordedAt"_s, {}).set(u"category"_s, {}))});
@@ -116,6 +117,7 @@ const Collection &trackerSettingCollection()
                                        {.name = u"field"_s},
                                        {.name = u"from"_s, .type = Field::Date, .mergeGroup = 1},
                                        {.name = u"until"_s, .type = Field::Date, .mergeGroup = 1},
+                                       {.name = u"skippedBefore"_s, .type = Field::Date},
                                        {.name = u"entry"_s, .type = Field::Json, .mergeGroup = 1}},
                             .implicitState = inactiveSetting};
         for (const char *name : {"period", "minimum", "maximum", "days", "price", "standingCharge", "unit",
@@ -172,7 +174,8 @@ void Tracker::addSetting(const Fields &stored)
         if (entry &&
             entryCollection().check(entry->set(u"category"_s, key).set(u"recordedAt"_s, OffsetDateTime())))
             recurrences.append({text("field"), EntryFields::from(*entry), *days, from,
-                                QDate::fromString(text("until"), Qt::ISODate), text("revision").toInt()});
+                                QDate::fromString(text("until"), Qt::ISODate), text("revision").toInt(),
+                                QDate::fromString(text("skippedBefore"), Qt::ISODate)});
     }
 }
 

@@ -1970,6 +1970,10 @@
         <source>Keep the Signs</source>
         <translation>부호 유지</translation>
     </message>
+    <message>
+        <source>Money that you have received counts as a refund. To count it as income, select its entry in the window and choose Edit &gt; Mark as Income.</source>
+        <translation>받은 돈은 환불로 계산됩니다. 수입으로 계산하려면 창에서 해당 기록을 선택하고 편집 &gt; 수입으로 표시를 선택하세요.</translation>
+    </message>
 </context>
 <context>
     <name>ImportSource</name>

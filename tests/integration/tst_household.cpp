@@ -390,7 +390,8 @@ private Q_SLOTS:
             sign in B
             today is 2026-02-24
             file gym.csv: Date,Done|2026-02-02,1|2026-02-04,1|2026-02-06,1|2026-02-09,1|2026-02-11,1|2026-02-13,1|2026-02-16,1|2026-02-18,1|2026-02-20,1|2026-02-23,1
-            A: tracker add Gym --template habit --days mon,wed,fri
+            A: tracker add Gym --template habit
+            A: tracker edit Gym --days mon,wed,fri
             A: import FOLDER/gym.csv --tracker Gym --accept
             sync
             AB: stats Gym --json => "best": 10, "current": 10
@@ -469,8 +470,20 @@ private Q_SLOTS:
             A: recurring add Home 900 --on 1 --note Rent
             today is 2036-01-30
             A: list --json => If that date is correct.* all 120.* "entries": \[ ?\]
+            A: recurring catch-up --skip
+            A: list --json => ^\{ "entries": \[ ?\]
             today is 2026-02-01
-            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
+            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$
+            today is 2026-06-02
+            A: recurring catch-up --skip
+            today is 2026-07-01
+            A: list => ^\S+ 2026-07-01 900.00 \S+ Home Rent \S+ 2026-02-01 900.00 \S+ Home Rent$)");
+        row("a short statement raises the question of its signs", R"(
+            file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Shop,10|2026-01-24,Work,3000
+            A: tracker add Home --template budget
+            A: import FOLDER/bank.csv --tracker Home --accept => Payments seem to be negative
+            A: import FOLDER/bank.csv --tracker Home --accept --invert => Mark as Income
+            A: list => 2026-01-02 900.00 \S+ Home Landlord$)");
         row("a bank import replaces an occurrence, even before it is due", R"(
             sign in B
             today is 2026-01-01
@@ -495,7 +508,8 @@ private Q_SLOTS:
             A: add 1000 --tracker Power --at 2026-01-01T00:00
             A: add 1310 --tracker Power --at 2026-02-01T00:00
             A: tracker price Power 0.30 --standing-charge 12 --currency EUR
-            B: tracker price Power 0.40 --standing-charge 12 --currency EUR --from 2026-01-16
+            sync
+            B: tracker price Power 0.40 --from 2026-01-16
             sync
             AB: stats Power --from 2026-01-01 --to 2026-01-31 => Cost \D*121\.00.* Estimate for 2026 ≈ \D*1,?589\b)");
         row("calculated fields", R"(
@@ -513,6 +527,7 @@ private Q_SLOTS:
             B: stats Body => BMI.* overall( \(partial\))? 1 22\.2 22\.2
             AB: stats Car --to 2026-01-31 => Economy.* overall( \(partial\))? 2 6\.67 6\.00 10\.00
             AB: stats Car --from 2026-02-01 => Economy.* overall( \(partial\))? 0 -
+            A: stats Car => Economy.* overall( \(partial\))? 2 10\.00
             A: tracker edit Car --formula Odd=Fuel/Speed => “Speed” is not a field
             A: tracker edit Car --formula Odd=Odd+1 => refers to itself
             A: tracker edit Car --formula Odd=(Fuel => parentheses)");

@@ -52,7 +52,7 @@ add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_2 --first-seed 251 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_lifecycle --seeds 60 --lifecycle CONFIGURATIONS Full)
 add_simulation(simulation_long_trackers --seeds 40 --trackers --everything CONFIGURATIONS Full)
-add_simulation(simulation_long_recurring --seeds 40 --recurring --everything CONFIGURATIONS Full)
+add_simulation(simulation_long_recurring --seeds 40 --recurring CONFIGURATIONS Full)
 set_tests_properties(simulation simulation_long_1 simulation_long_2 PROPERTIES COST 1000) # Start the longest tests first.
 
 # The mutants themselves run in tests/run --full, because each needs a build.

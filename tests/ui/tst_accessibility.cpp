@@ -15,6 +15,7 @@
 #include "ui/diagnostics/comparisondialog.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/editor/entryeditdialog.h"
+#include "ui/entries/daygriddialog.h"
 #include "ui/entries/recentlydeleteddialog.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
@@ -23,9 +24,13 @@
 #include "ui/inspector/diagnosticsview.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/inspector/scenariosview.h"
+#include "ui/pages/correlationdialog.h"
 #include "ui/presentation/translations.h"
 #include "ui/report/reportdialog.h"
 #include "ui/settings/settingsdialog.h"
+#include "ui/trackers/recurrenceeditdialog.h"
+#include "ui/trackers/recurrencelistdialog.h"
+#include "ui/trackers/tariffdialog.h"
 #include "ui/trackers/trackeractions.h"
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
@@ -353,6 +358,32 @@ private Q_SLOTS:
             dialog->open();
             childNamed<QPushButton>(*dialog, "moreOptionsButton")->click();
             childNamed<QPushButton>(*dialog, "addFieldButton")->click();
+            childNamed<QPushButton>(*dialog, "addFormulaButton")->click();
+            childNamed<QPushButton>(*dialog, "addTimeButton")->click();
+        });
+        static const QDate today(2026, 1, 13);
+        add("past days", DayGridDialog::staticMetaObject, [](WindowFixture &f) {
+            const auto noEntries = [](const DateRange &) { return QList<Entry>(); };
+            (new DayGridDialog(Tracker::forKey(QStringLiteral("Weight")), Calendar(), today, noEntries,
+                               &f.window))
+                ->open();
+        });
+        add("prices", TariffDialog::staticMetaObject, [](WindowFixture &f) {
+            Tracker tracker = Tracker::forKey(QStringLiteral("Power"));
+            tracker.kind = TrackerKind::Meter;
+            tracker.addField({.key = {}, .name = QStringLiteral("Night")});
+            auto *dialog = new TariffDialog(tracker, today, &f.window);
+            dialog->open();
+            childNamed<QPushButton>(*dialog, "addPriceButton")->click();
+        });
+        add("recurring entries", RecurrenceListDialog::staticMetaObject,
+            [](WindowFixture &f) { (new RecurrenceListDialog(&f.window))->open(); });
+        add("recurring entry", RecurrenceEditDialog::staticMetaObject, [](WindowFixture &f) {
+            (new RecurrenceEditDialog(Tracker::forKey(QStringLiteral("Rent")), {}, {}, today, &f.window))
+                ->open();
+        });
+        add("compare", CorrelationDialog::staticMetaObject, [](WindowFixture &f) {
+            (new CorrelationDialog(systemClock(), f.window.state(), {}, &f.window))->open();
         });
         add("settings", SettingsDialog::staticMetaObject,
             [](WindowFixture &f) { (new SettingsDialog({}, {}, &f.window))->open(); });

@@ -8,6 +8,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <QTextCharFormat>
+#include <QToolButton>
 #include <QWidgetAction>
 
 namespace daybook {
@@ -101,6 +102,12 @@ void DateTimeEdit::showCalendar()
     header.setForeground(palette().placeholderText());
     header.setBackground(palette().base());
     calendar->setHeaderTextFormat(header);
+    const QList<QToolButton *> buttons = calendar->findChildren<QToolButton *>();
+    for (QToolButton *button : buttons) {
+        if (!button->icon().isNull())
+            button->setArrowType(button->objectName().contains(u"prev") ? Qt::LeftArrow : Qt::RightArrow);
+    }
+    calendar->setContentsMargins(1, 1, 1, 1); // Leaves the frame of the menu visible.
     calendar->setSelectedDate(m_previous.date);
     auto *action = new QWidgetAction(menu);
     action->setDefaultWidget(calendar);

@@ -99,14 +99,18 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
     addWidget(options);
 
     QStringList titles;
-    for (const TrackerField &field : std::as_const(m_fields))
+    int columnWidth = fontMetrics().averageCharWidth() * 17;
+    for (const TrackerField &field : std::as_const(m_fields)) {
         titles += field.title();
+        columnWidth = std::max(columnWidth, fontMetrics().horizontalAdvance(titles.last()) * 5 / 4 +
+                                                12); // The current title is bold.
+    }
     titles << fieldTitle(u"note"_s) << tr("Already Recorded");
     m_table->setObjectName(u"dayGrid"_s);
     m_table->setAccessibleName(tr("Days"));
     m_table->setColumnCount(static_cast<int>(titles.size()));
     m_table->setHorizontalHeaderLabels(titles);
-    m_table->horizontalHeader()->setDefaultSectionSize(fontMetrics().averageCharWidth() * 17);
+    m_table->horizontalHeader()->setDefaultSectionSize(columnWidth);
     m_table->horizontalHeader()->setStretchLastSection(true);
     m_table->setSelectionMode(QAbstractItemView::SingleSelection);
     m_table->setCornerButtonEnabled(false);
@@ -121,7 +125,7 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
     setTabOrder(m_label, m_table);
     showDays();
     m_table->setFocus();
-    resize(QSize(fontMetrics().averageCharWidth() * std::max(17 * int(titles.size()) + 30, 86),
+    resize(QSize(columnWidth * int(titles.size()) + fontMetrics().averageCharWidth() * 35,
                  m_table->rowHeight(0) * 15 + fontMetrics().height() * 8)
                .boundedTo(availableClientArea(*this).size()));
 

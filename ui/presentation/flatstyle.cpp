@@ -87,6 +87,8 @@ FlatStyle::FlatStyle(const QString &desktopStyleName)
 int FlatStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
                          QStyleHintReturn *data) const
 {
+    if (hint == SH_Table_GridLineColor) // Fusion's dark lines vanish in the dark theme.
+        return static_cast<int>(qRgba(128, 128, 128, 80));
     return hint == SH_DialogButtonBox_ButtonsHaveIcons ? 0
                                                        : QProxyStyle::styleHint(hint, option, widget, data);
 }

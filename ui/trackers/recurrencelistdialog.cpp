@@ -9,7 +9,6 @@
 
 #include <QBoxLayout>
 #include <QDialogButtonBox>
-#include <QHeaderView>
 #include <QLabel>
 #include <QPushButton>
 #include <QTreeWidget>
@@ -39,7 +38,7 @@ RecurrenceListDialog::RecurrenceListDialog(QWidget *parent)
     m_list->setHeaderLabels({tr("Value"), tr("Repeats"), tr("Next"), tr("Description")});
     m_list->setRootIsDecorated(false);
     m_list->setAllColumnsShowFocus(true);
-    m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     buttons->button(QDialogButtonBox::Close)->setAutoDefault(false);
     auto *row = new QHBoxLayout;
@@ -50,7 +49,7 @@ RecurrenceListDialog::RecurrenceListDialog(QWidget *parent)
     column->addWidget(m_list, 1);
     column->addWidget(m_message);
     column->addLayout(row);
-    resize((QSize(40, 20) * fontMetrics().height()).boundedTo(availableClientArea(*this).size()));
+    resize((QSize(44, 20) * fontMetrics().height()).boundedTo(availableClientArea(*this).size()));
 
     const auto edit = [this] { Q_EMIT editRequested(m_rules.at(m_list->currentIndex().row())); };
     connect(addButton, &QPushButton::clicked, this, [this] { Q_EMIT editRequested({}); });
@@ -75,6 +74,13 @@ void RecurrenceListDialog::setRules(const Tracker &tracker, const QList<Recurren
         new QTreeWidgetItem(
             m_list, {readingsText(tracker, rule.entry, locale()), scheduleText(rule.schedule, locale()),
                      dayText(rule.next(today.addDays(1)), today, locale()), description.join(u" · "_s)});
+    }
+    const int line = fontMetrics().height();
+    for (int row = 0; row < m_list->topLevelItemCount(); ++row)
+        m_list->topLevelItem(row)->setSizeHint(m_list->columnCount() - 1, {0, line * 7 / 4});
+    for (int column = 0; column + 1 < m_list->columnCount(); ++column) {
+        m_list->resizeColumnToContents(column);
+        m_list->setColumnWidth(column, m_list->columnWidth(column) + line);
     }
     m_list->setCurrentItem(
         m_list->topLevelItem(std::max(std::min(current, m_list->topLevelItemCount() - 1), 0)));

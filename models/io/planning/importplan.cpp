@@ -391,13 +391,22 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
     const Tracker tracker = m_context.trackers.forKey(destination.trackerKey);
     SeriesDestination::Target &target = destination.fields.first();
     const TrackerField *field = target.isNew ? nullptr : tracker.field(target.key);
+    const SeriesField &values = series.fields.first();
+    const qint64 rarerSignCount = std::min(values.negativeCount, values.count - values.negativeCount);
+    if (field && field == tracker.spendingField() && rarerSignCount > 0)
+        m_report.notices += tr("Money that you have received counts as a refund. To count it as income, "
+                               "select its entry in the window and choose Edit > Mark as Income.");
     if (profile.invertsSigns || !field || tracker.aggregationOf(*field) != TrackerKind::Amount)
         return;
-    const SeriesField &values = series.fields.first();
     const bool isKnown = profile.spendingSign != 0 &&
                          !std::any_of(profile.columns.begin(), profile.columns.begin() + values.rule,
                                       [](const ColumnRule &rule) { return isValueRole(rule.role); });
-    const int fileSign = isKnown ? profile.spendingSign : values.negativeCount * 2 > values.count ? -1 : 1;
+    // Without a clear majority, assume the sign that raises the question.
+    const int fileSign = isKnown ? profile.spendingSign
+                         : field->spendingSign != 0 && rarerSignCount * 3 > values.count
+                             ? -field->spendingSign
+                         : values.negativeCount * 2 > values.count ? -1
+                                                                   : 1;
     const int trackerSign = field->spendingSign != 0 ? field->spendingSign
                             : m_context.usualSign && field == tracker.fields.constData()
                                 ? m_context.usualSign(tracker.key)
