@@ -16,7 +16,7 @@ QList<double> centeredRanks(const QList<Rational> &values)
     std::ranges::sort(sorted);
     QList<double> ranks;
     for (const Rational &value : values) {
-        const auto [first, last] = std::ranges::equal_range(sorted, value);
+        const auto [first, last] = std::equal_range(sorted.begin(), sorted.end(), value);
         ranks += double((first - sorted.begin()) + (last - sorted.begin()) - values.size()) / 2;
     }
     return ranks;
