@@ -20,6 +20,7 @@ add_library(daybook_tracker STATIC
   statistics/fieldscale.cpp statistics/fieldscale.h
   statistics/figuretext.cpp statistics/figuretext.h
   statistics/meterseries.cpp statistics/meterseries.h
+  statistics/payment.cpp statistics/payment.h
   statistics/reading.h
   statistics/series.h
   statistics/statistics.cpp statistics/statistics.h
@@ -105,6 +106,7 @@ add_library(daybook_exchange STATIC
   exchange/exportreader.cpp exchange/exportreader.h
   exchange/importer.cpp exchange/importer.h
   exchange/importhistory.cpp exchange/importhistory.h
+  exchange/incomeclassifier.cpp exchange/incomeclassifier.h
   exchange/profilestore.cpp exchange/profilestore.h
   exchange/rowidentity.cpp exchange/rowidentity.h
   exchange/rowmatcher.cpp exchange/rowmatcher.h

@@ -2,6 +2,7 @@
 #include "app/platform/platform.h"
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
+#include "models/store/recurringentries.h"
 #include "sync/core/outputcheck.h"
 
 #include <DaybookSync/Maintenance>
@@ -39,6 +40,13 @@ void addAllCommands(Command program)
     addDiagnosticCommands(program);
 }
 
+Result<bool> recordDeletedOccurrences(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(RecurringEntries recurring, RecurringEntries::open(*store));
+    return recurring.recordDeletions();
+}
+
 /// Purges expired data and writes the daily snapshot after a command that changes entries, because the CLI
 /// has no idle time in which to do so. A failure is only a warning, since the command itself has completed.
 void runMaintenance(const CommandContext &context, ExitCode code)
@@ -47,6 +55,9 @@ void runMaintenance(const CommandContext &context, ExitCode code)
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
     if (!hasCommandCompleted)
         return;
+    // After a failure, the next command tries again.
+    if (const auto recorded = recordDeletedOccurrences(context); recorded && *recorded)
+        context.notifyDataChanged();
     if (const auto purged = purgeExpiredData(context.paths.database(), {}); !purged)
         context.console.printWarning(u"Cannot purge expired data: %1"_s.arg(purged.error().detail));
     updateDailySnapshot(context);

@@ -147,7 +147,8 @@ private:
         const EntryFields salary{{}, {}, tracker.key, u"Salary"_s, {}, {{u"income"_s, rounded(2150)}}};
         for (const auto &[entry, dayOfMonth] : {std::pair(rent, 1), std::pair(salary, 25)}) {
             const Schedule monthly{.dayOfMonth = dayOfMonth};
-            tracker.recurrences.append({entry.note + " (Sample)"_L1, entry, monthly, monthly.next(day(-1))});
+            tracker.recurrences.append(
+                {entry.note + " (Sample)"_L1, {{entry, monthly, monthly.next(day(-1))}}});
             for (QDate due = monthly.next(day(sampleDayCount - 1)); due <= m_today;
                  due = monthly.next(due.addDays(1)))
                 m_data.entries.emplaceBack(entry).recordedAt = dateWithoutTime(due);

@@ -119,25 +119,34 @@ void printRules(const CommandContext &context, const TrackerList &trackers, cons
     QJsonArray array;
     QString text;
     for (const Recurrence &rule : rules) {
-        const Tracker tracker = trackers.forKey(rule.entry.trackerKey);
-        const QString values = formatValues(tracker, rule.entry, QLocale::c());
-        const QString next = rule.next(today.addDays(1)).toString(Qt::ISODate);
-        array.append(QJsonObject{{u"key"_s, rule.key},
-                                 {u"tracker"_s, tracker.name},
-                                 {u"values"_s, values},
-                                 {u"label"_s, rule.entry.label},
-                                 {u"note"_s, rule.entry.note},
-                                 {u"on"_s, rule.schedule.toString()},
-                                 {u"next"_s, next.isEmpty() ? QJsonValue() : next}});
-        QStringList parts{rule.key,
-                          tracker.title(),
-                          values,
-                          "on="_L1 + rule.schedule.toString(),
-                          next.isEmpty() ? u"[ended]"_s : "next="_L1 + next,
-                          rule.entry.label,
-                          rule.entry.note};
-        parts.removeAll(QString());
-        text += toSingleLine(parts.join("  "_L1)) + u'\n';
+        const Tracker tracker = trackers.forKey(rule.trackerKey());
+        QList<Recurrence::Term> terms = rule.upcomingTerms(today);
+        if (terms.isEmpty())
+            terms.append({rule.termOn(today).entry, rule.termOn(today).schedule});
+        QJsonArray described;
+        for (const auto &[entry, schedule, from] : std::as_const(terms)) {
+            const QString values = formatValues(tracker, entry, QLocale::c());
+            const QString next = from.toString(Qt::ISODate);
+            QStringList parts{described.isEmpty() ? u"%1  %2"_s.arg(rule.key, tracker.title()) : u"  then"_s,
+                              values,
+                              "on="_L1 + schedule.toString(),
+                              next.isEmpty() ? u"[ended]"_s
+                                             : (described.isEmpty() ? "next="_L1 : "from="_L1) + next,
+                              entry.label,
+                              entry.note};
+            parts.removeAll(QString());
+            text += toSingleLine(parts.join("  "_L1)) + u'\n';
+            described.append(QJsonObject{{u"values"_s, values},
+                                         {u"label"_s, entry.label},
+                                         {u"note"_s, entry.note},
+                                         {u"on"_s, schedule.toString()},
+                                         {u"next"_s, next.isEmpty() ? QJsonValue() : next}});
+        }
+        QJsonObject object = described.takeAt(0).toObject();
+        object["key"_L1] = rule.key;
+        object["tracker"_L1] = tracker.name;
+        object["changes"_L1] = described;
+        array.append(object);
     }
     context.console.printResult({{u"recurring"_s, array}}, text);
 }
@@ -159,7 +168,8 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
     TRY_ASSIGN(RecurringEntries recurring, RecurringEntries::open(*store));
     QList<Recurrence> originals = listedRules(recurring, trackers);
     originals.removeIf([&arguments](const Recurrence &rule) {
-        return arguments.key.isEmpty() || (rule.key != arguments.key && rule.entry.note != arguments.key);
+        return arguments.key.isEmpty() ||
+               (rule.key != arguments.key && rule.terms.last().entry.note != arguments.key);
     });
     if (!arguments.key.isEmpty() && originals.size() != 1)
         return Error{
@@ -167,20 +177,19 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
             u"'%1' is not the key or the note of exactly one rule. Run 'daybook-cli recurring list' to see the keys."_s
                 .arg(arguments.key)};
 
-    Recurrence rule =
-        originals.value(0, {.key = uniqueKey(u"rule"_s, systemRandom()), .from = recurring.today()});
+    Recurrence rule = originals.value(0, {.key = uniqueKey(u"rule"_s, systemRandom())});
     TRY_ASSIGN(const Tracker tracker, originals.isEmpty() ? findTracker(trackers, arguments.tracker)
-                                                          : trackers.forKey(rule.entry.trackerKey));
-    rule.entry.trackerKey = tracker.key;
+                                                          : trackers.forKey(rule.trackerKey()));
+    Recurrence::Term term = originals.isEmpty() ? Recurrence::Term{.from = recurring.today()}
+                                                : rule.editableTerm(recurring.today());
+    term.entry.trackerKey = tracker.key;
     if (arguments.values)
-        TRY(assignValues(context.console, tracker, splitValues(*arguments.values), false, rule.entry));
-    rule.entry.label = arguments.label.value_or(rule.entry.label);
-    rule.entry.note = arguments.note.value_or(rule.entry.note);
-    if (!originals.isEmpty() && !arguments.ends)
-        rule.from = rule.next(recurring.today().addDays(1));
-    rule.from = arguments.from.isValid() ? arguments.from : rule.from;
-    rule.skippedBefore = arguments.ends ? rule.skippedBefore : QDate();
-    rule.schedule = arguments.schedule.value_or(rule.schedule);
+        TRY(assignValues(context.console, tracker, splitValues(*arguments.values), false, term.entry));
+    term.entry.label = arguments.label.value_or(term.entry.label);
+    term.entry.note = arguments.note.value_or(term.entry.note);
+    term.from = arguments.from.isValid() ? arguments.from : term.from;
+    term.schedule = arguments.schedule.value_or(term.schedule);
+    rule.setTerm(term, recurring.today());
     rule.until = arguments.ends ? recurring.today() : arguments.until.value_or(rule.until);
     TRY_ASSIGN(const auto backlog, recurring.backlogOf(rule));
     if (backlog.isLarge() && !arguments.isConfirmed)

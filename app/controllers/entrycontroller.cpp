@@ -20,6 +20,7 @@
 #include "ui/presentation/errortext.h"
 
 #include <QAction>
+#include <QMenu>
 
 #include <algorithm>
 #include <utility>
@@ -174,7 +175,9 @@ void EntryController::connectWindowActions()
     const MainWindowActions &actions = m_window.windowActions();
     connect(actions.undo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Undo); });
     connect(actions.redo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Redo); });
-    connect(actions.markAsIncome, &QAction::triggered, this, &EntryController::markAsIncome);
+    for (const QList<QAction *> kinds = actions.markAsMenu->actions(); const QAction *action : kinds)
+        connect(action, &QAction::triggered, this,
+                [this, action] { setPaymentKind(PaymentKind(action->data().toInt())); });
     connect(&store(), &EntryStore::recordsChanged, &m_window, &MainWindow::withdrawUndoOffer);
     connect(actions.recentlyDeleted, &QAction::triggered, this, &EntryController::openRecentlyDeleted);
 }
@@ -275,17 +278,18 @@ void EntryController::deleteEntries(const QList<RecordId> &ids)
         tr("%Ln entry(s) moved to Recently Deleted.", nullptr, static_cast<int>(ids.size())));
 }
 
-void EntryController::markAsIncome()
+void EntryController::setPaymentKind(PaymentKind kind)
 {
     const QList<RecordId> ids = m_window.browser().table().selectedIds();
     const Tracker tracker =
         m_window.state().trackers().forKey(m_window.pages().currentTrackerKey().value_or(QString()));
+    const auto count = static_cast<int>(ids.size());
     applyUndoable(
         ids.size(),
-        [ids, tracker, name = tr("Income")](EntryStore &target) {
-            return target.markAsIncome(ids, tracker, name);
-        },
-        tr("%Ln entry(s) marked as income.", nullptr, static_cast<int>(ids.size())));
+        [ids, tracker, kind](EntryStore &target) { return target.setPaymentKind(ids, tracker, kind); },
+        kind == PaymentKind::Income   ? tr("%Ln entry(s) marked as income.", nullptr, count)
+        : kind == PaymentKind::Refund ? tr("%Ln entry(s) marked as refunds.", nullptr, count)
+                                      : tr("%Ln entry(s) marked as spending.", nullptr, count));
 }
 
 void EntryController::applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text)

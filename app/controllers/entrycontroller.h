@@ -1,6 +1,7 @@
 #pragma once
 
 #include "app/jobs/bulkeditjob.h"
+#include "models/statistics/payment.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/entries/entryactions.h"
 #include "ui/widgets/dialogpointer.h"
@@ -75,7 +76,7 @@ private:
     void resolveConflict(const ConflictResolution &resolution);
     void resolveAllConflicts(KeptVersion kept);
     void deleteEntries(const QList<RecordId> &ids);
-    void markAsIncome();
+    void setPaymentKind(PaymentKind kind);
     void moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
     void revert(UndoHistory::Direction direction);
     void showReverted(const QList<RecordChange> &changes, bool isUndo);

@@ -187,24 +187,16 @@ private:
         return options;
     }
 
-    int usualSign(const QString &trackerKey) const
-    {
-        constexpr int sampleSize = 200;
-        const auto entries = m_store->entries({.trackerKey = trackerKey}, {}, sampleSize);
-        int balance = 0;
-        for (const Entry &entry : entries ? *entries : QList<Entry>())
-            balance +=
-                int(entry.fields.value > Decimal()) - int(entry.fields.value.value_or(Decimal()) < Decimal());
-        return std::clamp(balance, -1, 1);
-    }
-
     /// The analysis accounts for \p share of the progress.
     Result<void> importTables(double share)
     {
         const ImportOptions options = completedOptions();
         TRY_ASSIGN(m_context.shippedProfiles, shippedProfiles());
         m_context.fingerprint = m_input.fingerprint;
-        m_context.usualSign = [this](const QString &trackerKey) { return usualSign(trackerKey); };
+        m_context.usualSign = [this](const QString &trackerKey) {
+            const auto sign = m_store->usualSign(trackerKey);
+            return sign ? *sign : 0;
+        };
         ImportPlan plan(options, m_context, m_report);
         TRY(plan.build(stage(share * 0.6, share * 0.8)));
         if (m_report.question)
@@ -221,7 +213,7 @@ private:
 
         m_report.isWritten = true;
         const qint64 expectedCount = std::exchange(m_report.added, 0) + std::exchange(m_report.changed, 0);
-        m_writer->setTrackerChanges(plan.trackerChanges());
+        m_writer->setTrackerChanges(matcher.trackerChanges());
         const Progress progress = stage(share, 1);
         for (qsizetype i = 0; i < matcher.entryCount() && expectedCount > 0; i += ImportWriter::batchSize) {
             TRY(progress.report({.fraction = double(i) / double(matcher.entryCount())}));
@@ -336,19 +328,22 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
         return changes.size();
     // An fsync after every batch would dominate the time.
     TRY(store->setFlushesEachCommit(false));
+    QHash<QByteArray, RecordId> idsByDigest; // Finds the recurring entry that a row has replaced.
+    if (!trackers.recurrences().isEmpty()) {
+        for (const auto &[id, digest] : digests.asKeyValueRange())
+            idsByDigest.insert(digest, id);
+    }
     qint64 count = 0;
     for (qsizetype i = 0; i < changes.size(); i += UndoHistory::maxChanges) {
         store->recordUndo(MutationKind::BulkInsert, changes.mid(i, UndoHistory::maxChanges));
         // Stale means that an entry has just been changed, and is kept.
         if (const auto undone = store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
             return undone.error();
-        count += store->takeUndoHistory().next(UndoHistory::Direction::Redo).size();
-    }
-    // A row that stays may be the one that has replaced a recurring entry.
-    const QList<RecordId> replaced = digests.keys(ImportHistory::digestOf({}));
-    if (count > 0 && count + replaced.size() == digests.size()) {
-        for (const RecordId &id : replaced) {
-            if (const auto restored = store->undoDeletion(id);
+        const QList<RecordChange> removed = store->takeUndoHistory().next(UndoHistory::Direction::Redo);
+        count += removed.size();
+        for (const RecordChange &change : removed) {
+            const RecordId replaced = idsByDigest.value(ImportHistory::digestOf(change.id));
+            if (const auto restored = replaced.isNull() ? Result<void>() : store->undoDeletion(replaced);
                 !restored && restored.error().kind != ErrorKind::Stale)
                 return restored.error();
         }

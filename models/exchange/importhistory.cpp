@@ -64,10 +64,11 @@ ImportHistory::ImportHistory(const DatabaseHandle &database)
 Result<void> ImportHistory::record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const
 {
     QByteArray records;
-    for (const RecordChange &change : changes) {
+    for (qsizetype i = 0; i < changes.size(); ++i) {
+        const RecordChange &change = changes[i];
         if ((!change.before || !change.after) && change.collection == entryCollection().name)
             records += fingerprint.first(hashSize) + change.id.uuid().toRfc4122() +
-                       digestOf(change.after.value_or(Fields()));
+                       (change.after ? digestOf(*change.after) : digestOf(changes.value(i + 1).id));
     }
     return records.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, records);
 }
@@ -90,6 +91,8 @@ QByteArray ImportHistory::digestOf(const Fields &fields)
 {
     return QCryptographicHash::hash(encodeFields(fields), QCryptographicHash::Md5).first(hashSize);
 }
+
+QByteArray ImportHistory::digestOf(const RecordId &id) { return id.uuid().toRfc4122().last(hashSize); }
 
 ImportOptions ImportHistory::version1Options(const QByteArray &signature) const
 {

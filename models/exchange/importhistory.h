@@ -17,12 +17,13 @@ public:
     explicit ImportHistory(const DatabaseHandle &database);
 
     /// Records that the file with \p fingerprint has added or replaced the entries that \p changes create or
-    /// delete.
+    /// delete. Each deletion must be followed by the addition of its replacement.
     Result<void> record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const;
     /// Returns the digest of each entry that was last added by the file with \p fingerprint. A replaced entry
-    /// has the digest of empty fields.
+    /// has the digest of the id of its replacement.
     Result<QHash<RecordId, QByteArray>> addedBy(const QByteArray &fingerprint) const;
     static QByteArray digestOf(const Fields &fields);
+    static QByteArray digestOf(const RecordId &id);
 
     /// Returns the options that version 1.0 has saved under ImportSource::version1Signature, except for the
     /// trackers.

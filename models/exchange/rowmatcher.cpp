@@ -1,6 +1,7 @@
 #include "models/exchange/rowmatcher.h"
 
 #include "models/entry/importedid.h"
+#include "models/exchange/incomeclassifier.h"
 #include "models/exchange/rowidentity.h"
 #include "models/store/entrystore.h"
 #include "models/store/recurringentries.h"
@@ -52,6 +53,16 @@ EntryValues storedValues(const EntryFields &entry)
     return values;
 }
 
+/// Returns \p row as income if it is money received and \p entry is income. A statement does not show the
+/// difference.
+EntryFields countedLike(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
+{
+    return paymentOf(tracker, entry).value_or(Payment()).kind == PaymentKind::Income &&
+                   paymentOf(tracker, row).value_or(Payment()).kind == PaymentKind::Refund
+               ? withPaymentKind(tracker, row, PaymentKind::Income)
+               : row;
+}
+
 /// Describes how the values of a row relate to those of an entry.
 struct ValueComparison
 {
@@ -59,10 +70,10 @@ struct ValueComparison
     bool hasDifferent = false;
     bool hasAdditional = false; ///< the row has a value other than 0 that the entry lacks
 
-    ValueComparison(const EntryFields &row, const EntryFields &entry)
+    ValueComparison(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
     {
         const EntryValues stored = storedValues(entry);
-        const EntryValues values = storedValues(row);
+        const EntryValues values = storedValues(countedLike(tracker, row, entry));
         hasEqual = stored.isEmpty() && values.isEmpty() && row.note.simplified() == entry.note.simplified();
         for (const auto &[key, value] : values.asKeyValueRange()) {
             hasEqual |= stored.contains(key) && stored[key] == value;
@@ -78,7 +89,7 @@ struct ValueComparison
 Fields updatedFields(const Tracker &tracker, const Fields &stored, const Fields &row)
 {
     EntryFields entry = EntryFields::from(stored);
-    const EntryFields source = EntryFields::from(row);
+    const EntryFields source = countedLike(tracker, EntryFields::from(row), entry);
     for (const TrackerField &field : tracker.fields) {
         if (const auto value = tracker.valueOf(source, field.key))
             std::ignore = tracker.setValue(entry, field.key, value); // The row has stored the same value.
@@ -128,16 +139,21 @@ Result<void> RowMatcher::match(const Progress &progress)
     TRY(deriveIds(progress));
     numberOccurrences();
     TRY(matchIds(progress));
-    QSet<QString> keys;
-    for (const ImportSeries &series : std::as_const(m_report.series)) {
-        if (m_request.skipDuplicates && series.tracker.latestEntryAt)
-            keys += series.tracker.key;
-    }
-    if (!keys.isEmpty())
-        TRY(matchVersion1Ids());
-    for (const QString &key : std::as_const(keys)) {
-        TRY(matchRecurring(key));
-        TRY(matchContents(key, progress));
+    QStringList keys;
+    for (const ImportSeries &series : std::as_const(m_report.series))
+        keys += series.tracker.key;
+    keys.removeDuplicates();
+    const auto hasEntries = [this](const QString &key) {
+        return m_plan.tracker(key).latestEntryAt.has_value();
+    };
+    if (m_request.skipDuplicates) {
+        if (std::ranges::any_of(keys, hasEntries))
+            TRY(matchVersion1Ids());
+        for (const QString &key : std::as_const(keys)) {
+            TRY(matchRecurring(key));
+            if (hasEntries(key))
+                TRY(matchContents(key, progress));
+        }
     }
 
     std::map<const SeriesDestination *, QList<qsizetype>> newRows;
@@ -168,8 +184,20 @@ Result<void> RowMatcher::match(const Progress &progress)
                u"similar"_s, u"update"_s},
               {tr("Keep Both"), u"similar"_s, u"keep-both"_s},
               {tr("Skip These Rows"), u"similar"_s, u"skip"_s}}});
+    for (const QString &key : std::as_const(keys))
+        TRY(classifyIncome(key));
     count();
     return {};
+}
+
+QHash<QString, RecordChange> RowMatcher::trackerChanges() const
+{
+    QHash<QString, RecordChange> result = m_plan.trackerChanges();
+    for (const Tracker &tracker : m_incomeTrackers) {
+        if (tracker != m_plan.tracker(tracker.key))
+            result.insert(tracker.key, tracker.toChanges().constFirst());
+    }
+    return result;
 }
 
 QList<RecordChange> RowMatcher::changes(qsizetype first, qsizetype last) const
@@ -196,7 +224,11 @@ RowMatcher::Row RowMatcher::rowAt(qsizetype index) const
 Result<Fields> RowMatcher::fieldsAt(qsizetype index) const
 {
     const Row row = rowAt(index);
-    return m_plan.fieldsOf(*row.part, *row.entry, row.content());
+    TRY_ASSIGN(Fields fields, m_plan.fieldsOf(*row.part, *row.entry, row.content()));
+    if (m_incomeRows.contains(index))
+        fields = withPaymentKind(m_incomeTrackers.value(row.destination().trackerKey),
+                                 EntryFields::from(fields), PaymentKind::Income);
+    return fields;
 }
 
 // --- Ids -------------------------------------------------------------------------------------------------
@@ -333,9 +365,9 @@ Result<void> RowMatcher::matchSourceId(qsizetype index, const RecordId &id)
     const EntryFields entry = EntryFields::from(fields);
     TRY_ASSIGN(const Record record, m_store.record(id));
     TRY_ASSIGN(const auto revisions, m_store.revisions(id));
-    const auto isSame = [&entry](const Fields &other) {
+    const auto isSame = [&](const Fields &other) {
         const EntryFields stored = EntryFields::from(other);
-        const ValueComparison values(entry, stored);
+        const ValueComparison values(m_plan.tracker(entry.trackerKey), entry, stored);
         return foldTrackerKey(stored.trackerKey) != foldTrackerKey(entry.trackerKey) ||
                (!values.hasDifferent && !values.hasAdditional &&
                 dayNumberOf(stored.recordedAt) == dayNumberOf(entry.recordedAt));
@@ -390,8 +422,7 @@ Result<void> RowMatcher::matchRecurring(const QString &trackerKey)
 {
     constexpr int maxDistance = 5; // A bank books on working days.
     const Tracker &tracker = m_plan.tracker(trackerKey);
-    const TrackerField *spending = tracker.spendingField();
-    if (!spending || m_trackers.recurrences().isEmpty())
+    if (!tracker.spendingField() || m_trackers.recurrences().isEmpty())
         return {};
     QMultiMap<QDate, qsizetype> rowsByDay;
     for (qsizetype i = 0; i < entryCount(); ++i) {
@@ -400,18 +431,8 @@ Result<void> RowMatcher::matchRecurring(const QString &trackerKey)
     }
     if (rowsByDay.isEmpty())
         return {};
-    const auto incomeField = [&tracker](const EntryFields &entry) {
-        return std::ranges::find_if(tracker.fields, [&](const TrackerField &field) {
-            return field.isIncome && tracker.valueOf(entry, field.key);
-        });
-    };
-    const auto spentIn = [&](const EntryFields &entry) {
-        const auto amountOf = [&](const QString &key) {
-            return tracker.valueOf(entry, key).value_or(Quantity()).number.thousandths();
-        };
-        const auto income = incomeField(entry);
-        return amountOf(spending->key) * (spending->spendingSign < 0 ? -1 : 1) -
-               (income == tracker.fields.end() ? 0 : amountOf(income->key));
+    const auto spentIn = [&tracker](const EntryFields &entry) {
+        return paymentOf(tracker, entry).value_or(Payment()).outflow();
     };
     const DateRange days{rowsByDay.firstKey().addDays(-maxDistance),
                          rowsByDay.lastKey().addDays(maxDistance)};
@@ -420,7 +441,7 @@ Result<void> RowMatcher::matchRecurring(const QString &trackerKey)
     TRY_ASSIGN(const auto upcoming,
                RecurringEntries::missingOccurrences(m_store, m_trackers, trackerKey, days));
     for (const Entry &occurrence : entries + upcoming) {
-        if (!untouchedRevision(occurrence.fields))
+        if (!untouchedRevision(occurrence.fields) || spentIn(occurrence.fields) == 0)
             continue;
         const QDate day = entryDay(occurrence.fields.recordedAt, 0);
         const qint64 expected = spentIn(occurrence.fields);
@@ -454,10 +475,10 @@ Result<void> RowMatcher::matchRecurring(const QString &trackerKey)
         }
         // The row keeps its own id, so that the next import recognizes it.
         entry.label = entry.label.isEmpty() ? occurrence.fields.label : entry.label;
-        if (const auto income = incomeField(occurrence.fields); income != tracker.fields.end()) {
-            const Decimal received = *Decimal::fromThousandths(-spentIn(entry));
-            TRY(tracker.setValue(entry, spending->key, {}));
-            TRY(tracker.setValue(entry, income->key, received));
+        if (paymentOf(tracker, occurrence.fields).value_or(Payment()).kind == PaymentKind::Income) {
+            m_incomeRows += index;
+            m_incomeTrackers.insert(trackerKey, tracker);
+            entry = withPaymentKind(tracker, entry, PaymentKind::Income);
         }
         m_replacements[index] = {{occurrence.id, occurrence.fields, std::nullopt, entryCollection().name},
                                  {m_ids[index], std::nullopt, entry, entryCollection().name}};
@@ -531,7 +552,7 @@ Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress
                 if (m_matchedIds.contains(other->id) || (other->isRevision && resemblance != Same))
                     return false;
                 const EntryFields stored = EntryFields::from(other->stored);
-                const ValueComparison values(entry, stored);
+                const ValueComparison values(tracker, entry, stored);
                 const bool isImported = other->id.isDerived();
                 const bool hasSameText = stored.note == entry.note && stored.label == entry.label;
                 if (resemblance == SameText)
@@ -592,6 +613,28 @@ void RowMatcher::resolveSimilar(qsizetype index, const Fields &fields, const Can
 }
 
 // --- Checks ----------------------------------------------------------------------------------------------
+
+/// Finds the income among the new rows, which would otherwise reduce the spending.
+Result<void> RowMatcher::classifyIncome(const QString &trackerKey)
+{
+    const Tracker &tracker = m_plan.tracker(trackerKey);
+    if (!tracker.spendingField() || (tracker.spendingField()->spendingSign == 0 && !tracker.hasIncome()))
+        return {};
+    TRY_ASSIGN(const auto recent, m_store.entries({.trackerKey = trackerKey}, {}, maxCheckedEntries));
+    IncomeClassifier classifier(tracker, recent, m_plan.options());
+    for (qsizetype i = 0; i < entryCount(); ++i) {
+        if (m_outcomes[i] == Outcome::New && !m_replacements.contains(i) &&
+            rowAt(i).destination().trackerKey == trackerKey &&
+            classifier.classify(EntryFields::from(*fieldsAt(i)))) {
+            m_incomeRows += i;
+            m_incomeTrackers.insert(trackerKey, withIncomeField(tracker));
+        }
+    }
+    classifier.addTo(m_report);
+    for (ImportSeries &series : m_report.series)
+        series.tracker = m_incomeTrackers.value(series.tracker.key, series.tracker);
+    return {};
+}
 
 /// Asks if nearly all \p rows, which belong to one series, are in another tracker.
 Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)

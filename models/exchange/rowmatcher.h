@@ -24,6 +24,8 @@ public:
     qsizetype entryCount() const { return m_ids.size(); }
     /// Returns the changes for the entries from \p first to before \p last. An addition can have a null id.
     QList<RecordChange> changes(qsizetype first, qsizetype last) const;
+    /// Returns ImportPlan::trackerChanges(), including the fields that income needs.
+    QHash<QString, RecordChange> trackerChanges() const;
 
 private:
     enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid };
@@ -56,6 +58,7 @@ private:
     Result<void> matchContents(const QString &trackerKey, const Progress &progress);
     Result<QList<Candidate>> loadCandidates(const QString &trackerKey, const QSet<qint64> &days) const;
     void resolveSimilar(qsizetype index, const Fields &fields, const Candidate &candidate);
+    Result<void> classifyIncome(const QString &trackerKey);
     Result<void> checkOtherTrackers(const QList<qsizetype> &rows);
     Result<void> checkFarValues(const QList<qsizetype> &rows);
     void addPlausibilityNotices(const QList<qsizetype> &rows);
@@ -73,7 +76,9 @@ private:
     QHash<qsizetype, RecordChange> m_updates; ///< by the index of the entry
     /// By the index of the entry: the deletion of the recurring entry that it replaces, and its own addition.
     QHash<qsizetype, QList<RecordChange>> m_replacements;
-    qint64 m_recurringCount = 0; ///< the part of m_similarCount that resembles recurring entries
+    QSet<qsizetype> m_incomeRows;
+    QHash<QString, Tracker> m_incomeTrackers; ///< the destinations of m_incomeRows, by key
+    qint64 m_recurringCount = 0;              ///< the part of m_similarCount that resembles recurring entries
     qint64 m_similarCount = 0;
     QString m_similarExample;
     int m_noticeCount = 0;

@@ -253,6 +253,11 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
     } else if (name == u"similar") {
         TRY_ASSIGN(const size_t index, indexOfChoice(u"update keep-both skip"_s.split(u' '), value));
         similarRows = static_cast<SimilarRows>(index);
+    } else if (isOneOf(u"income refund"_s)) {
+        receipts[value] = name == u"income" ? PaymentKind::Income : PaymentKind::Refund;
+    } else if (name == u"received") {
+        TRY_ASSIGN(const size_t index, indexOfChoice({u"income"_s, u"refund"_s}, value));
+        otherReceipts = index == 0 ? PaymentKind::Income : PaymentKind::Refund;
     } else {
         return unexpected(u"an option of the import"_s, name);
     }

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/io/datetimeparser.h"
-#include "models/tracker/tracker.h"
+#include "models/statistics/payment.h"
 
 namespace daybook {
 
@@ -123,6 +123,9 @@ struct ImportOptions
     int year = 0;            ///< of the first row, if the dates have none
     int overruledChecks = 0; ///< a combination of Check
     std::optional<SimilarRows> similarRows = {};
+    /// How money received counts, by words of its description. See "Income" in import.md.
+    QMap<QString, PaymentKind> receipts = {};
+    std::optional<PaymentKind> otherReceipts = {};
 
     /// Applies the command-line option \p name, which has no dashes. The answers in the wizard use the same
     /// options. Fails with InvalidArgument and describes the expected \p value.

@@ -121,6 +121,7 @@ struct ImportQuestion
         FarValues,
         OtherTracker,
         SimilarRows,
+        Income,
         Table,
         Year,
     };

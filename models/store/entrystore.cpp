@@ -232,9 +232,11 @@ Result<QString> EntryStore::correctUnits(const Tracker &edited)
     withHistory.fields = corrected.fields;
     withHistory.recurrences = stored.recurrences;
     for (Recurrence &rule : withHistory.recurrences) {
-        rule.entry.trackerKey = target.key;
-        for (const TrackerField &field : std::as_const(relabeledFields))
-            TRY(relabel(rule.entry, stored, target, field, field.unit));
+        for (Recurrence::Term &term : rule.terms) {
+            term.entry.trackerKey = target.key;
+            for (const TrackerField &field : std::as_const(relabeledFields))
+                TRY(relabel(term.entry, stored, target, field, field.unit));
+        }
     }
     Tracker previous = isReplaced ? Tracker{.key = target.key} : stored;
     previous.recurrences = stored.recurrences;
@@ -468,34 +470,35 @@ Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &lab
     return applyInBatches(MutationKind::Edit, edits);
 }
 
-Result<void> EntryStore::markAsIncome(const QList<RecordId> &ids, Tracker tracker, const QString &fieldName)
+Result<void> EntryStore::setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind)
 {
-    if (!tracker.spendingField())
+    const TrackerField *spending = tracker.spendingField();
+    if (!spending)
         return Error{ErrorKind::InvalidArgument, u"the tracker has no field for money"_s};
-    const TrackerField spending = *tracker.spendingField();
-    if (!tracker.hasIncome())
-        tracker.addField({.key = {},
-                          .name = fieldName,
-                          .unit = spending.unit,
-                          .decimals = spending.decimals,
-                          .aggregation = spending.aggregation,
-                          .isIncome = true},
-                         *handle().random);
-    const QList<TrackerField> fields = tracker.visibleFields();
-    const QString incomeKey = std::ranges::find(fields, true, &TrackerField::isIncome)->key;
+    if (spending->spendingSign == 0 && spending == tracker.fields.constData()) {
+        TRY_ASSIGN(tracker.fields.first().spendingSign, usualSign(tracker.key, ids));
+    }
+    if (kind == PaymentKind::Income)
+        tracker = withIncomeField(tracker);
     TRY_ASSIGN(const auto changes, changesToSave(tracker));
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &entry) -> Result<void> {
-                   const auto amount = tracker.valueOf(entry, spending.key);
-                   if (!amount || foldTrackerKey(entry.trackerKey) != foldTrackerKey(tracker.key))
-                       return {};
-                   const qint64 earlier =
-                       tracker.valueOf(entry, incomeKey).value_or(Quantity()).number.thousandths();
-                   TRY_ASSIGN(const Decimal income,
-                              Decimal::fromThousandths(earlier + std::abs(amount->number.thousandths())));
-                   TRY(tracker.setValue(entry, spending.key, {}));
-                   return tracker.setValue(entry, incomeKey, income);
+    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &entry) {
+                   if (foldTrackerKey(entry.trackerKey) == foldTrackerKey(tracker.key))
+                       entry = withPaymentKind(tracker, entry, kind);
+                   return Result<void>();
                }));
     return applyInBatches(MutationKind::Edit, changes + edits);
+}
+
+Result<int> EntryStore::usualSign(const QString &trackerKey, const QList<RecordId> &excludedIds) const
+{
+    constexpr int sampleSize = 200;
+    TRY_ASSIGN(const auto recent, entries({.trackerKey = trackerKey}, {}, sampleSize));
+    int balance = 0;
+    for (const Entry &entry : recent) {
+        if (entry.fields.value && !excludedIds.contains(entry.id))
+            balance += int(entry.fields.value > Decimal()) - int(entry.fields.value < Decimal());
+    }
+    return std::clamp(balance, -1, 1);
 }
 
 /// Returns the changes that \p edit makes to the entries \p ids.

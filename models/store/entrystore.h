@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/entry/entryfilter.h"
+#include "models/statistics/payment.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/calendar.h"
 #include "models/tracker/trackerlist.h"
@@ -95,10 +96,12 @@ public:
 
     /// Sets the label of the entries \p ids as one undo step. An empty \p label removes it.
     Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
-    /// Moves the Tracker::spendingField() value of those entries \p ids that belong to \p tracker to its
-    /// income field, without the sign, as one undo step. Adds that field with the name \p fieldName if it is
-    /// missing.
-    Result<void> markAsIncome(const QList<RecordId> &ids, Tracker tracker, const QString &fieldName);
+    /// Applies withPaymentKind() to those entries \p ids that belong to \p tracker, as one undo step. Adds
+    /// the field for income if it is needed, and sets an unknown sign of spending to the usualSign().
+    Result<void> setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind);
+    /// Returns the sign of most recent values in the first field of the tracker \p trackerKey, or 0. Ignores
+    /// the entries \p excludedIds.
+    Result<int> usualSign(const QString &trackerKey, const QList<RecordId> &excludedIds = {}) const;
     /// Returns the entries of \p tracker that findUnusualValue() needs for an entry at \p time. Omits the
     /// entry \p excludedId, which may be null.
     Result<AdjacentEntries> adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,

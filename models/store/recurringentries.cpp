@@ -6,12 +6,62 @@ namespace {
 
 /// Limits the work if the clock is centuries ahead.
 constexpr int maxRecurrenceDays = 20'000;
+/// Keeps the record of a rule within the size limit.
+constexpr qsizetype maxDeletedDays = 500;
 
 EntryFields occurrenceOn(QDate day, const Recurrence &rule, const TrackerList &trackers)
 {
-    EntryFields content = trackers.followMerges(rule.entry);
+    EntryFields content = trackers.followMerges(rule.termOn(day).entry);
     content.recordedAt = dateWithoutTime(day, {}); // The same in every time zone.
     return asUntouched(content, rule.revision);
+}
+
+QSet<RecordId> deletedOccurrences(const Recurrence &rule)
+{
+    QSet<RecordId> ids;
+    for (const QString &text : rule.deletedDays) {
+        if (const QDate day = QDate::fromString(text, Qt::ISODate); day.isValid())
+            ids += rule.occurrenceId(day);
+    }
+    return ids;
+}
+
+/// Returns no value unless the entry is an occurrence whose conflict needs no decision of the user.
+std::optional<ConflictResolution> automaticResolution(const RecordDetails &details)
+{
+    const auto conflict = findConflict(details);
+    if (!conflict || !conflict->serverVersion)
+        return {};
+    const std::optional<Fields> &local = conflict->local;
+    const std::optional<Fields> &remote = conflict->remote;
+    const auto keep = [&conflict](const std::optional<Fields> &fields) {
+        return ConflictResolution{conflict->id, conflict->serverVersion, fields, {}};
+    };
+    // An edit and a deletion rank above every revision.
+    static constexpr int userRank = std::numeric_limits<int>::max();
+    const auto rankOf = [](const std::optional<Fields> &side) {
+        return side ? untouchedRevision(EntryFields::from(*side)).value_or(userRank) : userRank;
+    };
+    if (std::min(rankOf(local), rankOf(remote)) < userRank)
+        return keep(rankOf(local) > rankOf(remote) ? local : remote);
+    if (!local || !remote || conflict->base || conflict->isRaisedByRepair)
+        return {};
+
+    // Both devices have created and edited the occurrence. Equal marks prove a common merge base.
+    const auto markOf = [](const Fields &side) {
+        return EntryFields::from(side).values.value(occurrenceMember);
+    };
+    const auto base = std::ranges::find_if(details.revisions, [&](const Revision &earlier) {
+        return rankOf(earlier.fields) < userRank && markOf(earlier.fields) == markOf(*local) &&
+               markOf(*local) == markOf(*remote);
+    });
+    if (base == details.revisions.end())
+        return {};
+    const Collection &entries = entryCollection();
+    const Fields merged = entries.merge(base->fields, *local, *remote);
+    if (merged != entries.merge(base->fields, *remote, *local) || !entries.check(merged))
+        return {};
+    return keep(merged);
 }
 
 } // namespace
@@ -35,7 +85,8 @@ QList<Recurrence> RecurringEntries::activeRules() const
 {
     QList<Recurrence> rules = m_trackers.recurrences();
     rules.removeIf([this](const Recurrence &rule) {
-        const Tracker tracker = m_trackers.forKey(m_trackers.followMerges(rule.entry).trackerKey);
+        const Tracker tracker =
+            m_trackers.forKey(m_trackers.followMerges(rule.terms.constLast().entry).trackerKey);
         return tracker.isArchived || (tracker.isHidden && !tracker.mergedInto);
     });
     return rules;
@@ -44,10 +95,12 @@ QList<Recurrence> RecurringEntries::activeRules() const
 QList<Recurrence> RecurringEntries::rulesOf(const QString &key) const
 {
     QList<Recurrence> rules = m_trackers.recurrences();
-    for (Recurrence &rule : rules)
-        rule.entry = m_trackers.followMerges(rule.entry);
+    for (Recurrence &rule : rules) {
+        for (Recurrence::Term &term : rule.terms)
+            term.entry = m_trackers.followMerges(term.entry);
+    }
     rules.removeIf([&](const Recurrence &rule) {
-        return foldTrackerKey(rule.entry.trackerKey) != foldTrackerKey(key) ||
+        return foldTrackerKey(rule.trackerKey()) != foldTrackerKey(key) ||
                rule.next(m_today.addDays(1)).isNull();
     });
     return rules;
@@ -59,59 +112,96 @@ Result<QList<Entry>> RecurringEntries::missingOccurrences(const EntryStore &stor
 {
     QList<Entry> missing;
     for (const Recurrence &rule : trackers.recurrences()) {
-        if (foldTrackerKey(trackers.followMerges(rule.entry).trackerKey) != foldTrackerKey(key))
+        if (foldTrackerKey(trackers.followMerges(rule.terms.constLast().entry).trackerKey) !=
+            foldTrackerKey(key))
             continue;
+        const QSet<RecordId> deleted = deletedOccurrences(rule);
         for (QDate day = rule.next(days.from); day.isValid() && day <= days.to;
              day = rule.next(day.addDays(1))) {
-            const RecordId id = rule.occurrenceId(rule.periodUnit(), day);
+            const RecordId id = rule.occurrenceId(day);
             TRY_ASSIGN(const QList<IdState> states, store.idStates({id}));
-            if (states.first() == IdState::Unused)
+            if (states.first() == IdState::Unused && !deleted.contains(id))
                 missing.append({id, occurrenceOn(day, rule, trackers), false, {}, {}});
         }
     }
     return missing;
 }
 
-Result<void> RecurringEntries::addToPlan(const Recurrence &rule, Plan &plan) const
+QMap<RecordId, QDate> RecurringEntries::scheduledDays(const Recurrence &rule) const
 {
     // A later day of the current period matters too, because an earlier revision may have had an earlier day.
     QMap<RecordId, QDate> days;
-    const QDate last = std::min(m_today, rule.from.addDays(maxRecurrenceDays));
-    for (QDate day = rule.next(rule.from); day.isValid() && day <= last.addDays(31);
-         day = rule.next(day.addDays(1)))
-        days.insert(rule.occurrenceId(rule.periodUnit(), day), day);
-    QSet<RecordId> candidates(days.keyBegin(), days.keyEnd());
-    for (QDate day = rule.from; rule.revision > 0 && day <= last; day = day.addDays(1)) {
-        for (const PeriodUnit unit : {PeriodUnit::Day, PeriodUnit::Week, PeriodUnit::Month})
-            candidates += rule.occurrenceId(unit, day);
-    }
+    const QDate last = std::min(m_today, rule.start().addDays(maxRecurrenceDays)).addDays(31);
+    for (QDate day = rule.next(rule.start()); day.isValid() && day <= last; day = rule.next(day.addDays(1)))
+        days.insert(rule.occurrenceId(day), day);
+    return days;
+}
 
-    const QList<RecordId> ids = candidates.values();
+/// Returns true if other devices keep another state of \p rule until the user acts.
+bool RecurringEntries::isDisputed(const Recurrence &rule) const
+{
+    const auto record = m_store->record(rule.id());
+    return record &&
+           (record->sync.state == SyncState::Conflict || record->sync.state == SyncState::NeedsAttention);
+}
+
+/// Creates none of the occurrences \p omitted.
+Result<void> RecurringEntries::addToPlan(const Recurrence &rule, Plan &plan,
+                                         const QMap<RecordId, QDate> &omitted) const
+{
+    const QMap<RecordId, QDate> days = scheduledDays(rule);
+    const QSet<RecordId> deleted = deletedOccurrences(rule);
+    const QList<RecordId> ids = days.keys();
     TRY_ASSIGN(const QList<IdState> states, m_store->idStates(ids));
-    QList<RecordId> present;
     for (qsizetype i = 0; i < ids.size(); ++i) {
         const QDate day = days.value(ids[i]);
-        if (states[i] == IdState::Present) {
-            present += ids[i];
-        } else if (states[i] == IdState::Unused && day.isValid() && day <= m_today &&
-                   (day >= rule.skippedBefore || m_today < rule.skippedBefore)) {
+        if (states[i] == IdState::Unused && day <= m_today && !deleted.contains(ids[i]) &&
+            !omitted.contains(ids[i]) && (day >= rule.skippedBefore || m_today < rule.skippedBefore)) {
             plan.additions.append({ids[i], occurrenceOn(day, rule, m_trackers)});
             plan.backlog = {plan.additions.size(),
                             plan.backlog.count == 0 ? day : std::min(day, plan.backlog.since), m_today};
         }
     }
-    // Only an earlier revision yields. An occurrence of a later revision can arrive before its rule.
-    TRY_ASSIGN(const QList<Entry> entries,
-               readEntries(*m_store, rule.revision > 0 ? present : QList<RecordId>()));
+    return planUpdates(rule, days, plan);
+}
+
+/// Returns -1 if \p rule has had no other state. A state that has lost a conflict or was undone can have a
+/// higher revision than \p rule.
+Result<int> RecurringEntries::highestReplacedRevision(const Recurrence &rule) const
+{
+    TRY_ASSIGN(const QList<Revision> history, m_store->revisions(rule.id()));
+    int highest = rule.revision - 1;
+    for (const Revision &earlier : history)
+        highest = std::max(highest, earlier.fields.get<QString>(u"revision"_s).toInt());
+    return highest;
+}
+
+/// Plans to update or delete the untouched occurrences that contradict \p rule, whose \p days are given by
+/// id.
+Result<void> RecurringEntries::planUpdates(const Recurrence &rule, const QMap<RecordId, QDate> &days,
+                                           Plan &plan) const
+{
+    TRY_ASSIGN(const int replaced, highestReplacedRevision(rule));
+    // While two devices have different rules, they would keep reverting each other's updates.
+    if (replaced < 0 || isDisputed(rule))
+        return {};
+    QSet<RecordId> candidates(days.keyBegin(), days.keyEnd());
+    const QDate last = std::min(m_today, rule.start().addDays(maxRecurrenceDays));
+    for (QDate day = std::min(last, rule.start()); day <= last; day = day.addDays(1)) {
+        for (const PeriodUnit unit : {PeriodUnit::Day, PeriodUnit::Week, PeriodUnit::Month})
+            candidates += rule.occurrenceId(unit, day);
+    }
+    TRY_ASSIGN(const QList<Entry> entries, readEntries(*m_store, candidates.values()));
     for (const Entry &entry : entries) {
-        if (!entry.deleted && entry.sync.state != SyncState::Conflict &&
-            entryDay(entry.fields.recordedAt, 0) >= rule.from &&
-            untouchedRevision(entry.fields).value_or(rule.revision) < rule.revision)
-            plan.changes.append({entry.id, entry.fields,
-                                 days.contains(entry.id) ? std::optional<Fields>(occurrenceOn(
-                                                               days.value(entry.id), rule, m_trackers))
-                                                         : std::nullopt,
-                                 entryCollection().name});
+        // An occurrence of an unknown revision has arrived before its rule.
+        const auto revision = untouchedRevision(entry.fields);
+        if (entry.deleted || entry.sync.state == SyncState::Conflict || !revision || *revision > replaced)
+            continue;
+        if (!days.contains(entry.id))
+            plan.changes.append({entry.id, entry.fields, std::nullopt, entryCollection().name});
+        else if (const EntryFields expected = occurrenceOn(days.value(entry.id), rule, m_trackers);
+                 asUntouched(expected, *revision) != entry.fields)
+            plan.changes.append({entry.id, entry.fields, expected, entryCollection().name});
     }
     return {};
 }
@@ -127,32 +217,40 @@ Result<void> RecurringEntries::write(const Plan &plan)
 
 Result<void> RecurringEntries::writeRule(const Recurrence &rule, const Recurrence *original)
 {
-    Tracker stored = m_trackers.forKey(rule.entry.trackerKey);
+    Tracker stored = m_trackers.forKey(rule.trackerKey());
     Tracker edited = stored;
     stored.recurrences = original ? QList{*original} : QList<Recurrence>();
     edited.recurrences = {rule};
     return m_store->saveTrackerSettings(stored, edited);
 }
 
+Result<RecurringEntries::Plan> RecurringEntries::planToSave(const Recurrence &rule) const
+{
+    const QList<Recurrence> rules = m_trackers.recurrences();
+    const auto stored = std::ranges::find(rules, rule.key, &Recurrence::key);
+    Plan plan;
+    TRY(addToPlan(rule, plan, stored == rules.end() ? QMap<RecordId, QDate>() : scheduledDays(*stored)));
+    return plan;
+}
+
 Result<RecurringEntries::Backlog> RecurringEntries::backlogOf(const Recurrence &rule) const
 {
-    Plan plan;
-    TRY(addToPlan(rule, plan));
+    TRY_ASSIGN(const Plan plan, planToSave(rule));
     return plan.backlog;
 }
 
 Result<void> RecurringEntries::save(Recurrence rule, const Recurrence *original)
 {
-    TRY(entryCollection().check(rule.entry));
-    rule.revision = original ? original->revision + 1 : 0;
+    TRY(entryCollection().check(rule.terms.constLast().entry));
+    TRY_ASSIGN(const int replaced, highestReplacedRevision(rule));
+    rule.revision = original ? std::max(original->revision, replaced) + 1 : 0;
     // The merge base must be the stored form, which rulesOf() may have converted.
     const QList<Recurrence> rules = m_trackers.recurrences();
     const auto stored = std::ranges::find(rules, rule.key, &Recurrence::key);
     if (original && stored != rules.end() && stored->revision == original->revision)
         original = &*stored;
     return m_store->transaction([&]() -> Result<void> {
-        Plan plan;
-        TRY(addToPlan(rule, plan));
+        TRY_ASSIGN(const Plan plan, planToSave(rule));
         TRY(writeRule(rule, original));
         return write(plan);
     });
@@ -163,26 +261,36 @@ Result<bool> RecurringEntries::settleConflicts()
 {
     TRY_ASSIGN(auto ids, m_store->entryIds({.sync = EntryFilter::Sync::Conflicts}));
     ids.removeIf([](const RecordId &id) { return !id.isDerived(); });
-    // An edit and a deletion rank above every revision.
-    static constexpr int userRank = std::numeric_limits<int>::max();
-    const auto rankOf = [](const std::optional<Fields> &side) {
-        return side ? untouchedRevision(EntryFields::from(*side)).value_or(userRank) : userRank;
-    };
     bool isSettled = false;
     for (const RecordId &id : std::as_const(ids)) {
         TRY_ASSIGN(const RecordDetails details, m_store->details(id));
-        const auto conflict = findConflict(details);
-        if (!conflict || !conflict->serverVersion ||
-            std::min(rankOf(conflict->local), rankOf(conflict->remote)) == userRank)
-            continue;
-        TRY(m_store->resolveConflict(
-            {id,
-             conflict->serverVersion,
-             rankOf(conflict->local) > rankOf(conflict->remote) ? conflict->local : conflict->remote,
-             {}}));
-        isSettled = true;
+        if (const auto resolution = automaticResolution(details)) {
+            TRY(m_store->resolveConflict(*resolution));
+            isSettled = true;
+        }
     }
     return isSettled;
+}
+
+Result<bool> RecurringEntries::recordDeletions()
+{
+    bool isChanged = false;
+    for (const QList<Recurrence> rules = activeRules(); const Recurrence &rule : rules) {
+        const QMap<RecordId, QDate> days = scheduledDays(rule);
+        const QList<RecordId> ids = days.keys();
+        const QSet<RecordId> known = deletedOccurrences(rule);
+        TRY_ASSIGN(const QList<IdState> states, m_store->idStates(ids));
+        Recurrence edited = rule;
+        for (qsizetype i = 0; i < ids.size() && edited.deletedDays.size() < maxDeletedDays; ++i) {
+            if (states[i] == IdState::Deleted && !known.contains(ids[i]))
+                edited.deletedDays += days.value(ids[i]).toString(Qt::ISODate);
+        }
+        if (edited != rule && !isDisputed(rule)) {
+            TRY(writeRule(edited, &rule));
+            isChanged = true;
+        }
+    }
+    return isChanged;
 }
 
 Result<RecurringEntries::Outcome> RecurringEntries::update(Answer answer)
@@ -190,7 +298,9 @@ Result<RecurringEntries::Outcome> RecurringEntries::update(Answer answer)
     Outcome outcome;
     if (m_trackers.recurrences().isEmpty())
         return outcome;
-    TRY_ASSIGN(outcome.isChanged, settleConflicts());
+    TRY_ASSIGN(const bool isSettled, settleConflicts());
+    TRY_ASSIGN(const bool isRecorded, recordDeletions());
+    outcome.isChanged = isSettled || isRecorded;
     const QList<Recurrence> rules = activeRules();
     const auto createPlan = [&]() -> Result<Plan> {
         Plan plan;
@@ -210,10 +320,11 @@ Result<RecurringEntries::Outcome> RecurringEntries::update(Answer answer)
     TRY(m_store->transaction([&]() -> Result<void> {
         TRY_ASSIGN(const Plan plan, createPlan());
         for (const Recurrence &rule : skips ? rules : QList<Recurrence>()) {
-            TRY_ASSIGN(const Backlog backlog, backlogOf(rule));
+            Plan own;
+            TRY(addToPlan(rule, own));
             Recurrence later = rule;
             later.skippedBefore = m_today;
-            if (backlog.count > 0)
+            if (own.backlog.count > 0)
                 TRY(writeRule(later, &rule));
         }
         return write(plan);

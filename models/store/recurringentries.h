@@ -46,7 +46,8 @@ public:
     /// Returns the occurrences that save() would create for \p rule.
     Result<Backlog> backlogOf(const Recurrence &rule) const;
     /// Saves \p rule as its next revision, and creates and updates its occurrences, as one undo step.
-    /// \p original is the state that the user has edited, or null for a new rule.
+    /// \p original is the state that the user has edited, or null for a new rule. The occurrences that the
+    /// stored rule schedules too are created by update(), so that undo does not delete them.
     Result<void> save(Recurrence rule, const Recurrence *original);
 
     /// The result of update().
@@ -55,9 +56,12 @@ public:
         bool isChanged = false;
         Backlog unconfirmed = {};
     };
-    /// Resolves the conflicts of untouched occurrences, and creates and updates the occurrences of all rules.
-    /// Changes the undo history, so use a store of its own.
+    /// Resolves the conflicts of occurrences that need no decision, and creates and updates the occurrences
+    /// of all rules. Changes the undo history, so use a store of its own.
     Result<Outcome> update(Answer answer = Answer::None);
+    /// Adds the newly deleted occurrences to Recurrence::deletedDays, which update() does too. Returns true
+    /// if a rule has changed.
+    Result<bool> recordDeletions();
 
 private:
     /// The changes for the occurrences of some rules.
@@ -71,7 +75,13 @@ private:
     RecurringEntries(EntryStore &store, TrackerList trackers, QDate today);
 
     QList<Recurrence> activeRules() const;
-    Result<void> addToPlan(const Recurrence &rule, Plan &plan) const;
+    QMap<RecordId, QDate> scheduledDays(const Recurrence &rule) const;
+    bool isDisputed(const Recurrence &rule) const;
+    Result<Plan> planToSave(const Recurrence &rule) const;
+    Result<void> addToPlan(const Recurrence &rule, Plan &plan,
+                           const QMap<RecordId, QDate> &omitted = {}) const;
+    Result<void> planUpdates(const Recurrence &rule, const QMap<RecordId, QDate> &days, Plan &plan) const;
+    Result<int> highestReplacedRevision(const Recurrence &rule) const;
     Result<void> write(const Plan &plan);
     Result<void> writeRule(const Recurrence &rule, const Recurrence *original);
     Result<bool> settleConflicts();

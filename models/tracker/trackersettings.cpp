@@ -10,9 +10,6 @@ namespace daybook {
 
 namespace {
 
-/// The UUIDv5 namespace of the ids of recurrences. It must never change.
-constexpr QUuid recurrenceNamespace(0x5c2f9b7d, 0x31e4, 0x4a86, 0xb3, 0x0d, 0x72, 0xe9, 0x48, 0x1a, 0xc6,
-                                    0x5f);
 constexpr int maxPriceDecimals = 6;
 
 /// Returns the part of \p setting that identifies it. Such a record has no effect.
@@ -38,7 +35,7 @@ RecordId settingIdOf(const Tracker &tracker, const Fields &setting)
 {
     const auto text = [&setting](const QString &name) { return setting.get<QString>(name); };
     if (text(u"kind"_s) == settingkind::recurrence)
-        return RecordId(QUuid::createUuidV5(recurrenceNamespace, text(u"field"_s)));
+        return Recurrence{text(u"field"_s)}.id();
     return RecordId(QUuid::createUuidV5(
         tracker.id().uuid(), QStringList{text(u"kind"_s), text(u"field"_s), text(u"from"_s)}.join(u' ')));
 }
@@ -58,14 +55,39 @@ Fields encodeTarget(const Tracker &tracker, const TrackerField &field, const Tar
 
 Fields encodeRecurrence(const Tracker &tracker, const Recurrence &rule)
 {
-    return encodeSetting(tracker, settingkind::recurrence, rule.key, rule.from, rule.periodUnit())
-        .set(u"tracker"_s, foldTrackerKey(rule.entry.trackerKey))
-        .set(u"days"_s, rule.schedule.toString())
+    QByteArrayList terms;
+    for (const Recurrence::Term &term : rule.terms) {
+        const Fields entry = Fields(term.entry).set(u"recordedAt"_s, {}).set(u"category"_s, {});
+        terms += encodeFields({{u"from"_s, term.from.toString(Qt::ISODate)},
+                               {u"days"_s, term.schedule.toString()},
+                               {u"entry"_s, JsonText{encodeFields(entry)}}});
+    }
+    const auto deletedDays = Field{{}, Field::TextSet}.fromVariant(rule.deletedDays);
+    return encodeSetting(tracker, settingkind::recurrence, rule.key, {}, rule.terms.last().periodUnit())
+        .set(u"tracker"_s, foldTrackerKey(rule.trackerKey()))
         .set(u"until"_s, rule.until.toString(Qt::ISODate))
         .set(u"skippedBefore"_s, rule.skippedBefore.toString(Qt::ISODate))
+        .set(u"deletedDays"_s, deletedDays ? *deletedDays : FieldValue())
         .set(u"revision"_s, QString::number(rule.revision))
-        .set(u"entry"_s,
-             JsonText{encodeFields(Fields(rule.entry).set(u"recordedAt"_s, {}).set(u"category"_s, {}))});
+        .set(u"terms"_s, JsonText{'[' + terms.join(',') + ']'});
+}
+
+/// Returns an empty list if a term is invalid.
+QList<Recurrence::Term> decodeTerms(const Tracker &tracker, const QByteArray &json)
+{
+    QList<Recurrence::Term> terms;
+    const auto stored = decodeFieldsList(trackerSettingCollection(), json);
+    for (const Fields &term : stored ? *stored : QList<Fields>()) {
+        const QDate from = QDate::fromString(term.get<QString>(u"from"_s), Qt::ISODate);
+        const auto days = Schedule::fromString(term.get<QString>(u"days"_s));
+        auto entry = decodeFields(entryCollection(), term.get<JsonText>(u"entry"_s).json);
+        if (from <= terms.value(terms.size() - 1).from || !days || !entry ||
+            !entryCollection().check(
+                entry->set(u"category"_s, tracker.key).set(u"recordedAt"_s, OffsetDateTime())))
+            return {};
+        terms.append({EntryFields::from(*entry), *days, from});
+    }
+    return terms;
 }
 
 QMap<RecordId, Fields> encodeSettings(const Tracker &tracker)
@@ -118,7 +140,8 @@ const Collection &trackerSettingCollection()
                                        {.name = u"from"_s, .type = Field::Date, .mergeGroup = 1},
                                        {.name = u"until"_s, .type = Field::Date, .mergeGroup = 1},
                                        {.name = u"skippedBefore"_s, .type = Field::Date},
-                                       {.name = u"entry"_s, .type = Field::Json, .mergeGroup = 1}},
+                                       {.name = u"deletedDays"_s, .type = Field::TextSet},
+                                       {.name = u"terms"_s, .type = Field::Json, .mergeGroup = 1}},
                             .implicitState = inactiveSetting};
         for (const char *name : {"period", "minimum", "maximum", "days", "price", "standingCharge", "unit",
                                  "currency", "revision"})
@@ -169,13 +192,12 @@ void Tracker::addSetting(const Fields &stored)
             insertSetting(field->tariffs, {from, *price, *charge, *period, text("unit"), text("currency")});
     } else if (text("kind") == settingkind::skippedDay && from.isValid()) {
         skippedDays += from;
-    } else if (text("kind") == settingkind::recurrence && from.isValid() && days) {
-        auto entry = decodeFields(entryCollection(), stored.get<JsonText>(u"entry"_s).json);
-        if (entry &&
-            entryCollection().check(entry->set(u"category"_s, key).set(u"recordedAt"_s, OffsetDateTime())))
-            recurrences.append({text("field"), EntryFields::from(*entry), *days, from,
-                                QDate::fromString(text("until"), Qt::ISODate), text("revision").toInt(),
-                                QDate::fromString(text("skippedBefore"), Qt::ISODate)});
+    } else if (text("kind") == settingkind::recurrence) {
+        if (const auto terms = decodeTerms(*this, stored.get<JsonText>(u"terms"_s).json); !terms.isEmpty())
+            recurrences.append(
+                {text("field"), terms, QDate::fromString(text("until"), Qt::ISODate),
+                 text("revision").toInt(), QDate::fromString(text("skippedBefore"), Qt::ISODate),
+                 Field{{}, Field::TextSet}.toVariant(stored.value(u"deletedDays"_s)).toStringList()});
     }
 }
 

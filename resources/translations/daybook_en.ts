@@ -399,6 +399,20 @@
             <numerusform>%Ln entries marked as income.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) marked as refunds.</source>
+        <translation>
+            <numerusform>%Ln entry marked as a refund.</numerusform>
+            <numerusform>%Ln entries marked as refunds.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) marked as spending.</source>
+        <translation>
+            <numerusform>%Ln entry marked as spending.</numerusform>
+            <numerusform>%Ln entries marked as spending.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ExportScopeDialog</name>

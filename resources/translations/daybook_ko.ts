@@ -1970,10 +1970,6 @@
         <source>Keep the Signs</source>
         <translation>부호 유지</translation>
     </message>
-    <message>
-        <source>Money that you have received counts as a refund. To count it as income, select its entry in the window and choose Edit &gt; Mark as Income.</source>
-        <translation>받은 돈은 환불로 계산됩니다. 수입으로 계산하려면 창에서 해당 기록을 선택하고 편집 &gt; 수입으로 표시를 선택하세요.</translation>
-    </message>
 </context>
 <context>
     <name>ImportSource</name>
@@ -2071,6 +2067,41 @@
     <message>
         <source>This file was imported before. If it was read wrongly, undo that import or delete its entries first.</source>
         <translation>이 파일은 이전에 가져온 적이 있습니다. 잘못 읽혔다면 먼저 그 가져오기를 실행 취소하거나 해당 기록을 삭제하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>IncomeClassifier</name>
+    <message>
+        <source>Rows that count as income in “%3”: %L1. Rows that count as refunds: %L2.</source>
+        <translation>“%3”에서 수입으로 계산되는 행: %L1개. 환불로 계산되는 행: %L2개.</translation>
+    </message>
+    <message>
+        <source>The total of “%1” includes the money received. To show income separately, select its entries in the window and choose Edit &gt; Mark As &gt; Income.</source>
+        <translation>“%1”의 합계에는 받은 돈이 포함됩니다. 수입을 따로 표시하려면 창에서 해당 기록을 선택하고 편집 &gt; 다음으로 표시 &gt; 수입을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Is “%1” income, or a refund that reduces your spending?</source>
+        <translation>“%1” 항목은 수입입니까, 아니면 지출을 줄이는 환불입니까?</translation>
+    </message>
+    <message>
+        <source>Income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>Refund</source>
+        <translation>환불</translation>
+    </message>
+    <message>
+        <source>Rows left to decide: %L1.</source>
+        <translation>결정할 행: %L1개.</translation>
+    </message>
+    <message>
+        <source>The Rest Is Income</source>
+        <translation>나머지 모두 수입</translation>
+    </message>
+    <message>
+        <source>The Rest Are Refunds</source>
+        <translation>나머지 모두 환불</translation>
     </message>
 </context>
 <context>
@@ -2563,10 +2594,6 @@
         <translation>여러 날의 값을 표에 입력합니다</translation>
     </message>
     <message>
-        <source>Mark &amp;as Income</source>
-        <translation>수입으로 표시(&amp;A)</translation>
-    </message>
-    <message>
         <source>Count the selected entries as income instead of spending</source>
         <translation>선택한 기록을 지출 대신 수입으로 계산합니다</translation>
     </message>
@@ -2601,6 +2628,30 @@
     <message>
         <source>Entry &amp;Details</source>
         <translation>기록 정보(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Mark &amp;As</source>
+        <translation>다음으로 표시(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Income</source>
+        <translation>수입(&amp;I)</translation>
+    </message>
+    <message>
+        <source>&amp;Refund</source>
+        <translation>환불(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Subtract the selected entries from the spending</source>
+        <translation>선택한 기록을 지출에서 뺍니다</translation>
+    </message>
+    <message>
+        <source>&amp;Spending</source>
+        <translation>지출(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Add the selected entries to the spending</source>
+        <translation>선택한 기록을 지출에 더합니다</translation>
     </message>
 </context>
 <context>
@@ -5777,14 +5828,22 @@ Sign in to sync your entries with other devices.</source>
         <source>The settings of the tracker were changed back.</source>
         <translation>트래커 설정을 되돌렸습니다.</translation>
     </message>
-    <message>
-        <source>Income</source>
-        <translation>수입</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln entry(s) marked as income.</source>
         <translation>
             <numerusform>기록 %Ln개를 수입으로 표시했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) marked as refunds.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 환불로 표시했습니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) marked as spending.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 지출로 표시했습니다.</numerusform>
         </translation>
     </message>
 </context>
@@ -7391,6 +7450,10 @@ Last error: %2 %3</source>
     <message>
         <source>Description</source>
         <translation>설명</translation>
+    </message>
+    <message>
+        <source>From %1: %2</source>
+        <translation>%1부터: %2</translation>
     </message>
 </context>
 <context>

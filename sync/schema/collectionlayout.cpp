@@ -119,7 +119,13 @@ Collection adaptedLayout(const Collection &stored, const Collection &descriptor)
 
 bool isCurrentLayout(const Collection &stored, const Collection &descriptor)
 {
-    return encodeLayout(stored) == encodeLayout(adaptedLayout(stored, descriptor));
+    // Compares the members that encodeLayout() stores. Encoding them would delay every new connection.
+    const auto members = [](const Field &field) {
+        return std::tie(field.name, field.type, field.isRequired, field.maximumCodePoints, field.scale);
+    };
+    const Collection adapted = adaptedLayout(stored, descriptor);
+    return stored.indexes == adapted.indexes &&
+           std::ranges::equal(stored.fields, adapted.fields, {}, members, members);
 }
 
 /// Reads the rows that match \p condition with the layout of \p from, and writes them with that of \p to.

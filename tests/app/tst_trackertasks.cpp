@@ -455,6 +455,15 @@ private Q_SLOTS:
         m_home->chooseFromMenuBar(&m_home->driver().action("undoAction"));
         WAIT_COMPARE(m_home->figures(ids), u"$0.00 | $2,000.00 | +$2,000.00"_s);
         QVERIFY(m_home->store().trackers()->recurrences().isEmpty());
+
+        m_home->trigger("findAction");
+        m_home->press(Qt::Key_Down);
+        m_home->press(Qt::CTRL | Qt::Key_A);
+        m_home->trigger("markAsRefundAction");
+        WAIT_COMPARE(m_home->store().entries()->first().fields.value.value_or(Decimal()).toString(),
+                     u"-2000"_s);
+        m_home->trigger("markAsSpendingAction");
+        WAIT_COMPARE(m_home->figures(ids.first(2)), u"$2,000.00 | $0.00"_s);
     }
 
     void electricityHasCost()

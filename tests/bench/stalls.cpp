@@ -96,6 +96,8 @@ int fail(const Error &error)
 int printResult(const EventLoopMonitor &monitor)
 {
     const Durations &intervals = monitor.intervals();
+    if (intervals.percentile(100) <= 0)
+        return fail({ErrorKind::Internal, QStringLiteral("the work ended before the measurement started")});
     QTextStream(stdout) << intervals.median() << ' ' << intervals.percentile(99) << ' '
                         << intervals.percentile(100) << Qt::endl;
     return EXIT_SUCCESS;
@@ -255,7 +257,7 @@ int runDrain(WindowFixture &fixture, const QStringList &arguments)
     QObject::connect(&runner, &SyncRunner::finished, &fixture, [](const Result<QByteArray> &line) {
         QApplication::exit(line ? EXIT_SUCCESS : fail(line.error()));
     });
-    runner.start(arguments.at(3), arguments.at(4), QTextStream(stdin).readLine());
+    runner.start(arguments.at(3), arguments.at(4), QTextStream(stdin).readLine(), startupDelay);
     const int exitCode = QApplication::exec();
     return exitCode != 0 ? exitCode : printResult(monitor);
 }

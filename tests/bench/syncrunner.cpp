@@ -11,6 +11,8 @@
 #include "tests/bench/storesetup.h"
 #include "tests/support/memorytokenstore.h"
 
+#include <QTimer>
+
 #include <utility>
 
 namespace daybook {
@@ -24,8 +26,10 @@ SyncRunner::SyncRunner(ProfilePaths folder, qint64 maxOperations)
     connect(&m_authClient, &AuthClient::signedIn, this, &SyncRunner::startSync);
 }
 
-void SyncRunner::start(const QString &server, const QString &username, const QString &password)
+void SyncRunner::start(const QString &server, const QString &username, const QString &password,
+                       Milliseconds delay)
 {
+    m_delay = delay;
     m_authClient.signIn(server, username, password);
 }
 
@@ -54,9 +58,11 @@ void SyncRunner::startSync(const AuthClient::Session &outcome)
         m_elapsedMs = elapsedMs(m_timer);
         Q_EMIT finished(resultLine());
     });
-    m_startedAt = m_clock.now();
-    m_timer.start();
-    m_service->start();
+    QTimer::singleShot(m_delay, Qt::PreciseTimer, this, [this] {
+        m_startedAt = m_clock.now();
+        m_timer.start();
+        m_service->start();
+    });
 }
 
 Result<void> SyncRunner::bindAccount(const Account &remoteAccount)

@@ -24,8 +24,9 @@ public:
     /// Stops after about \p maxOperations operations are acknowledged. If it is 0, sends the whole queue.
     explicit SyncRunner(ProfilePaths folder, qint64 maxOperations = 0);
 
-    /// \p server is an origin, such as `http://127.0.0.1:8080`.
-    void start(const QString &server, const QString &username, const QString &password);
+    /// \p server is an origin, such as `http://127.0.0.1:8080`. Syncing starts \p delay after signedIn().
+    void start(const QString &server, const QString &username, const QString &password,
+               Milliseconds delay = {});
 
 Q_SIGNALS:
     void signedIn(const daybook::Account &account); ///< Emitted before syncing starts.
@@ -40,6 +41,7 @@ private:
 
     ProfilePaths m_folder;
     qint64 m_maxOperations;
+    Milliseconds m_delay{};
     SystemClock m_clock;
     AuthClient m_authClient;
     Account m_account;

@@ -482,7 +482,7 @@ private Q_SLOTS:
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Shop,10|2026-01-24,Work,3000
             A: tracker add Home --template budget
             A: import FOLDER/bank.csv --tracker Home --accept => Payments seem to be negative
-            A: import FOLDER/bank.csv --tracker Home --accept --invert => Mark as Income
+            A: import FOLDER/bank.csv --tracker Home --accept --invert --received income
             A: list => 2026-01-02 900.00 \S+ Home Landlord$)");
         row("a bank import replaces an occurrence, even before it is due", R"(
             sign in B
@@ -500,6 +500,128 @@ private Q_SLOTS:
             A: import FOLDER/bank.csv --undo => Deleted 3 entries
             sync
             AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+        row("an imported salary does not reduce spending", R"(
+            sign in B
+            file 1.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Workwear,10|2026-01-24,Work 01/26,3000
+            file 2.csv: Date,Payee,Amount|2026-02-02,Landlord,-900|2026-02-10,Shop,-50|2026-02-24,Work 02/26,3100
+            A: tracker add Home --template expenses
+            sync
+            AB: import FOLDER/1.csv --tracker Home --accept --invert => Nothing was imported. Add --income work\b
+            AB: import FOLDER/1.csv --tracker Home --accept --invert --income work => --refund workwear
+            A: import FOLDER/1.csv --tracker Home --accept --invert --income work --refund workwear
+            B: import FOLDER/1.csv --tracker Home --accept --invert --income Work --received refund
+            sync
+            B: import FOLDER/2.csv --tracker Home
+            sync
+            AB: stats Home --by month --json => "balance": 2065,.* "income": 3000,.* "spending": 935,.* "balance": 2150,.* "income": 3100,.* "spending": 950,
+            AB: tracker list => ^(?!.*Income.*Income).*Income
+            AB: import FOLDER/1.csv --tracker Home => added: 0, changed: 0, duplicates: 4,)");
+        row("a statement does not double typed income", R"(
+            file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-24,Work,3000
+            A: tracker add Home --template budget
+            A: add /3000 --tracker Home --at 2026-01-24
+            A: import FOLDER/bank.csv --tracker Home --accept --invert => added: 2, changed: 0, duplicates: 1,)");
+        row("a corrected salary stays income", R"(
+            file 1.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>2000<FITID>7</STMTTRN></OFX>
+            file 2.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>2100<FITID>7</STMTTRN></OFX>
+            A: import FOLDER/1.ofx --received income
+            A: import FOLDER/1.ofx => added: 0, changed: 0, duplicates: 1,
+            A: import FOLDER/2.ofx --similar update
+            A: list => ^\S+ 2026-02-14 /2100.00 \S+ Amount$)");
+        row("a bank import replaces the first occurrence of an empty tracker", R"(
+            today is 2026-01-31
+            file bank.csv: Date,Payee,Amount|2026-01-30,Landlord,-900
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent
+            A: import FOLDER/bank.csv --tracker Home --accept --similar update
+            today is 2026-02-01
+            A: list => ^\S+ 2026-01-30 900.00 \S+ Home Landlord$)");
+        row("undoing an import restores the occurrence of each removed row", R"(
+            today is 2026-02-05
+            file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-15,Shop,-12|2026-02-02,Landlord,-900
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            A: import FOLDER/bank.csv --tracker Home --accept --similar update
+            A: edit NEWEST --note Late
+            A: import FOLDER/bank.csv --undo => Deleted 2 entries
+            A: list => ^\S+ 2026-02-02 900.00 \S+ Home Late \S+ 2026-01-01 900.00 \S+ Home Rent$)");
+        row("another day leaves one entry in each month", R"(
+            today is 2026-01-26
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 25 --note Rent --from 2026-01-01
+            A: recurring edit Rent --on 15 => next=2026-02-15
+            today is 2026-03-10
+            A: recurring edit Rent --on 5 => next=2026-04-05
+            A: recurring edit Rent --on 20 --from 2026-03-10 => next=2026-04-20
+            today is 2026-04-30
+            A: list => ^\S+ 2026-04-20 900.00 \S+ Home Rent \S+ 2026-03-05 900.00 \S+ Home Rent \S+ 2026-02-15 900.00 \S+ Home Rent \S+ 2026-01-25 900.00 \S+ Home Rent$)");
+        row("a later change keeps the entries until then", R"(
+            sign in B
+            today is 2026-01-20
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent
+            A: recurring edit Rent 950 --from 2026-03-01
+            A: recurring edit Rent --from 2026-04-01 => 900.00 on=1 next=2026-02-01 Rent then 950.00 on=1 from=2026-04-01 Rent$
+            sync
+            today is 2026-04-01
+            AB: recurring catch-up
+            sync
+            AB: list => ^synced 2026-04-01 950.00 \S+ Home Rent synced 2026-03-01 900.00 \S+ Home Rent synced 2026-02-01 900.00 \S+ Home Rent$)");
+        row("a change keeps the months of a quarterly entry", R"(
+            today is 2026-01-15
+            A: tracker add Home --template budget
+            A: recurring add Home 60 --on 15/3 --note Fee
+            A: recurring edit Fee 70 --from 2026-02-01 => 70.00 on=15/3 next=2026-04-15
+            A: recurring edit Fee --on 1/3 => 70.00 on=1/3 next=2026-04-01)");
+        row("offline edits of a new occurrence merge, unless they contradict", R"(
+            sign in B
+            today is 2026-01-30
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent
+            sync
+            today is 2026-02-01
+            A: edit NEWEST --value 850
+            B: edit NEWEST --note Reduced
+            sync
+            AB: list => ^synced 2026-02-01 850.00 \S+ Home Reduced$
+            today is 2026-03-01
+            A: edit NEWEST --value 860
+            B: edit NEWEST --value 870
+            A: sync
+            B: sync => conflicts: 1)");
+        for (const auto &[side, amount] : {std::pair("mine", 980), std::pair("theirs", 950)}) {
+            QTest::addRow("occurrences follow the kept rule: %s", side) << uR"(
+            sign in B
+            today is 2026-01-30
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent
+            sync
+            A: recurring edit Rent 950
+            B: recurring edit Rent 970
+            B: recurring edit Rent 980
+            today is 2026-02-01
+            AB: list => 2026-02-01
+            A: sync
+            B: sync => conflicts: 1
+            B: resolve --all --keep %1
+            sync
+            AB: list => ^synced 2026-02-01 %2.00 \S+ Home Rent$)"_s.arg(QLatin1StringView(side))
+                                                                               .arg(amount);
+        }
+        for (const auto &[name, transfer] :
+             {std::pair("an export", "B: export FOLDER/all.json\nA: import FOLDER/all.json"),
+              std::pair("a backup", "B: backup FOLDER/all.daybook\nA: restore FOLDER/all.daybook"),
+              std::pair("an account", "sign in B\nB: adopt\nsync")}) {
+            QTest::addRow("an occurrence stays deleted in %s", name) << uR"(
+            today is 2026-02-05
+            B: tracker add Home --template budget
+            B: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            B: delete NEWEST
+            %1
+            today is 2026-03-01
+            AB: list => ^\S+ 2026-03-01 900.00 \S+ Home Rent \S+ 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(
+                QLatin1StringView(transfer));
+        }
         row("the cost of electricity", R"(
             sign in B
             today is 2026-02-01

@@ -17,13 +17,13 @@ QDate weekOf(const Entry &entry) { return weekOf(entry.fields.recordedAt.wallClo
 void RecurringRent::create(EntryStore &store)
 {
     m_firstWeek = weekOf(unwrap(RecurringEntries::open(store)).today());
-    m_ruleAmounts += ++m_lastAmount;
+    ++m_lastAmount;
     Tracker tracker = Tracker::forKey(u"Rent"_s);
     tracker.kind = TrackerKind::Amount;
     unwrap(store.saveTracker(tracker));
     const EntryFields entry{unwrap(Decimal::fromThousandths(m_lastAmount)), {}, tracker.key, {}};
     unwrap(unwrap(RecurringEntries::open(store))
-               .save({u"rent"_s, entry, {.weekdays = 1}, m_firstWeek}, nullptr));
+               .save({u"rent"_s, {{entry, {.weekdays = 1}, m_firstWeek}}}, nullptr));
 }
 
 bool RecurringRent::update(EntryStore &store)
@@ -39,11 +39,13 @@ bool RecurringRent::changeRule(EntryStore &store)
     if (rules.isEmpty())
         return false;
     Recurrence rule = rules.first();
-    m_ruleAmounts += ++m_lastAmount;
-    rule.entry.value = unwrap(Decimal::fromThousandths(m_lastAmount));
-    rule.schedule.weekdays = 1 << m_random.next64() % 7;
-    rule.from = weekOf(recurring.today());
-    m_trace.log(u"the rent is %1 from %2"_s.arg(m_lastAmount).arg(rule.from.toString(Qt::ISODate)));
+    ++m_lastAmount;
+    Recurrence::Term term = rule.editableTerm(recurring.today());
+    term.entry.value = unwrap(Decimal::fromThousandths(m_lastAmount));
+    term.schedule.weekdays = 1 << m_random.next64() % 7;
+    term.from = std::max(m_firstWeek, recurring.today().addDays(qint64(m_random.next64() % 28) - 10));
+    rule.setTerm(term, recurring.today());
+    m_trace.log(u"the rent is %1 from %2"_s.arg(m_lastAmount).arg(term.from.toString(Qt::ISODate)));
     return bool(recurring.save(rule, &rules.first())); // A rule with a conflict cannot be changed.
 }
 
@@ -72,9 +74,11 @@ QStringList RecurringRent::checkFinalState(EntryStore &store) const
         lines += QString::fromUtf8(encodeFields(entry.fields));
     }
     const QDate today = unwrap(RecurringEntries::open(store)).today();
+    const Recurrence rule = unwrap(store.trackers()).recurrences().constFirst();
     for (QDate week = m_firstWeek; week < weekOf(today); week = week.addDays(7)) {
-        const QList<qint64> allowed =
-            m_changes.contains(week) ? m_changes.values(week) : m_ruleAmounts.values();
+        const QList<qint64> allowed = m_changes.contains(week)
+                                          ? m_changes.values(week)
+                                          : QList{rule.termOn(week.addDays(6)).entry.value->thousandths()};
         if (amounts.count(week) > 1 || !allowed.contains(amounts.value(week)))
             m_trace.fail(
                 u"the week of %1 has %2 entries, with the amount %3"_s.arg(week.toString(Qt::ISODate))

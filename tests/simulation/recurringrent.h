@@ -8,8 +8,8 @@ namespace daybook {
 /// Works with one weekly recurring entry on any device, and checks that each week has it once, as the users
 /// left it.
 ///
-/// The check knows only the weeks and the amounts that the users have typed, and not the ids or marks of
-/// occurrences.
+/// The check knows only the final rule, and the weeks and amounts that the users have typed, and not the ids
+/// or marks of occurrences.
 class RecurringRent
 {
 public:
@@ -28,7 +28,6 @@ private:
     Trace &m_trace;
     QDate m_firstWeek; ///< a week is named by its Monday
     qint64 m_lastAmount = 0;
-    QSet<qint64> m_ruleAmounts;
     QMultiHash<QDate, qint64> m_changes; ///< the edited amounts by week; 0 is a deletion
 };
 

@@ -1,5 +1,6 @@
 #include "ui/actions/mainwindowactions.h"
 
+#include "models/statistics/payment.h"
 #include "models/tracker/tracker.h"
 #include "sync/widgets/support/themedicon.h"
 
@@ -118,8 +119,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       correctUnit(
           createAction(window, "", Menus::tr("Correct the Un&it…"),
                        Menus::tr("Keep the numbers of the selected entries, but give them another unit"))),
-      markAsIncome(createAction(window, "", Menus::tr("Mark &as Income"),
-                                Menus::tr("Count the selected entries as income instead of spending"))),
+      markAsMenu(new QMenu(Menus::tr("Mark &As"), window)),
       recurringEntries(createAction(window, "", Menus::tr("Recurr&ing Entries…"),
                                     Menus::tr("Create entries on a schedule, such as the rent"))),
       prices(createAction(window, "", Menus::tr("&Prices…"),
@@ -203,6 +203,19 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
     syncInspector->setIconText(Menus::tr("Sync Inspector"));
     sidebar->setIconText(Menus::tr("Sidebar"));
     signIn->setIconText(Menus::tr("Sign In…"));
+    const auto addKind = [&](PaymentKind kind, const QString &name, const QString &text,
+                             const QString &toolTip) {
+        QAction *action = createAction(window, "", text, toolTip);
+        action->setObjectName(name);
+        action->setData(int(kind));
+        markAsMenu->addAction(action);
+    };
+    addKind(PaymentKind::Income, u"markAsIncomeAction"_s, Menus::tr("&Income"),
+            Menus::tr("Count the selected entries as income instead of spending"));
+    addKind(PaymentKind::Refund, u"markAsRefundAction"_s, Menus::tr("&Refund"),
+            Menus::tr("Subtract the selected entries from the spending"));
+    addKind(PaymentKind::Spending, u"markAsSpendingAction"_s, Menus::tr("&Spending"),
+            Menus::tr("Add the selected entries to the spending"));
 
     setObjectNames();
     addMenus(window);
@@ -212,7 +225,7 @@ void MainWindowActions::setObjectNames() const
 {
     newEntry->setObjectName(u"newEntryAction"_s);
     enterDays->setObjectName(u"enterDaysAction"_s);
-    markAsIncome->setObjectName(u"markAsIncomeAction"_s);
+    markAsMenu->setObjectName(u"markAsMenu"_s);
     recurringEntries->setObjectName(u"recurringEntriesAction"_s);
     prices->setObjectName(u"pricesAction"_s);
     compare->setObjectName(u"compareAction"_s);
@@ -286,7 +299,7 @@ void MainWindowActions::addMenus(QMainWindow *window)
     addMenu(Menus::tr("&Edit"),
             {{undo, redo, recentlyDeleted},
              {copyEntries, pasteEntries},
-             {edit, moveToTracker, changeLabel, correctUnit, markAsIncome, remove, undoDeletion},
+             {edit, moveToTracker, changeLabel, correctUnit, markAsMenu->menuAction(), remove, undoDeletion},
              {find},
              {settings}});
     viewMenu = addMenu(Menus::tr("Vie&w"), {QList<QAction *>(pages.begin(), pages.end()) << sidebar,
@@ -344,7 +357,7 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
                });
     };
     enterDays->setEnabled(tracker.has_value());
-    markAsIncome->setVisible(tracker && tracker->spendingField());
+    markAsMenu->menuAction()->setVisible(tracker && tracker->spendingField());
     recurringEntries->setVisible(tracker && ((hasKind(TrackerKind::Amount) && !tracker->isHabit()) ||
                                              !tracker->recurrences.isEmpty()));
     prices->setVisible(hasKind(TrackerKind::Meter));
@@ -354,7 +367,7 @@ void MainWindowActions::updateForSelection(int count, const std::optional<Availa
 {
     const bool canEdit = !available || available->canEdit;
     edit->setEnabled(count == 1 && canEdit);
-    for (QAction *action : {remove, moveToTracker, changeLabel, correctUnit, markAsIncome})
+    for (QAction *action : {remove, moveToTracker, changeLabel, correctUnit, markAsMenu->menuAction()})
         action->setEnabled(count > 0 && canEdit);
     undoDeletion->setEnabled(available && available->canUndoDeletion);
     copyEntries->setEnabled(count > 0);

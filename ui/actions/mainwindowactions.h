@@ -50,7 +50,7 @@ struct MainWindowActions
     QAction *moveToTracker;
     QAction *changeLabel;
     QAction *correctUnit;
-    QAction *markAsIncome;
+    QMenu *markAsMenu; ///< the data of each action is a PaymentKind
     QAction *recurringEntries;
     QAction *prices;
     QAction *compare;

@@ -21,6 +21,20 @@ bool isFocusedRow(const QStyleOptionViewItem &option, const QModelIndex &index)
     return view && view->hasFocus() && view->currentIndex().row() == index.row();
 }
 
+/// Paints one line of text. QStyle would lay it out several times, which makes scrolling miss frames.
+void paintCellText(QPainter &painter, const QStyleOptionViewItem &option)
+{
+    const int margin = EntryDelegate::padding(option.fontMetrics) - cellMargin(option.fontMetrics);
+    const QRect area = option.rect.adjusted(margin, 0, -margin, 0);
+    painter.save();
+    painter.setFont(option.font);
+    painter.setPen(option.palette.color(QPalette::Text));
+    painter.setLayoutDirection(option.direction);
+    painter.drawText(area, option.displayAlignment.toInt() | Qt::TextSingleLine,
+                     option.fontMetrics.elidedText(option.text, option.textElideMode, area.width()));
+    painter.restore();
+}
+
 } // namespace
 
 EntryDelegate::EntryDelegate(const ColumnLayout &columnLayout, QObject *parent)
@@ -97,7 +111,12 @@ void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         widest > 0 && option.direction == Qt::LeftToRight)
         contentOption.rect.adjust(
             0, 0, std::min(fractionWidth(index.data().toString(), option.fontMetrics) - widest, 0), 0);
-    SyncBadgeDelegate::paint(painter, contentOption, index);
+    if (index.column() == EntryTableModel::Badge) {
+        SyncBadgeDelegate::paint(painter, contentOption, index);
+    } else {
+        initStyleOption(&contentOption, index);
+        paintCellText(*painter, contentOption);
+    }
     QColor lineColor = option.palette.color(QPalette::Text);
     lineColor.setAlpha(18);
     painter->fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1, lineColor);

@@ -181,6 +181,8 @@ void ImportDialog::chooseOption(const QString &name, const QString &value)
     if (name == u"tracker" || name == u"map") {
         m_options.overruledChecks &= ImportOptions::Balance;
         m_options.similarRows.reset();
+        m_options.receipts.clear();
+        m_options.otherReceipts.reset();
     }
     std::ignore = m_options.set(name, value); // After an empty name, the preview restores the text.
     requestPreview();

@@ -147,9 +147,10 @@ QString trackerSettingText(const Fields &fields, const TrackerList &trackers, co
         parts += fieldText({}, locale);
     } else if (!tracker.recurrences.isEmpty()) {
         const Recurrence &rule = tracker.recurrences.first();
-        parts << readingsText(tracker, rule.entry, locale) << rule.entry.label << rule.entry.note
-              << scheduleText(rule.schedule, locale);
-        days.to = rule.until;
+        const Recurrence::Term &term = rule.terms.last();
+        parts << readingsText(tracker, term.entry, locale) << term.entry.label << term.entry.note
+              << scheduleText(term.schedule, locale);
+        days = {term.next({}), rule.until};
     } else if (field && !field->tariffs.isEmpty()) {
         const Tariff &tariff = field->tariffs.first();
         const auto money = [&](const Rational &amount) {

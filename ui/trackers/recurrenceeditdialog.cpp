@@ -17,11 +17,12 @@ RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const Tracker
                                            const std::optional<Recurrence> &rule, QDate today,
                                            QWidget *parent)
     : TrackerDialog(rule ? tr("Edit Recurring Entry") : tr("New Recurring Entry"), tr("&Save"), parent),
-      m_rule(rule.value_or(Recurrence{.key = uniqueKey(u"rule"_s, systemRandom()),
-                                      .schedule = {.dayOfMonth = today.day()},
-                                      .from = today})),
+      m_rule(rule.value_or(Recurrence{.key = uniqueKey(u"rule"_s, systemRandom())})),
+      m_term(rule ? rule->editableTerm(today)
+                  : Recurrence::Term{.schedule = {.dayOfMonth = today.day()}, .from = today}),
+      m_today(today),
       m_inputs(new EntryInputs(u"rule"_s)),
-      m_note(new QLineEdit(m_rule.entry.note)),
+      m_note(new QLineEdit(m_term.entry.note)),
       m_from(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
       m_until(new DateTimeEdit(DateTimeEdit::Parts::Date, [today] { return today; })),
       m_preview(createWrappingLabel())
@@ -29,15 +30,15 @@ RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const Tracker
     m_inputs->setTrackers(trackers);
     m_inputs->setTracker(tracker);
     if (rule)
-        m_inputs->setEntry({{}, rule->entry, false, {}, {}});
+        m_inputs->setEntry({{}, m_term.entry, false, {}, {}});
     m_note->setObjectName(u"ruleNote"_s);
     m_inputs->addInput(u"note"_s, tr("&Note"), m_note, 5);
-    Schedule shown = m_rule.schedule;
+    Schedule shown = m_term.schedule;
     if (shown.isMonthly()) // For a switch to weeks.
         shown.weekdays = 1 << (today.dayOfWeek() - Qt::Monday);
     m_schedule = new ScheduleEdit(u"rule"_s, ScheduleEdit::Choices::All, shown);
     m_from->setObjectName(u"ruleFromEdit"_s);
-    m_from->setDate(rule ? rule->next(today.addDays(1)) : today);
+    m_from->setDate(m_term.from);
     m_until->setObjectName(u"ruleUntilEdit"_s);
     m_until->setPlaceholderText(tr("No end"));
     m_until->setDate(m_rule.until);
@@ -65,20 +66,24 @@ RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const Tracker
     connect(m_inputs, &EntryInputs::submitRequested, this, &RecurrenceEditDialog::save);
 }
 
-/// Returns the rule with the typed schedule and dates, or no value if one of them is invalid.
-std::optional<Recurrence> RecurrenceEditDialog::scheduledRule() const
+/// Returns the rule with \p entry and the typed schedule and dates, or no value if one of them is invalid.
+std::optional<Recurrence> RecurrenceEditDialog::scheduledRule(const EntryFields &entry) const
 {
     const auto schedule = m_schedule->schedule();
     if (!schedule || !m_from->value() || (!m_until->text().isEmpty() && !m_until->value()))
         return {};
-    return Recurrence{m_rule.key, m_rule.entry, *schedule, m_from->date(), m_until->date(), m_rule.revision};
+    Recurrence rule = m_rule;
+    rule.setTerm({entry, *schedule, m_from->date()}, m_today);
+    rule.until = m_until->date();
+    return rule;
 }
 
 void RecurrenceEditDialog::updatePreview()
 {
-    const auto rule = scheduledRule();
+    // An empty entry always starts a new term, so the preview starts with the first changed day.
+    const auto rule = scheduledRule({});
     QStringList days;
-    for (QDate day = rule ? rule->next(rule->from) : QDate(); day.isValid() && days.size() < 4;
+    for (QDate day = rule ? rule->next(rule->terms.last().from) : QDate(); day.isValid() && days.size() < 4;
          day = rule->next(day.addDays(1)))
         days += days.size() == 3 ? u"…"_s : locale().toString(day, dateFormat(locale()));
     m_preview->setText(days.isEmpty() ? QString() : tr("Entries on %1").arg(days.join(u", "_s)));
@@ -89,9 +94,8 @@ void RecurrenceEditDialog::save()
     const auto entry = m_inputs->validate(OffsetDateTime(), {{u"note"_s, m_note->text()}});
     if (!entry)
         return;
-    auto rule = scheduledRule();
-    if (rule && rule->next(rule->from).isValid()) {
-        rule->entry = *entry;
+    const auto rule = scheduledRule(*entry);
+    if (rule && rule->next(rule->start()).isValid()) {
         Q_EMIT saveRequested(*rule);
         return;
     }

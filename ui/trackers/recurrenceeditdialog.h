@@ -25,11 +25,13 @@ Q_SIGNALS:
     void saveRequested(const daybook::Recurrence &rule); ///< emitted if the input is valid
 
 private:
-    std::optional<Recurrence> scheduledRule() const;
+    std::optional<Recurrence> scheduledRule(const EntryFields &entry) const;
     void updatePreview();
     void save();
 
-    Recurrence m_rule;
+    Recurrence m_rule;       ///< a new rule has no terms
+    Recurrence::Term m_term; ///< the initial content of the form
+    QDate m_today;
     EntryInputs *m_inputs;
     QLineEdit *m_note;
     ScheduleEdit *m_schedule;

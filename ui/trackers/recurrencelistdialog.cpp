@@ -69,11 +69,18 @@ void RecurrenceListDialog::setRules(const Tracker &tracker, const QList<Recurren
     });
     m_list->clear();
     for (const Recurrence &rule : std::as_const(m_rules)) {
-        QStringList description{rule.entry.note.simplified(), rule.entry.label};
+        const QList<Recurrence::Term> terms = rule.upcomingTerms(today);
+        const auto &[entry, schedule, from] = terms.first();
+        QStringList description{entry.note.simplified(), entry.label};
+        for (const Recurrence::Term &later : terms.sliced(1))
+            description +=
+                tr("From %1: %2")
+                    .arg(dayText(later.from, today, locale()), readingsText(tracker, later.entry, locale()));
         description.removeAll(QString());
-        new QTreeWidgetItem(
-            m_list, {readingsText(tracker, rule.entry, locale()), scheduleText(rule.schedule, locale()),
-                     dayText(rule.next(today.addDays(1)), today, locale()), description.join(u" · "_s)});
+        auto *item = new QTreeWidgetItem(
+            m_list, {readingsText(tracker, entry, locale()), scheduleText(schedule, locale()),
+                     dayText(from, today, locale()), description.join(u" · "_s)});
+        item->setToolTip(m_list->columnCount() - 1, plainToolTip(description.join(u'\n')));
     }
     const int line = fontMetrics().height();
     for (int row = 0; row < m_list->topLevelItemCount(); ++row)

@@ -393,9 +393,6 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
     const TrackerField *field = target.isNew ? nullptr : tracker.field(target.key);
     const SeriesField &values = series.fields.first();
     const qint64 rarerSignCount = std::min(values.negativeCount, values.count - values.negativeCount);
-    if (field && field == tracker.spendingField() && rarerSignCount > 0)
-        m_report.notices += tr("Money that you have received counts as a refund. To count it as income, "
-                               "select its entry in the window and choose Edit > Mark as Income.");
     if (profile.invertsSigns || !field || tracker.aggregationOf(*field) != TrackerKind::Amount)
         return;
     const bool isKnown = profile.spendingSign != 0 &&
