@@ -98,8 +98,10 @@ void IncomeClassifier::addTo(ImportReport &report) const
         {{tr("Income"), u"income"_s, description}, {tr("Refund"), u"refund"_s, description}}};
     if (m_undecided.size() > 1) {
         question.text += u' ' + tr("Rows left to decide: %L1.").arg(m_undecided.size());
-        question.answers.append({tr("The Rest Is Income"), u"received"_s, u"income"_s});
-        question.answers.append({tr("The Rest Are Refunds"), u"received"_s, u"refund"_s});
+        question.answers.append(
+            {tr("All %L1 Are Income").arg(m_undecided.size()), u"received"_s, u"income"_s});
+        question.answers.append(
+            {tr("All %L1 Are Refunds").arg(m_undecided.size()), u"received"_s, u"refund"_s});
     }
     report.ask(question);
 }

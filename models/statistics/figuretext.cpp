@@ -184,7 +184,8 @@ QString targetProgressText(TrackerKind kind, const TrackerField &field, const Ra
                            const QLocale &locale)
 {
     const auto distanceTo = [&](const std::optional<Quantity> &limit) {
-        const Rational distance = (total - field.toDisplay(limit.value_or(Decimal()))).abs();
+        const Rational distance =
+            (total * field.targetFactor() - field.toDisplay(limit.value_or(Decimal()))).abs();
         return quantityText(field, formatTotal(kind, field, distance, locale), locale);
     };
     const int comparison = field.compareWithTarget(total);
@@ -487,8 +488,8 @@ private:
         if (!total)
             return figure;
         if (const auto limit = targetLimit(field); limit && limit->sign() > 0) {
-            const Rational percentage =
-                std::clamp(*total * Rational(100) / *limit, Rational(-99'999), Rational(99'999));
+            const Rational percentage = std::clamp(*total * field.targetFactor() * Rational(100) / *limit,
+                                                   Rational(-99'999), Rational(99'999));
             figure.value = formatPercentage(static_cast<int>(percentage.rounded().toDouble()), m_locale);
         }
         figure.detail = targetProgressText(m_tracker.kind, field, *total, m_locale);

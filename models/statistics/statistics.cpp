@@ -273,12 +273,15 @@ private:
         QList<LabelTotal> totals;
         for (const auto &[spelling, tally] : std::as_const(groups))
             totals.append({spelling, tally.count, tally.sum.dividedBy(m_scales.front().stepsPerUnit())});
-        std::stable_sort(totals.begin(), totals.end(),
-                         [](const LabelTotal &a, const LabelTotal &b) { return a.total > b.total; });
+        const TrackerField &field = m_scales.front().field();
+        const Rational sign(field.spendingSign < 0 && !field.isIncome ? -1 : 1);
+        std::stable_sort(totals.begin(), totals.end(), [&sign](const LabelTotal &a, const LabelTotal &b) {
+            return a.total * sign > b.total * sign;
+        });
 
         QList<Rational> parts;
         for (const LabelTotal &total : totals)
-            parts.append(total.total);
+            parts.append(total.total * sign);
         const QList<int> percentages = percentagesOf(parts);
         for (qsizetype index = 0; index < totals.size(); ++index)
             totals[index].percentage = percentages[index];
@@ -424,7 +427,7 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
     if (summary.total) {
         summary.targetComparison = field.compareWithTarget(*summary.total);
         if (const auto limit = targetLimit(field); limit && limit->sign() > 0)
-            summary.progress = (*summary.total / *limit).toDouble();
+            summary.progress = (*summary.total * field.targetFactor() / *limit).toDouble();
     }
     if (field.hasPositiveMinimum()) {
         TRY_ASSIGN(summary.streak, readCurrentStreak(source, tracker, calendar, history));

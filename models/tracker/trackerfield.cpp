@@ -139,19 +139,26 @@ TrackerField TrackerField::asOf(QDate day) const
     return past;
 }
 
+Rational TrackerField::targetFactor() const
+{
+    return Rational(spendingSign < 0 && !isIncome && !minimum && maximum && maximum->number > Decimal() ? -1
+                                                                                                        : 1);
+}
+
 int TrackerField::compareWithTarget(const Rational &value) const
 {
     static const Rational tolerance(targetToleranceMillionths, 1'000'000);
     if (minimum && value + tolerance < toDisplay(*minimum))
         return -1;
-    return maximum && value - tolerance > toDisplay(*maximum) ? 1 : 0;
+    return maximum && value * targetFactor() - tolerance > toDisplay(*maximum) ? 1 : 0;
 }
 
 int TrackerField::compareAsShown(const Rational &value,
                                  const std::function<QString(const Rational &)> &format) const
 {
     const int comparison = compareWithTarget(value);
-    return comparison != 0 && format(value) == format(toDisplay(comparison < 0 ? *minimum : *maximum))
+    return comparison != 0 &&
+                   format(value * targetFactor()) == format(toDisplay(comparison < 0 ? *minimum : *maximum))
                ? 0
                : comparison;
 }

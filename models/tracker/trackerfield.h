@@ -154,6 +154,9 @@ struct TrackerField
     Target targetOn(QDate day) const; ///< `targetHistory` must not be empty
     /// Returns this field with the target that applied on \p day.
     TrackerField asOf(QDate day) const;
+    /// Returns the factor that makes a total comparable with the target. It is -1 for a positive budget if
+    /// spending is negative, and otherwise 1.
+    Rational targetFactor() const;
     /// Returns -1 if \p value, which is in the display unit, is below the target range, 1 if it is above, and
     /// 0 otherwise. Differences of up to targetTolerance come from conversions, and are ignored.
     int compareWithTarget(const Rational &value) const;

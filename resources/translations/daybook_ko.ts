@@ -2096,12 +2096,12 @@
         <translation>결정할 행: %L1개.</translation>
     </message>
     <message>
-        <source>The Rest Is Income</source>
-        <translation>나머지 모두 수입</translation>
+        <source>All %L1 Are Income</source>
+        <translation>%L1개 모두 수입</translation>
     </message>
     <message>
-        <source>The Rest Are Refunds</source>
-        <translation>나머지 모두 환불</translation>
+        <source>All %L1 Are Refunds</source>
+        <translation>%L1개 모두 환불</translation>
     </message>
 </context>
 <context>

@@ -466,6 +466,27 @@ private Q_SLOTS:
         WAIT_COMPARE(m_home->figures(ids.first(2)), u"$2,000.00 | $0.00"_s);
     }
 
+    void budgetLimitsNegativeSpending()
+    {
+        Tracker bank = Tracker::forKey(u"Bank"_s);
+        bank.kind = TrackerKind::Amount;
+        bank.targetPeriod = PeriodUnit::Month;
+        bank.fields.first().unit = u"$"_s;
+        bank.fields.first().decimals = 2;
+        bank.fields.first().maximum = *Decimal::fromThousandths(800'000);
+        QVERIFY(m_home->store().saveTracker(bank));
+        m_home->openTracker(bank.name);
+        m_home->trigger("newEntryAction");
+        m_home->type(u"-1000\n3000\n"_s);
+        WAIT_COMPARE(m_home->tableValues(), u"3,000.00 -1,000.00"_s);
+        m_home->trigger("findAction");
+        m_home->press(Qt::Key_Down);
+        m_home->press(Qt::CTRL | Qt::Key_Home);
+        m_home->trigger("markAsIncomeAction"); // The other entry shows the sign of spending.
+
+        WAIT_COMPARE(m_home->figures({u"target"_s, u"balance"_s}), u"125% | +$2,000.00"_s);
+    }
+
     void electricityHasCost()
     {
         m_home->createTracker(u"electricity"_s);

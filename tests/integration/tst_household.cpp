@@ -516,6 +516,15 @@ private Q_SLOTS:
             AB: stats Home --by month --json => "balance": 2065,.* "income": 3000,.* "spending": 935,.* "balance": 2150,.* "income": 3100,.* "spending": 950,
             AB: tracker list => ^(?!.*Income.*Income).*Income
             AB: import FOLDER/1.csv --tracker Home => added: 0, changed: 0, duplicates: 4,)");
+        row("a budget and the shares of labels apply to negative spending", R"(
+            today is 2026-03-01
+            file bank.csv: Date,Label,Amount (EUR)|2026-01-01,Rent,-700|2026-02-01,Rent,-800|2026-02-28,Food,-500
+            A: import FOLDER/bank.csv --tracker Bank --accept
+            today is 2026-01-01
+            A: tracker edit Bank --target ..800 --per month
+            today is 2026-03-01
+            A: stats Bank => streak in months: 0 \(best: 1\)
+            A: stats Bank => Rent 2 -1500.00 75% Food 1 -500.00 25%)");
         row("a statement does not double typed income", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-24,Work,3000
             A: tracker add Home --template budget

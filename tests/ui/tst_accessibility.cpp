@@ -158,6 +158,8 @@ void checkMnemonics(const QWidget &window, QStringList &problems)
         texts << label->text();
         if (label->buddy()->focusPolicy() != Qt::NoFocus && QKeySequence::mnemonic(label->text()).isEmpty())
             problems << QStringLiteral("no mnemonic: %1").arg(label->text());
+        if (label->buddy()->focusPolicy() == Qt::NoFocus && !QKeySequence::mnemonic(label->text()).isEmpty())
+            problems << QStringLiteral("mnemonic without effect: %1").arg(label->text());
     }
     for (const QMenuBar *bar : visibleIn<QMenuBar>(window)) {
         for (const QAction *menu : bar->actions())

@@ -22,7 +22,7 @@ QList<double> targetLimitsOf(const TrackerField &field)
     QList<double> limits;
     for (const auto &limit : {field.minimum, field.maximum}) {
         if (limit)
-            limits += field.toDisplay(*limit).toDouble();
+            limits += (field.toDisplay(*limit) * field.targetFactor()).toDouble();
     }
     return limits;
 }

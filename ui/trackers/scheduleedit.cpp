@@ -57,6 +57,7 @@ ScheduleEdit::ScheduleEdit(const QString &namePrefix, Choices choices, const Sch
         row->addWidget(box);
         connect(box, &QCheckBox::toggled, this, &ScheduleEdit::edited);
     }
+    setFocusPolicy(Qt::ClickFocus); // The mnemonic of a QLabel ignores a buddy without a policy.
     setFocusProxy(choices == Choices::Weekdays
                       ? static_cast<QWidget *>(m_weekdays[static_cast<size_t>(locale().firstDayOfWeek() - 1)])
                       : m_repeat);
