@@ -224,7 +224,7 @@ private:
             for (const RecordChange &change : changes)
                 (change.before ? m_report.changed : m_report.added) +=
                     change.after && change.collection == entryCollection().name ? 1 : 0;
-            record(changes);
+            record(changes, matcher.replacementIds());
             // An interrupted import continues with the same profile.
             if (before == 0 && m_report.importedCount() > 0)
                 saveProfiles(plan);
@@ -254,7 +254,7 @@ private:
         }
     }
 
-    void record(const QList<RecordChange> &changes)
+    void record(const QList<RecordChange> &changes, const QHash<RecordId, RecordId> &replacements = {})
     {
         for (const RecordChange &change : m_request.collectsChanges ? changes : QList<RecordChange>()) {
             if (change.collection != entryCollection().name)
@@ -262,7 +262,8 @@ private:
             else if (m_report.changes.size() <= UndoHistory::maxChanges)
                 m_report.changes += change;
         }
-        if (!m_history.record(m_input.fingerprint, changes) && !std::exchange(m_isHistoryIncomplete, true))
+        if (!m_history.record(m_input.fingerprint, changes, replacements) &&
+            !std::exchange(m_isHistoryIncomplete, true))
             m_report.notices +=
                 Importer::tr("The command line cannot undo this import. Check the free space and "
                              "the permissions of the data folder.");

@@ -61,14 +61,14 @@ ImportHistory::ImportHistory(const DatabaseHandle &database)
 {
 }
 
-Result<void> ImportHistory::record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const
+Result<void> ImportHistory::record(const QByteArray &fingerprint, const QList<RecordChange> &changes,
+                                   const QHash<RecordId, RecordId> &replacements) const
 {
     QByteArray records;
-    for (qsizetype i = 0; i < changes.size(); ++i) {
-        const RecordChange &change = changes[i];
+    for (const RecordChange &change : changes) {
         if ((!change.before || !change.after) && change.collection == entryCollection().name)
             records += fingerprint.first(hashSize) + change.id.uuid().toRfc4122() +
-                       (change.after ? digestOf(*change.after) : digestOf(changes.value(i + 1).id));
+                       (change.after ? digestOf(*change.after) : digestOf(replacements.value(change.id)));
     }
     return records.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, records);
 }
@@ -92,7 +92,10 @@ QByteArray ImportHistory::digestOf(const Fields &fields)
     return QCryptographicHash::hash(encodeFields(fields), QCryptographicHash::Md5).first(hashSize);
 }
 
-QByteArray ImportHistory::digestOf(const RecordId &id) { return id.uuid().toRfc4122().last(hashSize); }
+QByteArray ImportHistory::digestOf(const RecordId &id)
+{
+    return QCryptographicHash::hash(id.uuid().toRfc4122(), QCryptographicHash::Md5).first(hashSize);
+}
 
 ImportOptions ImportHistory::version1Options(const QByteArray &signature) const
 {

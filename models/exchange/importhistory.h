@@ -17,8 +17,9 @@ public:
     explicit ImportHistory(const DatabaseHandle &database);
 
     /// Records that the file with \p fingerprint has added or replaced the entries that \p changes create or
-    /// delete. Each deletion must be followed by the addition of its replacement.
-    Result<void> record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const;
+    /// delete. \p replacements has the id of the replacement for each deleted entry.
+    Result<void> record(const QByteArray &fingerprint, const QList<RecordChange> &changes,
+                        const QHash<RecordId, RecordId> &replacements = {}) const;
     /// Returns the digest of each entry that was last added by the file with \p fingerprint. A replaced entry
     /// has the digest of the id of its replacement.
     Result<QHash<RecordId, QByteArray>> addedBy(const QByteArray &fingerprint) const;

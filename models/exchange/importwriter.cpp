@@ -105,21 +105,17 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<RecordChange> &chang
     TRY(m_store->transaction([&]() -> Result<void> {
         QList<NewRecord> additions;
         for (const RecordChange &change : changes) {
-            const Fields &fields = change.after ? *change.after : *change.before;
-            const auto tracker = m_trackerChanges.isEmpty()
+            const auto tracker = m_trackerChanges.isEmpty() || !change.after
                                      ? m_trackerChanges.cend()
-                                     : m_trackerChanges.constFind(fields.get<QString>(u"category"_s));
+                                     : m_trackerChanges.constFind(change.after->get<QString>(u"category"_s));
             if (tracker != m_trackerChanges.cend()) {
                 TRY(m_store->apply(MutationKind::BulkInsert, {*tracker}));
                 m_trackerChanges.erase(tracker);
             }
-            if (!change.before) {
-                additions.append({change.id, fields});
-                continue;
-            }
-            // Keep the order, because ImportHistory pairs a deletion with the next addition.
-            TRY(m_store->insert(entryCollection().name, std::exchange(additions, {}), derivedIdPolicy));
-            TRY(m_store->apply(MutationKind::BulkInsert, {change}));
+            if (change.before)
+                TRY(m_store->apply(MutationKind::BulkInsert, {change}));
+            else
+                additions.append({change.id, *change.after});
         }
         TRY(m_store->insert(entryCollection().name, additions, derivedIdPolicy));
         return {};

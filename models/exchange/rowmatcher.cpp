@@ -200,6 +200,14 @@ QHash<QString, RecordChange> RowMatcher::trackerChanges() const
     return result;
 }
 
+QHash<RecordId, RecordId> RowMatcher::replacementIds() const
+{
+    QHash<RecordId, RecordId> ids;
+    for (const QList<RecordChange> &pair : m_replacements)
+        ids.insert(pair.first().id, pair.last().id);
+    return ids;
+}
+
 QList<RecordChange> RowMatcher::changes(qsizetype first, qsizetype last) const
 {
     QList<RecordChange> result;

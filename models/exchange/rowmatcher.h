@@ -26,6 +26,8 @@ public:
     QList<RecordChange> changes(qsizetype first, qsizetype last) const;
     /// Returns ImportPlan::trackerChanges(), including the fields that income needs.
     QHash<QString, RecordChange> trackerChanges() const;
+    /// Returns the id of the row that replaces a recurring entry, by the id of that entry.
+    QHash<RecordId, RecordId> replacementIds() const;
 
 private:
     enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid };

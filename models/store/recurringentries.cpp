@@ -44,22 +44,25 @@ std::optional<ConflictResolution> automaticResolution(const RecordDetails &detai
     };
     if (std::min(rankOf(local), rankOf(remote)) < userRank)
         return keep(rankOf(local) > rankOf(remote) ? local : remote);
-    if (!local || !remote || conflict->base || conflict->isRaisedByRepair)
+    if (!local || !remote || conflict->isRaisedByRepair)
         return {};
 
-    // Both devices have created and edited the occurrence. Equal marks prove a common merge base.
+    // Both devices have created and edited the occurrence. Editing a value removes the mark. Another mark
+    // shows values from another revision, which must not pass as an edit.
     const auto markOf = [](const Fields &side) {
         return EntryFields::from(side).values.value(occurrenceMember);
     };
-    const auto base = std::ranges::find_if(details.revisions, [&](const Revision &earlier) {
-        return rankOf(earlier.fields) < userRank && markOf(earlier.fields) == markOf(*local) &&
-               markOf(*local) == markOf(*remote);
+    const auto create = std::ranges::find_if(details.operations, [](const OperationDetails &other) {
+        return other.operation.state == OperationState::Conflict && other.operation.yieldsToServer;
     });
-    if (base == details.revisions.end())
+    const std::optional<Fields> base =
+        create == details.operations.end() ? std::nullopt : create->operation.fields;
+    if (!base || rankOf(base) == userRank ||
+        (markOf(*remote) != Decimal() && markOf(*remote) != markOf(*base)))
         return {};
     const Collection &entries = entryCollection();
-    const Fields merged = entries.merge(base->fields, *local, *remote);
-    if (merged != entries.merge(base->fields, *remote, *local) || !entries.check(merged))
+    const Fields merged = entries.merge(*base, *local, *remote);
+    if (merged != entries.merge(*base, *remote, *local) || !entries.check(merged))
         return {};
     return keep(merged);
 }

@@ -481,7 +481,8 @@ private Q_SLOTS:
         WAIT_COMPARE(m_home->tableValues(), u"3,000.00 -1,000.00"_s);
         m_home->trigger("findAction");
         m_home->press(Qt::Key_Down);
-        m_home->press(Qt::CTRL | Qt::Key_Home);
+        m_home->press(Qt::Key_Down);
+        m_home->press(Qt::Key_Up);
         m_home->trigger("markAsIncomeAction"); // The other entry shows the sign of spending.
 
         WAIT_COMPARE(m_home->figures({u"target"_s, u"balance"_s}), u"125% | +$2,000.00"_s);

@@ -502,20 +502,20 @@ private Q_SLOTS:
             AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("an imported salary does not reduce spending", R"(
             sign in B
-            file 1.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Workwear,10|2026-01-24,Work 01/26,3000
+            file 1.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-09,Shop,-20|2026-01-10,Shop,-25|2026-01-12,Workwear,10|2026-01-24,Work 01/26,3000
             file 2.csv: Date,Payee,Amount|2026-02-02,Landlord,-900|2026-02-10,Shop,-50|2026-02-24,Work 02/26,3100
             A: tracker add Home --template expenses
             sync
-            AB: import FOLDER/1.csv --tracker Home --accept --invert => Nothing was imported. Add --income work\b
-            AB: import FOLDER/1.csv --tracker Home --accept --invert --income work => --refund workwear
-            A: import FOLDER/1.csv --tracker Home --accept --invert --income work --refund workwear
-            B: import FOLDER/1.csv --tracker Home --accept --invert --income Work --received refund
+            AB: import FOLDER/1.csv --tracker Home --accept => Nothing was imported. Add --income work\b
+            AB: import FOLDER/1.csv --tracker Home --accept --income work => --refund workwear
+            A: import FOLDER/1.csv --tracker Home --accept --income work --refund workwear
+            B: import FOLDER/1.csv --tracker Home --accept --income Work --received refund
             sync
             B: import FOLDER/2.csv --tracker Home
             sync
             AB: stats Home --by month --json => "balance": 2065,.* "income": 3000,.* "spending": 935,.* "balance": 2150,.* "income": 3100,.* "spending": 950,
             AB: tracker list => ^(?!.*Income.*Income).*Income
-            AB: import FOLDER/1.csv --tracker Home => added: 0, changed: 0, duplicates: 4,)");
+            AB: import FOLDER/1.csv --tracker Home => added: 0, changed: 0, duplicates: 5,)");
         row("a budget and the shares of labels apply to negative spending", R"(
             today is 2026-03-01
             file bank.csv: Date,Label,Amount (EUR)|2026-01-01,Rent,-700|2026-02-01,Rent,-800|2026-02-28,Food,-500
@@ -524,7 +524,7 @@ private Q_SLOTS:
             A: tracker edit Bank --target ..800 --per month
             today is 2026-03-01
             A: stats Bank => streak in months: 0 \(best: 1\)
-            A: stats Bank => Rent 2 -1500.00 75% Food 1 -500.00 25%)");
+            A: stats Bank => Rent 2 -1500 75% Food 1 -500 25%)");
         row("a statement does not double typed income", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-24,Work,3000
             A: tracker add Home --template budget
@@ -570,7 +570,7 @@ private Q_SLOTS:
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent
             A: recurring edit Rent 950 --from 2026-03-01
-            A: recurring edit Rent --from 2026-04-01 => 900.00 on=1 next=2026-02-01 Rent then 950.00 on=1 from=2026-04-01 Rent$
+            A: recurring edit Rent --from 2026-04-01 => 900.00 € on=1 next=2026-02-01 Rent then 950.00 € on=1 from=2026-04-01 Rent$
             sync
             today is 2026-04-01
             AB: recurring catch-up
@@ -580,8 +580,8 @@ private Q_SLOTS:
             today is 2026-01-15
             A: tracker add Home --template budget
             A: recurring add Home 60 --on 15/3 --note Fee
-            A: recurring edit Fee 70 --from 2026-02-01 => 70.00 on=15/3 next=2026-04-15
-            A: recurring edit Fee --on 1/3 => 70.00 on=1/3 next=2026-04-01)");
+            A: recurring edit Fee 70 --from 2026-02-01 => 70.00 € on=15/3 next=2026-04-15
+            A: recurring edit Fee --on 1/3 => 70.00 € on=1/3 next=2026-04-01)");
         row("offline edits of a new occurrence merge, unless they contradict", R"(
             sign in B
             today is 2026-01-30
