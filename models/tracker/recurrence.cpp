@@ -69,8 +69,10 @@ void Recurrence::setTerm(Term term, QDate today)
         const PeriodUnit unit = term.periodUnit();
         // Starting in the period of an old occurrence also keeps the phase of an interval.
         const QDate phase = old.schedule.interval == term.schedule.interval ? old.from : QDate();
+        // Correcting a rule that has no occurrence yet must not create a past one.
+        const QDate earliest = next(start()) > today ? std::min(term.from, today) : QDate();
         if (unit == PeriodUnit::Day ? old.schedule == term.schedule : old.periodUnit() == unit)
-            term.from = occurrencePeriodStart(unit, old.schedule.next(term.from, phase));
+            term.from = std::max(earliest, occurrencePeriodStart(unit, old.schedule.next(term.from, phase)));
     }
     terms.removeIf([&term](const Term &other) { return other.from >= term.from; });
     if (!repeatsLastTerm())

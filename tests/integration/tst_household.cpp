@@ -564,6 +564,13 @@ private Q_SLOTS:
             A: recurring edit Rent --on 20 --from 2026-03-10 => next=2026-04-20
             today is 2026-04-30
             A: list => ^\S+ 2026-04-20 900.00 \S+ Home Rent \S+ 2026-03-05 900.00 \S+ Home Rent \S+ 2026-02-15 900.00 \S+ Home Rent \S+ 2026-01-25 900.00 \S+ Home Rent$)");
+        row("correcting the day of a new rule creates no past entry", R"(
+            today is 2026-01-20
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 31 --note Rent
+            A: recurring edit Rent --on 1
+            today is 2026-02-01
+            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
         row("a later change keeps the entries until then", R"(
             sign in B
             today is 2026-01-20
