@@ -108,14 +108,20 @@ private Q_SLOTS:
                               .range = m_march,
                               .label = u"fasting"_s};
         const QStringList pages = pagesOf(request);
-        VERIFY_CONTAINS(pages.first(), "Label: fasting", "97 mg/dL", "49.50");
+        VERIFY_CONTAINS(pages.first(), ReportDocument::tr("Label: %1").arg(u"fasting"), "97 mg/dL", "49.50");
         QCOMPARE(pages.first().count(u"Started new tablets"), 2); // in the chart and in the list
         QVERIFY(!pages.join(u' ').contains(u"170"));
 
         request.includesNotes = false;
         request.comparison = CorrelationRequest{{request.trackerKeys.first()}, {u"Pressure"_s}};
         const QString text = pagesOf(request).join(u' ');
-        VERIFY_CONTAINS(text, "Comparison", "at least 14 days");
+        VERIFY_CONTAINS(text, ReportDocument::tr("Comparison"),
+                        QCoreApplication::translate(
+                            "Correlation",
+                            "Both values are known for %Ln day(s). A comparison needs at least %1 days.",
+                            nullptr, 0)
+                            .arg(14)
+                            .section(u". "_s, 1));
         QVERIFY(!text.contains(u"tablets"));
         QVERIFY(store().deleteTracker(store().trackers()->forKey(request.trackerKeys.first())));
     }
@@ -136,7 +142,9 @@ private Q_SLOTS:
         const QString text = pages.join(u' ');
         QCOMPARE(text.count(u"WWWWWWWW"), 220);
         // The chart has some of the notes too.
-        QCOMPARE(text.section(u"Entries"_s, 1).count(QRegularExpression(uR"(Reading\d+x)"_s)), 50);
+        QCOMPARE(text.section(QCoreApplication::translate("ReportTables", "Entries"), 1)
+                     .count(QRegularExpression(uR"(Reading\d+x)"_s)),
+                 50);
     }
 
     void printsPageRangeAndCanBeCanceled()

@@ -349,7 +349,8 @@ private Q_SLOTS:
         m_home->press(Qt::ALT | Qt::Key_A);
         WAIT_VERIFY(childNamed<InlineMessage>(*m_home->driver().dialog<QDialog>(), "errorMessage")
                         ->text()
-                        .contains(u"already has"));
+                        .contains(QCoreApplication::translate("daybook::DayGridDialog",
+                                                              "This day already has such an entry.")));
         m_home->press(Qt::Key_Delete);
         m_home->press(Qt::Key_Escape);
 
@@ -387,10 +388,12 @@ private Q_SLOTS:
         for (const auto &[key, state] :
              {std::pair(" ", "done"), {"", "day off"}, {"s", "skipped"}, {" ", "done"}}) {
             m_home->type(QLatin1StringView(key));
-            WAIT_VERIFY(calendar->accessibleDescription().contains(QLatin1StringView(state)));
+            WAIT_VERIFY(calendar->accessibleDescription().contains(
+                QCoreApplication::translate("CalendarRenderer", state)));
             m_home->press(Qt::Key_Left);
         }
-        WAIT_COMPARE(m_home->figures({u"streak"_s}), u"2 days"_s);
+        WAIT_COMPARE(m_home->figures({u"streak"_s}),
+                     QCoreApplication::translate("FigureText", "%Ln day(s)", nullptr, 2));
 
         m_home->press(Qt::Key_End);
         m_home->type(u" "_s);
@@ -538,12 +541,24 @@ private Q_SLOTS:
         const QDialog *dialog = m_home->driver().dialog<QDialog>();
         QVERIFY(dialog);
         // The coefficient is that of scipy.stats.spearmanr().
-        WAIT_COMPARE(
-            visibleText(*dialog, "correlationSentence"),
-            u"When “Sleep” was higher, “Mood” tended to be higher on the same day. The rank correlation is 0.81 over 14 days. This does not show that one causes the other."_s);
+        const QStringList sentences{
+            QCoreApplication::translate("Correlation",
+                                        "When “%1” was higher, “%2” tended to be higher on the same day.")
+                .arg(u"Sleep", u"Mood"),
+            QCoreApplication::translate("Correlation", "The rank correlation is %1 over %Ln day(s).", nullptr,
+                                        14)
+                .arg(u"0.81"),
+            QCoreApplication::translate("Correlation", "This does not show that one causes the other.")};
+        WAIT_COMPARE(visibleText(*dialog, "correlationSentence"), sentences.join(u' '));
         m_home->tabTo("dayComboBox");
         m_home->press(Qt::Key_Down);
-        WAIT_VERIFY(visibleText(*dialog, "correlationSentence").contains(u"known for 13 days"));
+        WAIT_VERIFY(
+            visibleText(*dialog, "correlationSentence")
+                .contains(QCoreApplication::translate(
+                              "Correlation",
+                              "Both values are known for %Ln day(s). A comparison needs at least %1 days.",
+                              nullptr, 13)
+                              .arg(14)));
     }
 
     void glucoseIsFilteredByLabel()
@@ -578,6 +593,7 @@ private Q_SLOTS:
 
     void trackersAreReorderedAndGrouped()
     {
+        const QString heading = QCoreApplication::translate("daybook::SidebarModel", "Trackers");
         const auto rows = [this] {
             QStringList texts;
             for (int row = 0; row < m_home->sidebar().model()->rowCount(); ++row)
@@ -587,7 +603,7 @@ private Q_SLOTS:
         for (const QString &id : {u"mood"_s, u"sleep"_s, u"weight"_s})
             m_home->createTracker(id);
         m_home->trigger("moveTrackerUpAction");
-        WAIT_VERIFY(rows().contains(u"Trackers|Mood|Weight|Sleep|"));
+        WAIT_VERIFY(rows().contains(heading + u"|Mood|Weight|Sleep|"_s));
 
         m_home->tabTo("trackerSettingsButton");
         m_home->press(Qt::Key_Space);
@@ -595,7 +611,7 @@ private Q_SLOTS:
         WAIT_VERIFY(childNamed<QLineEdit>(m_home->window(), "groupEdit")->isVisible());
         m_home->tabTo("groupEdit");
         m_home->type(u"Mom\n"_s);
-        WAIT_VERIFY(rows().contains(u"Trackers|Mood|Sleep|Mom|Weight|"));
+        WAIT_VERIFY(rows().contains(heading + u"|Mood|Sleep|Mom|Weight|"_s));
     }
 
     void eachTidyingStepCanBeUndone()
