@@ -6,6 +6,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr qsizetype minBulkChangeSize = 500;
+constexpr Milliseconds bulkRefreshInterval(250);
 constexpr Milliseconds viewStateInterval(100);
 
 /// Reads the parts of the view state that are in the database. The time grows with the length of the queue.
@@ -46,7 +48,15 @@ AccountSession::AccountSession(Database &database, const Clock &clock)
 {
     connect(&m_viewStateRefresh, &RefreshScheduler::due, this, &AccountSession::updateViewStateInBackground);
     connect(&database, &Database::recordsChanged, this, &AccountSession::recordsChanged);
-    connect(this, &AccountSession::recordsChanged, &m_model, &EntryTableModel::recordsChanged);
+    // Repainting the table for every page of a long download would keep the GUI thread busy.
+    auto *bulkRefresh = new RefreshScheduler({.delay = bulkRefreshInterval}, this);
+    connect(bulkRefresh, &RefreshScheduler::due, &m_model, &EntryTableModel::refresh);
+    connect(this, &AccountSession::recordsChanged, &m_model, [this, bulkRefresh](const QList<RecordId> &ids) {
+        if (ids.size() >= minBulkChangeSize)
+            bulkRefresh->schedule();
+        else
+            m_model.recordsChanged(ids);
+    });
     connect(this, &AccountSession::recordsChanged, &m_viewStateRefresh, &RefreshScheduler::schedule);
     connect(&database, &Database::reloaded, &m_model, &EntryTableModel::refresh);
     connect(&database, &Database::reloaded, &m_viewStateRefresh, &RefreshScheduler::schedule);

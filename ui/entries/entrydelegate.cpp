@@ -7,6 +7,7 @@
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QPainter>
+#include <QTextLayout>
 
 namespace daybook {
 
@@ -26,13 +27,25 @@ void paintCellText(QPainter &painter, const QStyleOptionViewItem &option)
 {
     const int margin = EntryDelegate::padding(option.fontMetrics) - cellMargin(option.fontMetrics);
     const QRect area = option.rect.adjusted(margin, 0, -margin, 0);
-    painter.save();
-    painter.setFont(option.font);
+    QTextOption textOption(QStyle::visualAlignment(option.direction, option.displayAlignment));
+    textOption.setTextDirection(option.direction);
+    textOption.setWrapMode(QTextOption::NoWrap);
+    QTextLayout layout(QString(), option.font);
+    layout.setTextOption(textOption);
+    layout.setCacheEnabled(true);
+    const auto layOut = [&](const QString &text) {
+        layout.setText(text);
+        layout.beginLayout();
+        QTextLine line = layout.createLine();
+        line.setLineWidth(area.width());
+        layout.endLayout();
+        return line;
+    };
+    QTextLine line = layOut(option.text);
+    if (line.naturalTextWidth() > area.width())
+        line = layOut(option.fontMetrics.elidedText(option.text, option.textElideMode, area.width()));
     painter.setPen(option.palette.color(QPalette::Text));
-    painter.setLayoutDirection(option.direction);
-    painter.drawText(area, option.displayAlignment.toInt() | Qt::TextSingleLine,
-                     option.fontMetrics.elidedText(option.text, option.textElideMode, area.width()));
-    painter.restore();
+    line.draw(&painter, QPoint(area.left(), area.top() + (area.height() - qRound(line.height())) / 2));
 }
 
 } // namespace
