@@ -307,13 +307,13 @@ Result<void> applyFormulas(Tracker &tracker, const QStringList &formulas)
             return foldTrackerKey(other.name);
         });
         if (field == fields.end())
-            field = fields.insert(field, {uniqueKey(u"formula"_s, systemRandom()), option.name});
+            field = fields.insert(fields.cend(), {uniqueKey(u"formula"_s, systemRandom()), option.name});
         field->unit = option.unit.value_or(field->unit);
         field->decimals = option.format ? option.format->toInt() : field->decimals;
         TRY_ASSIGN(field->formula,
                    Calculator::parseFormula(tracker, field->key, formula.section(u'=', 1), QLocale::c()));
         if (field->formula.isEmpty())
-            fields.erase(field);
+            fields.removeAt(field - fields.begin());
     }
     for (const CalculatedField &field : std::as_const(tracker.calculatedFields)) {
         if (const QString problem = Calculator(tracker, field.key).problem(); !problem.isEmpty())

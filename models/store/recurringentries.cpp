@@ -1,5 +1,7 @@
 #include "models/store/recurringentries.h"
 
+#include "models/tracker/trackersettings.h"
+
 namespace daybook {
 
 namespace {
@@ -16,14 +18,53 @@ EntryFields occurrenceOn(QDate day, const Recurrence &rule, const TrackerList &t
     return asUntouched(content, rule.revision);
 }
 
+/// Returns the element of Recurrence::deletedDays for the occurrence on \p day.
+QString deletedDayText(const Recurrence &rule, QDate day)
+{
+    return day.toString(Qt::ISODate) + u' ' + periodUnitName(rule.termOn(day).periodUnit());
+}
+
 QSet<RecordId> deletedOccurrences(const Recurrence &rule)
 {
     QSet<RecordId> ids;
     for (const QString &text : rule.deletedDays) {
-        if (const QDate day = QDate::fromString(text, Qt::ISODate); day.isValid())
+        const QDate day = QDate::fromString(text.section(u' ', 0, 0), Qt::ISODate);
+        // If the unit of the periods has changed, the deletion applies only to the same day.
+        if (day.isValid() && (text == deletedDayText(rule, day) || rule.next(day) == day))
             ids += rule.occurrenceId(day);
     }
     return ids;
+}
+
+RecordId withdrawalId(const RecordId &occurrence)
+{
+    return RecordId(QUuid::createUuidV5(occurrence.uuid(), QString(settingkind::withdrawal)));
+}
+
+/// Returns the elements of \p ids that a rule has deleted. A tombstone does not show its origin.
+Result<QSet<RecordId>> withdrawnOccurrences(const EntryStore &store, QList<RecordId> ids)
+{
+    std::ranges::transform(ids, ids.begin(), withdrawalId);
+    TRY_ASSIGN(const auto records, store.recordsById(trackerSettingCollection().name, ids));
+    QSet<RecordId> withdrawn;
+    for (const Record &record : records) {
+        if (record.fields.contains(u"period"_s))
+            withdrawn += RecordId(QUuid::fromString(record.fields.get<QString>(u"field"_s)));
+    }
+    return withdrawn;
+}
+
+RecordChange withdrawalChange(const EntryStore &store, const RecordId &occurrence, const QString &trackerKey,
+                              bool isWithdrawn)
+{
+    const RecordId id = withdrawalId(occurrence);
+    const auto stored = store.record(id);
+    const Fields before = stored ? stored->fields
+                                 : Fields{{u"tracker"_s, foldTrackerKey(trackerKey)},
+                                          {u"kind"_s, QString(settingkind::withdrawal)},
+                                          {u"field"_s, occurrence.toString()}};
+    const QString period = isWithdrawn ? QString(periodUnitName(PeriodUnit::Day)) : QString();
+    return {id, before, Fields(before).set(u"period"_s, period), trackerSettingCollection().name};
 }
 
 /// Returns no value unless the entry is an occurrence whose conflict needs no decision of the user.
@@ -148,19 +189,31 @@ bool RecurringEntries::isDisputed(const Recurrence &rule) const
            (record->sync.state == SyncState::Conflict || record->sync.state == SyncState::NeedsAttention);
 }
 
-/// Creates none of the occurrences \p omitted.
-Result<void> RecurringEntries::addToPlan(const Recurrence &rule, Plan &plan,
-                                         const QMap<RecordId, QDate> &omitted) const
+/// If \p rule is about to replace \p stored, creates only the occurrences that \p stored does not schedule.
+Result<void> RecurringEntries::addToPlan(const Recurrence &rule, Plan &plan, const Recurrence *stored) const
 {
     const QMap<RecordId, QDate> days = scheduledDays(rule);
+    const QMap<RecordId, QDate> omitted = stored ? scheduledDays(*stored) : QMap<RecordId, QDate>();
     const QSet<RecordId> deleted = deletedOccurrences(rule);
     const QList<RecordId> ids = days.keys();
     TRY_ASSIGN(const QList<IdState> states, m_store->idStates(ids));
+    TRY_ASSIGN(const auto withdrawn,
+               withdrawnOccurrences(*m_store, isDisputed(rule) ? QList<RecordId>() : ids));
     for (qsizetype i = 0; i < ids.size(); ++i) {
         const QDate day = days.value(ids[i]);
-        if (states[i] == IdState::Unused && day <= m_today && !deleted.contains(ids[i]) &&
-            !omitted.contains(ids[i]) && (day >= rule.skippedBefore || m_today < rule.skippedBefore)) {
+        const bool isWithdrawn = withdrawn.contains(ids[i]);
+        if (states[i] == IdState::Present) {
+            if (isWithdrawn)
+                plan.changes += withdrawalChange(*m_store, ids[i], rule.trackerKey(), false);
+            continue;
+        }
+        // A newly scheduled period can have a tombstone because the user has undone a change of the rule.
+        const bool isAvailable = states[i] == IdState::Unused || isWithdrawn || stored;
+        if (isAvailable && day <= m_today && !deleted.contains(ids[i]) && !omitted.contains(ids[i]) &&
+            (day >= rule.skippedBefore || m_today < rule.skippedBefore)) {
             plan.additions.append({ids[i], occurrenceOn(day, rule, m_trackers)});
+            if (isWithdrawn)
+                plan.endedWithdrawals += withdrawalChange(*m_store, ids[i], rule.trackerKey(), false);
             plan.backlog = {plan.additions.size(),
                             plan.backlog.count == 0 ? day : std::min(day, plan.backlog.since), m_today};
         }
@@ -200,11 +253,13 @@ Result<void> RecurringEntries::planUpdates(const Recurrence &rule, const QMap<Re
         const auto revision = untouchedRevision(entry.fields);
         if (entry.deleted || entry.sync.state == SyncState::Conflict || !revision || *revision > replaced)
             continue;
-        if (!days.contains(entry.id))
+        if (!days.contains(entry.id)) {
+            plan.changes += withdrawalChange(*m_store, entry.id, rule.trackerKey(), true);
             plan.changes.append({entry.id, entry.fields, std::nullopt, entryCollection().name});
-        else if (const EntryFields expected = occurrenceOn(days.value(entry.id), rule, m_trackers);
-                 asUntouched(expected, *revision) != entry.fields)
+        } else if (const EntryFields expected = occurrenceOn(days.value(entry.id), rule, m_trackers);
+                   asUntouched(expected, *revision) != entry.fields) {
             plan.changes.append({entry.id, entry.fields, expected, entryCollection().name});
+        }
     }
     return {};
 }
@@ -214,8 +269,10 @@ Result<void> RecurringEntries::write(const Plan &plan)
     TRY(m_store->apply(MutationKind::Edit, plan.changes));
     QList<NewRecord> additions = plan.additions;
     std::ranges::sort(additions, [](const NewRecord &a, const NewRecord &b) { return a.id < b.id; });
-    TRY(m_store->insert(entryCollection().name, additions, {.ifOnServer = InsertPolicy::IfOnServer::Adopt}));
-    return {};
+    TRY(m_store->insert(
+        entryCollection().name, additions,
+        {.ifDeleted = InsertPolicy::IfDeleted::Restore, .ifOnServer = InsertPolicy::IfOnServer::Adopt}));
+    return m_store->apply(MutationKind::Edit, plan.endedWithdrawals);
 }
 
 Result<void> RecurringEntries::writeRule(const Recurrence &rule, const Recurrence *original)
@@ -227,16 +284,29 @@ Result<void> RecurringEntries::writeRule(const Recurrence &rule, const Recurrenc
     return m_store->saveTrackerSettings(stored, edited);
 }
 
-Result<RecurringEntries::Plan> RecurringEntries::planToSave(const Recurrence &rule) const
+/// If \p rule has another id for the day of an edited occurrence, adds that day to its deleted days, so that
+/// the day does not get a second entry.
+Result<RecurringEntries::Plan> RecurringEntries::planToSave(Recurrence &rule) const
 {
     const QList<Recurrence> rules = m_trackers.recurrences();
     const auto stored = std::ranges::find(rules, rule.key, &Recurrence::key);
+    if (stored != rules.end()) {
+        const QMap<RecordId, QDate> days = scheduledDays(*stored);
+        TRY_ASSIGN(const QList<Entry> entries, readEntries(*m_store, days.keys()));
+        for (const Entry &entry : entries) {
+            const QDate day = days.value(entry.id);
+            if (!untouchedRevision(entry.fields) && rule.occurrenceId(day) != entry.id &&
+                rule.next(day) == day)
+                rule.deletedDays += deletedDayText(*stored, day);
+        }
+        rule.deletedDays.removeDuplicates();
+    }
     Plan plan;
-    TRY(addToPlan(rule, plan, stored == rules.end() ? QMap<RecordId, QDate>() : scheduledDays(*stored)));
+    TRY(addToPlan(rule, plan, stored == rules.end() ? nullptr : &*stored));
     return plan;
 }
 
-Result<RecurringEntries::Backlog> RecurringEntries::backlogOf(const Recurrence &rule) const
+Result<RecurringEntries::Backlog> RecurringEntries::backlogOf(Recurrence rule) const
 {
     TRY_ASSIGN(const Plan plan, planToSave(rule));
     return plan.backlog;
@@ -281,12 +351,13 @@ Result<bool> RecurringEntries::recordDeletions()
     for (const QList<Recurrence> rules = activeRules(); const Recurrence &rule : rules) {
         const QMap<RecordId, QDate> days = scheduledDays(rule);
         const QList<RecordId> ids = days.keys();
-        const QSet<RecordId> known = deletedOccurrences(rule);
+        TRY_ASSIGN(const auto withdrawn, withdrawnOccurrences(*m_store, ids));
+        const QSet<RecordId> known = deletedOccurrences(rule) + withdrawn;
         TRY_ASSIGN(const QList<IdState> states, m_store->idStates(ids));
         Recurrence edited = rule;
         for (qsizetype i = 0; i < ids.size() && edited.deletedDays.size() < maxDeletedDays; ++i) {
             if (states[i] == IdState::Deleted && !known.contains(ids[i]))
-                edited.deletedDays += days.value(ids[i]).toString(Qt::ISODate);
+                edited.deletedDays += deletedDayText(rule, days.value(ids[i]));
         }
         if (edited != rule && !isDisputed(rule)) {
             TRY(writeRule(edited, &rule));
@@ -312,6 +383,7 @@ Result<RecurringEntries::Outcome> RecurringEntries::update(Answer answer)
         if (plan.backlog.isLarge() && answer != Answer::Create) {
             outcome.unconfirmed = plan.backlog;
             plan.additions.clear();
+            plan.endedWithdrawals.clear();
         }
         return plan;
     };

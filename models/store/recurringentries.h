@@ -44,7 +44,7 @@ public:
                                                    const QString &key, const DateRange &days);
 
     /// Returns the occurrences that save() would create for \p rule.
-    Result<Backlog> backlogOf(const Recurrence &rule) const;
+    Result<Backlog> backlogOf(Recurrence rule) const;
     /// Saves \p rule as its next revision, and creates and updates its occurrences, as one undo step.
     /// \p original is the state that the user has edited, or null for a new rule. The occurrences that the
     /// stored rule schedules too are created by update(), so that undo does not delete them.
@@ -68,6 +68,7 @@ private:
     struct Plan
     {
         QList<NewRecord> additions;
+        QList<RecordChange> endedWithdrawals; ///< of the additions
         QList<RecordChange> changes;
         Backlog backlog;
     };
@@ -77,9 +78,8 @@ private:
     QList<Recurrence> activeRules() const;
     QMap<RecordId, QDate> scheduledDays(const Recurrence &rule) const;
     bool isDisputed(const Recurrence &rule) const;
-    Result<Plan> planToSave(const Recurrence &rule) const;
-    Result<void> addToPlan(const Recurrence &rule, Plan &plan,
-                           const QMap<RecordId, QDate> &omitted = {}) const;
+    Result<Plan> planToSave(Recurrence &rule) const;
+    Result<void> addToPlan(const Recurrence &rule, Plan &plan, const Recurrence *stored = nullptr) const;
     Result<void> planUpdates(const Recurrence &rule, const QMap<RecordId, QDate> &days, Plan &plan) const;
     Result<int> highestReplacedRevision(const Recurrence &rule) const;
     Result<void> write(const Plan &plan);

@@ -33,7 +33,8 @@ struct Recurrence
     /// No occurrence before this day is created. It has no effect on earlier days, so that skipping with a
     /// wrong clock does no harm.
     QDate skippedBefore = {};
-    /// The days of deleted occurrences in ISO 8601, because exports and backups have no tombstones.
+    /// The occurrences that a user has deleted, because exports and backups have no tombstones. Each has its
+    /// day in ISO 8601 and the unit of its period, as in `2026-02-01 month`.
     QStringList deletedDays = {};
 
     RecordId id() const; ///< of its record in trackerSettingCollection()

@@ -895,6 +895,10 @@
         <source>%1 of “%2”</source>
         <translation>“%2”의 %1</translation>
     </message>
+    <message>
+        <source>Change of schedule</source>
+        <translation>일정 변경</translation>
+    </message>
 </context>
 <context>
     <name>EntryValidation</name>

@@ -248,8 +248,8 @@ bool QueryScan::matchesSearch()
     for (auto &[field, map, cache] : m_searchedColumns) {
         QByteArray text = m_row.bytes(column);
         if (map) {
-            auto known = cache.constFind(text);
-            if (known == cache.cend()) {
+            auto known = cache.find(text);
+            if (known == cache.end()) {
                 QString stored = QString::fromUtf8(text);
                 if (field.type == Field::Decimal && !text.isEmpty()) {
                     const auto number = CollectionTable::readColumn(field, m_row, column);

@@ -624,6 +624,65 @@ private Q_SLOTS:
             AB: list => ^synced 2026-02-01 %2.00 \S+ Home Rent$)"_s.arg(QLatin1StringView(side))
                                                                                .arg(amount);
         }
+        for (const QChar device : {u'A', u'B'}) {
+            QTest::addRow("the former schedule restores all but deleted entries: %c", device.toLatin1())
+                << uR"(
+            sign in B
+            today is 2026-03-05
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01 --yes
+            sync
+            B: delete NEWEST
+            A: recurring edit Rent --on 1/3 --from 2026-01-01
+            sync
+            AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$
+            %1: recurring edit Rent --on 1 --from 2026-01-01
+            sync
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$
+            A: delete NEWEST
+            sync
+            AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(device);
+        }
+        for (const auto &[name, resolution] :
+             {std::pair("first", "A: sync\nB: sync => conflicts: 1\nB: resolve --all --keep mine"),
+              std::pair("last",
+                        "B: sync\nA: sync => conflicts: 1\nB: sync\nA: resolve --all --keep theirs")}) {
+            QTest::addRow("a discarded schedule removes no entry if it is sent %s", name) << uR"(
+            sign in B
+            today is 2026-01-05
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            sync
+            today is 2026-02-05
+            A: sync
+            A: recurring edit Rent --on 1/3 --from 2026-01-01
+            B: recurring edit Rent 950
+            %1
+            sync
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$
+            B: delete NEWEST
+            sync
+            AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(QLatin1StringView(resolution));
+        }
+        row("a second weekday does not double an edited occurrence", R"(
+            sign in B
+            today is 2026-02-10
+            A: tracker add Home --template budget
+            A: recurring add Home 20 --on mon --note Lesson --from 2026-02-02
+            A: edit NEWEST --value 25
+            A: recurring edit Lesson --on mon,thu --from 2026-02-02
+            sync
+            AB: list => ^synced 2026-02-09 25.00 \S+ Home Lesson synced 2026-02-05 20.00 \S+ Home Lesson synced 2026-02-02 20.00 \S+ Home Lesson$
+            B: recurring edit Lesson --on mon --from 2026-02-02
+            sync
+            AB: list => ^synced 2026-02-09 25.00 \S+ Home Lesson synced 2026-02-02 20.00 \S+ Home Lesson$)");
+        row("deleting a Thursday does not remove the Monday of a later schedule", R"(
+            today is 2026-02-06
+            A: tracker add Home --template budget
+            A: recurring add Home 20 --on mon,thu --note Lesson --from 2026-02-02
+            A: delete NEWEST
+            A: recurring edit Lesson --on mon --from 2026-02-02
+            A: list => ^\S+ 2026-02-02 20.00 \S+ Home Lesson$)");
         for (const auto &[name, transfer] :
              {std::pair("an export", "B: export FOLDER/all.json\nA: import FOLDER/all.json"),
               std::pair("a backup", "B: backup FOLDER/all.daybook\nA: restore FOLDER/all.daybook"),

@@ -103,7 +103,8 @@ void CorrelationRenderer::paintTimeline(QPainter &painter, const QRectF &rect) c
               sharesAxis ? m_palette.placeholderText().color() : colorOf(first));
     if (!sharesAxis)
         paintAxis(painter, plot, right, Qt::RightEdge, colorOf(second));
-    const QList<QDate> days = first.values.keys() + second.values.keys();
+    QList<QDate> days = first.values.keys();
+    days += second.values.keys();
     if (days.isEmpty())
         return;
 
