@@ -24,51 +24,75 @@ QString deletedDayText(const Recurrence &rule, QDate day)
     return day.toString(Qt::ISODate) + u' ' + periodUnitName(rule.termOn(day).periodUnit());
 }
 
-QSet<RecordId> deletedOccurrences(const Recurrence &rule)
+/// The origin of the deletion of an occurrence, which its tombstone does not show.
+enum class DeletionCause { None, User, Rule };
+
+/// Omits the occurrences that \p causes attributes to a rule, because a tombstone can arrive before its
+/// cause.
+QSet<RecordId> deletedOccurrences(const Recurrence &rule, const QHash<RecordId, DeletionCause> &causes = {})
 {
     QSet<RecordId> ids;
     for (const QString &text : rule.deletedDays) {
         const QDate day = QDate::fromString(text.section(u' ', 0, 0), Qt::ISODate);
+        if (!day.isValid())
+            continue;
         // If the unit of the periods has changed, the deletion applies only to the same day.
-        if (day.isValid() && (text == deletedDayText(rule, day) || rule.next(day) == day))
-            ids += rule.occurrenceId(day);
+        const RecordId id = rule.occurrenceId(day);
+        if (text == deletedDayText(rule, day) ? causes.value(id) != DeletionCause::Rule
+                                              : rule.next(day) == day)
+            ids += id;
     }
     return ids;
 }
 
-RecordId withdrawalId(const RecordId &occurrence)
+RecordId deletionCauseId(const RecordId &occurrence)
 {
-    return RecordId(QUuid::createUuidV5(occurrence.uuid(), QString(settingkind::withdrawal)));
+    return RecordId(QUuid::createUuidV5(occurrence.uuid(), QString(settingkind::deletion)));
 }
 
-/// Returns the elements of \p ids that a rule has deleted. A tombstone does not show its origin.
-Result<QSet<RecordId>> withdrawnOccurrences(const EntryStore &store, QList<RecordId> ids)
+QStringList causeTexts(const Fields &record)
 {
-    std::ranges::transform(ids, ids.begin(), withdrawalId);
+    return Field{{}, Field::TextSet}.toVariant(record.value(u"causes"_s)).toStringList();
+}
+
+/// Returns the recorded causes for the occurrences \p ids. A user takes precedence over a rule.
+Result<QHash<RecordId, DeletionCause>> deletionCauses(const EntryStore &store, QList<RecordId> ids)
+{
+    std::ranges::transform(ids, ids.begin(), deletionCauseId);
     TRY_ASSIGN(const auto records, store.recordsById(trackerSettingCollection().name, ids));
-    QSet<RecordId> withdrawn;
+    QHash<RecordId, DeletionCause> causes;
     for (const Record &record : records) {
-        if (record.fields.contains(u"period"_s))
-            withdrawn += RecordId(QUuid::fromString(record.fields.get<QString>(u"field"_s)));
+        const QStringList texts = causeTexts(record.fields);
+        if (!texts.isEmpty())
+            causes.insert(RecordId(QUuid::fromString(record.fields.get<QString>(u"field"_s))),
+                          texts.contains(u"user") ? DeletionCause::User : DeletionCause::Rule);
     }
-    return withdrawn;
+    return causes;
 }
 
-RecordChange withdrawalChange(const EntryStore &store, const RecordId &occurrence, const QString &trackerKey,
-                              bool isWithdrawn)
+/// Returns the change that records \p cause. It has a record of its own, which syncs even while \p rule is in
+/// conflict.
+RecordChange causeChange(const EntryStore &store, const Recurrence &rule, const RecordId &occurrence,
+                         DeletionCause cause)
 {
-    const RecordId id = withdrawalId(occurrence);
+    const RecordId id = deletionCauseId(occurrence);
     const auto stored = store.record(id);
     const Fields before = stored ? stored->fields
-                                 : Fields{{u"tracker"_s, foldTrackerKey(trackerKey)},
-                                          {u"kind"_s, QString(settingkind::withdrawal)},
+                                 : Fields{{u"tracker"_s, foldTrackerKey(rule.trackerKey())},
+                                          {u"kind"_s, QString(settingkind::deletion)},
                                           {u"field"_s, occurrence.toString()}};
-    const QString period = isWithdrawn ? QString(periodUnitName(PeriodUnit::Day)) : QString();
-    return {id, before, Fields(before).set(u"period"_s, period), trackerSettingCollection().name};
+    // Sets merge by element. The time keeps a new cause in effect if another device clears an earlier one.
+    const QString text = cause == DeletionCause::User
+                             ? u"user"_s
+                             : u"rule %1"_s.arg(store.handle().clock->now().time_since_epoch().count());
+    const auto causes = Field{{}, Field::TextSet}.fromVariant(causeTexts(before) << text);
+    return {id, before,
+            Fields(before).set(u"causes"_s, cause != DeletionCause::None && causes ? *causes : FieldValue()),
+            trackerSettingCollection().name};
 }
 
 /// Returns no value unless the entry is an occurrence whose conflict needs no decision of the user.
-std::optional<ConflictResolution> automaticResolution(const RecordDetails &details)
+std::optional<ConflictResolution> automaticResolution(const RecordDetails &details, DeletionCause cause)
 {
     const auto conflict = findConflict(details);
     if (!conflict || !conflict->serverVersion)
@@ -85,6 +109,8 @@ std::optional<ConflictResolution> automaticResolution(const RecordDetails &detai
     };
     if (std::min(rankOf(local), rankOf(remote)) < userRank)
         return keep(rankOf(local) > rankOf(remote) ? local : remote);
+    if (cause == DeletionCause::Rule && (!local || !remote)) // A rule must not delete an edited occurrence.
+        return keep(local ? local : remote);
     if (!local || !remote || conflict->isRaisedByRepair)
         return {};
 
@@ -194,26 +220,29 @@ Result<void> RecurringEntries::addToPlan(const Recurrence &rule, Plan &plan, con
 {
     const QMap<RecordId, QDate> days = scheduledDays(rule);
     const QMap<RecordId, QDate> omitted = stored ? scheduledDays(*stored) : QMap<RecordId, QDate>();
-    const QSet<RecordId> deleted = deletedOccurrences(rule);
     const QList<RecordId> ids = days.keys();
     TRY_ASSIGN(const QList<IdState> states, m_store->idStates(ids));
-    TRY_ASSIGN(const auto withdrawn,
-               withdrawnOccurrences(*m_store, isDisputed(rule) ? QList<RecordId>() : ids));
+    TRY_ASSIGN(const auto causes, deletionCauses(*m_store, isDisputed(rule) ? QList<RecordId>() : ids));
+    const QSet<RecordId> deleted = deletedOccurrences(rule, causes);
+    // An edit has prevailed over the rule's deletion. The deletion of an untouched occurrence may still
+    // arrive.
+    TRY_ASSIGN(const QList<Entry> remaining, readEntries(*m_store, causes.keys(DeletionCause::Rule)));
+    for (const Entry &entry : remaining) {
+        if (entry.sync.state != SyncState::Conflict && !entry.deleted && !untouchedRevision(entry.fields))
+            plan.changes += causeChange(*m_store, rule, entry.id, DeletionCause::None);
+    }
     for (qsizetype i = 0; i < ids.size(); ++i) {
         const QDate day = days.value(ids[i]);
-        const bool isWithdrawn = withdrawn.contains(ids[i]);
-        if (states[i] == IdState::Present) {
-            if (isWithdrawn)
-                plan.changes += withdrawalChange(*m_store, ids[i], rule.trackerKey(), false);
-            continue;
-        }
+        const DeletionCause cause = causes.value(ids[i]);
         // A newly scheduled period can have a tombstone because the user has undone a change of the rule.
-        const bool isAvailable = states[i] == IdState::Unused || isWithdrawn || stored;
+        const bool isRestorable = cause == DeletionCause::Rule || (stored && cause == DeletionCause::None);
+        const bool isAvailable =
+            states[i] == IdState::Unused || (states[i] == IdState::Deleted && isRestorable);
         if (isAvailable && day <= m_today && !deleted.contains(ids[i]) && !omitted.contains(ids[i]) &&
             (day >= rule.skippedBefore || m_today < rule.skippedBefore)) {
             plan.additions.append({ids[i], occurrenceOn(day, rule, m_trackers)});
-            if (isWithdrawn)
-                plan.endedWithdrawals += withdrawalChange(*m_store, ids[i], rule.trackerKey(), false);
+            if (cause == DeletionCause::Rule)
+                plan.clearedCauses += causeChange(*m_store, rule, ids[i], DeletionCause::None);
             plan.backlog = {plan.additions.size(),
                             plan.backlog.count == 0 ? day : std::min(day, plan.backlog.since), m_today};
         }
@@ -254,7 +283,7 @@ Result<void> RecurringEntries::planUpdates(const Recurrence &rule, const QMap<Re
         if (entry.deleted || entry.sync.state == SyncState::Conflict || !revision || *revision > replaced)
             continue;
         if (!days.contains(entry.id)) {
-            plan.changes += withdrawalChange(*m_store, entry.id, rule.trackerKey(), true);
+            plan.changes += causeChange(*m_store, rule, entry.id, DeletionCause::Rule);
             plan.changes.append({entry.id, entry.fields, std::nullopt, entryCollection().name});
         } else if (const EntryFields expected = occurrenceOn(days.value(entry.id), rule, m_trackers);
                    asUntouched(expected, *revision) != entry.fields) {
@@ -272,7 +301,7 @@ Result<void> RecurringEntries::write(const Plan &plan)
     TRY(m_store->insert(
         entryCollection().name, additions,
         {.ifDeleted = InsertPolicy::IfDeleted::Restore, .ifOnServer = InsertPolicy::IfOnServer::Adopt}));
-    return m_store->apply(MutationKind::Edit, plan.endedWithdrawals);
+    return m_store->apply(MutationKind::Edit, plan.clearedCauses);
 }
 
 Result<void> RecurringEntries::writeRule(const Recurrence &rule, const Recurrence *original)
@@ -334,10 +363,11 @@ Result<bool> RecurringEntries::settleConflicts()
 {
     TRY_ASSIGN(auto ids, m_store->entryIds({.sync = EntryFilter::Sync::Conflicts}));
     ids.removeIf([](const RecordId &id) { return !id.isDerived(); });
+    TRY_ASSIGN(const auto causes, deletionCauses(*m_store, ids));
     bool isSettled = false;
     for (const RecordId &id : std::as_const(ids)) {
         TRY_ASSIGN(const RecordDetails details, m_store->details(id));
-        if (const auto resolution = automaticResolution(details)) {
+        if (const auto resolution = automaticResolution(details, causes.value(id))) {
             TRY(m_store->resolveConflict(*resolution));
             isSettled = true;
         }
@@ -351,13 +381,28 @@ Result<bool> RecurringEntries::recordDeletions()
     for (const QList<Recurrence> rules = activeRules(); const Recurrence &rule : rules) {
         const QMap<RecordId, QDate> days = scheduledDays(rule);
         const QList<RecordId> ids = days.keys();
-        TRY_ASSIGN(const auto withdrawn, withdrawnOccurrences(*m_store, ids));
-        const QSet<RecordId> known = deletedOccurrences(rule) + withdrawn;
+        TRY_ASSIGN(const auto causes, deletionCauses(*m_store, ids));
+        const QSet<RecordId> known = deletedOccurrences(rule);
         TRY_ASSIGN(const QList<IdState> states, m_store->idStates(ids));
         Recurrence edited = rule;
-        for (qsizetype i = 0; i < ids.size() && edited.deletedDays.size() < maxDeletedDays; ++i) {
-            if (states[i] == IdState::Deleted && !known.contains(ids[i]))
+        QList<RecordChange> changes;
+        for (qsizetype i = 0; i < ids.size(); ++i) {
+            if (causes.value(ids[i]) == DeletionCause::Rule)
+                continue;
+            const bool isDeleted = states[i] == IdState::Deleted;
+            if (isDeleted && !known.contains(ids[i]) && edited.deletedDays.size() < maxDeletedDays)
                 edited.deletedDays += deletedDayText(rule, days.value(ids[i]));
+            if (isDeleted == causes.contains(ids[i]))
+                continue;
+            // Only the device that has deleted the occurrence knows the cause.
+            TRY_ASSIGN(const QList<Revision> history, m_store->revisions(ids[i]));
+            if (history.value(0).reason == RevisionReason::Deleted)
+                changes += causeChange(*m_store, rule, ids[i],
+                                       isDeleted ? DeletionCause::User : DeletionCause::None);
+        }
+        if (!changes.isEmpty()) {
+            TRY(m_store->applyInBatches(MutationKind::Edit, changes));
+            isChanged = true;
         }
         if (edited != rule && !isDisputed(rule)) {
             TRY(writeRule(edited, &rule));
@@ -383,7 +428,7 @@ Result<RecurringEntries::Outcome> RecurringEntries::update(Answer answer)
         if (plan.backlog.isLarge() && answer != Answer::Create) {
             outcome.unconfirmed = plan.backlog;
             plan.additions.clear();
-            plan.endedWithdrawals.clear();
+            plan.clearedCauses.clear();
         }
         return plan;
     };

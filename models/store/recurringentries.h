@@ -59,8 +59,8 @@ public:
     /// Resolves the conflicts of occurrences that need no decision, and creates and updates the occurrences
     /// of all rules. Changes the undo history, so use a store of its own.
     Result<Outcome> update(Answer answer = Answer::None);
-    /// Adds the newly deleted occurrences to Recurrence::deletedDays, which update() does too. Returns true
-    /// if a rule has changed.
+    /// Records the occurrences that a user has deleted, also in Recurrence::deletedDays. update() does this
+    /// too. Returns true if a record has changed.
     Result<bool> recordDeletions();
 
 private:
@@ -68,7 +68,7 @@ private:
     struct Plan
     {
         QList<NewRecord> additions;
-        QList<RecordChange> endedWithdrawals; ///< of the additions
+        QList<RecordChange> clearedCauses; ///< for the additions that restore a deleted occurrence
         QList<RecordChange> changes;
         Backlog backlog;
     };

@@ -141,6 +141,7 @@ const Collection &trackerSettingCollection()
                                        {.name = u"until"_s, .type = Field::Date, .mergeGroup = 1},
                                        {.name = u"skippedBefore"_s, .type = Field::Date},
                                        {.name = u"deletedDays"_s, .type = Field::TextSet},
+                                       {.name = u"causes"_s, .type = Field::TextSet},
                                        {.name = u"terms"_s, .type = Field::Json, .mergeGroup = 1}},
                             .implicitState = inactiveSetting};
         for (const char *name : {"period", "minimum", "maximum", "days", "price", "standingCharge", "unit",

@@ -10,7 +10,7 @@ inline constexpr QLatin1StringView target("target");
 inline constexpr QLatin1StringView tariff("tariff");
 inline constexpr QLatin1StringView skippedDay("skip");
 inline constexpr QLatin1StringView recurrence("recurrence");
-inline constexpr QLatin1StringView withdrawal("withdrawal");
+inline constexpr QLatin1StringView deletion("deletion");
 } // namespace settingkind
 
 /// Returns the changes that turn the stored targets \p history into the target of \p field from \p start.

@@ -896,8 +896,8 @@
         <translation>“%2”의 %1</translation>
     </message>
     <message>
-        <source>Change of schedule</source>
-        <translation>일정 변경</translation>
+        <source>Deleted recurring entry</source>
+        <translation>삭제된 반복 기록</translation>
     </message>
 </context>
 <context>

@@ -664,6 +664,16 @@ private Q_SLOTS:
             sync
             AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(QLatin1StringView(resolution));
         }
+        row("another schedule keeps an offline edit", R"(
+            sign in B
+            today is 2026-02-05
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            sync
+            A: recurring edit Rent --on 1/3 --from 2026-01-01
+            B: edit NEWEST --value 850
+            sync
+            AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("a second weekday does not double an edited occurrence", R"(
             sign in B
             today is 2026-02-10

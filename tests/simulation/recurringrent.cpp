@@ -43,9 +43,11 @@ bool RecurringRent::changeRule(EntryStore &store)
     Recurrence::Term term = rule.editableTerm(recurring.today());
     term.entry.value = unwrap(Decimal::fromThousandths(m_lastAmount));
     term.schedule.weekdays = 1 << m_random.next64() % 7;
+    term.schedule.interval = m_random.next64() % 3 == 0 ? 2 : 1;
     term.from = std::max(m_firstWeek, recurring.today().addDays(qint64(m_random.next64() % 28) - 10));
     rule.setTerm(term, recurring.today());
-    m_trace.log(u"the rent is %1 from %2"_s.arg(m_lastAmount).arg(term.from.toString(Qt::ISODate)));
+    m_trace.log(u"the rent is %1 on %2 from %3"_s.arg(m_lastAmount)
+                    .arg(term.schedule.toString(), term.from.toString(Qt::ISODate)));
     return bool(recurring.save(rule, &rules.first())); // A rule with a conflict cannot be changed.
 }
 
@@ -59,10 +61,19 @@ bool RecurringRent::changeOccurrence(EntryStore &store, bool deletes)
     edited.value = unwrap(Decimal::fromThousandths(++m_lastAmount));
     if (!(deletes ? store.remove({entry.id}) : store.editEntry({entry.id, entry.fields, {}, edited}, {})))
         return false;
+    unwrap(unwrap(RecurringEntries::open(store)).recordDeletions()); // As in the window and the CLI.
     m_changes.insert(weekOf(entry), deletes ? 0 : m_lastAmount);
     m_trace.log(
         u"%1 is now %2"_s.arg(weekOf(entry).toString(Qt::ISODate)).arg(m_changes.value(weekOf(entry))));
     return true;
+}
+
+void RecurringRent::confirmLostDeletions(EntryStore &store)
+{
+    for (const Entry &entry : unwrap(store.entries({.sync = EntryFilter::Sync::NeedsAttention}))) {
+        if (entry.deleted && entry.sync.state == SyncState::NeedsAttention)
+            m_confirmedDeletions += weekOf(entry);
+    }
 }
 
 QStringList RecurringRent::checkFinalState(EntryStore &store) const
@@ -76,9 +87,11 @@ QStringList RecurringRent::checkFinalState(EntryStore &store) const
     const QDate today = unwrap(RecurringEntries::open(store)).today();
     const Recurrence rule = unwrap(store.trackers()).recurrences().constFirst();
     for (QDate week = m_firstWeek; week < weekOf(today); week = week.addDays(7)) {
-        const QList<qint64> allowed = m_changes.contains(week)
-                                          ? m_changes.values(week)
-                                          : QList{rule.termOn(week.addDays(6)).entry.value->thousandths()};
+        const QDate day = rule.next(week);
+        const qint64 scheduled = weekOf(day) == week ? rule.termOn(day).entry.value->thousandths() : 0;
+        QList<qint64> allowed = m_changes.contains(week) ? m_changes.values(week) : QList{scheduled};
+        if (m_confirmedDeletions.contains(week))
+            allowed += 0;
         if (amounts.count(week) > 1 || !allowed.contains(amounts.value(week)))
             m_trace.fail(
                 u"the week of %1 has %2 entries, with the amount %3"_s.arg(week.toString(Qt::ISODate))

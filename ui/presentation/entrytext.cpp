@@ -128,7 +128,7 @@ QString settingKindTitle(const Fields &fields)
     return kind == settingkind::tariff       ? EntryText::tr("Price")
            : kind == settingkind::skippedDay ? EntryText::tr("Skipped day")
            : kind == settingkind::recurrence ? EntryText::tr("Recurring entry")
-           : kind == settingkind::withdrawal ? EntryText::tr("Change of schedule")
+           : kind == settingkind::deletion   ? EntryText::tr("Deleted recurring entry")
                                              : EntryText::tr("Target");
 }
 
