@@ -4,6 +4,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/io/datetimeparser.h"
 #include "models/io/timeresolver.h"
+#include "models/store/recurringentries.h"
 #include "models/tracker/valuetext.h"
 
 #include <QJsonArray>
@@ -430,7 +431,9 @@ Result<ExitCode> runDeleted(const CommandContext &context)
 
 Result<ExitCode> runUndelete(const CommandContext &context, const QString &entryId)
 {
-    return mutateRecord(context, entryId, &EntryStore::undoDeletion);
+    return mutateRecord(context, entryId, [](EntryStore &store, const RecordId &id) {
+        return RecurringEntries::undoDeletions(store, {id});
+    });
 }
 
 Result<ExitCode> runResend(const CommandContext &context, const QString &entryId)

@@ -1,6 +1,7 @@
 #include "app/controllers/entrycontroller.h"
 
 #include "app/controllers/accountsession.h"
+#include "models/store/recurringentries.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
@@ -162,7 +163,7 @@ void EntryController::connectEntryActions()
     connect(actions, &EntryActions::retryRequested, this,
             [this](const RecordId &id) { reportIfFailed(m_session.database().retry(id)); });
     connect(actions, &EntryActions::undoDeletionRequested, this,
-            [this](const RecordId &id) { reportIfFailed(store().undoDeletion(id)); });
+            [this](const RecordId &id) { reportIfFailed(RecurringEntries::undoDeletions(store(), {id})); });
     connect(actions, &EntryActions::sendAsNewRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().sendAsNew(id)); });
     connect(actions, &EntryActions::discardRequested, this,
@@ -368,7 +369,7 @@ void EntryController::loadDeletedEntries()
 void EntryController::restoreEntries(const QList<RecordId> &ids)
 {
     applyEdit(
-        ids.size(), [ids](EntryStore &target) { return target.undoDeletions(ids); },
+        ids.size(), [ids](EntryStore &target) { return RecurringEntries::undoDeletions(target, ids); },
         [this, count = ids.size()](const Result<void> &result) {
             if (!m_deletedDialog) {
                 reportIfFailed(result);

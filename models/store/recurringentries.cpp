@@ -197,6 +197,24 @@ Result<QList<Entry>> RecurringEntries::missingOccurrences(const EntryStore &stor
     return missing;
 }
 
+Result<void> RecurringEntries::undoDeletions(EntryStore &store, const QList<RecordId> &ids)
+{
+    TRY_ASSIGN(const auto causes, deletionCauses(store, ids));
+    const QList<RecordId> unscheduled = causes.keys(DeletionCause::Rule);
+    if (unscheduled.isEmpty())
+        return store.undoDeletions(ids);
+    return store.transaction([&]() -> Result<void> {
+        TRY(store.undoDeletions(ids));
+        TRY_ASSIGN(const QList<Entry> entries, readEntries(store, unscheduled));
+        for (const Entry &entry : entries) {
+            EntryFields kept = entry.fields;
+            kept.values.remove(occurrenceMember);
+            TRY(store.apply(MutationKind::Add, {{entry.id, entry.fields, kept, entryCollection().name}}));
+        }
+        return {};
+    });
+}
+
 QMap<RecordId, QDate> RecurringEntries::scheduledDays(const Recurrence &rule) const
 {
     // A later day of the current period matters too, because an earlier revision may have had an earlier day.

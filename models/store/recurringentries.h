@@ -43,6 +43,10 @@ public:
     static Result<QList<Entry>> missingOccurrences(const EntryStore &store, const TrackerList &trackers,
                                                    const QString &key, const DateRange &days);
 
+    /// Works like RecordStore::undoDeletions(). An occurrence that its rule has deleted stops being
+    /// untouched, so that the rule does not delete it again.
+    static Result<void> undoDeletions(EntryStore &store, const QList<RecordId> &ids);
+
     /// Returns the occurrences that save() would create for \p rule.
     Result<Backlog> backlogOf(Recurrence rule) const;
     /// Saves \p rule as its next revision, and creates and updates its occurrences, as one undo step.

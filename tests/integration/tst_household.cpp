@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 /// to single spaces. `AB:` runs the command on both devices. `sync` syncs both devices without a conflict,
 /// and `sign in B` signs in the device B, which starts without an account. Its locale is American, and that
 /// of A is German. `file NAME: TEXT` writes FOLDER/NAME, with `|` for a line break. SAMPLES is the folder of
-/// the import samples. NEWEST is the id of the newest entry. `today is DATE` sets the clocks of both devices
-/// to the noon of that day.
+/// the import samples. NEWEST is the id of the newest entry, and SAME repeats that id. `today is DATE` sets
+/// the clocks of both devices to the noon of that day.
 class TestHousehold : public QObject
 {
     Q_OBJECT
@@ -674,6 +674,19 @@ private Q_SLOTS:
             B: edit NEWEST --value 850
             sync
             AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+        row("a restored occurrence stays although it is not scheduled", R"(
+            sign in B
+            today is 2026-02-05
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            A: delete NEWEST
+            A: undelete SAME
+            sync
+            A: recurring edit Rent --on 1/3 --from 2026-01-01
+            sync
+            B: undelete SAME
+            sync
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("a second weekday does not double an edited occurrence", R"(
             sign in B
             today is 2026-02-10
@@ -774,6 +787,7 @@ private:
         Installation second(system.path(u"second"_s));
         system.client.setEnvironment(u"LC_ALL"_s, u"de_DE.UTF-8"_s);
         second.setEnvironment(u"LC_ALL"_s, u"en_US.UTF-8"_s);
+        QString newest;
         for (const QString &untrimmed : script.split(u'\n', Qt::SkipEmptyParts)) {
             const QString line = untrimmed.trimmed();
             if (line == u"sign in B") {
@@ -803,12 +817,14 @@ private:
             const QString pattern = line.section(u" => "_s, 1);
             for (const QChar device : isSync ? u"ABA"_s : line.section(u':', 0, 0)) {
                 const Installation &installation = device == u'A' ? system.client : second;
-                const QJsonObject list = command.contains(u"NEWEST")
-                                             ? installation.runCli({u"list"_s, u"--json"_s}).json()
-                                             : QJsonObject();
+                if (command.contains(u"NEWEST")) {
+                    const QJsonObject list = installation.runCli({u"list"_s, u"--json"_s}).json();
+                    newest = stringField(list[u"entries"][0], "clientEntryId");
+                }
                 const ProcessResult result = installation.runCli(
                     QProcess::splitCommand(command)
-                        .replaceInStrings(u"NEWEST"_s, stringField(list[u"entries"][0], "clientEntryId"))
+                        .replaceInStrings(u"NEWEST"_s, newest)
+                        .replaceInStrings(u"SAME"_s, newest)
                         .replaceInStrings(u"FOLDER"_s, system.path({}))
                         .replaceInStrings(u"SAMPLES"_s, QFINDTESTDATA("../models/exchange/samples")));
                 // Qt has its own locale data, but newer versions print a notice if the C library lacks the
