@@ -2,6 +2,8 @@
 
 #include "models/tracker/trackersettings.h"
 
+using namespace Qt::StringLiterals;
+
 namespace daybook {
 
 namespace {

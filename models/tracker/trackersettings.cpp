@@ -175,7 +175,9 @@ QList<RecordChange> targetChanges(const Tracker &tracker, const TrackerField &fi
 
 void Tracker::addSetting(const Fields &stored)
 {
-    const auto text = [&stored](const char *name) { return stored.get<QString>(QLatin1StringView(name)); };
+    const auto text = [&stored](const char *member) {
+        return stored.get<QString>(QLatin1StringView(member));
+    };
     const QDate from = QDate::fromString(text("from"), Qt::ISODate);
     const auto period = periodUnitFromName(text("period"));
     const auto days = Schedule::fromString(text("days"));
