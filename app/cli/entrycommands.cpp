@@ -408,7 +408,7 @@ Result<ExitCode> runDelete(const CommandContext &context, const QString &entryId
 {
     return mutateRecord(context, entryId, [](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY(checkIsEntry(store, id));
-        return store.remove({id});
+        return RecurringEntries::remove(store, {id});
     });
 }
 

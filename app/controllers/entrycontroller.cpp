@@ -275,7 +275,7 @@ void EntryController::resolveAllConflicts(KeptVersion kept)
 void EntryController::deleteEntries(const QList<RecordId> &ids)
 {
     applyUndoable(
-        ids.size(), [ids](EntryStore &target) { return target.remove(ids); },
+        ids.size(), [ids](EntryStore &target) { return RecurringEntries::remove(target, ids); },
         tr("%Ln entry(s) moved to Recently Deleted.", nullptr, static_cast<int>(ids.size())));
 }
 

@@ -20,6 +20,18 @@ EntryFields occurrenceOn(QDate day, const Recurrence &rule, const TrackerList &t
     return asUntouched(content, rule.revision);
 }
 
+/// Returns the ids that \p rule can have used until \p today, with any schedule.
+QSet<RecordId> possibleOccurrences(const Recurrence &rule, QDate today)
+{
+    QSet<RecordId> ids;
+    const QDate last = std::min(today, rule.start().addDays(maxRecurrenceDays));
+    for (QDate day = std::min(last, rule.start()); day <= last; day = day.addDays(1)) {
+        for (const PeriodUnit unit : {PeriodUnit::Day, PeriodUnit::Week, PeriodUnit::Month})
+            ids += rule.occurrenceId(unit, day);
+    }
+    return ids;
+}
+
 /// Returns the element of Recurrence::deletedDays for the occurrence on \p day.
 QString deletedDayText(const Recurrence &rule, QDate day)
 {
@@ -199,6 +211,26 @@ Result<QList<Entry>> RecurringEntries::missingOccurrences(const EntryStore &stor
     return missing;
 }
 
+Result<void> RecurringEntries::remove(EntryStore &store, const QList<RecordId> &ids)
+{
+    if (std::ranges::none_of(ids, &RecordId::isDerived))
+        return store.remove(ids);
+    TRY_ASSIGN(const RecurringEntries recurring, open(store));
+    const QSet<RecordId> selected(ids.begin(), ids.end());
+    QList<RecordChange> causes;
+    for (const QList<Recurrence> rules = recurring.activeRules(); const Recurrence &rule : rules) {
+        for (const auto own = possibleOccurrences(rule, recurring.today()) & selected;
+             const RecordId &id : own)
+            causes += causeChange(store, rule, id, DeletionCause::User);
+    }
+    if (causes.isEmpty())
+        return store.remove(ids);
+    QList<RecordChange> deletions;
+    for (const RecordId &id : ids)
+        deletions.append({id, Fields(), std::nullopt, entryCollection().name});
+    return store.applyInBatches(MutationKind::Delete, deletions + causes);
+}
+
 Result<void> RecurringEntries::undoDeletions(EntryStore &store, const QList<RecordId> &ids)
 {
     TRY_ASSIGN(const auto causes, deletionCauses(store, ids));
@@ -290,12 +322,8 @@ Result<void> RecurringEntries::planUpdates(const Recurrence &rule, const QMap<Re
     // While two devices have different rules, they would keep reverting each other's updates.
     if (replaced < 0 || isDisputed(rule))
         return {};
-    QSet<RecordId> candidates(days.keyBegin(), days.keyEnd());
-    const QDate last = std::min(m_today, rule.start().addDays(maxRecurrenceDays));
-    for (QDate day = std::min(last, rule.start()); day <= last; day = day.addDays(1)) {
-        for (const PeriodUnit unit : {PeriodUnit::Day, PeriodUnit::Week, PeriodUnit::Month})
-            candidates += rule.occurrenceId(unit, day);
-    }
+    const auto candidates =
+        possibleOccurrences(rule, m_today) + QSet<RecordId>(days.keyBegin(), days.keyEnd());
     TRY_ASSIGN(const QList<Entry> entries, readEntries(*m_store, candidates.values()));
     for (const Entry &entry : entries) {
         // An occurrence of an unknown revision has arrived before its rule.

@@ -43,6 +43,9 @@ public:
     static Result<QList<Entry>> missingOccurrences(const EntryStore &store, const TrackerList &trackers,
                                                    const QString &key, const DateRange &days);
 
+    /// Works like RecordStore::remove(), and records that a user has deleted the occurrences among \p ids.
+    /// recordDeletions() cannot determine this for an occurrence that a rule deletes too.
+    static Result<void> remove(EntryStore &store, const QList<RecordId> &ids);
     /// Works like RecordStore::undoDeletions(). An occurrence that its rule has deleted stops being
     /// untouched, so that the rule does not delete it again.
     static Result<void> undoDeletions(EntryStore &store, const QList<RecordId> &ids);

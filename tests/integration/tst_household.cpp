@@ -674,7 +674,7 @@ private Q_SLOTS:
             B: edit NEWEST --value 850
             sync
             AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
-        row("a restored occurrence stays although it is not scheduled", R"(
+        row("the user can restore and delete an unscheduled occurrence", R"(
             sign in B
             today is 2026-02-05
             A: tracker add Home --template budget
@@ -686,7 +686,12 @@ private Q_SLOTS:
             sync
             B: undelete SAME
             sync
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$
+            B: delete SAME
+            sync
+            A: recurring edit Rent --on 1 --from 2026-01-01
+            sync
+            AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("a second weekday does not double an edited occurrence", R"(
             sign in B
             today is 2026-02-10

@@ -59,7 +59,8 @@ bool RecurringRent::changeOccurrence(EntryStore &store, bool deletes)
     const Entry &entry = entries.at(qsizetype(m_random.next64() % quint64(entries.size())));
     EntryFields edited = entry.fields;
     edited.value = unwrap(Decimal::fromThousandths(++m_lastAmount));
-    if (!(deletes ? store.remove({entry.id}) : store.editEntry({entry.id, entry.fields, {}, edited}, {})))
+    if (!(deletes ? RecurringEntries::remove(store, {entry.id})
+                  : store.editEntry({entry.id, entry.fields, {}, edited}, {})))
         return false;
     unwrap(unwrap(RecurringEntries::open(store)).recordDeletions()); // As in the window and the CLI.
     m_changes.insert(weekOf(entry), deletes ? 0 : m_lastAmount);
