@@ -2,6 +2,7 @@
 
 #include "app/controllers/entrycontroller.h"
 #include "models/items/datetimeformat.h"
+#include "models/store/recurringentries.h"
 #include "ui/chart/habitcalendar.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/entries/daygriddialog.h"
@@ -109,7 +110,7 @@ void DayController::uncheck(QDate day)
     if (!last.fields.note.isEmpty() || last.fields.values.size() + int{last.fields.value.has_value()} > 1)
         return m_entries.confirmDeletion(last);
     m_entries.applyUndoable(
-        1, [&last](EntryStore &store) { return store.remove({last.id}); },
+        1, [&last](EntryStore &store) { return RecurringEntries::remove(store, {last.id}); },
         tr("The entry of %1 was deleted.").arg(QLocale().toString(day, dateFormat(QLocale()))));
 }
 

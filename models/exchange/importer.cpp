@@ -4,7 +4,7 @@
 #include "models/exchange/importhistory.h"
 #include "models/exchange/profilestore.h"
 #include "models/exchange/rowmatcher.h"
-#include "models/store/entrystore.h"
+#include "models/store/recurringentries.h"
 
 #include <QBuffer>
 #include <QCryptographicHash>
@@ -344,8 +344,16 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
         count += removed.size();
         for (const RecordChange &change : removed) {
             const RecordId replaced = idsByDigest.value(ImportHistory::digestOf(change.id));
-            if (const auto restored = replaced.isNull() ? Result<void>() : store->undoDeletion(replaced);
-                !restored && restored.error().kind != ErrorKind::Stale)
+            if (replaced.isNull())
+                continue;
+            const auto restored = store->transaction([&]() -> Result<void> {
+                TRY(store->undoDeletion(replaced));
+                TRY_ASSIGN(const Record occurrence, store->record(replaced));
+                const QString key = EntryFields::from(occurrence.fields).trackerKey;
+                return store->apply(MutationKind::Add, {RecurringEntries::causeChange(*store, key, replaced,
+                                                                                      DeletionCause::None)});
+            });
+            if (!restored && restored.error().kind != ErrorKind::Stale)
                 return restored.error();
         }
     }

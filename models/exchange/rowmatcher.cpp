@@ -203,8 +203,8 @@ QHash<QString, RecordChange> RowMatcher::trackerChanges() const
 QHash<RecordId, RecordId> RowMatcher::replacementIds() const
 {
     QHash<RecordId, RecordId> ids;
-    for (const QList<RecordChange> &pair : m_replacements)
-        ids.insert(pair.first().id, pair.last().id);
+    for (const QList<RecordChange> &steps : m_replacements)
+        ids.insert(steps.first().id, steps.last().id);
     return ids;
 }
 
@@ -488,8 +488,10 @@ Result<void> RowMatcher::matchRecurring(const QString &trackerKey)
             m_incomeTrackers.insert(trackerKey, tracker);
             entry = withPaymentKind(tracker, entry, PaymentKind::Income);
         }
-        m_replacements[index] = {{occurrence.id, occurrence.fields, std::nullopt, entryCollection().name},
-                                 {m_ids[index], std::nullopt, entry, entryCollection().name}};
+        m_replacements[index] = {
+            {occurrence.id, occurrence.fields, std::nullopt, entryCollection().name},
+            RecurringEntries::causeChange(m_store, trackerKey, occurrence.id, DeletionCause::User),
+            {m_ids[index], std::nullopt, entry, entryCollection().name}};
     }
     return {};
 }

@@ -76,7 +76,8 @@ private:
     QList<Outcome> m_outcomes;
     QSet<RecordId> m_matchedIds;              ///< the existing entries that belong to a row
     QHash<qsizetype, RecordChange> m_updates; ///< by the index of the entry
-    /// By the index of the entry: the deletion of the recurring entry that it replaces, and its own addition.
+    /// By the index of the entry: the deletion of the recurring entry that it replaces, the cause of that
+    /// deletion, and its own addition.
     QHash<qsizetype, QList<RecordChange>> m_replacements;
     QSet<qsizetype> m_incomeRows;
     QHash<QString, Tracker> m_incomeTrackers; ///< the destinations of m_incomeRows, by key

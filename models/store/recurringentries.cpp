@@ -12,6 +12,8 @@ namespace {
 constexpr int maxRecurrenceDays = 20'000;
 /// Keeps the record of a rule within the size limit.
 constexpr qsizetype maxDeletedDays = 500;
+/// Limits the time for which other connections cannot write.
+constexpr qsizetype maxRestoredInTransaction = 1000;
 
 EntryFields occurrenceOn(QDate day, const Recurrence &rule, const TrackerList &trackers)
 {
@@ -37,9 +39,6 @@ QString deletedDayText(const Recurrence &rule, QDate day)
 {
     return day.toString(Qt::ISODate) + u' ' + periodUnitName(rule.termOn(day).periodUnit());
 }
-
-/// The origin of the deletion of an occurrence, which its tombstone does not show.
-enum class DeletionCause { None, User, Rule };
 
 /// Omits the occurrences that \p causes attributes to a rule, because a tombstone can arrive before its
 /// cause.
@@ -82,27 +81,6 @@ Result<QHash<RecordId, DeletionCause>> deletionCauses(const EntryStore &store, Q
                           texts.contains(u"user") ? DeletionCause::User : DeletionCause::Rule);
     }
     return causes;
-}
-
-/// Returns the change that records \p cause. It has a record of its own, which syncs even while \p rule is in
-/// conflict.
-RecordChange causeChange(const EntryStore &store, const Recurrence &rule, const RecordId &occurrence,
-                         DeletionCause cause)
-{
-    const RecordId id = deletionCauseId(occurrence);
-    const auto stored = store.record(id);
-    const Fields before = stored ? stored->fields
-                                 : Fields{{u"tracker"_s, foldTrackerKey(rule.trackerKey())},
-                                          {u"kind"_s, QString(settingkind::deletion)},
-                                          {u"field"_s, occurrence.toString()}};
-    // Sets merge by element. The time keeps a new cause in effect if another device clears an earlier one.
-    const QString text = cause == DeletionCause::User
-                             ? u"user"_s
-                             : u"rule %1"_s.arg(store.handle().clock->now().time_since_epoch().count());
-    const auto causes = Field{{}, Field::TextSet}.fromVariant(causeTexts(before) << text);
-    return {id, before,
-            Fields(before).set(u"causes"_s, cause != DeletionCause::None && causes ? *causes : FieldValue()),
-            trackerSettingCollection().name};
 }
 
 /// Returns no value unless the entry is an occurrence whose conflict needs no decision of the user.
@@ -211,6 +189,25 @@ Result<QList<Entry>> RecurringEntries::missingOccurrences(const EntryStore &stor
     return missing;
 }
 
+RecordChange RecurringEntries::causeChange(const EntryStore &store, const QString &key,
+                                           const RecordId &occurrence, DeletionCause cause)
+{
+    const RecordId id = deletionCauseId(occurrence);
+    const auto stored = store.record(id);
+    const Fields before = stored ? stored->fields
+                                 : Fields{{u"tracker"_s, foldTrackerKey(key)},
+                                          {u"kind"_s, QString(settingkind::deletion)},
+                                          {u"field"_s, occurrence.toString()}};
+    // Sets merge by element. The time keeps a new cause in effect if another device clears an earlier one.
+    const QString text = cause == DeletionCause::User
+                             ? u"user"_s
+                             : u"rule %1"_s.arg(store.handle().clock->now().time_since_epoch().count());
+    const auto causes = Field{{}, Field::TextSet}.fromVariant(causeTexts(before) << text);
+    return {id, before,
+            Fields(before).set(u"causes"_s, cause != DeletionCause::None && causes ? *causes : FieldValue()),
+            trackerSettingCollection().name};
+}
+
 Result<void> RecurringEntries::remove(EntryStore &store, const QList<RecordId> &ids)
 {
     if (std::ranges::none_of(ids, &RecordId::isDerived))
@@ -221,7 +218,7 @@ Result<void> RecurringEntries::remove(EntryStore &store, const QList<RecordId> &
     for (const QList<Recurrence> rules = recurring.activeRules(); const Recurrence &rule : rules) {
         for (const auto own = possibleOccurrences(rule, recurring.today()) & selected;
              const RecordId &id : own)
-            causes += causeChange(store, rule, id, DeletionCause::User);
+            causes += causeChange(store, rule.trackerKey(), id, DeletionCause::User);
     }
     if (causes.isEmpty())
         return store.remove(ids);
@@ -234,19 +231,32 @@ Result<void> RecurringEntries::remove(EntryStore &store, const QList<RecordId> &
 Result<void> RecurringEntries::undoDeletions(EntryStore &store, const QList<RecordId> &ids)
 {
     TRY_ASSIGN(const auto causes, deletionCauses(store, ids));
-    const QList<RecordId> unscheduled = causes.keys(DeletionCause::Rule);
-    if (unscheduled.isEmpty())
+    if (causes.isEmpty())
         return store.undoDeletions(ids);
-    return store.transaction([&]() -> Result<void> {
-        TRY(store.undoDeletions(ids));
-        TRY_ASSIGN(const QList<Entry> entries, readEntries(store, unscheduled));
+    TRY_ASSIGN(const RecurringEntries recurring, open(store));
+    QMap<RecordId, QDate> scheduled;
+    for (const QList<Recurrence> rules = recurring.m_trackers.recurrences(); const Recurrence &rule : rules)
+        scheduled.insert(recurring.scheduledDays(rule));
+    const bool isOneStep = ids.size() <= maxRestoredInTransaction;
+    const auto restored = store.transaction([&]() -> Result<void> {
+        TRY(store.undoDeletions(isOneStep ? ids : causes.keys()));
+        TRY_ASSIGN(const QList<Entry> entries, readEntries(store, causes.keys()));
+        QList<RecordChange> changes;
         for (const Entry &entry : entries) {
             EntryFields kept = entry.fields;
             kept.values.remove(occurrenceMember);
-            TRY(store.apply(MutationKind::Add, {{entry.id, entry.fields, kept, entryCollection().name}}));
+            if (causes.value(entry.id) == DeletionCause::Rule || !scheduled.contains(entry.id))
+                changes.append({entry.id, entry.fields, kept, entryCollection().name});
+            if (causes.value(entry.id) == DeletionCause::User)
+                changes += causeChange(store, kept.trackerKey, entry.id, DeletionCause::None);
         }
-        return {};
+        return store.apply(MutationKind::Add, changes);
     });
+    QList<RecordId> others = isOneStep ? QList<RecordId>() : ids;
+    others.removeIf([&causes](const RecordId &id) { return causes.contains(id); });
+    if (!others.isEmpty())
+        TRY(store.undoDeletions(others));
+    return restored;
 }
 
 QMap<RecordId, QDate> RecurringEntries::scheduledDays(const Recurrence &rule) const
@@ -281,7 +291,7 @@ Result<void> RecurringEntries::addToPlan(const Recurrence &rule, Plan &plan, con
     TRY_ASSIGN(const QList<Entry> remaining, readEntries(*m_store, causes.keys(DeletionCause::Rule)));
     for (const Entry &entry : remaining) {
         if (entry.sync.state != SyncState::Conflict && !entry.deleted && !untouchedRevision(entry.fields))
-            plan.changes += causeChange(*m_store, rule, entry.id, DeletionCause::None);
+            plan.changes += causeChange(*m_store, rule.trackerKey(), entry.id, DeletionCause::None);
     }
     for (qsizetype i = 0; i < ids.size(); ++i) {
         const QDate day = days.value(ids[i]);
@@ -294,7 +304,7 @@ Result<void> RecurringEntries::addToPlan(const Recurrence &rule, Plan &plan, con
             (day >= rule.skippedBefore || m_today < rule.skippedBefore)) {
             plan.additions.append({ids[i], occurrenceOn(day, rule, m_trackers)});
             if (cause == DeletionCause::Rule)
-                plan.clearedCauses += causeChange(*m_store, rule, ids[i], DeletionCause::None);
+                plan.clearedCauses += causeChange(*m_store, rule.trackerKey(), ids[i], DeletionCause::None);
             plan.backlog = {plan.additions.size(),
                             plan.backlog.count == 0 ? day : std::min(day, plan.backlog.since), m_today};
         }
@@ -331,7 +341,7 @@ Result<void> RecurringEntries::planUpdates(const Recurrence &rule, const QMap<Re
         if (entry.deleted || entry.sync.state == SyncState::Conflict || !revision || *revision > replaced)
             continue;
         if (!days.contains(entry.id)) {
-            plan.changes += causeChange(*m_store, rule, entry.id, DeletionCause::Rule);
+            plan.changes += causeChange(*m_store, rule.trackerKey(), entry.id, DeletionCause::Rule);
             plan.changes.append({entry.id, entry.fields, std::nullopt, entryCollection().name});
         } else if (const EntryFields expected = occurrenceOn(days.value(entry.id), rule, m_trackers);
                    asUntouched(expected, *revision) != entry.fields) {
@@ -433,24 +443,10 @@ Result<bool> RecurringEntries::recordDeletions()
         const QSet<RecordId> known = deletedOccurrences(rule);
         TRY_ASSIGN(const QList<IdState> states, m_store->idStates(ids));
         Recurrence edited = rule;
-        QList<RecordChange> changes;
-        for (qsizetype i = 0; i < ids.size(); ++i) {
-            if (causes.value(ids[i]) == DeletionCause::Rule)
-                continue;
-            const bool isDeleted = states[i] == IdState::Deleted;
-            if (isDeleted && !known.contains(ids[i]) && edited.deletedDays.size() < maxDeletedDays)
+        for (qsizetype i = 0; i < ids.size() && edited.deletedDays.size() < maxDeletedDays; ++i) {
+            if (states[i] == IdState::Deleted && causes.value(ids[i]) != DeletionCause::Rule &&
+                !known.contains(ids[i]))
                 edited.deletedDays += deletedDayText(rule, days.value(ids[i]));
-            if (isDeleted == causes.contains(ids[i]))
-                continue;
-            // Only the device that has deleted the occurrence knows the cause.
-            TRY_ASSIGN(const QList<Revision> history, m_store->revisions(ids[i]));
-            if (history.value(0).reason == RevisionReason::Deleted)
-                changes += causeChange(*m_store, rule, ids[i],
-                                       isDeleted ? DeletionCause::User : DeletionCause::None);
-        }
-        if (!changes.isEmpty()) {
-            TRY(m_store->applyInBatches(MutationKind::Edit, changes));
-            isChanged = true;
         }
         if (edited != rule && !isDisputed(rule)) {
             TRY(writeRule(edited, &rule));

@@ -4,6 +4,9 @@
 
 namespace daybook {
 
+/// The origin of the deletion of an occurrence, which its tombstone does not show.
+enum class DeletionCause { None, User, Rule };
+
 /// Creates the occurrences of an account's recurrences, and keeps the untouched ones in line with their
 /// rules. See "Recurring entries" in trackers.md.
 ///
@@ -43,11 +46,15 @@ public:
     static Result<QList<Entry>> missingOccurrences(const EntryStore &store, const TrackerList &trackers,
                                                    const QString &key, const DateRange &days);
 
+    /// Returns the change that records \p cause for an \p occurrence of the tracker \p key. Apply it in the
+    /// undo step that deletes or restores the occurrence. The cause has a record of its own, which syncs even
+    /// while the rule is in conflict.
+    static RecordChange causeChange(const EntryStore &store, const QString &key, const RecordId &occurrence,
+                                    DeletionCause cause);
     /// Works like RecordStore::remove(), and records that a user has deleted the occurrences among \p ids.
-    /// recordDeletions() cannot determine this for an occurrence that a rule deletes too.
     static Result<void> remove(EntryStore &store, const QList<RecordId> &ids);
-    /// Works like RecordStore::undoDeletions(). An occurrence that its rule has deleted stops being
-    /// untouched, so that the rule does not delete it again.
+    /// Works like RecordStore::undoDeletions(). An occurrence that its rule no longer schedules stops being
+    /// untouched, so that the rule does not delete it again. Many entries can take two undo steps.
     static Result<void> undoDeletions(EntryStore &store, const QList<RecordId> &ids);
 
     /// Returns the occurrences that save() would create for \p rule.
@@ -66,7 +73,7 @@ public:
     /// Resolves the conflicts of occurrences that need no decision, and creates and updates the occurrences
     /// of all rules. Changes the undo history, so use a store of its own.
     Result<Outcome> update(Answer answer = Answer::None);
-    /// Records the occurrences that a user has deleted, also in Recurrence::deletedDays. update() does this
+    /// Adds the occurrences that a user has deleted to Recurrence::deletedDays. update() does this
     /// too. Returns true if a record has changed.
     Result<bool> recordDeletions();
 

@@ -692,6 +692,39 @@ private Q_SLOTS:
             A: recurring edit Rent --on 1 --from 2026-01-01
             sync
             AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$)");
+        row("an occurrence can be restored after its period has left the schedule", R"(
+            sign in B
+            today is 2026-02-05
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            A: delete NEWEST
+            A: recurring edit Rent --on 1/3 --from 2026-01-01
+            A: undelete SAME
+            sync
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
+        for (const auto &[name, steps, note] :
+             {std::tuple("a restored occurrence", "B: delete NEWEST\nsync\nA: undelete SAME\nsync", "Rent"),
+              std::tuple("an imported payment",
+                         "B: import FOLDER/bank.csv --tracker Home --accept --similar update", "Landlord"),
+              std::tuple("the occurrence of an undone import",
+                         "B: import FOLDER/bank.csv --tracker Home --accept --similar update\nsync\n"
+                         "B: import FOLDER/bank.csv --undo\nsync",
+                         "Rent")}) {
+            QTest::addRow("changing a schedule back keeps %s", name) << uR"(
+            sign in B
+            today is 2026-02-05
+            file bank.csv: Date,Payee,Amount|2026-02-01,Landlord,-900
+            A: tracker add Home --template budget
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            sync
+            %1
+            A: recurring edit Rent --on 1/3 --from 2026-01-01
+            sync
+            A: recurring edit Rent --on 1 --from 2026-01-01
+            sync
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home %2 synced 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(
+                QLatin1StringView(steps), QLatin1StringView(note));
+        }
         row("a second weekday does not double an edited occurrence", R"(
             sign in B
             today is 2026-02-10

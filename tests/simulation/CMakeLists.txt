@@ -46,6 +46,7 @@ add_simulation(simulation --seeds 16)
 add_simulation(simulation_lifecycle --seeds 6 --lifecycle)
 add_simulation(simulation_trackers --seeds 4 --trackers)
 add_simulation(simulation_recurring --seeds 4 --recurring)
+add_simulation(simulation_recurring_deletion --first-seed 417 --seeds 1 --recurring) # Two devices disagree on a deletion.
 
 # For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
 add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)
