@@ -68,7 +68,8 @@ QStringList causeTexts(const Fields &record)
     return Field{{}, Field::TextSet}.toVariant(record.value(u"causes"_s)).toStringList();
 }
 
-/// Returns the recorded causes for the occurrences \p ids. A user takes precedence over a rule.
+/// Returns the recorded causes for the occurrences \p ids, including cleared ones. A user takes precedence
+/// over a rule.
 Result<QHash<RecordId, DeletionCause>> deletionCauses(const EntryStore &store, QList<RecordId> ids)
 {
     std::ranges::transform(ids, ids.begin(), deletionCauseId);
@@ -76,9 +77,10 @@ Result<QHash<RecordId, DeletionCause>> deletionCauses(const EntryStore &store, Q
     QHash<RecordId, DeletionCause> causes;
     for (const Record &record : records) {
         const QStringList texts = causeTexts(record.fields);
-        if (!texts.isEmpty())
-            causes.insert(RecordId(QUuid::fromString(record.fields.get<QString>(u"field"_s))),
-                          texts.contains(u"user") ? DeletionCause::User : DeletionCause::Rule);
+        causes.insert(RecordId(QUuid::fromString(record.fields.get<QString>(u"field"_s))),
+                      texts.isEmpty()           ? DeletionCause::None
+                      : texts.contains(u"user") ? DeletionCause::User
+                                                : DeletionCause::Rule);
     }
     return causes;
 }
@@ -433,6 +435,26 @@ Result<bool> RecurringEntries::settleConflicts()
     return isSettled;
 }
 
+/// Discards the deletions of rules that a server rollback has lost, because the occurrence may have been
+/// edited since. planUpdates() repeats a deletion that still applies. Returns true if it has discarded a
+/// deletion.
+Result<bool> RecurringEntries::discardLostDeletions()
+{
+    TRY_ASSIGN(const auto ids, m_store->entryIds({.sync = EntryFilter::Sync::NeedsAttention}));
+    TRY_ASSIGN(const auto causes, deletionCauses(*m_store, ids));
+    TRY_ASSIGN(const QList<Entry> entries, readEntries(*m_store, causes.keys()));
+    bool isDiscarded = false;
+    for (const Entry &entry : entries) {
+        if (entry.deleted && entry.sync.state == SyncState::NeedsAttention &&
+            entry.sync.errorCode == clientcode::lostByServer &&
+            causes.value(entry.id) != DeletionCause::User) {
+            TRY(m_store->discardChange(entry.id));
+            isDiscarded = true;
+        }
+    }
+    return isDiscarded;
+}
+
 Result<bool> RecurringEntries::recordDeletions()
 {
     bool isChanged = false;
@@ -462,8 +484,9 @@ Result<RecurringEntries::Outcome> RecurringEntries::update(Answer answer)
     if (m_trackers.recurrences().isEmpty())
         return outcome;
     TRY_ASSIGN(const bool isSettled, settleConflicts());
+    TRY_ASSIGN(const bool isDiscarded, discardLostDeletions());
     TRY_ASSIGN(const bool isRecorded, recordDeletions());
-    outcome.isChanged = isSettled || isRecorded;
+    outcome.isChanged = isSettled || isDiscarded || isRecorded;
     const QList<Recurrence> rules = activeRules();
     const auto createPlan = [&]() -> Result<Plan> {
         Plan plan;

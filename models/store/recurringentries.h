@@ -99,6 +99,7 @@ private:
     Result<void> write(const Plan &plan);
     Result<void> writeRule(const Recurrence &rule, const Recurrence *original);
     Result<bool> settleConflicts();
+    Result<bool> discardLostDeletions();
 
     EntryStore *m_store;
     TrackerList m_trackers;

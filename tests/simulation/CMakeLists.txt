@@ -47,6 +47,7 @@ add_simulation(simulation_lifecycle --seeds 6 --lifecycle)
 add_simulation(simulation_trackers --seeds 4 --trackers)
 add_simulation(simulation_recurring --seeds 4 --recurring)
 add_simulation(simulation_recurring_deletion --first-seed 417 --seeds 1 --recurring) # Two devices disagree on a deletion.
+add_simulation(simulation_recurring_rollback --first-seed 490 --seeds 1 --recurring) # The server loses a rule's deletion.
 
 # For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
 add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)

@@ -69,14 +69,6 @@ bool RecurringRent::changeOccurrence(EntryStore &store, bool deletes)
     return true;
 }
 
-void RecurringRent::confirmLostDeletions(EntryStore &store)
-{
-    for (const Entry &entry : unwrap(store.entries({.sync = EntryFilter::Sync::NeedsAttention}))) {
-        if (entry.deleted && entry.sync.state == SyncState::NeedsAttention)
-            m_confirmedDeletions += weekOf(entry);
-    }
-}
-
 QStringList RecurringRent::checkFinalState(EntryStore &store) const
 {
     QMultiMap<QDate, qint64> amounts;
@@ -90,9 +82,7 @@ QStringList RecurringRent::checkFinalState(EntryStore &store) const
     for (QDate week = m_firstWeek; week < weekOf(today); week = week.addDays(7)) {
         const QDate day = rule.next(week);
         const qint64 scheduled = weekOf(day) == week ? rule.termOn(day).entry.value->thousandths() : 0;
-        QList<qint64> allowed = m_changes.contains(week) ? m_changes.values(week) : QList{scheduled};
-        if (m_confirmedDeletions.contains(week))
-            allowed += 0;
+        const QList<qint64> allowed = m_changes.contains(week) ? m_changes.values(week) : QList{scheduled};
         if (amounts.count(week) > 1 || !allowed.contains(amounts.value(week)))
             m_trace.fail(
                 u"the week of %1 has %2 entries, with the amount %3"_s.arg(week.toString(Qt::ISODate))

@@ -20,8 +20,6 @@ public:
     static bool update(EntryStore &store);
     bool changeRule(EntryStore &store);
     bool changeOccurrence(EntryStore &store, bool deletes);
-    /// Notes the deletions that a rollback has lost. Call it before the user chooses to delete them again.
-    void confirmLostDeletions(EntryStore &store);
     /// Returns the text of the entries.
     QStringList checkFinalState(EntryStore &store) const;
 
@@ -31,7 +29,6 @@ private:
     QDate m_firstWeek; ///< a week is named by its Monday
     qint64 m_lastAmount = 0;
     QMultiHash<QDate, qint64> m_changes; ///< the edited amounts by week; 0 is a deletion
-    QSet<QDate> m_confirmedDeletions;    ///< weeks
 };
 
 } // namespace daybook

@@ -120,8 +120,6 @@ bool TrackerSimulation::syncAll()
 {
     advance(std::chrono::minutes(2));
     return std::ranges::all_of(m_nodes, [this](const Node &node) {
-        if (m_rent)
-            m_rent->confirmLostDeletions(node.user->store());
         return !(m_rent && RecurringRent::update(node.user->store())) && !node.user->resolveFailures() &&
                node.device->app->status.isPullComplete &&
                unwrap(node.user->store().queueSummary()).unfinished() == 0;
