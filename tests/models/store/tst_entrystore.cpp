@@ -1,5 +1,6 @@
 #include "tests/support/storefixture.h"
 
+#include "models/store/recurringentries.h"
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/testing.h"
@@ -30,6 +31,7 @@ private Q_SLOTS:
     void openFailsForUnknownAccount();
     void emitsSignalsAfterSave();
     void deletesMultipleEntries();
+    void restoresOccurrenceAmongManyEntries();
     void keepsCommittedBatchesAfterError();
 
 private:
@@ -246,6 +248,22 @@ void TestEntryStore::keepsCommittedBatchesAfterError()
     QVERIFY(!deletedEntryIds.isEmpty());
     QCOMPARE(unwrap(fixture().store->entryIds()).size(),
              ids.size() - deletedEntryIds.size()); // Each batch is atomic.
+}
+
+void TestEntryStore::restoresOccurrenceAmongManyEntries()
+{
+    EntryStore &store = *fixture().store;
+    RecurringEntries recurring = unwrap(RecurringEntries::open(store));
+    const EntryFields fare = fieldsWith(3, {}, QStringLiteral("Bus"));
+    unwrap(
+        recurring.save({QStringLiteral("fare"), {{fare, {.weekdays = 0x7f}, recurring.today()}}}, nullptr));
+    unwrap(store.addEntries(QList<EntryFields>(1000, fare)));
+    const QList<RecordId> ids = unwrap(store.entryIds());
+
+    unwrap(RecurringEntries::remove(store, ids));
+    QCOMPARE(liveEntryCount(store), 0);
+    unwrap(RecurringEntries::undoDeletions(store, ids));
+    QCOMPARE(liveEntryCount(store), 1001);
 }
 
 DAYBOOK_TEST(TestEntryStore)
