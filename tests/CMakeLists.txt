@@ -122,7 +122,7 @@ endif()
 
 # SQLite and PostgreSQL must behave identically. The first variants cover the driver and the locking, and the others
 # run in tests/run --full.
-foreach(name apitokens batch changefeed idempotency readings)
+foreach(name apitokens batch changefeed idempotency phones readings)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 endforeach()
 foreach(name accessmatrix collections exactcontent idempotencyproperties recordcommands retentionjob serverintegrity sessions
@@ -152,6 +152,9 @@ if(DAYBOOK_KEYCHAIN AND DAYBOOK_NOTIFICATIONS AND NOT DAYBOOK_SANITIZE) # libsec
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/run ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${CMAKE_CURRENT_BINARY_DIR}/desktop)
   set_tests_properties(desktop_services PROPERTIES TIMEOUT 400)
 endif()
+
+add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/web/run ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2)
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

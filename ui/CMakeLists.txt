@@ -1,6 +1,7 @@
 # The widgets. They display values and item models, and report user actions through signals.
 add_library(daybook_ui STATIC
   account/accountprompts.cpp account/accountprompts.h
+  account/addphonedialog.cpp account/addphonedialog.h
   account/changepassworddialog.cpp account/changepassworddialog.h
   account/credentialsdialog.cpp account/credentialsdialog.h
   account/formutils.cpp account/formutils.h
@@ -122,7 +123,10 @@ add_library(daybook_ui STATIC
   widgets/prompts.cpp widgets/prompts.h
   widgets/screenfitter.cpp widgets/screenfitter.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)
-target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items daybook_widgets PRIVATE Qt6::PrintSupport)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(qrcodegencpp REQUIRED IMPORTED_TARGET qrcodegencpp)
+target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items daybook_widgets
+  PRIVATE Qt6::PrintSupport PkgConfig::qrcodegencpp)
 set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTOUIC ON)
 daybook_use_pch(widgets daybook_ui)
 

@@ -4,6 +4,7 @@
 #include "app/platform/passwordprompt.h"
 #include "app/platform/platform.h"
 #include "app/profile/accountselector.h"
+#include "models/tracker/phonegrants.h"
 #include "sync/core/text.h"
 
 namespace daybook {
@@ -124,7 +125,8 @@ Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &
     printWithAffectedTokens(context, toJson(*device),
                             u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(
                                 device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name))),
-                            tokensAffectedBySignOut(tokens, id));
+                            device->scope == AccessScope::Phone ? QList<Credential>()
+                                                                : tokensAffectedBySignOut(tokens, id));
     return ExitCode::Success;
 }
 
@@ -136,6 +138,67 @@ void addDeviceSignOutCommand(Command parent)
                           "it may have created are revoked. Add-only tokens stay valid.");
     QString &id = command.setHandler(runDeviceSignOut);
     command.addOption("ID", "", "An id from 'device list'", id, parseNonEmpty).required();
+}
+
+struct PhoneArguments
+{
+    QString name = u"Phone"_s;
+    QStringList trackers;
+};
+
+Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments &arguments)
+{
+    TRY(context.signedInAccount());
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    const bool includesAll = arguments.trackers.isEmpty();
+    QList<Tracker> chosen = includesAll ? trackers.listed() : QList<Tracker>();
+    for (const QString &name : arguments.trackers) {
+        TRY_ASSIGN(const Tracker tracker, findTracker(trackers, name));
+        if (!isAvailableOnPhone(tracker))
+            return Error{ErrorKind::InvalidArgument,
+                         u"The tracker '%1' is archived or deleted. Choose another tracker."_s.arg(name)};
+        chosen += tracker;
+    }
+    const auto pairing =
+        responseOf(context.accounts.createPairing(arguments.name, phoneGrants(chosen, includesAll)));
+    if (!pairing && pairing.error().code == "NOT_FOUND"_L1)
+        return Error{ErrorKind::Rejected,
+                     u"This server does not support phones. Upgrade it to version 2.0."_s,
+                     pairing.error().code};
+    TRY(pairing);
+    Console &console = context.console;
+    console.printResult({{u"id"_s, pairing->credentialId},
+                         {u"link"_s, pairing->link()},
+                         {u"code"_s, pairing->code},
+                         {u"expiresIn"_s, qint64(pairing->expiresIn.count())}},
+                        toSingleLine(pairing->link()) + u'\n');
+    if (console.isJson())
+        return ExitCode::Success;
+    console.printDiagnostic(
+        u"Open this link on the phone within %1 minutes. It works once. In an installed web app, "
+        "type the code after the '#'.\n"_s.arg(pairing->expiresIn.count() / 60));
+    if (const QUrl url(pairing->pageAddress); hasLoopbackHost(url))
+        console.printWarning(u"A phone cannot reach this address. Use a server with an HTTPS address."_s);
+    else if (requiresPlainHttpConsent(url))
+        console.printWarning(
+            u"Without HTTPS, the page cannot start offline, and entries are sent unencrypted."_s);
+    if (std::ranges::any_of(chosen,
+                            [](const Tracker &tracker) { return tracker.record && !tracker.record->server; }))
+        console.printWarning(u"The phone shows only synced trackers. Run 'daybook-cli sync'."_s);
+    return ExitCode::Success;
+}
+
+void addPhoneCommand(Command parent)
+{
+    const Command command = parent.addCommand(
+        "add-phone", "Print a link that connects a phone", {"--name Kitchen --tracker Weight"},
+        "The phone can add entries in its browser, also offline, but cannot read them.\n"
+        "Without --tracker, it can use all trackers, including future ones.");
+    PhoneArguments &arguments = command.setHandler(runAddPhone);
+    command.addOption("--name", "NAME", "The name in the device list", arguments.name, parseNonEmpty);
+    command.addListOption("--tracker", "NAME", "A tracker that the phone can use", arguments.trackers,
+                          parseNonEmpty);
 }
 
 struct TokenArguments
@@ -220,10 +283,11 @@ void addAccountCommands(Command parent)
 {
     addPasswordCommand(parent);
 
-    const Command device =
-        parent.addCommand("device", "List devices and sign them out", {"list", "sign-out 5d1c0e7a9b3f2468"});
+    const Command device = parent.addCommand("device", "List devices, add a phone, or sign one out",
+                                             {"list", "add-phone", "sign-out 5d1c0e7a9b3f2468"});
     device.addCommand("list", "List the signed-in devices and their last activity", {"--json"})
         .setHandler(runDeviceList);
+    addPhoneCommand(device);
     addDeviceSignOutCommand(device);
 
     const Command token = parent.addCommand(

@@ -527,10 +527,10 @@ QJsonObject toJson(const Credential &credential)
                        {u"name"_s, credential.name},
                        {u"createdAt"_s, formatInstant(credential.createdAt)},
                        {u"lastUsedAt"_s, toJsonOrNull(credential.lastUsedAt)}};
-    if (credential.scope == AccessScope::Device) {
+    if (!credential.isApiToken())
         object[u"current"_s] = credential.isCurrent;
+    if (credential.scope == AccessScope::Device)
         return object;
-    }
     const bool hasDevice = !credential.deviceId.isEmpty();
     object[u"scope"_s] = accessScopeName(credential.scope);
     object[u"deviceId"_s] = hasDevice ? QJsonValue(credential.deviceId) : QJsonValue();
@@ -544,13 +544,15 @@ QString toLine(const Credential &credential)
         return formatInstant(std::chrono::floor<std::chrono::seconds>(instant));
     };
     QStringList parts = {credential.id};
-    if (credential.scope != AccessScope::Device)
+    if (credential.isApiToken())
         parts += accessScopeName(credential.scope).leftJustified(4);
     const QString lastUse = credential.lastUsedAt ? toSeconds(*credential.lastUsedAt) : u"never"_s;
     parts << "created: "_L1 + toSeconds(credential.createdAt) << "last used: "_L1 + lastUse.leftJustified(20)
           << (credential.name.isEmpty() ? u"(unnamed)"_s : credential.name);
     if (credential.isCurrent)
         parts += u"[this device]"_s;
+    if (credential.scope == AccessScope::Phone)
+        parts += u"[phone]"_s;
     if (!credential.deviceId.isEmpty())
         parts += u"[created by %1]"_s.arg(credential.deviceName.isEmpty() ? credential.deviceId
                                                                           : credential.deviceName);

@@ -42,7 +42,7 @@ QStringList accountTable(const QList<AccountSummary> &accounts)
         {u"USERNAME"_s, u"STATUS"_s, u"DEVICES"_s, u"TOKENS"_s, u"CREATED"_s, u"LAST-USED"_s, u"NAME"_s}};
     for (const AccountSummary &summary : accounts) {
         const QList<Credential> &credentials = summary.credentials;
-        const auto devices = std::ranges::count(credentials, AccessScope::Device, &Credential::scope);
+        const auto devices = std::ranges::count(credentials, false, &Credential::isApiToken);
         rows.append({summary.account.username, summary.isDisabled ? u"disabled"_s : u"enabled"_s,
                      QString::number(devices), QString::number(credentials.size() - devices),
                      timeText(summary.createdAt), timeText(credentials.value(0).lastUsedAt),

@@ -148,14 +148,8 @@ Decoded<EntryFields> assignValues(const Tracker &tracker, const ReadingRequest &
     entry.trackerKey = tracker.key;
     entry.value.reset();
     entry.values.clear();
-    const auto assign = [&](const TrackerField &field, Decimal number, const QString &unit) {
-        const bool isOnScale = (field.type != FieldType::Rating && field.type != FieldType::CheckMark) ||
-                               parseValue(field, number.toString(), QLocale::c());
-        return isOnScale && !tracker.valueOf(entry, field.key) && field.accepts(unit) &&
-               (unit.isEmpty() || !field.storageUnit().isEmpty()) &&
-               tracker.setValue(entry, field.key, Quantity(number, unit));
-    };
-    if (request.entry.value && !assign(tracker.fields.first(), *request.entry.value, request.unit))
+    if (request.entry.value &&
+        !assignValue(tracker, tracker.fields.first(), {*request.entry.value, request.unit}, entry))
         return validationFailed({{request.unit.isEmpty() ? u"/value"_s : u"/unit"_s,
                                   u"does not fit the unit or the scale of this tracker"_s}});
     for (const auto &[name, value] : request.entry.values.asKeyValueRange()) {
@@ -169,7 +163,7 @@ Decoded<EntryFields> assignValues(const Tracker &tracker, const ReadingRequest &
         if (fields.size() != 1)
             return validationFailed(
                 {{u"/values/"_s + name, u"is not the name of exactly one field of this tracker"_s}});
-        if (!assign(fields.first(), value, request.units.get<QString>(name)))
+        if (!assignValue(tracker, fields.first(), {value, request.units.get<QString>(name)}, entry))
             return validationFailed(
                 {{u"/values/"_s + name,
                   u"is given twice, or does not fit the unit or the scale of this field"_s}});
@@ -183,9 +177,7 @@ Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const Dra
     const auto settings = context.records(settingCollection().name);
     const auto bindings = context.records(bindingCollection().name);
     if (!records || !settings || !bindings)
-        return validationFailed(
-            {{u"/tracker"_s,
-              u"cannot be looked up, because the account has too many trackers or settings; add the entry on a signed-in device"_s}});
+        return tooManyTrackersProblem();
     const TrackerList trackers(*records, {});
     CompletedDraft completed;
     const Tracker tracker = bindTracker(request, context, trackers, *bindings, completed.companions);
@@ -202,6 +194,22 @@ Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const Dra
 }
 
 } // namespace
+
+bool assignValue(const Tracker &tracker, const TrackerField &field, const Quantity &value, EntryFields &entry)
+{
+    const bool isOnScale = (field.type != FieldType::Rating && field.type != FieldType::CheckMark) ||
+                           parseValue(field, value.number.toString(), QLocale::c());
+    return isOnScale && !tracker.valueOf(entry, field.key) && field.accepts(value.unit) &&
+           (value.unit.isEmpty() || !field.storageUnit().isEmpty()) &&
+           tracker.setValue(entry, field.key, value);
+}
+
+Problem tooManyTrackersProblem()
+{
+    return validationFailed(
+        {{u"/tracker"_s, u"cannot be looked up, because the account has too many trackers or "
+                         "settings; add the entry on a signed-in device"_s}});
+}
 
 Decoded<RecordDraft> decodeReadingRequest(const QByteArray &body)
 {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "app/server/readingrequest.h"
+#include "app/server/daybookendpoints.h"
 #include "models/entry/entry.h"
 #include "sync/core/result.h"
 #include "sync/server/http/httpserver.h"
@@ -11,12 +11,12 @@
 
 namespace daybook::server {
 
-/// Returns the default settings of the service, which serves entries at `/v1/entries` and `/v1/readings`.
+/// Returns the default settings of the service, which serves entries, readings and phones.
 inline ServiceOptions defaultServiceOptions()
 {
     ServiceOptions options;
     options.schema = {{entryCollection()}};
-    options.decodeReading = decodeReadingRequest;
+    addDaybookEndpoints(options);
     return options;
 }
 

@@ -152,6 +152,16 @@
     </message>
 </context>
 <context>
+    <name>daybook::AddPhoneDialog</name>
+    <message numerus="yes">
+        <source>Scan the QR code with the phone’s camera. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minute(s).</source>
+        <translation>
+            <numerusform>Scan the QR code with the phone’s camera. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minute.</numerusform>
+            <numerusform>Scan the QR code with the phone’s camera. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minutes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::BackupBanners</name>
     <message numerus="yes">
         <source>%Ln lost change(s) can be restored from the copy of %1. No entry will be deleted.</source>

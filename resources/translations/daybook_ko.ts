@@ -2657,6 +2657,14 @@
         <source>Add the selected entries to the spending</source>
         <translation>선택한 기록을 지출에 더합니다</translation>
     </message>
+    <message>
+        <source>Add P&amp;hone…</source>
+        <translation>휴대전화 추가(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>Record entries in the browser of a phone</source>
+        <translation>휴대전화 브라우저에서 기록을 입력합니다</translation>
+    </message>
 </context>
 <context>
     <name>PasswordError</name>
@@ -4379,6 +4387,75 @@
     </message>
 </context>
 <context>
+    <name>daybook::AddPhoneDialog</name>
+    <message>
+        <source>Phone</source>
+        <translation>휴대전화</translation>
+    </message>
+    <message>
+        <source>&amp;All trackers, including future ones</source>
+        <translation>앞으로 만들 트래커를 포함한 모든 트래커(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Add Phone</source>
+        <translation>휴대전화 추가</translation>
+    </message>
+    <message>
+        <source>The server’s address works only on this computer. A phone needs an address that it can reach, and HTTPS to start offline.</source>
+        <translation>이 서버 주소는 이 컴퓨터에서만 사용할 수 있습니다. 휴대전화에는 접속 가능한 주소가 필요하며, 오프라인에서 시작하려면 HTTPS가 필요합니다.</translation>
+    </message>
+    <message>
+        <source>The server does not use HTTPS, so the page cannot start offline, and entries are sent unencrypted. Ask the server administrator for an HTTPS address.</source>
+        <translation>서버가 HTTPS를 사용하지 않아 페이지를 오프라인에서 시작할 수 없고 기록이 암호화되지 않은 채 전송됩니다. 서버 관리자에게 HTTPS 주소를 요청하세요.</translation>
+    </message>
+    <message>
+        <source>&amp;Show Code</source>
+        <translation>코드 표시(&amp;S)</translation>
+    </message>
+    <message>
+        <source>The code has expired. Choose Show Code to get a new one.</source>
+        <translation>코드가 만료되었습니다. 코드 표시를 선택하여 새 코드를 받으세요.</translation>
+    </message>
+    <message>
+        <source>A phone can add entries in its browser. It cannot read your other entries.</source>
+        <translation>휴대전화 브라우저에서 기록을 추가할 수 있습니다. 다른 기록은 읽을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>Trackers</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>&amp;Name:</source>
+        <translation>이름(&amp;N):</translation>
+    </message>
+    <message>
+        <source>QR code with the link</source>
+        <translation>링크가 담긴 QR 코드</translation>
+    </message>
+    <message>
+        <source>&amp;Link:</source>
+        <translation>링크(&amp;L):</translation>
+    </message>
+    <message>
+        <source>Co&amp;de:</source>
+        <translation>코드(&amp;D):</translation>
+    </message>
+    <message numerus="yes">
+        <source>Scan the QR code with the phone’s camera. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minute(s).</source>
+        <translation>
+            <numerusform>휴대전화 카메라로 QR 코드를 스캔하세요. 페이지를 홈 화면에 추가하는 경우 홈 화면에서 열고 코드를 입력하세요. 코드는 %n분 안에 한 번만 사용할 수 있습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Enter a name that identifies the phone.</source>
+        <translation>휴대전화를 구분할 이름을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Choose at least one tracker.</source>
+        <translation>트래커를 하나 이상 선택하세요.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::AttemptProxyModel</name>
     <message>
         <source>Operation ID: %1</source>
@@ -4956,6 +5033,14 @@ Last error: %2</source>
         <source>The API tokens were revoked.</source>
         <translation>API 토큰을 해지했습니다.</translation>
     </message>
+    <message>
+        <source>This server does not support phones. Ask its administrator to upgrade it.</source>
+        <translation>이 서버는 휴대전화를 지원하지 않습니다. 서버 관리자에게 업그레이드를 요청하세요.</translation>
+    </message>
+    <message>
+        <source>The phone is connected.</source>
+        <translation>휴대전화가 연결되었습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::CredentialsDialog</name>
@@ -5126,6 +5211,14 @@ Last error: %2</source>
     <message>
         <source>Keep</source>
         <translation>유지</translation>
+    </message>
+    <message>
+        <source>%1 (only adds entries)</source>
+        <translation>%1 (기록 추가 전용)</translation>
+    </message>
+    <message>
+        <source>The phone stops sending until you add it again. Its entries are not erased.</source>
+        <translation>휴대전화를 다시 추가할 때까지 전송이 중단됩니다. 휴대전화의 기록은 지워지지 않습니다.</translation>
     </message>
 </context>
 <context>

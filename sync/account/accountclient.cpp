@@ -71,6 +71,7 @@ public:
     {
     }
 
+    const Account &account() const { return m_account; }
     void start(const Request &request) { m_tokenProvider.requestToken(senderFor(request)); }
 
     void list(const char *collection, void (AccountClient::*signal)(const QList<Credential> &))
@@ -184,6 +185,18 @@ void AccountClient::createApiToken(const QString &name, AccessScope scope)
 void AccountClient::revokeApiToken(const QString &id)
 {
     d->revoke(path::tokens, id, &AccountClient::apiTokenRevoked);
+}
+
+void AccountClient::createPairing(const QString &name, const QStringList &grants)
+{
+    d->start({"POST", path::pairings, encodePairingRequest({name, grants}), [this](const QByteArray &body) {
+                  std::optional<Pairing> pairing = decodePairing(body);
+                  if (!pairing)
+                      return false;
+                  pairing->pageAddress = d->account().serverOrigin + QLatin1StringView(path::webApp) + u'/';
+                  Q_EMIT pairingCreated(*pairing);
+                  return true;
+              }});
 }
 
 } // namespace daybook

@@ -39,13 +39,16 @@ public:
 
     /// Requests the API tokens and emits apiTokensListed().
     void listApiTokens();
-    /// Creates an API token and emits apiTokenCreated(). \p scope must not be AccessScope::Device. The
+    /// Creates an API token and emits apiTokenCreated(). \p scope must be AddOnly or ReadOnly. The
     /// request includes the system time zone, which the server uses for records that are added without a
     /// time.
     void createApiToken(const QString &name, AccessScope scope);
     /// Revokes the API token \p id and emits apiTokenRevoked(). Fails with ErrorKind::NotFound if the account
     /// has no such token.
     void revokeApiToken(const QString &id);
+
+    /// Requests a code for a phone and emits pairingCreated(). See AccountManager::createPairing().
+    void createPairing(const QString &name, const QStringList &grants);
 
 Q_SIGNALS:
     void passwordChanged();
@@ -56,6 +59,7 @@ Q_SIGNALS:
     void apiTokensListed(const QList<daybook::Credential> &tokens);
     void apiTokenCreated(const daybook::NewApiToken &token);
     void apiTokenRevoked(const QString &id);
+    void pairingCreated(const daybook::Pairing &pairing);
     void failed(const daybook::AccountError &error);
 
 private:

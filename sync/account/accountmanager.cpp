@@ -589,6 +589,11 @@ AccountFuture<NewApiToken> AccountManager::createApiToken(const QString &name, A
                                    scope);
 }
 
+AccountFuture<Pairing> AccountManager::createPairing(const QString &name, const QStringList &grants)
+{
+    return d->request<Pairing>(&AccountClient::pairingCreated, &AccountClient::createPairing, name, grants);
+}
+
 AccountFuture<void> AccountManager::revokeApiToken(const QString &id)
 {
     return d->request<void>(&AccountClient::apiTokenRevoked, &AccountClient::revokeApiToken, id);

@@ -211,15 +211,18 @@ public:
     /// Changes the password. The server signs out all other devices, and revokes the read-only tokens among
     /// tokensAffectedByPasswordChange().
     AccountFuture<void> changePassword(const QString &currentPassword, const QString &newPassword);
-    AccountFuture<QList<Credential>> devices(); ///< most recently used first
+    AccountFuture<QList<Credential>> devices(); ///< including paired phones; most recently used first
     /// Ends the session \p id of another device. The server also revokes the read-only tokens among
     /// tokensAffectedBySignOut(). Fails with NotFound if the account has no such session.
     AccountFuture<void> signOutDevice(const QString &id);
     AccountFuture<QList<Credential>> apiTokens(); ///< most recently used first
-    /// Creates an API token. \p scope must not be AccessScope::Device.
+    /// Creates an API token. \p scope must be AddOnly or ReadOnly.
     AccountFuture<NewApiToken> createApiToken(const QString &name, AccessScope scope);
     /// Revokes the API token \p id. Fails with NotFound if the account has no such token.
     AccountFuture<void> revokeApiToken(const QString &id);
+    /// Requests a code for the phone \p name. \p grants select the data that the phone may add; see "Phones"
+    /// in protocol.md. Fails with the Error::code `NOT_FOUND` if the server has version 1.0.
+    AccountFuture<Pairing> createPairing(const QString &name, const QStringList &grants);
 
     /// Downloads all records of account \p id and compares them with its synced records. Changes no local
     /// data, and may run during a sync.

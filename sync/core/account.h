@@ -104,13 +104,14 @@ enum class AccessScope {
     Device,   ///< all requests; the scope of a session that was started with the password
     AddOnly,  ///< an API token that can only add records
     ReadOnly, ///< an API token that can only read records and the change feed
+    Phone,    ///< a paired web app, which can add records and delete its own; see Pairing
 };
 
-/// Returns the name of \p scope in the protocol: `device`, `add` or `read`.
+/// Returns the name of \p scope in the protocol: `device`, `add`, `read` or `phone`.
 DAYBOOKSYNC_EXPORT QString accessScopeName(AccessScope scope);
 DAYBOOKSYNC_EXPORT std::optional<AccessScope> accessScopeFromName(QStringView name);
 
-/// Describes a signed-in device or an API token. Contains no secret.
+/// Describes a signed-in device, a paired phone or an API token. Contains no secret.
 struct Credential
 {
     QString id;   ///< 16 lowercase hexadecimal digits; never reused
@@ -119,11 +120,12 @@ struct Credential
     Instant createdAt = {};
     std::optional<Instant> lastUsedAt = {}; ///< accurate to five minutes; empty for an unused API token
     bool isCurrent = false;                 ///< true for the session that requested the list
-    /// The device that created this API token. It may have signed out since. Empty for a device, and for a
-    /// token that a version 1.0 server created.
+    /// The device that created this API token or paired this phone. It may have signed out since. Empty for a
+    /// device, and for a token that a version 1.0 server created.
     QString deviceId = {};
     QString deviceName = {}; ///< the name of the device `deviceId`
 
+    bool isApiToken() const { return scope == AccessScope::AddOnly || scope == AccessScope::ReadOnly; }
     bool operator==(const Credential &) const = default;
 };
 
@@ -145,6 +147,18 @@ struct NewApiToken
     QString secret; ///< the bearer token; never log it
 
     bool operator==(const NewApiToken &) const = default;
+};
+
+/// A single-use code with which the server's web app gets a Credential with AccessScope::Phone.
+struct Pairing
+{
+    QString credentialId; ///< the Credential::id that the phone will have
+    QString code;         ///< such as `7K2M-Q9XD-4TBH`; never log it
+    std::chrono::seconds expiresIn{};
+    QString pageAddress = {}; ///< the URL of the web app
+
+    /// Returns the URL that opens the web app with the code. A fragment does not appear in server logs.
+    QString link() const { return pageAddress + u'#' + code; }
 };
 
 /// The Error::code if the keychain held the tokens but does not return them. The keychain is locked or

@@ -12,13 +12,15 @@ QString accessScopeName(AccessScope scope)
     case AccessScope::Device: return u"device"_s;
     case AccessScope::AddOnly: return u"add"_s;
     case AccessScope::ReadOnly: return u"read"_s;
+    case AccessScope::Phone: return u"phone"_s;
     }
     return {};
 }
 
 std::optional<AccessScope> accessScopeFromName(QStringView name)
 {
-    for (const AccessScope scope : {AccessScope::Device, AccessScope::AddOnly, AccessScope::ReadOnly})
+    for (const AccessScope scope :
+         {AccessScope::Device, AccessScope::AddOnly, AccessScope::ReadOnly, AccessScope::Phone})
         if (name == accessScopeName(scope))
             return scope;
     return std::nullopt;
@@ -27,7 +29,7 @@ std::optional<AccessScope> accessScopeFromName(QStringView name)
 QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials, const QString &deviceId)
 {
     credentials.removeIf([&deviceId](const Credential &credential) {
-        return credential.scope == AccessScope::Device ||
+        return !credential.isApiToken() ||
                (!credential.deviceId.isEmpty() && credential.deviceId != deviceId);
     });
     return credentials;
@@ -38,7 +40,7 @@ QList<Credential> tokensAffectedByPasswordChange(QList<Credential> credentials)
     const auto current = std::ranges::find_if(credentials, &Credential::isCurrent);
     const auto currentId = current == credentials.end() ? std::nullopt : std::optional(current->id);
     credentials.removeIf([&currentId](const Credential &credential) {
-        return credential.scope == AccessScope::Device || (currentId && credential.deviceId == *currentId);
+        return !credential.isApiToken() || (currentId && credential.deviceId == *currentId);
     });
     return credentials;
 }

@@ -43,6 +43,14 @@ std::optional<Credential> readCredential(ObjectReader &members)
                       members.optionalText("deviceName")};
 }
 
+QString readCredentialName(ObjectReader &members)
+{
+    QString name = members.optionalText("name", maximumDeviceNameCodePoints).trimmed();
+    if (name.isEmpty() && members.isValid())
+        members.reject("name", u"must not be empty"_s);
+    return name;
+}
+
 } // namespace
 
 QByteArray encodeApiTokenRequest(const ApiTokenRequest &request)
@@ -57,12 +65,10 @@ QByteArray encodeApiTokenRequest(const ApiTokenRequest &request)
 Decoded<ApiTokenRequest> decodeApiTokenRequest(const QByteArray &body)
 {
     return decodeRequest(body, [](ObjectReader &members) {
-        const QString name = members.optionalText("name", maximumDeviceNameCodePoints).trimmed();
-        if (name.isEmpty() && members.isValid())
-            members.reject("name", u"must not be empty"_s);
+        const QString name = readCredentialName(members);
         const AccessScope scope =
             accessScopeFromName(members.optionalText("scope")).value_or(AccessScope::Device);
-        if (scope == AccessScope::Device)
+        if (scope != AccessScope::AddOnly && scope != AccessScope::ReadOnly)
             members.reject("scope", u"must be \"add\" or \"read\""_s);
         return ApiTokenRequest{name, scope, members.optionalText("timeZone", maximumTimeZoneCodePoints)};
     });
@@ -103,6 +109,52 @@ std::optional<QList<Credential>> decodeCredentials(const QByteArray &body)
                 members.reject("items", u"has an invalid element"_s);
         }
         return credentials;
+    });
+}
+
+QByteArray encodePairingRequest(const PairingRequest &request)
+{
+    QList<QByteArray> grants;
+    for (const QString &grant : request.grants)
+        grants.append(jsonString(grant));
+    return JsonWriter().text("name", request.name).rawJson("grants", jsonArray(grants)).object();
+}
+
+Decoded<PairingRequest> decodePairingRequest(const QByteArray &body)
+{
+    return decodeRequest(body, [](ObjectReader &members) {
+        PairingRequest request{readCredentialName(members), members.texts("grants")};
+        if (request.grants.isEmpty() && members.isValid())
+            members.reject("grants", u"must not be empty"_s);
+        return request;
+    });
+}
+
+QByteArray encodePairing(const Pairing &pairing)
+{
+    return JsonWriter()
+        .text("id", pairing.credentialId)
+        .text("code", pairing.code)
+        .number("expiresIn", qint64(pairing.expiresIn.count()))
+        .object();
+}
+
+std::optional<Pairing> decodePairing(const QByteArray &body)
+{
+    return decodeResponse(body, [](ObjectReader &members) {
+        return Pairing{members.text("id"), members.text("code", 64),
+                       std::chrono::seconds(members.integer("expiresIn", 1, 86'400))};
+    });
+}
+
+Decoded<PhoneSessionRequest> decodePhoneSessionRequest(const QByteArray &body)
+{
+    return decodeRequest(body, [](ObjectReader &members) {
+        PhoneSessionRequest request{members.text("code"), members.text("nonce", 128),
+                                    members.optionalText("previousToken")};
+        if (request.nonce.size() < 32 && members.isValid())
+            members.reject("nonce", u"must have at least 32 characters"_s);
+        return request;
     });
 }
 

@@ -173,19 +173,32 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::ListDevices:
         return d->accountController.listCredentials(CredentialKind::Device, request, std::move(respond));
     case Endpoint::RevokeDevice:
-        return d->accountController.revokeCredential(CredentialKind::Device, matched.credentialId, request,
+        return d->accountController.revokeCredential(CredentialKind::Device, matched.lastSegment, request,
                                                      std::move(respond));
     case Endpoint::ListApiTokens:
         return d->accountController.listCredentials(CredentialKind::ApiToken, request, std::move(respond));
     case Endpoint::CreateApiToken: return d->accountController.createApiToken(request, std::move(respond));
     case Endpoint::RevokeApiToken:
-        return d->accountController.revokeCredential(CredentialKind::ApiToken, matched.credentialId, request,
+        return d->accountController.revokeCredential(CredentialKind::ApiToken, matched.lastSegment, request,
                                                      std::move(respond));
     case Endpoint::AddReading:
-        if (!d->options.decodeReading)
-            return respond(
-                problemResponse({ProblemCode::NotFound, u"This server does not accept readings."_s}));
-        return d->recordController.handleDraft(d->options.decodeReading, request, std::move(respond));
+        return d->recordController.handleDraft(d->options.decodeReading,
+                                               {AccountHeader::Optional, AccessScope::AddOnly}, request,
+                                               std::move(respond));
+    case Endpoint::CreatePairing: return d->accountController.createPairing(request, std::move(respond));
+    case Endpoint::PairPhone: return d->accountController.pairPhone(request, std::move(respond));
+    case Endpoint::ReadPhoneDefinitions:
+        return d->recordController.handleDefinitions(d->options.listPhoneDefinitions, request,
+                                                     std::move(respond));
+    case Endpoint::AddPhoneEntry:
+        return d->recordController.handleDraft(d->options.decodePhoneEntry, phoneAccess, request,
+                                               std::move(respond));
+    case Endpoint::DeletePhoneEntry:
+        return d->recordController.handlePhoneDeletion(matched.recordId, request, std::move(respond));
+    case Endpoint::RedirectToWebApp: // A relative location also works under a path prefix.
+        return respond({308, {}, {{"Location", "phone/"}}, {}});
+    case Endpoint::ReadWebAppFile:
+        return respond(d->options.webApp.value(matched.lastSegment, unknownPathResponse()));
     case Endpoint::CreateRecord:
         return d->recordController.handleOperation(OperationType::Create, matched, request,
                                                    std::move(respond));

@@ -10,6 +10,8 @@
 #include "sync/server/storage/database.h"
 #include "sync/server/webhooks/httpclient.h"
 
+#include <QMap>
+
 #include <chrono>
 #include <memory>
 
@@ -24,7 +26,11 @@ struct ServiceOptions
     /// The collections whose records are validated, and the FlatEndpoint, if any. The service also stores
     /// collections that are not listed here.
     Schema schema;
-    DraftDecoder decodeReading; ///< serves `POST /v1/readings`, if set
+    DraftDecoder decodeReading;            ///< serves `POST /v1/readings`, if set
+    DraftDecoder decodePhoneEntry;         ///< serves `POST /v1/phone/entries`, if set
+    DefinitionLister listPhoneDefinitions; ///< serves `GET /v1/phone/definitions`, if set
+    /// The responses to `GET /phone/{file}` by file name. The empty name is the start page.
+    QMap<QString, ServerResponse> webApp;
     bool registrationOpen = false;
     bool hasPublicMetrics = true; ///< if false, only Service::handleAdmin() serves `/metrics`
     std::chrono::seconds responseRetention = std::chrono::hours(24 * 30);

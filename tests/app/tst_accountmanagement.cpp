@@ -8,6 +8,7 @@
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
+#include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
@@ -297,6 +298,25 @@ private Q_SLOTS:
         WAIT_VERIFY(!messageIn(*dialog).isEmpty());
         VERIFY_CONTAINS(messageIn(*dialog), text);
         QTEST(dialog->focusWidget()->objectName(), "field");
+    }
+
+    void addsPhone()
+    {
+        driver().trigger("addPhoneAction");
+        const QPointer dialog(driver().dialog<AddPhoneDialog>());
+        WindowDriver::click(*dialog, "showCodeButton");
+        const auto *codeEdit = childNamed<QLineEdit>(*dialog, "codeEdit");
+        WAIT_VERIFY(!codeEdit->text().isEmpty());
+        const QString server = m_server->url().toString();
+        QCOMPARE(childNamed<QLineEdit>(*dialog, "linkEdit")->text(),
+                 server + u"/phone/#"_s + codeEdit->text());
+        QCOMPARE(httpStatus(uR"(curl %1/v1/phone/session --json '{"code":"%2","nonce":"%3"}')"_s.arg(
+                     server, codeEdit->text(), QString(32, u'n'))),
+                 201);
+        WAIT_VERIFY(!dialog);
+        const CredentialsDialog &credentials = openCredentials();
+        WAIT_COMPARE(childNamed<QTreeWidget>(credentials, "deviceList")->topLevelItemCount(), 2);
+        QCOMPARE(childNamed<QTreeWidget>(credentials, "tokenList")->topLevelItemCount(), 0);
     }
 
 private:

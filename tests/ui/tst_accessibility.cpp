@@ -3,6 +3,7 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/account/accountprompts.h"
+#include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
@@ -330,6 +331,19 @@ private Q_SLOTS:
             auto *dialog = new CredentialsDialog(f.clock, &f.window);
             dialog->open();
             dialog->setCredentials({Credential()}, {{.id = {}, .name = {}, .scope = AccessScope::AddOnly}});
+        });
+        add("add phone", AddPhoneDialog::staticMetaObject, [](WindowFixture &f) {
+            (new AddPhoneDialog(QUrl(QStringLiteral("http://example.org")),
+                                {Tracker::forKey(QStringLiteral("Weight"))}, &f.window))
+                ->open();
+        });
+        add("phone code", AddPhoneDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new AddPhoneDialog(QUrl(QStringLiteral("http://localhost")), {}, &f.window);
+            dialog->open();
+            dialog->showPairing({{},
+                                 QStringLiteral("7K2M-Q9XD-4TBH"),
+                                 std::chrono::minutes(10),
+                                 QStringLiteral("http://localhost/phone/")});
         });
         add("new token", NewTokenDialog::staticMetaObject,
             [](WindowFixture &f) { (new NewTokenDialog(&f.window))->open(); });

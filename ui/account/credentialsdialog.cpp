@@ -166,8 +166,8 @@ void CredentialsDialog::showError(const QString &text)
 
 void CredentialsDialog::showRevoked(const Credential &credential)
 {
-    const QString text = credential.scope == AccessScope::Device ? tr("The device “%1” was signed out.")
-                                                                 : tr("The API token “%1” was revoked.");
+    const QString text = !credential.isApiToken() ? tr("The device “%1” was signed out.")
+                                                  : tr("The API token “%1” was revoked.");
     m_message->showSuccess(text.arg(credentialName(credential.name)));
 }
 
@@ -185,7 +185,9 @@ void CredentialsDialog::fillList(QTreeWidget *list, const QList<Credential> &cre
         const Credential &credential = credentials[row];
         const QString name = credentialName(credential.name);
         QStringList texts{credential.isCurrent ? tr("%1 (this device)").arg(name) : name};
-        if (credential.scope != AccessScope::Device)
+        if (credential.scope == AccessScope::Phone)
+            texts.first() = tr("%1 (only adds entries)").arg(name);
+        if (credential.isApiToken())
             texts << (credential.scope == AccessScope::AddOnly ? tr("Add-only") : tr("Read-only"))
                   << (credential.deviceId.isEmpty() ? tr("Unknown device")
                                                     : credentialName(credential.deviceName));
@@ -208,7 +210,7 @@ void CredentialsDialog::fillList(QTreeWidget *list, const QList<Credential> &cre
 
 void CredentialsDialog::confirmRevocation(const Credential &credential)
 {
-    const bool isDevice = credential.scope == AccessScope::Device;
+    const bool isDevice = !credential.isApiToken();
     const QString question = isDevice ? tr("Sign out the device “%1”?") : tr("Revoke the API token “%1”?");
     auto *box = new QMessageBox(QMessageBox::Question, isDevice ? tr("Sign Out Device") : tr("Revoke Token"),
                                 question.arg(credentialName(credential.name)), QMessageBox::Cancel, this);
@@ -216,8 +218,11 @@ void CredentialsDialog::confirmRevocation(const Credential &credential)
     box->setInformativeText(
         isDevice ? tr("The device stops syncing until you sign in on it again. Its entries are not erased.")
                  : tr("Sensors and scripts that use this token will stop working. This cannot be undone."));
+    if (credential.scope == AccessScope::Phone)
+        box->setInformativeText(
+            tr("The phone stops sending until you add it again. Its entries are not erased."));
     if (const QString notice = tokenRevocationNotice(tokensAffectedBySignOut(m_tokens, credential.id));
-        isDevice && !notice.isEmpty())
+        credential.scope == AccessScope::Device && !notice.isEmpty())
         box->setInformativeText(box->informativeText() + "\n\n"_L1 + notice);
     disableRichText(*box);
     connect(box->addButton(isDevice ? tr("&Sign Out") : tr("Re&voke"), QMessageBox::AcceptRole),

@@ -170,6 +170,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
           Menus::tr("Sign in to another account and keep the data of this account on this device"))),
       changePassword(createAction(window, "", Menus::tr("Change &Password…"),
                                   Menus::tr("Change the password and sign out the other devices"))),
+      addPhone(createAction(window, "", Menus::tr("Add P&hone…"),
+                            Menus::tr("Record entries in the browser of a phone"))),
       credentials(createAction(window, "", Menus::tr("&Devices and API Tokens…"),
                                Menus::tr("Review and revoke the access to this account"))),
       changeServer(createAction(window, "", Menus::tr("Change Server &Address…"),
@@ -268,6 +270,7 @@ void MainWindowActions::setObjectNames() const
     signOut->setObjectName(u"signOutAction"_s);
     switchAccount->setObjectName(u"switchAccountAction"_s);
     changePassword->setObjectName(u"changePasswordAction"_s);
+    addPhone->setObjectName(u"addPhoneAction"_s);
     credentials->setObjectName(u"credentialsAction"_s);
     changeServer->setObjectName(u"changeServerAction"_s);
     moveLocalEntries->setObjectName(u"moveLocalEntriesAction"_s);
@@ -311,7 +314,7 @@ void MainWindowActions::addMenus(QMainWindow *window)
                                             {resolveConflict, retry, sendAsNew, discard, copyDetails},
                                             {compareWithServer, syncInspector}});
     accountMenu = addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount},
-                                                  {changePassword, credentials},
+                                                  {changePassword, addPhone, credentials},
                                                   {moveLocalEntries, changeServer, certificate}});
     addMenu(Menus::tr("&Help"), {{userGuide}, {about}});
 }
@@ -337,9 +340,10 @@ void MainWindowActions::updateForState(const ViewState &viewState)
         viewMenu->addAction(syncInspector);
     syncDetails->setText(hasServer ? Menus::tr("Sync &Details") : Menus::tr("Entry &Details"));
     signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);
-    for (QAction *action : {signOut, switchAccount, changePassword, credentials, changeServer})
+    for (QAction *action : {signOut, switchAccount, changePassword, addPhone, credentials, changeServer})
         action->setVisible(hasServer);
-    for (QAction *action : {signIn, signOut, switchAccount, changePassword, credentials, changeServer})
+    for (QAction *action :
+         {signIn, signOut, switchAccount, changePassword, addPhone, credentials, changeServer})
         action->setEnabled(!viewState.isTemporaryProfile);
     certificate->setVisible(viewState.service.untrustedCertificate.has_value());
     moveLocalEntries->setVisible(hasServer && viewState.hasLocalRecords);

@@ -3,6 +3,8 @@
 #include "app/controllers/account/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountselector.h"
+#include "models/store/entrystore.h"
+#include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
@@ -18,13 +20,16 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-CredentialController::CredentialController(const Clock &clock, Database &database, MainWindow &window,
-                                           QObject *parent)
+CredentialController::CredentialController(const Clock &clock, Database &database, const EntryStore &store,
+                                           MainWindow &window, QObject *parent)
     : QObject(parent),
       m_clock(clock),
       m_database(database),
+      m_store(store),
       m_window(window)
 {
+    connect(window.windowActions().addPhone, &QAction::triggered, this,
+            &CredentialController::openAddPhoneDialog);
     connect(window.windowActions().changePassword, &QAction::triggered, this,
             &CredentialController::openPasswordDialog);
     connect(window.windowActions().credentials, &QAction::triggered, this,
@@ -33,6 +38,7 @@ CredentialController::CredentialController(const Clock &clock, Database &databas
 
 CredentialController::~CredentialController()
 {
+    delete m_addPhoneDialog;
     delete m_passwordDialog;
     delete m_credentialsDialog;
 }
@@ -176,7 +182,7 @@ void CredentialController::revoke(const QList<Credential> &credentials)
             revoke(remaining);
         else if (m_credentialsDialog)
             loadCredentials();
-        else
+        else if (credential.isApiToken())
             m_window.showSuccess(tr("The API tokens were revoked."));
     };
     const auto onError = [this, onSuccess](const AccountError &error) {
@@ -187,8 +193,7 @@ void CredentialController::revoke(const QList<Credential> &credentials)
                                   .arg(toFormError(error).text));
     };
     request(onSuccess, onError,
-            credential.scope == AccessScope::Device ? &AccountManager::signOutDevice
-                                                    : &AccountManager::revokeApiToken,
+            credential.isApiToken() ? &AccountManager::revokeApiToken : &AccountManager::signOutDevice,
             credential.id);
 }
 
@@ -242,6 +247,53 @@ void CredentialController::showToken(const NewApiToken &token)
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
     dialog->open();
+}
+
+void CredentialController::openAddPhoneDialog()
+{
+    const Result<TrackerList> trackers = m_store.trackers();
+    if (!trackers)
+        return m_window.showWarning(toFormError(trackers.error()).text);
+    m_addPhoneDialog =
+        new AddPhoneDialog(QUrl(m_database.account().serverOrigin), trackers->ordered(), &m_window);
+    m_addPhoneDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_addPhoneDialog, &AddPhoneDialog::pairingRequested, this, &CredentialController::createPairing);
+    m_addPhoneDialog->open();
+}
+
+void CredentialController::createPairing(const QString &name, const QStringList &grants)
+{
+    const auto onSuccess = [this, dialog = m_addPhoneDialog](const Pairing &pairing) {
+        if (dialog)
+            dialog->showPairing(pairing);
+        waitForPhone(dialog, pairing.credentialId, m_clock.now() + pairing.expiresIn);
+    };
+    const auto onError = [dialog = m_addPhoneDialog](const AccountError &error) {
+        if (dialog)
+            dialog->showError(
+                error.code == "NOT_FOUND"_L1
+                    ? tr("This server does not support phones. Ask its administrator to upgrade it.")
+                    : toFormError(error).text);
+    };
+    request(onSuccess, onError, &AccountManager::createPairing, name, grants);
+}
+
+/// Polls the device list while \p dialog shows a valid code, and closes it when the phone \p id is listed.
+void CredentialController::waitForPhone(const QPointer<AddPhoneDialog> &dialog, const QString &id,
+                                        Instant expiresAt)
+{
+    if (!dialog || m_clock.now() > expiresAt)
+        return;
+    const auto onListed = [=, this](const QList<Credential> &devices) {
+        if (!dialog || std::ranges::find(devices, id, &Credential::id) == devices.end())
+            return waitForPhone(dialog, id, expiresAt);
+        dialog->accept();
+        m_window.showSuccess(tr("The phone is connected."));
+    };
+    QTimer::singleShot(std::chrono::seconds(2), this, [this, onListed] {
+        request(
+            onListed, [onListed](const AccountError &) { onListed({}); }, &AccountManager::devices);
+    });
 }
 
 } // namespace daybook

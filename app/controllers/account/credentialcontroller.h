@@ -9,13 +9,16 @@
 
 namespace daybook {
 
+class AddPhoneDialog;
 class ChangePasswordDialog;
 class CredentialsDialog;
 class Database;
+class EntryStore;
 class MainWindow;
 class NewTokenDialog;
 
-/// Carries out Change Password and Devices and API Tokens by connecting their dialogs to AccountManager.
+/// Carries out Change Password, Add Phone, and Devices and API Tokens by connecting their dialogs to
+/// AccountManager.
 ///
 /// Closing a dialog does not abort its request, because the server may already have executed it. The
 /// destructor closes the dialogs and ignores the remaining responses. Lives on the GUI thread.
@@ -24,8 +27,8 @@ class CredentialController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p clock, \p database and \p window must outlive the controller.
-    CredentialController(const Clock &clock, Database &database, MainWindow &window,
+    /// \p clock, \p database, \p store and \p window must outlive the controller.
+    CredentialController(const Clock &clock, Database &database, const EntryStore &store, MainWindow &window,
                          QObject *parent = nullptr);
     ~CredentialController() override;
 
@@ -47,6 +50,9 @@ private:
     void openNewTokenDialog();
     void createToken(const QString &name, AccessScope scope);
     void showToken(const NewApiToken &token);
+    void openAddPhoneDialog();
+    void createPairing(const QString &name, const QStringList &grants);
+    void waitForPhone(const QPointer<AddPhoneDialog> &dialog, const QString &id, Instant expiresAt);
 
     template<typename Handler, typename T, typename... Parameters, typename... Arguments>
     void request(const Handler &onSuccess, const ErrorHandler &onError,
@@ -54,7 +60,9 @@ private:
 
     const Clock &m_clock;
     Database &m_database;
+    const EntryStore &m_store;
     MainWindow &m_window;
+    QPointer<AddPhoneDialog> m_addPhoneDialog;
     QPointer<ChangePasswordDialog> m_passwordDialog;
     QPointer<CredentialsDialog> m_credentialsDialog;
     QPointer<NewTokenDialog> m_newTokenDialog;

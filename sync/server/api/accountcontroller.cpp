@@ -1,5 +1,6 @@
 #include "sync/server/api/accountcontroller.h"
 
+#include "sync/protocol/jsonwriter.h"
 #include "sync/server/common/response.h"
 #include "sync/server/records/recordoperation.h"
 #include "sync/testhooks/failpoint.h"
@@ -26,6 +27,7 @@ AccountController::AccountController(TransactionExecutor &executor, Authenticato
     : m_executor(executor),
       m_authenticator(authenticator),
       m_accounts(accounts),
+      m_clock(clock),
       m_passwordWorker(clock)
 {
 }
@@ -149,12 +151,45 @@ void AccountController::createApiToken(const ServerRequest &request, ResponseCal
     m_executor.write(deviceTask(request, create, std::move(respond)));
 }
 
+void AccountController::createPairing(const ServerRequest &request, ResponseCallback respond)
+{
+    const auto create = [this, decoded = decodeJsonBody(request, decodePairingRequest)](
+                            Transaction &transaction, const Actor &actor) {
+        if (const auto *problem = std::get_if<Problem>(&decoded))
+            return problemResponse(*problem);
+        return jsonResponse(201, encodePairing(m_authenticator.sessions(transaction)
+                                                   .createPairing(actor, std::get<PairingRequest>(decoded))));
+    };
+    m_executor.write(deviceTask(request, create, std::move(respond)));
+}
+
+void AccountController::pairPhone(const ServerRequest &request, ResponseCallback respond)
+{
+    const Decoded<PhoneSessionRequest> decoded = decodeJsonBody(request, decodePhoneSessionRequest);
+    if (const auto *problem = std::get_if<Problem>(&decoded))
+        return respond(problemResponse(*problem));
+    if (const auto delay = m_codeLimiter.tryAcquire(request.clientKey.toUtf8(), m_clock.steady());
+        delay.count() > 0)
+        return respond(rateLimitedResponse(u"Too many codes were entered. Try again later."_s, delay));
+    const auto pair = [this, body = std::get<PhoneSessionRequest>(decoded)](Transaction &transaction) {
+        const std::optional<PhoneSession> session = m_authenticator.sessions(transaction).pairPhone(body);
+        if (!session)
+            return problemResponse({ProblemCode::InvalidCredentials,
+                                    u"The code is incorrect, used or expired. Create a new code."_s});
+        return jsonResponse(201, JsonWriter()
+                                     .text("token", session->token)
+                                     .rawJson("account", encodeAccount(session->account))
+                                     .object());
+    };
+    m_executor.write(makeTask(pair, std::move(respond)));
+}
+
 QList<Credential> AccountController::credentials(Transaction &transaction, const Actor &actor,
                                                  CredentialKind kind) const
 {
     QList<Credential> owned = m_authenticator.sessions(transaction).list(actor.id, actor.sessionId);
     owned.removeIf([kind](const Credential &credential) {
-        return (credential.scope == AccessScope::Device) != (kind == CredentialKind::Device);
+        return credential.isApiToken() != (kind == CredentialKind::ApiToken);
     });
     return owned;
 }

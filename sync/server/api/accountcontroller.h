@@ -9,7 +9,7 @@ namespace daybook::server {
 /// Selects the devices or the API tokens of an account.
 enum class CredentialKind { Device, ApiToken };
 
-/// Handles the account, session and API token endpoints.
+/// Handles the account, session, pairing and API token endpoints.
 ///
 /// Thread-safe. Call stop() before destroying the executor. The controller must outlive the executor.
 class AccountController
@@ -27,6 +27,8 @@ public:
     void revokeCredential(CredentialKind kind, const QString &id, const ServerRequest &request,
                           ResponseCallback respond);
     void createApiToken(const ServerRequest &request, ResponseCallback respond);
+    void createPairing(const ServerRequest &request, ResponseCallback respond);
+    void pairPhone(const ServerRequest &request, ResponseCallback respond);
     /// Stops the password worker. Queued and later password checks fail with 503.
     void stop() { m_passwordWorker.stop(); }
 
@@ -39,6 +41,8 @@ private:
     TransactionExecutor &m_executor;
     Authenticator &m_authenticator;
     AccountService &m_accounts;
+    const Clock &m_clock;
+    RateLimiter m_codeLimiter{10, std::chrono::seconds(30)}; ///< for pairPhone(), by client address
     PasswordWorker m_passwordWorker;
 };
 

@@ -19,6 +19,35 @@ namespace {
 
 constexpr std::chrono::seconds duplicateTimeout(2);
 
+/// Starts the operation IDs of all phones, so that they outlive a pairing. No key can contain `#`.
+constexpr const char *phoneKeyPrefix = "phone#";
+
+/// Returns the ID of the record that a phone calls \p phoneId. The function is one-way, so a phone can
+/// address only its own records. This needs no state that a rollback or a new pairing could lose.
+RecordId recordIdForPhone(const Actor &actor, const RecordId &phoneId)
+{
+    return RecordId(QUuid::createUuidV5(QUuid(actor.account.accountId),
+                                        QByteArray(phoneKeyPrefix + phoneId.toString().toLatin1())));
+}
+
+QByteArray contentHash(const Fields &fields)
+{
+    return QCryptographicHash::hash(encodeFields(fields), QCryptographicHash::Sha256);
+}
+
+/// Returns the reason why a phone cannot delete \p record, if any. The problem does not reveal the record.
+std::optional<Problem> checkPhoneDeletion(const std::optional<StoredRecord> &record,
+                                          const QByteArray &expectedHash)
+{
+    if (!record || record->deleted)
+        return Problem{ProblemCode::EntryNotFound, u"The entry does not exist."_s};
+    // After a rollback, another device may have uploaded the same content.
+    if (record->lastOperationId.startsWith(phoneKeyPrefix) ||
+        contentHash(record->resource.fields) == expectedHash)
+        return std::nullopt;
+    return Problem{ProblemCode::VersionConflict, u"Another device has changed the entry. Delete it there."_s};
+}
+
 } // namespace
 
 RecordController::RecordController(TransactionExecutor &executor, const Schema &schema,
@@ -143,47 +172,115 @@ void RecordController::handleBatch(const ServerRequest &request, ResponseCallbac
                 recordMetrics);
 }
 
-void RecordController::handleDraft(const DraftDecoder &decode, const ServerRequest &request,
+void RecordController::handleDraft(const DraftDecoder &decode, AccessRule rule, const ServerRequest &request,
                                    ResponseCallback respond)
 {
+    if (!decode)
+        return respond(unknownPathResponse());
     const auto unsupported = checkJsonContent(request);
-    const auto accountId = std::make_shared<QByteArray>();
-    const auto execute = [this, accountId, key = parseIdempotencyKey(request),
-                          draft = unsupported ? *unsupported : decode(request.body)](Transaction &transaction,
-                                                                                     const Actor &actor) {
-        for (const Problem *problem : {std::get_if<Problem>(&key), std::get_if<Problem>(&draft)})
-            if (problem != nullptr)
-                return problemResponse(*problem);
-        *accountId = actor.account.accountId.toLatin1();
-        return executeDraft(transaction, actor, std::get<QByteArray>(key), std::get<RecordDraft>(draft));
+    const auto execute = [this, decoded = unsupported ? *unsupported : decode(request.body)](
+                             Transaction &transaction, const Actor &actor, const QByteArray &key) {
+        if (const auto *problem = std::get_if<Problem>(&decoded))
+            return problemResponse(*problem);
+        const auto &draft = std::get<RecordDraft>(decoded);
+        ServerResponse response = executeDraft(transaction, actor, key, draft);
+        if (const auto record =
+                draft.phoneId.isNull() ? std::nullopt : decodeRecord(draft.collection, response.body))
+            response.headers.emplaceBack(header::contentHash, contentHash(record->fields).toHex());
+        return response;
     };
-    const auto onCommitted = [this, accountId, respond = std::move(respond)](ServerResponse response) {
+    submitKeyedWrite(OperationType::Create, rule, request, execute, std::move(respond));
+}
+
+void RecordController::handleDefinitions(const DefinitionLister &list, const ServerRequest &request,
+                                         ResponseCallback respond)
+{
+    if (!list)
+        return respond(unknownPathResponse());
+    const auto handler = [this, list](Transaction &transaction, const Actor &actor) {
+        const RecordRepository records(transaction, m_schema, actor.id);
+        const Decoded<QByteArray> body = list(draftContext(records, actor, {}));
+        const auto *problem = std::get_if<Problem>(&body);
+        return problem ? problemResponse(*problem) : jsonResponse(200, std::get<QByteArray>(body));
+    };
+    m_executor.read(
+        makeTask(m_authenticator.withAuthAndRateLimit(request, phoneAccess, handler), std::move(respond)));
+}
+
+void RecordController::handlePhoneDeletion(const RecordId &phoneId, const ServerRequest &request,
+                                           ResponseCallback respond)
+{
+    const QByteArray expectedHash = QByteArray::fromHex(request.headerValues(header::contentHash).value(0));
+    const auto execute = [this, phoneId, expectedHash](Transaction &transaction, const Actor &actor,
+                                                       const QByteArray &key) {
+        const RecordId id = recordIdForPhone(actor, phoneId);
+        RecordRepository records(transaction, m_schema, actor.id);
+        records.lock();
+        const std::optional<StoredRecord> record = records.find(id);
+        const RecordOperation operation{.id = phoneKeyPrefix + key,
+                                        .collection = record ? record->collection : Collection(),
+                                        .request = {.type = OperationType::Delete, .id = id},
+                                        .fingerprint = tokenHash(id.toString()),
+                                        .expectedVersion = record ? record->resource.version : 0};
+        return gate(transaction, actor).execute(operation, checkPhoneDeletion(record, expectedHash)).response;
+    };
+    submitKeyedWrite(OperationType::Delete, phoneAccess, request, execute, std::move(respond));
+}
+
+void RecordController::submitKeyedWrite(OperationType type, AccessRule rule, const ServerRequest &request,
+                                        KeyedHandler handler, ResponseCallback respond)
+{
+    const auto accountId = std::make_shared<QByteArray>();
+    const auto execute = [accountId, key = parseIdempotencyKey(request),
+                          handler = std::move(handler)](Transaction &transaction, const Actor &actor) {
+        if (const auto *problem = std::get_if<Problem>(&key))
+            return problemResponse(*problem);
+        *accountId = actor.account.accountId.toLatin1();
+        return handler(transaction, actor, std::get<QByteArray>(key));
+    };
+    const auto onCommitted = [this, type, accountId, respond = std::move(respond)](ServerResponse response) {
         failpoint(Failpoint::ServerCommitted);
-        m_metrics.recordOperation(OperationType::Create, response);
+        m_metrics.recordOperation(type, response);
         if (response.status < 300)
             m_changes.notifyChanged(*accountId);
         respond(std::move(response));
     };
-    submitWrite(request,
-                m_authenticator.withAuthAndRateLimit(request, {AccountHeader::Optional, AccessScope::AddOnly},
-                                                     execute),
-                onCommitted);
+    submitWrite(request, m_authenticator.withAuthAndRateLimit(request, rule, execute), onCommitted);
+}
+
+DraftContext RecordController::draftContext(const RecordRepository &records, const Actor &actor,
+                                            const QString &collection) const
+{
+    return {m_clock.now(),
+            actor.timeZone,
+            [&records](const QString &name) { return records.all(name); },
+            actor.account.accountId,
+            actor.sessionName,
+            [&records, collection](const QString &field, const QString &text) {
+                return records.containsText(collection, field, text);
+            },
+            actor.scope == AccessScope::Phone ? std::optional(actor.grants) : std::nullopt};
 }
 
 ServerResponse RecordController::executeDraft(Transaction &transaction, const Actor &actor,
                                               const QByteArray &key, const RecordDraft &draft) const
 {
+    const bool isFromPhone = !draft.phoneId.isNull();
     // Two sensors may both use the date as their key. The separator is not a valid character in a key, so a
     // token cannot address the operations of devices either.
-    const QByteArray operationId = shortHash(actor.sessionName.toUtf8()) + '#' + key;
+    const QByteArray operationId = isFromPhone
+                                       ? QByteArray(phoneKeyPrefix + key)
+                                       : QByteArray(shortHash(actor.sessionName.toUtf8()) + '#' + key);
     // If the server loses the record in a rollback, a device uploads it again. A retry must get the same ID.
-    const RecordId recordId(QUuid::createUuidV5(QUuid(actor.account.accountId), operationId));
-    RecordOperation operation{
-        .id = operationId,
-        .collection = draft.collection,
-        .request = {.id = recordId},
-        .fingerprint = QCryptographicHash::hash(encodeFields(draft.requested), QCryptographicHash::Sha256)};
+    const RecordId recordId =
+        isFromPhone ? recordIdForPhone(actor, draft.phoneId)
+                    : RecordId(QUuid::createUuidV5(QUuid(actor.account.accountId), operationId));
+    RecordOperation operation{.id = operationId,
+                              .collection = draft.collection,
+                              .request = {.id = recordId},
+                              .fingerprint = contentHash(draft.requested)};
     RecordRepository records(transaction, m_schema, actor.id);
+    records.lock();
     // Unless the gate replays the response, this problem avoids a conflict that would reveal the record.
     if (records.find(recordId))
         return gate(transaction, actor)
@@ -191,12 +288,8 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
                                         u"A reading with this Idempotency-Key was already "
                                         "added. Use a new key for a new reading."_s})
             .response;
-    const Decoded<CompletedDraft> completed = draft.complete(
-        {m_clock.now(), actor.timeZone, [&records](const QString &name) { return records.all(name); },
-         actor.account.accountId, actor.sessionName,
-         [&](const QString &field, const QString &text) {
-             return records.containsText(draft.collection.name, field, text);
-         }});
+    const Decoded<CompletedDraft> completed =
+        draft.complete(draftContext(records, actor, draft.collection.name));
     // A retry is replayed even if the draft can no longer be completed.
     if (const auto *problem = std::get_if<Problem>(&completed))
         return gate(transaction, actor).execute(operation, *problem).response;
@@ -206,7 +299,6 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
             .execute(operation, checkRecordRequest(draft.collection, operation.request))
             .response;
     for (const Record &companion : std::get<CompletedDraft>(completed).companions) {
-        records.lock();
         if (records.find(recordId) && !records.find(companion.id))
             gate(transaction, actor)
                 .execute({.id = operationId + '#' + companion.id.toString().toLatin1(),

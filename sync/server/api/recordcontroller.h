@@ -9,6 +9,8 @@
 
 namespace daybook::server {
 
+inline constexpr AccessRule phoneAccess{AccountHeader::Required, AccessScope::Phone};
+
 /// Handles the record, batch and receipt endpoints.
 ///
 /// A request is parsed on the calling thread and executed in one transaction. The response is sent after the
@@ -24,13 +26,19 @@ public:
                          ResponseCallback respond);
     void handleBatch(const ServerRequest &request, ResponseCallback respond);
     /// Creates a record from the draft that \p decode returns for the body of \p request.
-    void handleDraft(const DraftDecoder &decode, const ServerRequest &request, ResponseCallback respond);
+    void handleDraft(const DraftDecoder &decode, AccessRule rule, const ServerRequest &request,
+                     ResponseCallback respond);
+    void handleDefinitions(const DefinitionLister &list, const ServerRequest &request,
+                           ResponseCallback respond);
+    /// Deletes the record with the RecordDraft::phoneId \p phoneId, unless another device has changed it.
+    void handlePhoneDeletion(const RecordId &phoneId, const ServerRequest &request, ResponseCallback respond);
     void handleRead(const Route &route, const ServerRequest &request, ResponseCallback respond);
     void handleReceipt(const ServerRequest &request, ResponseCallback respond);
     void handleWithdraw(const ServerRequest &request, ResponseCallback respond);
 
 private:
     using ResponseFactory = std::function<ServerResponse()>;
+    using KeyedHandler = std::function<ServerResponse(Transaction &, const Actor &, const QByteArray &key)>;
     using GateCall = ServerResponse (IdempotencyGate::*)(const QByteArray &);
 
     /// Responds with the result of \p makeResponse if \p request passes authentication and the rate limit.
@@ -38,6 +46,11 @@ private:
                                 ResponseCallback respond);
     ServerResponse executeDraft(Transaction &transaction, const Actor &actor, const QByteArray &key,
                                 const RecordDraft &draft) const;
+    DraftContext draftContext(const RecordRepository &records, const Actor &actor,
+                              const QString &collection) const;
+    /// Runs \p handler with the idempotency key of \p request, and wakes the long polls of its account.
+    void submitKeyedWrite(OperationType type, AccessRule rule, const ServerRequest &request,
+                          KeyedHandler handler, ResponseCallback respond);
     void submitWrite(const ServerRequest &request, TransactionalHandler handler, ResponseCallback respond);
     void submitGateCall(GateCall call, AccountHeader accountHeader, const ServerRequest &request,
                         ResponseCallback respond);

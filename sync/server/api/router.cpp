@@ -14,48 +14,61 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// The kinds of segments that can follow the path of a route.
+enum PathParameter { NoParameter, RecordParameter, CredentialParameter, FileParameter };
+
 struct RouteDefinition
 {
     const char *method;
     const char *path; ///< null for the records of a collection
-    bool hasId;       ///< the path is followed by the ID of a record or a Credential
+    PathParameter parameter;
     Endpoint endpoint;
 };
 
 constexpr std::array routeTable = {
-    RouteDefinition{"POST", path::accounts, false, Endpoint::SignUp},
-    RouteDefinition{"PUT", path::password, false, Endpoint::ChangePassword},
-    RouteDefinition{"POST", path::sessions, false, Endpoint::SignIn},
-    RouteDefinition{"POST", path::sessionRefresh, false, Endpoint::Refresh},
-    RouteDefinition{"DELETE", path::currentSession, false, Endpoint::SignOut},
-    RouteDefinition{"GET", path::sessions, false, Endpoint::ListDevices},
-    RouteDefinition{"DELETE", path::sessions, true, Endpoint::RevokeDevice},
-    RouteDefinition{"GET", path::tokens, false, Endpoint::ListApiTokens},
-    RouteDefinition{"POST", path::tokens, false, Endpoint::CreateApiToken},
-    RouteDefinition{"DELETE", path::tokens, true, Endpoint::RevokeApiToken},
-    RouteDefinition{"POST", path::readings, false, Endpoint::AddReading},
-    RouteDefinition{"POST", nullptr, false, Endpoint::CreateRecord},
-    RouteDefinition{"GET", nullptr, true, Endpoint::ReadRecord},
-    RouteDefinition{"PUT", nullptr, true, Endpoint::UpdateRecord},
-    RouteDefinition{"DELETE", nullptr, true, Endpoint::DeleteRecord},
-    RouteDefinition{"POST", path::batch, false, Endpoint::Batch},
-    RouteDefinition{"GET", path::changes, false, Endpoint::ReadChanges},
-    RouteDefinition{"GET", path::receipts, false, Endpoint::ReadReceipt},
-    RouteDefinition{"DELETE", path::receipts, false, Endpoint::WithdrawOperation},
-    RouteDefinition{"GET", path::config, false, Endpoint::ReadConfig},
-    RouteDefinition{"GET", path::live, false, Endpoint::Live},
-    RouteDefinition{"GET", path::ready, false, Endpoint::Ready},
-    RouteDefinition{"GET", path::metrics, false, Endpoint::ReadMetrics},
-    RouteDefinition{"GET", path::openApi, false, Endpoint::ReadOpenApi},
+    RouteDefinition{"POST", path::accounts, NoParameter, Endpoint::SignUp},
+    RouteDefinition{"PUT", path::password, NoParameter, Endpoint::ChangePassword},
+    RouteDefinition{"POST", path::sessions, NoParameter, Endpoint::SignIn},
+    RouteDefinition{"POST", path::sessionRefresh, NoParameter, Endpoint::Refresh},
+    RouteDefinition{"DELETE", path::currentSession, NoParameter, Endpoint::SignOut},
+    RouteDefinition{"GET", path::sessions, NoParameter, Endpoint::ListDevices},
+    RouteDefinition{"DELETE", path::sessions, CredentialParameter, Endpoint::RevokeDevice},
+    RouteDefinition{"GET", path::tokens, NoParameter, Endpoint::ListApiTokens},
+    RouteDefinition{"POST", path::tokens, NoParameter, Endpoint::CreateApiToken},
+    RouteDefinition{"DELETE", path::tokens, CredentialParameter, Endpoint::RevokeApiToken},
+    RouteDefinition{"POST", path::readings, NoParameter, Endpoint::AddReading},
+    RouteDefinition{"POST", path::pairings, NoParameter, Endpoint::CreatePairing},
+    RouteDefinition{"POST", path::phoneSession, NoParameter, Endpoint::PairPhone},
+    RouteDefinition{"GET", path::phoneDefinitions, NoParameter, Endpoint::ReadPhoneDefinitions},
+    RouteDefinition{"POST", path::phoneEntries, NoParameter, Endpoint::AddPhoneEntry},
+    RouteDefinition{"DELETE", path::phoneEntries, RecordParameter, Endpoint::DeletePhoneEntry},
+    RouteDefinition{"GET", path::webApp, NoParameter, Endpoint::RedirectToWebApp},
+    RouteDefinition{"GET", path::webApp, FileParameter, Endpoint::ReadWebAppFile},
+    RouteDefinition{"POST", nullptr, NoParameter, Endpoint::CreateRecord},
+    RouteDefinition{"GET", nullptr, RecordParameter, Endpoint::ReadRecord},
+    RouteDefinition{"PUT", nullptr, RecordParameter, Endpoint::UpdateRecord},
+    RouteDefinition{"DELETE", nullptr, RecordParameter, Endpoint::DeleteRecord},
+    RouteDefinition{"POST", path::batch, NoParameter, Endpoint::Batch},
+    RouteDefinition{"GET", path::changes, NoParameter, Endpoint::ReadChanges},
+    RouteDefinition{"GET", path::receipts, NoParameter, Endpoint::ReadReceipt},
+    RouteDefinition{"DELETE", path::receipts, NoParameter, Endpoint::WithdrawOperation},
+    RouteDefinition{"GET", path::config, NoParameter, Endpoint::ReadConfig},
+    RouteDefinition{"GET", path::live, NoParameter, Endpoint::Live},
+    RouteDefinition{"GET", path::ready, NoParameter, Endpoint::Ready},
+    RouteDefinition{"GET", path::metrics, NoParameter, Endpoint::ReadMetrics},
+    RouteDefinition{"GET", path::openApi, NoParameter, Endpoint::ReadOpenApi},
 };
 
 QByteArray stripQuery(const QByteArray &target) { return target.split('?').first(); }
 
-/// Returns the Credential::id at the end of \p path, or an empty array if there is none.
-QByteArray credentialIdFromPath(const QByteArray &path)
+/// Returns the kind of parameter that \p segment is if it follows \p parent.
+PathParameter parameterKind(const QByteArray &parent, const QByteArray &segment)
 {
-    const QByteArray segment = path.mid(path.lastIndexOf('/') + 1);
-    return segment.size() == 16 && QByteArray::fromHex(segment).toHex() == segment ? segment : QByteArray();
+    if (parent == path::webApp)
+        return FileParameter;
+    if (segment.size() == 16 && QByteArray::fromHex(segment).toHex() == segment)
+        return CredentialParameter;
+    return recordIdFromTarget(segment).isNull() ? NoParameter : RecordParameter;
 }
 
 /// Returns the collection whose records are at \p path, or one without a name if there is none.
@@ -79,12 +92,15 @@ Decoded<Collection> collectionAt(const Schema &schema, const QByteArray &path)
 QByteArray routeName(const RouteDefinition &definition, const Collection &collection)
 {
     const QByteArray method = QByteArray(definition.method) + ' ';
+    const bool hasId = definition.parameter != NoParameter;
+    if (definition.parameter == FileParameter)
+        return method + definition.path + "/{file}";
     if (definition.path != nullptr)
-        return method + definition.path + (definition.hasId ? "/{id}" : "");
+        return method + definition.path + (hasId ? "/{id}" : "");
     const auto &flat = collection.flatEndpoint;
     const QByteArray records = flat ? flat->path : QByteArray(path::collections) + "/{name}/records";
     return method + records +
-           (definition.hasId ? "/{" + idMember(collection).toString().toLatin1() + '}' : QByteArray());
+           (hasId ? "/{" + idMember(collection).toString().toLatin1() + '}' : QByteArray());
 }
 
 } // namespace
@@ -99,24 +115,24 @@ RecordId recordIdFromTarget(const QByteArray &target)
 std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequest &request)
 {
     const QByteArray path = stripQuery(request.target);
-    const RecordId recordId = recordIdFromTarget(path);
-    const auto addressed = collectionAt(schema, recordId.isNull() ? path : path.left(path.lastIndexOf('/')));
+    const QByteArray parent = path.left(path.lastIndexOf('/'));
+    const QByteArray segment = path.mid(parent.size() + 1);
+    const PathParameter parameter = parameterKind(parent, segment);
+    const QByteArray &fixedPath = parameter == NoParameter ? path : parent;
+    const auto addressed = collectionAt(schema, fixedPath);
     if (const auto *problem = std::get_if<Problem>(&addressed))
         return problemResponse(*problem);
     const auto &collection = std::get<Collection>(addressed);
     const QByteArray method = request.method == "HEAD" ? "GET" : request.method; // HttpServer omits the body.
-    const QByteArray credentialId = credentialIdFromPath(path);
-    const QByteArray fixedPath = credentialId.isEmpty() ? path : path.chopped(credentialId.size() + 1);
     QByteArrayList allowed;
     for (const RouteDefinition &definition : routeTable) {
         const bool pathMatches =
-            definition.path != nullptr
-                ? fixedPath == definition.path && definition.hasId != credentialId.isEmpty()
-                : !collection.name.isEmpty() && definition.hasId != recordId.isNull();
-        if (!pathMatches)
+            definition.path != nullptr ? fixedPath == definition.path : !collection.name.isEmpty();
+        if (!pathMatches || definition.parameter != parameter)
             continue;
         if (method == definition.method)
-            return Route{definition.endpoint, collection, recordId, QString::fromLatin1(credentialId)};
+            return Route{definition.endpoint, collection, recordIdFromTarget(segment),
+                         QString::fromLatin1(segment)};
         allowed.append(definition.method);
         if (allowed.last() == "GET")
             allowed.append("HEAD");

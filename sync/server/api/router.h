@@ -21,6 +21,13 @@ enum class Endpoint {
     CreateApiToken,
     RevokeApiToken,
     AddReading,
+    CreatePairing,
+    PairPhone,
+    ReadPhoneDefinitions,
+    AddPhoneEntry,
+    DeletePhoneEntry,
+    RedirectToWebApp,
+    ReadWebAppFile,
     CreateRecord,
     ReadRecord,
     UpdateRecord,
@@ -42,7 +49,7 @@ struct Route
     Endpoint endpoint = Endpoint::Live;
     Collection collection = {}; ///< has no name unless the path addresses records
     RecordId recordId = {};     ///< null unless the path contains a record ID
-    QString credentialId = {};  ///< empty unless the path addresses a device or an API token
+    QString lastSegment = {};   ///< of the path, such as a Credential::id or a file name
 };
 
 /// Returns the record ID at the end of \p target, or a null ID if there is none. Ignores the query.

@@ -36,6 +36,8 @@ std::optional<Problem> checkAccess(const Actor &actor, AccessRule rule)
         return accountDisabledProblem();
     if (actor.scope == AccessScope::Device || actor.scope == rule.tokenScope)
         return std::nullopt;
+    if (actor.scope == AccessScope::Phone)
+        return Problem{ProblemCode::Forbidden, u"A phone can use only the requests under /v1/phone."_s};
     return Problem{ProblemCode::Forbidden,
                    actor.scope == AccessScope::AddOnly
                        ? u"This API token is add-only. Use it with POST /v1/readings."_s

@@ -3,6 +3,9 @@
 #include "sync/core/logging.h"
 #include "sync/server/common/crypto.h"
 
+#include <QJsonDocument>
+#include <QVariant>
+
 namespace daybook::server {
 
 using namespace Qt::StringLiterals;
@@ -16,7 +19,9 @@ constexpr std::chrono::seconds refreshGracePeriod{60};
 /// A session's last use is stored at most this often, so that most reads need no write.
 constexpr std::chrono::minutes activityResolution{5};
 constexpr int maxPairsPerSession = 8;
-constexpr int maxDevices = 100;  ///< per account
+constexpr std::chrono::minutes pairingLifetime{10};
+constexpr int maxPairingsPerDevice = 10;
+constexpr int maxDevices = 100;  ///< per account; phones count separately
 constexpr int maxApiTokens = 50; ///< per account
 /// Lets users and secret scanners recognize an API token.
 constexpr QLatin1StringView apiTokenPrefix("daybook_");
@@ -68,9 +73,10 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
     {
         Rows rows = m_transaction.execute(
             "SELECT session_id, number, access_expires_at, first_used_at, actor_id, account_id, username,"
-            " display_name, disabled, scope, name, time_zone, last_used_at, public_id FROM token_pairs"
+            " display_name, disabled, scope, name, time_zone, last_used_at, public_id, grants FROM "
+            "token_pairs"
             " JOIN sessions USING (session_id) JOIN accounts USING (actor_id)"
-            " WHERE access_hash = ? AND (scope <> 'device' OR last_used_at >= ?)",
+            " WHERE access_hash = ? AND (scope IN ('add', 'read') OR last_used_at >= ?)",
             {tokenHash(token), idleCutoff()});
         if (!rows.next())
             return unauthenticated("The token is invalid or was revoked, or the session has ended.");
@@ -84,6 +90,8 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
                  .sessionName = rows.text(10),
                  .timeZone = rows.text(11),
                  .credentialId = rows.text(13)};
+        if (actor.scope == AccessScope::Phone)
+            actor.grants = QJsonDocument::fromJson(rows.bytes(14)).toVariant().toStringList();
         number = rows.integer(1);
         needsWrite =
             rows.isNull(3) || m_now - fromEpochMilliseconds(rows.integer(12)) >=
@@ -106,10 +114,7 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
 SessionResource SessionRepository::create(qint64 actorId, const AccountResource &account,
                                           const QString &deviceName)
 {
-    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND scope = 'device' AND session_id NOT IN"
-                          " (SELECT session_id FROM sessions WHERE actor_id = ? AND scope = 'device'"
-                          " ORDER BY last_used_at DESC, session_id DESC LIMIT ?)",
-                          {actorId, actorId, maxDevices - 1});
+    revokeLeastRecentlyUsed(actorId, AccessScope::Device);
     return addPair(insertSession(actorId, {newCredentialId(), deviceName}, {}), newToken(), 1, account);
 }
 
@@ -119,7 +124,7 @@ Decoded<NewApiToken> SessionRepository::createApiToken(const Actor &actor, const
     QList<Credential> tokens = list(actor.id, actor.sessionId);
     if (std::ranges::none_of(tokens, &Credential::isCurrent))
         return unauthenticated("The session has ended.");
-    tokens.removeIf([](const Credential &credential) { return credential.scope == AccessScope::Device; });
+    tokens.removeIf([](const Credential &credential) { return !credential.isApiToken(); });
     const QString pointer = u"/name"_s;
     if (std::ranges::any_of(tokens, [&request](const Credential &token) {
             return token.name.compare(request.name, Qt::CaseInsensitive) == 0;
@@ -143,13 +148,90 @@ Decoded<NewApiToken> SessionRepository::createApiToken(const Actor &actor, const
     return NewApiToken{credential, secret};
 }
 
-qint64 SessionRepository::insertSession(qint64 actorId, const Credential &credential, const QString &timeZone)
+Pairing SessionRepository::createPairing(const Actor &actor, const PairingRequest &request)
+{
+    m_transaction.execute(
+        "DELETE FROM pairings WHERE session_id = ? AND code_hash NOT IN"
+        " (SELECT code_hash FROM pairings WHERE session_id = ? ORDER BY expires_at DESC LIMIT ?)",
+        {actor.sessionId, actor.sessionId, maxPairingsPerDevice - 1});
+    Pairing pairing{newCredentialId(), newTypedCode(), pairingLifetime};
+    m_transaction.execute(
+        "INSERT INTO pairings VALUES (?, ?, ?, ?, ?, ?)",
+        {tokenHash(normalizedCode(pairing.code)), actor.sessionId, pairing.credentialId, request.name,
+         SqlValue::fromUtf8(QJsonDocument::fromVariant(request.grants).toJson(QJsonDocument::Compact)),
+         toEpochMilliseconds(m_now + pairingLifetime)});
+    return pairing;
+}
+
+std::optional<PhoneSession> SessionRepository::pairPhone(const PhoneSessionRequest &request)
+{
+    // The server stores only the hash of a token, so it must be able to derive the token again for a retry.
+    const QString code = normalizedCode(request.code);
+    const QString token =
+        apiTokenPrefix + QString::fromLatin1(tokenHash(code + u' ' + request.nonce).toHex());
+    redeemCode(tokenHash(code), token, request.previousToken);
+    Rows rows = m_transaction.execute(
+        "SELECT account_id, username, display_name FROM token_pairs JOIN sessions USING (session_id)"
+        " JOIN accounts USING (actor_id) WHERE access_hash = ?",
+        {tokenHash(token)});
+    if (!rows.next())
+        return std::nullopt;
+    return PhoneSession{token, {rows.text(0), rows.text(1), rows.text(2)}};
+}
+
+/// Replaces a valid pairing with a session that has \p token.
+void SessionRepository::redeemCode(const QByteArray &codeHash, const QString &token,
+                                   const QString &previousToken)
+{
+    qint64 actorId = 0;
+    Credential phone;
+    QString grants;
+    {
+        Rows rows = m_transaction.execute(
+            "SELECT actor_id, p.public_id, p.name, p.grants, s.public_id, s.name FROM pairings p"
+            " JOIN sessions s USING (session_id) WHERE code_hash = ? AND expires_at > ?",
+            {codeHash, toEpochMilliseconds(m_now)});
+        if (!rows.next())
+            return;
+        actorId = rows.integer(0);
+        phone = {.id = rows.text(1),
+                 .name = rows.text(2),
+                 .scope = AccessScope::Phone,
+                 .deviceId = rows.text(4),
+                 .deviceName = rows.text(5)};
+        grants = rows.text(3);
+    }
+    if (!m_transaction.admit(actorId))
+        return;
+    lockAccount(actorId);
+    if (!m_transaction.execute("DELETE FROM pairings WHERE code_hash = ?", {codeHash}).hasAffectedRows())
+        return;
+    m_transaction.execute("DELETE FROM sessions WHERE scope = 'phone' AND session_id IN"
+                          " (SELECT session_id FROM token_pairs WHERE access_hash = ?)",
+                          {tokenHash(previousToken)});
+    revokeLeastRecentlyUsed(actorId, AccessScope::Phone);
+    const qint64 sessionId = insertSession(actorId, phone, {}, grants);
+    insertPair(sessionId, 1, token, newToken(), std::numeric_limits<qint64>::max());
+    recordActivity(sessionId);
+}
+
+/// Revokes sessions of \p scope until the account can have one more.
+void SessionRepository::revokeLeastRecentlyUsed(qint64 actorId, AccessScope scope)
+{
+    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND scope = ? AND session_id NOT IN"
+                          " (SELECT session_id FROM sessions WHERE actor_id = ? AND scope = ?"
+                          " ORDER BY last_used_at DESC, session_id DESC LIMIT ?)",
+                          {actorId, accessScopeName(scope), actorId, accessScopeName(scope), maxDevices - 1});
+}
+
+qint64 SessionRepository::insertSession(qint64 actorId, const Credential &credential, const QString &timeZone,
+                                        const QString &grants)
 {
     Rows rows = m_transaction.execute(
         "INSERT INTO sessions (actor_id, public_id, name, scope, time_zone, created_at,"
-        " device_id, device_name) VALUES (?, ?, ?, ?, ?, ?, ?, ?) RETURNING session_id",
+        " device_id, device_name, grants) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?) RETURNING session_id",
         {actorId, credential.id, credential.name, accessScopeName(credential.scope), timeZone,
-         toEpochMilliseconds(m_now), credential.deviceId, credential.deviceName});
+         toEpochMilliseconds(m_now), credential.deviceId, credential.deviceName, grants});
     return rows.next() ? rows.integer(0) : 0;
 }
 
@@ -224,7 +306,7 @@ QList<Credential> SessionRepository::list(qint64 actorId, qint64 currentSessionI
     QList<Credential> credentials;
     Rows rows = m_transaction.execute(
         "SELECT public_id, name, scope, created_at, last_used_at, session_id, device_id, device_name"
-        " FROM sessions WHERE actor_id = ? AND (scope <> 'device' OR last_used_at >= ?)"
+        " FROM sessions WHERE actor_id = ? AND (scope IN ('add', 'read') OR last_used_at >= ?)"
         " ORDER BY last_used_at DESC, session_id DESC",
         {actorId, idleCutoff()});
     while (rows.next())
@@ -282,8 +364,9 @@ std::optional<QList<Credential>> SessionRepository::revokeCredential(const QStri
 
 QList<Credential> SessionRepository::revokeAfterPasswordChange(qint64 actorId, qint64 currentSessionId)
 {
-    m_transaction.execute("DELETE FROM sessions WHERE actor_id = ? AND scope = 'device' AND session_id <> ?",
-                          {actorId, currentSessionId});
+    m_transaction.execute(
+        "DELETE FROM sessions WHERE actor_id = ? AND scope IN ('device', 'phone') AND session_id <> ?",
+        {actorId, currentSessionId});
     const QList<Credential> tokens = tokensAffectedByPasswordChange(list(actorId, currentSessionId));
     revokeReadOnly(tokens);
     return tokens;
@@ -306,7 +389,8 @@ int SessionRepository::revokeAll(qint64 actorId)
 
 void SessionRepository::purgeIdle()
 {
-    m_transaction.execute("DELETE FROM sessions WHERE scope = 'device' AND last_used_at < ?", {idleCutoff()});
+    m_transaction.execute("DELETE FROM sessions WHERE scope IN ('device', 'phone') AND last_used_at < ?",
+                          {idleCutoff()});
 }
 
 /// Issues the pair \p number and purges the oldest pairs.

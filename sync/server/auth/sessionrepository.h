@@ -18,6 +18,14 @@ struct Actor
     QString sessionName = {};  ///< the name of the device or the API token
     QString timeZone = {};     ///< see ApiTokenRequest::timeZone
     QString credentialId = {}; ///< see Credential::id; unlike `sessionId`, it is never reused
+    QStringList grants = {};   ///< see PairingRequest::grants; empty unless the scope is Phone
+};
+
+/// The credential of a paired phone.
+struct PhoneSession
+{
+    QString token;
+    AccountResource account;
 };
 
 /// Returns the bearer token, or an empty string unless \p request has exactly one.
@@ -35,7 +43,8 @@ struct SessionLifetimes
 /// Each refresh adds a pair of access and refresh tokens to the session. If the previous refresh token is
 /// presented again while the current pair is unused, the response was lost, and the current pair is replaced.
 ///
-/// An API token is a session with a restricted scope and a single access token that does not expire.
+/// An API token is a session with a restricted scope and a single access token that does not expire. A phone
+/// also has a single token, but its session ends like that of a device.
 class SessionRepository
 {
 public:
@@ -49,6 +58,11 @@ public:
     /// Returns a 422 problem if the name is in use or the account has too many API tokens, and a 401 problem
     /// if the session of \p actor has just been revoked.
     Decoded<NewApiToken> createApiToken(const Actor &actor, const ApiTokenRequest &request);
+    /// Creates a code for pairPhone(). Only the newest ten codes of a device are valid.
+    Pairing createPairing(const Actor &actor, const PairingRequest &request);
+    /// Exchanges a code for a session. A retry with the same nonce gets the same token. Returns no value if
+    /// the code is unknown, used or expired.
+    std::optional<PhoneSession> pairPhone(const PhoneSessionRequest &request);
     /// Exchanges \p refreshToken for a new pair, as specified in protocol.md. Reuse of an old refresh token
     /// revokes the session like revokeCredential().
     Decoded<SessionResource> refresh(const QString &refreshToken);
@@ -62,9 +76,9 @@ public:
     /// read-only tokens among tokensAffectedBySignOut().
     /// \returns the affected tokens of both scopes, or no value if \p id does not exist.
     std::optional<QList<Credential>> revokeCredential(const QString &id);
-    /// Revokes the devices of \p actorId other than \p currentSessionId, and the read-only tokens among
-    /// tokensAffectedByPasswordChange(). The caller must have locked the account.
-    /// \returns the affected tokens of both scopes.
+    /// Revokes the devices and phones of \p actorId other than \p currentSessionId, and the read-only tokens
+    /// among tokensAffectedByPasswordChange(). The caller must have locked the account. \returns the affected
+    /// tokens of both scopes.
     QList<Credential> revokeAfterPasswordChange(qint64 actorId, qint64 currentSessionId = 0);
     /// Revokes all devices and API tokens of \p actorId, and returns their number.
     int revokeAll(qint64 actorId);
@@ -80,7 +94,10 @@ private:
         std::optional<Instant> currentUsedAt;
     };
 
-    qint64 insertSession(qint64 actorId, const Credential &credential, const QString &timeZone);
+    qint64 insertSession(qint64 actorId, const Credential &credential, const QString &timeZone,
+                         const QString &grants = {});
+    void revokeLeastRecentlyUsed(qint64 actorId, AccessScope scope);
+    void redeemCode(const QByteArray &codeHash, const QString &token, const QString &previousToken);
     void lockAccount(qint64 actorId);
     void insertPair(qint64 sessionId, qint64 number, const QString &accessToken, const QString &refreshToken,
                     qint64 expiresAt);

@@ -70,6 +70,24 @@ QByteArray tokenHash(const QString &token)
     return QCryptographicHash::hash(token.toUtf8(), QCryptographicHash::Sha256);
 }
 
+QString newTypedCode()
+{
+    constexpr QStringView alphabet = u"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+    QString code(12, Qt::Uninitialized);
+    for (QChar &character : code)
+        character = alphabet[randombytes_uniform(alphabet.size())];
+    return code.insert(8, u'-').insert(4, u'-');
+}
+
+QString normalizedCode(const QString &code)
+{
+    return code.toUpper()
+        .removeIf([](QChar character) { return !character.isLetterOrNumber(); })
+        .replace(u'O', u'0')
+        .replace(u'I', u'1')
+        .replace(u'L', u'1');
+}
+
 QString newSigningSecret() { return signingSecretPrefix + QString::fromLatin1(randomKeyBytes().toBase64()); }
 
 QByteArray hmacSignature(const QString &secret, const QByteArray &text)

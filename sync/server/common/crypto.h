@@ -19,6 +19,11 @@ QString newToken();
 /// Returns the SHA-256 hash under which \p token is stored. Random tokens need no salt or key stretching.
 QByteArray tokenHash(const QString &token);
 
+/// Returns 60 random bits for a user to type: three groups of four characters in Crockford's base 32.
+QString newTypedCode();
+/// Returns \p code in uppercase and without separators. Reads `O` as 0, and `I` and `L` as 1.
+QString normalizedCode(const QString &code);
+
 /// Returns a Standard Webhooks secret: `whsec_` followed by 256 random bits in base64.
 QString newSigningSecret();
 /// Returns a Standard Webhooks signature: `v1,` followed by the HMAC-SHA256 of \p text in base64.

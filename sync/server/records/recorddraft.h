@@ -20,6 +20,7 @@ struct DraftContext
     /// Returns true if a record of the draft's collection has \p text in \p field, ignoring the case of ASCII
     /// letters. Reads all records of the account.
     std::function<bool(const QString &field, const QString &text)> isTextInUse;
+    std::optional<QStringList> grants; ///< see PairingRequest::grants; only phones are restricted
 };
 
 /// The records that a RecordDraft adds.
@@ -40,9 +41,13 @@ struct RecordDraft
     Fields requested;
     /// Returns the new records, or a 422 problem. Runs on a database thread.
     std::function<Decoded<CompletedDraft>(const DraftContext &)> complete;
+    RecordId phoneId = {}; ///< the ID that a phone has given to the record; null for other clients
 };
 
-/// Decodes the body of `POST /v1/readings`.
+/// Decodes the body of `POST /v1/readings` or `POST /v1/phone/entries`.
 using DraftDecoder = std::function<Decoded<RecordDraft>(const QByteArray &body)>;
+
+/// Returns the JSON body for `GET /v1/phone/definitions`, or a 422 problem. Runs on a database thread.
+using DefinitionLister = std::function<Decoded<QByteArray>(const DraftContext &)>;
 
 } // namespace daybook::server

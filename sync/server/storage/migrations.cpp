@@ -46,7 +46,8 @@ constexpr const char *v7Release1[] = {
     " password_changed_by INTEGER NOT NULL DEFAULT 0) STRICT",
 
     // A session is a chain of token pairs. Each refresh adds a pair. An API token is a session whose scope is
-    // not 'device'. public_id is needed because SQLite reuses session_id. last_used_at is 0 for an unused API
+    // 'add' or 'read'. public_id is needed because SQLite reuses session_id. last_used_at is 0 for an unused
+    // API
     // token. family_hash is the hash of the secret that all refresh tokens of the session share.
     "CREATE TABLE sessions ("
     " session_id INTEGER PRIMARY KEY,"
@@ -159,6 +160,18 @@ constexpr const char *v8Release2[] = {
     // foreign key, because a token can outlive the session of its device.
     "ALTER TABLE sessions ADD COLUMN device_id TEXT NOT NULL DEFAULT ''",
     "ALTER TABLE sessions ADD COLUMN device_name TEXT NOT NULL DEFAULT ''",
+
+    // A phone is a session with the scope 'phone'. grants is a JSON array; see PairingRequest.
+    "ALTER TABLE sessions ADD COLUMN grants TEXT NOT NULL DEFAULT ''",
+    // The unused codes for phones. A code ends with the session of the device that requested it.
+    "CREATE TABLE pairings ("
+    " code_hash BLOB NOT NULL PRIMARY KEY,"
+    " session_id INTEGER NOT NULL REFERENCES sessions ON DELETE CASCADE,"
+    " public_id TEXT NOT NULL,"
+    " name TEXT NOT NULL,"
+    " grants TEXT NOT NULL,"
+    " expires_at INTEGER NOT NULL) STRICT",
+    "CREATE INDEX pairings_by_session ON pairings (session_id)",
 };
 
 struct Migration

@@ -1,8 +1,10 @@
-#include "app/server/readingrequest.h"
+#include "app/server/daybookendpoints.h"
 #include "sync/protocol/credentialmessages.h"
 #include "sync/server/api/router.h"
 #include "sync/server/auth/accountservice.h"
+#include "tests/app/server/phonehelpers.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/sync/server/twouserservice.h"
 
 namespace daybook::server::tst_accessmatrix {
@@ -13,8 +15,9 @@ namespace {
 
 /// The columns of the matrix. Each request addresses the data of Ann.
 const QByteArrayList callers = {
-    "owner",    "no token",  "expired",  "revoked device", "revoked API token",
-    "add-only", "read-only", "disabled", "other account",  "other account naming the owner",
+    "owner",    "no token",      "expired",  "revoked device", "revoked API token",
+    "add-only", "read-only",     "disabled", "other account",  "other account naming the owner",
+    "phone",    "revoked phone",
 };
 
 struct RouteRow
@@ -30,30 +33,37 @@ const QByteArray newId = "33333333-3333-4333-8333-333333333333";
 
 const QList<RouteRow> matrix = {
     // clang-format off
-    {"POST /v1/entries",                           "201 401 401 401 401 403 403 403 201 403", createJson(newId, "1")},
-    {"GET /v1/entries/{clientEntryId}",            "200 401 401 401 401 403 200 403 404 403"},
-    {"PUT /v1/entries/{clientEntryId}",            "200 401 401 401 401 403 403 403 404 403", update({}, {}, "2").body},
-    {"DELETE /v1/entries/{clientEntryId}",         "204 401 401 401 401 403 403 403 404 403"},
-    {"POST /v1/collections/{name}/records",        "201 401 401 401 401 403 403 403 201 403", createNote({}, noteFields, newId).body},
-    {"GET /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 200 403 404 403"},
-    {"PUT /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 403 403 404 403", updateNote({}, {}, noteFields).body},
-    {"DELETE /v1/collections/{name}/records/{id}", "204 401 401 401 401 403 403 403 404 403"},
-    {"POST /v1/batch",                             "200 401 401 401 401 403 403 403 200 403", makeBatchRequest({remove("k", "\"1\"")}, {}).body},
-    {"POST /v1/readings",                          "201 401 401 401 401 201 403 403 201 403", R"({"tracker":"Weight","value":1})"},
-    {"GET /v1/changes",                            "200 401 401 401 401 403 200 403 200 403"},
-    {"GET /v1/receipts",                           "200 401 401 401 401 403 403 403 404 403"},
-    {"DELETE /v1/receipts",                        "200 401 401 401 401 403 403 403 404 403"},
-    {"PUT /v1/accounts/me/password",               "204 401 401 401 401 403 403 403 204 403", encodePasswordChange({u"a long secret"_s, u"another secret"_s})},
-    {"GET /v1/sessions",                           "200 401 401 401 401 403 403 403 200 403"},
-    {"DELETE /v1/sessions/{id}",                   "204 401 401 401 401 403 403 403 404 403"},
-    {"DELETE /v1/sessions/current",                "204 401 401 401 401 403 403 204 204 403"},
-    {"GET /v1/tokens",                             "200 401 401 401 401 403 403 403 200 403"},
-    {"POST /v1/tokens",                            "201 401 401 401 401 403 403 403 201 403", encodeApiTokenRequest({u"new"_s})},
-    {"DELETE /v1/tokens/{id}",                     "204 401 401 401 401 403 403 403 404 403"},
-    // These routes ignore the bearer token. The refresh request carries it in its body, where it is not valid.
+    {"POST /v1/entries",                           "201 401 401 401 401 403 403 403 201 403 403 401", createJson(newId, "1")},
+    {"GET /v1/entries/{clientEntryId}",            "200 401 401 401 401 403 200 403 404 403 403 401"},
+    {"PUT /v1/entries/{clientEntryId}",            "200 401 401 401 401 403 403 403 404 403 403 401", update({}, {}, "2").body},
+    {"DELETE /v1/entries/{clientEntryId}",         "204 401 401 401 401 403 403 403 404 403 403 401"},
+    {"POST /v1/collections/{name}/records",        "201 401 401 401 401 403 403 403 201 403 403 401", createNote({}, noteFields, newId).body},
+    {"GET /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 200 403 404 403 403 401"},
+    {"PUT /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 403 403 404 403 403 401", updateNote({}, {}, noteFields).body},
+    {"DELETE /v1/collections/{name}/records/{id}", "204 401 401 401 401 403 403 403 404 403 403 401"},
+    {"POST /v1/batch",                             "200 401 401 401 401 403 403 403 200 403 403 401", makeBatchRequest({remove("k", "\"1\"")}, {}).body},
+    {"POST /v1/readings",                          "201 401 401 401 401 201 403 403 201 403 403 401", R"({"tracker":"Weight","value":1})"},
+    {"GET /v1/changes",                            "200 401 401 401 401 403 200 403 200 403 403 401"},
+    {"GET /v1/receipts",                           "200 401 401 401 401 403 403 403 404 403 403 401"},
+    {"DELETE /v1/receipts",                        "200 401 401 401 401 403 403 403 404 403 403 401"},
+    {"PUT /v1/accounts/me/password",               "204 401 401 401 401 403 403 403 204 403 403 401", encodePasswordChange({u"a long secret"_s, u"another secret"_s})},
+    {"GET /v1/sessions",                           "200 401 401 401 401 403 403 403 200 403 403 401"},
+    {"DELETE /v1/sessions/{id}",                   "204 401 401 401 401 403 403 403 404 403 403 401"},
+    {"DELETE /v1/sessions/current",                "204 401 401 401 401 403 403 204 204 403 403 401"},
+    {"GET /v1/tokens",                             "200 401 401 401 401 403 403 403 200 403 403 401"},
+    {"POST /v1/tokens",                            "201 401 401 401 401 403 403 403 201 403 403 401", encodeApiTokenRequest({u"new"_s})},
+    {"DELETE /v1/tokens/{id}",                     "204 401 401 401 401 403 403 403 404 403 403 401"},
+    {"POST /v1/pairings",                           "201 401 401 401 401 403 403 403 201 403 403 401", encodePairingRequest({u"new"_s, {u"trackers"_s}})},
+    {"GET /v1/phone/definitions",                   "200 401 401 401 401 403 403 403 200 403 200 401"},
+    {"POST /v1/phone/entries",                      "201 401 401 401 401 403 403 403 422 403 201 401", phoneEntryJson(entryOne)},
+    {"DELETE /v1/phone/entries/{id}",               "204 401 401 401 401 403 403 403 404 403 204 401"},
+    // These routes ignore the bearer token. Two requests carry it in their bodies, where it is not valid.
     {"POST /v1/accounts",                          "409", encodeSignUp({u"ann"_s, u"not the secret"_s, {}})},
     {"POST /v1/sessions",                          "401", encodeSignIn({u"ann"_s, u"not the secret"_s, {}})},
     {"POST /v1/sessions/refresh",                  "401", encodeRefresh(u"BEARER"_s)},
+    {"POST /v1/phone/session",                      "401", phoneSessionRequest(u"BEARER"_s).body},
+    {"GET /phone",                                  "308"},
+    {"GET /phone/{file}",                           "200"},
     {"GET /v1/config",                             "200"},
     {"GET /livez",                                 "200"},
     {"GET /readyz",                                "200"},
@@ -73,6 +83,7 @@ private Q_SLOTS:
     void initTestCase()
     {
         ServiceFixture fixture;
+        addDaybookEndpoints(fixture.options);
         fixture.start();
         m_callers["expired"] = signUp(fixture, u"ann"_s);
         fixture.clock.advance(fixture.options.accessTokenLifetime);
@@ -104,6 +115,17 @@ private Q_SLOTS:
         const QList<Credential> devices = decodeCredentials(send("GET", "/v1/sessions").body).value();
         QCOMPARE(send("DELETE", "/v1/sessions/" + devices.first().id.toLatin1()).status, 204);
         m_deviceId = devices.last().id.toLatin1();
+
+        const Pairing revoked = createPairing(fixture, ann);
+        m_callers["revoked phone"] = pairPhone(fixture, revoked);
+        QCOMPARE(send("DELETE", "/v1/sessions/" + revoked.credentialId.toLatin1()).status, 204);
+        m_callers["phone"] = pairPhone(fixture, createPairing(fixture, ann));
+        QCOMPARE(storeTracker(fixture, ann, testtrackers::bloodPressure()), 201);
+        QCOMPARE(fixture
+                     .send(keyedRequest(m_callers["phone"], "k", "POST", "/v1/phone/entries",
+                                        phoneEntryJson(newId)))
+                     .status,
+                 201);
 
         Step entry = create("stored", "1");
         entry.body = createJson(entryOne, "1", privateText);
@@ -145,7 +167,7 @@ private Q_SLOTS:
         QFETCH(const QByteArray, caller);
         QFETCH(const int, status);
         ServiceFixture fixture(m_database);
-        fixture.options.decodeReading = decodeReadingRequest;
+        addDaybookEndpoints(fixture.options);
         fixture.clock.advance(fixture.options.accessTokenLifetime);
         fixture.start();
         if (caller == "disabled")
@@ -159,6 +181,8 @@ private Q_SLOTS:
                 .replace("{clientEntryId}", entryOne)
                 .replace("{name}/records/{id}", QByteArray("{name}/records/" + entryTwo))
                 .replace("{name}", "notes")
+                .replace("{file}", "")
+                .replace("entries/{id}", QByteArray("entries/" + newId))
                 .replace("{id}", route.contains("tokens") ? m_tokenId : m_deviceId);
         ServerRequest request = authenticated(
             jsonRequest(route.split(' ').first(), target, body.replace("BEARER", account.accessToken)),
@@ -171,7 +195,7 @@ private Q_SLOTS:
 
         QVERIFY2(response.status == status, QByteArray::number(response.status) + ' ' + response.body);
         const bool isAdmitted = status < 300 && !caller.startsWith("other account");
-        if (!isAdmitted || caller == "add-only")
+        if (!isAdmitted || caller == "add-only" || caller == "phone")
             QVERIFY2(!response.body.contains(privateText), response.body);
         if (!isAdmitted || caller == "read-only")
             QCOMPARE(stateOfAnn(fixture), stateBefore);

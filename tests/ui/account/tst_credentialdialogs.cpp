@@ -4,6 +4,7 @@
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
+#include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/newtokendialog.h"
@@ -12,6 +13,7 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
@@ -28,6 +30,33 @@ class TestCredentialDialogs : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void warnsAboutAddressWithoutOfflineStart()
+    {
+        const auto warns = [](const QString &address) {
+            const AddPhoneDialog dialog(QUrl(address), {});
+            return !childNamed<InlineMessage>(dialog, "addressWarning")->isHidden();
+        };
+        QVERIFY(warns(u"http://example.org"_s));
+        QVERIFY(warns(u"https://localhost"_s));
+        QVERIFY(!warns(u"https://example.org/daybook"_s));
+    }
+
+    void grantsOnlyCheckedTrackersAndHidesExpiredCode()
+    {
+        AddPhoneDialog dialog(
+            {}, {Tracker::forKey({}), Tracker::forKey(u"Diary"_s), Tracker::forKey(u"Weight"_s)});
+        dialog.show();
+        const QSignalSpy requests(&dialog, &AddPhoneDialog::pairingRequested);
+        dialog.findChild<QListWidget *>()->item(0)->setCheckState(Qt::Unchecked);
+        auto *button = childNamed<QPushButton>(dialog, "showCodeButton");
+        button->click();
+        QCOMPARE(requests.value(0).value(1).toStringList(), QStringList{u"tracker:Weight"_s});
+        dialog.showPairing({{}, u"CODE"_s, std::chrono::seconds(0)});
+        QVERIFY(childNamed<QLineEdit>(dialog, "codeEdit")->isVisible());
+        QTRY_VERIFY(button->isVisible() && button->isEnabled());
+        QVERIFY(!childNamed<QLineEdit>(dialog, "codeEdit")->isVisible());
+    }
+
     void validatesPasswords_data()
     {
         QTest::addColumn<QStringList>("inputs");

@@ -86,7 +86,7 @@ QString OpenApiDocument::validateResponse(const QString &name, const ServerRespo
 {
     const QString status = QString::number(response.status);
     const QString code =
-        QJsonDocument::fromJson(response.body).object()["code"_L1].toString(); // empty unless it is a problem
+        response.status < 400 ? QString() : QJsonDocument::fromJson(response.body)["code"_L1].toString();
     const QString label = (name + u' ' + status + u' ' + code).trimmed();
     if (!responses().contains(label) && !commonCodes().contains(code))
         return label + u" is not documented"_s;
@@ -95,7 +95,7 @@ QString OpenApiDocument::validateResponse(const QString &name, const ServerRespo
         resolved(responses[responses.contains(status) ? status : u"default"_s].toObject());
     const QJsonObject mediaTypes = definition["content"_L1].toObject();
     const QString type = QString::fromLatin1(response.contentType.split(';').first());
-    if (mediaTypes.keys() != (type.isEmpty() ? QStringList() : QStringList(type)))
+    if (type.isEmpty() ? !mediaTypes.isEmpty() : !mediaTypes.contains(type))
         return label + u": the content type is "_s + type;
     if (!type.endsWith("json"_L1))
         return {};

@@ -1,3 +1,5 @@
+#include "app/server/daybookendpoints.h"
+#include "app/server/phonerequests.h"
 #include "app/server/readingrequest.h"
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/credentialmessages.h"
@@ -5,7 +7,9 @@
 #include "sync/server/api/router.h"
 #include "sync/server/records/changecursor.h"
 #include "sync/server/webhooks/webhookdispatcher.h"
+#include "tests/app/server/phonehelpers.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/sync/server/api/openapidocument.h"
 #include "tests/sync/server/twouserservice.h"
 
@@ -113,7 +117,7 @@ class TestOpenApi : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        m_fixture.options.decodeReading = decodeReadingRequest;
+        addDaybookEndpoints(m_fixture.options);
         m_fixture.start();
         const ServerResponse response = m_fixture.send(jsonRequest("GET", "/openapi.json", {}));
         QCOMPARE(response.status, 200);
@@ -214,6 +218,11 @@ private Q_SLOTS:
                                         R"({"tracker":"t","value":1,"values":{"a":2},"label":"l","note":"n",)"
                                         R"("unit":"kg","units":{},"recordedAt":"2026-01-13T09:10:00+09:00"})")
                                  << accepts(decodeReadingRequest);
+        QTest::newRow("NewPairing") << encodePairingRequest({u"phone"_s, {u"trackers"_s}})
+                                    << accepts(decodePairingRequest);
+        QTest::newRow("NewPhoneSession")
+            << phoneSessionRequest(u"code"_s).body << accepts(decodePhoneSessionRequest);
+        QTest::newRow("PhoneEntry") << phoneEntryJson(entryOne) << accepts(decodePhoneEntry);
         const QByteArray change = R"({"schemaVersion":1,"value":1,"recordedAt":"2026-01-13T09:10:00+09:00"})";
         const QByteArray batch = encodeBatch({{u"key"_s, "PUT", "/v1/entries/" + entryOne, "\"1\"", change}});
         QTest::newRow("Batch") << batch << Accepts(acceptsBatch);
@@ -283,6 +292,10 @@ private Q_SLOTS:
         m_apiTokens = {createApiToken(u"add"_s, AccessScope::AddOnly),
                        createApiToken(u"read"_s, AccessScope::ReadOnly)};
 
+        Tracker tracker = testtrackers::bloodPressure();
+        tracker.defaultValue = testtrackers::number("120");
+        QCOMPARE(storeTracker(m_fixture, m_ann, tracker), 201);
+
         for (const ServerRequest &request : validRequests()) {
             for (const ServerRequest &invalid : invalidVariants(request, expired))
                 sendAndValidate(invalid);
@@ -293,6 +306,7 @@ private Q_SLOTS:
             sendAndValidate(request);
         }
         sendRejectedEntryRequests();
+        sendRejectedPhoneRequests();
         sendRejectedCollectionRequests();
         sendRejectedAccountRequests();
         retryAfterExpiry();
@@ -356,6 +370,16 @@ private:
             "Idempotency-Key", "reading");
     }
 
+    ServerRequest phoneCreation(const QByteArray &key, const QByteArray &id) const
+    {
+        return keyedRequest(m_ann, key, "POST", "/v1/phone/entries", phoneEntryJson(id));
+    }
+
+    ServerRequest phoneDeletion(const QByteArray &key, const QByteArray &id) const
+    {
+        return keyedRequest(m_ann, key, "DELETE", "/v1/phone/entries/" + id);
+    }
+
     NewApiToken createApiToken(const QString &name, AccessScope scope)
     {
         const QByteArray body = encodeApiTokenRequest({name, scope});
@@ -379,21 +403,29 @@ private:
         for (const Step &step : {create("k1", "1"), update("k2", "\"1\"", "2"), read(), receipt("k1"),
                                  withdraw("k1"), remove("k3", "\"2\"")})
             requests.append(makeRequest(step, m_ann));
-        requests += {makeRequest(create("k4", "1", entryTwo), m_ann),
-                     makeBatchRequest({create("k4", "1", entryTwo), create("k5", "2", entryTwo)}, m_ann),
-                     jsonRequest("POST", "/v1/accounts", encodeSignUp({u"bob"_s, secret, {}})),
-                     jsonRequest("POST", "/v1/sessions", encodeSignIn({u"bob"_s, secret, {}})),
-                     jsonRequest("POST", "/v1/sessions/refresh",
-                                 encodeRefresh(QString::fromLatin1(m_ann.refreshToken))),
-                     requestAsAnn("GET", "/v1/changes"),
-                     readingRequest("1"),
-                     requestAsAnn("GET", "/v1/sessions"),
-                     requestAsAnn("DELETE", "/v1/sessions/" + createOtherSession().toLatin1()),
-                     requestAsAnn("POST", "/v1/tokens", encodeApiTokenRequest({u"new"_s})),
-                     requestAsAnn("GET", "/v1/tokens"),
-                     requestAsAnn("DELETE", "/v1/tokens/" + tokenId.toLatin1()),
-                     requestAsAnn("PUT", "/v1/accounts/me/password", encodePasswordChange({secret, secret}))};
-        for (const char *path : {"/v1/config", "/livez", "/readyz", "/metrics", "/openapi.json"})
+        requests +=
+            {makeRequest(create("k4", "1", entryTwo), m_ann),
+             makeBatchRequest({create("k4", "1", entryTwo), create("k5", "2", entryTwo)}, m_ann),
+             jsonRequest("POST", "/v1/accounts", encodeSignUp({u"bob"_s, secret, {}})),
+             jsonRequest("POST", "/v1/sessions", encodeSignIn({u"bob"_s, secret, {}})),
+             jsonRequest("POST", "/v1/sessions/refresh",
+                         encodeRefresh(QString::fromLatin1(m_ann.refreshToken))),
+             requestAsAnn("GET", "/v1/changes"),
+             readingRequest("1"),
+             requestAsAnn("POST", "/v1/pairings", encodePairingRequest({u"phone"_s, {u"trackers"_s}})),
+             phoneSessionRequest(createPairing(m_fixture, m_ann).code),
+             requestAsAnn("GET", "/v1/phone/definitions"),
+             phoneCreation("p1", entryOne),
+             phoneCreation("p2", entryTwo),
+             phoneDeletion("p3", entryOne),
+             requestAsAnn("GET", "/v1/sessions"),
+             requestAsAnn("DELETE", "/v1/sessions/" + createOtherSession().toLatin1()),
+             requestAsAnn("POST", "/v1/tokens", encodeApiTokenRequest({u"new"_s})),
+             requestAsAnn("GET", "/v1/tokens"),
+             requestAsAnn("DELETE", "/v1/tokens/" + tokenId.toLatin1()),
+             requestAsAnn("PUT", "/v1/accounts/me/password", encodePasswordChange({secret, secret}))};
+        for (const char *path : {"/v1/config", "/livez", "/readyz", "/metrics", "/openapi.json", "/phone",
+                                 "/phone/", "/phone/app.js"})
             requests.append(jsonRequest("GET", path, {}));
         return requests;
     }
@@ -416,6 +448,19 @@ private:
         const ChangeCursor foreignCursor{{}, u"another"_s, u"database"_s, {}, 1};
         sendAndValidate(authenticated(
             jsonRequest("GET", "/v1/changes?cursor=" + foreignCursor.toString().toLatin1(), {}), m_ann));
+    }
+
+    /// Expects that the phone has deleted its entry one, and restores that entry from a device.
+    void sendRejectedPhoneRequests()
+    {
+        for (const ServerRequest &request :
+             {phoneSessionRequest(u"none"_s), jsonRequest("GET", "/phone/none", {}),
+              phoneCreation("p1", entryTwo), phoneCreation("p4", entryOne), phoneDeletion("p3", entryTwo),
+              phoneDeletion("p5", entryOne)})
+            sendAndValidate(request);
+        const auto entry = QJsonDocument::fromJson(m_fixture.send(phoneCreation("p1", entryOne)).body);
+        sendAndValidate(update("p6", "\"2\"", "7", entry["clientEntryId"_L1].toString().toLatin1()));
+        sendAndValidate(phoneDeletion("p7", entryOne));
     }
 
     void sendRejectedCollectionRequests()
@@ -455,6 +500,8 @@ private:
         for (const Step &step : {create("k4", "1", entryTwo), update("k16", "\"1\"", "3", entryTwo),
                                  remove("k17", "\"2\"", entryTwo)})
             sendAndValidate(step);
+        sendAndValidate(phoneCreation("p2", entryTwo));
+        sendAndValidate(phoneDeletion("p3", entryOne));
         sendAndValidate(readingRequest("1"));
         const QJsonDocument reading = QJsonDocument::fromJson(m_fixture.send(readingRequest("1")).body);
         sendAndValidate(remove("k19", "\"1\"", reading["clientEntryId"_L1].toString().toLatin1()));

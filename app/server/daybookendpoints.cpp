@@ -1,0 +1,60 @@
+#include "app/server/daybookendpoints.h"
+
+#include "app/server/phonerequests.h"
+#include "app/server/readingrequest.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QResource>
+
+namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Allows only the app's own files. Trusted Types also prevent scripts from parsing any text as HTML.
+constexpr const char *contentSecurityPolicy =
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+    "manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+    "require-trusted-types-for 'script'; trusted-types worker";
+
+QMap<QString, ServerResponse> webAppResponses()
+{
+    const QMap<QString, QByteArray> mediaTypes{{u"css"_s, "text/css; charset=utf-8"},
+                                               {u"html"_s, "text/html; charset=utf-8"},
+                                               {u"js"_s, "text/javascript; charset=utf-8"},
+                                               {u"png"_s, "image/png"},
+                                               {u"webmanifest"_s, "application/manifest+json"}};
+    QMap<QString, ServerResponse> responses;
+    QCryptographicHash version(QCryptographicHash::Sha256);
+    for (const QFileInfoList files = QDir(u":/web"_s).entryInfoList(); const QFileInfo &file : files) {
+        const QByteArray content = QResource(file.filePath()).uncompressedData();
+        version.addData(content);
+        responses.insert(file.fileName().remove(u"index.html"_s),
+                         {200,
+                          mediaTypes.value(file.suffix()),
+                          {{"Content-Security-Policy", contentSecurityPolicy},
+                           {"Referrer-Policy", "no-referrer"},
+                           {"X-Content-Type-Options", "nosniff"}},
+                          content});
+    }
+    // Browsers update the app only if the service worker changes.
+    const QByteArray names = responses.keys().join(u',').toUtf8();
+    responses[u"serviceworker.js"_s]
+        .body.replace("@VERSION@", version.result().toHex())
+        .replace("@FILES@", names);
+    return responses;
+}
+
+} // namespace
+
+void addDaybookEndpoints(ServiceOptions &options)
+{
+    options.decodeReading = decodeReadingRequest;
+    options.decodePhoneEntry = decodePhoneEntry;
+    options.listPhoneDefinitions = listPhoneDefinitions;
+    options.webApp = webAppResponses();
+}
+
+} // namespace daybook::server

@@ -1,0 +1,10 @@
+#pragma once
+
+#include "sync/server/service.h"
+
+namespace daybook::server {
+
+/// Adds the handlers for readings and phones, and the embedded files of app/web, to \p options.
+void addDaybookEndpoints(ServiceOptions &options);
+
+} // namespace daybook::server

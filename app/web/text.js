@@ -1,0 +1,90 @@
+// All texts of the page, in English and Korean. %1 stands for the first argument.
+
+export const texts = {
+  connectTitle: ['Connect This Phone', '이 휴대전화 연결'],
+  connectHelp: ['To get a code, choose Account > Add Phone in Daybook on your computer.', '코드를 받으려면 컴퓨터의 Daybook에서 계정 > 휴대전화 추가를 선택하세요.'],
+  installHelp: ['To use Daybook from the home screen, first add this page to it in the browser’s menu. Then open it there and type the code.',
+    '홈 화면에서 사용하려면 먼저 브라우저 메뉴에서 이 페이지를 홈 화면에 추가하세요. 그런 다음 홈 화면에서 열고 코드를 입력하세요.'],
+  replaceNotice: ['If the code belongs to another account, the entries of %1 stay on this phone. They are not shown or sent until you connect to %1 again.',
+    '다른 계정의 코드를 입력하면 %1의 기록은 이 휴대전화에 남습니다. %1 계정에 다시 연결할 때까지 표시되거나 전송되지 않습니다.'],
+  code: ['Code', '코드'],
+  connect: ['Connect', '연결'],
+  newCode: ['Enter a New Code', '새 코드 입력'],
+  invalidCode: ['The code is incorrect, has expired or was already used. Check it, or get a new code on your computer.',
+    '코드가 올바르지 않거나 만료되었거나 이미 사용되었습니다. 코드를 확인하거나 컴퓨터에서 새 코드를 받으세요.'],
+  tooManyCodes: ['There have been too many attempts. Try again in a minute.', '시도 횟수가 너무 많습니다. 1분 후에 다시 시도하세요.'],
+  revoked: ['This phone was signed out. Unsent entries stay here until you connect it again.', '이 휴대전화가 로그아웃되었습니다. 전송되지 않은 기록은 다시 연결할 때까지 여기에 보관됩니다.'],
+
+  allSent: ['Nothing to send.', '전송할 기록이 없습니다.'],
+  queuedCount: ['Unsent: %1.', '미전송: %1개.'],
+  rejectedCount: ['Rejected: %1.', '거부됨: %1개.'],
+  onlyWhileOpen: ['This page sends entries only while it is open.', '이 페이지가 열려 있을 때만 기록을 전송합니다.'],
+  unreachable: ['The server cannot be reached. Check your connection.', '서버에 연결할 수 없습니다. 네트워크를 확인하세요.'],
+  busy: ['The server is busy. Sending will resume later.', '서버가 사용 중입니다. 잠시 후 전송을 재개합니다.'],
+  disabled: ['The account is disabled. Ask the server administrator to enable it.', '계정이 비활성화되었습니다. 서버 관리자에게 활성화를 요청하세요.'],
+  tooManyTrackers: ['The account has too many trackers for a phone. Use your computer.', '트래커가 너무 많아 휴대전화에서 사용할 수 없습니다. 컴퓨터를 사용하세요.'],
+  storageFull: ['Cannot save, because the storage is full. Earlier entries are kept. Free some space without clearing the browser’s data, then try again.',
+    '저장 공간이 가득 차 저장할 수 없습니다. 이전 기록은 보관되어 있습니다. 브라우저 데이터를 지우지 말고 공간을 확보한 후 다시 시도하세요.'],
+  storageFailed: ['Cannot use the browser’s storage (%1). Allow site data, check the free space, then try again.',
+    '브라우저 저장소를 사용할 수 없습니다(%1). 사이트 데이터를 허용하고 여유 공간을 확인한 후 다시 시도하세요.'],
+  eviction: ['The browser may erase unsent entries to free space. Add this page to the home screen, and send entries soon.',
+    '브라우저가 공간 확보를 위해 전송되지 않은 기록을 지울 수 있습니다. 이 페이지를 홈 화면에 추가하고 기록을 빨리 전송하세요.'],
+  noOffline: ['This page cannot start offline. That requires HTTPS with a certificate that the phone trusts.',
+    '이 페이지는 오프라인에서 시작할 수 없습니다. 휴대전화가 신뢰하는 인증서를 사용하는 HTTPS가 필요합니다.'],
+
+  loading: ['Loading the trackers…', '트래커를 불러오는 중…'],
+  noTrackers: ['There are no trackers for this phone. Create and sync one on your computer.', '이 휴대전화에서 사용할 트래커가 없습니다. 컴퓨터에서 트래커를 만들고 동기화하세요.'],
+  addValue: ['Add %1 to %2', '%2에 %1 추가'],
+  saved: ['Saved: %1 %2', '저장됨: %1 %2'],
+  recent: ['Recorded on This Phone', '이 휴대전화에서 입력한 기록'],
+  recentHelp: ['Synced entries are listed for 30 days. Edits and deletions on other devices do not appear here.',
+    '동기화된 기록은 30일 동안 표시됩니다. 다른 기기에서 수정하거나 삭제한 내용은 여기에 반영되지 않습니다.'],
+  pending: ['○ Unsent', '○ 미전송'],
+  synced: ['✓ Synced', '✓ 동기화됨'],
+  rejected: ['! Rejected', '! 거부됨'],
+  deleting: ['○ Deletion unsent', '○ 삭제 미전송'],
+  rejectedTracker: ['This tracker is not available to the phone. Sync your computer, connect with a code that includes the tracker, or edit the entry.',
+    '이 휴대전화에서 사용할 수 없는 트래커입니다. 컴퓨터를 동기화하거나, 이 트래커가 포함된 코드로 연결하거나, 기록을 편집하세요.'],
+  rejectedValues: ['The values do not fit the tracker’s current fields. Edit the entry.', '값이 트래커의 현재 필드와 맞지 않습니다. 기록을 편집하세요.'],
+  rejectedOther: ['The server did not accept this entry. Edit it, or delete it and record it again.', '서버가 이 기록을 받지 않았습니다. 편집하거나 삭제한 후 다시 입력하세요.'],
+  notDeleted: ['Not deleted, because another device has changed the entry. Delete it there.', '다른 기기에서 기록을 변경하여 삭제되지 않았습니다. 해당 기기에서 삭제하세요.'],
+  notEditable: ['This entry was sent or deleted in the meantime. Cancel, and check the list.', '그 사이에 이 기록이 전송되거나 삭제되었습니다. 취소하고 목록을 확인하세요.'],
+  edit: ['Edit', '편집'],
+  delete: ['Delete', '삭제'],
+  confirmDeletion: ['Delete this entry?\n%1', '이 기록을 삭제하시겠습니까?\n%1'],
+
+  original: ['You recorded: %1 %2', '입력한 내용: %1 %2'],
+  tracker: ['Tracker', '트래커'],
+  label: ['Label', '라벨'],
+  note: ['Note', '메모'],
+  time: ['Time', '시간'],
+  save: ['Save', '저장'],
+  cancel: ['Cancel', '취소'],
+  h: ['h', '시간'],
+  min: ['min', '분'],
+  s: ['s', '초'],
+  st: ['st', 'st'],
+  lb: ['lb', 'lb'],
+  noRating: ['None', '없음'],
+  changeSign: ['Change the sign of %1', '%1 부호 바꾸기'],
+  negativeSpending: ['Spending is negative in this tracker.', '이 트래커에서는 지출이 음수입니다.'],
+  empty: ['Enter a value or a note.', '값이나 메모를 입력하세요.'],
+  invalidNumber: ['Enter a number such as %1, with up to 12 digits and 3 decimal places.', '%1 형식으로 숫자를 입력하세요. 정수 12자리, 소수 3자리까지 가능합니다.'],
+  ambiguousNumber: ['%1 has two meanings. Enter %2 for the whole number, or %3 for the decimal number.', '%1은(는) 두 가지로 읽힙니다. 정수이면 %2, 소수이면 %3(으)로 입력하세요.'],
+  invalidPart: ['Enter a whole number without a sign.', '부호 없는 정수를 입력하세요.'],
+  tooLong: ['Shorten this text to %1 characters.', '%1자 이하로 줄이세요.'],
+  invalidTime: ['Enter a date and a time that exists on that day.', '날짜와 그날 존재하는 시간을 입력하세요.'],
+  confirmFuture: ['This time is in the future. Save the entry anyway?', '미래의 시간입니다. 그래도 저장하시겠습니까?'],
+};
+
+const languages = ['en', 'ko'];
+export const language = navigator.languages.map(tag => tag.split('-')[0]).find(tag => languages.includes(tag)) ?? 'en';
+
+export const tr = (key, ...values) => texts[key][languages.indexOf(language)].replace(/%(\d)/g, (_, index) => values[index - 1]);
+
+/** Returns the message for `error`. It is empty if the page shows the cause elsewhere. */
+export function errorText(error) {
+  if (error instanceof DOMException)
+    return error.name === 'QuotaExceededError' ? tr('storageFull') : tr('storageFailed', error.name);
+  return error.message in texts ? tr(error.message) : error.message;
+}

@@ -1,0 +1,191 @@
+#include "app/server/daybookendpoints.h"
+#include "tests/app/server/phonehelpers.h"
+#include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
+#include "tests/sync/server/twouserservice.h"
+
+#include <QJsonArray>
+
+namespace daybook::server::tst_phones {
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+/// Tests the requests of phones. tests/web tests the page that sends them.
+class TestPhones : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void init()
+    {
+        m_fixture.emplace();
+        addDaybookEndpoints(m_fixture->options);
+        m_fixture->start();
+        m_ann = signUp(*m_fixture, u"ann"_s);
+        Tracker weight = testtrackers::simple("weight");
+        weight.fields = {{u"mass"_s, u"Mass"_s, u"kg"_s}};
+        Tracker merged = testtrackers::simple("scale");
+        merged.fields.first().unit = u"lb"_s;
+        merged.isHidden = true;
+        merged.mergedInto = weight.key;
+        merged.mergedFields = {{u"value"_s, u"mass"_s}};
+        Tracker mood = testtrackers::simple("mood");
+        mood.fields.first().setFormat(u"rating5"_s);
+        for (const Tracker &tracker :
+             {testtrackers::bloodPressure(), weight, merged, mood, testtrackers::simple("secret")})
+            QCOMPARE(storeTracker(*m_fixture, m_ann, tracker), 201);
+        m_phone = pairPhone(*m_fixture, createPairing(*m_fixture, m_ann,
+                                                      {u"tracker:bp"_s, u"tracker:scale"_s, u"tracker:mood"_s,
+                                                       u"tracker:plain"_s, u"tracker:unsynced~01234567"_s}));
+    }
+
+    void cleanup() { QCOMPARE(m_fixture->service().checkIntegrity().value(), QStringList()); }
+
+    void codeWorksForOnePhone()
+    {
+        const QString code = createPairing(*m_fixture, m_ann).code;
+        const QString typed = code.toLower().replace(u'-', u' ').replace(u'0', u'o').replace(u'1', u'l');
+        auto first = m_fixture->sendAsync(phoneSessionRequest(typed, 'a'));
+        const ServerResponse b = m_fixture->send(phoneSessionRequest(typed, 'b'));
+        const ServerResponse a = first.get();
+        QCOMPARE(QSet({a.status, b.status}), QSet({201, 401}));
+        QCOMPARE(m_fixture->send(phoneSessionRequest(code, 'a')).body, a.body);
+        QCOMPARE(m_fixture->send(phoneSessionRequest(code, 'b')).body, b.body);
+    }
+
+    void codeExpiresAfterTenMinutes()
+    {
+        const QString older = createPairing(*m_fixture, m_ann).code;
+        m_fixture->clock.advance(1s);
+        const QString newer = createPairing(*m_fixture, m_ann).code;
+        m_fixture->clock.advance(10min - 1s);
+        QCOMPARE(m_fixture->send(phoneSessionRequest(older)).status, 401);
+        QCOMPARE(m_fixture->send(phoneSessionRequest(newer)).status, 201);
+    }
+
+    void limitsGuessesPerAddress()
+    {
+        const QString code = createPairing(*m_fixture, m_ann).code;
+        const auto guess = [this](const QString &text) {
+            ServerRequest request = phoneSessionRequest(text);
+            request.clientKey = u"192.0.2.77"_s;
+            return m_fixture->send(request).status;
+        };
+        for (int i = 0; i < 10; ++i)
+            QCOMPARE(guess(QString::number(i)), 401);
+        QCOMPARE(guess(code), 429);
+        QCOMPARE(m_fixture->send(phoneSessionRequest(code)).status, 201);
+    }
+
+    void passwordResetEndsPhonesAndCodes()
+    {
+        const QString code = createPairing(*m_fixture, m_ann).code;
+        QVERIFY(m_fixture->service().changePassword(u"ann"_s, u"another secret"_s));
+        QCOMPARE(add("k").status, 401);
+        QCOMPARE(m_fixture->send(phoneSessionRequest(code)).status, 401);
+    }
+
+    void pairingRevokesOnlyPreviousPhoneToken()
+    {
+        for (const QByteArray &previous : {m_ann.accessToken, m_phone.accessToken})
+            QCOMPARE(
+                m_fixture->send(phoneSessionRequest(createPairing(*m_fixture, m_ann).code, 'n', previous))
+                    .status,
+                201);
+        QCOMPARE(add("k").status, 401);
+    }
+
+    void listsGrantedTrackers()
+    {
+        QCOMPARE(listedKeys(m_phone), u"bp mood plain weight"_s);
+        QCOMPARE(listedKeys(pairPhone(*m_fixture, createPairing(*m_fixture, m_ann))),
+                 u"bp mood secret weight"_s);
+    }
+
+    void keepsMeaningOfValue_data()
+    {
+        QTest::addColumn<QString>("expected"); // The stored tracker and value, or the pointer of the error.
+        QTest::newRow("bp systolic 120 mmHg") << u"bp 120"_s;
+        QTest::newRow("weight mass 100 lb") << u"weight 45.359"_s;
+        QTest::newRow("scale value 100 lb") << u"weight 45.359"_s;
+        QTest::newRow("plain value 3") << u"plain 3"_s;
+        QTest::newRow("mood value 4  5") << u"mood 4"_s;
+        for (const char *content : {"mood value 4  10", "mood value 6  5", "mood value 4", "weight mass 1 km",
+                                    "weight none 1 kg", "plain value 3 kg", "plain value 1.0001"})
+            QTest::newRow(content) << u"/values"_s;
+        for (const char *content : {"secret value 1", "unknown value 1", "unsynced~01234567 value 1"})
+            QTest::newRow(content) << u"/tracker"_s;
+    }
+
+    void keepsMeaningOfValue()
+    {
+        const auto json = QJsonDocument::fromJson(add("k", QTest::currentDataTag()).body);
+        const QString stored =
+            json[u"category"].toString() + u' ' + QString::number(json[u"value"].toDouble());
+        QTEST(json[u"errors"][0][u"pointer"].toString(stored), "expected");
+    }
+
+    void cannotAddressEntriesByTheirServerIds()
+    {
+        QCOMPARE(m_fixture->send(makeRequest(create("k", "1", entryTwo), m_ann)).status, 201);
+        for (const QByteArray &id : {entryTwo, idOf(add("k"))})
+            QCOMPARE(deleteEntry(id).status, 404);
+        QCOMPARE(deleteEntry(entryOne).status, 204);
+    }
+
+    void neitherRevealsNorOverridesLaterState()
+    {
+        const ServerResponse created = add("k");
+        QCOMPARE(m_fixture->send(makeRequest(update("u", "\"1\"", "987.654", idOf(created)), m_ann)).status,
+                 200);
+        QCOMPARE(add("k").body, created.body);
+        const ServerResponse deletion = deleteEntry(entryOne, headerValue(created, header::contentHash));
+        const ServerResponse repetition = add("another");
+        QCOMPARE(deletion.status, 412);
+        QCOMPARE(repetition.status, 410);
+        QVERIFY(!deletion.body.contains("987.654") && !repetition.body.contains("987.654"));
+        QCOMPARE(m_fixture->send(makeRequest(remove("d", "\"2\"", idOf(created)), m_ann)).status, 204);
+        QCOMPARE(add("another").status, 410);
+        QCOMPARE(m_fixture->send(makeRequest(read(idOf(created)), m_ann)).status, 410);
+    }
+
+private:
+    static QByteArray idOf(const ServerResponse &response)
+    {
+        return QJsonDocument::fromJson(response.body)[u"clientEntryId"].toString().toLatin1();
+    }
+
+    ServerResponse add(const QByteArray &key, const QByteArray &content = "plain value 1")
+    {
+        return m_fixture->send(
+            keyedRequest(m_phone, key, "POST", "/v1/phone/entries", phoneEntryJson(entryOne, content)));
+    }
+
+    ServerResponse deleteEntry(const QByteArray &id, const QByteArray &hash = {})
+    {
+        ServerRequest request = keyedRequest(m_phone, id, "DELETE", "/v1/phone/entries/" + id);
+        request.headers.emplaceBack(header::contentHash, hash);
+        return m_fixture->send(request);
+    }
+
+    QString listedKeys(const TestAccount &phone)
+    {
+        const ServerResponse response =
+            m_fixture->send(authenticated(jsonRequest("GET", "/v1/phone/definitions", {}), phone));
+        QStringList keys;
+        for (const QJsonValue &tracker : QJsonDocument::fromJson(response.body)[u"trackers"].toArray())
+            keys += tracker[u"key"].toString();
+        return keys.join(u' ');
+    }
+
+    std::optional<ServiceFixture> m_fixture;
+    TestAccount m_ann;
+    TestAccount m_phone;
+};
+
+DAYBOOK_TEST(TestPhones)
+
+} // namespace daybook::server::tst_phones
+
+#include "tst_phones.moc"

@@ -1,0 +1,341 @@
+"""Records entries on the phone page, and compares them with the output of `daybook-cli list`."""
+
+import email.utils
+import shutil
+import tempfile
+import threading
+import time
+import unittest
+from pathlib import Path
+
+from fixture import Computer, Phone, Server, wait_for
+
+
+class PhoneTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(tempfile.mkdtemp())
+        self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
+        self.server = Server(self.folder)
+        self.addCleanup(self.server.close)
+        self.computer = self.add_account('ann')
+        self.phone = Phone(self.folder, self.server)
+        self.addCleanup(self.phone.kill)
+        self.phone.pair(self.computer.link())
+        wait_for(lambda: self.phone.evaluate('(await navigator.serviceWorker.ready).active.state'), 'activated')
+
+    def tearDown(self):
+        self.server.run('check')
+
+    def add_account(self, username):
+        computer = Computer(self.folder, self.server, username)
+        computer('tracker', 'add', 'Weight', '--field', 'Weight:kg:1')
+        return computer
+
+    def add_trackers(self, **options):
+        for name, arguments in options.items():
+            self.computer('tracker', 'add', name, *arguments.split())
+        self.computer('sync')
+        self.phone.open()
+        wait_for(lambda: len(self.phone.texts('.tracker')), len(options) + 1)
+
+    def go_offline(self):
+        self.server.fault = lambda request: None
+
+    def go_online(self):
+        self.server.fault = None
+        self.phone.evaluate('dispatchEvent(new Event("online"))')
+
+    def intercept_writes(self, handler):
+        self.server.fault = lambda request: handler(request) if '/entries' in request.path else request.forward()
+
+    def lose_responses(self):
+        """Returns a list that receives the key of each write."""
+        keys = []
+        self.intercept_writes(lambda request: request.forward() and keys.append(request.headers['Idempotency-Key']))
+        return keys
+
+    def roll_back(self):
+        """Replaces the database with the backup without telling the server, as in a failover."""
+        self.server.stop()
+        for path in self.folder.glob('server.sqlite*'):
+            path.unlink()
+        shutil.copy(self.folder / 'backup', self.server.database)
+        self.server.start()
+
+    def expect_synced(self, *values):
+        wait_for(self.computer.values, list(values))
+        self.phone.expect_badges('synced ' * len(values))
+        self.assertEqual(self.computer.values(), list(values))
+
+    def test_starts_offline_after_browser_was_killed(self):
+        keys = self.lose_responses()
+        self.phone.record(71)
+        wait_for(lambda: bool(keys))
+        self.go_offline()
+        self.phone.record(72)
+        self.phone.kill()
+        self.phone.start()
+        self.phone.open()
+        self.phone.record(73)
+        self.phone.expect_badges('pending pending pending')
+        self.phone.expect_text('#status', 'cannot be reached')
+        self.go_online()
+        self.expect_synced(71, 72, 73)
+
+    def test_retries_lost_response_with_same_key(self):
+        keys = self.lose_responses()
+        self.phone.record(71)
+        wait_for(lambda: len(keys) >= 3)
+        self.phone.expect_badges('pending')
+        self.assertEqual(len(set(keys)), 1)
+        self.server.fault = None
+        self.expect_synced(71)
+
+    def test_takes_no_proxy_response_as_outcome(self):
+        statuses = [200, 401, 410, 422]
+        self.intercept_writes(lambda request: (statuses.pop(), {}, b'{}') if statuses else request.forward())
+        self.phone.record(71, 72)
+        self.expect_synced(71, 72)
+
+    def test_honors_retry_after_across_restart(self):
+        times = []
+
+        def throttle(request):
+            times.append(time.time())
+            return (429, {'Retry-After': '4'}, b'') if len(times) == 1 else request.forward()
+
+        self.intercept_writes(throttle)
+        self.phone.record(71)
+        wait_for(lambda: 'busy' in self.phone.find('#status').text or len(times) > 1)
+        self.phone.open()
+        self.expect_synced(71)
+        self.assertGreater(times[1] - times[0], 3.99)
+
+    def test_two_tabs_share_queue(self):
+        release = threading.Event()
+        held = []
+        self.intercept_writes(lambda request: held.append(request) or release.wait(60) and request.forward())
+        first_tab = self.phone.driver.current_window_handle
+        self.phone.record(71)
+        self.phone.driver.switch_to.new_window('tab')
+        self.phone.open()
+        self.phone.record(72)
+        wait_for(lambda: len(held) >= 2)
+        self.phone.driver.switch_to.window(first_tab)
+        self.phone.expect_badges('pending pending')
+        release.set()
+        self.expect_synced(71, 72)
+
+    def test_keeps_queue_with_its_account(self):
+        bob = self.add_account('bob')
+        self.lose_responses()
+        self.phone.record(71, 72)
+        wait_for(self.computer.values, [71])
+        first_tab = self.phone.driver.current_window_handle
+        self.phone.type('Weight', '73')
+        self.phone.driver.switch_to.new_window('tab')
+        self.phone.pair(bob.link())
+        self.phone.driver.switch_to.window(first_tab)
+        wait_for(lambda: self.phone.shows('#editor'), False)
+        self.go_online()
+        self.phone.record(90)
+        self.phone.expect_badges('synced')
+        self.assertEqual(self.computer.values(), [71])
+        self.phone.pair(self.computer.link('--name', 'Another name'))
+        self.expect_synced(71, 72)
+        self.assertEqual(bob.values(), [90])
+        self.assertEqual(len(self.computer('device', 'list')['devices']), 2)
+
+    def test_restores_entries_after_server_restore(self):
+        self.phone.record(71, 72)
+        self.phone.expect_badges('synced synced')
+        self.server.run('backup', self.folder / 'backup')
+        self.phone.record(73)
+        self.phone.delete(72)
+        self.phone.expect_badges('synced synced')
+        self.phone.expect_text('#status', 'Nothing to send')
+        self.server.stop()
+        self.server.run('restore', self.folder / 'backup')
+        self.server.start()
+        self.computer('sign-in', *self.computer.account)
+        self.phone.pair(self.computer.link())
+        self.expect_synced(71, 73)
+
+    def test_restoration_overrides_no_record_or_tombstone(self):
+        self.server.run('backup', self.folder / 'backup')
+        self.phone.record(71, 72, 73)
+        self.expect_synced(71, 72, 73)
+        self.phone.record(74)
+        self.phone.expect_badges('synced ' * 4)
+        self.go_offline()
+        self.roll_back()
+        self.computer('edit', self.computer.id_of(71), '--value', '61')
+        self.computer('delete', self.computer.id_of(72))
+        self.assertEqual(self.computer.values(), [61, 73])
+        self.phone.delete(73)
+        self.go_online()
+        wait_for(self.computer.values, [61, 74])
+        self.phone.expect_badges('synced ' * 3)
+
+    def test_restores_entry_after_its_lost_tracker(self):
+        self.server.run('backup', self.folder / 'backup')
+        self.add_trackers(Waist='--field Waist:cm')
+        self.phone.record(80, tracker='Waist')
+        self.phone.expect_badges('synced')
+        self.roll_back()
+        self.go_online()
+        self.phone.expect_badges('rejected')
+        self.computer('sync')
+        self.go_online()
+        self.expect_synced(80)
+
+    def test_keeps_acknowledged_entries_for_30_days(self):
+        for days, value in [(0, 71), (29, 72), (31, 73)]:
+            def shift_date(request, date=email.utils.formatdate(time.time() + days * 86400, usegmt=True)):
+                status, headers, body = request.forward()
+                return status, {**headers, 'Date': date}, body
+
+            self.server.fault = shift_date
+            self.phone.record(value)
+            self.phone.expect_text('li', f'{value}.0')
+            self.phone.expect_badges('synced synced' if days else 'synced')
+        self.assertEqual(self.computer.values(), [71, 72, 73])
+
+    def test_updates_page_with_queue(self):
+        old_cache, = self.phone.evaluate('caches.keys()')
+        version = old_cache.split()[-1]
+        self.assertRegex(version, '^[0-9a-f]{64}$')
+
+        def serve_new_version(request):
+            if '/v1/' in request.path:
+                return None
+            status, headers, body = request.forward()
+            return status, headers, body.replace(version.encode(), b'next').replace(b'<title>', b'<title>Next ')
+
+        self.server.fault = serve_new_version
+        self.phone.record(71)
+        self.phone.open()
+        wait_for(lambda: self.phone.evaluate('caches.keys()'), [old_cache.replace(version, 'next')])
+        self.go_offline()
+        self.phone.open()
+        self.assertEqual(self.phone.driver.title, 'Next Daybook')
+        self.phone.expect_badges('pending')
+        self.go_online()
+        self.expect_synced(71)
+
+    def test_deletes_only_unchanged_entries(self):
+        self.phone.record(71, 72)
+        self.expect_synced(71, 72)
+        self.computer('edit', self.computer.id_of(71), '--value', '61')
+        self.lose_responses()
+        self.phone.record(73)
+        wait_for(self.computer.values, [61, 72, 73])
+        self.go_offline()
+        self.phone.record(74)
+        for value in [71, 72, 73, 74]:
+            self.phone.delete(value)
+        self.go_online()
+        self.expect_synced(61)
+        self.phone.expect_text('li', 'Not deleted')
+
+    def test_rejected_entry_is_editable_and_blocks_nothing(self):
+        self.add_trackers(Mood='--field Mood::rating5')
+        self.go_offline()
+        self.phone.type('Mood', '')
+        self.phone.tap('//label[.="4 "]')
+        self.phone.save()
+        self.phone.record(71)
+        self.computer('tracker', 'edit', 'Mood', '--field', 'Mood::rating10')
+        self.computer('sync')
+        self.go_online()
+        self.phone.expect_badges('rejected synced')
+        self.phone.tap('.edit')
+        self.phone.tap('//label[.="8 "]')
+        self.phone.save()
+        self.expect_synced(8, 71)
+
+    def test_value_keeps_meaning_after_tracker_changes(self):
+        self.add_trackers(Scale='--field Weight:lb', Cash='--kind amount --field Amount:EUR')
+        self.go_offline()
+        self.phone.record(71)
+        self.phone.record(100, tracker='Scale')
+        self.phone.record(5, tracker='Cash')
+        self.computer('tracker', 'merge', 'Scale', 'Weight')
+        self.computer('tracker', 'edit', 'Weight', '--field', 'Weight:lb')
+        self.computer('tracker', 'rename', 'Weight', 'Body')
+        euro_key = next(item['key'] for item in self.computer('tracker', 'list')['trackers'] if item['name'] == 'Cash')
+        self.computer('tracker', 'edit', 'Cash', '--field', 'Amount:USD', '--correct-unit')
+        self.computer('sync')
+        self.go_online()
+        self.expect_synced(5, 45.359, 71)
+        cash, *weights = self.computer.entries()
+        self.assertEqual([cash['category']] + [entry['tracker'] for entry in weights], [euro_key, 'Body', 'Body'])
+
+    def test_revoked_phone_keeps_entries_and_accepts_typed_code(self):
+        phone, = (device for device in self.computer('device', 'list')['devices'] if device.get('scope') == 'phone')
+        self.computer('device', 'sign-out', phone['id'])
+        self.phone.record(71)
+        self.phone.tap('#revoked a')
+        self.phone.tap('#code')
+        self.phone.find('#code').send_keys('wrong\n')
+        self.phone.expect_text('#pairing-error', 'expired or was already used')
+        self.phone.find('#code').clear()
+        self.phone.find('#code').send_keys(self.computer.link().split('#')[1].replace('-', '').lower() + '\n')
+        self.expect_synced(71)
+
+    def test_full_storage_keeps_input_and_queue(self):
+        self.go_offline()
+        self.phone.record(71)
+        origin = self.phone.evaluate('origin')
+        self.phone.kill()  # Chromium caches the free space.
+        self.phone.start()
+        self.phone.devtools('Storage.overrideQuotaForOrigin', origin=origin, quotaSize=1)
+        self.phone.open()
+        self.phone.type('Weight', '72\n')
+        self.phone.expect_text('#entry-error', 'storage is full')
+        self.phone.expect_badges('pending')
+        self.phone.devtools('Storage.overrideQuotaForOrigin', origin=origin)
+        self.phone.save()
+        self.go_online()
+        self.expect_synced(71, 72)
+
+    def test_stores_german_input(self):
+        self.phone.kill()
+        self.phone.start('de-DE')
+        self.add_trackers(Pressure='--template blood-pressure', Sleep='--template sleep', Walk='--template habit',
+                          Bank='--kind amount --field Amount:EUR --spending negative')
+        self.phone.evaluate('[1, 2].forEach(() => document.querySelector("#trackers .primary").click())')
+        for text in ['1.234', '1.234,5', '1,2345', '7 2', '1e3', ',', '']:
+            self.phone.type('Weight', text + '\n')
+            self.phone.expect_text('#entry-error', 'Enter')
+            self.phone.tap('#cancel')
+        self.phone.record('1,234', '72,4', '72.5')
+        self.phone.record('7\n30', tracker='Sleep')
+        self.phone.record('12,50', tracker='Bank')
+        self.phone.type('Pressure', '120\n80\n\tleft\tnach dem Frühstück')
+        self.phone.evaluate('Object.assign(time, {value: "2025-07-01T08:15"}).dispatchEvent(new Event("input", {bubbles: true}))')
+        self.phone.save()
+        self.expect_synced(-12.5, 1, 1.234, 7.5, 72.4, 72.5, 120)
+        entry = self.computer.entries()[-1]
+        self.assertEqual([entry[name] for name in ['values', 'label', 'note', 'recordedAt']],
+                         [{'diastolic': 80}, 'left', 'nach dem Frühstück', '2025-07-01T08:15:00+02:00'])
+
+    def test_is_installable_translated_and_parses_no_markup(self):
+        name = '<img src=x onerror=alert(1)>'
+        self.phone.kill()
+        self.phone.start('ko-KR')
+        self.add_trackers(**{name: ''})
+        self.phone.record(5, tracker=name)
+        self.expect_synced(5)
+        self.assertEqual(self.phone.texts('li strong, .badge, img'), [name, '✓ 동기화됨'])
+        self.assertEqual(self.phone.devtools('Page.getInstallabilityErrors')['installabilityErrors'], [])
+        self.assertEqual(self.phone.evaluate('{ try { toast.innerHTML = "x"; } catch (error) { return error.name; } }'), 'TypeError')
+        for key, (english, korean) in self.phone.evaluate('(await import("./text.js")).texts').items():
+            self.assertEqual(english.count('%'), korean.count('%'), key)
+
+    def test_works_and_warns_without_https(self):
+        self.assertFalse(self.phone.shows('#no-offline'))
+        self.phone.pair(self.computer.link().replace('127.0.0.1', 'insecure.test').replace('/#', '#'))
+        self.phone.record(71)
+        self.expect_synced(71)
+        self.assertTrue(self.phone.shows('#no-offline') and self.phone.shows('#eviction'))

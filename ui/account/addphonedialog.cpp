@@ -1,0 +1,197 @@
+#include "ui/account/addphonedialog.h"
+
+#include "models/tracker/phonegrants.h"
+#include "sync/widgets/support/inlinemessage.h"
+#include "sync/widgets/support/widgetutils.h"
+#include "ui/widgets/dialogsize.h"
+
+#include <QCheckBox>
+#include <QDialogButtonBox>
+#include <QFontDatabase>
+#include <QFormLayout>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QScreen>
+#include <QStackedWidget>
+
+#include <qrcodegen.hpp>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns a QR code of about 200 logical pixels, or a null pixmap if \p text is too long.
+QPixmap qrCodePixmap(const QByteArray &text, qreal devicePixelRatio)
+{
+    constexpr int quietZone = 4; // modules; see ISO/IEC 18004
+    constexpr qsizetype maxBytes = 1000;
+    if (text.size() > maxBytes)
+        return {};
+    const auto code = qrcodegen::QrCode::encodeText(text.constData(), qrcodegen::QrCode::Ecc::LOW);
+    const int size = code.getSize() + 2 * quietZone;
+    QImage image(size, size, QImage::Format_RGB32);
+    for (int y = 0; y < size; ++y) {
+        for (int x = 0; x < size; ++x) // Some scanners cannot read inverted codes, so ignore the theme.
+            image.setPixelColor(x, y, code.getModule(x - quietZone, y - quietZone) ? Qt::black : Qt::white);
+    }
+    QPixmap pixmap = QPixmap::fromImage(image.scaledToWidth(size * qRound(200 * devicePixelRatio / size)));
+    pixmap.setDevicePixelRatio(devicePixelRatio);
+    return pixmap;
+}
+
+} // namespace
+
+AddPhoneDialog::AddPhoneDialog(const QUrl &server, QList<Tracker> trackers, QWidget *parent)
+    : QDialog(parent),
+      m_trackers(std::move(trackers)),
+      m_pages(new QStackedWidget),
+      m_nameEdit(new QLineEdit(tr("Phone"))),
+      m_allTrackersBox(new QCheckBox(tr("&All trackers, including future ones"))),
+      m_trackerList(new QListWidget),
+      m_qrCode(new QLabel),
+      m_instructions(createWrappingLabel()),
+      m_linkEdit(new QLineEdit),
+      m_codeEdit(new QLineEdit),
+      m_message(new InlineMessage)
+{
+    setWindowTitle(tr("Add Phone"));
+    m_trackers.removeIf(std::not_fn(isAvailableOnPhone));
+    m_pages->addWidget(createChoicePage());
+    m_pages->addWidget(createCodePage());
+    m_message->setObjectName(u"message"_s);
+    auto *addressWarning = new InlineMessage(this);
+    addressWarning->setObjectName(u"addressWarning"_s);
+    if (hasLoopbackHost(server))
+        addressWarning->showError(
+            tr("The server’s address works only on this computer. A phone needs an address "
+               "that it can reach, and HTTPS to start offline."));
+    else if (requiresPlainHttpConsent(server))
+        addressWarning->showError(
+            tr("The server does not use HTTPS, so the page cannot start offline, and entries "
+               "are sent unencrypted. Ask the server administrator for an HTTPS address."));
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Close);
+    m_submitButton = buttons->button(QDialogButtonBox::Ok);
+    m_submitButton->setText(tr("&Show Code"));
+    m_submitButton->setObjectName(u"showCodeButton"_s);
+    buttons->setFocusProxy(nullptr); // Otherwise, Tab skips Close while the other button is hidden.
+
+    auto *layout = new QVBoxLayout(this);
+    layout->addWidget(m_pages, 1);
+    layout->addWidget(addressWarning);
+    layout->addWidget(m_message);
+    layout->addWidget(buttons);
+
+    m_expiryTimer.setSingleShot(true);
+    connect(&m_expiryTimer, &QTimer::timeout, this,
+            [this] { showError(tr("The code has expired. Choose Show Code to get a new one.")); });
+    connect(buttons, &QDialogButtonBox::accepted, this, &AddPhoneDialog::submit);
+    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
+    m_submitButton->setDefault(true);
+    m_nameEdit->setFocus();
+    m_nameEdit->selectAll();
+    resize(QSize(fontMetrics().averageCharWidth() * 105, fontMetrics().lineSpacing() * 24)
+               .boundedTo(screen()->availableSize() * 9 / 10));
+}
+
+QWidget *AddPhoneDialog::createChoicePage()
+{
+    QLabel *introduction = createWrappingLabel();
+    introduction->setText(tr("A phone can add entries in its browser. It cannot read your other entries."));
+    m_nameEdit->setObjectName(u"nameEdit"_s);
+    m_allTrackersBox->setObjectName(u"allTrackersCheckBox"_s);
+    m_allTrackersBox->setChecked(true);
+    m_trackerList->setAccessibleName(tr("Trackers"));
+    for (const Tracker &tracker : std::as_const(m_trackers))
+        (new QListWidgetItem(tracker.title(), m_trackerList))->setCheckState(Qt::Checked);
+    connect(m_allTrackersBox, &QCheckBox::clicked, this, [this](bool isChecked) {
+        for (int row = 0; row < m_trackerList->count(); ++row)
+            m_trackerList->item(row)->setCheckState(isChecked ? Qt::Checked : Qt::Unchecked);
+    });
+    connect(m_trackerList, &QListWidget::itemChanged, this, [this](const QListWidgetItem *item) {
+        if (item->checkState() == Qt::Unchecked)
+            m_allTrackersBox->setChecked(false);
+    });
+
+    auto *page = new QWidget;
+    auto *form = new QFormLayout(page);
+    form->setContentsMargins({});
+    form->addRow(introduction);
+    form->addRow(tr("&Name:"), m_nameEdit);
+    form->addRow(m_allTrackersBox);
+    form->addRow(m_trackerList);
+    return page;
+}
+
+QWidget *AddPhoneDialog::createCodePage()
+{
+    m_qrCode->setAccessibleName(tr("QR code with the link"));
+    m_linkEdit->setObjectName(u"linkEdit"_s);
+    m_linkEdit->setReadOnly(true);
+    m_codeEdit->setObjectName(u"codeEdit"_s);
+    m_codeEdit->setReadOnly(true);
+    QFont codeFont = QFontDatabase::systemFont(QFontDatabase::FixedFont);
+    codeFont.setPointSizeF(fontInfo().pointSizeF() * 1.6);
+    m_codeEdit->setFont(codeFont);
+
+    auto *page = new QWidget;
+    auto *row = new QHBoxLayout(page);
+    row->setContentsMargins({});
+    row->addWidget(m_qrCode);
+    auto *form = new QFormLayout;
+    row->addLayout(form, 1);
+    form->setFormAlignment(Qt::AlignVCenter);
+    form->addRow(m_instructions);
+    form->addRow(tr("&Link:"), m_linkEdit);
+    form->addRow(tr("Co&de:"), m_codeEdit);
+    return page;
+}
+
+void AddPhoneDialog::showPairing(const Pairing &pairing)
+{
+    m_qrCode->setPixmap(qrCodePixmap(QUrl(pairing.link()).toEncoded(), devicePixelRatioF()));
+    m_instructions->setText(
+        tr("Scan the QR code with the phone’s camera. If you add the page to the home screen, "
+           "open it from there and type the code. The code works once, within %n minute(s).",
+           nullptr, static_cast<int>(pairing.expiresIn.count() / 60)));
+    m_linkEdit->setText(pairing.link());
+    m_linkEdit->setCursorPosition(0);
+    m_codeEdit->setText(pairing.code);
+    m_pages->setCurrentIndex(1);
+    m_linkEdit->setFocus();
+    m_submitButton->hide();
+    m_expiryTimer.start(pairing.expiresIn);
+    growToFit(*this);
+}
+
+void AddPhoneDialog::showError(const QString &text)
+{
+    m_pages->setCurrentIndex(0);
+    m_submitButton->setEnabled(true);
+    m_submitButton->show();
+    m_nameEdit->setFocus();
+    m_message->showError(text);
+    growToFit(*this);
+}
+
+void AddPhoneDialog::submit()
+{
+    QList<Tracker> chosen;
+    for (int row = 0; row < m_trackerList->count(); ++row) {
+        if (m_trackerList->item(row)->checkState() == Qt::Checked)
+            chosen += m_trackers.at(row);
+    }
+    const QStringList grants = phoneGrants(chosen, m_allTrackersBox->isChecked());
+    if (m_nameEdit->text().trimmed().isEmpty())
+        return showError(tr("Enter a name that identifies the phone."));
+    if (grants.isEmpty())
+        return showError(tr("Choose at least one tracker."));
+    m_message->clear();
+    m_submitButton->setEnabled(false);
+    Q_EMIT pairingRequested(m_nameEdit->text().trimmed(), grants);
+}
+
+} // namespace daybook

@@ -1,0 +1,59 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+#include <DaybookSync/Account>
+
+#include <QDialog>
+#include <QTimer>
+
+class QCheckBox;
+class QLabel;
+class QLineEdit;
+class QListWidget;
+class QPushButton;
+class QStackedWidget;
+
+namespace daybook {
+
+class InlineMessage;
+
+/// Asks which trackers a phone may use, and then shows its link as text and as a QR code.
+///
+/// The owner responds to pairingRequested() with showPairing() or showError(), and closes the dialog after
+/// the phone has connected.
+class AddPhoneDialog final : public QDialog
+{
+    Q_OBJECT
+
+public:
+    AddPhoneDialog(const QUrl &server, QList<Tracker> trackers, QWidget *parent = nullptr);
+
+    /// Shows \p pairing until it expires.
+    void showPairing(const Pairing &pairing);
+    /// Returns to the choice of trackers, and shows \p text.
+    void showError(const QString &text);
+
+Q_SIGNALS:
+    void pairingRequested(const QString &name, const QStringList &grants);
+
+private:
+    QWidget *createChoicePage();
+    QWidget *createCodePage();
+    void submit();
+
+    QList<Tracker> m_trackers;
+    QStackedWidget *m_pages;
+    QLineEdit *m_nameEdit;
+    QCheckBox *m_allTrackersBox;
+    QListWidget *m_trackerList;
+    QLabel *m_qrCode;
+    QLabel *m_instructions;
+    QLineEdit *m_linkEdit;
+    QLineEdit *m_codeEdit;
+    InlineMessage *m_message;
+    QPushButton *m_submitButton = nullptr;
+    QTimer m_expiryTimer;
+};
+
+} // namespace daybook
