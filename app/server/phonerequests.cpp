@@ -93,7 +93,10 @@ std::pair<QString, QString> inputFor(const TrackerField &field)
 /// Returns the value that one tap adds to \p tracker, if any.
 std::optional<PhoneValue> oneTapValue(const Tracker &tracker)
 {
-    const TrackerField field = tracker.visibleFields().value(0);
+    const QList<TrackerField> fields = tracker.visibleFields();
+    if (std::ranges::count(fields, FieldType::CheckMark, &TrackerField::type) > 1) // The user must choose.
+        return std::nullopt;
+    const TrackerField field = fields.value(0);
     if (field.type == FieldType::CheckMark)
         return PhoneValue{field.key, *Decimal::fromThousandths(1000)};
     if (!tracker.defaultValue || tracker.fields.first().isHidden)

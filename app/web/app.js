@@ -14,6 +14,9 @@ let syncProblem = '';
 let toastTimer;
 let lastTap = {};
 
+// Set before the first rendering, so that the warning does not move the buttons.
+byId('eviction').hidden = await navigator.storage?.persisted().catch(() => false);
+
 const syncNow = startSyncing(error => {
   syncProblem = error ? errorText(error) : '';
   reload();
@@ -120,7 +123,8 @@ function render() {
   const queued = entries.filter(isQueued).length;
   const rejected = entries.filter(entry => entry.state === 'rejected');
   const counts = [queued && tr('queuedCount', queued), rejected.length && tr('rejectedCount', rejected.length)];
-  setText('status', [counts.filter(Boolean).join(' ') || tr('allSent'), syncProblem, tr('onlyWhileOpen')].join(' '));
+  const summary = counts.filter(Boolean).join(' ') || (session.isRevoked ? '' : tr('allSent'));
+  setText('status', `${summary} ${syncProblem} ${tr('onlyWhileOpen')}`);
   byId('revoked').hidden = !session.isRevoked;
   renderIfChanged('trackers', [session.accountId, session.trackers], () => trackerRows(session));
   const shown = [...new Set([...rejected, ...entries.filter(entry => entry.state !== 'deleted').reverse()])];
@@ -143,7 +147,6 @@ async function reload() {
 
 /** Asks the browser to keep the storage, and shows a warning until it agrees. */
 async function requestPersistence() {
-  byId('eviction').hidden = await navigator.storage?.persisted();
   if (state.session)
     byId('eviction').hidden = await navigator.storage?.persist();
 }

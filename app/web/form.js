@@ -102,7 +102,7 @@ function readTime() {
  * A rejected `entry` can be moved to one of `trackers`. `labels` are suggestions.
  */
 export function openForm({tracker, entry, trackers = [], labels = [], save}) {
-  const values = entry?.body.values ?? [tracker.oneTapValue];
+  const values = entry?.body.values ?? (tracker.fields[0]?.input === 'check' ? [] : [tracker.oneTapValue]);
   let readValues = showFields(tracker, values);
   let isTimeEdited = false;
   setText('original', entry ? tr('original', entry.tracker.name, formatValues(entry.tracker, values)) : '');
@@ -110,7 +110,8 @@ export function openForm({tracker, entry, trackers = [], labels = [], save}) {
   byId('tracker').replaceChildren(...trackers.map(other => element('option', {selected: other === tracker}, other.name)));
   byId('tracker').onchange = ({target}) => {
     tracker = trackers[target.selectedIndex];
-    readValues = showFields(tracker, values);
+    // In another tracker, an equal key and unit can mean something else, such as the opposite sign of spending.
+    readValues = showFields(tracker, tracker.key === entry.body.tracker ? values : []);
   };
   byId('labels').replaceChildren(...labels.map(value => element('option', {value})));
   byId('label').value = entry?.body.label ?? '';
@@ -134,6 +135,8 @@ export function openForm({tracker, entry, trackers = [], labels = [], save}) {
       const content = {tracker: tracker.key, values: readValues(), label: readText('label', 64), note: readText('note', 2000)};
       if (content.values.length === 0 && !content.note)
         reject(byId('entry').querySelector('input'), tr('empty'));
+      if (entry && content.values.length < values.length && !confirm(tr('confirmFewerValues')))
+        reject(byId('entry').querySelector('input'), '');
       await save(tracker, {...content, recordedAt: isTimeEdited ? readTime() : defaultTime()});
       closeForm();
     } catch (error) {

@@ -108,7 +108,7 @@ async function sendDeletion(session, entry) {
   const headers = {'Idempotency-Key': entry.deletionKey, 'Daybook-Content-Hash': hash};
   const response = await authorized(session, 'DELETE', `entries/${entry.body.id}`, headers);
   if (response.status === 412)
-    return {...acknowledgment(response), state: 'synced', deletionKey: '', error: 'notDeleted'};
+    return {...acknowledgment(response), state: 'synced', deletionKey: '', error: entry.isDeletionLost ? 'deletionLost' : 'notDeleted'};
   return [204, 404, 410].includes(response.status) ? {...acknowledgment(response), state: 'deleted'} : undefined;
 }
 

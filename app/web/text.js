@@ -13,7 +13,8 @@ export const texts = {
   invalidCode: ['The code is incorrect, has expired or was already used. Check it, or get a new code on your computer.',
     '코드가 올바르지 않거나 만료되었거나 이미 사용되었습니다. 코드를 확인하거나 컴퓨터에서 새 코드를 받으세요.'],
   tooManyCodes: ['There have been too many attempts. Try again in a minute.', '시도 횟수가 너무 많습니다. 1분 후에 다시 시도하세요.'],
-  revoked: ['This phone was signed out. Unsent entries stay here until you connect it again.', '이 휴대전화가 로그아웃되었습니다. 전송되지 않은 기록은 다시 연결할 때까지 여기에 보관됩니다.'],
+  revoked: ['This phone was signed out, but keeps its entries. Connect it again to send unsent entries, and any that the server has lost.',
+    '이 휴대전화가 로그아웃되었지만 기록은 보관되어 있습니다. 전송되지 않았거나 서버에서 유실된 기록을 보내려면 다시 연결하세요.'],
 
   allSent: ['Nothing to send.', '전송할 기록이 없습니다.'],
   queuedCount: ['Unsent: %1.', '미전송: %1개.'],
@@ -48,6 +49,8 @@ export const texts = {
   rejectedValues: ['The values do not fit the tracker’s current fields. Edit the entry.', '값이 트래커의 현재 필드와 맞지 않습니다. 기록을 편집하세요.'],
   rejectedOther: ['The server did not accept this entry. Edit it, or delete it and record it again.', '서버가 이 기록을 받지 않았습니다. 편집하거나 삭제한 후 다시 입력하세요.'],
   notDeleted: ['Not deleted, because another device has changed the entry. Delete it there.', '다른 기기에서 기록을 변경하여 삭제되지 않았습니다. 해당 기기에서 삭제하세요.'],
+  deletionLost: ['The server lost this deletion, and another device has sent the entry again. Delete it again if you still want to.',
+    '서버에서 이 삭제가 유실되어 다른 기기가 기록을 다시 전송했습니다. 필요하면 다시 삭제하세요.'],
   notEditable: ['This entry was sent or deleted in the meantime. Cancel, and check the list.', '그 사이에 이 기록이 전송되거나 삭제되었습니다. 취소하고 목록을 확인하세요.'],
   edit: ['Edit', '편집'],
   delete: ['Delete', '삭제'],
@@ -69,11 +72,13 @@ export const texts = {
   changeSign: ['Change the sign of %1', '%1 부호 바꾸기'],
   negativeSpending: ['Spending is negative in this tracker.', '이 트래커에서는 지출이 음수입니다.'],
   empty: ['Enter a value or a note.', '값이나 메모를 입력하세요.'],
-  invalidNumber: ['Enter a number such as %1, with up to 12 digits and 3 decimal places.', '%1 형식으로 숫자를 입력하세요. 정수 12자리, 소수 3자리까지 가능합니다.'],
+  invalidNumber: ['Enter a number such as %1, without thousands separators and with up to 12 digits and 3 decimal places.',
+    '천 단위 구분 기호 없이 %1 형식으로 입력하세요. 정수 12자리, 소수 3자리까지 가능합니다.'],
   ambiguousNumber: ['%1 has two meanings. Enter %2 for the whole number, or %3 for the decimal number.', '%1은(는) 두 가지로 읽힙니다. 정수이면 %2, 소수이면 %3(으)로 입력하세요.'],
   invalidPart: ['Enter a whole number without a sign.', '부호 없는 정수를 입력하세요.'],
   tooLong: ['Shorten this text to %1 characters.', '%1자 이하로 줄이세요.'],
   invalidTime: ['Enter a date and a time that exists on that day.', '날짜와 그날 존재하는 시간을 입력하세요.'],
+  confirmFewerValues: ['The entry now has fewer values than you recorded. Save it without the others?', '처음 입력한 것보다 값이 적습니다. 나머지 값 없이 저장하시겠습니까?'],
   confirmFuture: ['This time is in the future. Save the entry anyway?', '미래의 시간입니다. 그래도 저장하시겠습니까?'],
 };
 

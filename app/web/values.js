@@ -20,7 +20,7 @@ export function parseThousandths(input) {
     throw new RangeError(tr('invalidNumber', formatNumber(1234.5)));
   const thousandths = Number(sign + whole + fraction.padEnd(3, '0'));
   if (/^-?[1-9]\d{0,2}[.,]\d{3}$/.test(text) && !formatNumber(0.5).includes(separator))
-    throw new RangeError(tr('ambiguousNumber', text, thousandths, `${text}0`));
+    throw new RangeError(tr('ambiguousNumber', text, thousandths, text.endsWith('0') ? text.replace(/[.,]?0+$/, '') : `${text}0`));
   return thousandths;
 }
 

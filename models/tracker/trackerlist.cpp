@@ -17,9 +17,9 @@ void numberNamesakes(QMap<QString, Tracker> &trackers)
 {
     QSet<QString> titles;
     QList<Tracker *> namesakes;
-    for (const bool isMerged : {false, true}) {
+    for (const bool isHidden : {false, true}) { // A merged or deleted tracker never takes the plain name.
         for (Tracker &tracker : trackers) {
-            if (!tracker.isListed() || tracker.mergedInto.has_value() != isMerged)
+            if (!tracker.isListed() || tracker.isHidden != isHidden)
                 continue;
             const QString name = foldTrackerKey(tracker.name);
             if (titles.contains(name))

@@ -192,8 +192,10 @@ class Phone:
             self.save()
 
     def delete(self, value):
-        self.tap(f'.delete[aria-label*=" {value}.0"]')
+        button = f'.delete[aria-label*=" {value}.0"]'
+        self.tap(button)
         self.driver.switch_to.alert.accept()
+        wait_for(lambda: self.texts(button), [])
 
     def expect_badges(self, states):
         """Waits for the states of the listed entries, from the top."""

@@ -151,6 +151,7 @@ class PhoneTest(unittest.TestCase):
         self.phone.expect_badges('synced synced')
         self.server.run('backup', self.folder / 'backup')
         self.phone.record(73)
+        self.phone.expect_badges('synced ' * 3)
         self.phone.delete(72)
         self.phone.expect_badges('synced synced')
         self.phone.expect_text('#status', 'Nothing to send')
@@ -232,6 +233,7 @@ class PhoneTest(unittest.TestCase):
         wait_for(self.computer.values, [61, 72, 73])
         self.go_offline()
         self.phone.record(74)
+        self.phone.expect_badges('pending pending synced synced')
         for value in [71, 72, 73, 74]:
             self.phone.delete(value)
         self.go_online()
@@ -253,6 +255,44 @@ class PhoneTest(unittest.TestCase):
         self.phone.tap('//label[.="8 "]')
         self.phone.save()
         self.expect_synced(8, 71)
+
+    def test_moving_rejected_entry_neither_reuses_nor_drops_its_value(self):
+        money = '--kind amount --field Amount:EUR --spending '
+        self.add_trackers(Cash=money + 'positive', Bank=money + 'negative')
+        self.intercept_writes(lambda request: None)
+        self.phone.record('8\t\tlunch', tracker='Cash')
+        self.phone.pair(self.computer.link('--tracker', 'Bank'))
+        self.go_online()
+        self.phone.tap('.edit')
+        self.phone.tap('//option[.="Bank"]')
+        self.phone.tap('#save')
+        self.phone.driver.switch_to.alert.dismiss()
+        self.phone.find('#fields input').send_keys('8\n')
+        self.expect_synced(-8)
+
+    def test_checklist_stores_only_ticked_fields(self):
+        self.add_trackers(Pills='--field AM::check --field PM::check', Floss='--field Done::check')
+        self.assertEqual(self.phone.texts('#trackers .primary'), ['+ ✓'])
+        self.phone.record('\t ', tracker='Pills')
+        self.phone.record('\t\tforgot', tracker='Floss')
+        self.phone.expect_badges('synced synced')
+        self.assertEqual([(entry.get('value'), entry.get('values')) for entry in self.computer.entries()],
+                         [(None, None), (None, {'pm': 1})])
+
+    def test_asks_before_repeating_deletion_of_uploaded_entry(self):
+        self.server.run('backup', self.folder / 'backup')
+        self.phone.record(71)
+        self.expect_synced(71)
+        self.phone.delete(71)
+        self.phone.expect_badges('')
+        self.go_offline()
+        self.roll_back()
+        self.computer('sync')
+        self.go_online()
+        self.phone.expect_text('li', 'lost this deletion')
+        self.expect_synced(71)
+        self.phone.delete(71)
+        self.expect_synced()
 
     def test_value_keeps_meaning_after_tracker_changes(self):
         self.add_trackers(Scale='--field Weight:lb', Cash='--kind amount --field Amount:EUR')

@@ -24,6 +24,19 @@ class TestTracker : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void lateEntryOfDeletedTrackerKeepsTitleOfReplacement()
+    {
+        QList<Record> records;
+        for (const QString &key : {u"Weight~00000000"_s, u"Weight~11111111"_s}) {
+            Tracker tracker = Tracker::forKey(key);
+            tracker.isHidden = records.isEmpty();
+            records += Record{trackerCollection(), tracker.id(), tracker.toFields()};
+        }
+        const TrackerList trackers(records, {{u"Weight~00000000"_s, Instant()}});
+        QCOMPARE(trackers.forKey(u"Weight~11111111"_s).title(), u"Weight"_s);
+        QCOMPARE(trackers.forKey(u"Weight~00000000"_s).title(), u"Weight (2)"_s);
+    }
+
     /// At the full size, a quadratic algorithm exceeds the test's timeout.
     void numbersManyNamesakes()
     {
