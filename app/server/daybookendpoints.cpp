@@ -40,10 +40,10 @@ QMap<QString, ServerResponse> webAppResponses()
                           content});
     }
     // Browsers update the app only if the service worker changes.
-    const QByteArray names = responses.keys().join(u',').toUtf8();
+    const QStringList names = responses.keys();
     responses[u"serviceworker.js"_s]
         .body.replace("@VERSION@", version.result().toHex())
-        .replace("@FILES@", names);
+        .replace("@FILES@", names.join(u',').toUtf8());
     return responses;
 }
 

@@ -105,8 +105,10 @@ QWidget *AddPhoneDialog::createChoicePage()
     m_allTrackersBox->setObjectName(u"allTrackersCheckBox"_s);
     m_allTrackersBox->setChecked(true);
     m_trackerList->setAccessibleName(tr("Trackers"));
-    for (const Tracker &tracker : std::as_const(m_trackers))
-        (new QListWidgetItem(tracker.title(), m_trackerList))->setCheckState(Qt::Checked);
+    for (const Tracker &tracker : std::as_const(m_trackers)) {
+        auto *item = new QListWidgetItem(tracker.title(), m_trackerList);
+        item->setCheckState(Qt::Checked);
+    }
     connect(m_allTrackersBox, &QCheckBox::clicked, this, [this](bool isChecked) {
         for (int row = 0; row < m_trackerList->count(); ++row)
             m_trackerList->item(row)->setCheckState(isChecked ? Qt::Checked : Qt::Unchecked);
