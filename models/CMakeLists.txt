@@ -30,7 +30,6 @@ add_library(daybook_tracker STATIC
   tracker/calculator.cpp tracker/calculator.h
   tracker/calendar.cpp tracker/calendar.h
   tracker/datepattern.cpp tracker/datepattern.h
-  tracker/phonegrants.h
   tracker/rational.cpp tracker/rational.h
   tracker/recurrence.cpp tracker/recurrence.h
   tracker/schedule.cpp tracker/schedule.h

@@ -4,7 +4,7 @@
 #include "app/platform/passwordprompt.h"
 #include "app/platform/platform.h"
 #include "app/profile/accountselector.h"
-#include "models/tracker/phonegrants.h"
+#include "models/tracker/trackerlist.h"
 #include "sync/core/text.h"
 
 namespace daybook {

@@ -1,7 +1,6 @@
 #include "app/server/phonerequests.h"
 
 #include "app/server/readingrequest.h"
-#include "models/tracker/phonegrants.h"
 #include "models/tracker/trackerlist.h"
 #include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/objectreader.h"

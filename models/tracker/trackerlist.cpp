@@ -257,4 +257,22 @@ Tracker newTracker(Tracker definition, Random &random)
     return tracker;
 }
 
+bool isAvailableOnPhone(const Tracker &tracker)
+{
+    return !tracker.key.isEmpty() && !tracker.isArchived && !tracker.isHidden;
+}
+
+QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll)
+{
+    QStringList grants;
+    if (includesAll)
+        grants += allTrackersGrant;
+    for (const Tracker &tracker : trackers) {
+        // The server knows a tracker without a record only from its grant.
+        if (!includesAll || !tracker.record)
+            grants += trackerGrantPrefix + tracker.key;
+    }
+    return grants;
+}
+
 } // namespace daybook

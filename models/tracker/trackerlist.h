@@ -57,4 +57,13 @@ private:
 /// Returns \p definition as a new tracker with a unique key, and with a color if it has none.
 Tracker newTracker(Tracker definition, Random &random = systemRandom());
 
+/// The grants of a paired phone. See "Phones" in protocol.md.
+inline constexpr QLatin1StringView allTrackersGrant("trackers");   ///< includes future trackers
+inline constexpr QLatin1StringView trackerGrantPrefix("tracker:"); ///< followed by a Tracker::key
+
+/// Returns true if a phone can show \p tracker.
+bool isAvailableOnPhone(const Tracker &tracker);
+/// Returns the grants for \p trackers. If \p includesAll is true, they also cover all other trackers.
+QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll);
+
 } // namespace daybook

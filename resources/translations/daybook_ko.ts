@@ -4338,6 +4338,10 @@
         <source>Calculated fields</source>
         <translation>계산 필드</translation>
     </message>
+    <message>
+        <source>QR codes</source>
+        <translation>QR 코드</translation>
+    </message>
 </context>
 <context>
     <name>daybook::AccountController</name>

@@ -1,6 +1,6 @@
 #include "ui/account/addphonedialog.h"
 
-#include "models/tracker/phonegrants.h"
+#include "models/tracker/trackerlist.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogsize.h"

@@ -117,6 +117,7 @@ QWidget *createComponentsPage()
         {u"Boost.JSON"_s, AboutDialog::tr("JSON parsing"), u"BSL-1.0"_s},
         {u"libzip"_s, AboutDialog::tr("Archives and workbooks"), u"BSD-3-Clause"_s},
         {u"muparser"_s, AboutDialog::tr("Calculated fields"), u"BSD-2-Clause"_s},
+        {u"qrcodegen"_s, AboutDialog::tr("QR codes"), u"MIT"_s},
         {u"uchardet"_s, AboutDialog::tr("Encoding detection"), u"MPL-1.1"_s},
         {u"OpenSSL"_s, AboutDialog::tr("Encrypted connections"), u"Apache-2.0"_s}};
     for (const QStringList &component : components)

@@ -77,8 +77,8 @@ public:
     /// \returns the affected tokens of both scopes, or no value if \p id does not exist.
     std::optional<QList<Credential>> revokeCredential(const QString &id);
     /// Revokes the devices and phones of \p actorId other than \p currentSessionId, and the read-only tokens
-    /// among tokensAffectedByPasswordChange(). The caller must have locked the account. \returns the affected
-    /// tokens of both scopes.
+    /// among tokensAffectedByPasswordChange(). The caller must have locked the account.
+    /// \returns the affected tokens of both scopes.
     QList<Credential> revokeAfterPasswordChange(qint64 actorId, qint64 currentSessionId = 0);
     /// Revokes all devices and API tokens of \p actorId, and returns their number.
     int revokeAll(qint64 actorId);

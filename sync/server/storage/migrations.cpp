@@ -47,8 +47,7 @@ constexpr const char *v7Release1[] = {
 
     // A session is a chain of token pairs. Each refresh adds a pair. An API token is a session whose scope is
     // 'add' or 'read'. public_id is needed because SQLite reuses session_id. last_used_at is 0 for an unused
-    // API
-    // token. family_hash is the hash of the secret that all refresh tokens of the session share.
+    // API token. family_hash is the hash of the secret that all refresh tokens of the session share.
     "CREATE TABLE sessions ("
     " session_id INTEGER PRIMARY KEY,"
     " actor_id INTEGER NOT NULL REFERENCES accounts,"
