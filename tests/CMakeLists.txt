@@ -154,7 +154,7 @@ if(DAYBOOK_KEYCHAIN AND DAYBOOK_NOTIFICATIONS AND NOT DAYBOOK_SANITIZE) # libsec
 endif()
 
 add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/web/run ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2)
+set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Starts early, because it mostly waits.
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -125,6 +125,7 @@ function render() {
   const counts = [queued && tr('queuedCount', queued), rejected.length && tr('rejectedCount', rejected.length)];
   const summary = counts.filter(Boolean).join(' ') || (session.isRevoked ? '' : tr('allSent'));
   setText('status', `${summary} ${syncProblem} ${tr('onlyWhileOpen')}`);
+  byId('status').classList.toggle('error', rejected.length > 0);
   byId('revoked').hidden = !session.isRevoked;
   renderIfChanged('trackers', [session.accountId, session.trackers], () => trackerRows(session));
   const shown = [...new Set([...rejected, ...entries.filter(entry => entry.state !== 'deleted').reverse()])];

@@ -20,17 +20,28 @@ function readThousandths(input) {
   }
 }
 
+/** Creates an input in which typing replaces `value`. With `keepsSign`, that cannot turn spending into a refund. */
+function numberInput(inputMode, value, keepsSign = false) {
+  const input = element('input', {inputMode, value});
+  input.onfocus = ({relatedTarget}) => {
+    if (relatedTarget || input.value === value) // Returning from another app keeps the cursor.
+      input.setSelectionRange(keepsSign && input.value.startsWith('-') ? 1 : 0, input.value.length);
+  };
+  return input;
+}
+
 // Each editor takes a field and its number, if any. It returns its `node` and a function `read`, which returns
 // the number or NaN.
 
 function numberEditor(field, number) {
   const value = number === undefined ? (field.spendingIsNegative ? '-' : '') : formatNumber(number);
-  const input = element('input', {inputMode: 'decimal', value});
+  const input = numberInput('decimal', value, field.spendingIsNegative);
   // Some keypads have no minus key.
   const sign = element('button', {type: 'button', className: 'compact sign', tabIndex: -1, ariaLabel: tr('changeSign', field.name)}, '±');
   sign.onclick = () => {
     input.value = input.value.startsWith('-') ? input.value.slice(1) : `-${input.value}`;
     input.focus();
+    input.setSelectionRange(input.value.length, input.value.length);
   };
   const hint = field.spendingIsNegative && element('small', {}, tr('negativeSpending'));
   const label = element('label', {}, field.unit ? `${field.name} (${field.unit})` : field.name, hint, input);
@@ -42,7 +53,7 @@ function partsEditor(field, number) {
   const labels = splitNumber(number ?? 0, partsByInput[field.input]).map(([name, count]) => {
     const value = number === undefined ? '' : formatNumber(count);
     // Whole hours only, because 7.30 could mean 7:30.
-    return element('label', {}, element('input', {inputMode: name === 'lb' ? 'decimal' : 'numeric', value}), element('small', {}, tr(name)));
+    return element('label', {}, numberInput(name === 'lb' ? 'decimal' : 'numeric', value), element('small', {}, tr(name)));
   });
   const read = () => labels.reduce((sum, {control}, index) => {
     const count = readThousandths(control);
@@ -116,12 +127,13 @@ export function openForm({tracker, entry, trackers = [], labels = [], save}) {
   byId('labels').replaceChildren(...labels.map(value => element('option', {value})));
   byId('label').value = entry?.body.label ?? '';
   byId('note').value = entry?.body.note ?? '';
-  // A form can stay open for hours. Until the user sets a time, it shows and saves the current one.
-  const defaultTime = () => entry?.body.recordedAt ?? toTimestamp(new Date());
+  // A form can stay open for hours. Until the user sets a time, it shows and saves that of the last input.
+  let defaultTime;
   const refresh = event => {
     isTimeEdited ||= event?.target === byId('time');
+    defaultTime = entry?.body.recordedAt ?? toTimestamp(new Date());
     if (!isTimeEdited)
-      byId('time').value = defaultTime().slice(0, 16);
+      byId('time').value = defaultTime.slice(0, 16);
     setText('entry-error', '');
     byId('entry').querySelector('[aria-invalid]')?.removeAttribute('aria-invalid');
   };
@@ -137,7 +149,7 @@ export function openForm({tracker, entry, trackers = [], labels = [], save}) {
         reject(byId('entry').querySelector('input'), tr('empty'));
       if (entry && content.values.length < values.length && !confirm(tr('confirmFewerValues')))
         reject(byId('entry').querySelector('input'), '');
-      await save(tracker, {...content, recordedAt: isTimeEdited ? readTime() : defaultTime()});
+      await save(tracker, {...content, recordedAt: isTimeEdited ? readTime() : defaultTime});
       closeForm();
     } catch (error) {
       setText('entry-error', errorText(error));
@@ -145,10 +157,7 @@ export function openForm({tracker, entry, trackers = [], labels = [], save}) {
     byId('save').disabled = false;
   };
   byId('editor').showModal();
-  const first = tracker.journal ? byId('note') : byId('entry').querySelector('input');
-  first.focus();
-  if (first.inputMode && first.value !== '-')
-    first.select();
+  (tracker.journal ? byId('note') : byId('entry').querySelector('input')).focus();
 }
 
 export const closeForm = () => byId('editor').close();

@@ -15,6 +15,8 @@
  * @property {number} [acknowledgedAt] Unix milliseconds on the server's clock.
  * @property {string} [contentHash] The `Daybook-Content-Hash` of the creation.
  * @property {boolean} [isDeletionLost] The deletion is being repeated after a server rollback.
+ * @property {boolean} [isMissing] The deletion found no record, because the server has lost the entry.
+ * @property {boolean} [isCorrected] The user has edited the entry since its last acknowledgment.
  * @property {string} [error] A key in text.js.
  */
 
@@ -105,8 +107,8 @@ export const updateEntry = (entry, changes) =>
   changeEntry(entry, current => current.revision === entry.revision && changes);
 
 /** Queues a rejected entry with new content. It keeps its id and key, so it cannot be added twice. */
-export const correctEntry = (entry, tracker, content) => changeEntry(entry, current =>
-  current.state === 'rejected' && {tracker, body: {...content, id: entry.body.id}, state: 'pending', error: ''});
+export const correctEntry = (entry, tracker, content) => changeEntry(entry, current => current.state === 'rejected' &&
+  {tracker, body: {...content, id: entry.body.id}, state: 'pending', isCorrected: true, error: ''});
 
 /** Queues the deletion of `entry`. A creation in flight finishes first, because it could overtake the deletion. */
 export const deleteEntry = entry => changeEntry(entry, current => {

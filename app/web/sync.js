@@ -83,7 +83,8 @@ async function verify(session, entries) {
   return json.trackers;
 }
 
-const acknowledgment = ({header, time}) => ({checkpoint: header('Daybook-Checkpoint'), acknowledgedAt: time, error: ''});
+const acknowledgment = ({header, time}) =>
+  ({checkpoint: header('Daybook-Checkpoint'), acknowledgedAt: time, isMissing: false, isCorrected: false, error: ''});
 
 /** Returns the changes for `entry`, or nothing if the outcome is unknown. */
 async function sendCreation(session, entry) {
@@ -92,7 +93,8 @@ async function sendCreation(session, entry) {
   // 410 means that the server has the entry or its tombstone, and has left it unchanged.
   if (json.clientEntryId || status === 410) {
     const contentHash = header('Daybook-Content-Hash') ?? entry.contentHash;
-    return {...acknowledgment(response), contentHash, state: entry.deletionKey ? 'deleting' : 'synced'};
+    const error = status === 410 && entry.isCorrected ? 'notCorrected' : '';
+    return {...acknowledgment(response), contentHash, state: entry.deletionKey ? 'deleting' : 'synced', error};
   }
   if (json.retryable !== false)
     return undefined;
@@ -109,7 +111,8 @@ async function sendDeletion(session, entry) {
   const response = await authorized(session, 'DELETE', `entries/${entry.body.id}`, headers);
   if (response.status === 412)
     return {...acknowledgment(response), state: 'synced', deletionKey: '', error: entry.isDeletionLost ? 'deletionLost' : 'notDeleted'};
-  return [204, 404, 410].includes(response.status) ? {...acknowledgment(response), state: 'deleted'} : undefined;
+  const isMissing = response.status === 404 && Boolean(entry.acknowledgedAt);
+  return [204, 404, 410].includes(response.status) ? {...acknowledgment(response), state: 'deleted', isMissing} : undefined;
 }
 
 /** Checks for a rollback, updates the trackers, and attempts each queued operation once. */
@@ -128,7 +131,8 @@ async function syncOnce({session, entries}) {
   }
 
   let hasFailed = false;
-  for (let entry of (await store.load()).entries.filter(({accountId}) => accountId === session.accountId)) {
+  const current = (await store.load()).entries.filter(({accountId}) => accountId === session.accountId);
+  for (let entry of current) {
     if (!entry.wasSent)
       entry = await store.updateEntry(entry, {wasSent: true});
     while (entry && isQueued(entry)) {
@@ -136,6 +140,12 @@ async function syncOnce({session, entries}) {
       hasFailed ||= !changes;
       entry = changes && await store.updateEntry(entry, changes);
     }
+  }
+  // Without a tombstone on the server, another device can still upload a lost entry.
+  for (const entry of current.filter(({state, isMissing}) => state === 'deleted' && isMissing)) {
+    const changes = await sendDeletion(session, entry);
+    if (changes && !changes.isMissing)
+      await store.updateEntry(entry, changes);
   }
   if (hasFailed)
     throw new SyncError('unreachable');

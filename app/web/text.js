@@ -49,6 +49,8 @@ export const texts = {
   rejectedValues: ['The values do not fit the tracker’s current fields. Edit the entry.', '값이 트래커의 현재 필드와 맞지 않습니다. 기록을 편집하세요.'],
   rejectedOther: ['The server did not accept this entry. Edit it, or delete it and record it again.', '서버가 이 기록을 받지 않았습니다. 편집하거나 삭제한 후 다시 입력하세요.'],
   notDeleted: ['Not deleted, because another device has changed the entry. Delete it there.', '다른 기기에서 기록을 변경하여 삭제되지 않았습니다. 해당 기기에서 삭제하세요.'],
+  notCorrected: ['Your edit was not applied, because another device has already sent this entry. Edit it there.',
+    '다른 기기가 이 기록을 이미 전송하여 편집 내용이 적용되지 않았습니다. 해당 기기에서 편집하세요.'],
   deletionLost: ['The server lost this deletion, and another device has sent the entry again. Delete it again if you still want to.',
     '서버에서 이 삭제가 유실되어 다른 기기가 기록을 다시 전송했습니다. 필요하면 다시 삭제하세요.'],
   notEditable: ['This entry was sent or deleted in the meantime. Cancel, and check the list.', '그 사이에 이 기록이 전송되거나 삭제되었습니다. 취소하고 목록을 확인하세요.'],

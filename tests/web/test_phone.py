@@ -178,14 +178,38 @@ class PhoneTest(unittest.TestCase):
         wait_for(self.computer.values, [61, 74])
         self.phone.expect_badges('synced ' * 3)
 
-    def test_restores_entry_after_its_lost_tracker(self):
+    def lose_entry_and_its_tracker(self, is_downloaded=True):
         self.server.run('backup', self.folder / 'backup')
-        self.add_trackers(Waist='--field Waist:cm')
+        self.add_trackers(Waist='--field Waist:cm:1')
         self.phone.record(80, tracker='Waist')
         self.phone.expect_badges('synced')
+        if is_downloaded:
+            self.computer('sync')
         self.roll_back()
         self.go_online()
         self.phone.expect_badges('rejected')
+
+    def test_deletes_lost_entry_that_is_uploaded_later(self):
+        self.lose_entry_and_its_tracker()
+        self.phone.delete(80)
+        self.phone.expect_badges('')
+        self.assertEqual(self.computer.values(), [80])
+        self.go_online()
+        self.expect_synced()
+
+    def test_reports_edit_of_lost_entry_that_was_uploaded_first(self):
+        self.lose_entry_and_its_tracker()
+        self.go_offline()
+        self.phone.tap('.edit')
+        self.phone.driver.switch_to.active_element.send_keys('81')
+        self.phone.save()
+        self.computer('sync')
+        self.go_online()
+        self.phone.expect_text('li', 'edit was not applied')
+        self.expect_synced(80)
+
+    def test_restores_entry_after_its_lost_tracker(self):
+        self.lose_entry_and_its_tracker(is_downloaded=False)
         self.computer('sync')
         self.go_online()
         self.expect_synced(80)
@@ -269,6 +293,24 @@ class PhoneTest(unittest.TestCase):
         self.phone.driver.switch_to.alert.dismiss()
         self.phone.find('#fields input').send_keys('8\n')
         self.expect_synced(-8)
+
+    def test_typing_keeps_sign_of_spending(self):
+        self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
+        self.phone.record('4.5\t1', tracker='Coffee')
+        self.phone.type('Coffee', '2')
+        self.phone.tap('.sign')
+        self.phone.driver.switch_to.active_element.send_keys('0')
+        self.phone.save()
+        self.expect_synced(-4.5, 20)
+        self.assertEqual(self.computer.entries()[1]['values'], {'tip': -1})
+
+    def test_saves_displayed_time_after_interruption(self):
+        self.phone.type('Weight', '71')
+        displayed = self.phone.find('#time').get_property('value')
+        self.phone.evaluate('{ Date = class extends Date { constructor(time = Date.now() + 4e7) { super(time); } }; }')
+        self.phone.save()
+        self.expect_synced(71)
+        self.assertEqual(self.computer.entries()[0]['recordedAt'][:16], displayed)
 
     def test_checklist_stores_only_ticked_fields(self):
         self.add_trackers(Pills='--field AM::check --field PM::check', Floss='--field Done::check')

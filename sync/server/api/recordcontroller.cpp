@@ -39,8 +39,10 @@ QByteArray contentHash(const Fields &fields)
 std::optional<Problem> checkPhoneDeletion(const std::optional<StoredRecord> &record,
                                           const QByteArray &expectedHash)
 {
-    if (!record || record->deleted)
+    if (!record)
         return Problem{ProblemCode::EntryNotFound, u"The entry does not exist."_s};
+    if (record->deleted)
+        return Problem{ProblemCode::EntryDeleted, u"The entry has been deleted."_s};
     // After a rollback, another device may have uploaded the same content.
     if (record->lastOperationId.startsWith(phoneKeyPrefix) ||
         contentHash(record->resource.fields) == expectedHash)

@@ -147,6 +147,7 @@ private Q_SLOTS:
         QVERIFY(!deletion.body.contains("987.654") && !repetition.body.contains("987.654"));
         QCOMPARE(m_fixture->send(makeRequest(remove("d", "\"2\"", idOf(created)), m_ann)).status, 204);
         QCOMPARE(add("another").status, 410);
+        QCOMPARE(deleteEntry(entryOne).status, 410);
         QCOMPARE(m_fixture->send(makeRequest(read(idOf(created)), m_ann)).status, 410);
     }
 

@@ -456,7 +456,7 @@ private:
         for (const ServerRequest &request :
              {phoneSessionRequest(u"none"_s), jsonRequest("GET", "/phone/none", {}),
               phoneCreation("p1", entryTwo), phoneCreation("p4", entryOne), phoneDeletion("p3", entryTwo),
-              phoneDeletion("p5", entryOne)})
+              phoneDeletion("p5", entryOne), phoneDeletion("p5", "00000000-0000-4000-8000-000000000001")})
             sendAndValidate(request);
         const auto entry = QJsonDocument::fromJson(m_fixture.send(phoneCreation("p1", entryOne)).body);
         sendAndValidate(update("p6", "\"2\"", "7", entry["clientEntryId"_L1].toString().toLatin1()));
