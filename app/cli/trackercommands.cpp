@@ -277,6 +277,9 @@ Result<void> applyFieldOptions(Tracker &tracker, const TrackerOptions &options)
         field->aggregation =
             trackerKindFromName(kind).value_or(field->isIncome ? TrackerKind::Amount : TrackerKind::Meter);
     }
+    if (options.spendingSign && std::ranges::none_of(tracker.fields, isCurrency, &TrackerField::unit))
+        return invalidDefinition(
+            u"--spending needs a field with a currency. Set the unit, as in --field Amount:EUR."_s);
     for (TrackerField &field : tracker.fields) {
         if (isCurrency(field.unit))
             field.spendingSign = options.spendingSign.value_or(field.spendingSign);

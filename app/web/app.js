@@ -106,7 +106,7 @@ function entryRow(entry) {
       element('small', {}, `${time} `, element('span', {className: 'badge'}, tr(badge))),
       entry.error && element('small', {className: 'error'}, tr(entry.error))),
     badge === 'rejected' && button('edit', () => edit(entry)),
-    badge !== 'deleting' && button('delete', remove));
+    badge !== 'deleting' && entry.error !== 'notDeleted' && button('delete', remove));
   row.dataset.state = badge;
   return row;
 }

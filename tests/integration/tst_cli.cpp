@@ -70,6 +70,8 @@ void TestCli::rejectsInvalidInput_data()
     row("unknown subcommand", words("tracker frobnicate"), 2, "tracker --help");
     row("unknown tracker", words("tracker archive Weight"), 1, "Weight");
     row("reversed target", words("tracker add Weight --target 9..1"), 2, "minimum");
+    row("spending without a currency", words("tracker add Cash --field Amount --spending negative"), 2,
+        "currency");
     row("unknown time zone", words("settings --time-zone Mars"), 2, "Mars");
     row("no entry id", words("edit 17 --value 3"), 2, "17");
     row("no such entry", words("edit 0190a4f2-7f2e-4c3a-9d1e-0123456789ab --value 3"), 1, "entry");

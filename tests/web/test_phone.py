@@ -263,6 +263,7 @@ class PhoneTest(unittest.TestCase):
         self.go_online()
         self.expect_synced(61)
         self.phone.expect_text('li', 'Not deleted')
+        self.assertEqual(self.phone.texts('.delete'), [])
 
     def test_rejected_entry_is_editable_and_blocks_nothing(self):
         self.add_trackers(Mood='--field Mood::rating5')
