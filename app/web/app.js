@@ -75,7 +75,8 @@ function trackerRow(accountId, tracker) {
     const text = formatValue(tracker.fields[0], tracker.oneTapValue);
     const onclick = () => isDoubleTap(tracker) || attempt(() =>
       saveNew(tracker, {tracker: tracker.key, values: [tracker.oneTapValue], recordedAt: toTimestamp(new Date())}));
-    row.append(element('button', {className: 'compact primary', ariaLabel: tr('addValue', text, tracker.name), onclick}, `+ ${text}`));
+    const caption = tracker.oneTapValue.number < 0 ? text : `+ ${text}`;
+    row.append(element('button', {className: 'compact primary', ariaLabel: tr('addValue', text, tracker.name), onclick}, caption));
   }
   return row;
 }

@@ -297,6 +297,7 @@ class PhoneTest(unittest.TestCase):
 
     def test_typing_keeps_sign_of_spending(self):
         self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
+        self.assertEqual(self.phone.texts('#trackers .primary'), ['-3.2\u00a0EUR'])
         self.phone.record('4.5\t1', tracker='Coffee')
         self.phone.type('Coffee', '2')
         self.phone.tap('.sign')
