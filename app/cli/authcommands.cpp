@@ -44,7 +44,7 @@ struct SignOutArguments
 {
     AccountSelector account;
     bool syncFirst = false;
-    int timeoutSeconds = defaultSyncTimeoutSeconds;
+    std::optional<int> timeoutSeconds;
     QString exportPath;
     bool discard = false;
     bool skipConfirmation = false;

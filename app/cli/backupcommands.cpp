@@ -9,6 +9,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QLockFile>
 #include <QProcess>
 
 namespace daybook {
@@ -17,15 +18,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A snapshot of this size takes a few hundredths of a second. Another process copies a larger database.
-constexpr qint64 maxForegroundSnapshotSize = 4 * 1024 * 1024;
-
-Progress backupProgressPrinter(Console &console, const QString &activity)
-{
-    return {[&console, activity](const Progress::Value &value) {
-        console.showProgress(u"%1: %2%"_s.arg(activity).arg(qRound(value.fraction * 100)));
-    }};
-}
+/// Purging and copying a database of this size takes a few hundredths of a second.
+constexpr qint64 maxForegroundDatabaseSize = 4 * 1024 * 1024;
 
 QString describeBackupAccount(const Account &account)
 {
@@ -59,7 +53,7 @@ Result<ExitCode> restoreLostFromSnapshots(const CommandContext &context)
     TRY_ASSIGN(const Account account, context.accounts.current());
     const auto count = restoreLostRecords(context.paths.database(), account,
                                           AutomaticBackup(context.paths, account).ownFolder(),
-                                          backupProgressPrinter(context.console, u"Restoring"_s));
+                                          context.console.percentProgress(u"Restoring"_s));
     context.notifyDataChanged(); // A failed restore may have written some entries.
     TRY(count);
     context.console.printResult(
@@ -78,7 +72,7 @@ Result<ExitCode> runBackup(const CommandContext &context, const QString &path)
                      u"The file %1 already exists. Choose another name."_s.arg(path), backupcode::unwritable};
     TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(const qint64 count, writeBackup(context.paths.database(account.id), path,
-                                               backupProgressPrinter(context.console, u"Backing up"_s)));
+                                               context.console.percentProgress(u"Backing up"_s)));
     if (const auto profile = profileSummary(context.paths); profile && account.isLocalOnly()) {
         for (const SignedOutAccount &summary : profile->signedOutAccounts)
             context.console.printWarning(
@@ -104,9 +98,9 @@ void addBackupCommand(Command parent)
 Result<ExitCode> runRestore(const CommandContext &context, const RestoreRequest &request)
 {
     TRY_ASSIGN(const Account account, context.accounts.current());
-    const auto report = restoreBackup(
-        context.paths.database(account.id), request,
-        backupProgressPrinter(context.console, request.isPreview ? u"Reading"_s : u"Restoring"_s));
+    const auto report =
+        restoreBackup(context.paths.database(account.id), request,
+                      context.console.percentProgress(request.isPreview ? u"Reading"_s : u"Restoring"_s));
     if (!request.isPreview) // A failed restore may have written some entries.
         context.notifyDataChanged();
     if (!report) {
@@ -157,6 +151,19 @@ void addRestoreCommand(Command parent)
     command.addFlag("--from-other-account", "Accept a backup of another account", request.allowsOtherAccount);
 }
 
+Result<void> purgeAndUpdateSnapshot(const CommandContext &context)
+{
+    // Each command of a script can start a background process while the first one is still purging.
+    QLockFile lock(context.paths.path() + "/purge.lock"_L1);
+    lock.setStaleLockTime(0);
+    if (QFileInfo::exists(context.paths.databasePath()) &&
+        (lock.tryLock() || lock.error() != QLockFile::LockFailedError)) {
+        if (const auto purged = purgeExpiredData(context.paths.database(), {}); !purged)
+            context.console.printWarning(u"Cannot purge expired data: %1"_s.arg(purged.error().detail));
+    }
+    return createDailySnapshot(context.paths.database(), context.clock.now());
+}
+
 struct SnapshotsArguments
 {
     bool updateSnapshots = false;
@@ -167,7 +174,7 @@ Result<ExitCode> runSnapshots(const CommandContext &context, const SnapshotsArgu
 {
     const QString path = context.paths.databasePath();
     if (arguments.updateSnapshots)
-        TRY(createDailySnapshot(context.paths.database(), context.clock.now()));
+        TRY(purgeAndUpdateSnapshot(context));
     if (arguments.restoreLost)
         return restoreLostFromSnapshots(context);
     QJsonArray snapshots;
@@ -188,22 +195,21 @@ void addSnapshotsCommand(Command parent)
 {
     const Command command = parent.addCommand("snapshots", "List the automatic snapshots", {"--json"});
     SnapshotsArguments &arguments = command.setHandler(runSnapshots);
-    command.addFlag("--update", "First write today's snapshot if it is missing", arguments.updateSnapshots);
+    command.addFlag("--update", "First purge old data and write today's snapshot", arguments.updateSnapshots);
     command.addFlag("--restore-lost", "Restore the records that rescue could not recover",
                     arguments.restoreLost);
 }
 
 } // namespace
 
-void updateDailySnapshot(const CommandContext &context)
+void runHousekeeping(const CommandContext &context)
 {
     const QString path = context.paths.databasePath();
-    const Instant now = context.clock.now();
-    if (!isDailySnapshotDue(path, now))
+    const bool isLarge = QFileInfo(path).size() > maxForegroundDatabaseSize;
+    if (isLarge && !isDailySnapshotDue(path, context.clock.now()))
         return;
-    const Result<void> result = QFileInfo(path).size() > maxForegroundSnapshotSize
-                                    ? startBackgroundSnapshot(context.paths)
-                                    : createDailySnapshot(context.paths.database(), now);
+    const Result<void> result =
+        isLarge ? startBackgroundSnapshot(context.paths) : purgeAndUpdateSnapshot(context);
     if (!result)
         context.console.printWarning(u"Cannot write the daily snapshot: %1"_s.arg(result.error().detail));
 }

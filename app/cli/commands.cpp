@@ -34,7 +34,14 @@ Result<std::unique_ptr<EntryStore>> CommandContext::openStore() const
 
 Result<std::unique_ptr<EntryStore>> CommandContext::openStore(AccountId account) const
 {
-    return EntryStore::open(paths.database(account));
+    TRY_ASSIGN(auto store, EntryStore::open(paths.database(account)));
+    store->setUndoEnabled(false); // The history would end with the process.
+    store->setProgress(
+        {[showPercent = console.percentProgress(u"Saving"_s).onReport](const Progress::Value &value) {
+            if (value.count > 0) // Most changes have only one batch.
+                showPercent(value);
+        }});
+    return store;
 }
 
 Result<Account> CommandContext::signedInAccount() const

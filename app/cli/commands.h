@@ -56,9 +56,10 @@ Result<QString> findFieldKey(const Tracker &tracker, const QString &name);
 Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments);
 
 /// Syncs like the `sync` command, but prints no summary and succeeds even if the pull is incomplete.
-Result<ExitCode> syncWithoutSummary(const CommandContext &context, int timeoutSeconds);
-/// Writes the daily snapshot if it is due. Prints a failure as a warning.
-void updateDailySnapshot(const CommandContext &context);
+Result<ExitCode> syncWithoutSummary(const CommandContext &context, std::optional<int> timeoutSeconds);
+/// Purges expired data, and writes the daily snapshot if it is due. For a large database, a background
+/// process does both once a day. Prints a failure as a warning.
+void runHousekeeping(const CommandContext &context);
 
 // Each of these functions declares the commands of one source file, in the order of the help.
 void addEntryCommands(Command parent);

@@ -118,6 +118,13 @@ void Console::showProgress(const QString &text)
     m_progress = text;
 }
 
+Progress Console::percentProgress(const QString &activity)
+{
+    return {[this, activity](const Progress::Value &value) {
+        showProgress(u"%1: %2%"_s.arg(activity).arg(qRound(value.fraction * 100)));
+    }};
+}
+
 void Console::clearProgress() { showProgress({}); }
 
 } // namespace daybook

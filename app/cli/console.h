@@ -50,6 +50,8 @@ public:
 
     /// Shows \p text until the next output replaces it. Does nothing unless standard error is a terminal.
     void showProgress(const QString &text);
+    /// Returns an object that calls showProgress() with \p activity and a percentage.
+    Progress percentProgress(const QString &activity);
 
 private:
     void clearProgress();

@@ -53,7 +53,7 @@ struct VerifyArguments
 {
     bool remote = false;
     bool repair = false;
-    int timeoutSeconds = defaultSyncTimeoutSeconds;
+    std::optional<int> timeoutSeconds;
 };
 
 /// Runs the remote part of `verify`, and appends its results to \p json and \p text.

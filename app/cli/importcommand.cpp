@@ -297,7 +297,8 @@ Result<void> checkTrackerNames(const CommandContext &context, const ImportOption
 Result<ExitCode> runUndo(const CommandContext &context, const DatabaseHandle &database,
                          const ImportRequest &request)
 {
-    const auto removed = undoImport(database, request);
+    const auto removed =
+        undoImport(database, request, context.console.percentProgress(u"Undoing the import"_s));
     if (request.writeEntries)
         context.notifyDataChanged();
     TRY(removed);

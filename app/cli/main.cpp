@@ -58,9 +58,7 @@ void runMaintenance(const CommandContext &context, ExitCode code)
     // After a failure, the next command tries again.
     if (const auto recorded = recordDeletedOccurrences(context); recorded && *recorded)
         context.notifyDataChanged();
-    if (const auto purged = purgeExpiredData(context.paths.database(), {}); !purged)
-        context.console.printWarning(u"Cannot purge expired data: %1"_s.arg(purged.error().detail));
-    updateDailySnapshot(context);
+    runHousekeeping(context);
 }
 
 /// Completes an interrupted `sign-out --remove-data`.

@@ -100,9 +100,9 @@ Result<void> checkDateRange(const EntryFilter &filter)
     return {};
 }
 
-void addTimeoutOption(Command command, int &seconds)
+void addTimeoutOption(Command command, std::optional<int> &seconds)
 {
-    command.addOption("--timeout", "SECONDS", "Stop syncing after this time (default: 60)", seconds,
+    command.addOption("--timeout", "SECONDS", "Time limit (default: 60 s without progress)", seconds,
                       parsePositive);
 }
 

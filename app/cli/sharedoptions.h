@@ -10,8 +10,6 @@
 
 namespace daybook {
 
-constexpr int defaultSyncTimeoutSeconds = 60;
-
 /// Parses a value of \p field. Fails with InvalidArgument.
 ///
 /// Ignores the locale and rejects commas, so that a script has the same effect on every system.
@@ -48,7 +46,7 @@ void addRangeOptions(Command command, EntryFilter &filter);
 /// Fails with InvalidArgument if `--from` is after `--to`.
 Result<void> checkDateRange(const EntryFilter &filter);
 /// Adds `--timeout` to a command that syncs.
-void addTimeoutOption(Command command, int &seconds);
+void addTimeoutOption(Command command, std::optional<int> &seconds);
 /// Adds `--username`, `--server` and `--account-id`.
 void addAccountSelection(Command command, AccountSelector &account);
 

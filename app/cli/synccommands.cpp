@@ -42,9 +42,12 @@ Fault modifiers:
   ,percent=P     Affect each request with this probability
   ,seed=N        Seed the random choices of mix and percent)";
 
+/// Applies unless the user specifies `--timeout`.
+constexpr int maxSecondsWithoutProgress = 60;
+
 struct SyncArguments
 {
-    int timeoutSeconds = defaultSyncTimeoutSeconds;
+    std::optional<int> timeoutSeconds;
     QList<Fault> faults = {};
 };
 
@@ -103,7 +106,15 @@ Result<SyncRun> runUntilIdle(const CommandContext &context, const SyncArguments 
         else
             stop();
     });
-    QTimer::singleShot(std::chrono::seconds(arguments.timeoutSeconds), &loop, stop);
+    QTimer timeout;
+    timeout.callOnTimeout(&loop, stop);
+    timeout.start(std::chrono::seconds(arguments.timeoutSeconds.value_or(maxSecondsWithoutProgress)));
+    QObject::connect(&database, &Database::statusChanged, &timeout, [&, lastCount = qint64(0)]() mutable {
+        const ServiceStatus status = database.status();
+        const qint64 count = status.totalSent + status.totalReceived + status.receivedCount;
+        if (std::exchange(lastCount, count) < count && !arguments.timeoutSeconds)
+            timeout.start();
+    });
     database.setFaults(arguments.faults);
     TRY(database.open(
         context.paths.databasePath(), daybookSchema(),
@@ -346,7 +357,7 @@ Result<ExitCode> runStatus(const CommandContext &context)
 
 } // namespace
 
-Result<ExitCode> syncWithoutSummary(const CommandContext &context, int timeoutSeconds)
+Result<ExitCode> syncWithoutSummary(const CommandContext &context, std::optional<int> timeoutSeconds)
 {
     TRY_ASSIGN(const SyncRun run, syncOnce(context, {timeoutSeconds}));
     return checkQueue(context.console, run);

@@ -298,7 +298,8 @@ ImportReport importFile(const DatabaseHandle &database, const ImportRequest &req
     return report;
 }
 
-Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &request)
+Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &request,
+                          const Progress &progress)
 {
     TRY_ASSIGN(const ImportInput input, ImportInput::open(request));
     TRY_ASSIGN(const auto digests, ImportHistory(database).addedBy(input.fingerprint));
@@ -311,22 +312,23 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
     const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
     QList<RecordId> ids = digests.keys();
     std::sort(ids.begin(), ids.end()); // Adjacent ids share database pages.
-    TRY_ASSIGN(const auto records, store->recordsById(entryCollection().name, ids));
-    QList<RecordChange> changes;
-    for (const Record &record : records) {
-        TRY_ASSIGN(const bool isOwn, record.server &&record.server->version == 1
-                                         ? store->isCreatedHere(record.id)
-                                         : Result<bool>(true));
-        const bool isSelected =
-            request.options.tracker.isEmpty() ||
-            std::ranges::count(named, trackers.forKey(EntryFields::from(record.fields).trackerKey).id(),
-                               &Tracker::id) > 0;
-        if (isOwn && isSelected && !record.deleted &&
-            ImportHistory::digestOf(record.fields) == digests[record.id])
-            changes.append({record.id, std::nullopt, record.fields, entryCollection().name});
-    }
-    if (!request.writeEntries)
-        return changes.size();
+    const auto undoableAdditions = [&](const QList<RecordId> &page) -> Result<QList<RecordChange>> {
+        TRY_ASSIGN(const auto records, store->recordsById(entryCollection().name, page));
+        QList<RecordChange> changes;
+        for (const Record &record : records) {
+            const bool isFirstVersion = record.server && record.server->version == 1;
+            TRY_ASSIGN(const bool isOwn,
+                       isFirstVersion ? store->isCreatedHere(record.id) : Result<bool>(true));
+            const bool isSelected =
+                request.options.tracker.isEmpty() ||
+                std::ranges::count(named, trackers.forKey(EntryFields::from(record.fields).trackerKey).id(),
+                                   &Tracker::id) > 0;
+            if (isOwn && isSelected && !record.deleted &&
+                ImportHistory::digestOf(record.fields) == digests[record.id])
+                changes.append({record.id, std::nullopt, record.fields, entryCollection().name});
+        }
+        return changes;
+    };
     // An fsync after every batch would dominate the time.
     TRY(store->setFlushesEachCommit(false));
     QHash<QByteArray, RecordId> idsByDigest; // Finds the recurring entry that a row has replaced.
@@ -335,8 +337,14 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
             idsByDigest.insert(digest, id);
     }
     qint64 count = 0;
-    for (qsizetype i = 0; i < changes.size(); i += UndoHistory::maxChanges) {
-        store->recordUndo(MutationKind::BulkInsert, changes.mid(i, UndoHistory::maxChanges));
+    for (qsizetype i = 0; i < ids.size(); i += ImportWriter::batchSize) {
+        TRY(progress.report({count, double(i) / double(ids.size())}));
+        TRY_ASSIGN(const auto changes, undoableAdditions(ids.mid(i, ImportWriter::batchSize)));
+        if (!request.writeEntries || changes.isEmpty()) {
+            count += changes.size();
+            continue;
+        }
+        store->recordUndo(MutationKind::BulkInsert, changes);
         // Stale means that an entry has just been changed, and is kept.
         if (const auto undone = store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
             return undone.error();
@@ -357,7 +365,8 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
                 return restored.error();
         }
     }
-    TRY(store->flush());
+    if (request.writeEntries)
+        TRY(store->flush());
     return count;
 }
 

@@ -21,6 +21,7 @@ ImportReport importFile(const DatabaseHandle &database, const ImportRequest &req
 ///
 /// Keeps an entry that has been edited, or that another device has uploaded first. Fails with an
 /// importFileError() if this device has no record of the import.
-Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &request);
+Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &request,
+                          const Progress &progress);
 
 } // namespace daybook

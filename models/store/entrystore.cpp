@@ -34,6 +34,15 @@ Result<void> relabel(EntryFields &entry, const Tracker &before, const Tracker &a
     return {};
 }
 
+/// Returns true if \p entry belongs to \p tracker. Another device can move an entry during a long edit.
+bool isInTracker(const EntryFields &entry, const Tracker &tracker)
+{
+    return entry.trackerKey == tracker.key || foldTrackerKey(entry.trackerKey) == foldTrackerKey(tracker.key);
+}
+
+/// Rows are usually stored in this order, and SQLite is fastest at appending to an index.
+const EntryOrder oldestFirst{.direction = Qt::AscendingOrder};
+
 Tracker mergedTracker(const TrackerMapping &mapping)
 {
     Tracker source = mapping.source;
@@ -244,14 +253,15 @@ Result<QString> EntryStore::correctUnits(const Tracker &edited)
     changes += withHistory.settingChanges(&previous);
     if (isReplaced)
         changes += mergedTracker(TrackerMapping::identity(stored, target)).toChanges();
-    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = edited.key}));
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &entry) -> Result<void> {
-                   entry.trackerKey = isReplaced ? target.key : entry.trackerKey;
-                   for (const TrackerField &field : std::as_const(relabeledFields))
-                       TRY(relabel(entry, stored, target, field, field.unit));
-                   return {};
-               }));
-    TRY(applyInBatches(MutationKind::Edit, changes + edits));
+    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = edited.key}, oldestFirst));
+    TRY(checkAndEditEntries(changes, ids, [&](EntryFields &entry) -> Result<void> {
+        if (!isInTracker(entry, stored))
+            return {};
+        entry.trackerKey = isReplaced ? target.key : entry.trackerKey;
+        for (const TrackerField &field : std::as_const(relabeledFields))
+            TRY(relabel(entry, stored, target, field, field.unit));
+        return {};
+    }));
     return target.key;
 }
 
@@ -261,12 +271,9 @@ Result<void> EntryStore::correctUnit(const QList<RecordId> &ids, const Tracker &
     const TrackerField *field = tracker.field(fieldKey);
     if (!field || field->storageUnit().isEmpty() || !field->accepts(unit))
         return Error{ErrorKind::InvalidValue, u"the field cannot convert %1"_s.arg(unit)};
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &entry) {
-                   return foldTrackerKey(entry.trackerKey) == foldTrackerKey(tracker.key)
-                              ? relabel(entry, tracker, tracker, *field, unit)
-                              : Result<void>();
-               }));
-    return applyInBatches(MutationKind::Edit, edits);
+    return checkAndEditEntries({}, ids, [&](EntryFields &entry) {
+        return isInTracker(entry, tracker) ? relabel(entry, tracker, tracker, *field, unit) : Result<void>();
+    });
 }
 
 Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping, const QList<RecordId> &duplicates)
@@ -282,18 +289,14 @@ Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping, const QList
             source.mergedInto.reset();
         changes += source.toChanges();
     }
-    TRY_ASSIGN(auto ids, entryIds({.trackerKey = mapping.source.key}));
-    ids.removeIf([deleted = QSet(duplicates.begin(), duplicates.end())](const RecordId &id) {
-        return deleted.contains(id);
-    });
+    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = mapping.source.key}, oldestFirst));
     for (const RecordId &id : duplicates)
         changes.append({id, Fields(), std::nullopt, entryCollection().name});
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&complete](EntryFields &entry) -> Result<void> {
-                   if (const auto moved = complete.apply(entry))
-                       entry = *moved;
-                   return {};
-               }));
-    return applyInBatches(MutationKind::Edit, changes + edits);
+    return editEntries(changes, ids, [&complete](EntryFields &entry) -> Result<void> {
+        if (const auto moved = complete.apply(entry); moved && isInTracker(entry, complete.source))
+            entry = *moved;
+        return {};
+    });
 }
 
 Result<QList<RecordId>> EntryStore::importedDuplicates(const TrackerMapping &mapping) const
@@ -313,6 +316,7 @@ Result<QList<RecordId>> EntryStore::importedDuplicates(const TrackerMapping &map
                 const RecordId twin = toScope.apply(fromScope.apply(id));
                 if (!unpaired.remove(twin))
                     continue;
+                TRY(progress().check());
                 const RecordId copy = std::max(id, twin);
                 TRY_ASSIGN(bool losesEdit, isEdited(copy));
                 if (losesEdit) { // An earlier merge may only have moved the copy.
@@ -337,14 +341,15 @@ Result<bool> EntryStore::isEdited(const RecordId &id) const
 
 Result<void> EntryStore::deleteTracker(const Tracker &tracker)
 {
-    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = tracker.key}));
+    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = tracker.key}, oldestFirst));
     Tracker hidden = tracker;
     hidden.isHidden = true;
     // A tracker without a record disappears with its entries.
-    QList<RecordChange> changes = tracker.record ? hidden.toChanges() : QList<RecordChange>();
-    for (const RecordId &id : ids)
-        changes.append({id, Fields(), std::nullopt, entryCollection().name});
-    return applyInBatches(MutationKind::Delete, changes);
+    const auto changes = tracker.record ? hidden.toChanges() : QList<RecordChange>();
+    return applyInBatches(MutationKind::Delete, changes, ids, [&tracker](const Record &record) {
+        return isInTracker(EntryFields::from(record.fields), tracker) ? std::nullopt
+                                                                      : std::optional(record.fields);
+    });
 }
 
 Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings)
@@ -369,14 +374,13 @@ Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const QList<Tra
         changes += answers;
     }
     TRY_ASSIGN(const auto targetChanges, changesToSave(target));
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&bySource](EntryFields &entry) -> Result<void> {
-                   if (const auto mapping = bySource.constFind(foldTrackerKey(entry.trackerKey));
-                       mapping != bySource.cend()) {
-                       TRY_ASSIGN(entry, mapping->apply(entry));
-                   }
-                   return {};
-               }));
-    return applyInBatches(MutationKind::Edit, targetChanges + changes + edits);
+    return checkAndEditEntries(targetChanges + changes, ids, [&bySource](EntryFields &entry) -> Result<void> {
+        if (const auto mapping = bySource.constFind(foldTrackerKey(entry.trackerKey));
+            mapping != bySource.cend()) {
+            TRY_ASSIGN(entry, mapping->apply(entry));
+        }
+        return {};
+    });
 }
 
 Result<void> EntryStore::separateTracker(const RecordId &id)
@@ -463,11 +467,10 @@ Result<bool> EntryStore::maintainDefinitions()
 
 Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &label)
 {
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&label](EntryFields &fields) {
-                   fields.label = label;
-                   return Result<void>();
-               }));
-    return applyInBatches(MutationKind::Edit, edits);
+    return editEntries({}, ids, [&label](EntryFields &fields) {
+        fields.label = label;
+        return Result<void>();
+    });
 }
 
 Result<void> EntryStore::setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind)
@@ -481,12 +484,11 @@ Result<void> EntryStore::setPaymentKind(const QList<RecordId> &ids, Tracker trac
     if (kind == PaymentKind::Income)
         tracker = withIncomeField(tracker);
     TRY_ASSIGN(const auto changes, changesToSave(tracker));
-    TRY_ASSIGN(const auto edits, editsOf(ids, [&](EntryFields &entry) {
-                   if (foldTrackerKey(entry.trackerKey) == foldTrackerKey(tracker.key))
-                       entry = withPaymentKind(tracker, entry, kind);
-                   return Result<void>();
-               }));
-    return applyInBatches(MutationKind::Edit, changes + edits);
+    return editEntries(changes, ids, [&](EntryFields &entry) {
+        if (isInTracker(entry, tracker))
+            entry = withPaymentKind(tracker, entry, kind);
+        return Result<void>();
+    });
 }
 
 Result<int> EntryStore::usualSign(const QString &trackerKey, const QList<RecordId> &excludedIds) const
@@ -501,19 +503,32 @@ Result<int> EntryStore::usualSign(const QString &trackerKey, const QList<RecordI
     return std::clamp(balance, -1, 1);
 }
 
-/// Returns the changes that \p edit makes to the entries \p ids.
-Result<QList<RecordChange>> EntryStore::editsOf(const QList<RecordId> &ids,
-                                                const std::function<Result<void>(EntryFields &)> &edit) const
+/// Makes \p changes, and then applies \p edit to the entries \p ids, as one undo step.
+Result<void> EntryStore::editEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
+                                     const EntryEdit &edit)
 {
-    TRY_ASSIGN(const auto stored, readEntries(*this, ids));
-    QList<RecordChange> changes;
-    for (const Entry &entry : stored) {
-        EntryFields edited = entry.fields;
-        TRY(edit(edited));
-        if (edited != entry.fields)
-            changes.append({entry.id, entry.fields, edited, entryCollection().name});
+    return applyInBatches(MutationKind::Edit, changes, ids,
+                          [&edit](const Record &record) -> Result<std::optional<Fields>> {
+                              const EntryFields original = EntryFields::from(record.fields);
+                              EntryFields edited = original;
+                              if (record.collection.name == entryCollection().name)
+                                  TRY(edit(edited));
+                              return std::optional(edited == original ? record.fields : Fields(edited));
+                          });
+}
+
+/// Works like editEntries(), but changes nothing if \p edit rejects the current state of an entry.
+Result<void> EntryStore::checkAndEditEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
+                                             const EntryEdit &edit)
+{
+    constexpr qsizetype pageSize = 500;
+    for (qsizetype offset = 0; offset < ids.size(); offset += pageSize) {
+        TRY(progress().check());
+        TRY_ASSIGN(auto page, readEntries(*this, ids.mid(offset, pageSize)));
+        for (Entry &entry : page)
+            TRY(edit(entry.fields));
     }
-    return changes;
+    return editEntries(changes, ids, edit);
 }
 
 /// Ignores other spellings of \p key, because it runs in the GUI thread and finding them reads all

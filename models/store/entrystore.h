@@ -114,8 +114,11 @@ public:
 private:
     EntryStore() = default;
 
-    Result<QList<RecordChange>> editsOf(const QList<RecordId> &ids,
-                                        const std::function<Result<void>(EntryFields &)> &edit) const;
+    using EntryEdit = std::function<Result<void>(EntryFields &)>;
+    Result<void> editEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
+                             const EntryEdit &edit);
+    Result<void> checkAndEditEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
+                                     const EntryEdit &edit);
     Result<QList<RecordChange>> changesToSave(const Tracker &tracker) const;
     Result<bool> settleConflict(const RecordId &id);
 };

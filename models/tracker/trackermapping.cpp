@@ -213,18 +213,20 @@ Result<EntryFields> TrackerMapping::apply(const EntryFields &entry) const
     moved.trackerKey = target.key;
     moved.value.reset();
     moved.values = source.undefinedValues(entry);
-    const Error homeless = mappingError(
-        tr("An entry has a value for which “%1” has no field. Sync, then try again.").arg(target.title()));
+    const auto missingFieldError = [this] {
+        return mappingError(tr("An entry has a value for which “%1” has no field. Sync, then try again.")
+                                .arg(target.title()));
+    };
     if (std::any_of(moved.values.keyBegin(), moved.values.keyEnd(), [this](const QString &key) {
             return key.contains(randomKeySeparator) || target.field(key);
         }))
-        return homeless;
+        return missingFieldError();
     for (const TrackerField &from : source.fields) {
         const TrackerField *to = target.field(keys.value(from.key));
         for (const bool isOldMeter : {false, true}) {
             const auto value = source.valueOf(entry, isOldMeter ? from.replacedMeterKey() : from.key);
             if (value && !to)
-                return homeless;
+                return missingFieldError();
             if (value)
                 TRY(target.setValue(moved, isOldMeter ? to->replacedMeterKey() : to->key,
                                     convert(from, *value)));

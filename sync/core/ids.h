@@ -44,7 +44,7 @@ public:
     bool operator==(const UuidId &other) const { return m_uuid == other.m_uuid; }
     bool operator!=(const UuidId &other) const { return m_uuid != other.m_uuid; }
     /// Orders ids like their text form, which matches the sort order in the database.
-    bool operator<(const UuidId &other) const { return m_uuid.toRfc4122() < other.m_uuid.toRfc4122(); }
+    bool operator<(const UuidId &other) const;
 
 private:
     QUuid m_uuid;

@@ -52,6 +52,46 @@ inline QDebug operator<<(QDebug debug, const Error &error)
                            << ')';
 }
 
+/// \cond
+namespace detail {
+
+/// Owns an optional Error. Nearly every function forwards errors, so inlining the code that copies and
+/// destroys their strings would enlarge the programs and slow down their build.
+class ErrorHolder
+{
+public:
+    ErrorHolder() = default;
+    explicit ErrorHolder(const Error &error) : m_error(copy(error)) {}
+    ErrorHolder(const ErrorHolder &other) noexcept : m_error(other.m_error ? copy(*other.m_error) : nullptr)
+    {
+    }
+    ErrorHolder &operator=(ErrorHolder other) noexcept
+    {
+        std::swap(m_error, other.m_error);
+        return *this;
+    }
+    ~ErrorHolder()
+    {
+        if (m_error)
+            destroy(m_error);
+    }
+
+    bool isEmpty() const { return m_error == nullptr; }
+    const Error &error() const { return m_error ? *m_error : (std::abort(), *m_error); }
+
+private:
+    Q_DECL_COLD_FUNCTION Q_NEVER_INLINE static const Error *copy(const Error &error)
+    {
+        return new Error(error);
+    }
+    Q_DECL_COLD_FUNCTION Q_NEVER_INLINE static void destroy(const Error *error) noexcept { delete error; }
+
+    const Error *m_error = nullptr;
+};
+
+} // namespace detail
+/// \endcond
+
 /// Holds either a value or an Error, like std::expected.
 ///
 /// Accessing the wrong alternative aborts the process. The rvalue accessors return by value, so a range-based
@@ -61,7 +101,7 @@ class [[nodiscard]] Result
 {
 public:
     Result(T value) : m_value(std::in_place, std::move(value)) {}
-    Result(Error error) : m_error(std::move(error)) {}
+    Result(const Error &error) : m_error(error) {}
 
     bool has_value() const { return m_value.has_value(); }
     explicit operator bool() const { return has_value(); }
@@ -75,13 +115,13 @@ public:
     const T *operator->() const { return &value(); }
     T *operator->() { return &value(); }
 
-    const Error &error() const { return m_value ? (std::abort(), m_error) : m_error; }
+    const Error &error() const { return m_error.error(); }
 
 private:
     // std::variant<T, Error> would instantiate several times as many functions for each T, and slow down
     // builds.
     std::optional<T> m_value;
-    Error m_error;
+    detail::ErrorHolder m_error;
 };
 
 /// The result of a function that returns no value on success. A default-constructed object means success.
@@ -90,15 +130,14 @@ class [[nodiscard]] Result<void>
 {
 public:
     Result() = default;
-    Result(Error error) : m_error(std::move(error)), m_hasValue(false) {}
+    Result(const Error &error) : m_error(error) {}
 
-    bool has_value() const { return m_hasValue; }
-    explicit operator bool() const { return m_hasValue; }
-    const Error &error() const { return m_hasValue ? (std::abort(), m_error) : m_error; }
+    bool has_value() const { return m_error.isEmpty(); }
+    explicit operator bool() const { return m_error.isEmpty(); }
+    const Error &error() const { return m_error.error(); }
 
 private:
-    Error m_error;
-    bool m_hasValue = true;
+    detail::ErrorHolder m_error;
 };
 
 /// The values of Error::code for failures of the storage.

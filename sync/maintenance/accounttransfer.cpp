@@ -96,7 +96,7 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
     const bool isSameRecord = duplicate && duplicate->collection.name == record.collection.name &&
                               (!duplicate->deleted || duplicate->fields == record.fields);
     if (isSameRecord)
-        TRY(sourceRecords.remove(transaction, record.id));
+        TRY(sourceRecords.remove(transaction, record));
     const RecordId id = duplicate && !isSameRecord
                             ? RecordId::timeOrdered(m_context->random, m_context->clock.now())
                             : record.id;
@@ -173,7 +173,9 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
                    source));
     RecordTable sourceRecords(connection, m_context->schema, source);
     for (const RecordId &id : ids) {
-        TRY(sourceRecords.remove(transaction, id));
+        TRY_ASSIGN(const auto deleted, sourceRecords.find(id));
+        if (deleted)
+            TRY(sourceRecords.remove(transaction, *deleted));
         TRY_ASSIGN(const auto record, m_context->records.find(id));
         if (!record)
             TRY(m_context->records.updateTombstone(transaction, id, Tombstone::missingVersion));

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 Result<void> purgeExpiredData(const DatabaseHandle &database, const Progress &progress)
 {
-    constexpr int rowsPerTransaction = 200;
+    constexpr int rowsPerTransaction = 400;
     TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
     TRY_ASSIGN(const auto accounts, selectAll(*connection, u"SELECT account_id FROM accounts"_s, readNumber));
 

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <span>
 
 namespace daybook {
@@ -39,6 +40,13 @@ std::optional<qint64> serverVersion(const Record &record)
     return record.server ? std::optional(record.server->version) : std::nullopt;
 }
 
+QList<RecordId> idsOf(const QList<RecordChange> &changes)
+{
+    QList<RecordId> ids(changes.size());
+    std::ranges::transform(changes, ids.begin(), &RecordChange::id);
+    return ids;
+}
+
 IdState stateOfUsedId(const std::optional<Record> &stored)
 {
     return stored && (!stored->deleted || stored->sync.state == SyncState::Conflict) ? IdState::Present
@@ -60,6 +68,14 @@ QStringList remotelyWrittenFields(const QStringList &fields, const Record &recor
     std::copy_if(fields.begin(), fields.end(), std::back_inserter(remoteFields),
                  [&](const QString &field) { return !localChanges.contains(field); });
     return remoteFields;
+}
+
+/// Returns the operations in \p pending that \p plan does not supersede.
+std::span<const Operation> keptOperations(const PendingOperations &pending, const CoalescingPlan &plan)
+{
+    using enum CoalescingPlan::Supersedes;
+    const qsizetype count = pending.operations.size() - (plan.supersedes == LastOperation ? 1 : 0);
+    return {pending.operations.constData(), size_t(plan.supersedes == AllOperations ? 0 : count)};
 }
 
 } // namespace
@@ -161,8 +177,7 @@ Result<MutationWriter::UndoableChange> MutationWriter::replayEdit(Transaction &t
 {
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored)
-        return Error{ErrorKind::NotFound,
-                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
+        return missingRecordError();
     TRY_ASSIGN(const Fields prepared, prepareFields(stored->collection, fields));
     const Instant now = m_context.clock.now();
     if (stored->sync.state == SyncState::Conflict) { // A conflict has only one local side.
@@ -186,6 +201,13 @@ Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transac
 {
     TRY_ASSIGN(const auto before, visibleRecord(edit.id));
     TRY_ASSIGN(const auto pending, pendingOperations(edit.id));
+    return this->edit(transaction, edit, before, pending);
+}
+
+Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transaction, const RecordEdit &edit,
+                                                            const Record &before,
+                                                            const PendingOperations &pending)
+{
     const Collection &collection = before.collection;
     TRY(checkDescribed(collection, edit.fields, edit.base));
     const Fields initial = collection.withUnknownFields(edit.base, before.fields);
@@ -216,27 +238,20 @@ Result<MutationWriter::UndoableChange> MutationWriter::edit(Transaction &transac
                        : RecordChange{edit.id, before.fields, merged.fields, collection.name};
 }
 
-Result<MutationWriter::UndoableChange> MutationWriter::remove(Transaction &transaction, const RecordId &id)
+Result<MutationWriter::UndoableChange>
+MutationWriter::apply(Transaction &transaction, const RecordChange &change, const MutationTarget &target)
 {
-    TRY_ASSIGN(const auto before, visibleRecord(id));
-    TRY_ASSIGN(const auto pending, pendingOperations(id));
-    const Mutation mutation{std::nullopt, before.fields, serverVersion(before)};
-    TRY(write(transaction, before, mutation, pending));
-    return UndoableChange({id, before.fields, std::nullopt, before.collection.name});
-}
-
-Result<MutationWriter::UndoableChange> MutationWriter::apply(Transaction &transaction,
-                                                             const RecordChange &change)
-{
-    if (!change.after)
-        return remove(transaction, change.id);
-    TRY_ASSIGN(const auto stored, m_context.records.find(change.id));
-    if (stored && !stored->deleted)
-        return edit(transaction, {change.id, *change.before, serverVersion(*stored), *change.after});
+    const auto &[stored, pending] = target;
+    if (target.isVisible() && change.after)
+        return edit(transaction, {change.id, *change.before, serverVersion(*stored), *change.after}, *stored,
+                    pending);
+    if (target.isVisible()) {
+        TRY(write(transaction, *stored, {std::nullopt, stored->fields, serverVersion(*stored)}, pending));
+        return UndoableChange({change.id, stored->fields, std::nullopt, stored->collection.name});
+    }
     const Collection *collection = m_context.schema.find(change.collection);
-    if (!collection || !collection->implicitState)
-        return Error{ErrorKind::NotFound,
-                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
+    if (!change.after || !collection || !collection->implicitState)
+        return missingRecordError();
 
     TRY(checkDescribed(*collection, *change.after, *change.before));
     TRY_ASSIGN(const Fields fields, prepareFields(*collection, *change.after));
@@ -280,8 +295,7 @@ Result<Record> MutationWriter::visibleRecord(const RecordId &id) const
 {
     TRY_ASSIGN(const auto stored, m_context.records.find(id));
     if (!stored || stored->deleted)
-        return Error{ErrorKind::NotFound,
-                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
+        return missingRecordError();
     return *stored;
 }
 
@@ -301,16 +315,30 @@ Result<void> MutationWriter::write(Transaction &transaction, const Record &befor
     const bool localOnly = m_context.account.isLocalOnly();
     // The tombstone prevents another insertion from adding the record again.
     if (localOnly && mutation.isDeletion())
-        return before.id.isDerived() ? m_context.records.replaceWithTombstone(transaction, before.id)
-                                     : m_context.records.remove(transaction, before.id);
+        return before.id.isDerived() ? m_context.records.replaceWithTombstone(transaction, before)
+                                     : m_context.records.remove(transaction, before);
     const Fields &fields = mutation.fields ? *mutation.fields : before.fields;
-    TRY(m_context.records.updateLocalState(transaction, before.id, fields, mutation.isDeletion()));
     if (localOnly)
-        return {};
+        return m_context.records.updateLocalState(transaction, before, fields, false, before.sync);
+
+    // If no operation has been sent, the plan determines the queue, which then need not be read again.
+    const CoalescingPlan plan = coalesce(mutation, before.server, pending);
+    const bool isQueueKnown = std::ranges::all_of(pending.operations, isUnsent);
+    const auto kept = keptOperations(pending, plan);
+    const SyncStatus status = !isQueueKnown  ? before.sync
+                              : kept.empty() ? SyncStatus{SyncState::Pending, {}, {}}
+                                             : deriveSyncStatus(kept, false);
+    TRY(m_context.records.updateLocalState(transaction, before, fields, mutation.isDeletion(), status));
     failpoint(Failpoint::RecordInserted);
-    TRY(enqueue(transaction, before, mutation, pending));
+    TRY(enqueue(transaction, before, mutation, pending, plan));
     failpoint(Failpoint::OperationInserted);
-    return m_context.updateSyncStatus(transaction, before.id, RevisionReason::Edited);
+    if (!isQueueKnown)
+        return m_context.updateSyncStatus(transaction, before.id, RevisionReason::Edited);
+    failpoint(Failpoint::OperationsMoved);
+    if (plan.operationType || !kept.empty())
+        return {};
+    const Record after{before.collection, before.id, fields, mutation.isDeletion(), before.server, status};
+    return m_context.applyServerState(transaction, after, RevisionReason::Edited);
 }
 
 /// Saves the overwritten local state. If the mutation resolves a conflict, also saves the server's side, so
@@ -334,9 +362,8 @@ Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Recor
 }
 
 Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &before, const Mutation &mutation,
-                                     const PendingOperations &pending)
+                                     const PendingOperations &pending, const CoalescingPlan &plan)
 {
-    const CoalescingPlan plan = coalesce(mutation, before.server, pending);
     const Instant now = m_context.clock.now();
     std::optional<Operation> operation;
     if (plan.operationType)
@@ -391,15 +418,50 @@ Result<void> MutationWriter::requestCancel(Transaction &transaction, const Opera
     return requeue(transaction, canceled);
 }
 
-/// Only the first operation can have been sent, so only its attempts are examined.
 Result<PendingOperations> MutationWriter::pendingOperations(const RecordId &id) const
 {
-    TRY_ASSIGN(auto operations, m_context.queue.unfinishedOperations(id));
-    PendingOperations pending{std::move(operations), false};
-    if (pending.head() == nullptr || pending.head()->attemptCount == 0 || pending.hasConflict())
-        return pending;
-    TRY_ASSIGN(pending.mayHaveArrived, m_context.attempts.mayHaveArrived(*pending.head()));
+    PendingOperations pending;
+    TRY_ASSIGN(pending.operations, m_context.queue.unfinishedOperations(id));
+    TRY(examineAttempts(pending));
     return pending;
+}
+
+/// Sets PendingOperations::mayHaveArrived. Only the first operation can have been sent.
+Result<void> MutationWriter::examineAttempts(PendingOperations &pending) const
+{
+    if (pending.head() != nullptr && pending.head()->attemptCount > 0 && !pending.hasConflict()) {
+        TRY_ASSIGN(pending.mayHaveArrived, m_context.attempts.mayHaveArrived(*pending.head()));
+    }
+    return {};
+}
+
+Result<void> MutationWriter::forEachTarget(
+    Transaction &, const QList<RecordId> &ids,
+    const std::function<Result<void>(qsizetype, const MutationTarget &)> &visit) const
+{
+    for (qsizetype index = 0, end = 0; index < ids.size();) {
+        // A group ends before a repeated id, because the first visit changes that record.
+        std::map<RecordId, MutationTarget> targets;
+        while (end < std::min(index + recordsPerTransaction, ids.size()) &&
+               targets.try_emplace(ids[end]).second)
+            ++end;
+        QList<RecordId> missing = ids.mid(index, end - index);
+        TRY_ASSIGN(auto operations, m_context.queue.unfinishedOperationsOfAll(missing));
+        for (Operation &operation : operations)
+            targets[operation.recordId].pending.operations.append(std::move(operation));
+        for (const CollectionTable &table : m_context.records.tables()) {
+            TRY_ASSIGN(auto records, m_context.records.findAll(table, missing));
+            for (Record &record : records)
+                targets[record.id].record.emplace(std::move(record));
+            missing.removeIf([&targets](const RecordId &id) { return targets[id].record.has_value(); });
+        }
+        for (; index < end; ++index) {
+            MutationTarget &target = targets[ids[index]];
+            TRY(examineAttempts(target.pending));
+            TRY(visit(index, target));
+        }
+    }
+    return {};
 }
 
 } // namespace daybook

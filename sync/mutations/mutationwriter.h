@@ -10,6 +10,9 @@ namespace daybook {
 /// Returns the version of the record's server state, or an empty value if there is none.
 std::optional<qint64> serverVersion(const Record &record);
 
+/// Returns the id of each of \p changes.
+QList<RecordId> idsOf(const QList<RecordChange> &changes);
+
 /// Returns the state of a used id whose record is \p stored, or has been removed.
 IdState stateOfUsedId(const std::optional<Record> &stored);
 
@@ -24,6 +27,15 @@ enum class RecordOrigin {
     New,     ///< the id was generated for this record
     Copied,  ///< see Operation::mayExistOnServer
     Derived, ///< see Operation::yieldsToServer
+};
+
+/// A record as a mutation finds it.
+struct MutationTarget
+{
+    std::optional<Record> record; ///< empty if it does not exist
+    PendingOperations pending;
+
+    bool isVisible() const { return record && !record->deleted; }
 };
 
 /// Writes a mutation to the record, its revisions and its operation queue. The local-only account has no
@@ -57,9 +69,9 @@ public:
     Result<UndoableChange> replayEdit(Transaction &transaction, const RecordId &id, const Fields &fields,
                                       qint64 baseVersion);
     Result<UndoableChange> edit(Transaction &transaction, const RecordEdit &edit);
-    Result<UndoableChange> remove(Transaction &transaction, const RecordId &id);
     /// Writes one \p change of RecordStore::apply() that has a merge base.
-    Result<UndoableChange> apply(Transaction &transaction, const RecordChange &change);
+    Result<UndoableChange> apply(Transaction &transaction, const RecordChange &change,
+                                 const MutationTarget &target);
     /// Applies \p resolution. If it keeps both versions, the copy is added as record \p copyId.
     ///
     /// Fails with Stale if the conflict no longer exists or the server version has changed.
@@ -69,8 +81,13 @@ public:
     /// Returns the record \p id. Fails with NotFound if it is missing or deleted.
     Result<Record> visibleRecord(const RecordId &id) const;
     Result<PendingOperations> pendingOperations(const RecordId &id) const;
+    /// Calls \p visit with the index and the current state of each of \p ids, and stops at the first error.
+    /// Reads many records per statement, so \p visit must change only the record that it receives.
+    Result<void>
+    forEachTarget(Transaction &, const QList<RecordId> &ids,
+                  const std::function<Result<void>(qsizetype, const MutationTarget &)> &visit) const;
     /// Applies \p mutation to the record \p before, which may be locally deleted, and queues the resulting
-    /// operation.
+    /// operation. \p before must be the current content of its row.
     Result<void> write(Transaction &transaction, const Record &before, Mutation mutation,
                        const PendingOperations &pending);
     /// Makes \p operation pending again. It keeps its id, because the server replays executed operations and
@@ -84,8 +101,11 @@ private:
     Result<bool> restore(Transaction &transaction, const Collection &collection, const NewRecord &record,
                          std::optional<Record> deleted, bool isOwnDeletionRequired);
     Result<void> saveRevisions(Transaction &transaction, const Record &before, const Mutation &mutation);
+    Result<UndoableChange> edit(Transaction &transaction, const RecordEdit &edit, const Record &before,
+                                const PendingOperations &pending);
     Result<void> enqueue(Transaction &transaction, const Record &before, const Mutation &mutation,
-                         const PendingOperations &pending);
+                         const PendingOperations &pending, const CoalescingPlan &plan);
+    Result<void> examineAttempts(PendingOperations &pending) const;
 
     StoreContext &m_context;
 };

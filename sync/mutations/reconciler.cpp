@@ -54,7 +54,8 @@ std::optional<ServerState> versionedState(const ServerState &server)
 bool matchesPayload(const Acknowledgment &acknowledgment)
 {
     const auto &[lease, outcome, server] = acknowledgment;
-    return !server.deleted && lease.operation.fields == server.fields;
+    return server.deleted ? lease.operation.type == OperationType::Delete && server.version > 0
+                          : lease.operation.fields == server.fields;
 }
 
 /// Returns true if the server already has the state that \p operation requests. Returns false for an ordinary

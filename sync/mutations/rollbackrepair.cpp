@@ -103,7 +103,7 @@ Result<void> RollbackRepair::repair(Transaction &transaction, const Record &reco
                                        RevisionReason::ChangedRemotely, m_context.clock.now()));
     // The tombstone keeps its lost serial, because another device may upload the record later.
     if (wasDeleted && (!server || (server->deleted && server->version < lost.version)))
-        return m_context.records.replaceWithTombstone(transaction, record.id);
+        return m_context.records.replaceWithTombstone(transaction, record);
 
     TRY(m_context.records.clearServerState(transaction, record.id));
     TRY(m_context.records.removeTombstone(transaction, record.id));

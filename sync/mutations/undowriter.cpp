@@ -58,44 +58,41 @@ Result<UndoResult> UndoWriter::revert(Transaction &transaction, MutationKind kin
                                       const QList<RecordChange> &changes)
 {
     UndoResult result;
-    for (const RecordChange &change : changes)
-        TRY(revert(transaction, kind, change, result));
+    TRY(m_writer.forEachTarget(transaction, idsOf(changes),
+                               [&](qsizetype index, const MutationTarget &target) {
+                                   return revert(transaction, kind, changes[index], target, result);
+                               }));
     return result;
 }
 
-Result<UndoResult> UndoWriter::undoDeletions(Transaction &transaction, const QList<RecordId> &ids)
+Result<void> UndoWriter::undoDeletion(Transaction &transaction, const RecordId &id,
+                                      const MutationTarget &target, UndoResult &result)
 {
-    UndoResult result;
-    for (const RecordId &id : ids) {
-        TRY_ASSIGN(const auto record, m_context.records.find(id));
-        if (!record) {
-            TRY_ASSIGN(const auto deletion, m_context.revisions.deletionOf(id));
-            if (deletion)
-                TRY(recreate(transaction, *deletion, result));
-            continue;
-        }
-        TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
-        if (!operations.isEmpty() && isPendingDeletion(operations.last()))
-            TRY(restoreDeleted(transaction, {id, record->fields, std::nullopt, record->collection.name},
-                               *record, result));
+    const auto &[record, pending] = target;
+    if (!record) {
+        TRY_ASSIGN(const auto deletion, m_context.revisions.deletionOf(id));
+        return deletion ? recreate(transaction, *deletion, result) : Result<void>();
     }
-    return result;
+    if (pending.operations.isEmpty() || !isPendingDeletion(pending.operations.last()))
+        return {};
+    return restoreDeleted(transaction, {id, record->fields, std::nullopt, record->collection.name}, target,
+                          result);
 }
 
 Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, const RecordChange &change,
-                                UndoResult &result)
+                                const MutationTarget &target, UndoResult &result)
 {
-    TRY_ASSIGN(const auto stored, m_context.records.find(change.id));
+    const auto &[stored, pending] = target;
     if (!change.after)
-        return stored ? restoreDeleted(transaction, change, *stored, result)
+        return stored ? restoreDeleted(transaction, change, target, result)
                       : recreate(transaction, change, result);
     if (!stored || stored->deleted)
         return {};
     const Record &record = *stored;
     if (!change.before && kind == MutationKind::BulkInsert && record.id.isDerived() && record.server) {
-        TRY_ASSIGN(const bool isCreatedHere, m_context.records.isCreatedHere(record));
+        TRY_ASSIGN(const auto isCreatedHere, m_context.records.isCreatedHere(record.id));
         // The insertion has adopted the record of another device. A restored record has a later version.
-        if (!isCreatedHere && record.server->version == 1)
+        if (isCreatedHere == false && record.server->version == 1)
             return {};
     }
     // Later changes to other fields are kept. Later changes to the same fields conflict with the undo.
@@ -103,7 +100,6 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
         mergeFields(record.collection, *change.after, change.before.value_or(*change.after), record.fields);
     const std::optional<Fields> restored = change.before ? std::optional(merged.fields) : std::nullopt;
     const bool isChangedSince = !merged.isConflictFree() || (!restored && record.fields != change.after);
-    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(change.id));
     const bool isSynced = record.server && pending.operations.isEmpty();
     if (restored == record.fields || (restored && !record.collection.check(*restored)) ||
         (isChangedSince && !isSynced))
@@ -118,9 +114,10 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
 
 /// Restores a record whose deletion has not been acknowledged yet.
 Result<void> UndoWriter::restoreDeleted(Transaction &transaction, const RecordChange &deletion,
-                                        const Record &record, UndoResult &result)
+                                        const MutationTarget &target, UndoResult &result)
 {
-    TRY_ASSIGN(const auto pending, m_writer.pendingOperations(deletion.id));
+    const Record &record = *target.record;
+    const PendingOperations &pending = target.pending;
     if (!record.deleted || record.fields != *deletion.before || pending.operations.isEmpty())
         return {};
     const Mutation mutation = undoMutation(deletion.before, record);

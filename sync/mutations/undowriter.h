@@ -29,14 +29,15 @@ public:
     /// mutation of \p kind.
     Result<UndoResult> revert(Transaction &transaction, MutationKind kind,
                               const QList<RecordChange> &changes);
-    /// Restores the deleted records among \p ids, and skips the others.
-    Result<UndoResult> undoDeletions(Transaction &transaction, const QList<RecordId> &ids);
+    /// Restores the record \p id and adds the change to \p result. Skips a record that is not deleted.
+    Result<void> undoDeletion(Transaction &transaction, const RecordId &id, const MutationTarget &target,
+                              UndoResult &result);
 
 private:
     Result<void> revert(Transaction &transaction, MutationKind kind, const RecordChange &change,
-                        UndoResult &result);
-    Result<void> restoreDeleted(Transaction &transaction, const RecordChange &deletion, const Record &record,
-                                UndoResult &result);
+                        const MutationTarget &target, UndoResult &result);
+    Result<void> restoreDeleted(Transaction &transaction, const RecordChange &deletion,
+                                const MutationTarget &target, UndoResult &result);
     Result<void> recreate(Transaction &transaction, const RecordChange &deletion, UndoResult &result);
 
     StoreContext &m_context;

@@ -142,6 +142,26 @@ Result<QList<Operation>> OperationQueue::unfinishedOperations(const RecordId &id
                      reader(), m_account, id);
 }
 
+Result<QList<Operation>> OperationQueue::unfinishedOperationsOfAll(const QList<RecordId> &ids) const
+{
+    return selectByIds(
+        m_connection,
+        selectOperationsSql(QLatin1StringView("local_entity_id IN (@ids) AND state " SQL_IS_UNFINISHED
+                                              " ORDER BY local_entity_id, seq")),
+        reader(), m_account, ids);
+}
+
+Result<bool> OperationQueue::isLastFinishedDeletion(const RecordId &id) const
+{
+    TRY_ASSIGN(const auto type,
+               selectFirst(m_connection,
+                           u"SELECT operation_type FROM offline_operations WHERE account_id = ? "
+                           "AND local_entity_id = ? AND state " SQL_IS_FINISHED
+                           " ORDER BY seq DESC LIMIT 1"_s,
+                           readNumber, m_account, id));
+    return type == qint64(OperationType::Delete);
+}
+
 Result<std::optional<Operation>> OperationQueue::head(const RecordId &id) const
 {
     return selectFirst(m_connection,

@@ -45,6 +45,10 @@ public:
     Result<std::optional<Operation>> reload(const Operation &operation) const;
     Result<QList<Operation>> operationsOf(const RecordId &id) const;         ///< in queue order
     Result<QList<Operation>> unfinishedOperations(const RecordId &id) const; ///< in queue order
+    /// Returns the unfinished operations of the distinct \p ids. Those of one record are in queue order.
+    Result<QList<Operation>> unfinishedOperationsOfAll(const QList<RecordId> &ids) const;
+    /// Returns true if the last finished operation of the record is a deletion.
+    Result<bool> isLastFinishedDeletion(const RecordId &id) const;
     /// Returns the first unfinished operation of a record.
     Result<std::optional<Operation>> head(const RecordId &id) const;
 

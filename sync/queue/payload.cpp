@@ -37,7 +37,7 @@ Operation makeOperation(const Collection &collection, OperationType type, const 
     const RecordRequest request =
         makeRecordRequest(collection, type, recordId, fields.value_or(Fields()), base.value_or(Fields()));
     Operation operation;
-    operation.id = OperationId::random(random);
+    operation.id = OperationId::timeOrdered(random, now); // The server has an index of these ids.
     operation.type = type;
     operation.collection = collection;
     operation.recordId = recordId;

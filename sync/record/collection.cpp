@@ -130,6 +130,10 @@ QVariantMap Collection::toValues(const Fields &values) const
 
 Fields Collection::withUnknownFields(const Fields &values, const Fields &source) const
 {
+    const auto isDescribed = [this](const auto &member) { return field(member.first) != nullptr; };
+    if (std::all_of(values.begin(), values.end(), isDescribed) &&
+        std::all_of(source.begin(), source.end(), isDescribed))
+        return values;
     Fields result = source;
     for (const Field &spec : fields)
         result.set(spec.name, values.value(spec.name));

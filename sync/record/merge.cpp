@@ -88,6 +88,8 @@ void mergeMembers(const Field &field, const Fields &base, const Fields &remote, 
 MergeResult mergeFields(const Collection &collection, const Fields &base, const Fields &local,
                         const Fields &remote)
 {
+    if (remote == base)
+        return {local, {}};
     const QStringList localChanges = differingFields(base, local);
     const QStringList remoteChanges = differingFields(base, remote);
     MergeResult result{local, {}};

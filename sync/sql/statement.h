@@ -163,6 +163,26 @@ Result<QList<RowType<Read>>> selectAll(Connection &connection, const QString &sq
     }
 }
 
+/// Works like selectAll() for \p sql, whose parameters are \p account and the list `IN (@ids)`. Qt describes
+/// the columns of a query on each execution, which takes longer than reading several rows.
+template<typename Read>
+Result<QList<RowType<Read>>> selectByIds(Connection &connection, QString sql, const Read &read,
+                                         AccountId account, const QList<RecordId> &ids)
+{
+    // Two sizes keep the number of prepared statements small. Unused parameters are NULL.
+    const qsizetype idsPerQuery = ids.size() == 1 ? 1 : 50;
+    sql.replace(QLatin1StringView("@ids"), QStringLiteral(",?").repeated(idsPerQuery).mid(1));
+    QList<RowType<Read>> rows;
+    for (qsizetype offset = 0; offset < ids.size(); offset += idsPerQuery) {
+        QVariantList values{toColumn(account)};
+        for (qsizetype i = offset; i < offset + idsPerQuery; ++i)
+            values += i < ids.size() ? toColumn(ids[i]) : QVariant();
+        TRY_ASSIGN(auto found, selectAll(connection, sql, read, values));
+        rows += std::move(found);
+    }
+    return rows;
+}
+
 /// Returns the first row, or an empty value if there is none.
 template<typename Read, typename... Values>
 Result<std::optional<RowType<Read>>> selectFirst(Connection &connection, const QString &sql, const Read &read,

@@ -34,6 +34,8 @@ public:
     /// Commits durably. On failure, none of the changes are stored.
     Result<void> commit();
 
+    bool hasRecordedDayOfUse = false; ///< spares a bulk change one query per revision; see recordDayOfUse()
+
 private:
     explicit Transaction(Connection &connection) : m_connection(&connection) {}
 
@@ -72,25 +74,5 @@ std::invoke_result_t<const Work &, Transaction &> runInTransaction(Connection &c
 
 /// A batch of this size holds the write lock for a few milliseconds.
 inline constexpr qsizetype recordsPerTransaction = 50;
-
-/// Processes \p items in batches, each in its own transaction.
-///
-/// Calls `work(transaction, batch)` and, after the commit, `onCommitted(batch, result)`. Stops at the first
-/// error. Reports to \p progress before each batch.
-template<typename Item, typename Work, typename OnCommitted>
-Result<void> inBatches(Connection &connection, const QList<Item> &items, const Work &work,
-                       const OnCommitted &onCommitted, const Progress &progress = {},
-                       qsizetype batchSize = recordsPerTransaction)
-{
-    for (qsizetype offset = 0; offset < items.size(); offset += batchSize) {
-        TRY(progress.report({}));
-        const QList<Item> batch = items.mid(offset, batchSize);
-        TRY_ASSIGN(const auto outcome, runInTransaction(connection, [&](Transaction &transaction) {
-                       return work(transaction, batch);
-                   }));
-        onCommitted(batch, outcome);
-    }
-    return {};
-}
 
 } // namespace daybook

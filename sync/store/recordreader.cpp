@@ -142,14 +142,14 @@ RecordSource::IdScan RecordReader::idScan(const Query &query) const
 Result<QList<Record>> RecordReader::recordsById(const QString &collection, const QList<RecordId> &ids) const
 {
     TRY_ASSIGN(const CollectionTable *table, findTable(*d->context, collection));
-    const QString sql = u"SELECT %1 FROM %2 WHERE account_id = ? AND local_id = ?"_s.arg(
-        table->recordColumns(), table->name());
-    const auto read = [table](const Statement &row) { return table->readRecord(row); };
+    TRY_ASSIGN(const auto unordered, d->context->records.findAll(*table, ids));
+    QHash<RecordId, const Record *> byId;
+    for (const Record &record : unordered)
+        byId.insert(record.id, &record);
     QList<Record> found;
     for (const RecordId &id : ids) {
-        TRY_ASSIGN(auto record, selectFirst(*d->context->connection, sql, read, d->context->account.id, id));
-        if (record) {
-            TRY_ASSIGN(found.emplaceBack(), d->context->completeRecord(std::move(*record)));
+        if (const Record *record = byId.value(id)) {
+            TRY_ASSIGN(found.emplaceBack(), d->context->completeRecord(*record));
         }
     }
     return found;

@@ -141,6 +141,8 @@ struct StoreTransaction
 struct RecordStore::Private
 {
     using Write = std::function<Result<void>(Transaction &, WriteEffects &)>;
+    using WriteRecord =
+        std::function<Result<void>(Transaction &, WriteEffects &, qsizetype index, const MutationTarget &)>;
 
     Private(RecordStore &store, std::unique_ptr<StoreContext> storeContext)
         : q(store),
@@ -154,10 +156,13 @@ struct RecordStore::Private
 
     /// Runs \p work in the current transaction, or commits it and publishes its effects.
     Result<void> write(const Write &work);
-    /// Calls `work(transaction, effects, item)` for each of \p items like write(). Commits each batch by
-    /// itself unless there is a current transaction, and publishes the effects once.
-    template<typename Item, typename Work>
-    Result<void> writeInBatches(const QList<Item> &items, const Work &work);
+    /// Calls \p work for each of \p ids like write(). Commits each batch by itself unless there is a current
+    /// transaction, and publishes the effects once.
+    Result<void> writeInBatches(const QList<RecordId> &ids, const WriteRecord &work);
+    /// Calls \p commitBatch with the offset of each batch among \p count records, and reports the progress.
+    /// Waits for the disk only once, at the end.
+    Result<void> forEachBatch(qsizetype count, qsizetype batchSize,
+                              const std::function<Result<void>(qsizetype)> &commitBatch);
     Result<void> commit(const Write &work, WriteEffects &committed);
     Result<void> join(const Write &work) const;
     void publish(const WriteEffects &effects);
@@ -171,7 +176,7 @@ struct RecordStore::Private
                         QList<InsertResult> &results);
     Result<void> edit(Transaction &transaction, WriteEffects &effects, const RecordEdit &edit);
     Result<void> apply(Transaction &transaction, WriteEffects &effects, MutationKind kind,
-                       const RecordChange &change, bool skipsMissing);
+                       const RecordChange &change, const MutationTarget &target, bool skipsMissing);
     Result<void> resolve(Transaction &transaction, WriteEffects &effects,
                          const ConflictResolution &resolution);
     Result<std::optional<RecordConflict>> conflictOf(const RecordId &id) const;
@@ -189,6 +194,7 @@ struct RecordStore::Private
     Progress progress;
     StoreTransaction *current = nullptr;
     bool flushesEachCommit = true;
+    bool isUndoEnabled = true;
 };
 
 Result<std::unique_ptr<RecordStore>> RecordStore::open(const DatabaseHandle &database)
@@ -250,6 +256,9 @@ Result<void> RecordStore::Private::commit(const Write &work, WriteEffects &commi
     const auto reset = qScopeGuard([this] { current = nullptr; });
     TRY(join(work));
     TRY(sql.commit());
+    if (!isUndoEnabled)
+        transaction.effects = {
+            .ids = transaction.effects.ids, .undoable = {}, .kind = {}, .clearsHistory = true};
     committed += transaction.effects;
     return {};
 }
@@ -276,24 +285,39 @@ Result<void> RecordStore::Private::write(const Write &work)
     return {};
 }
 
-template<typename Item, typename Work>
-Result<void> RecordStore::Private::writeInBatches(const QList<Item> &items, const Work &work)
+Result<void> RecordStore::Private::forEachBatch(qsizetype count, qsizetype batchSize,
+                                                const std::function<Result<void>(qsizetype)> &commitBatch)
 {
-    const qsizetype batchSize = current ? items.size() : recordsPerTransaction;
-    WriteEffects committed;
-    Result<void> result;
-    for (qsizetype offset = 0; result && offset < items.size(); offset += batchSize) {
+    const bool defersFlush = flushesEachCommit && count > batchSize;
+    Result<void> result = defersFlush ? q.setFlushesEachCommit(false) : Result<void>();
+    for (qsizetype offset = 0; result && offset < count; offset += batchSize) {
         if (offset > 0)
             context->connection->yieldWriteLock();
-        const auto writeBatch = [&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
-            for (qsizetype i = offset; i < std::min(offset + batchSize, items.size()); ++i)
-                TRY(work(transaction, effects, items[i]));
-            return {};
-        };
-        result = current ? Result<void>() : progress.report({});
+        if (!current)
+            result = progress.report({offset, double(offset) / double(count)});
         if (result)
-            result = commit(writeBatch, committed);
+            result = commitBatch(offset);
     }
+    if (!defersFlush)
+        return result;
+    const Result<void> flushed = q.flush();
+    TRY(q.setFlushesEachCommit(true));
+    return result ? flushed : result;
+}
+
+Result<void> RecordStore::Private::writeInBatches(const QList<RecordId> &ids, const WriteRecord &work)
+{
+    const qsizetype batchSize = current ? ids.size() : recordsPerTransaction;
+    WriteEffects committed;
+    const Result<void> result = forEachBatch(ids.size(), batchSize, [&](qsizetype offset) {
+        const auto writeBatch = [&](Transaction &transaction, WriteEffects &effects) {
+            return writer.forEachTarget(transaction, ids.mid(offset, batchSize),
+                                        [&](qsizetype index, const MutationTarget &target) {
+                                            return work(transaction, effects, offset + index, target);
+                                        });
+        };
+        return commit(writeBatch, committed);
+    });
     publish(committed);
     return result;
 }
@@ -465,17 +489,19 @@ Result<void> RecordStore::removeRecord(const Record &record)
 
 Result<void> RecordStore::remove(const QList<RecordId> &ids)
 {
-    return d->writeInBatches(ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) {
-        return d->apply(transaction, effects, MutationKind::Delete, {id, Fields(), std::nullopt, {}},
-                        ids.size() > 1);
+    return d->writeInBatches(ids, [&](Transaction &transaction, WriteEffects &effects, qsizetype index,
+                                      const MutationTarget &target) {
+        return d->apply(transaction, effects, MutationKind::Delete, {ids[index], Fields(), std::nullopt, {}},
+                        target, ids.size() > 1);
     });
 }
 
 Result<void> RecordStore::Private::apply(Transaction &transaction, WriteEffects &effects, MutationKind kind,
-                                         const RecordChange &change, bool skipsMissing)
+                                         const RecordChange &change, const MutationTarget &target,
+                                         bool skipsMissing)
 {
     if (change.before || !change.after) {
-        const auto written = writer.apply(transaction, change);
+        const auto written = writer.apply(transaction, change, target);
         if (!written && !(skipsMissing && written.error().kind == ErrorKind::NotFound))
             return written.error();
         effects.add(change.id, kind, written ? *written : std::nullopt);
@@ -497,18 +523,30 @@ Result<void> RecordStore::apply(MutationKind kind, const QList<RecordChange> &ch
 {
     if (changes.isEmpty())
         return {};
-    return d->write([&](Transaction &transaction, WriteEffects &effects) -> Result<void> {
-        for (const RecordChange &change : changes)
-            TRY(d->apply(transaction, effects, kind, change, false));
-        return {};
+    return d->write([&](Transaction &transaction, WriteEffects &effects) {
+        return d->writer.forEachTarget(
+            transaction, idsOf(changes), [&](qsizetype index, const MutationTarget &target) {
+                return d->apply(transaction, effects, kind, changes[index], target, false);
+            });
     });
 }
 
-Result<void> RecordStore::applyInBatches(MutationKind kind, const QList<RecordChange> &changes)
+Result<void> RecordStore::applyInBatches(MutationKind kind, const QList<RecordChange> &changes,
+                                         const QList<RecordId> &ids, const Transform &transform)
 {
     return d->writeInBatches(
-        changes, [&](Transaction &transaction, WriteEffects &effects, const RecordChange &change) {
-            return d->apply(transaction, effects, kind, change, true);
+        idsOf(changes) + ids,
+        [&](Transaction &transaction, WriteEffects &effects, qsizetype index,
+            const MutationTarget &target) -> Result<void> {
+            if (index < changes.size())
+                return d->apply(transaction, effects, kind, changes[index], target, true);
+            if (!target.isVisible())
+                return {};
+            const Record &record = *target.record;
+            TRY_ASSIGN(const auto fields, transform(record));
+            return fields == record.fields ? Result<void>()
+                                           : d->apply(transaction, effects, kind,
+                                                      {record.id, record.fields, fields, {}}, target, true);
         });
 }
 
@@ -557,16 +595,17 @@ Result<qint64> RecordStore::resolveAllConflicts(KeptVersion kept)
 {
     TRY_ASSIGN(const auto ids, d->context->records.idsInState(SyncState::Conflict));
     qint64 count = 0;
-    TRY(d->writeInBatches(
-        ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) -> Result<void> {
-            TRY_ASSIGN(const auto conflict, d->conflictOf(id));
-            TRY_ASSIGN(const auto head, d->context->queue.head(id));
-            const auto resolution = conflict ? makeResolution(*conflict, kept) : std::nullopt;
-            if (!resolution || isMergePostponed(*head))
-                return {};
-            ++count;
-            return d->resolve(transaction, effects, *resolution);
-        }));
+    TRY(d->writeInBatches(ids,
+                          [&](Transaction &transaction, WriteEffects &effects, qsizetype index,
+                              const MutationTarget &target) -> Result<void> {
+                              TRY_ASSIGN(const auto conflict, d->conflictOf(ids[index]));
+                              const auto resolution =
+                                  conflict ? makeResolution(*conflict, kept) : std::nullopt;
+                              if (!resolution || isMergePostponed(*target.pending.head()))
+                                  return {};
+                              ++count;
+                              return d->resolve(transaction, effects, *resolution);
+                          }));
     return count;
 }
 
@@ -609,14 +648,16 @@ Result<qint64> RecordStore::Private::forEachRejected(const QString &errorCode, d
 {
     TRY_ASSIGN(const auto ids, context->records.idsInState(SyncState::NeedsAttention, errorCode));
     qint64 count = 0;
-    TRY(writeInBatches(
-        ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) -> Result<void> {
-            TRY_ASSIGN(const bool isStillRejected, failedOperations.hasFailedWith(id, errorCode));
-            if (!isStillRejected)
-                return {};
-            ++count;
-            return (this->*work)(transaction, effects, id);
-        }));
+    TRY(writeInBatches(ids,
+                       [&](Transaction &transaction, WriteEffects &effects, qsizetype index,
+                           const MutationTarget &) -> Result<void> {
+                           TRY_ASSIGN(const bool isStillRejected,
+                                      failedOperations.hasFailedWith(ids[index], errorCode));
+                           if (!isStillRejected)
+                               return {};
+                           ++count;
+                           return (this->*work)(transaction, effects, ids[index]);
+                       }));
     return count;
 }
 
@@ -663,14 +704,16 @@ Result<QList<DeletedRecord>> RecordStore::deletedRecords(const QString &collecti
 Result<void> RecordStore::undoDeletions(const QList<RecordId> &ids)
 {
     UndoResult total;
-    TRY(d->writeInBatches(
-        ids, [&](Transaction &transaction, WriteEffects &effects, const RecordId &id) -> Result<void> {
-            TRY_ASSIGN(const UndoResult restored, d->undoWriter.undoDeletions(transaction, {id}));
-            for (const RecordChange &change : restored.changes)
-                effects.add(id, MutationKind::Add, change);
-            total += restored;
-            return {};
-        }));
+    TRY(d->writeInBatches(ids,
+                          [&](Transaction &transaction, WriteEffects &effects, qsizetype index,
+                              const MutationTarget &target) -> Result<void> {
+                              UndoResult restored;
+                              TRY(d->undoWriter.undoDeletion(transaction, ids[index], target, restored));
+                              for (const RecordChange &change : std::as_const(restored.changes))
+                                  effects.add(change.id, MutationKind::Add, change);
+                              total += restored;
+                              return {};
+                          }));
     if (total.changes.size() == ids.size())
         return total.toResult(ids.size());
     return d->fail(
@@ -689,26 +732,21 @@ Result<void> RecordStore::revert(UndoHistory::Direction direction)
     const bool isAtomic = d->history.nextDependency(direction) == UndoHistory::Dependency::Transaction;
     UndoResult total;
     qsizetype processed = 0;
-    const auto result = inBatches(
-        *d->context->connection, changes,
-        [&](Transaction &transaction, const QList<RecordChange> &batch) -> Result<UndoResult> {
-            TRY_ASSIGN(const UndoResult reverted, d->undoWriter.revert(transaction, kind, batch));
-            if (!isAtomic || reverted.changes.size() == batch.size())
-                return reverted;
-            processed = batch.size(); // The error rolls the batch back, and the history drops it.
-            return total.toResult(batch.size()).error();
-        },
-        [&](const QList<RecordChange> &batch, const UndoResult &batchResult) {
-            total += batchResult;
-            processed += batch.size();
-            if (processed < changes.size())
-                d->context->connection->yieldWriteLock();
-        },
-        d->progress, isAtomic ? changes.size() : recordsPerTransaction);
+    const qsizetype batchSize = isAtomic ? changes.size() : recordsPerTransaction;
+    const auto result = d->forEachBatch(changes.size(), batchSize, [&](qsizetype offset) -> Result<void> {
+        const QList<RecordChange> batch = changes.mid(offset, batchSize);
+        TRY_ASSIGN(auto transaction, Transaction::begin(*d->context->connection));
+        TRY_ASSIGN(const UndoResult reverted, d->undoWriter.revert(transaction, kind, batch));
+        if (!isAtomic || reverted.changes.size() == batch.size()) { // Otherwise the history drops the batch.
+            TRY(transaction.commit());
+            total += reverted;
+        }
+        processed += batch.size();
+        return {};
+    });
 
     WriteEffects effects;
-    for (const RecordChange &change : std::as_const(total.changes))
-        effects.ids += change.id;
+    effects.ids = idsOf(total.changes);
     modifyUndoHistory(*this,
                       [&] { d->history.markReverted(direction, total.changes, changes.mid(processed)); });
     d->publish(effects);
@@ -733,6 +771,10 @@ void RecordStore::restoreUndoHistory(UndoHistory history)
     modifyUndoHistory(*this, [&] { d->history = std::move(history); });
 }
 
+void RecordStore::setUndoEnabled(bool enabled) { d->isUndoEnabled = enabled; }
+
+const Progress &RecordStore::progress() const { return d->progress; }
+
 void RecordStore::setProgress(Progress progress) { d->progress = std::move(progress); }
 
 // --- Reading ---------------------------------------------------------------------------------------------
@@ -741,8 +783,7 @@ Result<Record> RecordStore::record(const RecordId &id) const
 {
     TRY_ASSIGN(const auto stored, d->context->records.find(id));
     if (!stored)
-        return Error{ErrorKind::NotFound,
-                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
+        return missingRecordError();
     return d->context->completeRecord(*stored);
 }
 
@@ -761,10 +802,10 @@ Result<QList<IdState>> RecordStore::idStates(const QList<RecordId> &ids) const
 
 Result<bool> RecordStore::isCreatedHere(const RecordId &id) const
 {
-    TRY_ASSIGN(const Record stored, record(id));
-    if (account().isLocalOnly())
-        return true;
-    return d->context->records.isCreatedHere(stored);
+    TRY_ASSIGN(const auto isMarked, d->context->records.isCreatedHere(id));
+    if (!isMarked)
+        return missingRecordError();
+    return *isMarked || account().isLocalOnly();
 }
 
 Result<void>

@@ -127,10 +127,14 @@ public:
     /// ids of such a collection are derived from a natural key, so the record is created with its id, and
     /// `before` is the default state to which undo() returns it.
     Result<void> apply(MutationKind kind, const QList<RecordChange> &changes);
+    /// Returns the new fields of a record, or no value to delete it. Must not use the store.
+    using Transform = std::function<Result<std::optional<Fields>>(const Record &)>;
     /// Works like apply() for any number of \p changes, and lets other connections write between its batches.
+    /// Then applies \p transform to the current state of the records \p ids, in the same undo step.
     ///
     /// Skips missing records. If an error is returned, the earlier batches stay applied, and can be undone.
-    Result<void> applyInBatches(MutationKind kind, const QList<RecordChange> &changes);
+    Result<void> applyInBatches(MutationKind kind, const QList<RecordChange> &changes,
+                                const QList<RecordId> &ids = {}, const Transform &transform = {});
 
     /// If \p enabled is false, a commit does not wait for the disk, which makes a series of bulk changes
     /// faster. A power failure can then lose the commits since the last flush(), but cannot damage the
@@ -219,8 +223,11 @@ public:
     UndoHistory takeUndoHistory();
     /// Inserts \p history before the mutations that were recorded since takeUndoHistory().
     void restoreUndoHistory(UndoHistory history);
-    /// Sets the object that bulk changes report to before each batch.
+    /// If \p enabled is false, a change clears the undo history. A bulk change then needs much less memory.
+    void setUndoEnabled(bool enabled);
+    /// Sets the object that bulk changes report to before each batch. If it cancels, they fail with Canceled.
     void setProgress(Progress progress);
+    const Progress &progress() const;
 
     Result<Record> record(const RecordId &id) const; ///< includes records whose deletion is pending
     /// Returns the state of each of \p ids, in all collections.

@@ -16,7 +16,9 @@ namespace {
 constexpr qint64 reservedFreePages = 256;
 
 /// Moving a page costs two writes, so a step is kept small enough not to delay a save.
-const QString incrementalVacuumSql = u"PRAGMA incremental_vacuum(32)"_s;
+constexpr qint64 releasedPagesPerStep = 128;
+/// Examining this many revisions takes a few milliseconds.
+constexpr int examinedRevisionsPerStep = 2000;
 
 Result<qint64> freePages(Connection &connection)
 {
@@ -107,10 +109,14 @@ Result<bool> Retention::purgeHistory(int rows)
     TRY_ASSIGN(const auto expiry, advanceRevisionExpiry(*m_context.connection, m_context.clock.now()));
     if (!expiry)
         return false;
-    TRY_ASSIGN(const auto ids, m_context.revisions.expiredRecords(*expiry, *m_historyPosition, rows));
+    TRY_ASSIGN(const auto last,
+               m_context.revisions.lastRecordOfRange(*m_historyPosition, examinedRevisionsPerStep));
+    TRY_ASSIGN(const auto ids,
+               last ? m_context.revisions.expiredRecords(*expiry, *m_historyPosition, *last, rows)
+                    : QList<RecordId>());
     if (ids.isEmpty()) {
-        m_historyPosition.reset();
-        return false;
+        m_historyPosition = last;
+        return last.has_value();
     }
     return runInTransaction(*m_context.connection, [&](Transaction &transaction) -> Result<bool> {
         for (const RecordId &id : ids) {
@@ -130,8 +136,12 @@ Result<bool> Retention::reclaimSpace()
     TRY_ASSIGN(const auto before, freePages(*m_context.connection));
     if (before <= reservedFreePages)
         return false;
-    // The pragma returns one row per freed page and runs only as far as it is stepped.
-    TRY(selectAll(*m_context.connection, incrementalVacuumSql, readNumber));
+    TRY(runInTransaction(*m_context.connection, [&](Transaction &) -> Result<void> {
+        // The pragma returns an empty row after each page, and Qt does not step past a row without columns.
+        for (qint64 i = 0; i < std::min(releasedPagesPerStep, before - reservedFreePages); ++i)
+            TRY(execute(*m_context.connection, u"PRAGMA incremental_vacuum(1)"_s));
+        return {};
+    }));
     TRY_ASSIGN(const auto after, freePages(*m_context.connection));
     return after < before;
 }

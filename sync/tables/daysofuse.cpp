@@ -26,8 +26,10 @@ Result<QStringList> readDaysOfUse(Connection &connection)
 
 } // namespace
 
-Result<void> recordDayOfUse(Connection &connection, Transaction &, Instant now)
+Result<void> recordDayOfUse(Connection &connection, Transaction &transaction, Instant now)
 {
+    if (std::exchange(transaction.hasRecordedDayOfUse, true))
+        return {};
     TRY_ASSIGN(auto days, readDaysOfUse(connection));
     const QString today = daysSinceEpochText(now);
     if (days.endsWith(today))

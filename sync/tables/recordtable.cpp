@@ -74,7 +74,9 @@ bool completesServerState(const Record &record, const ServerState &server)
 
 RecordTable::RecordTable(Connection &connection, const Schema &schema, AccountId account)
     : m_connection(connection),
-      m_account(account)
+      m_account(account),
+      m_locationSql(u"SELECT collection, server_deleted FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(
+          allRecordsSql(schema, u"account_id, local_id, server_deleted"_s)))
 {
     for (const Collection &collection : schema.collections) {
         const CollectionTable &added = m_tables.emplaceBack(collection);
@@ -95,16 +97,21 @@ const CollectionTable &RecordTable::table(const Collection &collection) const
 
 Result<std::optional<Record>> RecordTable::find(const RecordId &id) const
 {
-    for (const CollectionTable &candidate : m_tables) {
-        auto record = selectFirst(
-            m_connection,
-            u"SELECT %1 FROM %2 WHERE account_id = ? AND local_id = ?"_s.arg(candidate.recordColumns(),
-                                                                             candidate.name()),
-            [&candidate](const Statement &row) { return candidate.readRecord(row); }, m_account, id);
-        if (!record || *record)
-            return record;
-    }
-    return std::optional<Record>();
+    // Reading a record takes long even from a table that lacks it; see selectByIds().
+    TRY_ASSIGN(const auto collection, selectFirst(m_connection, m_locationSql, readText, m_account, id));
+    if (!collection)
+        return std::optional<Record>();
+    TRY_ASSIGN(auto found, findAll(table({*collection}), {id}));
+    return found.isEmpty() ? std::nullopt : std::optional(found.takeFirst());
+}
+
+Result<QList<Record>> RecordTable::findAll(const CollectionTable &source, const QList<RecordId> &ids) const
+{
+    return selectByIds(
+        m_connection,
+        u"SELECT %1 FROM %2 WHERE account_id = ? AND local_id IN (@ids)"_s.arg(source.recordColumns(),
+                                                                               source.name()),
+        [&source](const Statement &row) { return source.readRecord(row); }, m_account, ids);
 }
 
 Result<QSet<RecordId>> RecordTable::usedIds(const QList<RecordId> &ids) const
@@ -154,14 +161,12 @@ Result<qint64> RecordTable::serverSerial(const Record &record) const
                      readNumber, m_account, record.id);
 }
 
-Result<bool> RecordTable::isCreatedHere(const Record &record) const
+Result<std::optional<bool>> RecordTable::isCreatedHere(const RecordId &id) const
 {
-    TRY_ASSIGN(const auto flags,
-               selectOne(m_connection,
-                         u"SELECT server_deleted FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(
-                             table(record.collection).name()),
-                         readNumber, m_account, record.id));
-    return (flags & CollectionTable::createdHereFlag) != 0;
+    const auto read = [](const Statement &row) -> Result<bool> {
+        return (row.number(1) & CollectionTable::createdHereFlag) != 0;
+    };
+    return selectFirst(m_connection, m_locationSql, read, m_account, id);
 }
 
 Result<void> RecordTable::insert(Transaction &, const Record &record, bool isCreatedHere)
@@ -199,13 +204,12 @@ Result<bool> RecordTable::insertIfUnknown(Transaction &, const Collection &colle
                      state + table(collection).fieldValues(server.fields));
 }
 
-Result<void> RecordTable::remove(Transaction &, const RecordId &id)
+Result<void> RecordTable::remove(Transaction &, const Record &record)
 {
-    for (const CollectionTable &target : std::as_const(m_tables))
-        TRY(execute(m_connection,
-                    u"DELETE FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(target.name()), m_account,
-                    id));
-    return {};
+    return execute(
+        m_connection,
+        u"DELETE FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(table(record.collection).name()),
+        m_account, record.id);
 }
 
 Result<void> RecordTable::update(const RecordId &id, const QString &assignments, QVariantList values)
@@ -223,19 +227,39 @@ Result<void> RecordTable::update(const RecordId &id, const QString &assignments,
     return {};
 }
 
-Result<void> RecordTable::updateLocalState(Transaction &, const RecordId &id, const Fields &fields,
+Result<void> RecordTable::updateLocalState(Transaction &transaction, const RecordId &id, const Fields &fields,
                                            bool deleted)
 {
-    TRY_ASSIGN(const auto record, find(id));
-    if (!record)
-        return {};
-    const CollectionTable &target = table(record->collection);
-    return execute(
-        m_connection,
-        u"UPDATE %1 SET %2 = ?, deleted = ?, server_fields = ? WHERE account_id = ? AND local_id = ?"_s.arg(
-            target.name(), target.fieldColumns().join(" = ?, "_L1)),
-        target.fieldValues(fields) + QVariantList{deleted, serverFieldsColumn(record->server, fields),
-                                                  toColumn(m_account), toColumn(id)});
+    TRY_ASSIGN(const auto stored, find(id));
+    return stored ? updateLocalState(transaction, *stored, fields, deleted, stored->sync) : Result<void>();
+}
+
+/// Assigns only the columns that change, because SQLite rewrites each index of an assigned column.
+Result<void> RecordTable::updateLocalState(Transaction &, const Record &stored, const Fields &fields,
+                                           bool deleted, const SyncStatus &status)
+{
+    const CollectionTable &target = table(stored.collection);
+    QString sql = "UPDATE "_L1 + target.name() + " SET server_fields = ?"_L1;
+    QVariantList values{serverFieldsColumn(stored.server, fields)};
+    if (deleted != stored.deleted)
+        sql += deleted ? ", deleted = 1"_L1 : ", deleted = 0"_L1;
+    if (status != stored.sync) {
+        sql += ", sync_state = ?, sync_error = ?, next_attempt_at = ?"_L1;
+        values << toColumn(status.state) << toColumn(status.errorCode) << toColumn(status.nextAttemptAt);
+    }
+    if (fields != stored.fields) {
+        const QVariantList before = target.fieldValues(stored.fields);
+        const QVariantList after = target.fieldValues(fields);
+        for (qsizetype i = 0; i < after.size(); ++i) {
+            // QVariant compares doubles with a tolerance.
+            if (after[i] == before[i] && after[i].typeId() != QMetaType::Double)
+                continue;
+            sql += ", "_L1 + target.fieldColumns()[i] + " = ?"_L1;
+            values += after[i];
+        }
+    }
+    sql += " WHERE account_id = ? AND local_id = ?"_L1;
+    return execute(m_connection, sql, values << toColumn(m_account) << toColumn(stored.id));
 }
 
 Result<bool> RecordTable::updateServerState(Transaction &transaction, const RecordId &id,
@@ -260,37 +284,46 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
     return isStored;
 }
 
-Result<QSet<RecordId>> RecordTable::markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments,
+Result<QSet<RecordId>> RecordTable::markSynced(Transaction &transaction,
+                                               const QList<Acknowledgment> &acknowledgments,
                                                qint64 unverifiedSerial)
 {
+    static const QString qualifies =
+        u"account_id = ? AND local_id = ? AND %1 IS NULL "
+        "AND (version IS NULL OR (version < ? AND server_serial < ?)) "
+        // The acknowledged attempt must match every unfinished operation of the record.
+        "AND (SELECT min(operation_id = ? AND attempt_count = ? AND state " SQL_IS_SENDING
+        " AND discard_wanted = 0) FROM offline_operations WHERE account_id = record.account_id "
+        "AND local_entity_id = record.local_id AND state " SQL_IS_UNFINISHED ")"_s.arg(invalidVersionSql);
     TRY_ASSIGN(const auto serial,
                selectOne(m_connection, "SELECT "_L1 + responseSerialSql, readNumber, m_account));
     QSet<RecordId> syncedIds;
     for (const CollectionTable &target : std::as_const(m_tables)) {
-        const QString sql = u"UPDATE %1 AS record SET server_id = ifnull(nullif(?, ''), server_id), version "
-                            u"= ?, server_serial = ?, "
-                            "server_fields = NULL, server_deleted = (server_deleted & 2) | ?, "
-                            "sync_state = 0, sync_error = '', next_attempt_at = NULL "
-                            "WHERE account_id = ? AND local_id = ? AND deleted = 0 AND %2 IS NULL "
-                            "AND (version IS NULL OR (version < ? AND server_serial < ?)) "
-                            // The acknowledged attempt must match every unfinished operation of the record.
-                            "AND (SELECT min(operation_id = ? AND attempt_count = ? AND state " SQL_IS_SENDING
-                            " AND discard_wanted = 0) "
-                            "FROM offline_operations WHERE account_id = record.account_id AND "
-                            "local_entity_id = record.local_id "
-                            "AND state " SQL_IS_UNFINISHED ")"_s.arg(target.name(), invalidVersionSql);
+        const QString updateSql =
+            u"UPDATE %1 AS record SET server_id = ifnull(nullif(?, ''), server_id), version = ?, "
+            "server_serial = ?, server_fields = NULL, server_deleted = (server_deleted & 2) | ?, "
+            "sync_state = 0, sync_error = '', next_attempt_at = NULL WHERE deleted = 0 AND %2"_s.arg(
+                target.name(), qualifies);
+        const QString deleteSql =
+            u"DELETE FROM %1 AS record WHERE deleted = 1 AND %2"_s.arg(target.name(), qualifies);
         for (const Acknowledgment &acknowledgment : acknowledgments) {
-            const auto &[lease, outcome, server] = acknowledgment;
-            const Operation &operation = lease.operation;
+            const Operation &operation = acknowledgment.lease.operation;
+            const ServerState &server = acknowledgment.server;
             if (operation.collection.name != target.collection().name)
                 continue;
+            const auto run = [&](const QString &sql, const auto &...values) {
+                return updateOne(m_connection, sql, values..., m_account, operation.recordId, server.version,
+                                 unverifiedSerial, operation.id, acknowledgment.lease.attemptNumber);
+            };
             const int flags = acknowledgment.isCreation() ? CollectionTable::createdHereFlag : 0;
             TRY_ASSIGN(const bool isSynced,
-                       updateOne(m_connection, sql, server.serverId, server.version, serial, flags, m_account,
-                                 operation.recordId, server.version, unverifiedSerial, operation.id,
-                                 lease.attemptNumber));
-            if (isSynced)
-                syncedIds.insert(operation.recordId);
+                       server.deleted ? run(deleteSql)
+                                      : run(updateSql, server.serverId, server.version, serial, flags));
+            if (!isSynced)
+                continue;
+            syncedIds.insert(operation.recordId);
+            if (server.deleted)
+                TRY(updateTombstone(transaction, operation.recordId, server.version));
         }
     }
     return syncedIds;
@@ -333,18 +366,17 @@ Result<void> RecordTable::setSending(Transaction &, const QList<Operation> &oper
 
 // --- Tombstones ------------------------------------------------------------------------------------------
 
-Result<void> RecordTable::replaceWithTombstone(Transaction &transaction, const RecordId &id)
+Result<void> RecordTable::replaceWithTombstone(Transaction &transaction, const Record &record)
 {
     // If the restoration of a record is discarded before it is sent, the earlier deletion still applies.
-    for (const CollectionTable &source : std::as_const(m_tables))
-        TRY(execute(
-            m_connection,
-            u"INSERT INTO record_tombstones SELECT account_id, local_id, ifnull(version, 0), server_serial "
-            "FROM %1 WHERE account_id = ? AND local_id = ? ON CONFLICT DO UPDATE SET version = "
-            "excluded.version, "
-            "server_serial = excluded.server_serial WHERE excluded.version > 0"_s.arg(source.name()),
-            m_account, id));
-    return remove(transaction, id);
+    TRY(execute(
+        m_connection,
+        u"INSERT INTO record_tombstones SELECT account_id, local_id, ifnull(version, 0), server_serial "
+        "FROM %1 WHERE account_id = ? AND local_id = ? ON CONFLICT DO UPDATE "
+        "SET version = excluded.version, server_serial = excluded.server_serial "
+        "WHERE excluded.version > 0"_s.arg(table(record.collection).name()),
+        m_account, record.id));
+    return remove(transaction, record);
 }
 
 Result<std::optional<Tombstone>> RecordTable::tombstone(const RecordId &id) const

@@ -41,14 +41,16 @@ public:
 
     /// Returns the record, even if its deletion is pending, or an empty value if it does not exist.
     Result<std::optional<Record>> find(const RecordId &id) const;
+    /// Returns the records of \p source among \p ids, in any order.
+    Result<QList<Record>> findAll(const CollectionTable &source, const QList<RecordId> &ids) const;
     /// Returns the \p ids that belong to a record or a tombstone.
     Result<QSet<RecordId>> usedIds(const QList<RecordId> &ids) const;
     /// Returns the records in the unsynced \p state. If \p errorCode is set, they must also have that error.
     Result<QList<RecordId>> idsInState(SyncState state, const std::optional<QString> &errorCode = {}) const;
     /// Returns the serial of the response that delivered the server state of \p record; see HistoryPosition.
     Result<qint64> serverSerial(const Record &record) const;
-    /// Returns true if this device is known to have created \p record.
-    Result<bool> isCreatedHere(const Record &record) const;
+    /// Returns true if this device is known to have created the record, and no value if it does not exist.
+    Result<std::optional<bool>> isCreatedHere(const RecordId &id) const;
 
     Result<void> insert(Transaction &, const Record &record, bool isCreatedHere = false);
     Result<void> markCreatedHere(Transaction &, const RecordId &id);
@@ -56,13 +58,17 @@ public:
     /// \returns false, and inserts nothing, if \p id belongs to a record or a tombstone.
     Result<bool> insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,
                                  const ServerState &server);
-    Result<void> remove(Transaction &, const RecordId &id);
+    Result<void> remove(Transaction &, const Record &record);
     /// Sets the state that the user sees and preserves the server state.
     Result<void> updateLocalState(Transaction &, const RecordId &id, const Fields &fields, bool deleted);
+    /// Also sets the \p status. \p stored must be the current content of the row.
+    Result<void> updateLocalState(Transaction &, const Record &stored, const Fields &fields, bool deleted,
+                                  const SyncStatus &status);
     /// Stores \p server if it is newer than the known server state or completes it (see
     /// completesServerState()). \returns true if it was stored.
     Result<bool> updateServerState(Transaction &, const RecordId &id, const ServerState &server);
-    /// Marks records as synced and adopts their local state as the server state.
+    /// Marks records as synced and adopts their local state as the server state. Replaces deleted records
+    /// with tombstones.
     ///
     /// A record qualifies if the acknowledged operation still holds its lease and is the record's only
     /// unfinished operation, and if it has no server state from \p unverifiedSerial or later.
@@ -77,7 +83,7 @@ public:
     Result<void> setSending(Transaction &, const QList<Operation> &operations);
 
     /// Removes the record and keeps a tombstone with the version and serial of its server state.
-    Result<void> replaceWithTombstone(Transaction &, const RecordId &id);
+    Result<void> replaceWithTombstone(Transaction &, const Record &record);
     /// Returns the tombstone from the last deletion or removal of record \p id.
     Result<std::optional<Tombstone>> tombstone(const RecordId &id) const;
     Result<bool> hasTombstones() const;
@@ -100,6 +106,7 @@ private:
     QList<CollectionTable> m_tables;
     AccountId m_account;
     // Building these statements would take longer than executing them.
+    QString m_locationSql;
     QHash<QString, QString> m_insertSql;          ///< by collection name
     QHash<QString, QString> m_insertIfUnknownSql; ///< by collection name
 };

@@ -101,16 +101,28 @@ Result<std::optional<RecordChange>> RevisionLog::deletionOf(const RecordId &id) 
                        read, m_account, id);
 }
 
-Result<QList<RecordId>> RevisionLog::expiredRecords(Instant expiry, const RecordId &after, int limit) const
+Result<std::optional<RecordId>> RevisionLog::lastRecordOfRange(const RecordId &after, int count) const
+{
+    const auto read = [](const Statement &row) -> Result<std::optional<RecordId>> {
+        return row.isNull(0) ? std::nullopt : std::optional(row.id<RecordId>(0));
+    };
+    return selectOne(m_connection,
+                     u"SELECT max(local_id) FROM (SELECT local_id FROM record_history "
+                     "WHERE account_id = ? AND local_id > ? ORDER BY local_id LIMIT ?)"_s,
+                     read, m_account, after, count);
+}
+
+Result<QList<RecordId>> RevisionLog::expiredRecords(Instant expiry, const RecordId &after,
+                                                    const RecordId &last, int limit) const
 {
     return selectAll(
         m_connection,
-        u"SELECT local_id FROM record_history h WHERE account_id = ? AND local_id > ? "
+        u"SELECT local_id FROM record_history h WHERE account_id = ? AND local_id > ? AND local_id <= ? "
         "AND NOT EXISTS (SELECT 1 FROM %1 e "
         "WHERE e.account_id = h.account_id AND e.local_id = h.local_id) "
         "GROUP BY local_id HAVING max(replaced_at) <= ? ORDER BY local_id LIMIT ?"_s.arg(
             recordIdsSql(m_schema)),
-        [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, m_account, after,
+        [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); }, m_account, after, last,
         expiry, limit);
 }
 

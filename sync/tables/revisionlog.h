@@ -38,9 +38,13 @@ public:
     /// Returns the deletion of the record's latest revision, or std::nullopt if the record has no revision.
     Result<std::optional<RecordChange>> deletionOf(const RecordId &id) const;
 
+    /// Returns the greatest record id among the first \p count revisions whose record id is greater than \p
+    /// after, or no value if there is no such revision.
+    Result<std::optional<RecordId>> lastRecordOfRange(const RecordId &after, int count) const;
     /// Returns up to \p limit records that no longer exist and have no revision later than \p expiry.
-    /// The ids are greater than \p after, in ascending order.
-    Result<QList<RecordId>> expiredRecords(Instant expiry, const RecordId &after, int limit) const;
+    /// The ids are greater than \p after and at most \p last, in ascending order.
+    Result<QList<RecordId>> expiredRecords(Instant expiry, const RecordId &after, const RecordId &last,
+                                           int limit) const;
     /// Deletes all revisions of the record if it is still expired, and returns their number.
     Result<int> purgeIfExpired(Transaction &, const RecordId &id, Instant expiry);
 

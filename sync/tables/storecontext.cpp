@@ -22,6 +22,11 @@ constexpr int maxRevisionsInDetails = 100;
 
 } // namespace
 
+Error missingRecordError()
+{
+    return {ErrorKind::NotFound, errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
+}
+
 Result<std::unique_ptr<StoreContext>> StoreContext::open(const DatabaseHandle &database)
 {
     TRY_ASSIGN(auto connection, openDatabase(database.path, database.schema));
@@ -77,19 +82,21 @@ Result<void> StoreContext::updateSyncStatus(Transaction &transaction, const Oper
 Result<void> StoreContext::applyServerState(Transaction &transaction, const Record &record,
                                             RevisionReason reason)
 {
-    const bool existsRemotely = record.server && !record.server->deleted;
-    TRY(updateLocalState(transaction, record,
-                         existsRemotely ? std::optional(record.server->fields) : std::nullopt, reason));
-    if (existsRemotely)
+    const std::optional<Fields> remote = serverFields(record.server);
+    if (!record.deleted && remote != record.fields)
+        TRY(revisions.append(transaction, record, reason, clock.now()));
+    if (remote) {
+        TRY(records.updateLocalState(transaction, record, *remote, false, record.sync));
         return records.setStatus(transaction, record.id, deriveSyncStatus({}, false));
+    }
     if (!record.server) {
         // A deletion is queued only if the server may have had the record, so other devices may still have
         // it.
-        TRY_ASSIGN(const auto operations, queue.operationsOf(record.id));
-        if (!operations.isEmpty() && operations.last().type == OperationType::Delete)
+        TRY_ASSIGN(const bool wasDeletionQueued, queue.isLastFinishedDeletion(record.id));
+        if (wasDeletionQueued)
             TRY(records.updateTombstone(transaction, record.id, Tombstone::missingVersion));
     }
-    return records.replaceWithTombstone(transaction, record.id);
+    return records.replaceWithTombstone(transaction, record);
 }
 
 Result<void> StoreContext::revertLocalState(Transaction &transaction, const Operation &canceled,
@@ -142,8 +149,7 @@ Result<RecordDetails> StoreContext::details(const RecordId &id) const
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*connection));
     TRY_ASSIGN(const auto record, records.find(id));
     if (!record)
-        return Error{ErrorKind::NotFound,
-                     errorDetail(QT_TRANSLATE_NOOP("Error", "the record no longer exists"))};
+        return missingRecordError();
     TRY_ASSIGN(const auto operations, queue.operationsOf(id));
     RecordDetails details;
     TRY_ASSIGN(details.record, completeRecord(*record));

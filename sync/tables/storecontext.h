@@ -14,6 +14,9 @@ namespace daybook {
 
 class Connection;
 
+/// Returns the NotFound error for a record.
+Error missingRecordError();
+
 /// Bundles the connection and the tables of one account, and implements the updates that span several tables.
 ///
 /// Owned by a facade such as RecordStore or SyncStore. Use it only in the thread that opened it.
@@ -39,6 +42,8 @@ struct StoreContext
     Result<void> updateSyncStatus(Transaction &transaction, const Operation &head);
     /// Replaces the local state of \p record with its server state and marks it as synced. Removes the record
     /// if it does not exist on the server. Overwritten values are saved as a revision with \p reason.
+    ///
+    /// \p record must be the current content of its row, and must have no unfinished operation.
     Result<void> applyServerState(Transaction &transaction, const Record &record, RevisionReason reason);
     /// Sets the local state of \p record to \p fields, or to deleted if \p fields is empty. Overwritten
     /// values are saved as a revision with \p reason. The sync status does not change.

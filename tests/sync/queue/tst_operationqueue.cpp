@@ -203,7 +203,7 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(entries.updateLocalState(transaction, id, fields, true));
         unwrap(entries.setStatus(transaction, id, {}));
         unwrap(entries.clearServerState(transaction, id));
-        unwrap(entries.remove(transaction, id));
+        unwrap(entries.remove(transaction, {entryCollection(), id, fields}));
         unwrap(nextReadyAt(*connection, fixture().account.id, now));
         unwrap(awaitingResponseCount(*connection, fixture().account.id));
     }

@@ -319,7 +319,7 @@ private Q_SLOTS:
         unwrap(inspected.retryRejectedChanges(u"FORBIDDEN"_s));
         unwrap(inspected.details(id));
         auto transaction = unwrap(Transaction::begin(*context.connection));
-        unwrap(context.revisions.expiredRecords({}, {}, 10));
+        unwrap(context.revisions.expiredRecords({}, {}, {}, 10));
         unwrap(context.revisions.purgeIfExpired(transaction, id, {}));
         ChangeApplier applier(context);
         unwrap(context.checkpoints.beginRepair(transaction, {}, CheckpointLog::Cause::Rollback));
