@@ -91,6 +91,7 @@ add_library(daybook_ui STATIC
   presentation/entrytext.cpp presentation/entrytext.h
   presentation/errortext.cpp presentation/errortext.h
   presentation/flatstyle.cpp presentation/flatstyle.h
+  presentation/largelist.h
   presentation/syncblocker.cpp presentation/syncblocker.h
   presentation/theme.cpp presentation/theme.h
   presentation/translations.cpp presentation/translations.h
@@ -120,6 +121,7 @@ add_library(daybook_ui STATIC
   widgets/dialogpointer.h
   widgets/dialogsize.cpp widgets/dialogsize.h
   widgets/painting.cpp widgets/painting.h
+  widgets/progressdialog.cpp widgets/progressdialog.h
   widgets/prompts.cpp widgets/prompts.h
   widgets/screenfitter.cpp widgets/screenfitter.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)

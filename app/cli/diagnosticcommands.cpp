@@ -17,10 +17,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+Progress integrityProgress(const CommandContext &context)
+{
+    return {[&context](const Progress::Value &value) {
+        context.console.showProgress(u"Checking the database: %1%"_s.arg(qRound(value.fraction * 100)));
+    }};
+}
+
 Result<IntegrityReport> checkDatabase(const CommandContext &context)
 {
-    context.console.showProgress(u"Checking the database..."_s);
-    return checkIntegrity(context.paths.database());
+    return checkIntegrity(context.paths.database(), integrityProgress(context));
 }
 
 /// Counts all violations. IntegrityReport::violations lists only the first few for each invariant.
@@ -164,9 +170,8 @@ Result<ExitCode> runMetrics(const CommandContext &context)
 
 Result<ExitCode> runReport(const CommandContext &context)
 {
-    context.console.showProgress(u"Checking the database..."_s);
     TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const QString report, supportReport(*store, std::nullopt));
+    TRY_ASSIGN(const QString report, supportReport(*store, std::nullopt, integrityProgress(context)));
     context.console.printResult({{u"report"_s, report}}, report);
     return ExitCode::Success;
 }

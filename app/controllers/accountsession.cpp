@@ -9,6 +9,8 @@ namespace {
 constexpr qsizetype minBulkChangeSize = 500;
 constexpr Milliseconds bulkRefreshInterval(250);
 constexpr Milliseconds viewStateInterval(100);
+/// Counting a queue of this length takes a few milliseconds.
+constexpr int minLongQueueLength = 10'000;
 
 /// Reads the parts of the view state that are in the database. The time grows with the length of the queue.
 ViewState readStoreState(const RecordStore &store)
@@ -89,10 +91,29 @@ ViewState AccountSession::withSessionState(ViewState state) const
     return state;
 }
 
+bool AccountSession::hasLongQueue() const
+{
+    const auto length = m_store.queueLength(minLongQueueLength);
+    return length && *length == minLongQueueLength;
+}
+
+ViewState AccountSession::recentViewState() const
+{
+    return m_storeState.queue.unfinished() >= minLongQueueLength && hasLongQueue()
+               ? withSessionState(m_storeState)
+               : viewState();
+}
+
 void AccountSession::updateViewState()
 {
-    m_viewStateRefresh.cancel(); // Its result would be older.
-    Q_EMIT viewStateChanged(viewState());
+    if (hasLongQueue()) {
+        m_storeState.isQueueKnown = m_storeState.queue.unfinished() > 0;
+        m_viewStateRefresh.schedule();
+    } else {
+        m_viewStateRefresh.cancel(); // Its result would be older.
+        m_storeState = readStoreState(m_store);
+    }
+    Q_EMIT viewStateChanged(withSessionState(m_storeState));
 }
 
 void AccountSession::updateViewStateInBackground()
@@ -104,7 +125,8 @@ void AccountSession::updateViewStateInBackground()
         },
         [this](const Result<ViewState> &state) {
             // The open connection may still work if a new one cannot be opened.
-            Q_EMIT viewStateChanged(state ? withSessionState(*state) : viewState());
+            m_storeState = state ? *state : readStoreState(m_store);
+            Q_EMIT viewStateChanged(withSessionState(m_storeState));
         });
 }
 

@@ -31,7 +31,10 @@ public:
     EntryTableModel &model() { return m_model; }
     /// Reads the current account, queue and connection status for the main window.
     ViewState viewState() const;
-    /// Emits viewStateChanged() with the current state before it returns.
+    /// Works like viewState(), but reuses the last counts of a long queue, because counting it is slow.
+    ViewState recentViewState() const;
+    /// Emits viewStateChanged() before it returns. If the queue is long, that signal has the previous counts,
+    /// and another signal follows.
     void updateViewState();
 
 Q_SIGNALS:
@@ -42,12 +45,14 @@ Q_SIGNALS:
     void viewStateChanged(const daybook::ViewState &state);
 
 private:
+    bool hasLongQueue() const;
     ViewState withSessionState(ViewState state) const;
     void updateViewStateInBackground();
 
     Database &m_database;
     EntryStore &m_store;
     EntryTableModel m_model;
+    ViewState m_storeState; ///< The parts of the view state that were last read from the database.
     RefreshScheduler m_viewStateRefresh; ///< Limits the rate of viewStateChanged() while the queue drains.
 };
 

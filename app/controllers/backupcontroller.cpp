@@ -9,11 +9,11 @@
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"
+#include "ui/widgets/progressdialog.h"
 
 #include <DaybookSync/Maintenance>
 
 #include <QAction>
-#include <QProgressDialog>
 
 #include <QFileInfo>
 #include <utility>
@@ -21,12 +21,6 @@
 namespace daybook {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int backupProgressDelayMs = 500; // Shorter backups show no progress dialog.
-
-} // namespace
 
 BackupController::BackupController(ProfilePaths paths, AccountSession &session, MainWindow &window,
                                    BackupScheduler &scheduler, QObject *parent)
@@ -90,12 +84,9 @@ void BackupController::chooseBackupFile()
 
 void BackupController::backUp(const QString &path)
 {
-    auto *dialog = new QProgressDialog(tr("Backing up…"), tr("Stop"), 0, 0, &m_window);
+    auto *dialog = new ProgressDialog(tr("Back Up Entries"), tr("Backing up…"), &m_window);
     m_progressDialog.reset(dialog);
-    dialog->setWindowTitle(tr("Back Up Entries"));
     dialog->setWindowModality(Qt::WindowModal);
-    dialog->setMinimumDuration(backupProgressDelayMs);
-    dialog->setValue(0); // Starts the minimum duration.
     m_jobs.run([database = m_session.store().handle(),
                 path](const Progress &progress) { return writeBackup(database, path, progress); },
                [this, path](const Result<qint64> &count, bool) {
@@ -106,6 +97,10 @@ void BackupController::backUp(const QString &path)
                            QFileInfo(path).path());
                    else if (count.error().kind != ErrorKind::Canceled)
                        m_window.showWarning(errorText(count.error()));
+               },
+               [this](const Progress::Value &progress) {
+                   if (m_progressDialog)
+                       m_progressDialog->setFraction(progress.fraction);
                });
     connect(dialog, &QProgressDialog::canceled, &m_jobs, &JobQueue::cancelAll);
 }

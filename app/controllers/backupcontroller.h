@@ -11,6 +11,7 @@ namespace daybook {
 class AccountSession;
 class BackupScheduler;
 class MainWindow;
+class ProgressDialog;
 class RestoreDialog;
 
 /// Carries out Back Up and Restore for one account, and restores the lost records that BackupScheduler
@@ -43,7 +44,7 @@ private:
     AccountSession &m_session;
     MainWindow &m_window;
     BackupScheduler &m_scheduler;
-    DialogPointer<QDialog> m_progressDialog;
+    DialogPointer<ProgressDialog> m_progressDialog;
     DialogPointer<RestoreDialog> m_restoreDialog;
     JobQueue m_jobs;
 };

@@ -19,6 +19,7 @@
 #include "ui/pages/trackernotice.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
+#include "ui/widgets/progressdialog.h"
 
 #include <QAction>
 #include <QMenu>
@@ -114,6 +115,8 @@ bool EntryController::reportIfFailed(const Result<Value> &result, View &view)
 
 bool EntryController::reportIfFailed(const Result<void> &result)
 {
+    if (!result && result.error().kind == ErrorKind::Canceled)
+        return false; // See showStopped().
     return reportIfFailed(result, m_window.message());
 }
 
@@ -192,8 +195,33 @@ void EntryController::connectBulkEdit()
                 m_session.updateViewState();
                 store().restoreUndoHistory(history);
                 m_session.database().reloadRecords();
+                if (!m_bulkEdit.isBusy())
+                    m_bulkEditProgress.reset();
                 m_bulkEditHandlers.takeFirst()(result);
+                if (!result && result.error().kind == ErrorKind::Canceled)
+                    showStopped();
             });
+    connect(&m_bulkEdit, &BulkEditJob::progressChanged, this, [this](double fraction) {
+        if (m_bulkEditProgress)
+            m_bulkEditProgress->setFraction(fraction);
+    });
+    connect(&store(), &EntryStore::undoStateChanged, this, [this] {
+        m_nextSteps = {makeLargeList(store().changesToRevert(UndoHistory::Direction::Undo)),
+                       makeLargeList(store().changesToRevert(UndoHistory::Direction::Redo))};
+    });
+}
+
+void EntryController::showStopped()
+{
+    const QString text = tr("The task was stopped. Any changes that it has already made are kept.");
+    if (m_deletedDialog)
+        m_deletedDialog->showStatus(text);
+    // Offer Undo only if the edit has added a step. A stopped undo leaves a step to redo instead.
+    const UndoState state = store().undoState();
+    if (state != m_undoStateBeforeBulkEdit && state.undoRecordCount > 1 && !state.redo)
+        m_window.showUndoable(text);
+    else
+        m_window.showSuccess(text);
 }
 
 void EntryController::addFromForm(const EntryFields &fields)
@@ -266,7 +294,7 @@ void EntryController::resolveConflict(const ConflictResolution &resolution)
 void EntryController::resolveAllConflicts(KeptVersion kept)
 {
     m_window.message().clear();
-    applyEdit(m_session.viewState().entryCounts.conflicts, [kept](EntryStore &target) -> Result<void> {
+    applyEdit(m_session.recentViewState().entryCounts.conflicts, [kept](EntryStore &target) -> Result<void> {
         TRY(target.resolveAllConflicts(kept));
         return {};
     });
@@ -295,12 +323,12 @@ void EntryController::setPaymentKind(PaymentKind kind)
 
 void EntryController::applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text)
 {
-    const auto earlier = entryCount <= BulkEditJob::maxSynchronousEntries
-                             ? store().changesToRevert(UndoHistory::Direction::Undo)
-                             : QList<RecordChange>();
+    const auto earlier = makeLargeList(entryCount <= BulkEditJob::maxSynchronousEntries
+                                           ? store().changesToRevert(UndoHistory::Direction::Undo)
+                                           : QList<RecordChange>());
     applyEdit(entryCount, edit, [this, text, earlier](const Result<void> &result) {
         // An edit that changes nothing adds no undo step.
-        if (reportIfFailed(result) && store().changesToRevert(UndoHistory::Direction::Undo) != earlier)
+        if (reportIfFailed(result) && store().changesToRevert(UndoHistory::Direction::Undo) != *earlier)
             m_window.showUndoable(text);
     });
 }
@@ -317,20 +345,28 @@ void EntryController::revert(UndoHistory::Direction direction)
 {
     const bool isUndo = direction == UndoHistory::Direction::Undo;
     const UndoState state = store().undoState();
-    applyEdit(isUndo ? state.undoRecordCount : state.redoRecordCount,
-              isUndo ? &EntryStore::undo : &EntryStore::redo,
-              [this, isUndo, changes = store().changesToRevert(direction)](const Result<void> &result) {
+    // The edit composes the text, because that reads every change.
+    const auto text = std::make_shared<QString>();
+    const auto edit = [direction, isUndo, text, trackers = m_window.state().trackers(),
+                       locale = m_window.locale()](EntryStore &target) -> Result<void> {
+        const QList<RecordChange> changes = target.changesToRevert(direction);
+        TRY(isUndo ? target.undo() : target.redo());
+        *text = revertedText(changes, trackers, locale);
+        return {};
+    };
+    applyEdit(isUndo ? state.undoRecordCount : state.redoRecordCount, edit,
+              [this, isUndo, text](const Result<void> &result) {
                   if (reportIfFailed(result))
-                      showReverted(changes, isUndo);
+                      showReverted(*text, isUndo);
               });
 }
 
-/// Names the effect of reverting \p changes, which must not be empty. Offers Redo if \p isUndo is true.
-void EntryController::showReverted(const QList<RecordChange> &changes, bool isUndo)
+/// Confirms an undo or a redo with \p text. Offers Redo if \p isUndo is true.
+void EntryController::showReverted(const QString &text, bool isUndo)
 {
     m_session.updateViewState();
     m_undoState = store().undoState();
-    m_revertedText = revertedText(changes, m_window.state().trackers(), m_window.locale());
+    m_revertedText = text;
     if (isUndo && m_undoState.redo)
         m_window.message().showWithButton(m_revertedText, tr("Redo"),
                                           [redo = m_window.windowActions().redo] { redo->trigger(); });
@@ -343,20 +379,21 @@ void EntryController::openRecentlyDeleted()
     m_deletedDialog.reset(new RecentlyDeletedDialog(&m_window));
     connect(m_deletedDialog.get(), &RecentlyDeletedDialog::restoreRequested, this,
             &EntryController::restoreEntries);
+    connect(m_deletedDialog.get(), &QDialog::finished, &m_deletedEntryJobs, &JobQueue::abandonAll);
     m_deletedDialog->open();
     loadDeletedEntries();
 }
 
 void EntryController::loadDeletedEntries()
 {
-    using Contents = std::pair<QList<DeletedRecord>, TrackerList>;
+    using Contents = std::pair<QList<RecentlyDeletedDialog::Group>, TrackerList>;
     m_deletedEntryJobs.abandonAll();
     m_deletedEntryJobs.run(
-        [database = store().handle()](const Progress &) -> Result<Contents> {
+        [database = store().handle()](const Progress &progress) -> Result<Contents> {
             TRY_ASSIGN(const auto reader, EntryStore::open(database));
-            TRY_ASSIGN(const auto entries, reader->deletedRecords(entryCollection().name));
+            TRY_ASSIGN(const auto entries, reader->deletedRecords(entryCollection().name, progress));
             TRY_ASSIGN(const auto trackers, reader->trackers());
-            return Contents(entries, trackers);
+            return Contents(RecentlyDeletedDialog::groupByTracker(entries), trackers);
         },
         [this](const Result<Contents> &contents, bool) {
             if (m_deletedDialog && contents)
@@ -376,8 +413,8 @@ void EntryController::restoreEntries(const QList<RecordId> &ids)
                 return;
             }
             if (result)
-                m_deletedDialog->showRestored(count);
-            else
+                m_deletedDialog->showStatus(tr("%Ln entry(s) restored.", nullptr, static_cast<int>(count)));
+            else if (result.error().kind != ErrorKind::Canceled)
                 m_deletedDialog->showError(errorText(result.error()));
             loadDeletedEntries();
         });
@@ -393,7 +430,7 @@ void EntryController::confirmDiscard(const RecordId &id)
 
 void EntryController::retryRejectedChanges(const QString &errorCode)
 {
-    applyEdit(m_session.viewState().entryCounts.needAttention,
+    applyEdit(m_session.recentViewState().entryCounts.needAttention,
               [errorCode](EntryStore &target) -> Result<void> {
                   TRY(target.retryRejectedChanges(errorCode));
                   return {};
@@ -402,7 +439,7 @@ void EntryController::retryRejectedChanges(const QString &errorCode)
 
 void EntryController::discardRejectedChanges(const QString &errorCode)
 {
-    applyEdit(m_session.viewState().entryCounts.needAttention,
+    applyEdit(m_session.recentViewState().entryCounts.needAttention,
               [errorCode](EntryStore &target) -> Result<void> {
                   TRY(target.discardRejectedChanges(errorCode));
                   return {};
@@ -417,6 +454,10 @@ void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &e
         onFinished(edit(store()));
         return;
     }
+    if (!m_bulkEdit.isBusy())
+        m_undoStateBeforeBulkEdit = store().undoState();
+    m_bulkEditProgress.reset(new ProgressDialog(m_window.windowTitle(), tr("Changing entries…"), &m_window));
+    connect(m_bulkEditProgress.get(), &QProgressDialog::canceled, &m_bulkEdit, &BulkEditJob::cancel);
     m_bulkEditHandlers += onFinished;
     m_bulkEdit.start(store(), edit);
     m_session.updateViewState();

@@ -4,6 +4,7 @@
 #include "models/statistics/payment.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/entries/entryactions.h"
+#include "ui/presentation/largelist.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/DatabaseHandle>
@@ -18,6 +19,7 @@ class AccountSession;
 class ConflictDialog;
 class EntryEditDialog;
 class MainWindow;
+class ProgressDialog;
 class RecentlyDeletedDialog;
 struct ViewState;
 
@@ -45,7 +47,8 @@ public:
     /// BulkEditJob::maxSynchronousEntries.
     ///
     /// Afterwards calls \p onFinished on the GUI thread, unless the controller has been destroyed. Without
-    /// \p onFinished, the window shows a failure.
+    /// \p onFinished, the window shows a failure. If the user stops the edit, the window says so, and the
+    /// result is ErrorKind::Canceled.
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
 
     /// Asks whether to discard the unsynced changes of the record \p id, and then discards them.
@@ -79,7 +82,8 @@ private:
     void setPaymentKind(PaymentKind kind);
     void moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
     void revert(UndoHistory::Direction direction);
-    void showReverted(const QList<RecordChange> &changes, bool isUndo);
+    void showReverted(const QString &text, bool isUndo);
+    void showStopped();
     void openRecentlyDeleted();
     void loadDeletedEntries();
     void restoreEntries(const QList<RecordId> &ids);
@@ -106,6 +110,11 @@ private:
     DialogPointer<EntryEditDialog> m_editor;
     DialogPointer<ConflictDialog> m_conflictDialog;
     DialogPointer<RecentlyDeletedDialog> m_deletedDialog;
+    DialogPointer<ProgressDialog> m_bulkEditProgress;
+    UndoState m_undoStateBeforeBulkEdit;
+    /// Shares the next undo and redo steps, so that the store does not destroy a large step on the GUI
+    /// thread.
+    QList<LargeList<RecordChange>> m_nextSteps;
     BulkEditJob m_bulkEdit;
     JobQueue m_deletedEntryJobs;
 };

@@ -10,6 +10,7 @@
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/widgets/progressdialog.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -17,7 +18,6 @@
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QMimeData>
-#include <QProgressDialog>
 #include <QUrl>
 
 namespace daybook {
@@ -25,8 +25,6 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int exportProgressDelayMs = 500; // Shorter exports show no progress dialog.
 
 /// Returns the dragged file's path, or an empty string unless exactly one local file is dragged.
 QString draggedFile(const QDropEvent &event)
@@ -213,10 +211,7 @@ void ImportExportController::chooseExportFile(const ExportScope &scope)
 
 void ImportExportController::startExport(const QString &path, const ExportScope &scope, ExportLayout layout)
 {
-    m_exportDialog.reset(new QProgressDialog(tr("Exporting…"), tr("Stop"), 0, 0, &m_window));
-    m_exportDialog->setWindowTitle(tr("Export Entries"));
-    m_exportDialog->setMinimumDuration(exportProgressDelayMs);
-    m_exportDialog->setValue(0); // Starts the minimum duration.
+    m_exportDialog.reset(new ProgressDialog(tr("Export Entries"), tr("Exporting…"), &m_window));
     connect(m_exportDialog.get(), &QProgressDialog::canceled, &m_jobs, &JobQueue::cancelAll);
     m_jobs.cancelAll();
     m_jobs.run(

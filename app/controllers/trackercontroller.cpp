@@ -61,8 +61,9 @@ void TrackerController::connectCommands()
 {
     TrackerActions *actions = &m_window.trackerActions();
     actions->setEntryCounter([this](const QString &key) {
-        const auto count = m_session.store().count(EntryFilter{.trackerKey = key}.toQuery());
-        return count ? std::optional(*count) : std::nullopt;
+        constexpr int limit = 10'000; // Counting a large tracker would stall the window.
+        const auto ids = m_session.store().entryIds({.trackerKey = key}, {}, limit);
+        return ids && ids->size() < limit ? std::optional<qint64>(ids->size()) : std::nullopt;
     });
     connect(actions, &TrackerActions::settingsSaveRequested, this,
             [this](const Tracker &original, const Tracker &edited) {
@@ -150,13 +151,16 @@ void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob
 
 void TrackerController::finishRequest(const Result<void> &result, const std::optional<QString> &keyToShow)
 {
-    if (!result) {
+    if (!result && result.error().kind != ErrorKind::Canceled) {
         m_window.trackerActions().requestFailed(result.error());
         Q_EMIT storeFailed(result.error());
         return;
     }
     readTrackers();
-    m_window.trackerActions().requestSucceeded(keyToShow);
+    if (result)
+        m_window.trackerActions().requestSucceeded(keyToShow);
+    else
+        m_window.trackerActions().closeDialogs();
 }
 
 void TrackerController::readTrackers()

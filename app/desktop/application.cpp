@@ -123,6 +123,9 @@ void Application::connectInspector()
 
     DiagnosticsView *view = &m_window.inspector().diagnostics();
     connect(view, &DiagnosticsView::verifyRequested, &m_diagnostics, &Diagnostics::verify);
+    connect(view, &DiagnosticsView::cancelRequested, &m_diagnostics, &Diagnostics::cancel);
+    connect(&m_diagnostics, &Diagnostics::progressChanged, view, &DiagnosticsView::setProgress);
+    connect(&m_diagnostics, &Diagnostics::canceled, view, &DiagnosticsView::endVerification);
     connect(&m_diagnostics, &Diagnostics::metricsLoaded, view, &DiagnosticsView::setMetrics);
     connect(&m_diagnostics, &Diagnostics::verified, view, &DiagnosticsView::setVerificationResult);
     connect(&m_diagnostics, &Diagnostics::reportSaved, view, &DiagnosticsView::showReportSaved);

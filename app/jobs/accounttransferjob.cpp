@@ -85,7 +85,10 @@ void AccountTransferJob::moveLocalEntries(AccountId account, std::optional<Accou
                 Q_EMIT failed(count.error());
             Q_EMIT entriesMoved();
         },
-        [this](const Progress::Value &) { m_reload.schedule(); });
+        [this](const Progress::Value &progress) {
+            m_reload.schedule();
+            Q_EMIT moveProgressChanged(progress.count);
+        });
 }
 
 void AccountTransferJob::purgeExpiredData()

@@ -44,6 +44,7 @@ public:
     void moveLocalEntries(AccountId account, std::optional<AccountId> onlySource = {});
     /// Stops moving after the current batch. The remaining entries stay in their source account.
     void cancelMove() { m_move.cancel(); }
+    bool isMoving() const { return !m_move.isFinished(); }
 
     /// Enforces retention for all accounts. Stops when other work is requested.
     void purgeExpiredData();
@@ -53,6 +54,7 @@ Q_SIGNALS:
     void exported(daybook::AccountId account, const QList<daybook::Record> &unsynced, bool isExported);
     /// Emitted at most twice a second during a move, and once at its end.
     void entriesMoved();
+    void moveProgressChanged(qint64 recordCount);
     void failed(const daybook::Error &error);
     void discardFailed(const daybook::Error &error);
 

@@ -28,7 +28,10 @@ void BulkEditJob::start(EntryStore &store, const Edit &edit)
             m_history.append(*history);
             Q_EMIT finished(result, isBusy() ? UndoHistory() : std::exchange(m_history, {}));
         },
-        [this](const Progress::Value &) { m_reload.schedule(); });
+        [this](const Progress::Value &progress) {
+            m_reload.schedule();
+            Q_EMIT progressChanged(progress.fraction);
+        });
 }
 
 } // namespace daybook

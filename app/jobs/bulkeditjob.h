@@ -31,10 +31,14 @@ public:
     /// the same account.
     void start(EntryStore &store, const Edit &edit);
     bool isBusy() const { return m_queue.isBusy(); }
+    /// Stops all edits after the current batch. They finish with ErrorKind::Canceled unless they are
+    /// complete.
+    void cancel() { m_queue.cancelAll(); }
 
 Q_SIGNALS:
     /// Emitted at most twice a second while an edit commits batches.
     void recordsChanged();
+    void progressChanged(double fraction); ///< \p fraction refers to the running edit.
     /// Emitted once for each edit. \p history is empty while more edits are queued; after the last edit it
     /// holds the undo history of all of them.
     void finished(const daybook::Result<void> &result, const daybook::UndoHistory &history);

@@ -120,14 +120,15 @@ QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> 
     return writer.text();
 }
 
-Result<QString> supportReport(const RecordStore &store, std::optional<Milliseconds> clockOffset)
+Result<QString> supportReport(const RecordStore &store, std::optional<Milliseconds> clockOffset,
+                              const Progress &progress)
 {
     const DatabaseHandle database = store.handle();
     const Instant now = database.clock->now();
     TRY_ASSIGN(const auto invalidRecords, store.invalidRecords());
     TRY_ASSIGN(const auto metrics, store.metrics());
     TRY_ASSIGN(const auto info, readDatabaseInfo(database));
-    TRY_ASSIGN(const auto integrity, checkIntegrity(database));
+    TRY_ASSIGN(const auto integrity, checkIntegrity(database, progress));
     QString text = u"Daybook support report. It contains no values, notes, names or addresses.\n\n"_s;
     text += formatSystemInfo(info, now);
     text += u"\nMetrics of the current account\n"_s + prometheusText(metrics, clockOffset, now);

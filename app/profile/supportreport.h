@@ -19,6 +19,7 @@ QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> 
 ///
 /// The report is always in English. It contains no values, notes, categories, names, hosts, tokens or paths.
 /// It includes an integrity check, which reads the whole database.
-Result<QString> supportReport(const RecordStore &store, std::optional<Milliseconds> clockOffset);
+Result<QString> supportReport(const RecordStore &store, std::optional<Milliseconds> clockOffset,
+                              const Progress &progress);
 
 } // namespace daybook

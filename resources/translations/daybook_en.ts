@@ -613,16 +613,6 @@
     </message>
 </context>
 <context>
-    <name>daybook::RecentlyDeletedDialog</name>
-    <message numerus="yes">
-        <source>%Ln entry(s) restored.</source>
-        <translation>
-            <numerusform>%Ln entry restored.</numerusform>
-            <numerusform>%Ln entries restored.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>daybook::RecurrenceController</name>
     <message numerus="yes">
         <source>%Ln recurring entry(s) became due since %1. If today is not %2, correct the clock of this computer first.</source>

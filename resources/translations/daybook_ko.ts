@@ -4389,6 +4389,10 @@
         <source>This device has data of an earlier account “%1” at %2. Choose Account &gt; Switch Account to see how to upload or export it.</source>
         <translation>이 기기에 %2의 이전 계정 “%1”의 데이터가 있습니다. 업로드하거나 내보내는 방법을 보려면 계정 &gt; 계정 전환을 선택하세요.</translation>
     </message>
+    <message>
+        <source>Moving entries into the account…</source>
+        <translation>기록을 계정으로 이동하는 중…</translation>
+    </message>
 </context>
 <context>
     <name>daybook::AddPhoneDialog</name>
@@ -4522,10 +4526,6 @@ Last error: %2</source>
     <message>
         <source>Backing up…</source>
         <translation>백업 중…</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>중지</translation>
     </message>
     <message numerus="yes">
         <source>%Ln record(s) backed up to %1.</source>
@@ -5652,6 +5652,10 @@ If you have moved the database, quit and put it back in this folder:
         <source>Save Report…</source>
         <translation>보고서 저장…</translation>
     </message>
+    <message>
+        <source>Stop</source>
+        <translation>중지</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryActions</name>
@@ -5946,6 +5950,14 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>기록 %Ln개를 지출로 표시했습니다.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The task was stopped. Any changes that it has already made are kept.</source>
+        <translation>작업을 중지했습니다. 이미 적용된 변경 사항은 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>Changing entries…</source>
+        <translation>기록 변경 중…</translation>
     </message>
 </context>
 <context>
@@ -6738,10 +6750,6 @@ Sign in to sync your entries with other devices.</source>
         <translation>내보내는 중…</translation>
     </message>
     <message>
-        <source>Stop</source>
-        <translation>중지</translation>
-    </message>
-    <message>
         <source>An import is in progress. Entries that were already added are kept. Import the file again to add the rest.</source>
         <translation>가져오기가 진행 중입니다. 이미 추가된 기록은 유지됩니다. 나머지를 추가하려면 파일을 다시 가져오세요.</translation>
     </message>
@@ -7219,6 +7227,13 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
+    <name>daybook::ProgressDialog</name>
+    <message>
+        <source>Stop</source>
+        <translation>중지</translation>
+    </message>
+</context>
+<context>
     <name>daybook::QueueModel</name>
     <message>
         <source>Record</source>
@@ -7377,12 +7392,6 @@ Last error: %2 %3</source>
     <message>
         <source>All Trackers</source>
         <translation>모든 트래커</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) restored.</source>
-        <translation>
-            <numerusform>기록 %Ln개를 복원했습니다.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Restoring…</source>

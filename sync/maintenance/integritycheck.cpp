@@ -164,6 +164,7 @@ AND EXISTS (SELECT 1 FROM accounts a CROSS JOIN records e
 
 Result<void> checkDatabaseFile(Connection &connection, IntegrityReport &report)
 {
+    // Checking one table at a time would miss unused pages and pages that two tables share.
     TRY_ASSIGN(
         const auto lines,
         selectAll(connection, u"PRAGMA integrity_check(%1)"_s.arg(maxViolationsPerInvariant), readText));
@@ -225,24 +226,37 @@ void IntegrityReport::add(int invariant, const QString &detail)
         violations.append({invariant, detail});
 }
 
-Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &schema)
+Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &schema, const Progress &progress)
 {
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(connection));
     IntegrityReport report;
+    TRY(progress.report({}));
     TRY(checkDatabaseFile(connection, report));
     if (!report.isClean())
         return report;
     TRY(countRows(connection, schema, report));
-    for (const InvariantCheck &check : invariantChecks)
+    // The file, the invariants and the operations each count as a third of the work.
+    double checkCount = 0;
+    for (const InvariantCheck &check : invariantChecks) {
+        TRY(progress.report({.fraction = (1 + checkCount++ / double(std::size(invariantChecks))) / 3}));
         TRY(runCheck(connection, schema, check, report));
-    TRY(checkOperations(connection, schema, report));
+    }
+    qint64 operationCount = 0;
+    const auto onOperation = [&] {
+        return ++operationCount % 1000 != 0
+                   ? Result<void>()
+                   : progress.report(
+                         {.fraction = (2 + double(operationCount) / double(report.operations)) / 3});
+    };
+    TRY(checkOperations(connection, schema, report, onOperation));
+    TRY(progress.report({.fraction = 1}));
     return report;
 }
 
-Result<IntegrityReport> checkIntegrity(const DatabaseHandle &database)
+Result<IntegrityReport> checkIntegrity(const DatabaseHandle &database, const Progress &progress)
 {
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-    return checkIntegrity(*connection, database.schema);
+    return checkIntegrity(*connection, database.schema, progress);
 }
 
 } // namespace daybook

@@ -14,6 +14,7 @@ class Connection;
 /// own integrity check fails.
 ///
 /// Invariants 3, 4 and 9 describe behavior over time, so only their consequences for a snapshot are checked.
-Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &schema);
+Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &schema,
+                                       const Progress &progress = {});
 
 } // namespace daybook

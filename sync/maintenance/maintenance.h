@@ -60,8 +60,10 @@ writeRotatingBackup(const DatabaseHandle &database, const QString &folder, const
 // Verification
 
 /// Checks the invariants listed in queue.md for all accounts, in one read transaction. Reads the whole
-/// database, which takes seconds for a million records.
-DAYBOOKSYNC_EXPORT Result<IntegrityReport> checkIntegrity(const DatabaseHandle &database);
+/// database, which takes seconds for a million records. Reports a fraction to \p progress. Cancellation
+/// takes effect after the running SQL statement.
+DAYBOOKSYNC_EXPORT Result<IntegrityReport> checkIntegrity(const DatabaseHandle &database,
+                                                          const Progress &progress = {});
 
 /// Information about a database file for support reports.
 struct DatabaseInfo

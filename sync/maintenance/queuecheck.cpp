@@ -84,7 +84,8 @@ void checkQueuedRecord(const Record &record, AccountId account, const SyncStatus
 }
 
 Result<void> checkUnfinishedOperations(Connection &connection, const Schema &schema, AccountId account,
-                                       IntegrityReport &report)
+                                       IntegrityReport &report,
+                                       const std::function<Result<void>()> &onOperation)
 {
     const RecordTable records(connection, schema, account);
     const AttemptLog attempts(connection, account);
@@ -113,6 +114,7 @@ Result<void> checkUnfinishedOperations(Connection &connection, const Schema &sch
         }
         if (!operation)
             return {};
+        TRY(onOperation());
         if (isNextRecord) {
             TRY_ASSIGN(const auto backoffAttempts, attempts.backoffAttemptCount(*operation));
             headStatus = syncStatusOf(*operation, backoffAttempts);
@@ -124,7 +126,8 @@ Result<void> checkUnfinishedOperations(Connection &connection, const Schema &sch
 }
 
 Result<void> checkFinishedOperations(Connection &connection, const Schema &schema, AccountId account,
-                                     IntegrityReport &report)
+                                     IntegrityReport &report,
+                                     const std::function<Result<void>()> &onOperation)
 {
     Statement row(
         connection,
@@ -135,6 +138,7 @@ Result<void> checkFinishedOperations(Connection &connection, const Schema &schem
         TRY_ASSIGN(const bool hasRow, row.next());
         if (!hasRow)
             return {};
+        TRY(onOperation());
         TRY_ASSIGN(const auto operation, readOperation(schema, row));
         checkPayload(operation, account, report);
     }
@@ -142,15 +146,16 @@ Result<void> checkFinishedOperations(Connection &connection, const Schema &schem
 
 } // namespace
 
-Result<void> checkOperations(Connection &connection, const Schema &schema, IntegrityReport &report)
+Result<void> checkOperations(Connection &connection, const Schema &schema, IntegrityReport &report,
+                             const std::function<Result<void>()> &onOperation)
 {
     // An SQL check reports every operation of the local-only account.
     TRY_ASSIGN(
         const auto accounts,
         selectAll(connection, u"SELECT account_id FROM accounts WHERE server_origin <> ''"_s, readNumber));
     for (const qint64 account : accounts) {
-        TRY(checkUnfinishedOperations(connection, schema, AccountId(account), report));
-        TRY(checkFinishedOperations(connection, schema, AccountId(account), report));
+        TRY(checkUnfinishedOperations(connection, schema, AccountId(account), report, onOperation));
+        TRY(checkFinishedOperations(connection, schema, AccountId(account), report, onOperation));
     }
     return {};
 }

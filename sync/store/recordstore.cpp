@@ -8,6 +8,7 @@
 #include "sync/protocol/fieldcodec.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/queue/queuewatcher.h"
+#include "sync/queue/statesql.h"
 #include "sync/record/merge.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
@@ -695,10 +696,11 @@ QList<RecordChange> RecordStore::changesToRevert(UndoHistory::Direction directio
     return d->history.next(direction);
 }
 
-Result<QList<DeletedRecord>> RecordStore::deletedRecords(const QString &collection) const
+Result<QList<DeletedRecord>> RecordStore::deletedRecords(const QString &collection,
+                                                         const Progress &progress) const
 {
     TRY_ASSIGN(const Collection *descriptor, findCollection(schema(), collection));
-    return d->context->revisions.deletedRecords(*descriptor);
+    return d->context->revisions.deletedRecords(*descriptor, progress);
 }
 
 Result<void> RecordStore::undoDeletions(const QList<RecordId> &ids)
@@ -854,6 +856,15 @@ Result<RecordCounts> RecordStore::recordCounts() const
         total.conflicts += counts.conflicts;
     }
     return total;
+}
+
+Result<qint64> RecordStore::queueLength(int limit) const
+{
+    return selectOne(*d->context->connection,
+                     QStringLiteral("SELECT count(*) FROM (SELECT 1 FROM offline_operations "
+                                    "INDEXED BY operations_unfinished_of_record "
+                                    "WHERE account_id = ? AND state " SQL_IS_UNFINISHED " LIMIT ?)"),
+                     readNumber, account().id, qint64(limit));
 }
 
 Result<bool> RecordStore::hasPulled() const

@@ -207,7 +207,8 @@ public:
     QList<RecordChange> changesToRevert(UndoHistory::Direction direction) const;
     /// Returns the deleted records of \p collection whose revisions have not been purged, latest deletion
     /// first. Includes pending deletions and deletions by other devices. Scans all revisions of the account.
-    Result<QList<DeletedRecord>> deletedRecords(const QString &collection) const;
+    Result<QList<DeletedRecord>> deletedRecords(const QString &collection,
+                                                const Progress &progress = {}) const;
     /// Restores the deleted records \p ids under their ids, including unsent edits. Restores as many as
     /// possible, and fails with Stale if a record is not deleted or cannot be restored.
     ///
@@ -246,6 +247,8 @@ public:
     Result<void> forEachRevision(const QString &collection,
                                  const std::function<void(const Record &, const Revision &)> &visit) const;
     Result<RecordCounts> recordCounts() const;
+    /// Counts the unfinished operations up to \p limit. The time does not depend on the remaining operations.
+    Result<qint64> queueLength(int limit) const;
     Result<bool> hasPulled() const;                    ///< true once a page of changes has been applied
     Result<QList<FailureGroup>> failureGroups() const; ///< most frequent first
     Result<qint64> awaitingResponseCount() const;      ///< operations sent without a response so far

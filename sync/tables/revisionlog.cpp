@@ -50,9 +50,11 @@ Result<QList<Revision>> RevisionLog::revisionsOf(const RecordId &id, int limit) 
                      read, m_account, id, limit);
 }
 
-Result<QList<DeletedRecord>> RevisionLog::deletedRecords(const Collection &collection) const
+Result<QList<DeletedRecord>> RevisionLog::deletedRecords(const Collection &collection,
+                                                         const Progress &progress) const
 {
-    const auto read = [this](const Statement &row) -> Result<DeletedRecord> {
+    const auto read = [&](const Statement &row) -> Result<DeletedRecord> {
+        TRY(progress.check());
         TRY_ASSIGN(const Revision revision, readRevision(m_schema, row));
         return DeletedRecord{row.id<RecordId>(5), revision};
     };

@@ -31,7 +31,8 @@ public:
     /// Returns up to \p limit revisions of the record, newest first.
     Result<QList<Revision>> revisionsOf(const RecordId &id, int limit) const;
     /// Returns the records of \p collection that are deleted and have a revision, latest deletion first.
-    Result<QList<DeletedRecord>> deletedRecords(const Collection &collection) const;
+    Result<QList<DeletedRecord>> deletedRecords(const Collection &collection,
+                                                const Progress &progress = {}) const;
     /// Calls \p visit for each revision of each record in \p table that is not deleted.
     Result<void> forEach(const CollectionTable &table,
                          const std::function<void(const Record &, const Revision &)> &visit) const;

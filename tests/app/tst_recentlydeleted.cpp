@@ -5,6 +5,7 @@
 #include "ui/entries/recentlydeleteddialog.h"
 
 #include <QComboBox>
+#include <QTableView>
 
 namespace daybook::tst_recentlydeleted {
 
@@ -102,7 +103,7 @@ private:
     WindowDriver driver() const { return WindowDriver(*m_application); }
     EntryStore &store() const { return m_application->session()->store(); }
     RecentlyDeletedDialog *dialog() const { return driver().dialog<RecentlyDeletedDialog>(); }
-    qsizetype rowCount() const { return dialog()->findChild<QTreeView *>()->model()->rowCount(); }
+    qsizetype rowCount() const { return dialog()->findChild<QTableView *>()->model()->rowCount(); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<Application> m_application;

@@ -262,7 +262,12 @@ private Q_SLOTS:
             auto *dialog = new RecentlyDeletedDialog(&f.window);
             dialog->open();
             dialog->setEntries(
-                {{{}, {RevisionReason::Deleted, {}, {}, SyntheticEntrySource::entry(1).fields}}}, {});
+                RecentlyDeletedDialog::groupByTracker(
+                    {{{}, {RevisionReason::Deleted, {}, {}, SyntheticEntrySource::entry(1).fields}}}),
+                {});
+        });
+        add("progress", ProgressDialog::staticMetaObject, [](WindowFixture &f) {
+            (new ProgressDialog(QStringLiteral("Title"), QStringLiteral("Text"), &f.window))->QDialog::open();
         });
         add("report", ReportDialog::staticMetaObject, [](WindowFixture &f) {
             (new ReportDialog({Tracker::forKey(QStringLiteral("Weight"))}, Calendar(), QDate(2026, 5, 1), {},
@@ -503,3 +508,4 @@ DAYBOOK_TEST(TestAccessibility)
 } // namespace daybook::tst_accessibility
 
 #include "tst_accessibility.moc"
+#include "ui/widgets/progressdialog.h"

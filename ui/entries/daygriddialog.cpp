@@ -146,10 +146,15 @@ void DayGridDialog::showDays()
         return;
     const DateRange days{first, std::min(m_today, first.addDays(maxDays - 1))};
     QMap<QDate, QStringList> recorded;
-    for (const Entry &entry : m_readEntries(days))
-        recorded[m_calendar.dayOf(entry.fields.recordedAt)] +=
-            (readingsText(m_tracker, entry.fields, locale()) + u' ' + entry.fields.note.simplified())
-                .trimmed();
+    for (const Entry &entry : m_readEntries(days)) {
+        constexpr qsizetype maxTextsPerDay = 12; // A sensor has hundreds, which do not fit the cell.
+        QStringList &texts = recorded[m_calendar.dayOf(entry.fields.recordedAt)];
+        if (texts.size() < maxTextsPerDay)
+            texts += (readingsText(m_tracker, entry.fields, locale()) + u' ' + entry.fields.note.simplified())
+                         .trimmed();
+        else if (texts.size() == maxTextsPerDay)
+            texts += u"…"_s;
+    }
 
     const QSignalBlocker blocker(m_table);
     m_table->setRowCount(static_cast<int>(days.dayCount()));

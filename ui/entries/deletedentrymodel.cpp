@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-void DeletedEntryModel::setEntries(const QList<DeletedRecord> &entries, const TrackerList &trackers)
+void DeletedEntryModel::setEntries(const LargeList<DeletedRecord> &entries, const TrackerList &trackers)
 {
     beginResetModel();
     m_entries = entries;
@@ -16,7 +16,7 @@ void DeletedEntryModel::setEntries(const QList<DeletedRecord> &entries, const Tr
 
 int DeletedEntryModel::rowCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : static_cast<int>(m_entries.size());
+    return parent.isValid() ? 0 : static_cast<int>(m_entries->size());
 }
 
 int DeletedEntryModel::columnCount(const QModelIndex &parent) const
@@ -28,7 +28,7 @@ QVariant DeletedEntryModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid() || (role != Qt::DisplayRole && role != Qt::ToolTipRole))
         return {};
-    const Revision &revision = m_entries.at(index.row()).revision;
+    const Revision &revision = m_entries->at(index.row()).revision;
     const QLocale locale;
     if (role == Qt::ToolTipRole)
         return plainToolTip(recordText(entryCollection(), revision.fields, m_trackers, locale));

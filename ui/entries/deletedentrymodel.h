@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/tracker/trackerlist.h"
+#include "ui/presentation/largelist.h"
 
 #include <DaybookSync/RecordDetails>
 
@@ -19,8 +20,8 @@ public:
     explicit DeletedEntryModel(QObject *parent = nullptr) : QAbstractTableModel(parent) {}
 
     /// Replaces the rows. \p trackers provides the names and units.
-    void setEntries(const QList<DeletedRecord> &entries, const TrackerList &trackers);
-    RecordId idAt(int row) const { return m_entries.at(row).id; }
+    void setEntries(const LargeList<DeletedRecord> &entries, const TrackerList &trackers);
+    RecordId idAt(int row) const { return m_entries->at(row).id; }
 
     int rowCount(const QModelIndex &parent = {}) const override;
     int columnCount(const QModelIndex &parent = {}) const override;
@@ -28,7 +29,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role = Qt::DisplayRole) const override;
 
 private:
-    QList<DeletedRecord> m_entries;
+    LargeList<DeletedRecord> m_entries = makeLargeList(QList<DeletedRecord>());
     TrackerList m_trackers;
 };
 

@@ -270,6 +270,8 @@ void EntryTableView::selectEntries(const QList<RecordId> &ids)
 QList<RecordId> EntryTableView::selectedIds() const
 {
     const QList<RecordId> allIds = entryModel() ? entryModel()->ids() : QList<RecordId>();
+    if (selectionModel()->selection().size() == 1) // After Select All, this shares the list.
+        return allIds.mid(firstSelectedRow(), selectedCount());
     QList<RecordId> ids;
     for (const int row : selectedRows()) {
         if (row < allIds.size()) // The model has blank rows while it rearranges its rows.

@@ -7,28 +7,37 @@
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QDialogButtonBox>
+#include <QHash>
+#include <QHeaderView>
 #include <QPushButton>
-#include <QSet>
-#include <QTreeView>
+#include <QTableView>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-QString foldedKeyOf(const DeletedRecord &entry)
+QList<RecentlyDeletedDialog::Group> RecentlyDeletedDialog::groupByTracker(const QList<DeletedRecord> &entries)
 {
-    return foldTrackerKey(entry.revision.fields.get<QString>(u"category"_s));
+    QStringList keys;
+    QHash<QString, QList<DeletedRecord>> byFoldedKey;
+    for (const DeletedRecord &entry : entries) {
+        const auto key = entry.revision.fields.get<QString>(u"category"_s);
+        QList<DeletedRecord> &members = byFoldedKey[foldTrackerKey(key)];
+        if (members.isEmpty())
+            keys += key;
+        members += entry;
+    }
+    QList<Group> groups{Group{{}, makeLargeList(entries)}};
+    for (const QString &key : std::as_const(keys))
+        groups += Group{key, makeLargeList(byFoldedKey.take(foldTrackerKey(key)))};
+    return groups;
 }
-
-} // namespace
 
 RecentlyDeletedDialog::RecentlyDeletedDialog(QWidget *parent)
     : QDialog(parent),
       m_model(new DeletedEntryModel(this)),
       m_filter(new QComboBox),
-      m_view(new QTreeView),
+      m_view(new QTableView),
       m_message(new InlineMessage)
 {
     setWindowTitle(tr("Recently Deleted"));
@@ -39,9 +48,18 @@ RecentlyDeletedDialog::RecentlyDeletedDialog(QWidget *parent)
     m_filter->setMinimumContentsLength(16);
     m_view->setAccessibleName(windowTitle());
     m_view->setModel(m_model);
-    m_view->setRootIsDecorated(false);
-    m_view->setUniformRowHeights(true);
-    m_view->setAllColumnsShowFocus(true);
+    m_view->setShowGrid(false);
+    m_view->setWordWrap(false);
+    m_view->setTabKeyNavigation(false);
+    m_view->verticalHeader()->hide();
+    QHeaderView *titles = m_view->horizontalHeader();
+    titles->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    titles->setSectionsClickable(false);
+    titles->setStretchLastSection(true);
+    titles->setResizeContentsPrecision(50);
+    // With the view's selection model, the header would examine every selected row while it paints.
+    titles->setSelectionModel(new QItemSelectionModel(m_model, titles));
+    m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
     m_view->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_placeholder = new PlaceholderLabel(tr("Loading…"), m_view);
 
@@ -69,28 +87,23 @@ RecentlyDeletedDialog::RecentlyDeletedDialog(QWidget *parent)
     connect(m_filter, &QComboBox::activated, this, &RecentlyDeletedDialog::applyFilter);
     connect(m_view->selectionModel(), &QItemSelectionModel::selectionChanged, this,
             [this, restoreButton] { restoreButton->setEnabled(m_view->selectionModel()->hasSelection()); });
-    connect(selectAllButton, &QPushButton::clicked, m_view, &QTreeView::selectAll);
+    connect(selectAllButton, &QPushButton::clicked, m_view, &QTableView::selectAll);
     connect(buttons, &QDialogButtonBox::accepted, this, &RecentlyDeletedDialog::restoreSelection);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 
-void RecentlyDeletedDialog::setEntries(const QList<DeletedRecord> &entries, const TrackerList &trackers)
+void RecentlyDeletedDialog::setEntries(const QList<Group> &groups, const TrackerList &trackers)
 {
     const bool isFirstList = m_filter->count() == 0;
-    m_entries = entries;
+    m_groups = groups;
     m_trackers = trackers;
     m_placeholder->setText(tr("No deleted entries"));
     const QVariant chosen = m_filter->currentData();
     m_filter->clear();
     m_filter->addItem(tr("All Trackers"));
-    QSet<QString> keys;
-    for (const DeletedRecord &entry : entries) {
-        if (const QString key = foldedKeyOf(entry); !keys.contains(key)) {
-            keys.insert(key);
-            m_filter->addItem(trackers.forKey(EntryFields::from(entry.revision.fields).trackerKey).title(),
-                              key);
-        }
-    }
+    for (qsizetype i = 1; i < groups.size(); ++i)
+        m_filter->addItem(trackers.forKey(groups[i].trackerKey).title(),
+                          foldTrackerKey(groups[i].trackerKey));
     m_filter->setCurrentIndex(std::max(m_filter->findData(chosen), 0));
     applyFilter();
     if (isFirstList) // After a restore, a double click must not restore the next entry too.
@@ -98,10 +111,7 @@ void RecentlyDeletedDialog::setEntries(const QList<DeletedRecord> &entries, cons
                                                   QItemSelectionModel::Select | QItemSelectionModel::Rows);
 }
 
-void RecentlyDeletedDialog::showRestored(qsizetype count)
-{
-    m_message->showSuccess(tr("%Ln entry(s) restored.", nullptr, static_cast<int>(count)));
-}
+void RecentlyDeletedDialog::showStatus(const QString &text) { m_message->showSuccess(text); }
 
 void RecentlyDeletedDialog::showError(const QString &text)
 {
@@ -111,13 +121,8 @@ void RecentlyDeletedDialog::showError(const QString &text)
 
 void RecentlyDeletedDialog::applyFilter()
 {
-    QList<DeletedRecord> shown = m_entries;
-    if (m_filter->currentIndex() > 0)
-        shown.removeIf([key = m_filter->currentData().toString()](const DeletedRecord &entry) {
-            return foldedKeyOf(entry) != key;
-        });
     m_view->clearSelection(); // A model reset does not emit selectionChanged().
-    m_model->setEntries(shown, m_trackers);
+    m_model->setEntries(m_groups.at(m_filter->currentIndex()).entries, m_trackers);
     for (int column = 0; column < DeletedEntryModel::DetailsColumn; ++column) {
         m_view->resizeColumnToContents(column);
         m_view->setColumnWidth(column, m_view->columnWidth(column) + fontMetrics().height());

@@ -6,7 +6,7 @@
 
 class QComboBox;
 class QLabel;
-class QTreeView;
+class QTableView;
 
 namespace daybook {
 
@@ -18,11 +18,22 @@ class RecentlyDeletedDialog final : public QDialog
     Q_OBJECT
 
 public:
+    /// The entries for one choice of the tracker filter.
+    struct Group
+    {
+        QString trackerKey;
+        LargeList<DeletedRecord> entries;
+    };
+
+    /// Returns a group with all \p entries, followed by one group for each tracker. Can be called in any
+    /// thread.
+    static QList<Group> groupByTracker(const QList<DeletedRecord> &entries);
+
     explicit RecentlyDeletedDialog(QWidget *parent = nullptr);
 
-    /// Replaces the list. \p trackers provides the names and units.
-    void setEntries(const QList<DeletedRecord> &entries, const TrackerList &trackers);
-    void showRestored(qsizetype count); ///< Completes restoreRequested().
+    /// Replaces the list with the result of groupByTracker(). \p trackers provides the names and units.
+    void setEntries(const QList<Group> &groups, const TrackerList &trackers);
+    void showStatus(const QString &text); ///< Completes restoreRequested().
     void showError(const QString &text);
 
 Q_SIGNALS:
@@ -32,11 +43,11 @@ private:
     void applyFilter();
     void restoreSelection();
 
-    QList<DeletedRecord> m_entries;
+    QList<Group> m_groups;
     TrackerList m_trackers;
     DeletedEntryModel *m_model;
     QComboBox *m_filter;
-    QTreeView *m_view;
+    QTableView *m_view;
     InlineMessage *m_message;
     QLabel *m_placeholder = nullptr;
 };

@@ -6,6 +6,7 @@
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/treerows.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/widgets/progressdialog.h"
 #include "ui_diagnosticsview.h"
 
 #include <QAction>
@@ -47,7 +48,11 @@ DiagnosticsView::DiagnosticsView(QWidget *parent)
         ui->errorMessage->clear();
         Q_EMIT metricsRequested();
     });
-    connect(ui->verifyButton, &QPushButton::clicked, this, &DiagnosticsView::verify);
+    connect(ui->verifyButton, &QPushButton::clicked, this, [this] {
+        beginVerification();
+        Q_EMIT verifyRequested();
+    });
+    connect(ui->stopVerifyingButton, &QPushButton::clicked, this, &DiagnosticsView::cancelRequested);
     connect(ui->saveReportButton, &QPushButton::clicked, this, &DiagnosticsView::saveReport);
 }
 
@@ -72,13 +77,22 @@ void DiagnosticsView::setupMetricsView()
     tree->addAction(copyAction);
 }
 
-void DiagnosticsView::verify()
+void DiagnosticsView::beginVerification()
 {
     ui->errorMessage->clear();
     ui->violationsEdit->hide();
     setVerifying(true);
     setStatus(tr("Verifying…"), themedIcon("verify"_L1, Severity::Muted));
-    Q_EMIT verifyRequested();
+    setProgress(0);
+}
+
+void DiagnosticsView::setProgress(double fraction) { showFraction(*ui->progressBar, fraction); }
+
+void DiagnosticsView::endVerification()
+{
+    if (ui->progressBar->isVisibleTo(this))
+        showVerifyHint();
+    setVerifying(false);
 }
 
 /// Updates the children of \p group in place, which preserves the selection and the scroll position.
@@ -103,6 +117,8 @@ void DiagnosticsView::setVerifying(bool verifying)
 {
     ui->progressBar->setVisible(verifying);
     ui->verifyButton->setEnabled(!verifying);
+    ui->saveReportButton->setEnabled(!verifying);
+    ui->stopVerifyingButton->setVisible(verifying);
 }
 
 void DiagnosticsView::showVerifyHint()
@@ -136,7 +152,7 @@ void DiagnosticsView::saveReport()
     const QString name = u"daybook-report-%1"_s.arg(QDate::currentDate().toString(Qt::ISODate));
     openSaveFileDialog(this, tr("Save Report"), {tr("Text files (*.txt)")}, name,
                        [this](const QString &path) {
-                           ui->errorMessage->clear();
+                           beginVerification(); // The report includes a verification.
                            ui->savedLabel->hide();
                            Q_EMIT saveReportRequested(path);
                        });
@@ -179,15 +195,14 @@ void DiagnosticsView::setVerificationResult(const VerificationResult &result)
 
 void DiagnosticsView::showReportSaved(const QString &path)
 {
+    endVerification();
     ui->savedLabel->setText(tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)));
     ui->savedLabel->show();
 }
 
 void DiagnosticsView::showError(const QString &text)
 {
-    if (ui->progressBar->isVisibleTo(this))
-        showVerifyHint();
-    setVerifying(false);
+    endVerification();
     ui->errorMessage->showError(text);
 }
 

@@ -44,6 +44,8 @@ public:
     ~DiagnosticsView() override;
 
     void setMetrics(const QList<DiagnosticMetric> &metrics);
+    void setProgress(double fraction);
+    void endVerification(); ///< Hides the progress without showing a result.
     void setVerificationResult(const VerificationResult &result);
     void showReportSaved(const QString &path);
     void showError(const QString &text); ///< Reports that the last request failed.
@@ -51,6 +53,7 @@ public:
 Q_SIGNALS:
     void metricsRequested(); ///< Emitted when the view is shown and when the user clicks Refresh.
     void verifyRequested();
+    void cancelRequested(); ///< Applies to the verification and to the report.
     void saveReportRequested(const QString &path);
 
 protected:
@@ -59,7 +62,7 @@ protected:
 private:
     void setupMetricsView();
     void updateGroup(QTreeWidgetItem *group, const QList<DiagnosticMetric> &rows) const;
-    void verify();
+    void beginVerification();
     void setVerifying(bool verifying);
     void showVerifyHint();
     void setStatus(const QString &text, const QIcon &icon);

@@ -5,6 +5,7 @@
 #include "sync/widgets/support/inlinemessage.h"
 #include "ui/account/accountprompts.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/widgets/progressdialog.h"
 #include "ui/widgets/prompts.h"
 
 #include <DaybookSync/Database>
@@ -115,7 +116,14 @@ void AccountController::connectLocalEntries()
     connect(&m_database, &Database::accountAboutToChange, &m_transfer, &AccountTransferJob::cancelMove);
     connect(&m_transfer, &AccountTransferJob::entriesMoved, this, [this] {
         m_database.reloadRecords();
+        if (m_transfer.isMoving())
+            return;
+        m_moveProgress.reset();
         updateLocalEntryCount();
+    });
+    connect(&m_transfer, &AccountTransferJob::moveProgressChanged, this, [this](qint64 recordCount) {
+        if (m_moveProgress && hasLocalRecords())
+            m_moveProgress->setFraction(double(recordCount) / double(m_localRecordCount));
     });
 }
 
@@ -224,6 +232,9 @@ void AccountController::moveLocalEntries(std::optional<AccountId> onlySource)
     // The move cannot be undone. Clear the undo history, or Undo would revert an earlier edit instead.
     m_database.store().takeUndoHistory();
     m_transfer.moveLocalEntries(account().id, onlySource);
+    m_moveProgress.reset(
+        new ProgressDialog(m_window.windowTitle(), tr("Moving entries into the account…"), &m_window));
+    connect(m_moveProgress.get(), &QProgressDialog::canceled, &m_transfer, &AccountTransferJob::cancelMove);
 }
 
 /// Returns the count to compare with Preferences::declinedLocalEntryCount(). Trackers and settings count only

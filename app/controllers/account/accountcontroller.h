@@ -4,6 +4,7 @@
 #include "app/jobs/accounttransferjob.h"
 #include "app/profile/profilepaths.h"
 #include "models/entry/signedoutaccount.h"
+#include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/AccountManager>
 
@@ -14,6 +15,7 @@ namespace daybook {
 class Database;
 class MainWindow;
 class Preferences;
+class ProgressDialog;
 
 /// Carries out the work that follows a sign-in or sign-out, and that can continue when the account changes:
 /// moving local entries into an account, exporting or discarding unsynced changes, and removing data.
@@ -85,6 +87,7 @@ private:
     MainWindow &m_window;
     AccountTransferJob m_transfer;
     DataRemovalController m_removal;
+    DialogPointer<ProgressDialog> m_moveProgress;
     qint64 m_localEntryCount = 0;
     qint64 m_localRecordCount = 0;
     bool m_hasReplacedEntries = false;

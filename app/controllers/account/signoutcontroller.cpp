@@ -28,7 +28,8 @@ void SignOutController::openDialog()
 {
     if (m_dialog)
         return;
-    const ViewState state = m_session.viewState(); // The window's status is throttled, so it may be outdated.
+    // The window's status is throttled, so it may be outdated.
+    const ViewState state = m_session.recentViewState();
     if (!state.isQueueKnown) {
         m_window.message().showError(
             tr("You are still signed in because Daybook could not check for unsynced "

@@ -77,9 +77,7 @@ void Diagnostics::loadMetrics(const Context &context)
 void Diagnostics::verify()
 {
     m_verifyQueue.run(
-        [database = m_database](const Progress &) -> Result<IntegrityReport> {
-            return checkIntegrity(database);
-        },
+        [database = m_database](const Progress &progress) { return checkIntegrity(database, progress); },
         [this](const Result<IntegrityReport> &report, bool) {
             if (!report) {
                 Q_EMIT failed(report.error());
@@ -88,15 +86,16 @@ void Diagnostics::verify()
             Q_EMIT verified(toVerificationResult(*report));
             if (report->violationCounts[0] > 0) // Invariant 0 covers damage to the file itself.
                 Q_EMIT corruptionDetected({ErrorKind::StoreCorrupt, report->violations.first().detail});
-        });
+        },
+        [this](const Progress::Value &progress) { Q_EMIT progressChanged(progress.fraction); });
 }
 
 void Diagnostics::saveReport(const Context &context, const QString &path)
 {
     m_reportQueue.run(
-        [database = m_database, context, path](const Progress &) -> Result<void> {
+        [database = m_database, context, path](const Progress &progress) -> Result<void> {
             TRY_ASSIGN(const auto store, RecordStore::open(database.withAccount(context.account)));
-            TRY_ASSIGN(const auto text, supportReport(*store, context.clockOffset));
+            TRY_ASSIGN(const auto text, supportReport(*store, context.clockOffset, progress));
             return writeReportFile(path, text);
         },
         [this, path](const Result<void> &result, bool) {
@@ -104,12 +103,22 @@ void Diagnostics::saveReport(const Context &context, const QString &path)
                 Q_EMIT reportSaved(path);
             else
                 Q_EMIT failed(result.error());
-        });
+        },
+        [this](const Progress::Value &progress) { Q_EMIT progressChanged(progress.fraction); });
+}
+
+void Diagnostics::cancel()
+{
+    m_verifyQueue.abandonAll();
+    m_reportQueue.abandonAll();
+    Q_EMIT canceled();
 }
 
 void Diagnostics::abandonAccountJobs()
 {
     m_metricsQueue.abandonAll();
+    if (m_reportQueue.isBusy())
+        Q_EMIT canceled();
     m_reportQueue.abandonAll();
 }
 

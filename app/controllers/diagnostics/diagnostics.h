@@ -37,13 +37,15 @@ public:
     void verify();
     /// Writes the support report to \p path. Emits reportSaved() or failed().
     void saveReport(const Context &context, const QString &path);
-    /// Drops queued loadMetrics() and saveReport() requests, and emits no further signals for them. A report
-    /// that has already started is still written. verify() continues, because it does not belong to an
-    /// account.
+    /// Abandons verify() and saveReport() without waiting, and emits canceled().
+    void cancel();
+    /// Abandons loadMetrics() and saveReport(). verify() continues, because it does not belong to an account.
     void abandonAccountJobs();
 
 Q_SIGNALS:
     void metricsLoaded(const QList<daybook::DiagnosticMetric> &rows);
+    void progressChanged(double fraction); ///< Emitted during verify() and saveReport().
+    void canceled();                       ///< Emitted instead of the result of verify() or saveReport().
     void verified(const daybook::VerificationResult &result);
     /// Emitted after verified() if the database file itself is corrupt.
     void corruptionDetected(const daybook::Error &error);

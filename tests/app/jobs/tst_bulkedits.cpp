@@ -12,6 +12,7 @@
 
 #include <QAction>
 #include <QMessageBox>
+#include <QProgressBar>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -31,6 +32,7 @@ private Q_SLOTS:
     void cleanup();
     void undoesImportInOneStep();
     void deletesInBackground();
+    void stoppedDeletionCanBeUndone();
     void undoesConcurrentEditFirst();
     void undoesLatestQueuedDeletionFirst();
     void undoesEntryAddedDuringImportFirst();
@@ -151,6 +153,28 @@ void TestBulkEdits::deletesInBackground()
     QCOMPARE(entryCount(), count);
 }
 
+void TestBulkEdits::stoppedDeletionCanBeUndone()
+{
+    constexpr int count = 1'000;
+    importAndWait(count);
+    const QSignalSpy failures(&m_application->workspace(), &Workspace::storeFailed);
+    table().selectAll();
+    press(Qt::Key_Delete);
+    acceptPrompt();
+    const QPointer<ProgressDialog> progress = window().findChild<ProgressDialog *>();
+    QVERIFY(progress);
+    connect(progress->findChild<QProgressBar *>(), &QProgressBar::valueChanged, this,
+            [progress](int percent) {
+                if (percent > 0)
+                    progress->findChild<QPushButton *>()->click();
+            });
+    QTRY_VERIFY_WITH_TIMEOUT(!progress, longTimeoutMs);
+    QVERIFY(entryCount() > 0 && entryCount() < count);
+    QVERIFY(failures.isEmpty() && !window().message().text().isEmpty());
+    driver().trigger("undoAction");
+    QTRY_COMPARE_WITH_TIMEOUT(entryCount(), count, longTimeoutMs);
+}
+
 void TestBulkEdits::undoesConcurrentEditFirst()
 {
     const int count = testSize(250, 1'000);
@@ -254,3 +278,4 @@ DAYBOOK_TEST(TestBulkEdits)
 } // namespace daybook::tst_bulkedits
 
 #include "tst_bulkedits.moc"
+#include "ui/widgets/progressdialog.h"

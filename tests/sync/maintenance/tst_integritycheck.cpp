@@ -95,6 +95,25 @@ INSERT INTO tasks (account_id, local_id, deleted, sync_state, sync_error) SELECT
         QCOMPARE(report->violations.size(), maxViolationsPerInvariant);
     }
 
+    void reportsIncreasingProgress()
+    {
+        QList<double> fractions;
+        const Progress progress{[&](const Progress::Value &value) { fractions += value.fraction; }};
+        QVERIFY(checkIntegrity(*open(), entryAndTaskSchema(), progress).has_value());
+        QVERIFY(fractions.size() > 2 && std::is_sorted(fractions.cbegin(), fractions.cend()));
+        QCOMPARE(fractions.last(), 1.0);
+    }
+
+    void stopsWhenCanceled()
+    {
+        int reportCount = 0;
+        const Progress progress{[&](const Progress::Value &) { ++reportCount; },
+                                [&] { return reportCount >= 3; }};
+        const auto report = checkIntegrity(*open(), entryAndTaskSchema(), progress);
+        QVERIFY(!report && report.error().kind == ErrorKind::Canceled);
+        QCOMPARE(reportCount, 3);
+    }
+
     void leavesNoTransactionOpen()
     {
         const auto connection = open();

@@ -120,6 +120,19 @@ private Q_SLOTS:
         QVERIFY(!violations->isVisible());
     }
 
+    void stopEndsVerification()
+    {
+        connect(m_view.get(), &DiagnosticsView::cancelRequested, m_view.get(),
+                &DiagnosticsView::endVerification);
+        const auto *bar = m_view->findChild<QProgressBar *>();
+        click("verifyButton");
+        m_view->setProgress(0.5);
+        QCOMPARE(bar->value(), 50);
+        click("stopVerifyingButton");
+        QVERIFY(!bar->isVisible() && !m_view->findChild<InlineMessage *>()->isVisible());
+        QVERIFY(button("verifyButton")->isEnabled());
+    }
+
     void errorEndsVerification()
     {
         const auto *message = m_view->findChild<InlineMessage *>();
