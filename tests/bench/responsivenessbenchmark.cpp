@@ -54,11 +54,20 @@ Result<QList<ReportRow>> measureLongList(const QString &folder, qint64 entries)
     TRY_ASSIGN(const auto search, measureStalls({QStringLiteral("search"), folder}));
     TRY_ASSIGN(const auto sort, measureStalls({QStringLiteral("sort"), folder}));
     TRY_ASSIGN(const auto scroll, measureStalls({QStringLiteral("scroll"), folder}));
-    TRY_ASSIGN(const auto statistics, measureStalls({QStringLiteral("statistics"), folder}));
     return stallRows(QStringLiteral("search as you type in %L1 entries").arg(entries), search) +
            stallRows(QStringLiteral("sort %L1 entries by each column").arg(entries), sort) +
-           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), scroll) +
-           stallRows(QStringLiteral("show the statistics of %L1 entries").arg(entries), statistics);
+           stallRows(QStringLiteral("scroll through %L1 entries").arg(entries), scroll);
+}
+
+Result<QList<ReportRow>> measurePages(const QString &folder, qint64 entries, bool isPending)
+{
+    TRY(fillSensorTracker(ProfilePaths(folder).databasePath(), entries, isPending));
+    TRY_ASSIGN(const auto stalls, measureStalls({QStringLiteral("pages"), folder}));
+    QDir(folder).removeRecursively();
+    return stallRows(QStringLiteral("open each page with %L1 %2 entries")
+                         .arg(entries)
+                         .arg(QLatin1String(isPending ? "pending" : "synced")),
+                     stalls);
 }
 
 /// Measures stalls while a device with \p queued new entries syncs with a server that has \p serverEntries
@@ -104,6 +113,8 @@ Result<QList<ReportRow>> measureResponsiveness(const QDir &folder, const Scale &
     const QString dataFolder = folder.filePath(QStringLiteral("stalls"));
     TRY_ASSIGN(const auto listRows, measureLongList(dataFolder, scale.entries.last()));
     QDir(dataFolder).removeRecursively();
+    TRY_ASSIGN(const auto syncedRows, measurePages(dataFolder, scale.entries.last(), false));
+    TRY_ASSIGN(const auto pendingRows, measurePages(dataFolder, scale.entries.last(), true));
     TRY_ASSIGN(const auto pushRows,
                measureSync(QStringLiteral("push %L1 operations").arg(scale.drainedOperations), folder,
                            scale.drainedOperations, 0));
@@ -113,7 +124,7 @@ Result<QList<ReportRow>> measureResponsiveness(const QDir &folder, const Scale &
     TRY_ASSIGN(const auto importRows, measureImportStalls(dataFolder, scale.importedRows));
     QDir(dataFolder).removeRecursively();
     TRY_ASSIGN(const auto inspectorRows, measureInspector(folder, scale.inspectedOperations));
-    return listRows + pushRows + pullRows + importRows + inspectorRows;
+    return listRows + syncedRows + pendingRows + pushRows + pullRows + importRows + inspectorRows;
 }
 
 } // namespace daybook

@@ -1,4 +1,4 @@
-// Usage: daybook-bench-stalls search|sort|scroll|statistics FOLDER
+// Usage: daybook-bench-stalls search|sort|scroll|pages FOLDER
 //        daybook-bench-stalls import FOLDER FILE
 //        daybook-bench-stalls drain|inspect FOLDER URL USERNAME < PASSWORD
 //
@@ -12,14 +12,21 @@
 #include "sync/core/clock.h"
 #include "sync/widgets/inspectortable.h"
 #include "tests/bench/eventloopmonitor.h"
+#include "tests/bench/samples.h"
 #include "tests/bench/syncrunner.h"
+#include "ui/entries/entrybrowser.h"
+#include "ui/entries/entrytableview.h"
 #include "ui/importexport/importdialog.h"
+#include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/pages/periodselector.h"
 
+#include <QAction>
 #include <QApplication>
+#include <QDeadlineTimer>
+#include <QEventLoop>
 #include <QFile>
 #include <QPushButton>
 #include <QScrollBar>
@@ -27,6 +34,7 @@
 #include <QTextStream>
 
 #include <cstdlib>
+#include <ctime>
 
 using namespace daybook;
 
@@ -74,7 +82,6 @@ public:
 
     EntryTableModel &model() { return m_session->model(); }
     StatisticsLoader &loader() { return *m_loader; }
-    MainWindow &window() { return m_window; }
     AccountSession &session() { return *m_session; }
     QTableView &table() { return *m_window.findChild<QTableView *>(); }
 
@@ -181,31 +188,91 @@ int runScroll(WindowFixture &fixture)
     return printResult(monitor);
 }
 
-/// Opens the page of each tracker in turn and shows its whole history.
-int runStatistics(WindowFixture &fixture)
+/// Calls \p step, and runs the event loop until the background work has ended or a timeout expires.
+/// \returns the longest stall in milliseconds.
+double runUntilIdle(const EntryTableModel &model, const std::function<void()> &step)
 {
-    const auto trackers = fixture.session().store().trackers();
-    if (!trackers)
-        return fail(trackers.error());
+    constexpr Milliseconds interval(400);
+    constexpr std::clock_t maxIdleCpuTime = CLOCKS_PER_SEC / 20; // per interval, for all threads
+    const QDeadlineTimer deadline(std::chrono::seconds(20));
     EventLoopMonitor monitor;
-    QList<Tracker> remaining = trackers->listed();
-    const auto showNext = [&] {
-        if (remaining.isEmpty())
-            return QApplication::quit();
-        fixture.window().showTracker(remaining.takeFirst().key);
-        fixture.window().findChild<PeriodSelector *>()->setPeriod({});
+    monitor.start();
+    QEventLoop loop;
+    QTimer::singleShot(0, &loop, [&step] { step(); });
+    for (bool isBusy = true; isBusy && !deadline.hasExpired();) {
+        const std::clock_t start = std::clock();
+        QTimer::singleShot(interval, &loop, &QEventLoop::quit);
+        loop.exec();
+        isBusy = model.isLoading() || std::clock() - start > maxIdleCpuTime;
+    }
+    return monitor.intervals().percentile(100);
+}
+
+/// Runs the whole application offline, opens each page and the main dialogs, and saves one entry.
+int runPages(const QString &folder)
+{
+    qputenv(sessionFolderVariable, QFile::encodeName(folder));
+    Application application{ProfilePaths(folder)};
+    {
+        const QSignalBlocker blocker(application.database()); // Keeps the stored preference.
+        application.database().setWorkingOffline(true);
+    }
+    if (const auto started = application.start(); !started)
+        return fail(started.error());
+    MainWindow &window = application.window();
+    window.resize(windowSize);
+    AccountSession &session = *application.session();
+    runUntilIdle(session.model(), [] {}); // P3 measures the start.
+
+    EntryFields entry = sampleFields(0, application.clock().now());
+    if (const auto newest = session.store().entries({}, {}, 1); newest && !newest->isEmpty())
+        entry.trackerKey = newest->first().fields.trackerKey;
+    bool isSaved = false;
+    using Step = std::function<void()>;
+    using Page = Destination::Page;
+    const auto show = [&window](Page page) -> Step { return [&window, page] { window.showPage({page}); }; };
+    const auto trigger = [](QAction *action) -> Step { return [action] { action->trigger(); }; };
+    const auto named = [&window](const char *name) {
+        return window.findChild<QAction *>(QLatin1String(name));
     };
-    QObject::connect(&fixture.loader(), &StatisticsLoader::statisticsLoaded, &fixture,
-                     [&] { QTimer::singleShot(keyInterval, &fixture, showNext); });
-    QObject::connect(&fixture.loader(), &StatisticsLoader::loadFailed, &fixture,
-                     [](const Error &error) { QApplication::exit(fail(error)); });
-    fixture.window().state().setTrackers(*trackers);
-    QTimer::singleShot(startupDelay, &fixture, [&] {
-        monitor.start();
-        showNext();
-    });
-    const int exitCode = QApplication::exec();
-    return exitCode != 0 ? exitCode : printResult(monitor);
+    const MainWindowActions &actions = window.windowActions();
+    const std::pair<const char *, Step> steps[] = {
+        {"all entries", show(Page::AllEntries)},
+        {"not synced", show(Page::NotSynced)},
+        {"errors", show(Page::Errors)},
+        {"conflicts", show(Page::Conflicts)},
+        {"overview", show(Page::Overview)},
+        {"tracker", [&] { window.showTracker(entry.trackerKey); }},
+        {"report", trigger(actions.report)},
+        {"whole history", [&] { window.pages().entryPage().findChild<PeriodSelector *>()->setPeriod({}); }},
+        {"save", [&] { isSaved = session.store().addEntry(entry).has_value(); }},
+        {"edit tracker", trigger(named("editTrackerAction"))},
+        {"merge tracker", trigger(named("mergeTrackerAction"))},
+        {"delete tracker", trigger(named("deleteTrackerAction"))},
+        {"day grid", trigger(actions.enterDays)},
+        {"compare", trigger(actions.compare)},
+        {"export", trigger(actions.exportEntries)},
+        {"recently deleted", trigger(actions.recentlyDeleted)},
+        {"sign out", trigger(actions.signOut)},
+        {"inspector", [&] { window.setInspectorVisible(true); }},
+        {"diagnostics", [&] { window.inspector().showTab(InspectorDock::Tab::Diagnostics); }},
+        {"select all", [&] { window.browser().table().selectAll(); }},
+        {"move entries", trigger(actions.moveToTracker)},
+    };
+    EventLoopMonitor monitor;
+    monitor.start();
+    for (const auto &[title, step] : steps) {
+        double longest = runUntilIdle(session.model(), step);
+        for (QDialog *dialog : window.findChildren<QDialog *>()) {
+            if (dialog->isVisible()) {
+                longest = std::max(longest, runUntilIdle(session.model(), [dialog] { dialog->reject(); }));
+                break;
+            }
+        }
+        QTextStream(stderr) << title << ": " << longest << " ms" << Qt::endl;
+    }
+    return isSaved ? printResult(monitor)
+                   : fail({ErrorKind::Internal, QStringLiteral("cannot save an entry")});
 }
 
 /// Imports a file in the whole application while saving an entry at regular intervals.
@@ -317,21 +384,20 @@ int main(int argc, char **argv)
         return runInspect(arguments);
     if (command == QLatin1String("import") && arguments.size() == 4)
         return runImport(arguments);
+    if (command == QLatin1String("pages") && arguments.size() == 3)
+        return runPages(arguments.at(2));
     WindowFixture fixture(arguments.value(2));
     if (command == QLatin1String("drain") && arguments.size() == 5)
         return runDrain(fixture, arguments);
-    if (arguments.size() != 3 ||
-        (command != QLatin1String("search") && command != QLatin1String("sort") &&
-         command != QLatin1String("scroll") && command != QLatin1String("statistics")))
+    if (arguments.size() != 3 || (command != QLatin1String("search") && command != QLatin1String("sort") &&
+                                  command != QLatin1String("scroll")))
         return fail({ErrorKind::InvalidArgument,
-                     QStringLiteral("usage: daybook-bench-stalls search|sort|scroll|statistics "
+                     QStringLiteral("usage: daybook-bench-stalls search|sort|scroll|pages "
                                     "FOLDER | import FOLDER FILE | drain|inspect FOLDER URL "
                                     "USERNAME")});
     if (const auto shown = fixture.showCurrent(); !shown)
         return fail(shown.error());
 
-    if (command == QLatin1String("statistics"))
-        return runStatistics(fixture);
     if (command == QLatin1String("sort"))
         return runSort(fixture);
     return command == QLatin1String("search") ? runSearch(fixture) : runScroll(fixture);

@@ -51,6 +51,25 @@ Result<void> fillStore(const QString &databasePath, const Fill &fill)
     return account ? fill(**connection, account->id) : account.error();
 }
 
+Result<void> enqueueCreates(Connection &connection, AccountId account, qint64 count,
+                            const std::function<Operation(int, Random &, Instant)> &operationFor)
+{
+    const Instant now = SystemClock().now();
+    SystemRandom random;
+    RecordTable records(connection, daybookSchema(), account);
+    OperationQueue queue(connection, daybookSchema(), account);
+    return runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
+        for (int number = 0; number < count; ++number) {
+            const Operation operation = operationFor(number, random, now);
+            Record record{entryCollection(), operation.recordId, *operation.fields};
+            record.sync.state = SyncState::Pending;
+            TRY(records.insert(transaction, record));
+            TRY(queue.append(transaction, operation));
+        }
+        return {};
+    });
+}
+
 } // namespace
 
 Result<Account> benchmarkAccount(Connection &connection)
@@ -110,20 +129,7 @@ QList<Operation> sampleOperations(int count)
 
 Result<void> fillQueue(Connection &connection, AccountId account, qint64 count)
 {
-    const Instant now = SystemClock().now();
-    SystemRandom random;
-    RecordTable records(connection, daybookSchema(), account);
-    OperationQueue queue(connection, daybookSchema(), account);
-    return runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
-        for (int number = 0; number < count; ++number) {
-            const Operation operation = sampleOperation(number, random, now);
-            Record record{entryCollection(), operation.recordId, *operation.fields};
-            record.sync.state = SyncState::Pending;
-            TRY(records.insert(transaction, record));
-            TRY(queue.append(transaction, operation));
-        }
-        return {};
-    });
+    return enqueueCreates(connection, account, count, sampleOperation);
 }
 
 Result<void> fillEntries(const QString &databasePath, qint64 count)
@@ -138,6 +144,26 @@ Result<void> fillQueue(const QString &databasePath, qint64 count)
 {
     return fillStore(databasePath, [count](Connection &connection, AccountId account) {
         return fillQueue(connection, account, count);
+    });
+}
+
+Result<void> fillSensorTracker(const QString &databasePath, qint64 count, bool isPending)
+{
+    const auto reading = [count](int number, Random &random, Instant now) {
+        const Instant time = now - std::chrono::minutes(5 * (count - number));
+        EntryFields fields = sampleFields(number, time);
+        fields.trackerKey = QStringLiteral("Glucose");
+        return makeOperation(entryCollection(), OperationType::Create, RecordId::timeOrdered(random, time),
+                             Fields(fields), std::nullopt, std::nullopt, random, now);
+    };
+    return fillStore(databasePath, [&](Connection &connection, AccountId account) -> Result<void> {
+        if (isPending)
+            return enqueueCreates(connection, account, count, reading);
+        TRY(fillEntries(connection, account, count));
+        return execute(connection,
+                       QStringLiteral("UPDATE entries SET category = 'Glucose', "
+                                      "recorded_at = ? - record_key * 300000"),
+                       SystemClock().now());
     });
 }
 

@@ -34,6 +34,10 @@ Result<void> fillQueue(Connection &connection, AccountId account, qint64 count);
 Result<void> fillEntries(const QString &databasePath, qint64 count);
 Result<void> fillQueue(const QString &databasePath, qint64 count);
 
+/// Fills a new database with one tracker that has a reading every five minutes up to now. The \p count
+/// entries are either all pending or all synced.
+Result<void> fillSensorTracker(const QString &databasePath, qint64 count, bool isPending);
+
 /// Writes a CSV file that resembles a bank statement with \p count rows, newest first.
 Result<void> writeSampleCsv(const QString &path, qint64 count);
 
