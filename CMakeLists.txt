@@ -2,7 +2,7 @@ cmake_minimum_required(VERSION 3.25)
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR) # Cache variables would also change a project that embeds Daybook.
   set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo or MinSizeRel")
   option(CMAKE_UNITY_BUILD "Compile several source files as one translation unit" ON)
-  set(CMAKE_UNITY_BUILD_BATCH_SIZE 10 CACHE STRING "Source files per translation unit")
+  set(CMAKE_UNITY_BUILD_BATCH_SIZE 32 CACHE STRING "Source files per translation unit")
   set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
   set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
   set(is_embedded OFF)

@@ -19,9 +19,7 @@ namespace {
 
 Progress integrityProgress(const CommandContext &context)
 {
-    return {[&context](const Progress::Value &value) {
-        context.console.showProgress(u"Checking the database: %1%"_s.arg(qRound(value.fraction * 100)));
-    }};
+    return context.console.percentProgress(u"Checking the database"_s);
 }
 
 Result<IntegrityReport> checkDatabase(const CommandContext &context)

@@ -1,4 +1,4 @@
-# Shortens build times with ccache, a fast linker and precompiled headers. None of them is required.
+# Shortens build times with ccache, a fast linker, lower optimization levels and precompiled headers. None of them is required.
 
 find_program(DAYBOOK_CCACHE ccache DOC "Path of ccache, or OFF")
 if(DAYBOOK_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER AND NOT MSVC)
@@ -21,6 +21,15 @@ if(LINUX AND NOT CMAKE_LINKER_TYPE AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES -fuse-
       break()
     endif()
   endforeach()
+endif()
+
+# A release build spends most of its time in the optimizer. It uses -O2, and -O1 for the targets whose run time is
+# mostly spent in Qt or in the other targets.
+if(PROJECT_IS_TOP_LEVEL AND NOT MSVC)
+  set(front_ends daybook daybook-cli daybook-server daybook_application daybook_profile daybook_server_options
+    daybook_ui daybook_widgets pch_widgets)
+  target_compile_options(daybook_options INTERFACE
+    "$<$<CONFIG:Release>:$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${front_ends}>,-O1,-O2>>")
 endif()
 
 # daybook_add_pch(<name> LINK <target>... [HEADERS <header>...])

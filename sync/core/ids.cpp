@@ -6,7 +6,6 @@
 #include <QtEndian>
 
 #include <array>
-#include <tuple>
 
 namespace daybook {
 
@@ -60,16 +59,6 @@ std::optional<UuidId<Tag>> UuidId<Tag>::fromString(QStringView text)
     if (uuid.isNull())
         return std::nullopt;
     return UuidId(uuid);
-}
-
-template<typename Tag>
-bool UuidId<Tag>::operator<(const UuidId &other) const
-{
-    // The operator of QUuid compares the variants first.
-    const auto key = [](const QUuid &id) {
-        return std::tuple(id.data1, id.data2, id.data3, qFromBigEndian<quint64>(id.data4));
-    };
-    return key(m_uuid) < key(other.m_uuid);
 }
 
 template class UuidId<RecordIdTag>;

@@ -6,9 +6,11 @@
 #include <QHashFunctions>
 #include <QString>
 #include <QUuid>
+#include <QtEndian>
 
 #include <compare>
 #include <optional>
+#include <tuple>
 
 namespace daybook {
 
@@ -44,7 +46,13 @@ public:
     bool operator==(const UuidId &other) const { return m_uuid == other.m_uuid; }
     bool operator!=(const UuidId &other) const { return m_uuid != other.m_uuid; }
     /// Orders ids like their text form, which matches the sort order in the database.
-    bool operator<(const UuidId &other) const;
+    bool operator<(const UuidId &other) const
+    {
+        const auto key = [](const QUuid &id) { // The operator of QUuid compares the variants first.
+            return std::tuple(id.data1, id.data2, id.data3, qFromBigEndian<quint64>(id.data4));
+        };
+        return key(m_uuid) < key(other.m_uuid);
+    }
 
 private:
     QUuid m_uuid;

@@ -169,11 +169,10 @@ Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record
     } else if (record.server && !isKnown && serial >= page.unverifiedSerial) {
         return outdatedPageError(); // A failover may have lost the state that the page would overwrite.
     }
-    TRY_ASSIGN(const bool isStored,
-               m_context.records.updateServerState(transaction, remote.id, remote.server));
+    TRY_ASSIGN(const bool isStored, m_context.records.updateServerState(transaction, record, remote.server));
     if (!isStored || (isKnown && record.server->fields == remote.server.fields))
         return false;
-    TRY(updateLocalState(transaction, record));
+    TRY(updateLocalState(transaction, record, remote.server));
     return true;
 }
 
@@ -287,21 +286,25 @@ Result<QList<InvalidRecord>> ChangeApplier::invalidRecords() const
                      read, m_context.account.id);
 }
 
-/// Updates the local state and the queue after a new server state has replaced that of \p previous.
-Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Record &previous)
+/// Updates the local state and the queue after \p server has replaced the server state of \p previous.
+Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Record &previous,
+                                             const ServerState &server)
 {
     const RecordId &id = previous.id;
-    TRY_ASSIGN(const auto operations, m_context.queue.unfinishedOperations(id));
-    TRY_ASSIGN(const auto record, m_context.records.find(id));
+    TRY_ASSIGN(const auto operations, previous.sync.state == SyncState::Synced
+                                          ? QList<Operation>()
+                                          : m_context.queue.unfinishedOperations(id));
+    Record record = previous;
+    record.server = server;
     if (operations.isEmpty())
-        return m_context.applyServerState(transaction, *record, RevisionReason::ChangedRemotely);
-    if (isResolvedElsewhere(operations.first(), *record)) {
+        return m_context.applyServerState(transaction, record, RevisionReason::ChangedRemotely);
+    if (isResolvedElsewhere(operations.first(), record)) {
         TRY(m_context.replaceOperations(transaction, id, nullptr));
         TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(id));
         // The conflict was with a deletion that the server has lost.
         if (operations.first().lastErrorCode == clientcode::lostByServer && tombstone &&
             tombstone->version == Tombstone::missingVersion)
-            return RollbackRepair(m_context).hideForLostDeletion(transaction, *record);
+            return RollbackRepair(m_context).hideForLostDeletion(transaction, record);
         return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
     }
     if (isMergePostponed(operations.first()))
@@ -310,10 +313,10 @@ Result<void> ChangeApplier::updateLocalState(Transaction &transaction, const Rec
     if (!last.cancelRequested)
         return {};
     if (isOverwritten(last, previous)) {
-        return m_context.updateLocalState(transaction, *record, serverFields(record->server),
+        return m_context.updateLocalState(transaction, record, serverFields(record.server),
                                           RevisionReason::ChangedRemotely);
     }
-    return m_context.revertLocalState(transaction, last, *record, RevisionReason::ChangedRemotely);
+    return m_context.revertLocalState(transaction, last, record, RevisionReason::ChangedRemotely);
 }
 
 /// Repairs one batch of the records that the server lacks. Returns true after finishing the repair.

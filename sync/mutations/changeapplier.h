@@ -48,7 +48,8 @@ private:
     Result<bool> applyToRemoved(Transaction &transaction, const Tombstone &tombstone,
                                 const RemoteRecord &remote, const HistoryPosition &history);
     Result<void> checkCanceledCreate(Transaction &transaction, const Record &record);
-    Result<void> updateLocalState(Transaction &transaction, const Record &previous);
+    Result<void> updateLocalState(Transaction &transaction, const Record &previous,
+                                  const ServerState &server);
     Result<void> setAside(Transaction &transaction, const RemoteRecord &remote, const QString &reason);
     Result<bool> refreshSyncedStatus(Transaction &transaction, const RecordId &id);
     Result<bool> repairMissingRecords(Transaction &transaction, qint64 repairSerial, ChangedRecords &changed);

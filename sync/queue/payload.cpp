@@ -88,6 +88,8 @@ std::optional<Fields> decodePayload(const Operation &operation)
 
 QByteArray storedPayload(const Operation &operation)
 {
+    if (operation.type != OperationType::Create)
+        return operation.payload;
     const QByteArray shortened = QByteArray(operation.payload).replace(idMemberText(operation), "");
     // The body is kept whole if its content also contains the name of the id member.
     return completePayload(operation, shortened) == operation.payload ? shortened : operation.payload;

@@ -266,21 +266,25 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
                                             const ServerState &server)
 {
     TRY_ASSIGN(const auto record, find(id));
-    if (!record)
-        return false;
+    return record ? updateServerState(transaction, *record, server) : false;
+}
+
+Result<bool> RecordTable::updateServerState(Transaction &transaction, const Record &record,
+                                            const ServerState &server)
+{
     TRY_ASSIGN(const bool isStored,
                updateOne(m_connection,
                          u"UPDATE %1 SET server_id = ifnull(nullif(?, ''), server_id), version = ?, "
                          "server_fields = ?, server_deleted = (server_deleted & 2) | ?, server_serial = %2 "
                          "WHERE account_id = ? AND local_id = ? "
                          "AND (ifnull(version, -1) < ? OR server_serial < %3 OR ?)"_s.arg(
-                             table(record->collection).name(), responseSerialSql, repairSerialSql),
-                         server.serverId, server.version, serverFieldsColumn(server, record->fields),
-                         server.deleted, m_account, m_account, id, server.version, m_account,
-                         completesServerState(*record, server)));
+                             table(record.collection).name(), responseSerialSql, repairSerialSql),
+                         server.serverId, server.version, serverFieldsColumn(server, record.fields),
+                         server.deleted, m_account, m_account, record.id, server.version, m_account,
+                         completesServerState(record, server)));
     // An operation that restores the record is recognized by this version, even after later changes.
     if (isStored && server.deleted)
-        TRY(updateTombstone(transaction, id, server.version));
+        TRY(updateTombstone(transaction, record.id, server.version));
     return isStored;
 }
 

@@ -67,6 +67,8 @@ public:
     /// Stores \p server if it is newer than the known server state or completes it (see
     /// completesServerState()). \returns true if it was stored.
     Result<bool> updateServerState(Transaction &, const RecordId &id, const ServerState &server);
+    /// \p record must be the current content of the row.
+    Result<bool> updateServerState(Transaction &, const Record &record, const ServerState &server);
     /// Marks records as synced and adopts their local state as the server state. Replaces deleted records
     /// with tombstones.
     ///

@@ -1,10 +1,10 @@
 find_package(SQLite3 REQUIRED)
 set(CMAKE_AUTOMOC ON)
-set(CMAKE_UNITY_BUILD OFF) # The benchmarks use the same file-local names.
 
 add_executable(daybook-bench
   benchmarks.h
   capidatabase.cpp capidatabase.h
+  commandbenchmark.cpp
   commands.cpp commands.h
   diskusagebenchmark.cpp
   durations.cpp durations.h
@@ -16,6 +16,7 @@ add_executable(daybook-bench
   linkbenchmark.cpp
   longpollbenchmark.cpp
   main.cpp
+  programrun.cpp programrun.h
   pullbenchmark.cpp
   pushbenchmark.cpp
   reference.cpp reference.h

@@ -23,6 +23,9 @@ struct Scale
     qint64 pendingOperations = 1'000;
     qint64 inspectedOperations = 100'000;
     int pollingDevices = 5'000;
+    QList<qint64> commandSizes = {5'000, 100'000, 1'000'000};
+    int commandRounds = 3;
+    QString baselineFolder = {}; ///< contains the programs that P13 compares with; may be empty
 
     static Scale quick()
     {
@@ -32,7 +35,7 @@ struct Scale
                 10'000, 10'000,
                 1'000,  2'000,
                 1'000,  10'000,
-                500};
+                500,    {5'000, 20'000}};
     }
 };
 
@@ -50,6 +53,7 @@ Result<QList<ReportRow>> measurePull(const QDir &folder, const Scale &scale);   
 Result<QList<ReportRow>> measureImport(const QDir &folder, const Scale &scale);          ///< P11
 Result<QList<ReportRow>> measureSearch(const QDir &folder, const Scale &scale);          ///< P12
 Result<QList<ReportRow>> measureStatistics(const QDir &folder, const Scale &scale);      ///< P12
+Result<QList<ReportRow>> measureCommands(const QDir &folder, const Scale &scale);        ///< P13
 Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale &scale); ///< L1
 Result<QList<ReportRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
 Result<QList<ReportRow>> measureSlowLink(const QDir &folder, const Scale &scale);        ///< L3

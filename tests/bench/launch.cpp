@@ -1,12 +1,10 @@
 // Usage: daybook-bench-launch PROGRAM [ARGUMENT...]
 //
-// Runs PROGRAM with its output discarded, and prints the wall time in milliseconds and the peak memory in
-// bytes. This is a separate, small executable because on Linux a child inherits the peak memory of its
-// parent.
+// Runs PROGRAM, and then prints the wall time in milliseconds and the peak memory in bytes to standard error.
+// This is a separate, small executable because on Linux a child inherits the peak memory of its parent.
 
 #include <chrono>
 #include <cstdio>
-#include <fcntl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -15,9 +13,6 @@ namespace {
 
 [[noreturn]] void execProgram(char **program)
 {
-    const int devNull = open("/dev/null", O_WRONLY | O_CLOEXEC);
-    if (devNull >= 0)
-        dup2(devNull, STDOUT_FILENO);
     execv(program[0], program);
     std::perror(program[0]);
     _exit(127);
@@ -38,6 +33,6 @@ int main(int argc, char **argv)
     if (child < 0 || wait4(child, &status, 0, &usage) != child)
         return 1;
     const std::chrono::duration<double, std::milli> elapsedTime = std::chrono::steady_clock::now() - start;
-    std::printf("%.3f %ld\n", elapsedTime.count(), usage.ru_maxrss * 1024L);
+    std::fprintf(stderr, "\n%.3f %ld\n", elapsedTime.count(), usage.ru_maxrss * 1024L);
     return WIFEXITED(status) ? WEXITSTATUS(status) : 1;
 }

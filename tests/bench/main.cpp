@@ -45,23 +45,12 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
     QList<ReportRow> rows;
     using Benchmark = Result<QList<ReportRow>> (*)(const QDir &, const Scale &);
     const std::initializer_list<std::pair<const char *, Benchmark>> benchmarks = {
-        {"P1", measureSaves},
-        {"P2", measurePush},
-        {"P3", measureStartup},
-        {"P4", measureLeases},
-        {"P5", measureResponsiveness},
-        {"P6", measureServer},
-        {"P7", measureServerScaling},
-        {"P8", measureDiskUsage},
-        {"P9", measureIdle},
-        {"P10", measurePull},
-        {"P11", measureImport},
-        {"P12", measureSearch},
-        {"P12", measureStatistics},
-        {"L1", measureClientLatencies},
-        {"L2", measureServerLatencies},
-        {"L3", measureSlowLink},
-        {"L4", measureLongPolls}};
+        {"P1", measureSaves},           {"P2", measurePush},           {"P3", measureStartup},
+        {"P4", measureLeases},          {"P5", measureResponsiveness}, {"P6", measureServer},
+        {"P7", measureServerScaling},   {"P8", measureDiskUsage},      {"P9", measureIdle},
+        {"P10", measurePull},           {"P11", measureImport},        {"P12", measureSearch},
+        {"P12", measureStatistics},     {"P13", measureCommands},      {"L1", measureClientLatencies},
+        {"L2", measureServerLatencies}, {"L3", measureSlowLink},       {"L4", measureLongPolls}};
     for (const auto &[name, benchmark] : benchmarks) {
         if (!only.isEmpty() && only != QLatin1StringView(name))
             continue;
@@ -111,18 +100,29 @@ int main(int argc, char **argv)
     const auto quickOption = option("quick", "Use smaller data sets.");
     const auto only = option("only", "Run only this benchmark.", "P1");
     const auto parent = option("folder", "Create the temporary databases in this folder.", "DIR");
+    const auto baseline = option("baseline", "Compare P13 with the programs in this folder.", "DIR");
+    const auto rounds = option("rounds", "The number of runs for each size of P13.", "N");
     const auto data = option("data", "The data folder for a command.", "DIR");
-    const auto number = option("n", "The number of entries to fill or save, or the minimum to drain.", "N");
+    const auto number =
+        option("n", "The entries to fill or save, the minimum to drain, or a size for P13.", "N");
     const auto server = option("server", "The server for drain, such as http://127.0.0.1:8080.", "URL");
     const auto username =
         option("username", "The user for drain. The password is read from standard input.", "NAME");
     parser.process(application);
 
     const QStringList commands = parser.positionalArguments();
-    if (commands.isEmpty())
-        return runBenchmarks(parser.isSet(parent) ? parser.value(parent) : QDir::tempPath(),
-                             parser.isSet(quickOption) ? Scale::quick() : Scale(), parser.value(only),
-                             parser.isSet(json));
+    if (commands.isEmpty()) {
+        Scale scale = parser.isSet(quickOption) ? Scale::quick() : Scale();
+        scale.baselineFolder = parser.value(baseline);
+        if (parser.isSet(rounds))
+            scale.commandRounds = parser.value(rounds).toInt();
+        if (parser.isSet(number))
+            scale.commandSizes = {parser.value(number).toLongLong()};
+        if (scale.commandRounds < 1 || scale.commandSizes.first() < 1)
+            return fail(QStringLiteral("--n and --rounds must be at least 1"));
+        return runBenchmarks(parser.isSet(parent) ? parser.value(parent) : QDir::tempPath(), scale,
+                             parser.value(only), parser.isSet(json));
+    }
     const QString command = commands.first();
     if (commands.size() > 1 || !parser.isSet(data))
         return fail(QStringLiteral("specify one command and --data DIR"));

@@ -49,7 +49,7 @@ QJsonObject toObject(const ReportRow &row)
 } // namespace
 
 ReportRow comparisonRow(const char *benchmark, const QString &description, const char *unit,
-                        const Durations &measured, double baseline, std::optional<double> goal)
+                        const Durations &measured, std::optional<double> baseline, std::optional<double> goal)
 {
     return {QLatin1StringView(benchmark),
             description,

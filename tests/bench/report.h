@@ -29,7 +29,8 @@ struct ReportRow
 
 /// Returns a row that compares the median of \p measured with \p baseline.
 ReportRow comparisonRow(const char *benchmark, const QString &description, const char *unit,
-                        const Durations &measured, double baseline, std::optional<double> goal);
+                        const Durations &measured, std::optional<double> baseline,
+                        std::optional<double> goal);
 /// Returns a row with one value and no baseline.
 ReportRow valueRow(const char *benchmark, const QString &description, const char *unit, double value);
 /// Returns a row that compares one value with a fixed limit.

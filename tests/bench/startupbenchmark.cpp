@@ -1,9 +1,7 @@
 #include "app/profile/profilepaths.h"
 #include "tests/bench/benchmarks.h"
+#include "tests/bench/programrun.h"
 #include "tests/bench/storesetup.h"
-
-#include <QCoreApplication>
-#include <QProcess>
 
 #include <utility>
 
@@ -14,37 +12,6 @@ namespace {
 constexpr double cliGoal = 10;
 constexpr double windowGoal = 4;
 constexpr double startupScalingGoal = 1.2;
-
-/// The wall time and peak memory of each run of an executable.
-struct RunMeasurements
-{
-    Durations milliseconds;
-    Durations megabytes;
-};
-
-QString programPath(const char *name)
-{
-    return QCoreApplication::applicationDirPath() + QLatin1Char('/') + QLatin1StringView(name);
-}
-
-Result<void> runOnce(const QStringList &command, RunMeasurements &runs)
-{
-    QProcess launcher;
-    launcher.start(programPath("daybook-bench-launch"), command);
-    constexpr int timeoutMs = 60'000;
-    if (!launcher.waitForFinished(timeoutMs) || launcher.exitStatus() != QProcess::NormalExit ||
-        launcher.exitCode() != 0)
-        return Error{ErrorKind::Internal,
-                     QStringLiteral("%1 failed: %2")
-                         .arg(command.join(QLatin1Char(' ')),
-                              QString::fromLocal8Bit(launcher.readAllStandardError().trimmed()))};
-    const QList<QByteArray> fields = launcher.readAllStandardOutput().trimmed().split(' ');
-    if (fields.size() != 2)
-        return Error{ErrorKind::Internal, QStringLiteral("the launcher printed no result")};
-    runs.milliseconds.add(fields.at(0).toDouble());
-    runs.megabytes.add(fields.at(1).toDouble() / 1e6);
-    return {};
-}
 
 /// The measurements for one store size.
 struct StartupCase

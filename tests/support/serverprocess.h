@@ -28,6 +28,9 @@ public:
     }
     ~ServerProcess() { kill(); }
 
+    /// Replaces the executable, for example with that of another version.
+    void setProgram(const QString &path) { m_process.setProgram(path); }
+
     /// Sets an environment variable, such as `DAYBOOK_CRASH_AT`, for processes that are started later. An
     /// empty \p value removes the variable.
     void setEnvironmentVariable(const QString &name, const QString &value)
@@ -107,8 +110,7 @@ public:
         ChildProcess process;
         process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
         process.setProcessEnvironment(m_environment);
-        process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
-                      command + QStringList{QStringLiteral("--database"), m_database});
+        process.start(m_process.program(), command + QStringList{QStringLiteral("--database"), m_database});
         process.write(input);
         process.closeWriteChannel();
         const bool hasFinished =

@@ -36,6 +36,7 @@
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
 #include "ui/widgets/activationguard.h"
+#include "ui/widgets/progressdialog.h"
 
 #include <QAccessible>
 #include <QButtonGroup>
@@ -508,4 +509,3 @@ DAYBOOK_TEST(TestAccessibility)
 } // namespace daybook::tst_accessibility
 
 #include "tst_accessibility.moc"
-#include "ui/widgets/progressdialog.h"

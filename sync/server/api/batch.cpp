@@ -116,7 +116,14 @@ ServerResponse Batch::execute(Transaction &transaction, const GateFactory &creat
     // A savepoint for each operation is expensive, so it is used only after an attempt without them fails.
     std::vector<OperationResult> outcomes;
     const auto executeDirectly = [&] {
+        QList<const RecordOperation *> operations;
+        for (std::size_t i = 0; i < m_elements.size(); ++i) {
+            if (const auto *operation = std::get_if<RecordOperation>(&m_elements[i].operation);
+                operation && !rejections[i])
+                operations += operation;
+        }
         IdempotencyGate gate = createGate();
+        gate.beginBatch(operations);
         outcomes = executeElements(rejections, std::bind_front(&IdempotencyGate::execute, &gate));
     };
     const auto executeInSavepoint = [&](const RecordOperation &operation,

@@ -75,6 +75,28 @@ IdempotencyGate::IdempotencyGate(Transaction &transaction, const Schema &schema,
 {
 }
 
+IdempotencyGate::~IdempotencyGate()
+{
+    writeCompletedRows();
+    for (const QByteArray &operationId : std::as_const(m_unusedClaims))
+        releaseClaim(operationId);
+}
+
+void IdempotencyGate::beginBatch(const QList<const RecordOperation *> &operations)
+{
+    QSet<QByteArray> operationIds;
+    QSet<RecordId> recordIds;
+    for (const RecordOperation *operation : operations) {
+        operationIds += operation->id;
+        recordIds += operation->request.id;
+    }
+    m_isBatch = operationIds.size() == operations.size() && recordIds.size() == operations.size();
+    if (m_isBatch)
+        m_unusedClaims = claimAll(operations);
+    if (!m_unusedClaims.isEmpty()) // A replay needs no lock.
+        m_records.prefetch(recordIds.values());
+}
+
 OperationResult IdempotencyGate::execute(const RecordOperation &operation,
                                          const std::optional<Problem> &blocker)
 {
@@ -133,20 +155,49 @@ ServerResponse IdempotencyGate::withdraw(const QByteArray &operationId)
     return receipt(operationId);
 }
 
-/// Returns false if \p operation has an idempotency record. A single writer cannot race, so it writes the
-/// record only once, in complete().
+/// Returns false if \p operation has an idempotency record.
 bool IdempotencyGate::claim(const RecordOperation &operation)
 {
-    if (!m_transaction.hasConcurrentWriters())
-        return !find(operation.id) && !m_transaction.hasFailed();
-    return m_transaction.claim(
-        "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
-        " record_id, created_at, response_expires_at, tombstone_expires_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)"
-        " ON CONFLICT DO NOTHING",
-        {m_actorId, packKey(operation.id), int(operation.request.type), operation.fingerprint,
-         packRecordId(operation.request.id), toEpochMilliseconds(m_now),
-         toEpochMilliseconds(m_now + m_retention.response),
-         toEpochMilliseconds(m_now + m_retention.tombstone)});
+    return (m_unusedClaims.remove(operation.id) || !claimAll({&operation}).isEmpty()) &&
+           !m_transaction.hasFailed();
+}
+
+/// Returns the IDs of the \p operations that had no idempotency record. A single writer cannot race, so it
+/// writes a record only once, in complete().
+QSet<QByteArray> IdempotencyGate::claimAll(const QList<const RecordOperation *> &operations)
+{
+    QSet<QByteArray> claimed;
+    std::vector<SqlValue> values;
+    if (m_transaction.hasConcurrentWriters()) {
+        for (const RecordOperation *operation : operations)
+            appendClaim(values, *operation);
+        m_transaction.claim(
+            {.prefix = "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
+                       " record_id, created_at, response_expires_at, tombstone_expires_at) VALUES ",
+             .row = "(?, ?, ?, ?, ?, ?, ?, ?)",
+             .suffix = " ON CONFLICT DO NOTHING RETURNING operation_id"},
+            values, [&claimed](const Rows &row) { claimed += unpackKey(row.bytes(0)); });
+        return claimed;
+    }
+    for (const RecordOperation *operation : operations) {
+        values.insert(values.end(), {m_actorId, packKey(operation->id)});
+        claimed += operation->id;
+    }
+    m_transaction.executeForRows(
+        {.row = "SELECT operation_id FROM idempotency_records WHERE actor_id = ? AND operation_id = ?",
+         .separator = " UNION ALL "},
+        values, [&claimed](const Rows &row) { claimed -= unpackKey(row.bytes(0)); });
+    return claimed;
+}
+
+/// Appends the columns of an idempotency record that are known before \p operation is executed.
+void IdempotencyGate::appendClaim(std::vector<SqlValue> &values, const RecordOperation &operation) const
+{
+    values.insert(values.end(),
+                  {m_actorId, packKey(operation.id), int(operation.request.type), operation.fingerprint,
+                   packRecordId(operation.request.id), toEpochMilliseconds(m_now),
+                   toEpochMilliseconds(m_now + m_retention.response),
+                   toEpochMilliseconds(m_now + m_retention.tombstone)});
 }
 
 std::optional<IdempotencyGate::IdempotencyRecord> IdempotencyGate::find(const QByteArray &operationId)
@@ -177,19 +228,26 @@ void IdempotencyGate::releaseClaim(const QByteArray &operationId)
 
 void IdempotencyGate::complete(const RecordOperation &operation, const OperationResult &result)
 {
-    m_transaction.execute(
-        "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint, record_id,"
-        " created_at, response_expires_at, tombstone_expires_at, response_status, response_headers,"
-        " response_body, server_id, record_version) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
-        " ON CONFLICT (actor_id, operation_id) DO UPDATE SET response_status = excluded.response_status,"
-        " response_headers = excluded.response_headers, response_body = excluded.response_body,"
-        " server_id = excluded.server_id, record_version = excluded.record_version",
-        {m_actorId, packKey(operation.id), int(operation.request.type), operation.fingerprint,
-         packRecordId(operation.request.id), toEpochMilliseconds(m_now),
-         toEpochMilliseconds(m_now + m_retention.response),
-         toEpochMilliseconds(m_now + m_retention.tombstone), result.response.status,
-         serializeHeaders(result.response), result.response.body, packKey(result.serverId.toLatin1()),
-         result.version});
+    appendClaim(m_completedRows, operation);
+    m_completedRows.insert(m_completedRows.end(),
+                           {result.response.status, serializeHeaders(result.response), result.response.body,
+                            packKey(result.serverId.toLatin1()), result.version});
+    if (!m_isBatch)
+        writeCompletedRows();
+}
+
+void IdempotencyGate::writeCompletedRows()
+{
+    m_transaction.executeForRows(
+        {.prefix = "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
+                   " record_id, created_at, response_expires_at, tombstone_expires_at, response_status,"
+                   " response_headers, response_body, server_id, record_version) VALUES ",
+         .row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+         .suffix = " ON CONFLICT (actor_id, operation_id) DO UPDATE"
+                   " SET response_status = excluded.response_status,"
+                   " response_headers = excluded.response_headers, response_body = excluded.response_body,"
+                   " server_id = excluded.server_id, record_version = excluded.record_version"},
+        std::exchange(m_completedRows, {}));
 }
 
 ServerResponse IdempotencyGate::replay(const RecordOperation &operation, const IdempotencyRecord &record)

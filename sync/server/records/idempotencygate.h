@@ -2,6 +2,8 @@
 
 #include "sync/server/records/recordcommands.h"
 
+#include <QSet>
+
 namespace daybook::server {
 
 /// Ensures that each operation of an account is executed at most once.
@@ -22,7 +24,12 @@ public:
 
     IdempotencyGate(Transaction &transaction, const Schema &schema, qint64 actorId, Instant now,
                     Retention retention);
+    ~IdempotencyGate();
+    Q_DISABLE_COPY_MOVE(IdempotencyGate)
 
+    /// Prepares to execute \p operations with a few multi-row statements, unless an ID or a record repeats.
+    /// Afterward, call only execute(), at most once for each of them. The destructor writes the results.
+    void beginBatch(const QList<const RecordOperation *> &operations);
     /// Executes \p operation, or replays its response if it has a record. If \p blocker is set, a new
     /// operation fails with that problem and leaves no record.
     OperationResult execute(const RecordOperation &operation, const std::optional<Problem> &blocker = {});
@@ -46,6 +53,9 @@ private:
     };
 
     bool claim(const RecordOperation &operation);
+    QSet<QByteArray> claimAll(const QList<const RecordOperation *> &operations);
+    void appendClaim(std::vector<SqlValue> &values, const RecordOperation &operation) const;
+    void writeCompletedRows();
     std::optional<IdempotencyRecord> find(const QByteArray &operationId);
     void releaseClaim(const QByteArray &operationId);
     void complete(const RecordOperation &operation, const OperationResult &result);
@@ -58,6 +68,9 @@ private:
     const qint64 m_actorId;
     const Instant m_now;
     const Retention m_retention;
+    bool m_isBatch = false;
+    QSet<QByteArray> m_unusedClaims; ///< the operation IDs that beginBatch() has claimed for execute()
+    std::vector<SqlValue> m_completedRows;
 };
 
 } // namespace daybook::server

@@ -10,8 +10,17 @@
 
 namespace daybook::server {
 
+namespace {
+
+constexpr const char *findRecordSql =
+    "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
+    " last_operation_id, change_number FROM records WHERE actor_id = ? AND record_id = ?";
+
+} // namespace
+
 RecordRepository::~RecordRepository()
 {
+    writePostponedRows();
     if (m_writeCount > 0)
         m_transaction.execute("UPDATE accounts SET last_change = last_change + ? WHERE actor_id = ?",
                               {m_writeCount, m_actorId});
@@ -52,12 +61,27 @@ StoredRecord RecordRepository::recordFromRow(const Rows &rows) const
             .changeNumber = rows.integer(9)};
 }
 
+void RecordRepository::prefetch(const QList<RecordId> &ids)
+{
+    lock();
+    std::vector<SqlValue> keys;
+    for (const RecordId &id : ids) {
+        keys.insert(keys.end(), {m_actorId, packRecordId(id)});
+        m_prefetched.try_emplace(id);
+    }
+    // For a list with IN, PostgreSQL may plan a scan while the account is small, and keep that plan.
+    m_transaction.executeForRows({.row = findRecordSql, .separator = " UNION ALL "}, keys,
+                                 [this](const Rows &row) {
+                                     StoredRecord record = recordFromRow(row);
+                                     m_prefetched[record.resource.id].emplace(std::move(record));
+                                 });
+}
+
 std::optional<StoredRecord> RecordRepository::find(const RecordId &id) const
 {
-    Rows rows = m_transaction.execute(
-        "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
-        " last_operation_id, change_number FROM records WHERE actor_id = ? AND record_id = ?",
-        {m_actorId, packRecordId(id)});
+    if (const auto prefetched = m_prefetched.find(id); prefetched != m_prefetched.end())
+        return prefetched->second;
+    Rows rows = m_transaction.execute(findRecordSql, {m_actorId, packRecordId(id)});
     return rows.next() ? std::optional(recordFromRow(rows)) : std::nullopt;
 }
 
@@ -144,20 +168,30 @@ void RecordRepository::write(StoredRecord &record)
     const qint64 changeNumber = m_account->lastChange + ++m_writeCount;
     record.resource.version = std::max(record.resource.version, m_account->lowestVersion);
     const RecordResource &resource = record.resource;
-    m_transaction.execute(
-        "INSERT INTO records (actor_id, record_id, collection, server_id, version, deleted, created_at,"
-        " updated_at, change_number, last_operation_id, fields) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)"
-        " ON CONFLICT (actor_id, record_id) DO UPDATE SET version = excluded.version,"
-        " deleted = excluded.deleted, updated_at = excluded.updated_at, change_number = "
-        "excluded.change_number,"
-        " last_operation_id = excluded.last_operation_id, fields = excluded.fields",
-        {m_actorId, packRecordId(resource.id), record.collection.name, packKey(resource.serverId.toLatin1()),
-         resource.version, record.deleted, toEpochMilliseconds(resource.createdAt),
-         toEpochMilliseconds(resource.updatedAt), changeNumber, packKey(record.lastOperationId),
-         SqlValue::fromUtf8(encodeFields(resource.fields))});
+    m_postponedRows.insert(m_postponedRows.end(),
+                           {m_actorId, packRecordId(resource.id), record.collection.name,
+                            packKey(resource.serverId.toLatin1()), resource.version, record.deleted,
+                            toEpochMilliseconds(resource.createdAt), toEpochMilliseconds(resource.updatedAt),
+                            changeNumber, packKey(record.lastOperationId),
+                            SqlValue::fromUtf8(encodeFields(resource.fields))});
+    if (!m_prefetched.contains(resource.id))
+        writePostponedRows();
     if (!m_account->webhookAccountId.isEmpty())
         Outbox(m_transaction).add(m_actorId, m_account->webhookAccountId, record);
     record.changeNumber = changeNumber;
+}
+
+void RecordRepository::writePostponedRows()
+{
+    m_transaction.executeForRows(
+        {.prefix = "INSERT INTO records (actor_id, record_id, collection, server_id, version, deleted,"
+                   " created_at, updated_at, change_number, last_operation_id, fields) VALUES ",
+         .row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+         .suffix = " ON CONFLICT (actor_id, record_id) DO UPDATE SET version = excluded.version,"
+                   " deleted = excluded.deleted, updated_at = excluded.updated_at,"
+                   " change_number = excluded.change_number,"
+                   " last_operation_id = excluded.last_operation_id, fields = excluded.fields"},
+        std::exchange(m_postponedRows, {}));
 }
 
 Collection collectionNamed(const Schema &schema, const QString &name)

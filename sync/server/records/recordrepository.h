@@ -4,6 +4,8 @@
 #include "sync/record/record.h"
 #include "sync/server/storage/transaction.h"
 
+#include <map>
+
 namespace daybook::server {
 
 /// A row of the table `records`. A deleted record remains as a tombstone with a version and no fields.
@@ -37,13 +39,16 @@ public:
     {
     }
 
-    /// Stores the last change number if a record was written. A repository must therefore be destroyed
+    /// Stores the postponed writes and the last change number. A repository must therefore be destroyed
     /// before the savepoint or transaction in which it has written ends.
     ~RecordRepository();
     Q_DISABLE_COPY_MOVE(RecordRepository)
 
     /// Blocks other writers of this account until the transaction ends. Further calls do nothing.
     void lock();
+    /// Locks the account, and reads the records \p ids for find() with few statements. The destructor writes
+    /// their changes together, so each of them may be written only once, and must not be read afterward.
+    void prefetch(const QList<RecordId> &ids);
     /// Returns the record \p id, which may belong to any collection.
     std::optional<StoredRecord> find(const RecordId &id) const;
     /// Returns the ID and fields of the records in \p collection that are not deleted. The collection must
@@ -76,12 +81,15 @@ private:
     };
 
     StoredRecord recordFromRow(const Rows &rows) const;
+    void writePostponedRows();
 
     Transaction &m_transaction;
     const Schema &m_schema;
     qint64 m_actorId;
     std::optional<LockedAccount> m_account; ///< set by lock()
     qint64 m_writeCount = 0;
+    std::map<RecordId, std::optional<StoredRecord>> m_prefetched;
+    std::vector<SqlValue> m_postponedRows;
 };
 
 /// Returns the descriptor of \p name in \p schema, or one without fields if the schema has none.

@@ -17,6 +17,28 @@ bool Rows::next()
 
 Rows Transaction::execute(const char *sql, std::initializer_list<SqlValue> values)
 {
+    return query(sql, values);
+}
+
+void Transaction::executeForRows(const MultiRowSql &sql, std::span<const SqlValue> values,
+                                 const RowHandler &onRow)
+{
+    const qsizetype columnCount = QByteArrayView(sql.row).count('?');
+    for (const qsizetype rowCount : {20, 1}) { // Two sizes keep the number of prepared statements small.
+        const auto valueCount = std::size_t(rowCount * columnCount);
+        if (values.size() < valueCount)
+            continue;
+        const QByteArray text =
+            sql.prefix + QByteArrayList(rowCount, sql.row).join(sql.separator) + sql.suffix;
+        for (; values.size() >= valueCount; values = values.subspan(valueCount)) {
+            for (Rows rows = query(text.constData(), values.first(valueCount)); rows.next();)
+                onRow(rows);
+        }
+    }
+}
+
+Rows Transaction::query(const char *sql, std::span<const SqlValue> values)
+{
     if (hasFailed())
         return {*this, nullptr};
     auto results = m_database.query(sql, values);
@@ -36,18 +58,17 @@ bool Transaction::lock(const char *sql, std::initializer_list<SqlValue> values)
     return !m_database.hasConcurrentWriters() || execute(sql, values).next();
 }
 
-bool Transaction::claim(const char *sql, std::initializer_list<SqlValue> values)
+void Transaction::claim(const MultiRowSql &sql, std::span<const SqlValue> values, const RowHandler &onRow)
 {
     if (hasFailed())
-        return false;
+        return;
     if (m_hasClaimTimedOut)
         executeControl("SET LOCAL lock_timeout = 10");
-    const bool isClaimed = execute(sql, values).hasAffectedRows();
+    executeForRows(sql, values, onRow);
     if (m_failure == Failure::LockTimeout)
         m_failure = Failure::ClaimTimeout;
     if (m_hasClaimTimedOut)
         executeControl("SET LOCAL lock_timeout = 2000"); // as set by beginWrite()
-    return isClaimed;
 }
 
 std::optional<Failure> Transaction::withSavepoint(const std::function<void()> &body)

@@ -41,6 +41,15 @@ private:
     std::unique_ptr<ResultSet> m_results;
 };
 
+/// A statement with a part that repeats for each row, such as the `VALUES` of an `INSERT`.
+struct MultiRowSql
+{
+    const char *prefix = "";
+    const char *row = ""; ///< has all parameters
+    const char *separator = ", ";
+    const char *suffix = "";
+};
+
 /// The database access of one TransactionExecutor task.
 ///
 /// After a statement fails, later statements are skipped and return no rows. The executor then rolls back and
@@ -70,15 +79,19 @@ public:
 
     /// Executes \p sql with positional \p values. Only one Rows object per statement may exist at a time.
     Rows execute(const char *sql, std::initializer_list<SqlValue> values = {});
+    using RowHandler = std::function<void(const Rows &)>;
+    /// Executes \p sql for all rows in \p values, several per statement. Passes each result row to \p onRow.
+    void executeForRows(const MultiRowSql &sql, std::span<const SqlValue> values,
+                        const RowHandler &onRow = {});
 
     /// Returns whether other write transactions can run concurrently, which is true for PostgreSQL.
     bool hasConcurrentWriters() const { return m_database.hasConcurrentWriters(); }
     /// Executes a locking SELECT and returns whether it found a row. Data that was read earlier may be stale.
     /// With a single writer, does nothing and returns true.
     bool lock(const char *sql, std::initializer_list<SqlValue> values);
-    /// Executes an `INSERT ... ON CONFLICT DO NOTHING` and returns whether it inserted the row. Fails the
-    /// transaction with ClaimTimeout if an uncommitted transaction holds the row for too long.
-    bool claim(const char *sql, std::initializer_list<SqlValue> values);
+    /// Calls executeForRows() for an `INSERT ... ON CONFLICT DO NOTHING`. Fails the transaction with
+    /// ClaimTimeout if an uncommitted transaction holds a row for too long.
+    void claim(const MultiRowSql &sql, std::span<const SqlValue> values, const RowHandler &onRow);
 
     /// Runs \p body in a savepoint and returns its failure, if any. InternalError and ClaimTimeout roll back
     /// only the savepoint; other failures fail the whole transaction.
@@ -105,6 +118,7 @@ public:
     void requestRetry() { fail(Failure::Retryable); }
 
 private:
+    Rows query(const char *sql, std::span<const SqlValue> values);
     /// Executes a statement without parameters or results.
     void executeControl(const char *sql);
 

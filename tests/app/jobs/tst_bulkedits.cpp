@@ -9,6 +9,7 @@
 #include "ui/actions/mainwindowactions.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/importdialog.h"
+#include "ui/widgets/progressdialog.h"
 
 #include <QAction>
 #include <QMessageBox>
@@ -278,4 +279,3 @@ DAYBOOK_TEST(TestBulkEdits)
 } // namespace daybook::tst_bulkedits
 
 #include "tst_bulkedits.moc"
-#include "ui/widgets/progressdialog.h"
