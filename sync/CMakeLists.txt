@@ -104,6 +104,7 @@ add_library(daybook_store STATIC
   schema/rotatingfolder.cpp schema/rotatingfolder.h
   schema/snapshotfolder.cpp schema/snapshotfolder.h
   sql/connection.cpp sql/connection.h
+  sql/insertbuffer.cpp sql/insertbuffer.h
   sql/sqlerror.cpp sql/sqlerror.h
   sql/statement.cpp sql/statement.h
   sql/transaction.cpp sql/transaction.h

@@ -52,6 +52,7 @@ public:
     ~Workspace() override;
 
     AccountSession &session() { return m_session; }
+    EntryController &entries() { return m_entries; }
     ImportExportController &importExport() { return m_importExport; }
     ReportController &reports() { return m_reports; }
     SecondDevice &secondDevice() { return m_secondDevice; }

@@ -392,6 +392,7 @@ Result<void> EntryStore::separateTracker(const RecordId &id)
         TRY_ASSIGN(const auto all, entries({.trackerKey = local.key}));
         QList<RecordChange> changes = separate.toChanges();
         for (const Entry &entry : all) {
+            TRY(progress().check());
             TRY_ASSIGN(const bool isOwn, entry.server ? isCreatedHere(entry.id) : Result<bool>(true));
             if (isOwn)
                 changes.append({entry.id, entry.fields, Fields(entry.fields).set(u"category"_s, separate.key),

@@ -23,13 +23,13 @@ if(LINUX AND NOT CMAKE_LINKER_TYPE AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES -fuse-
   endforeach()
 endif()
 
-# A release build spends most of its time in the optimizer. It uses -O2, and -O1 for the targets whose run time is
-# mostly spent in Qt or in the other targets.
+# A release build spends most of its time in the optimizer. It uses -O2 for the code that runs for each record or
+# request, and -O1 for the rest.
 if(PROJECT_IS_TOP_LEVEL AND NOT MSVC)
-  set(front_ends daybook daybook-cli daybook-server daybook_application daybook_profile daybook_server_options
-    daybook_ui daybook_widgets pch_widgets)
+  set(hot_targets core entry entrystore protocol server_core server_http store tracker)
+  list(TRANSFORM hot_targets PREPEND daybook_)
   target_compile_options(daybook_options INTERFACE
-    "$<$<CONFIG:Release>:$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${front_ends}>,-O1,-O2>>")
+    "$<$<CONFIG:Release>:$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${hot_targets}>,-O2,-O1>>")
 endif()
 
 # daybook_add_pch(<name> LINK <target>... [HEADERS <header>...])

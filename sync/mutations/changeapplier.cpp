@@ -85,8 +85,10 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
         return PullResult();
     PageContext context{history};
     TRY_ASSIGN(context.unverifiedSerial, m_context.checkpoints.firstUnverifiedSerial(history));
-    TRY_ASSIGN(context.hasTombstones, m_context.records.hasTombstones());
     TRY_ASSIGN(context.hasInvalidRecords, hasInvalidRecords());
+    QList<RecordId> ids(page.size());
+    std::ranges::transform(page, ids.begin(), &RemoteRecord::id);
+    TRY_ASSIGN(context.usedIds, m_context.records.usedIds(ids));
     PullResult result{{}, true, isLast};
     for (const RemoteRecord &remote : page) {
         bool wasInvalid = false;
@@ -97,6 +99,7 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
                                  m_context.account.id, remote.id));
         }
         TRY_ASSIGN(bool isChanged, applyRecord(transaction, remote, context));
+        context.usedIds += remote.id;
         if (wasInvalid || !remote.error.isEmpty()) {
             TRY_ASSIGN(const bool isRefreshed, refreshSyncedStatus(transaction, remote.id));
             isChanged |= isRefreshed;
@@ -116,13 +119,8 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
 Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRecord &remote,
                                         const PageContext &page)
 {
-    if (remote.error.isEmpty() && !remote.server.deleted) { // The usual case in a large download.
-        TRY_ASSIGN(const bool isNew, m_context.records.insertIfUnknown(transaction, remote.collection,
-                                                                       remote.id, remote.server));
-        if (isNew)
-            return true;
-    }
-    TRY_ASSIGN(const auto stored, m_context.records.find(remote.id));
+    const bool isUsed = page.usedIds.contains(remote.id);
+    TRY_ASSIGN(const auto stored, isUsed ? m_context.records.find(remote.id) : std::optional<Record>());
     const bool isIdTaken = stored && stored->collection.name != remote.collection.name;
     if (isIdTaken && remote.server.deleted)
         return false;
@@ -133,7 +131,7 @@ Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRe
     }
     if (stored)
         return applyToStored(transaction, *stored, remote, page);
-    if (page.hasTombstones) {
+    if (isUsed) {
         TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(remote.id));
         if (tombstone)
             return applyToRemoved(transaction, *tombstone, remote, page.history);

@@ -37,7 +37,7 @@ private:
     {
         HistoryPosition history;
         qint64 unverifiedSerial = 0; ///< see CheckpointLog::firstUnverifiedSerial()
-        bool hasTombstones = false;
+        QSet<RecordId> usedIds = {}; ///< the ids in the page that may have a record or a tombstone
         bool hasInvalidRecords = false;
     };
 

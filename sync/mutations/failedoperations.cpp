@@ -190,13 +190,12 @@ Result<void> FailedOperations::recheckBlocked()
     for (const Operation &operation : quarantined)
         if (isReadable(operation))
             ids.append(operation.recordId);
-    for (qsizetype offset = 0; offset < ids.size(); offset += recordsPerTransaction) {
-        TRY_ASSIGN(auto transaction, Transaction::begin(*m_context.connection));
-        for (const QList<RecordId> batch = ids.mid(offset, recordsPerTransaction); const RecordId &id : batch)
+    const auto recheckBatch = [this](Transaction &transaction, const QList<RecordId> &batch) -> Result<bool> {
+        for (const RecordId &id : batch)
             TRY(recheck(transaction, id));
-        TRY(transaction.commit());
-    }
-    return {};
+        return true;
+    };
+    return inBatches(*m_context.connection, ids, recheckBatch, [](const QList<RecordId> &, bool) {});
 }
 
 Result<void> FailedOperations::recheck(Transaction &transaction, const RecordId &id)

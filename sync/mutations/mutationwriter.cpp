@@ -96,7 +96,7 @@ Result<void> MutationWriter::add(Transaction &transaction, const Collection &col
     if (localOnly)
         return {};
     failpoint(Failpoint::RecordInserted);
-    const auto appended = m_context.queue.append(transaction, operation);
+    const auto appended = m_context.queue.append(transaction, operation, true);
     failpoint(Failpoint::OperationInserted);
     return appended;
 }
@@ -393,7 +393,8 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
             return staleError(u"the operation has already been sent"_s);
         failpoint(Failpoint::OperationsSuperseded);
     }
-    return operation ? m_context.queue.append(transaction, *operation) : Result<void>();
+    return operation ? m_context.queue.append(transaction, *operation, keptOperations(pending, plan).empty())
+                     : Result<void>();
 }
 
 Result<void> MutationWriter::requeue(Transaction &transaction, const Operation &operation)

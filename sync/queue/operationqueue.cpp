@@ -4,6 +4,7 @@
 #include "sync/queue/payload.h"
 #include "sync/queue/statesql.h"
 #include "sync/sql/statement.h"
+#include "sync/sql/transaction.h"
 
 namespace daybook {
 
@@ -170,8 +171,13 @@ Result<std::optional<Operation>> OperationQueue::head(const RecordId &id) const
                        reader(), m_account, id);
 }
 
-Result<void> OperationQueue::append(Transaction &, const Operation &operation)
+Result<void> OperationQueue::append(Transaction &transaction, const Operation &operation,
+                                    std::optional<bool> isHead)
 {
+    if (!isHead) {
+        TRY_ASSIGN(const auto earlier, head(operation.recordId));
+        isHead = !earlier;
+    }
     std::optional<QByteArray> base;
     if (operation.base)
         base = encodeBase(operation.collection, *operation.base);
@@ -179,18 +185,15 @@ Result<void> OperationQueue::append(Transaction &, const Operation &operation)
         base = yieldsMarker;
     else if (operation.mayExistOnServer)
         base = mayExistMarker + base.value_or(QByteArray());
-    return execute(
-        m_connection,
-        QStringLiteral(
-            "INSERT INTO offline_operations (operation_id, account_id, collection, local_entity_id, "
-            "operation_type, payload_version, payload_json, payload_fingerprint, base_version, "
-            "base_json, state, last_error_code, created_at, is_head) "
-            "VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, "
-            "NOT EXISTS (SELECT 1 FROM offline_operations "
-            "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED "))"),
-        operation.id, m_account, operation.collection.name, operation.recordId, operation.type,
-        operation.payloadVersion, storedPayload(operation), operation.fingerprint, operation.baseVersion,
-        base, operation.state, operation.lastErrorCode, operation.createdAt, m_account, operation.recordId);
+    return transaction.insert(
+        {u"offline_operations"_s,
+         u"operation_id, account_id, collection, local_entity_id, operation_type, payload_version, "
+         "payload_json, payload_fingerprint, base_version, base_json, state, last_error_code, created_at, is_head"_s,
+         u"?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?"_s},
+        toColumns(operation.id, m_account, operation.collection.name, operation.recordId, operation.type,
+                  operation.payloadVersion, storedPayload(operation), operation.fingerprint,
+                  operation.baseVersion, base, operation.state, operation.lastErrorCode, operation.createdAt,
+                  *isHead));
 }
 
 Result<void> OperationQueue::remove(Transaction &, const Operation &operation)

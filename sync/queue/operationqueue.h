@@ -53,7 +53,8 @@ public:
     Result<std::optional<Operation>> head(const RecordId &id) const;
 
     /// Appends \p operation to the queue. The database assigns its sequence number.
-    Result<void> append(Transaction &, const Operation &operation);
+    /// \p isHead saves a query if the caller knows whether the record has no other unfinished operation.
+    Result<void> append(Transaction &, const Operation &operation, std::optional<bool> isHead = {});
     /// Deletes the finished \p operation and its attempts.
     Result<void> remove(Transaction &, const Operation &operation);
 

@@ -2,6 +2,7 @@
 
 #include "sync/core/clock.h"
 #include "sync/core/result.h"
+#include "sync/sql/insertbuffer.h"
 #include "sync/sql/turnstile.h"
 
 #include <QDateTime>
@@ -74,6 +75,7 @@ public:
     QStringList preparedStatements() const;
 
 private:
+    friend class InsertBuffer;
     friend class ReadTransaction;
     friend class Statement;
     friend class Transaction;
@@ -107,6 +109,7 @@ private:
     std::optional<Result<void>> m_writeStatus; ///< set during a Transaction; see Transaction::status()
     QSqlDatabase m_database;
     Turnstile m_turnstile;
+    InsertBuffer m_inserts{*this};
     Milliseconds m_busyTimeout = std::chrono::seconds(5);
     std::unordered_map<QString, QSqlQuery, LengthHash> m_prepared;
 };

@@ -76,6 +76,7 @@ void Statement::bindValue(int position, const QVariant &value)
 Result<void> Statement::execute()
 {
     TRY(m_preparation);
+    TRY(m_connection.m_inserts.flushBefore(m_sql));
     return retryWhileBusy([this] { return m_query.exec(); });
 }
 

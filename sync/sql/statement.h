@@ -54,6 +54,16 @@ QVariant toColumn(const std::optional<T> &value)
     return value ? toColumn(*value) : QVariant();
 }
 
+/// Converts each of \p values with toColumn().
+template<typename... Values>
+QVariantList toColumns(const Values &...values)
+{
+    QVariantList columns;
+    columns.reserve(sizeof...(values));
+    (columns.append(toColumn(values)), ...);
+    return columns;
+}
+
 /// Executes a prepared statement from the connection's cache.
 ///
 /// The destructor resets the statement, so that no read transaction stays open, and returns it to the cache.

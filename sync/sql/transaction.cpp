@@ -40,14 +40,21 @@ Transaction::~Transaction()
     if (m_connection == nullptr)
         return;
     m_connection->m_writeStatus.reset();
+    m_connection->m_inserts.clear();
     rollBack(*m_connection);
 }
 
 Result<void> Transaction::status() const { return m_connection->m_writeStatus.value_or(Result<void>()); }
 
+Result<void> Transaction::insert(const InsertSql &sql, const QVariantList &values)
+{
+    return m_connection->m_inserts.add(sql, values);
+}
+
 Result<void> Transaction::commit()
 {
     TRY(execute(*m_connection, u"COMMIT"_s));
+    m_connection->m_inserts.clear();
     std::exchange(m_connection, nullptr)->m_writeStatus.reset();
     return {};
 }

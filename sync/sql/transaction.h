@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/result.h"
+#include "sync/sql/insertbuffer.h"
 
 #include <QList>
 
@@ -31,6 +31,8 @@ public:
     /// Fails if a statement has failed since begin(). SQLite may then have rolled back, and would commit each
     /// further statement by itself.
     Result<void> status() const;
+    /// Inserts a row through the InsertBuffer of the connection.
+    Result<void> insert(const InsertSql &sql, const QVariantList &values);
     /// Commits durably. On failure, none of the changes are stored.
     Result<void> commit();
 
@@ -73,6 +75,24 @@ std::invoke_result_t<const Work &, Transaction &> runInTransaction(Connection &c
 }
 
 /// A batch of this size holds the write lock for a few milliseconds.
-inline constexpr qsizetype recordsPerTransaction = 50;
+inline constexpr qsizetype recordsPerTransaction = 100;
+
+/// Processes \p items in batches, each in its own transaction.
+///
+/// Calls `work(transaction, batch)` and, after the commit, `onCommitted(batch, result)`. Stops at the first
+/// error.
+template<typename Item, typename Work, typename OnCommitted>
+Result<void> inBatches(Connection &connection, const QList<Item> &items, const Work &work,
+                       const OnCommitted &onCommitted)
+{
+    for (qsizetype offset = 0; offset < items.size(); offset += recordsPerTransaction) {
+        const QList<Item> batch = items.mid(offset, recordsPerTransaction);
+        TRY_ASSIGN(const auto outcome, runInTransaction(connection, [&](Transaction &transaction) {
+                       return work(transaction, batch);
+                   }));
+        onCommitted(batch, outcome);
+    }
+    return {};
+}
 
 } // namespace daybook

@@ -7,6 +7,7 @@
 #include "sync/queue/statesql.h"
 #include "sync/record/merge.h"
 #include "sync/sql/statement.h"
+#include "sync/sql/transaction.h"
 
 #include <algorithm>
 
@@ -35,29 +36,10 @@ QVariant serverFieldsColumn(const std::optional<ServerState> &server, const Fiel
     return server && server->fields != local ? QString::fromUtf8(encodeFields(server->fields)) : QVariant();
 }
 
-QString insertSql(const CollectionTable &table)
+InsertSql insertSql(const CollectionTable &table)
 {
-    return u"INSERT INTO %1 (server_serial, account_id, %2) VALUES (%3, ?%4)"_s.arg(
-        table.name(), table.recordColumns(), responseSerialSql, u", ?"_s.repeated(table.recordColumnCount()));
-}
-
-/// OR IGNORE skips the row if the table has the id, and also if the id becomes NULL because another table has
-/// it. INSERT with SELECT would be clearer, but builds a temporary table for each row.
-QString insertIfUnknownSql(const CollectionTable &table, const Schema &schema)
-{
-    QStringList otherTables = {u"record_tombstones"_s};
-    for (const Collection &collection : schema.collections)
-        if (collection.name != table.collection().name)
-            otherTables.append(u'"' + collection.name + u'"');
-    QString isUnknown = u"TRUE"_s;
-    for (const QString &other : std::as_const(otherTables))
-        isUnknown +=
-            u" AND NOT EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = @id)"_s.arg(other);
-    return u"INSERT OR IGNORE INTO %1 (deleted, sync_state, sync_error, server_serial, account_id, local_id, "
-           "server_id, version, %2) VALUES (0, 0, '', %3, @account, iif(%4, @id, NULL), nullif(?, ''), ?%5)"_s
-               .arg(table.name(), table.fieldColumns().join(", "_L1),
-                    QString(responseSerialSql).replace(u'?', "@account"_L1), isUnknown,
-                    u", ?"_s.repeated(table.fieldColumns().size()));
+    return {table.collection().name, "server_serial, account_id, "_L1 + table.recordColumns(),
+            responseSerialSql + u", ?"_s.repeated(1 + table.recordColumnCount())};
 }
 
 Result<RecordId> readRecordId(const Statement &row) { return row.id<RecordId>(0); }
@@ -81,7 +63,6 @@ RecordTable::RecordTable(Connection &connection, const Schema &schema, AccountId
     for (const Collection &collection : schema.collections) {
         const CollectionTable &added = m_tables.emplaceBack(collection);
         m_insertSql[collection.name] = insertSql(added);
-        m_insertIfUnknownSql[collection.name] = insertIfUnknownSql(added, schema);
     }
 }
 
@@ -169,7 +150,7 @@ Result<std::optional<bool>> RecordTable::isCreatedHere(const RecordId &id) const
     return selectFirst(m_connection, m_locationSql, read, m_account, id);
 }
 
-Result<void> RecordTable::insert(Transaction &, const Record &record, bool isCreatedHere)
+Result<void> RecordTable::insert(Transaction &transaction, const Record &record, bool isCreatedHere)
 {
     const CollectionTable &target = table(record.collection);
     const std::optional<ServerState> &server = record.server;
@@ -188,20 +169,12 @@ Result<void> RecordTable::insert(Transaction &, const Record &record, bool isCre
                      flags,
                      serverFieldsColumn(server, record.fields)} +
         target.fieldValues(record.fields);
-    return execute(m_connection, m_insertSql.value(record.collection.name), values);
+    return transaction.insert(m_insertSql[record.collection.name], values);
 }
 
 Result<void> RecordTable::markCreatedHere(Transaction &, const RecordId &id)
 {
     return update(id, u"server_deleted = server_deleted | 2"_s);
-}
-
-Result<bool> RecordTable::insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,
-                                          const ServerState &server)
-{
-    const QVariantList state = {toColumn(m_account), toColumn(id), toColumn(server.serverId), server.version};
-    return updateOne(m_connection, m_insertIfUnknownSql.value(collection.name),
-                     state + table(collection).fieldValues(server.fields));
 }
 
 Result<void> RecordTable::remove(Transaction &, const Record &record)
@@ -392,14 +365,6 @@ Result<std::optional<Tombstone>> RecordTable::tombstone(const RecordId &id) cons
             return Tombstone{row.number(0), row.number(1)};
         },
         m_account, id);
-}
-
-Result<bool> RecordTable::hasTombstones() const
-{
-    TRY_ASSIGN(const auto row,
-               selectFirst(m_connection, u"SELECT 1 FROM record_tombstones WHERE account_id = ? LIMIT 1"_s,
-                           readNumber, m_account));
-    return row.has_value();
 }
 
 Result<void> RecordTable::updateTombstone(Transaction &, const RecordId &id, qint64 version)

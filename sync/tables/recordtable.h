@@ -4,6 +4,7 @@
 #include "sync/core/result.h"
 #include "sync/record/record.h"
 #include "sync/schema/collectiontable.h"
+#include "sync/sql/insertbuffer.h"
 
 #include <QHash>
 #include <QSet>
@@ -54,10 +55,6 @@ public:
 
     Result<void> insert(Transaction &, const Record &record, bool isCreatedHere = false);
     Result<void> markCreatedHere(Transaction &, const RecordId &id);
-    /// Inserts a synced record with the state \p server, which must not be a tombstone. Takes one statement.
-    /// \returns false, and inserts nothing, if \p id belongs to a record or a tombstone.
-    Result<bool> insertIfUnknown(Transaction &, const Collection &collection, const RecordId &id,
-                                 const ServerState &server);
     Result<void> remove(Transaction &, const Record &record);
     /// Sets the state that the user sees and preserves the server state.
     Result<void> updateLocalState(Transaction &, const RecordId &id, const Fields &fields, bool deleted);
@@ -88,7 +85,6 @@ public:
     Result<void> replaceWithTombstone(Transaction &, const Record &record);
     /// Returns the tombstone from the last deletion or removal of record \p id.
     Result<std::optional<Tombstone>> tombstone(const RecordId &id) const;
-    Result<bool> hasTombstones() const;
     /// Stores a tombstone that the latest response has reported with \p version.
     Result<void> updateTombstone(Transaction &, const RecordId &id, qint64 version);
     Result<void> removeTombstone(Transaction &, const RecordId &id);
@@ -109,8 +105,7 @@ private:
     AccountId m_account;
     // Building these statements would take longer than executing them.
     QString m_locationSql;
-    QHash<QString, QString> m_insertSql;          ///< by collection name
-    QHash<QString, QString> m_insertIfUnknownSql; ///< by collection name
+    QHash<QString, InsertSql> m_insertSql; ///< by collection name
 };
 
 /// Returns true if \p server is the known server state of \p record plus nested fields. The known state lacks

@@ -4,6 +4,7 @@
 #include "sync/schema/collectiontable.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
+#include "sync/sql/transaction.h"
 #include "sync/tables/daysofuse.h"
 
 namespace daybook {
@@ -33,11 +34,11 @@ Result<void> RevisionLog::append(Transaction &transaction, const Record &record,
     TRY(recordDayOfUse(m_connection, transaction, now)); // Protects the revision if the clock is behind.
     const std::optional<qint64> version =
         record.server ? std::optional(record.server->version) : std::nullopt;
-    return execute(m_connection,
-                   u"INSERT INTO record_history (account_id, collection, local_id, reason, replaced_at, "
-                   "version, fields) VALUES (?, ?, ?, ?, ?, ?, ?)"_s,
-                   m_account, record.collection.name, record.id, reason, now, version,
-                   QString::fromUtf8(encodeFields(record.fields)));
+    return transaction.insert({u"record_history"_s,
+                               u"account_id, collection, local_id, reason, replaced_at, version, fields"_s,
+                               u"?, ?, ?, ?, ?, ?, ?"_s},
+                              toColumns(m_account, record.collection.name, record.id, reason, now, version,
+                                        QString::fromUtf8(encodeFields(record.fields))));
 }
 
 Result<QList<Revision>> RevisionLog::revisionsOf(const RecordId &id, int limit) const

@@ -78,8 +78,8 @@ IdempotencyGate::IdempotencyGate(Transaction &transaction, const Schema &schema,
 IdempotencyGate::~IdempotencyGate()
 {
     writeCompletedRows();
-    for (const QByteArray &operationId : std::as_const(m_unusedClaims))
-        releaseClaim(operationId);
+    for (const QByteArray &key : std::as_const(m_unusedClaims))
+        releaseClaim(unpackKey(key));
 }
 
 void IdempotencyGate::beginBatch(const QList<const RecordOperation *> &operations)
@@ -158,12 +158,12 @@ ServerResponse IdempotencyGate::withdraw(const QByteArray &operationId)
 /// Returns false if \p operation has an idempotency record.
 bool IdempotencyGate::claim(const RecordOperation &operation)
 {
-    return (m_unusedClaims.remove(operation.id) || !claimAll({&operation}).isEmpty()) &&
+    return (m_unusedClaims.remove(packKey(operation.id)) || !claimAll({&operation}).isEmpty()) &&
            !m_transaction.hasFailed();
 }
 
-/// Returns the IDs of the \p operations that had no idempotency record. A single writer cannot race, so it
-/// writes a record only once, in complete().
+/// Returns the packed IDs of the \p operations that had no idempotency record. A single writer cannot race,
+/// so it writes a record only once, in complete().
 QSet<QByteArray> IdempotencyGate::claimAll(const QList<const RecordOperation *> &operations)
 {
     QSet<QByteArray> claimed;
@@ -176,17 +176,17 @@ QSet<QByteArray> IdempotencyGate::claimAll(const QList<const RecordOperation *> 
                        " record_id, created_at, response_expires_at, tombstone_expires_at) VALUES ",
              .row = "(?, ?, ?, ?, ?, ?, ?, ?)",
              .suffix = " ON CONFLICT DO NOTHING RETURNING operation_id"},
-            values, [&claimed](const Rows &row) { claimed += unpackKey(row.bytes(0)); });
+            values, [&claimed](const Rows &row) { claimed += row.bytes(0); });
         return claimed;
     }
     for (const RecordOperation *operation : operations) {
         values.insert(values.end(), {m_actorId, packKey(operation->id)});
-        claimed += operation->id;
+        claimed += values.back().bytes;
     }
     m_transaction.executeForRows(
         {.row = "SELECT operation_id FROM idempotency_records WHERE actor_id = ? AND operation_id = ?",
          .separator = " UNION ALL "},
-        values, [&claimed](const Rows &row) { claimed -= unpackKey(row.bytes(0)); });
+        values, [&claimed](const Rows &row) { claimed -= row.bytes(0); });
     return claimed;
 }
 

@@ -69,7 +69,7 @@ private:
     const Instant m_now;
     const Retention m_retention;
     bool m_isBatch = false;
-    QSet<QByteArray> m_unusedClaims; ///< the operation IDs that beginBatch() has claimed for execute()
+    QSet<QByteArray> m_unusedClaims; ///< the packed IDs that beginBatch() has claimed for execute()
     std::vector<SqlValue> m_completedRows;
 };
 

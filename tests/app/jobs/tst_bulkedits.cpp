@@ -159,16 +159,18 @@ void TestBulkEdits::stoppedDeletionCanBeUndone()
     constexpr int count = 1'000;
     importAndWait(count);
     const QSignalSpy failures(&m_application->workspace(), &Workspace::storeFailed);
-    table().selectAll();
-    press(Qt::Key_Delete);
-    acceptPrompt();
+    m_application->workspace().entries().applyEdit(
+        count, [ids = store().entryIds().value()](EntryStore &target) {
+            return target.applyInBatches(MutationKind::Delete, {}, ids, [&](const Record &record) {
+                while (record.id == ids[count / 2] && !target.progress().isCanceled())
+                    QThread::msleep(1); // Waits for the click below.
+                return std::optional<Fields>();
+            });
+        });
     const QPointer<ProgressDialog> progress = window().findChild<ProgressDialog *>();
     QVERIFY(progress);
-    connect(progress->findChild<QProgressBar *>(), &QProgressBar::valueChanged, this,
-            [progress](int percent) {
-                if (percent > 0)
-                    progress->findChild<QPushButton *>()->click();
-            });
+    QTRY_VERIFY_WITH_TIMEOUT(progress->findChild<QProgressBar *>()->value() > 0, longTimeoutMs);
+    progress->findChild<QPushButton *>()->click();
     QTRY_VERIFY_WITH_TIMEOUT(!progress, longTimeoutMs);
     QVERIFY(entryCount() > 0 && entryCount() < count);
     QVERIFY(failures.isEmpty() && !window().message().text().isEmpty());

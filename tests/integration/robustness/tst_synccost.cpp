@@ -1,3 +1,4 @@
+#include "sync/maintenance/maintenance.h"
 #include "sync/protocol/batchmessages.h"
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/testing.h"
@@ -47,7 +48,7 @@ private:
         return sqlite3_trace_v2(connection, SQLITE_TRACE_PROFILE, &countStatement, connection);
     }
 
-    static int countStatement(unsigned, void *context, void *statement, void *)
+    static int countStatement(unsigned, void *context, void *, void *)
     {
         auto *connection = static_cast<sqlite3 *>(context);
         int pages = 0;
@@ -55,7 +56,7 @@ private:
         sqlite3_db_status(connection, SQLITE_DBSTATUS_CACHE_WRITE, &pages, &unused, 1);
         const bool isServer =
             QByteArrayView(sqlite3_db_filename(connection, "main")).endsWith("server.sqlite");
-        const bool isCommit = qstrcmp(sqlite3_sql(static_cast<sqlite3_stmt *>(statement)), "COMMIT") == 0;
+        const bool isCommit = sqlite3_get_autocommit(connection) != 0;
         const std::lock_guard lock(s_mutex);
         Cost &cost = s_costs.at(isServer ? Server : Client);
         cost.statements += 1;
@@ -116,7 +117,7 @@ private Q_SLOTS:
         VERIFY_BETWEEN(clientCost.statements, 1, 130);
         VERIFY_BETWEEN(clientCost.commits, 1, 1.1);
         VERIFY_BETWEEN(clientCost.pages / maximumBatchOperations, 0.01, 0.7);
-        VERIFY_BETWEEN(serverCost.statements, 1, 420);
+        VERIFY_BETWEEN(serverCost.statements, 1, 40);
         QCOMPARE(serverCost.commits, 1);
         VERIFY_BETWEEN(serverCost.pages / maximumBatchOperations, 0.01, 0.5);
         QCOMPARE(m_downloadedCount, 1); // Only the probe, which was not part of a batch.
@@ -131,6 +132,75 @@ private Q_SLOTS:
         VERIFY_BETWEEN(downloadCost.statements / double(entryCount), 1, 1.1);
         QCOMPARE(downloadCost.commits, 3); // One for each page.
         VERIFY_BETWEEN(downloadCost.pages / double(entryCount), 0.01, 0.08);
+    }
+
+    void housekeepingAfterSyncIsBatched()
+    {
+        constexpr int count = 2000;
+        addEntries(client(), count, QString(1000, u'x'));
+        start(client());
+        client().serve();
+        const DatabaseHandle database = client().store->handle();
+        resetCosts();
+        QVERIFY(purgeExpiredData(database, {}).has_value());
+        const Cost idleCost = CostMeter::take(CostMeter::Client);
+        VERIFY_BETWEEN(idleCost.statements, 1, 50);
+        QCOMPARE(idleCost.commits, 0);
+
+        client().clock.advance(8 * 24h);
+        QVERIFY(purgeExpiredData(database, {}).has_value());
+        const Cost cost = CostMeter::take(CostMeter::Client, count);
+        QCOMPARE(client().store->metrics()->operations.value(OperationState::Done), 1);
+        VERIFY_BETWEEN(cost.statements, 0.01, 1.5);
+        VERIFY_BETWEEN(cost.commits, 0.001, 0.01); // Releasing each free page by itself would exceed this.
+        VERIFY_BETWEEN(cost.pages, 0.01, 1);
+    }
+
+    void bulkChangeTakesFewStatementsPerEntry_data()
+    {
+        QTest::addColumn<bool>("isDeletion");
+        QTest::newRow("edit") << false;
+        QTest::newRow("deletion") << true;
+    }
+
+    void bulkChangeTakesFewStatementsPerEntry()
+    {
+        QFETCH(const bool, isDeletion);
+        constexpr int count = 1000;
+        SyncFixture otherDevice;
+        addEntries(client(), count);
+        for (SyncFixture *device : {&client(), &otherDevice}) {
+            start(*device);
+            device->serve();
+        }
+        const auto store = EntryStore::open(client().store->handle()).value();
+        const auto syncCost = [](SyncFixture &device) {
+            device.worker->syncNow();
+            device.serve();
+            return CostMeter::take(CostMeter::Client, count);
+        };
+        const QList<RecordId> ids = store->entryIds().value();
+        resetCosts();
+
+        // Each entry needs a revision, an update and an operation.
+        QVERIFY((isDeletion ? store->remove(ids) : store->setLabel(ids, QStringLiteral("a"))).has_value());
+        const Cost changeCost = CostMeter::take(CostMeter::Client, count);
+        VERIFY_BETWEEN(changeCost.statements, 3, 3.2);
+
+        // The feed repeats a device's own deletions.
+        const Cost pushCost = syncCost(client());
+        QCOMPARE(client().summary().unfinished(), 0);
+        VERIFY_BETWEEN(pushCost.statements, 1, isDeletion ? 4.5 : 1.5);
+        VERIFY_BETWEEN(pushCost.commits, 0.01, 0.025);
+
+        const Cost downloadCost = syncCost(otherDevice);
+        QCOMPARE(otherDevice.store->entryIds().value().size(), isDeletion ? 0 : count);
+        VERIFY_BETWEEN(downloadCost.statements, 1, 8.2);
+
+        resetCosts();
+        QVERIFY(store->undo().has_value());
+        const Cost undoCost = CostMeter::take(CostMeter::Client, count);
+        VERIFY_BETWEEN(undoCost.statements, 3, isDeletion ? 6.3 : 3.2);
     }
 
     void skipsOnlyOwnChanges()

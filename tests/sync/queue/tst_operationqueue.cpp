@@ -190,6 +190,8 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(queue.reload(operation));
         unwrap(queue.head(id));
         unwrap(queue.operationsOf(id));
+        unwrap(queue.unfinishedOperationsOfAll({id, RecordId()}));
+        unwrap(queue.isLastFinishedDeletion(id));
         unwrap(queue.ready(now, 6));
         unwrap(queue.withExpiredLease(now));
         unwrap(queue.leasedBy(QStringLiteral("x")));

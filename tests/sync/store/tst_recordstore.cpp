@@ -295,6 +295,40 @@ private Q_SLOTS:
         QCOMPARE(record(id), entry);
     }
 
+    void transformReceivesCurrentState()
+    {
+        const RecordId id = addSyncedTask(taskFields(u"a"_s));
+        const RecordId deleted = addSyncedTask(taskFields(u"x"_s));
+        unwrap(store().applyInBatches(
+            MutationKind::Edit,
+            {{id, taskFields(u"a"_s), taskFields(u"b"_s), {}}, {deleted, Fields(), std::nullopt, {}}},
+            {id, deleted, id}, [](const Record &task) {
+                return std::optional(taskFields(task.fields.get<QString>(u"title"_s) + u'!'));
+            }));
+        QCOMPARE(record(id).fields, taskFields(u"b!!"_s));
+        QVERIFY(record(deleted).deleted);
+        unwrap(store().undo());
+        QCOMPARE(record(id).fields, taskFields(u"a"_s));
+        QCOMPARE(unwrap(store().queueSummary()).unfinished(), 0);
+    }
+
+    void savesAreDurableAgainAfterCanceledBulkChange()
+    {
+        QList<RecordId> ids;
+        while (ids.size() < 2 * recordsPerTransaction)
+            ids += fixture().add(1);
+        InspectableStore inspected(fixture().handle());
+        QList<double> fractions;
+        inspected.setProgress({[&](const Progress::Value &value) { fractions += value.fraction; },
+                               [&] { return fractions.size() == 2; }});
+        QCOMPARE(inspected.remove(ids).error().kind, ErrorKind::Canceled);
+        QCOMPARE(fractions, QList<double>({0, 0.5}));
+        QCOMPARE(inspected.undoState().undoRecordCount, recordsPerTransaction);
+        constexpr qint64 full = 2;
+        QCOMPARE(unwrap(selectOne(*inspected.context().connection, u"PRAGMA synchronous"_s, readNumber)),
+                 full);
+    }
+
     void readsBothPayloadVersions()
     {
         const QList<Fields> states{fieldsWith(1), withField(fieldsWith(2), "label", u"a"_s)};

@@ -11,6 +11,7 @@ class TestBatch : public TwoUserServiceTest
 private Q_SLOTS:
     void executesOperations_data();
     void executesOperations();
+    void largeBatchMixesNewAndKnownOperations();
     void replayOfBatchedOperationIsIdentical();
     void rejectsInvalidElementIndividually_data();
     void rejectsInvalidElementIndividually();
@@ -96,6 +97,35 @@ void TestBatch::executesOperations()
     QCOMPARE(m_service->entries(), entriesAfter);
     QCOMPARE(m_service->querySql(QStringLiteral("SELECT count(*) FROM idempotency_records")).toInt(),
              recordCount);
+}
+
+/// The server claims, reads and writes independent operations together.
+void TestBatch::largeBatchMixesNewAndKnownOperations()
+{
+    QList<Step> earlier;
+    QList<Step> mixed;
+    QList<Step> retries;
+    for (int i = 10; i < 55; ++i) {
+        const QByteArray number = QByteArray::number(i);
+        const QByteArray entry = entryOne.chopped(2) + number;
+        const bool isReplay = i % 3 == 0;
+        const bool isConflict = i % 3 == 1;
+        if (isReplay || isConflict)
+            earlier += create((isReplay ? "k" : "other") + number, isReplay ? "1" : "2", entry)
+                           .expect(201, "\"1\"", "false");
+        const auto step = [&](bool isReplayed) {
+            return create("k" + number, "1", entry)
+                .expect(isConflict ? 409 : 201, isConflict ? "CLIENT_ENTRY_ID_TAKEN" : "\"1\"",
+                        isReplayed ? "true" : "false");
+        };
+        mixed += step(isReplay);
+        retries += step(true);
+    }
+    for (const QList<Step> &steps : {earlier, mixed, retries})
+        m_service->runBatch(steps);
+    QCOMPARE(m_service->entries().count(QLatin1String("ann 1 1000")), 30);
+    QCOMPARE(m_service->entries().count(QLatin1String("ann 1 2000")), 15);
+    QCOMPARE(m_service->querySql(QStringLiteral("SELECT count(*) FROM idempotency_records")).toInt(), 60);
 }
 
 void TestBatch::replayOfBatchedOperationIsIdentical()

@@ -1,0 +1,59 @@
+#include "sync/sql/insertbuffer.h"
+
+#include "sync/sql/connection.h"
+#include "sync/sql/statement.h"
+
+#include <QScopedValueRollback>
+
+#include <algorithm>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+constexpr qsizetype rowsPerInsert = 25;
+
+} // namespace
+
+Result<void> InsertBuffer::add(const InsertSql &sql, const QVariantList &values)
+{
+    const auto found =
+        std::ranges::find(m_groups, sql.table, [](const Group &group) { return group.sql.table; });
+    Group &group = found != m_groups.end() ? *found : m_groups.emplace_back(Group{sql});
+    Q_ASSERT(group.sql.columns == sql.columns && group.sql.row == sql.row);
+    group.values += values;
+    return ++group.rowCount < rowsPerInsert ? Result<void>() : write(group);
+}
+
+Result<void> InsertBuffer::flushBefore(const QString &sql)
+{
+    if (m_isWriting || m_groups.empty())
+        return {};
+    const bool needsAll = sql == u"COMMIT" || sql.contains(u"accounts");
+    for (Group &group : m_groups) {
+        if (group.rowCount > 0 && (needsAll || sql.contains(group.sql.table)))
+            TRY(write(group));
+    }
+    return {};
+}
+
+Result<void> InsertBuffer::write(Group &group)
+{
+    // After a failure, SQLite may have rolled back, and would commit the rows by themselves.
+    TRY(m_connection.m_writeStatus.value());
+    const QScopedValueRollback guard(m_isWriting, true);
+    // Two sizes keep the number of prepared statements small.
+    const qsizetype rowsAtOnce = group.rowCount == rowsPerInsert ? rowsPerInsert : 1;
+    const QString sql = u"INSERT INTO \"%1\" (%2) VALUES (%3)"_s.arg(
+        group.sql.table, group.sql.columns, QStringList(rowsAtOnce, group.sql.row).join(u"), ("));
+    const qsizetype valuesAtOnce = group.values.size() / group.rowCount * rowsAtOnce;
+    for (qsizetype offset = 0; offset < group.values.size(); offset += valuesAtOnce)
+        TRY(execute(m_connection, sql, group.values.mid(offset, valuesAtOnce)));
+    group.values.clear();
+    group.rowCount = 0;
+    return {};
+}
+
+} // namespace daybook
