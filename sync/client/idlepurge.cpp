@@ -8,7 +8,7 @@ namespace daybook {
 namespace {
 
 /// Limits a batch to a few milliseconds in a database with a million records.
-constexpr int purgeBatchSize = 400;
+constexpr int purgeBatchSize = 100;
 /// Lets other connections acquire the write lock between batches.
 constexpr Milliseconds purgeBatchPause = std::chrono::milliseconds(20);
 constexpr Milliseconds purgeInterval = std::chrono::hours(1);

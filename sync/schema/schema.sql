@@ -59,7 +59,7 @@ CREATE TABLE accounts (
 INSERT INTO accounts (account_id, server_origin, server_account_id, username, display_name, signed_in)
 VALUES (1, '', '', '', '', 0);
 
--- The queue. Rows are addressed by seq. operation_id is random, so an index on it would make each batch write many pages.
+-- The queue. Rows are addressed by seq, so operation_id needs no index.
 CREATE TABLE offline_operations (
     seq INTEGER PRIMARY KEY, -- queue order
     operation_id BLOB NOT NULL, -- the idempotency key

@@ -75,7 +75,7 @@ std::invoke_result_t<const Work &, Transaction &> runInTransaction(Connection &c
 }
 
 /// A batch of this size holds the write lock for a few milliseconds.
-inline constexpr qsizetype recordsPerTransaction = 100;
+inline constexpr qsizetype recordsPerTransaction = 50;
 
 /// Processes \p items in batches, each in its own transaction.
 ///

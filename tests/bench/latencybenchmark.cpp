@@ -70,7 +70,7 @@ Result<double> timeSaveDuringPurge(const QString &path)
                                    QStringLiteral("bench")));
         Result<bool> hasMore = true;
         while (hasMore.has_value() && *hasMore)
-            hasMore = syncStore->purge(50);
+            hasMore = syncStore->purge(100);
         return hasMore;
     });
     Durations saves;

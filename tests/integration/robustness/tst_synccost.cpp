@@ -129,7 +129,7 @@ private Q_SLOTS:
         const qsizetype entryCount = newDevice.store->entryIds().value().size();
         QCOMPARE(entryCount, batchCount * maximumBatchOperations + 1);
         const Cost downloadCost = CostMeter::take(CostMeter::Client);
-        VERIFY_BETWEEN(downloadCost.statements / double(entryCount), 1, 1.1);
+        VERIFY_BETWEEN(downloadCost.statements / double(entryCount), 0.01, 0.12);
         QCOMPARE(downloadCost.commits, 3); // One for each page.
         VERIFY_BETWEEN(downloadCost.pages / double(entryCount), 0.01, 0.08);
     }
@@ -182,10 +182,10 @@ private Q_SLOTS:
         const QList<RecordId> ids = store->entryIds().value();
         resetCosts();
 
-        // Each entry needs a revision, an update and an operation.
+        // Each entry needs an update. Its revision and its operation share statements with other entries.
         QVERIFY((isDeletion ? store->remove(ids) : store->setLabel(ids, QStringLiteral("a"))).has_value());
         const Cost changeCost = CostMeter::take(CostMeter::Client, count);
-        VERIFY_BETWEEN(changeCost.statements, 3, 3.2);
+        VERIFY_BETWEEN(changeCost.statements, 1, 1.25);
 
         // The feed repeats a device's own deletions.
         const Cost pushCost = syncCost(client());
@@ -195,12 +195,12 @@ private Q_SLOTS:
 
         const Cost downloadCost = syncCost(otherDevice);
         QCOMPARE(otherDevice.store->entryIds().value().size(), isDeletion ? 0 : count);
-        VERIFY_BETWEEN(downloadCost.statements, 1, 8.2);
+        VERIFY_BETWEEN(downloadCost.statements, 1, isDeletion ? 8.2 : 7.2);
 
         resetCosts();
         QVERIFY(store->undo().has_value());
         const Cost undoCost = CostMeter::take(CostMeter::Client, count);
-        VERIFY_BETWEEN(undoCost.statements, 3, isDeletion ? 6.3 : 3.2);
+        VERIFY_BETWEEN(undoCost.statements, 1, isDeletion ? 5.3 : 1.25);
     }
 
     void skipsOnlyOwnChanges()

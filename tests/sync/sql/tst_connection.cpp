@@ -182,6 +182,38 @@ private Q_SLOTS:
         QCOMPARE(*values, QList<QString>{QStringLiteral("b")});
     }
 
+    void bufferedInsertsArePartOfTransaction()
+    {
+        const auto connection = openEntries(m_path).value();
+        const auto insert = [](Transaction &transaction, int first, int last) {
+            for (int key = first; key <= last; ++key)
+                QVERIFY(transaction
+                            .insert({QStringLiteral("meta"), QStringLiteral("key, value"),
+                                     QStringLiteral("?, 'x'")},
+                                    {QString::number(key)})
+                            .has_value());
+        };
+        const auto count = [&connection] {
+            return selectOne(*connection, QStringLiteral("SELECT count(*) FROM meta WHERE value = 'x'"),
+                             readNumber);
+        };
+        for (const bool commits : {false, true}) {
+            auto transaction = Transaction::begin(*connection).value();
+            insert(transaction, 1, 60);
+            QCOMPARE(count().value(), 60);
+            insert(transaction, 61, 62);
+            QVERIFY(!commits || transaction.commit().has_value());
+        }
+        QCOMPARE(count().value(), 62);
+        {
+            auto transaction = Transaction::begin(*connection).value();
+            insert(transaction, 0, 1); // The second key exists.
+            QVERIFY(!count().has_value());
+            QVERIFY(!transaction.commit().has_value());
+        }
+        QCOMPARE(count().value(), 62);
+    }
+
     void secondWriterGetsStoreBusy()
     {
         const auto first = openEntries(m_path);
