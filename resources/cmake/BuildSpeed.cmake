@@ -25,11 +25,11 @@ endif()
 
 # A release build spends most of its time in the optimizer. It uses -O2 for the code that runs for each record or
 # request, and -O1 for the rest.
-if(PROJECT_IS_TOP_LEVEL AND NOT MSVC)
-  set(hot_targets core entry entrystore protocol server_core server_http store tracker)
-  list(TRANSFORM hot_targets PREPEND daybook_)
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release AND NOT MSVC)
+  set(daybook_hot_targets daybook_core daybook_entry daybook_entrystore daybook_protocol daybook_server_core
+    daybook_server_http daybook_store daybook_tracker pch_hot)
   target_compile_options(daybook_options INTERFACE
-    "$<$<CONFIG:Release>:$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${hot_targets}>,-O2,-O1>>")
+    "$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${daybook_hot_targets}>,-O2,-O1>")
 endif()
 
 # daybook_add_pch(<name> LINK <target>... [HEADERS <header>...])
@@ -56,10 +56,15 @@ endfunction()
 function(daybook_use_pch name)
   if(DAYBOOK_PRECOMPILED_HEADERS)
     foreach(target IN LISTS ARGN)
-      target_precompile_headers(${target} REUSE_FROM pch_${name})
+      if(target IN_LIST daybook_hot_targets) # GCC 12 can crash on a header with another optimization level.
+        target_precompile_headers(${target} REUSE_FROM pch_hot)
+      else()
+        target_precompile_headers(${target} REUSE_FROM pch_${name})
+      endif()
     endforeach()
   endif()
 endfunction()
 
 daybook_add_pch(core LINK Qt6::Core)
+daybook_add_pch(hot LINK Qt6::Core)
 daybook_add_pch(widgets LINK Qt6::Widgets HEADERS <QApplication> <QBoxLayout> <QDialog> <QKeyEvent> <QLabel> <QPainter> <QTreeView>)
