@@ -33,35 +33,46 @@ CsvDocument::CsvDocument(QString text, QChar separator, Quoting quoting)
       m_separator(separator),
       m_quoting(quoting)
 {
-    bool followsEmptyRow = false;
-    while (m_position < m_text.size()) {
-        CsvRow row{m_line, {}, followsEmptyRow};
-        row.cells.reserve(m_rows.isEmpty() ? 0 : m_rows.last().cells.size());
-        row.cells.append(readCell(row));
-        while (QStringView(m_text).mid(m_position, 1) == m_separator) {
-            ++m_position;
-            row.cells.append(readCell(row));
-        }
-        m_position += QStringView(m_text).mid(m_position, 2) == u"\r\n" ? 2 : 1;
-        ++m_line;
-        followsEmptyRow = row.filledCount() == 0;
-        if (!followsEmptyRow)
-            m_rows.append(std::move(row));
+    for (Cursor cursor; cursor.position < m_text.size();) {
+        const Cursor start = cursor;
+        const CsvRow next = readRow(cursor);
+        cursor.followsEmptyRow = next.filledCount() == 0;
+        if (cursor.followsEmptyRow)
+            continue;
+        m_rows.append(start);
+        m_width = std::max(m_width, next.cells.size());
     }
+}
+
+CsvRow CsvDocument::row(qsizetype index) const
+{
+    Cursor cursor = m_rows.at(index);
+    CsvRow result = readRow(cursor);
     // A workbook omits empty cells, but a short row counts as damaged.
-    qsizetype width = 0;
-    for (const CsvRow &row : std::as_const(m_rows))
-        width = std::max(width, row.cells.size());
     constexpr qsizetype maxCells = 20'000'000;
-    for (qsizetype i = 0; quoting == Quoting::Sheet && i < m_rows.size() && i * width < maxCells; ++i)
-        m_rows[i].cells.resize(width);
+    if (m_quoting == Quoting::Sheet && index * m_width < maxCells)
+        result.cells.resize(m_width);
+    return result;
+}
+
+CsvRow CsvDocument::readRow(Cursor &cursor) const
+{
+    CsvRow result{cursor.line, {}, cursor.followsEmptyRow};
+    result.cells.append(readCell(cursor, result));
+    while (QStringView(m_text).mid(cursor.position, 1) == m_separator) {
+        ++cursor.position;
+        result.cells.append(readCell(cursor, result));
+    }
+    cursor.position += QStringView(m_text).mid(cursor.position, 2) == u"\r\n" ? 2 : 1;
+    ++cursor.line;
+    return result;
 }
 
 /// Reads the next cell of \p row, and stops at the separator or line break that follows it.
-QStringView CsvDocument::readCell(CsvRow &row)
+QStringView CsvDocument::readCell(Cursor &cursor, CsvRow &row) const
 {
     const QStringView text = m_text;
-    const qsizetype start = m_position;
+    const qsizetype start = cursor.position;
     const bool isLastColumn = row.cells.size() + 1 == maxColumns;
     qsizetype opening = skipSpaces(start);
     if (text.mid(opening, 2) == u"=\"") // Spreadsheets keep leading zeros in a cell of the form ="007".
@@ -69,17 +80,17 @@ QStringView CsvDocument::readCell(CsvRow &row)
     if (!isLastColumn && opening < text.size() && text[opening] == u'"') {
         if (const qsizetype closing = findClosingQuote(opening, row); closing >= 0) {
             const QStringView cell = text.sliced(opening + 1, closing - opening - 1);
-            m_position = skipSpaces(closing + 1);
-            m_line += cell.count(u'\n') + cell.count(u'\r') - cell.count(u"\r\n");
+            cursor.position = skipSpaces(closing + 1);
+            cursor.line += qint32(cell.count(u'\n') + cell.count(u'\r') - cell.count(u"\r\n"));
             return cell.contains(u'"')
-                       ? m_unescapedCells.emplace_back(cell.toString().replace("\"\""_L1, "\""_L1))
+                       ? row.unescapedCells.emplace_back(cell.toString().replace("\"\""_L1, "\""_L1))
                        : cell;
         }
         row.hasUnmatchedQuote = true;
     }
-    while (!endsCell(m_position) || (isLastColumn && text.mid(m_position, 1) == m_separator))
-        ++m_position;
-    return text.sliced(start, m_position - start);
+    while (!endsCell(cursor.position) || (isLastColumn && text.mid(cursor.position, 1) == m_separator))
+        ++cursor.position;
+    return text.sliced(start, cursor.position - start);
 }
 
 /// Returns the position of the quotation mark that closes the next cell of \p row, or -1.

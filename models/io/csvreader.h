@@ -4,7 +4,8 @@
 
 namespace daybook {
 
-/// One row of a CsvDocument or a Table. The cells of a CsvDocument are valid as long as the document exists.
+/// One row of a CsvDocument or a Table. The cells of a CsvDocument are valid while the row and the document
+/// exist.
 struct CsvRow
 {
     qint64 line = 1; ///< the line on which the row starts
@@ -15,6 +16,7 @@ struct CsvRow
         false;           ///< the row has more cells than its Table has columns, so its cells may be shifted
     bool isDated = true; ///< false if the row of a Table has neither a date nor a time of day
     QString text = {};   ///< owns the cells of a row of a Table
+    QStringList unescapedCells = {}; ///< owns the cells that had doubled quotation marks
 
     /// Returns the cell in \p column without surrounding white space, or an empty view if there is none.
     QStringView cell(qsizetype column) const { return cells.value(column).trimmed(); }
@@ -44,10 +46,20 @@ public:
     CsvDocument(QString text, QChar separator, Quoting quoting = Quoting::Untrusted);
     Q_DISABLE_COPY_MOVE(CsvDocument)
 
-    const QList<CsvRow> &rows() const { return m_rows; }
+    qsizetype rowCount() const { return m_rows.size(); }
+    /// Splits the row \p index again, because the cells of all rows would need more memory than the text.
+    CsvRow row(qsizetype index) const;
 
 private:
-    QStringView readCell(CsvRow &row);
+    struct Cursor
+    {
+        qsizetype position = 0;
+        qint32 line = 1;
+        bool followsEmptyRow = false;
+    };
+
+    CsvRow readRow(Cursor &cursor) const;
+    QStringView readCell(Cursor &cursor, CsvRow &row) const;
     qsizetype findClosingQuote(qsizetype opening, const CsvRow &row) const;
     qsizetype skipSpaces(qsizetype position) const;
     bool endsCell(qsizetype position) const;
@@ -56,10 +68,8 @@ private:
     const QString m_text;
     QChar m_separator;
     Quoting m_quoting;
-    qsizetype m_position = 0;
-    qint64 m_line = 1;
-    QStringList m_unescapedCells; ///< owns the text of the cells that had doubled quotation marks
-    QList<CsvRow> m_rows;
+    qsizetype m_width = 0; ///< the most cells in a row
+    QList<Cursor> m_rows;  ///< the start of each row
 };
 
 } // namespace daybook

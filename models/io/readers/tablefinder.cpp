@@ -9,6 +9,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <functional>
 #include <span>
 
 using namespace Qt::StringLiterals;
@@ -24,20 +25,24 @@ constexpr qsizetype maxSummaryRows = 4;
 /// Headers that agree in this many leading columns belong to one table, whose other columns vary by row.
 constexpr qsizetype minSharedColumns = 10;
 
-/// A header and the rows below it. The rows belong to a CsvDocument.
+/// Returns the row with the given index.
+using RowReader = std::function<CsvRow(qsizetype)>;
+
+/// A header and the indexes of the rows below it.
 struct CsvTable
 {
-    qint64 headerLine = 0; ///< 0 if the table has no header
+    std::optional<qint32> headerRow;
     QStringList header;
-    QList<const CsvRow *> rows;
-    QList<const CsvRow *> datedRows; ///< the rows that have a date or a time of day
-    bool hasVaryingColumns = false;  ///< the cells beyond `header` are dropped
+    QList<qint32> rows;
+    QList<qint32> datedRows;        ///< the rows that have a date or a time of day
+    bool hasVaryingColumns = false; ///< the cells beyond `header` are dropped
 };
 
 /// A row together with the types of its cells.
 struct TypedRow
 {
-    const CsvRow *row = nullptr;
+    CsvRow row;
+    qint32 index = 0;
     bool hasDate = false;
     bool hasTimeOfDay = false;
     bool hasNumber = false;
@@ -45,14 +50,14 @@ struct TypedRow
     bool isDated() const { return hasDate || hasTimeOfDay; }
     bool isEntry() const { return isDated() && hasNumber; }
     /// A time of day can name a column, as in a table with one column per hour.
-    bool canBeHeader() const { return !hasDate && !hasNumber && row->cells.size() > 1; }
+    bool canBeHeader() const { return !hasDate && !hasNumber && row.cells.size() > 1; }
 };
 
 using TypedRows = std::span<const TypedRow>;
 
-TypedRow typeOf(const CsvRow &row)
+TypedRow typeOf(const CsvRow &row, qint32 index)
 {
-    TypedRow typed{&row};
+    TypedRow typed{row, index};
     for (qsizetype i = 0; i < row.cells.size() && !(typed.hasDate && typed.hasNumber); ++i) {
         const QStringView cell = row.cell(i);
         if (std::ranges::none_of(cell, [](QChar c) { return c.isDigit(); }))
@@ -87,9 +92,9 @@ QStringView withoutBrackets(QStringView text)
 bool isUnitRow(const TypedRow &typed)
 {
     const auto count = std::ranges::count_if(
-        typed.row->cells, [](QStringView cell) { return isUnit(withoutBrackets(cell.trimmed())); });
-    return typed.canBeHeader() && count * 2 >= typed.row->filledCount() &&
-           !Phrase(typed.row->cell(0)).hasAny({Term::Date, Term::TimeOfDay});
+        typed.row.cells, [](QStringView cell) { return isUnit(withoutBrackets(cell.trimmed())); });
+    return typed.canBeHeader() && count * 2 >= typed.row.filledCount() &&
+           !Phrase(typed.row.cell(0)).hasAny({Term::Date, Term::TimeOfDay});
 }
 
 /// Returns the index of the row in \p candidates that suits a table with \p width columns best, or -1.
@@ -99,8 +104,7 @@ qsizetype findHeader(TypedRows candidates, qsizetype width)
     std::tuple<bool, qsizetype> bestScore;
     for (qsizetype i = 0; i < std::ssize(candidates); ++i) {
         const TypedRow &typed = candidates[size_t(i)];
-        const auto score =
-            std::tuple(std::abs(typed.row->cells.size() - width) <= 1, typed.row->filledCount());
+        const auto score = std::tuple(std::abs(typed.row.cells.size() - width) <= 1, typed.row.filledCount());
         if (typed.canBeHeader() && (best < 0 || (score >= bestScore && !isUnitRow(typed)))) {
             best = i;
             bestScore = score;
@@ -111,16 +115,16 @@ qsizetype findHeader(TypedRows candidates, qsizetype width)
 
 /// Returns the valid text that \p rows state for \p term: in a cell such as `Units: kg`, or beside or below a
 /// cell such as `Unit`.
-QString findStated(const QList<const CsvRow *> &rows, Term term, bool (*isValid)(QStringView))
+QString findStated(const QList<CsvRow> &rows, Term term, bool (*isValid)(QStringView))
 {
     for (qsizetype i = 0; i < rows.size(); ++i) {
-        for (qsizetype column = 0; column < rows[i]->cells.size(); ++column) {
-            const QStringView cell = rows[i]->cell(column);
+        for (qsizetype column = 0; column < rows[i].cells.size(); ++column) {
+            const QStringView cell = rows[i].cell(column);
             const qsizetype colon = cell.indexOf(u':');
             if (!Phrase(cell.left(colon)).has(term))
                 continue;
-            for (const QStringView text : {cell.sliced(colon + 1).trimmed(), rows[i]->cell(column + 1),
-                                           i + 1 < rows.size() ? rows[i + 1]->cell(column) : QStringView()}) {
+            for (const QStringView text : {cell.sliced(colon + 1).trimmed(), rows[i].cell(column + 1),
+                                           i + 1 < rows.size() ? rows[i + 1].cell(column) : QStringView()}) {
                 if (isValid(text) && !Phrase(text).has(term))
                     return text.toString();
             }
@@ -146,28 +150,28 @@ bool isSummaryOf(const CsvTable &table, const CsvTable &next)
     return table.datedRows.size() <= limit && (name.isEmpty() || name != timeColumnName(next));
 }
 
-Table toTable(const CsvTable &source, QChar separator)
+Table toTable(const CsvTable &source, const RowReader &rowAt, QChar separator)
 {
-    const QList<const CsvRow *> &measured = source.datedRows.isEmpty() ? source.rows : source.datedRows;
+    const QList<qint32> &measured = source.datedRows.isEmpty() ? source.rows : source.datedRows;
     QMap<qsizetype, qsizetype> counts;
-    for (const CsvRow *row : measured) {
-        if (row->filledCount() > 1)
-            ++counts[row->cells.size()];
+    for (const qint32 index : measured) {
+        if (const CsvRow row = rowAt(index); row.filledCount() > 1)
+            ++counts[row.cells.size()];
     }
     const qsizetype usualWidth =
         counts.isEmpty() ? source.header.size() : std::max_element(counts.begin(), counts.end()).key();
     Table table;
     table.header = source.header;
     table.separator = separator;
-    if (source.headerLine == 0)
+    if (!source.headerRow)
         table.header.resize(std::max<qsizetype>(usualWidth, 1));
     const qsizetype width = table.header.size();
     qsizetype shortCount = 0;
     for (const auto &[cellCount, count] : counts.asKeyValueRange())
         shortCount += cellCount < width ? count : 0;
     table.isRagged = shortCount > 1 && shortCount * 4 > measured.size();
-    for (const CsvRow *original : source.rows) {
-        CsvRow row = *original;
+    for (const qint32 index : source.rows) {
+        CsvRow row = rowAt(index);
         if (source.hasVaryingColumns)
             row.cells.resize(width);
         // An additional empty cell is harmless only if the other rows have it too.
@@ -175,7 +179,7 @@ Table toTable(const CsvTable &source, QChar separator)
                         (row.cells.size() > usualWidth ||
                          std::any_of(row.cells.cbegin() + width, row.cells.cend(),
                                      [](QStringView cell) { return !cell.trimmed().isEmpty(); }));
-        row.isDated = std::ranges::binary_search(source.datedRows, original);
+        row.isDated = std::ranges::binary_search(source.datedRows, index);
         table.append(row);
     }
     return table;
@@ -202,7 +206,7 @@ bool joinSpanningTitles(const CsvRow &above, QStringList &header)
 QList<CsvRow> transposeDays(const QList<CsvRow> &rows)
 {
     const auto dateCount = [](const CsvRow &row) { return std::ranges::count_if(row.cells, isDateText); };
-    if (rows.size() < 2 || rows.size() > CsvDocument::maxColumns || isDateText(rows[0].cell(0)) ||
+    if (rows.size() < 2 || isDateText(rows[0].cell(0)) ||
         dateCount(rows[0]) < std::max<qsizetype>(3, rows[0].filledCount() - 2) || dateCount(rows[1]) > 0)
         return {};
     QList<CsvRow> transposed(rows[0].cells.size(), CsvRow{rows[0].line, {}});
@@ -217,17 +221,18 @@ QList<CsvRow> transposeDays(const QList<CsvRow> &rows)
 class TableFinder
 {
 public:
-    CsvLayout find(const QList<CsvRow> &rows, QChar separator)
+    CsvLayout find(qsizetype rowCount, const RowReader &rowAt, QChar separator)
     {
-        for (const CsvRow &row : rows) {
-            m_pending.push_back(typeOf(row));
+        for (qint32 index = 0; index < rowCount; ++index) {
+            const CsvRow row = rowAt(index);
+            m_pending.push_back(typeOf(row, index));
             if (m_pending.back().isEntry()) {
                 ++m_entryRowCount;
                 assignPending(row.cells.size());
             }
         }
-        if (m_tables.isEmpty() && !rows.isEmpty())
-            assignPending(rows.last().cells.size());
+        if (m_tables.isEmpty() && rowCount > 0)
+            assignPending(rowAt(rowCount - 1).cells.size());
         if (!m_tables.isEmpty())
             appendFooter(m_pending);
 
@@ -235,18 +240,22 @@ public:
         for (qsizetype i = 0; i < m_tables.size(); ++i) {
             const CsvTable &table = m_tables.at(i);
             if (layout.tables.isEmpty() && i + 1 < m_tables.size() && isSummaryOf(table, m_tables[i + 1])) {
-                if (table.headerLine > 0)
-                    m_otherRows += &*std::ranges::lower_bound(rows, table.headerLine, {}, &CsvRow::line);
+                if (table.headerRow)
+                    m_otherRows += *table.headerRow;
                 m_otherRows += table.rows;
                 continue;
             }
-            layout.tables += toTable(table, separator);
-            layout.headerLines += table.headerLine;
+            layout.tables += toTable(table, rowAt, separator);
+            layout.headerLines += table.headerRow ? rowAt(*table.headerRow).line : 0;
         }
         std::ranges::sort(m_otherRows);
-        for (const CsvRow *row : m_otherRows.mid(0, ImportReport::maxListedRows))
-            layout.otherRows.append({row->line, SkippedRow::Reason::NotAnEntry, row->excerpt(separator)});
-        const QList<const CsvRow *> preamble = m_otherRows.mid(0, 50);
+        for (const qint32 index : m_otherRows.mid(0, ImportReport::maxListedRows)) {
+            const CsvRow row = rowAt(index);
+            layout.otherRows.append({row.line, SkippedRow::Reason::NotAnEntry, row.excerpt(separator)});
+        }
+        QList<CsvRow> preamble;
+        for (const qint32 index : m_otherRows.mid(0, 50))
+            preamble += rowAt(index);
         const QString zone = findStated(preamble, Term::Zone,
                                         [](QStringView text) { return parseTimeZoneName(text).isValid(); });
         for (Table &table : layout.tables) {
@@ -267,33 +276,33 @@ private:
         // Without any entries, the header is the last row that can be one before the first row that cannot.
         const auto firstData = std::ranges::find_if(rows, [this](const TypedRow &typed) {
             return typed.isEntry() ||
-                   (m_entryRowCount == 0 && !typed.canBeHeader() && typed.row->filledCount() > 1);
+                   (m_entryRowCount == 0 && !typed.canBeHeader() && typed.row.filledCount() > 1);
         });
         const qsizetype header = findHeader({rows.begin(), firstData}, width);
-        if (header >= 0 && continuesTable(*rows[size_t(header)].row)) {
+        if (header >= 0 && continuesTable(rows[size_t(header)].row)) {
             rows = rows.subspan(size_t(header) + 1);
         } else if (header >= 0 && (m_tables.isEmpty() || startsTable(rows, size_t(header)))) {
-            QStringList names = cellTexts(*rows[size_t(header)].row);
+            QStringList names = cellTexts(rows[size_t(header)].row);
             const bool isJoined = header > 0 && rows[size_t(header) - 1].canBeHeader() &&
-                                  joinSpanningTitles(*rows[size_t(header) - 1].row, names);
+                                  joinSpanningTitles(rows[size_t(header) - 1].row, names);
             appendFooter(rows.first(size_t(header) - (isJoined ? 1 : 0)));
             rows = rows.subspan(size_t(header));
             CsvTable &table = m_tables.emplace_back();
-            table.headerLine = rows.front().row->line;
+            table.headerRow = rows.front().index;
             table.header = names;
             rows = rows.subspan(1);
             if (!rows.empty() && isUnitRow(rows.front())) {
                 for (qsizetype i = 0; i < table.header.size(); ++i) {
-                    if (const QStringView unit = withoutBrackets(rows.front().row->cell(i)); !unit.isEmpty())
+                    if (const QStringView unit = withoutBrackets(rows.front().row.cell(i)); !unit.isEmpty())
                         table.header[i] += u" (%1)"_s.arg(unit);
                 }
                 rows = rows.subspan(1);
             }
         } else if (m_tables.isEmpty()) {
             const auto first =
-                std::ranges::find(rows, width, [](const TypedRow &typed) { return typed.row->cells.size(); });
+                std::ranges::find(rows, width, [](const TypedRow &typed) { return typed.row.cells.size(); });
             const auto start = std::min(first, std::ranges::find_if(rows, [](const TypedRow &typed) {
-                                            return typed.hasDate && typed.row->filledCount() == 1;
+                                            return typed.hasDate && typed.row.filledCount() == 1;
                                         }));
             appendFooter({rows.begin(), start});
             rows = {start, rows.end()};
@@ -321,12 +330,12 @@ private:
     /// Distinguishes a new header from a damaged row and from a repetition of the current header.
     bool startsTable(TypedRows rows, size_t index) const
     {
-        const CsvRow &row = *rows[index].row;
+        const CsvRow &row = rows[index].row;
         const QStringList &current = m_tables.last().header;
         if (!rows[index].canBeHeader() || (rows[index].hasTimeOfDay && row.cell(0) != current.value(0)) ||
             row.filledCount() < 2 || cellTexts(row) == current)
             return false;
-        const bool followsTitle = index > 0 && rows[index - 1].row->filledCount() == 1;
+        const bool followsTitle = index > 0 && rows[index - 1].row.filledCount() == 1;
         return row.followsEmptyRow || followsTitle || std::ranges::any_of(row.cells, [](QStringView cell) {
                    return Phrase(cell).hasAny({Term::Date, Term::TimeOfDay});
                });
@@ -340,20 +349,20 @@ private:
             end = startsTable(rows, i - 1) ? i - 1 : end;
         append(rows.first(end));
         for (const TypedRow &typed : rows.subspan(end))
-            m_otherRows += typed.row;
+            m_otherRows += typed.index;
     }
 
     void append(TypedRows rows)
     {
         for (const TypedRow &typed : rows) {
-            m_tables.last().rows += typed.row;
+            m_tables.last().rows += typed.index;
             if (typed.isDated())
-                m_tables.last().datedRows += typed.row;
+                m_tables.last().datedRows += typed.index;
         }
     }
 
     QList<CsvTable> m_tables;
-    QList<const CsvRow *> m_otherRows;
+    QList<qint32> m_otherRows;
     qsizetype m_entryRowCount = 0;
     std::vector<TypedRow> m_pending; ///< the rows since the last entry
 };
@@ -362,8 +371,13 @@ private:
 
 CsvLayout findTables(const CsvDocument &document, QChar separator)
 {
-    const QList<CsvRow> transposed = transposeDays(document.rows());
-    return TableFinder().find(transposed.isEmpty() ? document.rows() : transposed, separator);
+    QList<CsvRow> rows; // Owns some cells of the transposed rows.
+    for (qsizetype i = 0; i < document.rowCount() && document.rowCount() <= CsvDocument::maxColumns; ++i)
+        rows += document.row(i);
+    if (const QList<CsvRow> days = transposeDays(rows); !days.isEmpty())
+        return TableFinder().find(
+            days.size(), [&days](qsizetype i) { return days[i]; }, separator);
+    return TableFinder().find(document.rowCount(), std::bind_front(&CsvDocument::row, &document), separator);
 }
 
 QChar detectSeparator(const QString &text)

@@ -118,8 +118,10 @@ void TestCsv::splitsRows()
     QFETCH(QString, text);
     const CsvDocument document(text, u',');
     QStringList rows;
-    for (const CsvRow &row : document.rows())
+    for (qsizetype i = 0; i < document.rowCount(); ++i) {
+        const CsvRow row = document.row(i);
         rows += u"%1:%2"_s.arg(row.line).arg(row.excerpt(u'/'));
+    }
     QTEST(rows, "rows");
 }
 
