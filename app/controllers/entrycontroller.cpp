@@ -219,7 +219,8 @@ void EntryController::showStopped()
     // Offer Undo only if the edit has added a step. A stopped undo leaves a step to redo instead.
     const UndoState state = store().undoState();
     if (state != m_undoStateBeforeBulkEdit && state.undoRecordCount > 1 && !state.redo)
-        m_window.showUndoable(text);
+        m_window.showUndoable(tr("The task was stopped, but it had already changed or deleted %Ln record(s).",
+                                 nullptr, static_cast<int>(state.undoRecordCount)));
     else
         m_window.showSuccess(text);
 }

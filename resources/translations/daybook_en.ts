@@ -423,6 +423,13 @@
             <numerusform>%Ln entries marked as spending.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The task was stopped, but it had already changed or deleted %Ln record(s).</source>
+        <translation>
+            <numerusform>The task was stopped, but it had already changed or deleted %Ln record.</numerusform>
+            <numerusform>The task was stopped, but it had already changed or deleted %Ln records.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ExportScopeDialog</name>

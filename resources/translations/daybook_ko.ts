@@ -5959,6 +5959,12 @@ Sign in to sync your entries with other devices.</source>
         <source>Changing entries…</source>
         <translation>기록 변경 중…</translation>
     </message>
+    <message numerus="yes">
+        <source>The task was stopped, but it had already changed or deleted %Ln record(s).</source>
+        <translation>
+            <numerusform>작업을 중지했지만 레코드 %Ln개는 이미 변경되거나 삭제되었습니다.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryEditDialog</name>
@@ -9787,8 +9793,8 @@ Select a single entry to see its sync details.</source>
         <translation>%1(으)로 변경…</translation>
     </message>
     <message>
-        <source>This tracker was merged into “%1”, but these entries have arrived since.</source>
-        <translation>이 트래커는 “%1”에 병합되었지만, 그 후에 이 기록들이 도착했습니다.</translation>
+        <source>This tracker was merged into “%1”, but it still has these entries.</source>
+        <translation>이 트래커는 “%1”에 병합되었지만, 아직 이 기록들이 남아 있습니다.</translation>
     </message>
     <message>
         <source>Move Entries…</source>

@@ -93,10 +93,9 @@ bool TrackerNotice::askAboutLateEntries()
     Tracker separate = m_tracker;
     separate.isHidden = false;
     separate.distinctFrom += target.key;
-    return ask(
-        tr("This tracker was merged into “%1”, but these entries have arrived since.").arg(target.title()),
-        {{tr("Move Entries…"), [this, key = target.key] { Q_EMIT mergeRequested(key); }},
-         {tr("Keep Separate"), [this, separate] { Q_EMIT saveRequested(separate); }}});
+    return ask(tr("This tracker was merged into “%1”, but it still has these entries.").arg(target.title()),
+               {{tr("Move Entries…"), [this, key = target.key] { Q_EMIT mergeRequested(key); }},
+                {tr("Keep Separate"), [this, separate] { Q_EMIT saveRequested(separate); }}});
 }
 
 bool TrackerNotice::askAboutReading()
