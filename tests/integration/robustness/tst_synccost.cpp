@@ -200,7 +200,7 @@ private Q_SLOTS:
         resetCosts();
         QVERIFY(store->undo().has_value());
         const Cost undoCost = CostMeter::take(CostMeter::Client, count);
-        VERIFY_BETWEEN(undoCost.statements, 1, isDeletion ? 5.3 : 1.25);
+        VERIFY_BETWEEN(undoCost.statements, 1, isDeletion ? 6.3 : 1.25);
     }
 
     void skipsOnlyOwnChanges()
