@@ -65,12 +65,19 @@ Statement::~Statement()
 }
 
 /// A cached query keeps its values. Most of them repeat from row to row, and comparing a value is much faster
-/// than QSqlQuery::bindValue().
+/// than QSqlQuery::bindValue(). A double is always bound, because QVariant compares it with a tolerance.
 void Statement::bindValue(int position, const QVariant &value)
 {
     const QVariant bound = m_query.boundValue(position);
-    if (position >= m_boundCount || bound.metaType() != value.metaType() || bound != value)
+    if (position >= m_boundCount || bound.metaType() != value.metaType() || bound != value ||
+        value.metaType() == QMetaType::fromType<double>())
         m_query.bindValue(position, value);
+}
+
+QByteArray Statement::bytes(int column) const
+{
+    const QVariant value = m_query.value(column);
+    return value.isNull() ? QByteArray() : value.toByteArray(); // Qt would convert NULL from a QString.
 }
 
 Result<void> Statement::execute()

@@ -97,7 +97,7 @@ public:
     double real(int column) const { return m_query.value(column).toDouble(); }
     bool flag(int column) const { return number(column) != 0; }
     QString text(int column) const { return m_query.value(column).toString(); }
-    QByteArray bytes(int column) const { return m_query.value(column).toByteArray(); }
+    QByteArray bytes(int column) const;
     Instant instant(int column) const { return fromEpochMilliseconds(number(column)); }
     template<typename Id>
     Id id(int column) const

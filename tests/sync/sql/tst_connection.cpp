@@ -45,6 +45,14 @@ private Q_SLOTS:
         m_path = m_folder->filePath(QStringLiteral("data/daybook.sqlite"));
     }
 
+    void bindsNearlyEqualNumbersExactly()
+    {
+        const auto connection = openEntries(m_path).value();
+        const auto read = [](const Statement &row) -> Result<double> { return row.real(0); };
+        for (const double number : {1700000000.001, 1700000000.002})
+            QVERIFY(selectOne(*connection, QStringLiteral("SELECT ?"), read, number).value() == number);
+    }
+
     void appliesPragmas()
     {
         const auto connection = openEntries(m_path);
