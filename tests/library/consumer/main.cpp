@@ -28,6 +28,8 @@ int main(int argc, char **argv)
     if (!database.create("places", {{"latitude", 52.520008}}) ||
         model.index(0, 0).data(Qt::EditRole) != QVariant(52.520008))
         qFatal("The model does not show the saved record.");
+    if (const RecordId id = RecordId::derived({}, "a"); RecordId::fromString(id.toString()) != id)
+        qFatal("The id differs from its text form.");
     if (badgeIcon(SyncState::Synced).pixmap(16).isNull())
         qFatal("The icons are missing.");
     return 0;
