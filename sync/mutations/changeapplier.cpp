@@ -89,6 +89,7 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
     QList<RecordId> ids(page.size());
     std::ranges::transform(page, ids.begin(), &RemoteRecord::id);
     TRY_ASSIGN(context.usedIds, m_context.records.usedIds(ids));
+    TRY_ASSIGN(context.records, m_context.records.findAll(context.usedIds.values()));
     PullResult result{{}, true, isLast};
     for (const RemoteRecord &remote : page) {
         bool wasInvalid = false;
@@ -99,7 +100,7 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
                                  m_context.account.id, remote.id));
         }
         TRY_ASSIGN(bool isChanged, applyRecord(transaction, remote, context));
-        context.usedIds += remote.id;
+        context.appliedIds += remote.id;
         if (wasInvalid || !remote.error.isEmpty()) {
             TRY_ASSIGN(const bool isRefreshed, refreshSyncedStatus(transaction, remote.id));
             isChanged |= isRefreshed;
@@ -119,8 +120,14 @@ Result<PullResult> ChangeApplier::apply(Transaction &transaction, const PullPosi
 Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRecord &remote,
                                         const PageContext &page)
 {
-    const bool isUsed = page.usedIds.contains(remote.id);
-    TRY_ASSIGN(const auto stored, isUsed ? m_context.records.find(remote.id) : std::optional<Record>());
+    const bool isRepeated = page.appliedIds.contains(remote.id);
+    const bool isUsed = isRepeated || page.usedIds.contains(remote.id);
+    std::optional<Record> stored;
+    if (isRepeated) {
+        TRY_ASSIGN(stored, m_context.records.find(remote.id));
+    } else if (page.records.contains(remote.id)) {
+        stored = page.records.value(remote.id);
+    }
     const bool isIdTaken = stored && stored->collection.name != remote.collection.name;
     if (isIdTaken && remote.server.deleted)
         return false;

@@ -36,8 +36,10 @@ private:
     struct PageContext
     {
         HistoryPosition history;
-        qint64 unverifiedSerial = 0; ///< see CheckpointLog::firstUnverifiedSerial()
-        QSet<RecordId> usedIds = {}; ///< the ids in the page that may have a record or a tombstone
+        qint64 unverifiedSerial = 0;          ///< see CheckpointLog::firstUnverifiedSerial()
+        QSet<RecordId> usedIds = {};          ///< the ids in the page that had a record or a tombstone
+        QHash<RecordId, Record> records = {}; ///< the stored states before the page
+        QSet<RecordId> appliedIds = {};
         bool hasInvalidRecords = false;
     };
 

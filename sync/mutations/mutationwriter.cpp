@@ -446,16 +446,13 @@ Result<void> MutationWriter::forEachTarget(
         while (end < std::min(index + recordsPerTransaction, ids.size()) &&
                targets.try_emplace(ids[end]).second)
             ++end;
-        QList<RecordId> missing = ids.mid(index, end - index);
-        TRY_ASSIGN(auto operations, m_context.queue.unfinishedOperationsOfAll(missing));
+        const QList<RecordId> group = ids.mid(index, end - index);
+        TRY_ASSIGN(auto operations, m_context.queue.unfinishedOperationsOfAll(group));
         for (Operation &operation : operations)
             targets[operation.recordId].pending.operations.append(std::move(operation));
-        for (const CollectionTable &table : m_context.records.tables()) {
-            TRY_ASSIGN(auto records, m_context.records.findAll(table, missing));
-            for (Record &record : records)
-                targets[record.id].record.emplace(std::move(record));
-            missing.removeIf([&targets](const RecordId &id) { return targets[id].record.has_value(); });
-        }
+        TRY_ASSIGN(auto records, m_context.records.findAll(group));
+        for (Record &record : records)
+            targets[record.id].record.emplace(std::move(record));
         for (; index < end; ++index) {
             MutationTarget &target = targets[ids[index]];
             TRY(examineAttempts(target.pending));

@@ -153,7 +153,6 @@ Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
     TRY(m_context.queue.lease(transaction, operations, m_owner, now));
     TRY(m_context.attempts.begin(transaction, operations, trigger, now));
     failpoint(Failpoint::OperationsMoved);
-    TRY(m_context.records.setSending(transaction, operations));
     QList<Lease> leases;
     leases.reserve(operations.size());
     for (const Operation &operation : operations) {
@@ -162,6 +161,8 @@ Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
         leased.leaseExpiresAt = now + leaseDuration;
         leased.firstAttemptAt = operation.firstAttemptAt.value_or(now);
         const int attemptNumber = ++leased.attemptCount;
+        if (syncStatusOf(operation, 0).state != SyncState::Pending) // See syncStateSql.
+            TRY(m_context.records.setStatus(transaction, leased.recordId, syncStatusOf(leased, 0)));
         leases.append({std::move(leased), attemptNumber});
     }
     return leases;

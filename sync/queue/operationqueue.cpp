@@ -221,9 +221,11 @@ Result<bool> OperationQueue::transition(Transaction &, const Operation &from, co
 Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operations, const QString &owner,
                                    Instant now)
 {
+    // OR FAIL saves the statement journal. Any failure rolls back the whole transaction.
     TRY_ASSIGN(const auto leased,
                executeUpdate(m_connection,
-                             u"UPDATE offline_operations SET state = ?, attempt_count = attempt_count + 1, "
+                             u"UPDATE OR FAIL offline_operations SET state = ?, "
+                             "attempt_count = attempt_count + 1, "
                              "first_attempt_at = ifnull(first_attempt_at, ?), wait_started_at = NULL, "
                              "wait_length = 0, lease_owner = ?, lease_expires_at = ? WHERE account_id = ? "
                              "AND state IN (%1) AND seq IN (SELECT value FROM json_each(?))"_s.arg(
@@ -243,7 +245,8 @@ Result<void> OperationQueue::markDone(Transaction &, const QList<Acknowledgment>
         sequences.append(acknowledgment.lease.operation.sequence);
     // NOT INDEXED makes SQLite look up the sequence numbers instead of scanning all leased operations.
     return execute(m_connection,
-                   QStringLiteral("UPDATE offline_operations NOT INDEXED SET state = ?, lease_owner = NULL, "
+                   QStringLiteral("UPDATE OR FAIL offline_operations NOT INDEXED "
+                                  "SET state = ?, lease_owner = NULL, "
                                   "lease_expires_at = NULL, last_error_code = '', last_error_detail = '', "
                                   "completed_at = ? WHERE account_id = ? AND state " SQL_IS_SENDING
                                   " AND seq IN (SELECT value FROM json_each(?))"),

@@ -23,9 +23,9 @@ constexpr QLatin1StringView commonColumnDefinitions(
     "server_id TEXT, version INTEGER, server_serial INTEGER NOT NULL DEFAULT 0, "
     "server_deleted INTEGER NOT NULL DEFAULT 0, server_fields TEXT, extra_fields TEXT");
 
+/// `%1` is the sync state.
 constexpr QLatin1StringView stateColumns(
-    "local_id, deleted, sync_state, sync_error, next_attempt_at, server_id, version, server_deleted, "
-    "server_fields");
+    "local_id, deleted, %1, sync_error, next_attempt_at, server_id, version, server_deleted, server_fields");
 constexpr int stateColumnCount = 9;
 
 QString quotedIdentifier(const QString &name) { return u'"' + name + u'"'; }
@@ -72,7 +72,12 @@ CollectionTable::CollectionTable(const Collection &collection)
         for (const Column &column : columnsOf(field))
             m_fieldColumns.append(quotedIdentifier(column.name));
     m_fieldColumns.append(quotedIdentifier(u"extra_fields"_s));
-    m_recordColumns = stateColumns + ", "_L1 + m_fieldColumns.join(", "_L1);
+    m_recordColumns = stateColumns.arg(syncStateSql) + ", "_L1 + m_fieldColumns.join(", "_L1);
+}
+
+QString CollectionTable::storedColumns() const
+{
+    return stateColumns.arg("sync_state"_L1) + ", "_L1 + m_fieldColumns.join(", "_L1);
 }
 
 /// Absent text is stored as '', so that queries need no special case. Other absent values are NULL.

@@ -56,6 +56,8 @@ public:
     /// start at the index recordColumnCount().
     const QString &recordColumns() const { return m_recordColumns; }
     int recordColumnCount() const;
+    /// Returns recordColumns() with the stored sync state instead of syncStateSql.
+    QString storedColumns() const;
     Result<Record> readRecord(const Statement &row) const;
 
 private:
@@ -64,6 +66,13 @@ private:
     QStringList m_fieldColumns;
     QString m_recordColumns;
 };
+
+/// Selects the SyncState of a record. The stored state stays Pending while the operation is leased, so that a
+/// push rewrites each record only once.
+inline constexpr QLatin1StringView syncStateSql(
+    "iif(sync_state = 1 AND EXISTS (SELECT 1 FROM (SELECT account_id AS owner, local_entity_id "
+    "FROM offline_operations WHERE state = 1) WHERE owner = account_id AND local_entity_id = local_id), "
+    "2, sync_state)");
 
 /// Returns a parenthesized subquery over the tables of all collections in \p schema. Its columns are
 /// `collection` and the comma-separated \p columns, which all of those tables must have.

@@ -63,7 +63,7 @@ Result<RecordInventory> RecordInventory::read(Connection &connection, const QStr
     TRY_ASSIGN(const auto layouts, readLayouts(connection, schemaName));
     for (const Collection &layout : layouts) {
         const CollectionTable table(layout);
-        TRY(readTable(table.name(), table.recordColumns(),
+        TRY(readTable(table.name(), table.storedColumns(),
                       [&table](const Statement &row, const RecordId &id, Contents &contents) {
                           const auto record = table.readRecord(row);
                           if (record && record->deleted)

@@ -10,6 +10,7 @@
 --   local_id         BLOB     the RecordId; unique in an account, across all collections
 --   deleted          INTEGER  1 while the record is deleted locally but has an unfinished operation
 --   sync_state       INTEGER  a SyncState; this column and the next two are derived from the first unfinished operation
+--                             (a lease leaves Pending unchanged: see syncStateSql)
 --   sync_error       TEXT
 --   next_attempt_at  INTEGER
 --   server_id        TEXT

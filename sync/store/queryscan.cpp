@@ -57,7 +57,10 @@ SqlFragment statusCondition(const QueryData &query, AccountId account)
             states += QString::number(int(state));
         if (std::ranges::all_of(*query.syncStates, isUnsynced))
             condition.add(u" AND sync_state BETWEEN 1 AND 6"_s);
-        condition.add(u" AND sync_state IN (%1)"_s.arg(states.join(u',')));
+        const bool needsLeases =
+            query.syncStates->contains(SyncState::Pending) != query.syncStates->contains(SyncState::Sending);
+        condition.add(
+            u" AND %1 IN (%2)"_s.arg(needsLeases ? syncStateSql : "sync_state"_L1, states.join(u',')));
     }
     if (query.errorCode)
         condition.add(u" AND sync_error = ?"_s, *query.errorCode);
@@ -156,7 +159,7 @@ QStringList headColumns(QueryScan::Head head, const CollectionTable &table)
     case QueryScan::Head::KeyAndId: return {u"record_key"_s, u"local_id"_s};
     case QueryScan::Head::WholeRecord: break;
     }
-    return table.recordColumns().split(u',');
+    return {table.recordColumns()};
 }
 
 } // namespace
@@ -170,7 +173,8 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
     TRY_ASSIGN(SqlFragment where, whereClause(data, context, *table));
 
     QStringList columns = headColumns(head, *table);
-    const qsizetype firstFieldColumn = columns.size();
+    const qsizetype firstFieldColumn =
+        head == Head::WholeRecord ? table->recordColumnCount() : columns.size();
     QList<Field> selected;
     for (const QString &name : fields) {
         TRY_ASSIGN(selected.emplaceBack(), QueryData::findField(table->collection(), name));
@@ -308,7 +312,7 @@ Result<void> QueryScan::readValues()
 QString quotedColumnOf(const Field &field)
 {
     if (field.name == Query::syncStateField)
-        return u"sync_state"_s;
+        return syncStateSql;
     return u'"' + CollectionTable::columnsOf(field).constFirst().name + u'"';
 }
 

@@ -389,10 +389,11 @@ Result<qint64> AccountRepository::transferableRecordCount(const Schema &schema) 
 
 Result<qint64> AccountRepository::recordCount(const Schema &schema, AccountId id) const
 {
-    return selectOne(m_connection,
-                     u"SELECT count(*) FROM %1 WHERE deleted = 0 AND account_id = ?"_s.arg(
-                         allRecordsSql(schema, u"account_id, deleted"_s)),
-                     readNumber, id);
+    QStringList counts; // Unlike a union, each count reads only an index.
+    for (const Collection &collection : schema.collections)
+        counts += u"(SELECT count(*) FROM \"%1\" WHERE account_id = @account AND deleted = 0)"_s.arg(
+            collection.name);
+    return selectOne(m_connection, "SELECT "_L1 + counts.join(u'+'), readNumber, id);
 }
 
 Result<BackoffState> AccountRepository::backoffState(AccountId id) const

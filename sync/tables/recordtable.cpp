@@ -38,7 +38,7 @@ QVariant serverFieldsColumn(const std::optional<ServerState> &server, const Fiel
 
 InsertSql insertSql(const CollectionTable &table)
 {
-    return {table.collection().name, "server_serial, account_id, "_L1 + table.recordColumns(),
+    return {table.collection().name, "server_serial, account_id, "_L1 + table.storedColumns(),
             responseSerialSql + u", ?"_s.repeated(1 + table.recordColumnCount())};
 }
 
@@ -76,6 +76,21 @@ const CollectionTable &RecordTable::table(const Collection &collection) const
     return *match;
 }
 
+Result<QList<CollectionTable>> RecordTable::tablesInCopyOrder() const
+{
+    QList<CollectionTable> smallTables;
+    QList<CollectionTable> largeTables;
+    for (const CollectionTable &source : m_tables) {
+        TRY_ASSIGN(
+            const auto isLarge,
+            selectFirst(m_connection,
+                        u"SELECT 1 FROM %1 WHERE account_id = ? LIMIT 1 OFFSET 500"_s.arg(source.name()),
+                        readNumber, m_account));
+        (isLarge ? largeTables : smallTables) += source;
+    }
+    return smallTables + largeTables;
+}
+
 Result<std::optional<Record>> RecordTable::find(const RecordId &id) const
 {
     // Reading a record takes long even from a table that lacks it; see selectByIds().
@@ -95,19 +110,42 @@ Result<QList<Record>> RecordTable::findAll(const CollectionTable &source, const 
         [&source](const Statement &row) { return source.readRecord(row); }, m_account, ids);
 }
 
+Result<QHash<RecordId, Record>> RecordTable::findAll(QList<RecordId> ids) const
+{
+    QHash<RecordId, Record> found;
+    for (const CollectionTable &source : m_tables) {
+        TRY_ASSIGN(auto records, findAll(source, ids));
+        for (Record &record : records)
+            found.emplace(RecordId(record.id), std::move(record));
+        ids.removeIf([&found](const RecordId &id) { return found.contains(id); });
+    }
+    return found;
+}
+
 Result<QSet<RecordId>> RecordTable::usedIds(const QList<RecordId> &ids) const
 {
+    const auto anyTableHasId = [this](QLatin1StringView condition) {
+        const auto hasId = [&](const QString &name) {
+            return u"EXISTS (SELECT 1 FROM %1 WHERE account_id = %2 AND local_id %3)"_s.arg(
+                name, QString::number(m_account.key()), condition);
+        };
+        QString sql = hasId(u"record_tombstones"_s);
+        for (const CollectionTable &source : m_tables)
+            sql += " OR "_L1 + hasId(source.name());
+        return sql;
+    };
     // Two sizes keep the number of prepared statements small. Unused parameters are NULL.
     const qsizetype idsPerQuery = ids.size() == 1 ? 1 : 50;
-    const auto isIn = [](const QString &table) {
-        return u"EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = ids.column1)"_s.arg(
-            table);
-    };
-    QString sql = u"SELECT column1 FROM (VALUES (?)%1) AS ids WHERE %2"_s.arg(
-        u", (?)"_s.repeated(idsPerQuery - 1), isIn(u"record_tombstones"_s));
-    for (const CollectionTable &source : m_tables)
-        sql += " OR "_L1 + isIn(source.name());
-    sql.replace("@account"_L1, QString::number(m_account.key()));
+    if (ids.size() > idsPerQuery) { // Ids start with a time, so new records often fill an empty range.
+        const auto [lowest, highest] = std::minmax_element(ids.begin(), ids.end());
+        TRY_ASSIGN(const qint64 isRangeUsed,
+                   selectOne(m_connection, "SELECT "_L1 + anyTableHasId("BETWEEN @lowest AND @highest"_L1),
+                             readNumber, *lowest, *highest));
+        if (isRangeUsed == 0)
+            return QSet<RecordId>();
+    }
+    const QString sql = u"SELECT column1 FROM (VALUES (?)%1) AS ids WHERE %2"_s.arg(
+        u", (?)"_s.repeated(idsPerQuery - 1), anyTableHasId("= ids.column1"_L1));
     QSet<RecordId> used;
     for (qsizetype offset = 0; offset < ids.size(); offset += idsPerQuery) {
         QVariantList parameters(idsPerQuery);
@@ -320,25 +358,6 @@ Result<void> RecordTable::setStatus(Transaction &, const RecordId &id, const Syn
                     invalidVersionSql, clientcode::outdated));
     return update(id, u"sync_state = ?, sync_error = ?, next_attempt_at = ?"_s,
                   {toColumn(status.state), toColumn(status.errorCode), toColumn(status.nextAttemptAt)});
-}
-
-Result<void> RecordTable::setSending(Transaction &, const QList<Operation> &operations)
-{
-    for (const CollectionTable &target : std::as_const(m_tables)) {
-        QJsonArray numbers;
-        for (const Operation &operation : operations)
-            if (operation.collection.name == target.collection().name)
-                numbers.append(operation.sequence);
-        if (numbers.isEmpty())
-            continue;
-        TRY(execute(
-            m_connection,
-            u"UPDATE %1 SET sync_state = ?, next_attempt_at = NULL WHERE account_id = ? AND local_id IN "
-            "(SELECT local_entity_id FROM offline_operations "
-            "WHERE seq IN (SELECT value FROM json_each(?)))"_s.arg(target.name()),
-            SyncState::Sending, m_account, numbers));
-    }
-    return {};
 }
 
 // --- Tombstones ------------------------------------------------------------------------------------------

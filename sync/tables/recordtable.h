@@ -37,6 +37,9 @@ public:
     RecordTable(Connection &connection, const Schema &schema, AccountId account);
 
     const QList<CollectionTable> &tables() const { return m_tables; }
+    /// Returns tables() with those last in which the account has more than 500 records. A transfer or restore
+    /// that the user stops has then copied the few definitions that the many other records refer to.
+    Result<QList<CollectionTable>> tablesInCopyOrder() const;
     /// Returns the table of \p collection, which must belong to the schema.
     const CollectionTable &table(const Collection &collection) const;
 
@@ -44,9 +47,11 @@ public:
     Result<std::optional<Record>> find(const RecordId &id) const;
     /// Returns the records of \p source among \p ids, in any order.
     Result<QList<Record>> findAll(const CollectionTable &source, const QList<RecordId> &ids) const;
+    /// Returns the records of any collection among \p ids.
+    Result<QHash<RecordId, Record>> findAll(QList<RecordId> ids) const;
     /// Returns the \p ids that belong to a record or a tombstone.
     Result<QSet<RecordId>> usedIds(const QList<RecordId> &ids) const;
-    /// Returns the records in the unsynced \p state. If \p errorCode is set, they must also have that error.
+    /// Returns the records in the failed \p state. If \p errorCode is set, they must also have that error.
     Result<QList<RecordId>> idsInState(SyncState state, const std::optional<QString> &errorCode = {}) const;
     /// Returns the serial of the response that delivered the server state of \p record; see HistoryPosition.
     Result<qint64> serverSerial(const Record &record) const;
@@ -78,8 +83,6 @@ public:
     Result<void> clearServerState(Transaction &, const RecordId &id);
     /// A synced record gets the error clientcode::outdated if a newer version of it is an InvalidRecord.
     Result<void> setStatus(Transaction &, const RecordId &id, const SyncStatus &status);
-    /// Marks the records of \p operations as being sent. Keeps the error code of the previous attempt.
-    Result<void> setSending(Transaction &, const QList<Operation> &operations);
 
     /// Removes the record and keeps a tombstone with the version and serial of its server state.
     Result<void> replaceWithTombstone(Transaction &, const Record &record);

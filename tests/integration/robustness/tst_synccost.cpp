@@ -190,12 +190,12 @@ private Q_SLOTS:
         // The feed repeats a device's own deletions.
         const Cost pushCost = syncCost(client());
         QCOMPARE(client().summary().unfinished(), 0);
-        VERIFY_BETWEEN(pushCost.statements, 1, isDeletion ? 4.5 : 1.5);
+        VERIFY_BETWEEN(pushCost.statements, 1, isDeletion ? 3.7 : 1.5);
         VERIFY_BETWEEN(pushCost.commits, 0.01, 0.025);
 
         const Cost downloadCost = syncCost(otherDevice);
         QCOMPARE(otherDevice.store->entryIds().value().size(), isDeletion ? 0 : count);
-        VERIFY_BETWEEN(downloadCost.statements, 1, isDeletion ? 8.2 : 7.2);
+        VERIFY_BETWEEN(downloadCost.statements, 1, isDeletion ? 6.2 : 5.2);
 
         resetCosts();
         QVERIFY(store->undo().has_value());

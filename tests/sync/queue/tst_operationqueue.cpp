@@ -29,6 +29,7 @@ private Q_SLOTS:
     void finishAllFollowsStateTable();
     void supersedesOnlyUnsentOperation();
     void headIsFirstUnfinishedOperation();
+    void queriesSeeLeasedRecordAsSending();
     void baseVersionIsSetOnce();
     void ordersPendingBeforeRetries();
     void statementsUseIndexes();
@@ -122,6 +123,21 @@ void TestOperationQueue::headIsFirstUnfinishedOperation()
     QVERIFY(unwrap(m_queue->head(id))->sequence < fixture().lastOperation(id).sequence);
 }
 
+void TestOperationQueue::queriesSeeLeasedRecordAsSending()
+{
+    const RecordId leased = fixture().add(1);
+    const RecordId pending = fixture().add(2);
+    const Lease lease = fixture().lease();
+    const Query entries(entryCollection().name);
+    const auto ids = [this](const Query &query) { return unwrap(fixture().store->ids(query)); };
+    QCOMPARE(unwrap(fixture().store->record(leased)).sync.state, SyncState::Sending);
+    QCOMPARE(ids(entries.whereSyncState({SyncState::Sending})), QList{leased});
+    QCOMPARE(ids(entries.whereSyncState({SyncState::Pending})), QList{pending});
+    QCOMPARE(ids(entries.orderBy(Query::syncStateField)), (QList{pending, leased}));
+    unwrap(fixture().syncStore->recordImmediateRetry(lease, attemptOutcome(AttemptResult::NotReachable)));
+    QCOMPARE(ids(entries.whereSyncState({SyncState::Pending})).size(), 2);
+}
+
 void TestOperationQueue::baseVersionIsSetOnce()
 {
     const RecordId id = fixture().addSynced(1);
@@ -178,7 +194,6 @@ void TestOperationQueue::statementsUseIndexes()
             unwrap(queue.transition(transaction, operation, withState(operation, OperationState::Sending))));
         unwrap(queue.lease(transaction, {}, QStringLiteral("x"), now));
         unwrap(attempts.begin(transaction, {operation}, AttemptTrigger::Start, now));
-        unwrap(entries.setSending(transaction, {operation}));
         const Acknowledgment acknowledgment{{operation, 1}, {}, makeServerState(1, fields)};
         unwrap(entries.markSynced(transaction, {acknowledgment}, 1));
         unwrap(attempts.finish(transaction, {acknowledgment}, now));
