@@ -56,10 +56,12 @@ Result<qint64> AccountTransfer::transferBatch(std::optional<AccountId> onlySourc
 
 Result<qint64> AccountTransfer::transferBatch(Transaction &transaction, AccountId source)
 {
+    RecordTable sourceRecords(*m_context->connection, m_context->schema, source);
     // A record of a replaced account is postponed while this account has an unsynced change of it. A conflict
     // has only one local side, so one of the two versions would be reduced to a revision.
     TRY_ASSIGN(const auto sourceAccount, AccountRepository(*m_context->connection).byId(source));
-    for (const CollectionTable &table : m_context->records.tables()) {
+    TRY_ASSIGN(const auto tables, sourceRecords.tablesInCopyOrder());
+    for (const CollectionTable &table : tables) {
         TRY_ASSIGN(
             const auto batch,
             selectAll(
@@ -72,14 +74,15 @@ Result<qint64> AccountTransfer::transferBatch(Transaction &transaction, AccountI
                 [&table](const Statement &row) { return table.readRecord(row); }, source,
                 sourceAccount.isLocalOnly(), m_context->account.id, qint64(recordsPerTransaction)));
         for (const Record &record : batch)
-            TRY(transferRecord(transaction, source, record));
+            TRY(transferRecord(transaction, source, sourceRecords, record));
         if (!batch.isEmpty())
             return batch.size();
     }
     return 0;
 }
 
-Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId source, const Record &record)
+Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId source,
+                                             RecordTable &sourceRecords, const Record &record)
 {
     TRY_ASSIGN(const auto duplicate, m_context->records.find(record.id));
     // Operations of a replaced account can never be sent. The state condition is always true, but lets SQLite
@@ -88,7 +91,6 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
                 QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? AND local_entity_id = ? "
                                "AND (state " SQL_IS_UNFINISHED " OR state " SQL_IS_FINISHED ")"),
                 source, record.id));
-    RecordTable sourceRecords(*m_context->connection, m_context->schema, source);
     TRY(sourceRecords.clearServerState(transaction, record.id));
     TRY(sourceRecords.removeTombstone(transaction, record.id));
     // A derived id or a restored data folder can put the same record in both accounts. If the account's copy

@@ -9,6 +9,7 @@
 
 namespace daybook {
 
+class RecordTable;
 class Transaction;
 struct StoreContext;
 
@@ -23,7 +24,7 @@ public:
     ~AccountTransfer();
 
     /// Moves a batch of records from AccountRepository::transferSources() into this account, in the order of
-    /// their collections and ids.
+    /// RecordTable::tablesInCopyOrder() and their ids.
     ///
     /// The records, their revisions and their new create operations are written in one transaction. See
     /// queue.md for ids that the account already has.
@@ -37,7 +38,8 @@ public:
 private:
     explicit AccountTransfer(std::unique_ptr<StoreContext> context);
     Result<qint64> transferBatch(Transaction &transaction, AccountId source);
-    Result<void> transferRecord(Transaction &transaction, AccountId source, const Record &record);
+    Result<void> transferRecord(Transaction &transaction, AccountId source, RecordTable &sourceRecords,
+                                const Record &record);
     Result<void> finishIfComplete(Transaction &transaction, AccountId source, bool hasMovedRecords);
     Result<void> transferDeletions(Transaction &transaction, AccountId source);
 

@@ -264,7 +264,9 @@ private:
         m_matchedCount = 0;
         TRY_ASSIGN(const qint64 existingCount,
                    liveRecordCount(*m_target.connection, m_target.schema, m_target.account.id));
-        for (const CollectionTable &table : m_target.records.tables()) {
+        TRY_ASSIGN(const auto tables,
+                   RecordTable(*m_backup, m_target.schema, m_source.id).tablesInCopyOrder());
+        for (const CollectionTable &table : tables) {
             for (RecordId lastId;;) {
                 const auto batch = readBatch(table, lastId);
                 if (!batch)
@@ -296,7 +298,7 @@ private:
         };
         return selectAll(*m_backup,
                          u"SELECT %1 FROM %2 WHERE account_id = ? AND local_id > ? AND +deleted = 0 "
-                         "ORDER BY local_id LIMIT ?"_s.arg(table.recordColumns(), table.name()),
+                         "ORDER BY local_id LIMIT ?"_s.arg(table.storedColumns(), table.name()),
                          readRecord, m_source.id, after, qint64(recordsPerTransaction));
     }
 

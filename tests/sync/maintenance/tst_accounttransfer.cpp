@@ -71,6 +71,14 @@ private Q_SLOTS:
         QVERIFY(tasks.first().id != id);
     }
 
+    void transfersLargeCollectionLast()
+    {
+        unwrap(m_local->addEntries(QList<EntryFields>(501, fieldsWith(1))));
+        const RecordId task = unwrap(m_local->create(taskCollection().name, taskFields(QStringLiteral("a"))));
+        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(m_fixture->operations(task), QStringLiteral("C:pending"));
+    }
+
     void transfersInBatches()
     {
         constexpr int count = 120;
