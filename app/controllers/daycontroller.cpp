@@ -37,17 +37,15 @@ Tracker DayController::currentTracker() const
     return m_window.state().trackers().forKey(m_window.pages().currentTrackerKey().value_or(QString()));
 }
 
-/// Returns the newest entries of \p days, oldest first. Their number is limited, because a sensor can have
-/// many.
-Result<QList<Entry>> DayController::entriesIn(const Tracker &tracker, const DateRange &days) const
+/// Returns the newest \p limit entries of \p days, oldest first.
+Result<QList<Entry>> DayController::entriesIn(const Tracker &tracker, const DateRange &days, int limit) const
 {
-    constexpr int maxEntries = 2000;
     TRY_ASSIGN(QList<Entry> entries,
                m_store.entries({.trackerKey = tracker.key,
                                 .from = days.from,
                                 .to = days.to,
                                 .dayStartHour = m_window.state().calendar().dayStartHour()},
-                               {}, maxEntries));
+                               {}, limit));
     std::ranges::reverse(entries);
     return entries;
 }
@@ -56,8 +54,8 @@ void DayController::openGrid()
 {
     const Tracker tracker = currentTracker();
     const Calendar &calendar = m_window.state().calendar();
-    const auto read = [this, tracker](const DateRange &days) {
-        const auto entries = entriesIn(tracker, days);
+    const auto read = [this, tracker](const DateRange &days, int limit) {
+        const auto entries = entriesIn(tracker, days, limit);
         return entries ? *entries : QList<Entry>();
     };
     m_grid.reset(
@@ -97,7 +95,8 @@ void DayController::uncheck(QDate day)
     const Tracker tracker = currentTracker();
     const TrackerField field = tracker.visibleFields().constFirst();
     const auto label = m_window.pages().entryPage().labelFilter();
-    auto entries = entriesIn(tracker, {day, day});
+    constexpr int maxEntries = 2000;
+    auto entries = entriesIn(tracker, {day, day}, maxEntries);
     if (!entries)
         return m_window.showError(entries.error());
     entries->removeIf([&](const Entry &entry) {

@@ -25,7 +25,7 @@ public:
 
 private:
     Tracker currentTracker() const;
-    Result<QList<Entry>> entriesIn(const Tracker &tracker, const DateRange &days) const;
+    Result<QList<Entry>> entriesIn(const Tracker &tracker, const DateRange &days, int limit) const;
     void openGrid();
     void check(QDate day);
     void uncheck(QDate day);

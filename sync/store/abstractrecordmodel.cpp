@@ -292,7 +292,9 @@ void AbstractRecordModel::Private::updateRow(const RecordId &id, const std::opti
     }
     if (from < 0 && to >= 0) {
         q.beginInsertRows({}, to, to);
-        rowIds.insert(to, id);
+        rowIds.append(id); // The spare capacity is at the end, so inserting a first row would reallocate.
+        std::shift_right(rowIds.begin() + to, rowIds.end(), 1);
+        rowIds[to] = id;
         q.endInsertRows();
     } else if (from >= 0 && to < 0) {
         q.beginRemoveRows({}, from, from);
@@ -320,15 +322,15 @@ int AbstractRecordModel::Private::sortedRow(const Record &record, int currentRow
     };
     const auto search = [&](qsizetype first, qsizetype end) {
         const auto position =
-            std::partition_point(rowIds.begin() + first, rowIds.begin() + end,
+            std::partition_point(rowIds.cbegin() + first, rowIds.cbegin() + end,
                                  [&](const RecordId &id) { return isAbove(id, followsTies); });
-        return static_cast<int>(position - rowIds.begin());
+        return static_cast<int>(position - rowIds.cbegin());
     };
     if (currentRow < 0)
         return search(0, rowIds.size());
-    if (currentRow > 0 && !isAbove(rowIds[currentRow - 1], true))
+    if (currentRow > 0 && !isAbove(rowIds.at(currentRow - 1), true))
         return search(0, currentRow);
-    if (currentRow + 1 < rowIds.size() && isAbove(rowIds[currentRow + 1], false))
+    if (currentRow + 1 < rowIds.size() && isAbove(rowIds.at(currentRow + 1), false))
         return search(currentRow + 1, rowIds.size()) - 1;
     return currentRow;
 }
@@ -351,7 +353,8 @@ void AbstractRecordModel::Private::startScan()
     const auto promise = std::make_shared<QPromise<Result<RowUpdate>>>();
     promise->start();
     scanWatcher.setFuture(promise->future());
-    scanThread.start([promise, scan = source->idScan(query), oldIds = rowIds] {
+    scanThread.start([promise, scan = source->idScan(query), oldIds = rowIds]() mutable {
+        oldIds.detach(); // Otherwise, the next change would copy the list on the GUI thread.
         const auto ids = scan({.shouldCancel = [&promise] { return promise->isCanceled(); }});
         promise->addResult(ids ? Result<RowUpdate>(RowUpdate::between(oldIds, *ids)) : ids.error());
         promise->finish();

@@ -335,6 +335,20 @@ private Q_SLOTS:
         WAIT_VERIFY(visibleText(*m_home->focusWidget()->parentWidget(), "cardStreak").contains(u'2'));
     }
 
+    void dayGridShowsDaysBeforeDenseReadings()
+    {
+        m_home->createTracker(u"sleep"_s);
+        m_home->enterDays({u"7:30"_s, u"8"_s});
+        const EntryFields today = m_home->store().entries()->first().fields;
+        QVERIFY(m_home->store().addEntries(QList<EntryFields>(2000, today)).has_value());
+        m_home->trigger("enterDaysAction");
+        m_home->press(Qt::ALT | Qt::Key_F);
+        m_home->replaceText(daysAgo(30).toString(u"M/d/yyyy") + u'\n');
+        const QAbstractItemModel *grid = childNamed<QTableView>(m_home->window(), "dayGrid")->model();
+        WAIT_VERIFY(grid->index(29, grid->columnCount() - 1).data().toString().contains(u"7:30"));
+        m_home->press(Qt::Key_Escape);
+    }
+
     void paperLogIsCopiedInOneStep()
     {
         m_home->createTracker(u"sleep"_s);

@@ -385,7 +385,7 @@ private Q_SLOTS:
         });
         static const QDate today(2026, 1, 13);
         add("past days", DayGridDialog::staticMetaObject, [](WindowFixture &f) {
-            const auto noEntries = [](const DateRange &) { return QList<Entry>(); };
+            const auto noEntries = [](const DateRange &, int) { return QList<Entry>(); };
             (new DayGridDialog(Tracker::forKey(QStringLiteral("Weight")), Calendar(), today, noEntries,
                                &f.window))
                 ->open();

@@ -18,6 +18,7 @@
 #include <QPushButton>
 #include <QStyledItemDelegate>
 #include <QTableWidget>
+#include <QTimer>
 
 namespace daybook {
 
@@ -145,17 +146,6 @@ void DayGridDialog::showDays()
     if (std::exchange(m_firstDay, first) == first)
         return;
     const DateRange days{first, std::min(m_today, first.addDays(maxDays - 1))};
-    QMap<QDate, QStringList> recorded;
-    for (const Entry &entry : m_readEntries(days)) {
-        constexpr qsizetype maxTextsPerDay = 12; // A sensor has hundreds, which do not fit the cell.
-        QStringList &texts = recorded[m_calendar.dayOf(entry.fields.recordedAt)];
-        if (texts.size() < maxTextsPerDay)
-            texts += (readingsText(m_tracker, entry.fields, locale()) + u' ' + entry.fields.note.simplified())
-                         .trimmed();
-        else if (texts.size() == maxTextsPerDay)
-            texts += u"…"_s;
-    }
-
     const QSignalBlocker blocker(m_table);
     m_table->setRowCount(static_cast<int>(days.dayCount()));
     for (int row = 0; row < m_table->rowCount(); ++row) {
@@ -163,12 +153,32 @@ void DayGridDialog::showDays()
         m_table->setVerticalHeaderItem(row, new QTableWidgetItem(dayText(day, m_today, locale())));
         for (int column = 0; column <= m_fields.size(); ++column)
             m_table->setItem(row, column, new QTableWidgetItem(m_texts.value(day).value(column)));
-        auto *existing = new QTableWidgetItem(recorded.value(day).join(u"; "_s));
+        auto *existing = new QTableWidgetItem;
         existing->setFlags(Qt::ItemIsEnabled);
         existing->setForeground(palette().placeholderText());
         m_table->setItem(row, m_table->columnCount() - 1, existing);
     }
     m_table->setCurrentCell(0, m_tracker.isJournal ? int(m_fields.size()) : 0);
+    showRecorded(0);
+}
+
+/// Fills the last column from \p row on. Returns to the event loop after each day.
+void DayGridDialog::showRecorded(int row)
+{
+    constexpr int maxTextsPerDay = 12; // A sensor has hundreds, which do not fit the cell.
+    const QDate day = m_firstDay.addDays(row);
+    QStringList texts;
+    for (const Entry &entry : m_readEntries({day, day}, maxTextsPerDay + 1))
+        texts += (readingsText(m_tracker, entry.fields, locale()) + u' ' + entry.fields.note.simplified())
+                     .trimmed();
+    if (texts.size() > maxTextsPerDay)
+        texts.first() = u"…"_s;
+    const QSignalBlocker blocker(m_table);
+    m_table->item(row, m_table->columnCount() - 1)->setText(texts.join(u"; "_s));
+    QTimer::singleShot(1, this, [this, next = row + 1] {
+        if (isVisible() && next < m_table->rowCount()) // The reader of a dismissed dialog may be invalid.
+            showRecorded(next);
+    });
 }
 
 void DayGridDialog::storeCell(int row, int column)
@@ -266,8 +276,9 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
 bool DayGridDialog::confirmValues(const QList<EntryFields> &entries)
 {
     constexpr int contextDays = 60;
-    QList<Entry> all =
-        m_readEntries({m_texts.firstKey().addDays(-contextDays), m_texts.lastKey().addDays(contextDays)});
+    constexpr int maxEntries = 2000;
+    QList<Entry> all = m_readEntries(
+        {m_texts.firstKey().addDays(-contextDays), m_texts.lastKey().addDays(contextDays)}, maxEntries);
     for (const EntryFields &entry : entries)
         all.append({{}, entry, false, {}, {}});
     std::ranges::stable_sort(all, {}, [](const Entry &entry) { return entry.fields.recordedAt.instant; });

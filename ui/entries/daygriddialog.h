@@ -22,8 +22,8 @@ class DayGridDialog final : public TrackerDialog
 
 public:
     static constexpr int maxDays = 366;
-    /// Returns the tracker's entries in a range of days, oldest first.
-    using EntryReader = std::function<QList<Entry>(const DateRange &)>;
+    /// Returns the tracker's newest `limit` entries in a range of days, oldest first.
+    using EntryReader = std::function<QList<Entry>(const DateRange &, int limit)>;
 
     /// Starts with the two weeks that end on \p today.
     DayGridDialog(const Tracker &tracker, const Calendar &calendar, QDate today, EntryReader readEntries,
@@ -41,6 +41,7 @@ protected:
 
 private:
     void showDays();
+    void showRecorded(int row);
     void storeCell(int row, int column);
     void advance();
     void showCellError(QDate day, int column, const QString &text);
