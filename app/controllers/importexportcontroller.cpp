@@ -229,9 +229,11 @@ void ImportExportController::startExport(const QString &path, const ExportScope 
                 m_window.showError(count.error());
         },
         [this](const Progress::Value &progress) {
-            if (m_exportDialog)
-                m_exportDialog->setLabelText(
-                    tr("%Ln entry(s) exported so far…", nullptr, static_cast<int>(progress.count)));
+            if (!m_exportDialog)
+                return;
+            m_exportDialog->setFraction(progress.fraction);
+            m_exportDialog->setLabelText(
+                tr("%Ln entry(s) exported so far…", nullptr, static_cast<int>(progress.count)));
         });
 }
 

@@ -10,13 +10,12 @@
 
 #include <QObject>
 
-class QProgressDialog;
-
 namespace daybook {
 
 class AccountSession;
 class ImportDialog;
 class MainWindow;
+class ProgressDialog;
 
 /// Carries out Import, Paste and Export for one account, and imports files that are dropped on the window.
 ///
@@ -64,7 +63,7 @@ private:
     UndoHistory m_historyBeforeImport;
     DialogPointer<ImportDialog> m_importDialog;
     DialogPointer<QDialog> m_scopeDialog;
-    DialogPointer<QProgressDialog> m_exportDialog;
+    DialogPointer<ProgressDialog> m_exportDialog;
     RefreshScheduler m_reload{RefreshScheduler::duringJob()};
     JobQueue m_jobs;
 };

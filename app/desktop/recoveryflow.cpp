@@ -4,12 +4,12 @@
 #include "models/store/daybookschema.h"
 #include "sync/widgets/support/jobqueue.h"
 #include "ui/diagnostics/databaseerrordialog.h"
+#include "ui/widgets/progressdialog.h"
 
 #include <DaybookSync/Maintenance>
 
 #include <QCoreApplication>
 #include <QEventLoop>
-#include <QProgressDialog>
 
 #include <optional>
 
@@ -27,12 +27,12 @@ struct RecoveryFlow
 std::optional<Result<RecoveryReport>> recoverWithProgress(const DatabaseHandle &database)
 {
     std::optional<Result<RecoveryReport>> report;
-    QProgressDialog progress(RecoveryFlow::tr("Recovering entries…"), {}, 0, 0);
-    progress.setMinimumDuration(0);
-    progress.show();
+    ProgressDialog dialog({}, RecoveryFlow::tr("Recovering entries…"), nullptr);
+    dialog.show();
     QEventLoop loop;
     JobQueue queue;
-    queue.run([database](const Progress &) { return recoverDatabase(database); },
+    QObject::connect(&dialog, &QProgressDialog::canceled, &queue, &JobQueue::cancelAll);
+    queue.run([database](const Progress &progress) { return recoverDatabase(database, progress); },
               [&](const Result<RecoveryReport> &result, bool) {
                   report = result;
                   loop.quit();
@@ -57,8 +57,8 @@ bool runRecovery(const ProfilePaths &paths)
     const auto report = recoverWithProgress(paths.database());
     if (!report)
         return false;
-    if (!*report)
-        return handleDatabaseError(report->error(), paths);
+    if (!*report) // After a cancellation, the caller opens the unchanged database again.
+        return report->error().kind == ErrorKind::Canceled || handleDatabaseError(report->error(), paths);
     if ((*report)->damagedFilePath.isEmpty()) // The file was missing. The main window offers the snapshots.
         return true;
     QMessageBox box(QMessageBox::Information, {}, recoveryReportText(**report), QMessageBox::Ok);

@@ -29,8 +29,8 @@ void AccountTransferJob::exportUnsynced(AccountId account, const QString &export
     cancelMove();
     m_retentionPurge.cancel();
     m_export = m_queue.run(
-        [paths = m_paths, account, exportPath](const Progress &) {
-            return daybook::exportUnsynced(paths, account, exportPath, ExistingFile::Replace);
+        [paths = m_paths, account, exportPath](const Progress &progress) {
+            return daybook::exportUnsynced(paths, account, exportPath, ExistingFile::Replace, progress);
         },
         [this, account, exportPath](const Result<QList<Record>> &unsynced, bool isCanceled) {
             if (isCanceled)
@@ -40,7 +40,8 @@ void AccountTransferJob::exportUnsynced(AccountId account, const QString &export
                 Q_EMIT exported(account, *unsynced, !exportPath.isEmpty());
             else
                 Q_EMIT failed(unsynced.error());
-        });
+        },
+        [this](const Progress::Value &progress) { Q_EMIT signOutProgressChanged(progress.fraction); });
 }
 
 void AccountTransferJob::finishExport()
@@ -55,16 +56,14 @@ void AccountTransferJob::finishExport()
 void AccountTransferJob::discardUnsynced(AccountId account, const QList<Record> &unsynced, bool isExported)
 {
     m_retentionPurge.cancel();
-    m_queue.run(
-        [paths = m_paths, account, unsynced, isExported](const Progress &) {
+    m_discard = m_queue.run(
+        [paths = m_paths, account, unsynced, isExported](const Progress &progress) {
             return AccountManager::discardUnsynced(paths.database(account), unsynced,
-                                                   isExported ? InFlightPolicy::Keep
-                                                              : InFlightPolicy::Cancel);
+                                                   isExported ? InFlightPolicy::Keep : InFlightPolicy::Cancel,
+                                                   progress);
         },
-        [this](const Result<void> &result, bool) {
-            if (!result)
-                Q_EMIT discardFailed(result.error());
-        });
+        [this](const Result<void> &result, bool) { Q_EMIT discardFinished(result); },
+        [this](const Progress::Value &progress) { Q_EMIT signOutProgressChanged(progress.fraction); });
 }
 
 void AccountTransferJob::moveLocalEntries(AccountId account, std::optional<AccountId> onlySource)

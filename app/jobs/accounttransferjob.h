@@ -26,17 +26,18 @@ public:
     ///
     /// Replaces an existing file. Cancels a previous export and a running move. Emits exported() or failed().
     void exportUnsynced(AccountId account, const QString &exportPath);
-    /// Cancels a pending export and suppresses its signals. An export that has started still writes its file.
+    /// Cancels a pending export and suppresses its signals. The file may already have been written.
     void cancelExport() { m_export.cancel(); }
     /// Blocks until a pending export is complete and emits its signal. Call this before the application
     /// exits.
     void finishExport();
 
-    /// Discards the changes to the entries in \p unsynced. Cannot be canceled. Emits discardFailed() on
-    /// error.
+    /// Discards the changes to the entries in \p unsynced. Emits discardFinished().
     ///
     /// \p account must be signed out, so that none of the changes is sent in the meantime.
     void discardUnsynced(AccountId account, const QList<Record> &unsynced, bool isExported);
+    /// Stops discarding after the current batch. The remaining changes stay queued.
+    void cancelDiscard() { m_discard.cancel(); }
 
     /// Moves all local entries into \p account. See daybook::moveLocalEntries().
     ///
@@ -56,11 +57,13 @@ Q_SIGNALS:
     void entriesMoved();
     void moveProgressChanged(qint64 recordCount);
     void failed(const daybook::Error &error);
-    void discardFailed(const daybook::Error &error);
+    void signOutProgressChanged(double fraction); ///< from 0 to 1, for the export and again for the discard
+    void discardFinished(const daybook::Result<void> &result);
 
 private:
     ProfilePaths m_paths;
     JobFuture m_export;
+    JobFuture m_discard;
     JobFuture m_move;
     AccountId m_moveTarget;
     std::optional<AccountId> m_moveSource;

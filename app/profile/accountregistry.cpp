@@ -64,7 +64,7 @@ Result<void> resumeRemovals(const ProfilePaths &paths)
     return AccountManager::resumeRemovals(paths.database(), std::bind_front(removeAccountFiles, paths));
 }
 
-Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
+Result<ProfileSummary> summarizeAccounts(const ProfilePaths &paths)
 {
     const AccountManager accounts(paths.database());
     TRY_ASSIGN(const auto knownAccounts, accounts.serverAccounts());
@@ -83,23 +83,36 @@ Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
             signedOut.transferCommand = cliCommandLine(paths, u"adopt"_s, selector);
         signedOutAccounts.append(signedOut);
     }
-    TRY_ASSIGN(const auto localRecordCount, accounts.transferableCount());
-    TRY_ASSIGN(const auto localEntryCount, accounts.transferableCount(entriesOnly));
+    TRY_ASSIGN(const auto localOnly, accounts.localOnly());
+    return ProfileSummary{.signedOutAccounts = signedOutAccounts,
+                          .lastAccount = knownAccounts.value(0, localOnly)};
+}
+
+Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
+{
+    const AccountManager accounts(paths.database());
+    TRY_ASSIGN(ProfileSummary summary, summarizeAccounts(paths));
+    TRY_ASSIGN(summary.localRecordCount, accounts.transferableCount());
+    TRY_ASSIGN(summary.localEntryCount, accounts.transferableCount({entryCollection().name}));
     TRY_ASSIGN(const auto localOnly, accounts.localOnly());
     TRY_ASSIGN(const auto localOnlyCount, accounts.recordCount(localOnly.id));
-    return ProfileSummary{signedOutAccounts, localEntryCount, localRecordCount,
-                          knownAccounts.value(0, localOnly), localRecordCount > localOnlyCount};
+    summary.hasReplacedEntries = summary.localRecordCount > localOnlyCount;
+    return summary;
 }
 
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
-                                     ExistingFile existing)
+                                     ExistingFile existing, const Progress &progress)
 {
-    TRY_ASSIGN(auto unsynced, AccountManager::unsyncedRecords(paths.database(id)));
+    TRY_ASSIGN(auto unsynced, AccountManager::unsyncedRecords(paths.database(id), progress));
+    // If the user stops discarding, the remaining entries still need the changes to their trackers.
+    const auto others = std::stable_partition(unsynced.begin(), unsynced.end(), [](const Record &record) {
+        return record.collection.name == entryCollection().name;
+    });
     if (exportPath.isEmpty())
         return unsynced;
     // An import cannot apply changes to trackers and settings again, so they stay queued.
-    unsynced.removeIf([](const Record &record) { return record.collection.name != entryCollection().name; });
-    TRY(writeEntries(paths.database(id), unsynced, exportPath, existing));
+    unsynced.resize(others - unsynced.begin());
+    TRY(writeEntries(paths.database(id), unsynced, exportPath, existing, progress));
     return unsynced;
 }
 

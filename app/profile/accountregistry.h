@@ -30,11 +30,13 @@ struct ProfileSummary
     bool hasReplacedEntries = false;           ///< localRecordCount includes records of a replaced account
 };
 Result<ProfileSummary> profileSummary(const ProfilePaths &paths);
+/// Works like profileSummary(), but does not count the records that moveLocalEntries() can move.
+Result<ProfileSummary> summarizeAccounts(const ProfilePaths &paths);
 
 /// Returns the unsynced records of account \p id. If \p exportPath is not empty, returns only the entries and
 /// writes them to that file.
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
-                                     ExistingFile existing);
+                                     ExistingFile existing, const Progress &progress = {});
 /// Calls AccountManager::transferRecords() for account \p id, then moves the saved import options and renews
 /// the daily snapshot.
 /// \returns the number of moved records, including trackers and settings.

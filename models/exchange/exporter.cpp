@@ -124,12 +124,16 @@ Result<void> writeExportFile(const QString &path, QByteArray content, ExistingFi
 }
 
 Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &entries, const QString &path,
-                          ExistingFile existing)
+                          ExistingFile existing, const Progress &progress)
 {
     TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
     ExportFormatter formatter(isJsonPath(path), ExportFormatter::UnsyncedChanges, trackers);
     formatter.addColumnsFor(entries);
-    QByteArray text = formatter.header() + formatter.format(entries);
+    QByteArray text = formatter.header();
+    for (const Record &entry : entries) {
+        TRY(progress.check());
+        text += formatter.format({entry});
+    }
     text += formatter.footer();
     return writeFile(path, existing, [&text] { return std::exchange(text, {}); });
 }
@@ -138,6 +142,7 @@ Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &
                              ExistingFile existing, const Progress &progress, ExportLayout layout)
 {
     TRY_ASSIGN(auto source, prepareExport(database, scope, isJsonPath(path), layout, progress));
+    TRY_ASSIGN(const qint64 total, source.cursor->count());
     QByteArray header = source.header();
     bool isComplete = false;
     qint64 count = 0;
@@ -146,7 +151,7 @@ Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &
             return QByteArray();
         TRY_ASSIGN(const auto entries, source.cursor->next());
         count += entries.size();
-        TRY(progress.report({count}));
+        TRY(progress.report({count, double(count) / double(std::max<qint64>(total, 1))}));
         isComplete = entries.isEmpty();
         return std::exchange(header, {}) + (isComplete ? source.formatter.footer() : source.format(entries));
     }));

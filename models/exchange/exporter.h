@@ -33,7 +33,7 @@ Result<void> writeExportFile(const QString &path, QByteArray content, ExistingFi
 /// The format is JSON if the name ends in `.json`, and otherwise CSV (RFC 4180, UTF-8). On success, the file
 /// is flushed to disk and only its owner can read it. On failure, an existing file is unchanged.
 Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &entries, const QString &path,
-                          ExistingFile existing);
+                          ExistingFile existing, const Progress &progress = {});
 
 /// Writes a snapshot of the entries in \p scope to \p path, in a form that importFile() reads without loss,
 /// unless \p layout is for spreadsheets. Formats and durability are the same as for writeEntries().

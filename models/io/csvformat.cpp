@@ -12,7 +12,10 @@ namespace {
 
 /// Returns true if a cell that contains \p c must be quoted. Covers all common separators, so that other
 /// applications do not split the cell.
-bool needsQuotes(QChar c) { return QStringView(u",;\t|\"\r\n").contains(c); }
+bool needsQuotes(QChar c)
+{
+    return c == u',' || c == u';' || c == u'\t' || c == u'|' || c == u'"' || c == u'\r' || c == u'\n';
+}
 
 /// Returns true if \p text starts like a formula after any leading apostrophes.
 bool looksLikeFormula(QStringView text)
@@ -33,6 +36,7 @@ QString toCsvCell(const FieldValue &value, const QLocale &locale)
 QString toCsvRow(const QStringList &cells, QLatin1Char separator)
 {
     QStringList encoded;
+    encoded.reserve(cells.size());
     for (const QString &cell : cells) {
         const bool isPlain = std::none_of(cell.begin(), cell.end(), [](QChar c) { return needsQuotes(c); });
         encoded += isPlain ? cell

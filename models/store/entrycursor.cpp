@@ -34,6 +34,11 @@ Result<QList<Record>> EntryCursor::next()
     return page;
 }
 
+Result<qint64> EntryCursor::count() const
+{
+    return m_ids ? Result<qint64>(m_ids->size()) : m_reader->count(EntryFilter().toQuery({}));
+}
+
 void EntryCursor::rewind()
 {
     m_rows.reset();
@@ -45,6 +50,7 @@ Result<void> EntryCursor::readAllEntries(QList<Record> &page)
     if (!m_rows) {
         TRY_ASSIGN(m_rows, m_reader->cursor(EntryFilter().toQuery({.direction = Qt::AscendingOrder})));
     }
+    page.reserve(entriesPerPage);
     while (page.size() < entriesPerPage) {
         TRY_ASSIGN(const bool hasRow, m_rows->next());
         if (!hasRow)

@@ -18,6 +18,8 @@ public:
 
     /// Returns the next page, or an empty list at the end.
     Result<QList<Record>> next();
+    /// Returns the number of entries in the scope. Listed ids count even if their entries are deleted.
+    Result<qint64> count() const;
     /// Starts again at the first entry of the same snapshot.
     void rewind();
 

@@ -4393,6 +4393,22 @@
         <source>Moving entries into the account…</source>
         <translation>기록을 계정으로 이동하는 중…</translation>
     </message>
+    <message>
+        <source>Discarding was stopped. The remaining changes are synced when you sign in again.</source>
+        <translation>폐기를 중지했습니다. 남은 변경 사항은 다시 로그인하면 동기화됩니다.</translation>
+    </message>
+    <message>
+        <source>Collecting the unsynced changes…</source>
+        <translation>동기화되지 않은 변경 사항을 모으는 중…</translation>
+    </message>
+    <message>
+        <source>Discarding the unsynced changes…</source>
+        <translation>동기화되지 않은 변경 사항을 폐기하는 중…</translation>
+    </message>
+    <message>
+        <source>The move was stopped. To move the remaining entries, choose Account &gt; Move Local Entries to Account.</source>
+        <translation>이동을 중지했습니다. 남은 기록을 이동하려면 계정 &gt; 로컬 기록을 계정으로 이동을 선택하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::AddPhoneDialog</name>
@@ -8530,6 +8546,10 @@ Last error: %2 %3</source>
     <message>
         <source>You are still signed in because Daybook could not check for unsynced changes. Check the database in the Diagnostics tab of the Sync Inspector.</source>
         <translation>동기화되지 않은 변경 사항을 확인할 수 없어 로그인 상태가 유지됩니다. 동기화 검사기의 진단 탭에서 데이터베이스를 검사하세요.</translation>
+    </message>
+    <message>
+        <source>You are still signed in, and no changes were discarded.</source>
+        <translation>아직 로그인되어 있으며 폐기된 변경 사항은 없습니다.</translation>
     </message>
 </context>
 <context>

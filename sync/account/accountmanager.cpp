@@ -21,7 +21,9 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QFutureWatcher>
+#include <QLockFile>
 #include <QPromise>
+#include <QTimer>
 
 #include <algorithm>
 
@@ -48,6 +50,14 @@ auto AccountManagerPrivate::write(const Work &work) const
 }
 
 namespace {
+
+/// Returns the lock that AccountManager::discardUnsynced() holds, without acquiring it.
+std::unique_ptr<QLockFile> createDiscardLock(const DatabaseHandle &database)
+{
+    auto lock = std::make_unique<QLockFile>(database.path + ".discarding"_L1);
+    lock->setStaleLockTime(0); // The lock expires only with its process.
+    return lock;
+}
 
 /// Holds the promise of an asynchronous function, and is the parent of the objects that do its work. Deletes
 /// itself after it has finished or was canceled. The destructor cancels an unfinished future.
@@ -96,8 +106,7 @@ public:
         connect(&m_client, &AuthClient::failed, this, &SignInCall::finish);
         connect(&m_client, &AuthClient::signedIn, this, [this](const AuthClient::Session &session) {
             m_session = session;
-            if (const auto handled = isCanceled() ? Result<void>() : handleSession(); !handled)
-                finish(handled.error());
+            continueAfterDiscard();
         });
     }
 
@@ -121,6 +130,17 @@ public:
 
 private:
     using Outcome = SignInResult::Outcome;
+
+    /// Waits for a running discard, because the sync after the sign-in would send its remaining changes.
+    void continueAfterDiscard()
+    {
+        const auto lock = createDiscardLock(m_manager.database);
+        if (!lock->tryLock(0) && lock->error() == QLockFile::LockFailedError)
+            return QTimer::singleShot(Milliseconds(100), this, [this] { continueAfterDiscard(); });
+        lock->unlock();
+        if (const auto handled = isCanceled() ? Result<void>() : handleSession(); !handled)
+            finish(handled.error());
+    }
 
     /// Decides what the new session means for the accounts in the database.
     Result<void> handleSession()
@@ -515,17 +535,19 @@ Result<qint64> AccountManager::transferRecords(const DatabaseHandle &target,
     }
 }
 
-Result<QList<Record>> AccountManager::unsyncedRecords(const DatabaseHandle &account)
+Result<QList<Record>> AccountManager::unsyncedRecords(const DatabaseHandle &account, const Progress &progress)
 {
     TRY_ASSIGN(const auto erase, SecureErase::open(account));
-    return erase->unsyncedRecords();
+    return erase->unsyncedRecords(progress);
 }
 
 Result<void> AccountManager::discardUnsynced(const DatabaseHandle &account, const QList<Record> &records,
-                                             InFlightPolicy policy)
+                                             InFlightPolicy policy, const Progress &progress)
 {
+    const auto lock = createDiscardLock(account);
+    lock->lock(); // If the lock file cannot be written, discarding is still better than sending the changes.
     TRY_ASSIGN(const auto erase, SecureErase::open(account));
-    TRY(erase->discard(records, policy));
+    TRY(erase->discard(records, policy, progress));
     return {};
 }
 

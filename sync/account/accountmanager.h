@@ -187,13 +187,16 @@ public:
     // Removing data
 
     /// Returns the records of \p account that have unsynced changes, including deletions, oldest change
-    /// first.
-    static Result<QList<Record>> unsyncedRecords(const DatabaseHandle &account);
+    /// first. Fails with Canceled if \p progress cancels it.
+    static Result<QList<Record>> unsyncedRecords(const DatabaseHandle &account,
+                                                 const Progress &progress = {});
     /// Discards the changes to \p records, which come from unsyncedRecords(), and erases them from the
     /// database and its snapshots. Skips records that have changed since. Call signOut() first, so that none
-    /// of the changes is sent in the meantime.
+    /// of the changes is sent in the meantime. If \p progress cancels, fails with Canceled and keeps the
+    /// remaining changes.
     static Result<void> discardUnsynced(const DatabaseHandle &account, const QList<Record> &records,
-                                        InFlightPolicy policy = InFlightPolicy::Cancel);
+                                        InFlightPolicy policy = InFlightPolicy::Cancel,
+                                        const Progress &progress = {});
     /// Works like signOut(), and marks account \p id for finishRemovals(). A sign-in cancels the removal.
     ///
     /// Fails with Stale if the account has unsynced changes, unless \p isLossConfirmed is true.

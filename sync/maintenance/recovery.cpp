@@ -50,7 +50,8 @@ bool canContinueAfter(const Error &error)
 {
     return error.kind != ErrorKind::DiskFull && error.kind != ErrorKind::StoreBusy &&
            error.kind != ErrorKind::StoreReadOnly && error.kind != ErrorKind::StoreTooNew &&
-           error.code != storecode::ioError && error.code != storecode::tooOld;
+           error.kind != ErrorKind::Canceled && error.code != storecode::ioError &&
+           error.code != storecode::tooOld;
 }
 
 /// Returns \p result, or success if its error is caused by the damaged source.
@@ -127,7 +128,8 @@ void collectMemberIds(Connection &connection, RecoveryTable &table)
 ///
 /// A page does not name its table, so rows are assigned by the types of their columns. If several collections
 /// fit and none is known to have the id, the incomplete collection with the fewest columns gets the row.
-Result<void> scavengeRows(Connection &connection, const QList<RecoveryTable> &tables, BTreeScanner &scanner)
+Result<void> scavengeRows(Connection &connection, const QList<RecoveryTable> &tables, BTreeScanner &scanner,
+                          const Progress &progress)
 {
     if (std::ranges::all_of(tables, &RecoveryTable::isComplete))
         return {};
@@ -147,6 +149,8 @@ Result<void> scavengeRows(Connection &connection, const QList<RecoveryTable> &ta
                     candidates = {*owner};
             }
             candidates.removeIf([](const RecoveryTable *table) { return table->isComplete; });
+            if (written)
+                written = progress.check();
             if (!written || row.isEmpty() || candidates.isEmpty())
                 return;
             if (row.first().isNull())
@@ -219,21 +223,22 @@ Result<void> copyAttemptsSeparately(Connection &connection)
 
 /// Copies all readable rows and returns the number of lost records.
 Result<LostRowCount> copyRows(Connection &connection, const Schema &schema, BTreeScanner &scanner,
-                              bool isSchemaIntact)
+                              bool isSchemaIntact, const Progress &progress)
 {
     TRY_ASSIGN(const auto tables, listTables(connection, schema));
     QList<RecoveryTable> recordTables;
     QList<RecoveryTable> otherTables;
     for (RecoveryTable table : tables) {
+        TRY(progress.check());
         TRY(copyTable(connection, table, isSchemaIntact));
         (table.holdsRecords ? recordTables : otherTables) += table;
     }
     // Scavenge the operations first, because they identify the collection of a record.
-    TRY(scavengeRows(connection, otherTables, scanner));
+    TRY(scavengeRows(connection, otherTables, scanner, progress));
     if (recordTables.size() > 1)
         for (RecoveryTable &table : recordTables)
             collectMemberIds(connection, table);
-    TRY(scavengeRows(connection, recordTables, scanner));
+    TRY(scavengeRows(connection, recordTables, scanner, progress));
     for (const RecoveryTable &table : std::as_const(otherTables))
         if (table.name == "operation_attempts"_L1 && !table.isComplete)
             TRY(copyAttemptsSeparately(connection));
@@ -317,7 +322,7 @@ struct RecoveredDatabase
 
 /// Creates a database at \p path, and copies all readable rows of the file \p damaged into it.
 Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damaged, const Schema &schema,
-                                       bool isSchemaIntact)
+                                       bool isSchemaIntact, const Progress &progress)
 {
     RecoveredDatabase recovered{path, {}, {}, {}};
     TRY_ASSIGN(recovered.connection, createEmptyDatabase(path));
@@ -328,7 +333,7 @@ Result<RecoveredDatabase> copyReadable(const QString &path, const QString &damag
     const Schema stored = storedSchema(connection, schema);
     TRY(createDatabase(connection, stored));
     recovered.scanner = std::make_unique<BTreeScanner>(damaged);
-    TRY_ASSIGN(recovered.lost, copyRows(connection, stored, *recovered.scanner, isSchemaIntact));
+    TRY_ASSIGN(recovered.lost, copyRows(connection, stored, *recovered.scanner, isSchemaIntact, progress));
     TRY(connection.ioStatus()); // The steps above take a failed query for damage.
     return recovered;
 }
@@ -384,14 +389,14 @@ Result<void> copyWithRebuiltSchema(const QString &damaged, const QString &copy, 
 /// Copies the rows from the \p damaged file. If that fails, tries a copy of the file with a rebuilt schema.
 /// If that also fails, returns an empty database.
 Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const QString &damaged,
-                                         const Schema &schema)
+                                         const Schema &schema, const Progress &progress)
 {
-    auto copied = copyReadable(directory.filePath(u"direct"_s), damaged, schema, true);
+    auto copied = copyReadable(directory.filePath(u"direct"_s), damaged, schema, true, progress);
     if (copied || !canContinueAfter(copied.error()))
         return copied;
     const QString copyPath = directory.filePath(u"copy"_s);
     TRY(copyWithRebuiltSchema(damaged, copyPath, schema));
-    auto rebuilt = copyReadable(directory.filePath(u"rebuilt"_s), copyPath, schema, false);
+    auto rebuilt = copyReadable(directory.filePath(u"rebuilt"_s), copyPath, schema, false, progress);
     if (rebuilt || !canContinueAfter(rebuilt.error()))
         return rebuilt;
     const QString emptyPath = directory.filePath(u"empty"_s);
@@ -435,7 +440,7 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
 
 } // namespace
 
-Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database)
+Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database, const Progress &progress)
 {
     TRY_ASSIGN(const bool exists, fileExists(database.path));
     if (exists ? !QFileInfo(database.path).isFile() : listSnapshots(database.path).isEmpty())
@@ -444,7 +449,8 @@ Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database)
     if (!directory.isValid())
         return Error{ErrorKind::StoreReadOnly, u"cannot create a temporary folder next to %1: %2"_s.arg(
                                                    database.path, directory.errorString())};
-    TRY_ASSIGN(const auto copied, copyBestEffort(directory, database.path, database.schema));
+    TRY_ASSIGN(const auto copied, copyBestEffort(directory, database.path, database.schema, progress));
+    TRY(progress.check());
     Connection &connection = *copied.connection;
     { // The migration needs a connection without the damaged file, whose tables have the same names.
         TRY_ASSIGN(const auto migrated, Connection::openOrCreate(copied.path, latestSchemaVersion, {}));
@@ -474,6 +480,7 @@ Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database)
         report.lostCount = std::max<qint64>(0, *copied.lost - (count("") - copiedCount));
     TRY(selectFirst(connection, u"PRAGMA main.journal_mode = DELETE"_s, readText));
     TRY(connection.ioStatus());
+    TRY(progress.check());
     TRY_ASSIGN(const auto backupPath, replaceDatabase(database.path, copied.path, database.clock->now()));
     report.damagedFilePath = backupPath;
     return report;

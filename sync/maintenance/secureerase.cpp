@@ -86,7 +86,7 @@ SecureErase::SecureErase(std::unique_ptr<StoreContext> context) : m_context(std:
 
 SecureErase::~SecureErase() = default;
 
-Result<QList<Record>> SecureErase::unsyncedRecords() const
+Result<QList<Record>> SecureErase::unsyncedRecords(const Progress &progress) const
 {
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(*m_context->connection));
     using Head = std::pair<RecordId, qint64>;
@@ -102,6 +102,8 @@ Result<QList<Record>> SecureErase::unsyncedRecords() const
             m_context->account.id));
     QList<Record> records;
     for (const auto &[id, baseVersion] : heads) {
+        if (records.size() % recordsPerTransaction == 0)
+            TRY(progress.report({records.size(), double(records.size()) / double(heads.size())}));
         TRY_ASSIGN(auto record, m_context->records.find(id));
         if (!record)
             continue;
@@ -112,12 +114,14 @@ Result<QList<Record>> SecureErase::unsyncedRecords() const
     return records;
 }
 
-Result<qint64> SecureErase::discard(const QList<Record> &records, InFlightPolicy policy)
+Result<qint64> SecureErase::discard(const QList<Record> &records, InFlightPolicy policy,
+                                    const Progress &progress)
 {
     FailedOperations failedOperations(*m_context);
     QList<RecordId> discarded;
     const auto discardBatch = [&](Transaction &transaction,
                                   const QList<Record> &batch) -> Result<QList<RecordId>> {
+        TRY(progress.report({discarded.size(), double(discarded.size()) / double(records.size())}));
         TRY(execute(*m_context->connection, u"INSERT OR IGNORE INTO meta VALUES (?, '')"_s,
                     postponedTruncationKey));
         QList<RecordId> ids;
@@ -141,8 +145,12 @@ Result<qint64> SecureErase::discard(const QList<Record> &records, InFlightPolicy
         }
         return ids;
     };
-    TRY(inBatches(*m_context->connection, records, discardBatch,
-                  [&discarded](const QList<Record> &, const QList<RecordId> &ids) { discarded += ids; }));
+    // The committed batches must leave the snapshots and the WAL even if a later batch is canceled.
+    const auto finished =
+        inBatches(*m_context->connection, records, discardBatch,
+                  [&discarded](const QList<Record> &, const QList<RecordId> &ids) { discarded += ids; });
+    if (!finished && finished.error().kind != ErrorKind::Canceled)
+        return finished.error();
     if (!discarded.isEmpty()) {
         TRY(eraseFromSnapshots(m_context->handle(), [&](Connection &snapshot) {
             return removeFromSnapshot(snapshot, m_context->schema, m_context->account, discarded);
@@ -151,6 +159,7 @@ Result<qint64> SecureErase::discard(const QList<Record> &records, InFlightPolicy
     const auto truncated = finishPostponedTruncation(*m_context->connection);
     if (!truncated && truncated.error().kind != ErrorKind::StoreBusy)
         return truncated.error();
+    TRY(finished);
     return discarded.size();
 }
 

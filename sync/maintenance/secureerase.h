@@ -34,14 +34,15 @@ public:
     /// order of their oldest change. Canceled changes are excluded.
     ///
     /// The server version of each record is set to the base version of its change.
-    Result<QList<Record>> unsyncedRecords() const;
+    Result<QList<Record>> unsyncedRecords(const Progress &progress = {}) const;
     /// Discards the unsynced changes of \p records and erases their data from the database file and its
     /// snapshots. Records that have changed since they were listed are skipped.
     ///
     /// Waits up to the busy timeout for readers that prevent truncating the WAL. If they are still active,
     /// the data stays in the WAL until finishPostponedTruncation() succeeds.
     /// \returns the number of discarded records.
-    Result<qint64> discard(const QList<Record> &records, InFlightPolicy policy = InFlightPolicy::Cancel);
+    Result<qint64> discard(const QList<Record> &records, InFlightPolicy policy = InFlightPolicy::Cancel,
+                           const Progress &progress = {});
 
     /// Returns the SQL executed so far. Tests use this to inspect query plans.
     QStringList preparedStatements() const;

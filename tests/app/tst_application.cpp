@@ -26,6 +26,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QMessageBox>
+#include <QProgressDialog>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTemporaryDir>
@@ -47,6 +48,7 @@ private Q_SLOTS:
     void signOutAbortsRequestAndClearsWindow_data();
     void signOutAbortsRequestAndClearsWindow();
     void discardCompletesBeforeExit();
+    void stoppedSignOutKeepsChanges();
     void lateResponseAffectsOnlyItsAccount();
     void movesLocalEntriesInBackground();
     void laterMoveSupersedesEarlierMove();
@@ -188,6 +190,20 @@ void TestApplication::discardCompletesBeforeExit()
     m_application.reset();
     QVERIFY(AccountManager(paths().database()).current()->isLocalOnly());
     QVERIFY(profileSummary(paths())->signedOutAccounts.isEmpty());
+}
+
+void TestApplication::stoppedSignOutKeepsChanges()
+{
+    signIn(QStringLiteral("ana"));
+    driver().setWorkingOffline(true);
+    add(QStringLiteral("kept"));
+    driver().discardAndSignOut();
+    m_application->window().findChild<QProgressDialog *>()->findChild<QPushButton *>()->click();
+    QVERIFY(childNamed<QPushButton>(*driver().dialog<SignOutDialog>(), "signOutButton")->isEnabled());
+    m_application.reset();
+    const Account account = AccountManager(paths().database()).current().value();
+    QCOMPARE(account.username, QStringLiteral("ana"));
+    QCOMPARE(AccountManager::unsyncedRecords(paths().database(account.id))->size(), 1);
 }
 
 void TestApplication::lateResponseAffectsOnlyItsAccount()

@@ -76,6 +76,7 @@ private Q_SLOTS:
             "create bob, create ann, offline, save a, readdress, move bob DifferentAccount", "a");
         row("an interrupted sign-out is completed", "create ann, crash, restart, create bob", "");
         row("discarded changes are not sent", "create ann, offline, save a, discard, in ann", "");
+        row("a sign-in waits for a discard", "create ann, offline, save a, discard ann", "");
         row("a removal erases unsynced records", "create ann, offline, save a, remove, in ann", "");
     }
 
@@ -268,7 +269,18 @@ private:
         } else if (command == u"discard") {
             const auto unsynced = AccountManager::unsyncedRecords(handle);
             run({u"out"_s});
-            QVERIFY(unsynced && AccountManager::discardUnsynced(handle, *unsynced));
+            AccountFuture<SignInResult> signIn;
+            Progress progress;
+            if (step.size() > 1) { // The user signs in again before the first change is discarded.
+                progress.onReport = [&](const Progress::Value &) {
+                    m_database->setWorkingOffline(false);
+                    signIn = accounts().signIn({m_address.toString(), step.at(1), password, true});
+                    QVERIFY(!QTest::qWaitFor([&signIn] { return signIn.isFinished(); }, 1500));
+                };
+            }
+            QVERIFY(unsynced &&
+                    AccountManager::discardUnsynced(handle, *unsynced, InFlightPolicy::Cancel, progress));
+            WAIT_VERIFY(signIn.isFinished());
         } else {
             QCOMPARE(command, u"remove"_s);
             const QSignalSpy ended(&accounts(), &AccountManager::sessionEnded);

@@ -18,6 +18,7 @@ ProgressDialog::ProgressDialog(const QString &title, const QString &text, QWidge
 {
     constexpr int delayMs = 500;
     setWindowTitle(title);
+    setMinimumWidth(fontMetrics().averageCharWidth() * 55); // Leaves room for the title.
     findChild<QProgressBar *>()->setAccessibleName(text);
     setMinimumDuration(delayMs);
     setValue(0); // Starts the minimum duration.
@@ -30,7 +31,7 @@ void ProgressDialog::setVisible(bool visible)
     if (visible && !isVisible()) {
         if (QApplication::activeModalWidget())
             setWindowModality(Qt::WindowModal);
-        setAttribute(Qt::WA_ShowWithoutActivating, !isModal()); // The user may be typing.
+        setAttribute(Qt::WA_ShowWithoutActivating, !isModal() && parent()); // The user may be typing.
     }
     QProgressDialog::setVisible(visible);
 }

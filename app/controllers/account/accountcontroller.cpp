@@ -106,7 +106,14 @@ void AccountController::connectSignOut()
     });
     connect(&m_transfer, &AccountTransferJob::exported, this, &AccountController::finishDiscard);
     connect(&m_transfer, &AccountTransferJob::failed, this, &AccountController::handleSignOutError);
-    connect(&m_transfer, &AccountTransferJob::discardFailed, this, &AccountController::failed);
+    connect(&m_transfer, &AccountTransferJob::discardFinished, this, [this](const Result<void> &result) {
+        m_signOutProgress.reset();
+        if (!result && result.error().kind == ErrorKind::Canceled)
+            m_window.showWarning(
+                tr("Discarding was stopped. The remaining changes are synced when you sign in again."));
+        else if (!result)
+            Q_EMIT failed(result.error());
+    });
 }
 
 void AccountController::connectLocalEntries()
@@ -133,19 +140,37 @@ void AccountController::signOut()
         handleSignOutError(signedOut.error());
 }
 
+void AccountController::discardAndSignOut(const QString &exportPath)
+{
+    m_transfer.exportUnsynced(account().id, exportPath);
+    showSignOutProgress(tr("Collecting the unsynced changes…"),
+                        [this] { handleSignOutError(Progress::canceledError()); });
+}
+
+void AccountController::showSignOutProgress(const QString &text, const std::function<void()> &stop)
+{
+    auto *dialog = new ProgressDialog(m_window.windowTitle(), text, &m_window);
+    m_signOutProgress.reset(dialog);
+    connect(dialog, &QProgressDialog::canceled, this, stop);
+    connect(&m_transfer, &AccountTransferJob::signOutProgressChanged, dialog, &ProgressDialog::setFraction);
+}
+
 /// Signs out first, so that the sync service cannot send the changes while they are being discarded.
 void AccountController::finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported)
 {
     if (account().id == id) // Another process may have switched accounts during the export.
         signOut();
-    if (account().id != id) // Keep the changes if signing out failed.
-        m_transfer.discardUnsynced(id, unsynced, isExported);
+    if (account().id == id) // Keep the changes if signing out failed.
+        return;
+    m_transfer.discardUnsynced(id, unsynced, isExported);
+    showSignOutProgress(tr("Discarding the unsynced changes…"), [this] { m_transfer.cancelDiscard(); });
 }
 
 /// Shows \p error and cancels a pending export, because the sign-out dialog lets the user choose again.
 void AccountController::handleSignOutError(const Error &error)
 {
     m_transfer.cancelExport();
+    m_signOutProgress.reset();
     Q_EMIT signOutFailed(error);
 }
 
@@ -234,7 +259,11 @@ void AccountController::moveLocalEntries(std::optional<AccountId> onlySource)
     m_transfer.moveLocalEntries(account().id, onlySource);
     m_moveProgress.reset(
         new ProgressDialog(m_window.windowTitle(), tr("Moving entries into the account…"), &m_window));
-    connect(m_moveProgress.get(), &QProgressDialog::canceled, &m_transfer, &AccountTransferJob::cancelMove);
+    connect(m_moveProgress.get(), &QProgressDialog::canceled, this, [this] {
+        m_transfer.cancelMove();
+        m_window.showWarning(tr("The move was stopped. To move the remaining entries, choose Account > Move "
+                                "Local Entries to Account."));
+    });
 }
 
 /// Returns the count to compare with Preferences::declinedLocalEntryCount(). Trackers and settings count only

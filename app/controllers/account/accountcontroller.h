@@ -43,7 +43,7 @@ public:
     /// Signs out, and keeps the unsynced changes on this device.
     void signOut();
     /// Exports the unsynced changes to \p exportPath unless it is empty, signs out, and discards the changes.
-    void discardAndSignOut(const QString &exportPath) { m_transfer.exportUnsynced(account().id, exportPath); }
+    void discardAndSignOut(const QString &exportPath);
     /// See DataRemovalController::remove().
     void removeData(const Account &account) { m_removal.remove(account); }
     /// Blocks until a sign-out that is waiting for its export has been carried out.
@@ -70,6 +70,7 @@ Q_SIGNALS:
 private:
     void connectSignOut();
     void connectLocalEntries();
+    void showSignOutProgress(const QString &text, const std::function<void()> &stop);
     void finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
     void askAboutLocalEntries(bool movesByDefault);
@@ -88,6 +89,7 @@ private:
     AccountTransferJob m_transfer;
     DataRemovalController m_removal;
     DialogPointer<ProgressDialog> m_moveProgress;
+    DialogPointer<ProgressDialog> m_signOutProgress;
     qint64 m_localEntryCount = 0;
     qint64 m_localRecordCount = 0;
     bool m_hasReplacedEntries = false;

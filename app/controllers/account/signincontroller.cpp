@@ -67,14 +67,14 @@ void SignInController::openDialog(const Account &account)
         std::ranges::any_of(m_window.state().trackers().listed(),
                             [](const Tracker &tracker) { return tracker.latestEntryAt.has_value(); });
     createDialog(account, current.isLocalOnly() && hasEntries);
-    if (const auto summary = profileSummary(m_paths)) { // The list affects the size of the dialog.
+    if (const auto summary = summarizeAccounts(m_paths)) { // The list affects the size of the dialog.
         m_dialog->setSignedOutAccounts(summary->signedOutAccounts);
         m_dialog->setLastAccount(summary->lastAccount);
     }
     // Another process can sign in or out while the dialog is open.
     connect(
         &m_database, &Database::accountChanged, m_dialog.get(), [paths = m_paths, dialog = m_dialog.get()] {
-            const auto summary = profileSummary(paths);
+            const auto summary = summarizeAccounts(paths);
             dialog->setSignedOutAccounts(summary ? summary->signedOutAccounts : QList<SignedOutAccount>());
         });
     m_dialog->open();

@@ -68,7 +68,9 @@ void SignOutController::updateDialog(ViewState state)
 void SignOutController::showError(const Error &error)
 {
     if (m_dialog)
-        m_dialog->showError(errorText(error));
+        m_dialog->showError(error.kind == ErrorKind::Canceled
+                                ? tr("You are still signed in, and no changes were discarded.")
+                                : errorText(error));
     else
         m_window.showError(error);
 }

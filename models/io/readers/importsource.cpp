@@ -165,9 +165,13 @@ private:
     Result<void> addWorkbook(const ZipArchive &archive, const QString &member)
     {
         TRY_ASSIGN(const QList<Sheet> sheets, readWorkbook(archive, m_progress));
-        for (const Sheet &sheet : sheets)
-            addLayout(findTables(CsvDocument(sheet.csv, u',', CsvDocument::Quoting::Sheet), u','), {},
-                      member.isEmpty() ? sheet.name : member + u'/' + sheet.name, sheets.size() > 1);
+        for (const Sheet &sheet : sheets) {
+            TRY_ASSIGN(
+                const CsvLayout layout,
+                findTables(CsvDocument(sheet.csv, u',', CsvDocument::Quoting::Sheet), u',', m_progress));
+            addLayout(layout, {}, member.isEmpty() ? sheet.name : member + u'/' + sheet.name,
+                      sheets.size() > 1);
+        }
         return {};
     }
 
@@ -207,11 +211,11 @@ private:
                 "The encoding of the file is not supported. Save the file as UTF-8 and try again."));
         const QString text = decodeText(bytes, encoding.name);
         const QChar separator = chosen.separator ? *chosen.separator : detectSeparator(text);
-        const CsvLayout layout =
-            findTables(CsvDocument(text, separator,
-                                   text.startsWith("recordedAt"_L1) ? CsvDocument::Quoting::Trusted
-                                                                    : CsvDocument::Quoting::Untrusted),
-                       separator);
+        TRY_ASSIGN(const CsvLayout layout,
+                   findTables(CsvDocument(text, separator,
+                                          text.startsWith("recordedAt"_L1) ? CsvDocument::Quoting::Trusted
+                                                                           : CsvDocument::Quoting::Untrusted),
+                              separator, m_progress));
         if (!addLayout(layout, fileName, member, !member.isEmpty()))
             return {};
         const QString name = QString::fromLatin1(encoding.name);

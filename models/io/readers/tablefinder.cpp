@@ -150,7 +150,8 @@ bool isSummaryOf(const CsvTable &table, const CsvTable &next)
     return table.datedRows.size() <= limit && (name.isEmpty() || name != timeColumnName(next));
 }
 
-Table toTable(const CsvTable &source, const RowReader &rowAt, QChar separator)
+Result<Table> toTable(const CsvTable &source, const RowReader &rowAt, QChar separator,
+                      const Progress &progress)
 {
     const QList<qint32> &measured = source.datedRows.isEmpty() ? source.rows : source.datedRows;
     QMap<qsizetype, qsizetype> counts;
@@ -171,6 +172,7 @@ Table toTable(const CsvTable &source, const RowReader &rowAt, QChar separator)
         shortCount += cellCount < width ? count : 0;
     table.isRagged = shortCount > 1 && shortCount * 4 > measured.size();
     for (const qint32 index : source.rows) {
+        TRY(progress.check());
         CsvRow row = rowAt(index);
         if (source.hasVaryingColumns)
             row.cells.resize(width);
@@ -221,9 +223,11 @@ QList<CsvRow> transposeDays(const QList<CsvRow> &rows)
 class TableFinder
 {
 public:
-    CsvLayout find(qsizetype rowCount, const RowReader &rowAt, QChar separator)
+    Result<CsvLayout> find(qsizetype rowCount, const RowReader &rowAt, QChar separator,
+                           const Progress &progress)
     {
         for (qint32 index = 0; index < rowCount; ++index) {
+            TRY(progress.check());
             const CsvRow row = rowAt(index);
             m_pending.push_back(typeOf(row, index));
             if (m_pending.back().isEntry()) {
@@ -245,7 +249,7 @@ public:
                 m_otherRows += table.rows;
                 continue;
             }
-            layout.tables += toTable(table, rowAt, separator);
+            TRY_ASSIGN(layout.tables.emplaceBack(), toTable(table, rowAt, separator, progress));
             layout.headerLines += table.headerRow ? rowAt(*table.headerRow).line : 0;
         }
         std::ranges::sort(m_otherRows);
@@ -369,15 +373,16 @@ private:
 
 } // namespace
 
-CsvLayout findTables(const CsvDocument &document, QChar separator)
+Result<CsvLayout> findTables(const CsvDocument &document, QChar separator, const Progress &progress)
 {
     QList<CsvRow> rows; // Owns some cells of the transposed rows.
     for (qsizetype i = 0; i < document.rowCount() && document.rowCount() <= CsvDocument::maxColumns; ++i)
         rows += document.row(i);
     if (const QList<CsvRow> days = transposeDays(rows); !days.isEmpty())
         return TableFinder().find(
-            days.size(), [&days](qsizetype i) { return days[i]; }, separator);
-    return TableFinder().find(document.rowCount(), std::bind_front(&CsvDocument::row, &document), separator);
+            days.size(), [&days](qsizetype i) { return days[i]; }, separator, progress);
+    return TableFinder().find(document.rowCount(), std::bind_front(&CsvDocument::row, &document), separator,
+                              progress);
 }
 
 QChar detectSeparator(const QString &text)
@@ -386,7 +391,7 @@ QChar detectSeparator(const QString &text)
     std::tuple<bool, qsizetype, qsizetype> bestScore;
     for (const QChar separator : {u',', u';', u'\t', u'|'}) {
         const CsvDocument document(text.left(separatorSampleSize), separator);
-        const CsvLayout layout = findTables(document, separator);
+        const CsvLayout layout = *findTables(document, separator);
         const bool hasHeader = std::ranges::any_of(layout.tables, &Table::hasHeader);
         const auto score = std::tuple(hasHeader && layout.entryRowCount > 0, layout.entryRowCount,
                                       layout.tables.isEmpty() ? 0 : layout.tables.first().header.size());

@@ -15,8 +15,8 @@ struct CsvLayout
 };
 
 /// Finds the tables in \p document, whose cells are divided by \p separator. A document that has any rows has
-/// at least one table. A sheet with one column per day is transposed.
-CsvLayout findTables(const CsvDocument &document, QChar separator);
+/// at least one table. A sheet with one column per day is transposed. Fails only with Canceled.
+Result<CsvLayout> findTables(const CsvDocument &document, QChar separator, const Progress &progress = {});
 
 /// Returns the separator that best splits the beginning of \p text into rows with a time and a number.
 QChar detectSeparator(const QString &text);

@@ -81,6 +81,23 @@ private Q_SLOTS:
         QCOMPARE(allRecords(recovered), m_records);
     }
 
+    void cancellationAtAnyStepKeepsDatabase()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"kept.sqlite"_s);
+        QVERIFY(overwriteFile(path, m_file));
+        for (int canceledStep = 0;; ++canceledStep) {
+            int step = 0;
+            const auto report = recoverDatabase({path, m_schema, {}, &m_clock, &m_random},
+                                                {.shouldCancel = [&] { return step++ == canceledStep; }});
+            if (step > 0 && step <= canceledStep)
+                break;
+            QVERIFY(!report && report.error().kind == ErrorKind::Canceled);
+            QVERIFY(damagedDatabaseFiles(path).isEmpty());
+            QCOMPARE(allRecords(StoreFixture(m_schema, path)), m_records);
+        }
+    }
+
     void scavengesRealNumbers()
     {
         const Collection sites{u"sites"_s, {{u"latitude"_s, Field::Real}}};

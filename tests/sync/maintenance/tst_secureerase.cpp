@@ -61,6 +61,21 @@ private Q_SLOTS:
         QCOMPARE(unwrap(m_erase->unsyncedRecords()).size(), 1);
     }
 
+    void cancellationKeepsRemainingChanges()
+    {
+        for (int i = 0; i < recordsPerTransaction + 7; ++i)
+            m_fixture->add(i);
+        qint64 count = 0;
+        const Progress afterFirstBatch{[&](const Progress::Value &value) { count = value.count; },
+                                       [&] { return count > 0; }};
+        QCOMPARE(m_erase->unsyncedRecords(afterFirstBatch).error().kind, ErrorKind::Canceled);
+        const QList<Record> unsynced = unwrap(m_erase->unsyncedRecords());
+        QCOMPARE(m_erase->discard(unsynced, InFlightPolicy::Cancel, afterFirstBatch).error().kind,
+                 ErrorKind::Canceled);
+        QCOMPARE(unwrap(m_erase->unsyncedRecords()), unsynced.last(7));
+        QVERIFY(fileContents(m_fixture->path + QLatin1String("-wal")).size() < 3 * 4096);
+    }
+
     /// A change that the user has exported must not be reverted on the server after the next sign-in.
     void keepPolicyPreservesInFlightChange()
     {
