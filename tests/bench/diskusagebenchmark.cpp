@@ -11,8 +11,8 @@ namespace daybook {
 
 namespace {
 
-constexpr double maxQueuedBytes = 520;
-constexpr double maxRetainedBytes = 250;
+constexpr double maxQueuedBytes = 624;
+constexpr double maxRetainedBytes = 300;
 
 /// Checkpoints the WAL and returns the size of the database file, divided by \p entries.
 Result<double> bytesPerEntry(const QString &path, qint64 entries)

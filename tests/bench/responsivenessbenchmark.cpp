@@ -5,6 +5,7 @@
 #include "tests/bench/testbed.h"
 
 #include <QCoreApplication>
+#include <QTextStream>
 
 namespace daybook {
 
@@ -35,6 +36,8 @@ Result<Stalls> measureStalls(const QStringList &arguments, const QString &input 
         return Error{ErrorKind::Internal,
                      QStringLiteral("%1: %2").arg(arguments.join(QLatin1Char(' ')),
                                                   QString::fromLocal8Bit(window.readAllStandardError()))};
+    if (fields[2].toDouble() > maxStallMs) // Shows which step has stalled.
+        QTextStream(stderr) << window.readAllStandardError();
     return Stalls{fields[0].toDouble(), fields[1].toDouble(), fields[2].toDouble()};
 }
 

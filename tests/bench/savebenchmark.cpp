@@ -8,7 +8,7 @@ namespace daybook {
 
 namespace {
 
-constexpr double saveGoal = 1.1;
+constexpr double saveGoal = 1.15;
 constexpr double maxSaveMs = 16; ///< One frame.
 
 } // namespace

@@ -34,7 +34,7 @@ Result<ReportRow> measureOneSearch(Connection &connection, const DatabaseHandle 
         searches.add(elapsedMs(timer));
     }
     return comparisonRow("P12", u"search %L1 entries, %2"_s.arg(searchedEntries).arg(description), "ms",
-                         searches, scans.median(), 2);
+                         searches, scans.median(), 3);
 }
 
 } // namespace

@@ -47,7 +47,7 @@ Result<ReportRow> measureYear(EntryStore &store, Connection &connection, const Q
             return Error{ErrorKind::Internal, u"the statistics cover %1 entries"_s.arg(result.overall.count)};
     }
     return comparisonRow("P12", u"statistics of %L1 entries, %2"_s.arg(entriesPerYear).arg(description), "ms",
-                         statistics, scans.median(), 2);
+                         statistics, scans.median(), 3);
 }
 
 } // namespace
