@@ -61,13 +61,13 @@ std::optional<UuidId<Tag>> UuidId<Tag>::fromString(QStringView text)
     return UuidId(uuid);
 }
 
-template DAYBOOKSYNC_EXPORT RecordId RecordId::random(Random &);
-template DAYBOOKSYNC_EXPORT RecordId RecordId::timeOrdered(Random &, Instant);
-template DAYBOOKSYNC_EXPORT RecordId RecordId::derived(Instant, const QByteArray &);
-template DAYBOOKSYNC_EXPORT std::optional<RecordId> RecordId::fromString(QStringView);
-template DAYBOOKSYNC_EXPORT OperationId OperationId::random(Random &);
-template DAYBOOKSYNC_EXPORT OperationId OperationId::timeOrdered(Random &, Instant);
-template DAYBOOKSYNC_EXPORT OperationId OperationId::derived(Instant, const QByteArray &);
-template DAYBOOKSYNC_EXPORT std::optional<OperationId> OperationId::fromString(QStringView);
+template DAYBOOKSYNC_EXPORT RecordId UuidId<RecordIdTag>::random(Random &);
+template DAYBOOKSYNC_EXPORT RecordId UuidId<RecordIdTag>::timeOrdered(Random &, Instant);
+template DAYBOOKSYNC_EXPORT RecordId UuidId<RecordIdTag>::derived(Instant, const QByteArray &);
+template DAYBOOKSYNC_EXPORT std::optional<RecordId> UuidId<RecordIdTag>::fromString(QStringView);
+template DAYBOOKSYNC_EXPORT OperationId UuidId<OperationIdTag>::random(Random &);
+template DAYBOOKSYNC_EXPORT OperationId UuidId<OperationIdTag>::timeOrdered(Random &, Instant);
+template DAYBOOKSYNC_EXPORT OperationId UuidId<OperationIdTag>::derived(Instant, const QByteArray &);
+template DAYBOOKSYNC_EXPORT std::optional<OperationId> UuidId<OperationIdTag>::fromString(QStringView);
 
 } // namespace daybook
