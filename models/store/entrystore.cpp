@@ -254,14 +254,18 @@ Result<QString> EntryStore::correctUnits(const Tracker &edited)
     if (isReplaced)
         changes += mergedTracker(TrackerMapping::identity(stored, target)).toChanges();
     TRY_ASSIGN(const auto ids, entryIds({.trackerKey = edited.key}, oldestFirst));
-    TRY(checkAndEditEntries(changes, ids, [&](EntryFields &entry) -> Result<void> {
+    const auto correct = [&](EntryFields &entry) -> Result<void> {
         if (!isInTracker(entry, stored))
             return {};
         entry.trackerKey = isReplaced ? target.key : entry.trackerKey;
         for (const TrackerField &field : std::as_const(relabeledFields))
             TRY(relabel(entry, stored, target, field, field.unit));
         return {};
-    }));
+    };
+    // A tracker keeps its unit until its last entry is corrected, so that an interrupted correction can be
+    // repeated. A new tracker must exist before its entries.
+    TRY(isReplaced ? checkAndEditEntries(changes, ids, correct)
+                   : checkAndEditEntries({}, ids, correct, changes));
     return target.key;
 }
 
@@ -506,21 +510,21 @@ Result<int> EntryStore::usualSign(const QString &trackerKey, const QList<RecordI
 
 /// Makes \p changes, and then applies \p edit to the entries \p ids, as one undo step.
 Result<void> EntryStore::editEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
-                                     const EntryEdit &edit)
+                                     const EntryEdit &edit, const QList<RecordChange> &lastChanges)
 {
-    return applyInBatches(MutationKind::Edit, changes, ids,
-                          [&edit](const Record &record) -> Result<std::optional<Fields>> {
-                              const EntryFields original = EntryFields::from(record.fields);
-                              EntryFields edited = original;
-                              if (record.collection.name == entryCollection().name)
-                                  TRY(edit(edited));
-                              return std::optional(edited == original ? record.fields : Fields(edited));
-                          });
+    const auto transform = [&edit](const Record &record) -> Result<std::optional<Fields>> {
+        const EntryFields original = EntryFields::from(record.fields);
+        EntryFields edited = original;
+        if (record.collection.name == entryCollection().name)
+            TRY(edit(edited));
+        return std::optional(edited == original ? record.fields : Fields(edited));
+    };
+    return applyInBatches(MutationKind::Edit, changes, ids, transform, lastChanges);
 }
 
 /// Works like editEntries(), but changes nothing if \p edit rejects the current state of an entry.
 Result<void> EntryStore::checkAndEditEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
-                                             const EntryEdit &edit)
+                                             const EntryEdit &edit, const QList<RecordChange> &lastChanges)
 {
     constexpr qsizetype pageSize = 500;
     for (qsizetype offset = 0; offset < ids.size(); offset += pageSize) {
@@ -529,7 +533,7 @@ Result<void> EntryStore::checkAndEditEntries(const QList<RecordChange> &changes,
         for (Entry &entry : page)
             TRY(edit(entry.fields));
     }
-    return editEntries(changes, ids, edit);
+    return editEntries(changes, ids, edit, lastChanges);
 }
 
 /// Ignores other spellings of \p key, because it runs in the GUI thread and finding them reads all

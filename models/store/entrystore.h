@@ -116,9 +116,9 @@ private:
 
     using EntryEdit = std::function<Result<void>(EntryFields &)>;
     Result<void> editEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
-                             const EntryEdit &edit);
+                             const EntryEdit &edit, const QList<RecordChange> &lastChanges = {});
     Result<void> checkAndEditEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
-                                     const EntryEdit &edit);
+                                     const EntryEdit &edit, const QList<RecordChange> &lastChanges = {});
     Result<QList<RecordChange>> changesToSave(const Tracker &tracker) const;
     Result<bool> settleConflict(const RecordId &id);
 };

@@ -533,14 +533,17 @@ Result<void> RecordStore::apply(MutationKind kind, const QList<RecordChange> &ch
 }
 
 Result<void> RecordStore::applyInBatches(MutationKind kind, const QList<RecordChange> &changes,
-                                         const QList<RecordId> &ids, const Transform &transform)
+                                         const QList<RecordId> &ids, const Transform &transform,
+                                         const QList<RecordChange> &lastChanges)
 {
     return d->writeInBatches(
-        idsOf(changes) + ids,
+        idsOf(changes) + ids + idsOf(lastChanges),
         [&](Transaction &transaction, WriteEffects &effects, qsizetype index,
             const MutationTarget &target) -> Result<void> {
             if (index < changes.size())
                 return d->apply(transaction, effects, kind, changes[index], target, true);
+            if (const qsizetype lastIndex = index - changes.size() - ids.size(); lastIndex >= 0)
+                return d->apply(transaction, effects, kind, lastChanges[lastIndex], target, true);
             if (!target.isVisible())
                 return {};
             const Record &record = *target.record;

@@ -130,11 +130,13 @@ public:
     /// Returns the new fields of a record, or no value to delete it. Must not use the store.
     using Transform = std::function<Result<std::optional<Fields>>(const Record &)>;
     /// Works like apply() for any number of \p changes, and lets other connections write between its batches.
-    /// Then applies \p transform to the current state of the records \p ids, in the same undo step.
+    /// Then applies \p transform to the current state of the records \p ids, and finally
+    /// \p lastChanges, all in the same undo step.
     ///
     /// Skips missing records. If an error is returned, the earlier batches stay applied, and can be undone.
     Result<void> applyInBatches(MutationKind kind, const QList<RecordChange> &changes,
-                                const QList<RecordId> &ids = {}, const Transform &transform = {});
+                                const QList<RecordId> &ids = {}, const Transform &transform = {},
+                                const QList<RecordChange> &lastChanges = {});
 
     /// If \p enabled is false, a commit does not wait for the disk, which makes a series of bulk changes
     /// faster. A power failure can then lose the commits since the last flush(), but cannot damage the

@@ -258,6 +258,28 @@ private Q_SLOTS:
         }
     }
 
+    void stoppedUnitCorrectionCanBeRepeated()
+    {
+        Fixture f;
+        const Tracker weight = f.create(definition(u"weight"_s, u"Weight"_s));
+        constexpr int count = 120; // Several batches.
+        const EntryFields entry{*Decimal::fromThousandths(80'000), {f.clock.now()}, weight.key, {}};
+        unwrap(f.store->addEntries(QList<EntryFields>(count, entry)));
+        const auto correct = [&f] {
+            Tracker edited = f.tracker(u"Weight"_s);
+            edited.fields[0].unit = u"lb"_s;
+            return f.store->correctUnits(edited).has_value();
+        };
+        qint64 done = 0;
+        f.store->setProgress(
+            {[&done](const Progress::Value &value) { done = value.count; }, [&done] { return done > 0; }});
+        QVERIFY(!correct());
+        QVERIFY(f.summary().contains(u"36.3 kg") && f.summary().contains(u"80.0 kg"));
+        f.store->setProgress({});
+        QVERIFY(correct());
+        QCOMPARE(f.summary().count(u"80.0 lb"), count);
+    }
+
     void undoOfAddedFieldKeepsItsDefinition()
     {
         Fixture f;
