@@ -6,6 +6,7 @@
 #include "models/exchange/exporter.h"
 #include "models/exchange/importhistory.h"
 #include "models/store/daybookschema.h"
+#include "models/store/entrystore.h"
 #include "sync/core/logging.h"
 
 #include <DaybookSync/Maintenance>
@@ -43,6 +44,19 @@ Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &accoun
     if (QSettings settings(paths.settingsPath(), QSettings::IniFormat); settings.contains(shownRemindersKey))
         settings.remove(shownRemindersKey);
     return {};
+}
+
+/// Restores those \p previous trackers that an interrupted move has taken from entries in \p store, so that
+/// these entries keep their fields and units.
+Result<void> restoreTrackersInUse(EntryStore &store, const TrackerList &previous)
+{
+    TRY_ASSIGN(const TrackerList current, store.trackers());
+    QList<RecordChange> changes;
+    for (const QList<Tracker> listed = current.listed(); const Tracker &tracker : listed) {
+        if (const auto record = previous.forKey(tracker.key).record; record && !tracker.record)
+            changes.append({record->id, std::nullopt, record->fields, record->collection.name});
+    }
+    return store.apply(MutationKind::Add, changes);
 }
 
 } // namespace
@@ -119,7 +133,13 @@ Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, co
 Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Progress &progress,
                                 std::optional<AccountId> onlySource)
 {
-    TRY_ASSIGN(const qint64 count, AccountManager::transferRecords(paths.database(id), onlySource, progress));
+    TRY_ASSIGN(const Account localAccount, AccountManager(paths.database()).localOnly());
+    TRY_ASSIGN(const auto local, EntryStore::open(paths.database(localAccount.id)));
+    TRY_ASSIGN(const TrackerList trackers, local->trackers());
+    const auto moved = AccountManager::transferRecords(paths.database(id), onlySource, progress);
+    const auto restored = restoreTrackersInUse(*local, trackers);
+    TRY_ASSIGN(const qint64 count, moved);
+    TRY(restored);
     TRY(moveImportHistory(paths, id));
     // If the database is lost, only a snapshot can tell who owns the records of earlier snapshots.
     if (count > 0) {

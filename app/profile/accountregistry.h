@@ -38,7 +38,7 @@ Result<ProfileSummary> summarizeAccounts(const ProfilePaths &paths);
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
                                      ExistingFile existing, const Progress &progress = {});
 /// Calls AccountManager::transferRecords() for account \p id, then moves the saved import options and renews
-/// the daily snapshot.
+/// the daily snapshot. If the move ends early, the remaining local entries keep a copy of their trackers.
 /// \returns the number of moved records, including trackers and settings.
 Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Progress &progress = {},
                                 std::optional<AccountId> onlySource = {});

@@ -52,6 +52,7 @@ private Q_SLOTS:
     void lateResponseAffectsOnlyItsAccount();
     void movesLocalEntriesInBackground();
     void laterMoveSupersedesEarlierMove();
+    void stoppedMoveKeepsTrackerInBothAccounts();
     void promptsAgainForNewLocalEntries();
     void staysSignedInIfExportFails();
     void signOutEndsOfflineMode();
@@ -265,6 +266,28 @@ void TestApplication::laterMoveSupersedesEarlierMove()
     job.moveLocalEntries(current().id);
     QTRY_COMPARE_WITH_TIMEOUT(profileSummary(paths()).value().localEntryCount, 0, syncTimeoutMs);
     WAIT_VERIFY(movedSpy.size() >= 2);
+}
+
+void TestApplication::stoppedMoveKeepsTrackerInBothAccounts()
+{
+    constexpr int count = 700; // The tracker moves first.
+    const QString key = QStringLiteral("Weight");
+    const auto local = unwrap(EntryStore::open(store().handle()));
+    Tracker tracker = Tracker::forKey(key);
+    tracker.fields[0].unit = QStringLiteral("kg");
+    unwrap(local->saveTracker(tracker));
+    unwrap(local->addEntries(QList<EntryFields>(count, {Decimal(), {systemClock().now()}, key, {}})));
+    signIn(QStringLiteral("ana"));
+    unwrap(moveLocalEntries(paths(), current().id, {.shouldCancel = [this] { return !notes().isEmpty(); }}));
+    for (const EntryStore *account : {local.get(), &store()}) {
+        QVERIFY(!unwrap(account->entryIds()).isEmpty());
+        QCOMPARE(unwrap(account->trackers()).forKey(key).fields.first().unit, QStringLiteral("kg"));
+    }
+
+    unwrap(moveLocalEntries(paths(), current().id));
+    QCOMPARE(unwrap(profileSummary(paths())).localRecordCount, 0);
+    QCOMPARE(unwrap(store().entryIds()).size(), count);
+    QCOMPARE(unwrap(trackerRecords(store())).size(), 1);
 }
 
 void TestApplication::promptsAgainForNewLocalEntries()
