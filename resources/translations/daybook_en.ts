@@ -266,17 +266,17 @@
 <context>
     <name>daybook::DatabaseErrorDialog</name>
     <message numerus="yes">
-        <source>%Ln entry(s) recovered (%1 not synced yet).</source>
+        <source>%Ln record(s) recovered (%1 not synced yet). Records are entries, trackers and settings.</source>
         <translation>
-            <numerusform>%Ln entry recovered (%1 not synced yet).</numerusform>
-            <numerusform>%Ln entries recovered (%1 not synced yet).</numerusform>
+            <numerusform>%Ln record recovered (%1 not synced yet). Records are entries, trackers and settings.</numerusform>
+            <numerusform>%Ln records recovered (%1 not synced yet). Records are entries, trackers and settings.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entry(s) could not be recovered.</source>
+        <source>%Ln record(s) could not be recovered.</source>
         <translation>
-            <numerusform>%Ln entry could not be recovered.</numerusform>
-            <numerusform>%Ln entries could not be recovered.</numerusform>
+            <numerusform>%Ln record could not be recovered.</numerusform>
+            <numerusform>%Ln records could not be recovered.</numerusform>
         </translation>
     </message>
 </context>

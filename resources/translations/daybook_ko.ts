@@ -5409,9 +5409,9 @@ Last error: %2</source>
         <translation>손상된 데이터베이스에서 기록을 복구하지 못했습니다.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entry(s) recovered (%1 not synced yet).</source>
+        <source>%Ln record(s) recovered (%1 not synced yet). Records are entries, trackers and settings.</source>
         <translation>
-            <numerusform>기록 %Ln개를 복구했습니다(동기화되지 않은 기록 %1개).</numerusform>
+            <numerusform>레코드 %Ln개를 복구했습니다(동기화되지 않은 레코드 %1개). 레코드에는 기록, 트래커, 설정이 포함됩니다.</numerusform>
         </translation>
     </message>
     <message>
@@ -5419,9 +5419,9 @@ Last error: %2</source>
         <translation>일부 기록이 유실되었을 수 있습니다. 개수는 확인할 수 없습니다.</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln entry(s) could not be recovered.</source>
+        <source>%Ln record(s) could not be recovered.</source>
         <translation>
-            <numerusform>기록 %Ln개를 복구하지 못했습니다.</numerusform>
+            <numerusform>레코드 %Ln개를 복구하지 못했습니다.</numerusform>
         </translation>
     </message>
     <message>
@@ -8164,6 +8164,10 @@ Last error: %2 %3</source>
     <message>
         <source>Mean %1</source>
         <translation>평균 %1</translation>
+    </message>
+    <message>
+        <source>Calculating… %L1%</source>
+        <translation>계산 중… %L1%</translation>
     </message>
 </context>
 <context>

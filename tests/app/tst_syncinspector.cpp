@@ -40,7 +40,7 @@ private Q_SLOTS:
         m_account = session().account().id;
         QVERIFY(!window().findChild<InspectorDock *>());
         driver().trigger("syncInspectorAction");
-        QVERIFY(window().inspector().isVisible());
+        WAIT_VERIFY(window().inspector().isVisible());
     }
 
     void cleanup()

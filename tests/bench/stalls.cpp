@@ -254,7 +254,7 @@ int runPages(const QString &folder)
         {"export", trigger(actions.exportEntries)},
         {"recently deleted", trigger(actions.recentlyDeleted)},
         {"sign out", trigger(actions.signOut)},
-        {"inspector", [&] { window.setInspectorVisible(true); }},
+        {"inspector", trigger(actions.syncInspector)},
         {"diagnostics", [&] { window.inspector().showTab(InspectorDock::Tab::Diagnostics); }},
         {"select all", [&] { window.browser().table().selectAll(); }},
         {"move entries", trigger(actions.moveToTracker)},

@@ -257,7 +257,7 @@ private Q_SLOTS:
         });
         add("docked sync inspector", MainWindow::staticMetaObject, [](WindowFixture &f) {
             f.window.state().setStatus(WindowFixture::signedInState());
-            f.action("syncInspectorAction").trigger();
+            f.window.setInspectorVisible(true);
         });
         add("recently deleted", RecentlyDeletedDialog::staticMetaObject, [](WindowFixture &f) {
             auto *dialog = new RecentlyDeletedDialog(&f.window);
@@ -271,9 +271,10 @@ private Q_SLOTS:
             (new ProgressDialog(QStringLiteral("Title"), QStringLiteral("Text"), &f.window))->QDialog::open();
         });
         add("report", ReportDialog::staticMetaObject, [](WindowFixture &f) {
-            (new ReportDialog({Tracker::forKey(QStringLiteral("Weight"))}, Calendar(), QDate(2026, 5, 1), {},
-                              &f.window))
-                ->open();
+            auto *dialog = new ReportDialog({Tracker::forKey(QStringLiteral("Weight"))}, Calendar(),
+                                            QDate(2026, 5, 1), {}, &f.window);
+            dialog->setDocument(dialog->request(), Progress::canceledError()); // Creates the preview.
+            dialog->open();
         });
         add("export scope", ExportScopeDialog::staticMetaObject, [](WindowFixture &f) {
             (new ExportScopeDialog({EntryFilter()}, {SyntheticEntrySource::idAt(1)}, {}, &f.window))->open();

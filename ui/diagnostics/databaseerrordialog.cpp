@@ -119,13 +119,15 @@ QString recoveryReportText(const RecoveryReport &report)
     if (report.recordCount == 0 && report.unsyncedCount == 0)
         lines += DatabaseErrorDialog::tr("No entries could be recovered from the damaged database.");
     else
-        lines += DatabaseErrorDialog::tr("%Ln entry(s) recovered (%1 not synced yet).", nullptr,
-                                         static_cast<int>(report.recordCount))
-                     .arg(QLocale().toString(report.unsyncedCount));
+        lines +=
+            DatabaseErrorDialog::tr(
+                "%Ln record(s) recovered (%1 not synced yet). Records are entries, trackers and settings.",
+                nullptr, static_cast<int>(report.recordCount))
+                .arg(QLocale().toString(report.unsyncedCount));
     if (!report.lostCount && report.recordCount > 0)
         lines += DatabaseErrorDialog::tr("Some entries may be lost. Their number could not be determined.");
     else if (report.lostCount > 0)
-        lines += DatabaseErrorDialog::tr("%Ln entry(s) could not be recovered.", nullptr,
+        lines += DatabaseErrorDialog::tr("%Ln record(s) could not be recovered.", nullptr,
                                          static_cast<int>(*report.lostCount));
     lines += DatabaseErrorDialog::tr(
         "If you have an account, you may have to sign in again to get its entries back.");

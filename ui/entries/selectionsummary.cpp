@@ -15,6 +15,8 @@ namespace {
 
 /// Takes a few milliseconds to read.
 constexpr qsizetype entriesPerBatch = 200;
+constexpr qsizetype entriesPerProgressStep = 50 * entriesPerBatch;
+constexpr QStringView summarySeparator = u"  ·  ";
 
 } // namespace
 
@@ -60,8 +62,12 @@ void SelectionSummary::readBatch()
     const auto entries = model ? model->readEntries(m_ids.mid(m_readCount, entriesPerBatch)) : QList<Entry>();
     const bool hasTotals = entries && addEntries(*entries) && m_tracker;
     m_readCount += entriesPerBatch;
-    if (hasTotals && m_readCount < m_ids.size())
+    if (hasTotals && m_readCount < m_ids.size()) {
+        if (!m_showsTotals && m_readCount % entriesPerProgressStep == 0)
+            setText(tr("%L1 selected").arg(m_ids.size()) + summarySeparator.toString() +
+                    tr("Calculating… %L1%").arg(100 * m_readCount / m_ids.size()));
         return;
+    }
     m_batchTimer.stop();
     showSummary(hasTotals);
     if (m_isOutdated)
@@ -92,6 +98,7 @@ bool SelectionSummary::addEntries(const QList<Entry> &entries)
 
 void SelectionSummary::showSummary(bool hasTotals)
 {
+    m_showsTotals = hasTotals;
     QStringList parts;
     if (!m_ids.isEmpty())
         parts += tr("%L1 selected").arg(m_ids.size());
@@ -110,7 +117,7 @@ void SelectionSummary::showSummary(bool hasTotals)
         parts.insert(m_tracker->focusedOn().kind == TrackerKind::Amount ? 2 : 1,
                      tr("Mean %1").arg(joinValues(fields, means, locale())));
     }
-    setText(parts.join(u"  ·  "_s));
+    setText(parts.join(summarySeparator));
     setToolTip(plainToolTip(parts.join(u'\n')));
 }
 

@@ -39,6 +39,7 @@ private:
     QTimer m_batchTimer;
     QList<RecordId> m_ids;
     qsizetype m_readCount = 0;
+    bool m_showsTotals = false;
     bool m_isOutdated = false; ///< The entries may have changed while they were being read.
     std::optional<Tracker> m_tracker;
     QList<FieldTotal> m_totals; ///< By visible field.

@@ -324,7 +324,13 @@ void MainWindow::setupUi()
 void MainWindow::connectActions()
 {
     connect(m_actions.quit, &QAction::triggered, this, &MainWindow::confirmQuit);
-    connect(m_actions.syncInspector, &QAction::triggered, this, &MainWindow::setInspectorVisible);
+    connect(m_actions.syncInspector, &QAction::triggered, this, [this](bool visible) {
+        if (m_inspector)
+            return setInspectorVisible(visible);
+        // Creating the inspector and showing it each take up to 30 ms, so process events in between.
+        QTimer::singleShot(1, &inspector(),
+                           [this] { setInspectorVisible(m_actions.syncInspector->isChecked()); });
+    });
     connect(m_actions.userGuide, &QAction::triggered, this, [this] {
         if (!m_userGuide)
             m_userGuide = new UserGuideWindow(this);

@@ -48,8 +48,6 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
       m_paperSize(new QComboBox),
       m_label(new QComboBox),
       m_includesNotes(new QCheckBox(tr("Include n&otes"))),
-      m_previewPrinter(std::make_unique<QPrinter>()),
-      m_preview(new QPrintPreviewWidget(m_previewPrinter.get())),
       m_message(new InlineMessage),
       m_status(new ElidedLabel),
       m_saveButton(new QPushButton(tr("&Save PDF…"))),
@@ -57,7 +55,6 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
       m_comparison(initial.comparison)
 {
     setWindowTitle(tr("Report"));
-    m_previewPrinter->setOutputFormat(QPrinter::PdfFormat); // Supports every paper size.
     setupUi();
     for (const Tracker &tracker : trackers) {
         auto *item = new QListWidgetItem(tracker.title(), m_trackers);
@@ -95,7 +92,6 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
     });
     connect(m_paperSize, &QComboBox::currentIndexChanged, this, &ReportDialog::scheduleRequest);
     connect(m_includesNotes, &QCheckBox::toggled, this, &ReportDialog::scheduleRequest);
-    connect(m_preview, &QPrintPreviewWidget::paintRequested, this, &ReportDialog::paintPreview);
     connect(m_saveButton, &QPushButton::clicked, this, &ReportDialog::chooseFile);
     connect(m_printButton, &QPushButton::clicked, this, &ReportDialog::choosePrinter);
     applyPeriod();
@@ -150,9 +146,14 @@ QWidget *ReportDialog::createOptions()
     return options;
 }
 
-void ReportDialog::setupUi()
+/// Is called for the first document, because the first QPrinter loads the print system, which takes as long
+/// as opening the dialog.
+void ReportDialog::createPreview()
 {
-    m_options = createOptions();
+    m_previewPrinter = std::make_unique<QPrinter>();
+    m_previewPrinter->setOutputFormat(QPrinter::PdfFormat); // Supports every paper size.
+    m_preview = new QPrintPreviewWidget(m_previewPrinter.get());
+    static_cast<QGridLayout *>(layout())->addWidget(m_preview, 0, 1);
     m_preview->setObjectName(u"reportPreview"_s);
     m_preview->setZoomMode(QPrintPreviewWidget::FitToWidth);
     if (auto *view = m_preview->findChild<QGraphicsView *>()) { // This child receives the focus.
@@ -162,7 +163,14 @@ void ReportDialog::setupUi()
         view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         view->scene()->setBackgroundBrush(palette().mid());
         view->setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
+        setTabOrder(m_includesNotes, view);
     }
+    connect(m_preview, &QPrintPreviewWidget::paintRequested, this, &ReportDialog::paintPreview);
+}
+
+void ReportDialog::setupUi()
+{
+    m_options = createOptions();
     m_message->setObjectName(u"reportMessage"_s);
     m_status->setObjectName(u"reportStatus"_s);
     m_status->setForegroundRole(QPalette::PlaceholderText);
@@ -176,7 +184,6 @@ void ReportDialog::setupUi()
     auto *layout = new QGridLayout(this);
     layout->setSpacing(fontMetrics().height() * 2 / 3);
     layout->addWidget(m_options, 0, 0);
-    layout->addWidget(m_preview, 0, 1);
     layout->addWidget(m_message, 1, 0, 1, 2);
     auto *footer = new QHBoxLayout;
     layout->addLayout(footer, 2, 0, 1, 2);
@@ -279,7 +286,8 @@ void ReportDialog::scheduleRequest()
     if (!problem.isEmpty()) {
         m_requestTimer.stop();
         m_message->showError(problem);
-        m_preview->updatePreview();
+        if (m_preview)
+            m_preview->updatePreview();
     }
     updateControls();
 }
@@ -288,6 +296,8 @@ void ReportDialog::setDocument(const ReportRequest &request, const Result<Docume
 {
     if (request != this->request())
         return;
+    if (!m_preview)
+        createPreview();
     if (document) {
         m_document = *document;
         m_previewPrinter->setPageSize(m_document->pageSize());

@@ -53,6 +53,7 @@ Q_SIGNALS:
 
 private:
     QWidget *createOptions();
+    void createPreview();
     void setupUi();
     void addPeriods(const Calendar &calendar, QDate today, const DateRange &initial);
     void applyPeriod();
@@ -74,7 +75,7 @@ private:
     QCheckBox *m_includesNotes;
     QWidget *m_options = nullptr;
     std::unique_ptr<QPrinter> m_previewPrinter;
-    QPrintPreviewWidget *m_preview;
+    QPrintPreviewWidget *m_preview = nullptr; ///< Null until the first document arrives.
     InlineMessage *m_message;
     QLabel *m_status;
     QPushButton *m_saveButton;
