@@ -536,6 +536,14 @@ Result<void> RecordStore::applyInBatches(MutationKind kind, const QList<RecordCh
                                          const QList<RecordId> &ids, const Transform &transform,
                                          const QList<RecordChange> &lastChanges)
 {
+    if (!lastChanges.isEmpty() && !d->current) { // Reject invalid input before the first batch is committed.
+        const auto dryRun = runTransaction([&]() -> Result<void> {
+            TRY(applyInBatches(kind, lastChanges));
+            return Progress::canceledError();
+        });
+        if (dryRun.error().kind != ErrorKind::Canceled)
+            return dryRun.error();
+    }
     return d->writeInBatches(
         idsOf(changes) + ids + idsOf(lastChanges),
         [&](Transaction &transaction, WriteEffects &effects, qsizetype index,

@@ -265,11 +265,14 @@ private Q_SLOTS:
         constexpr int count = 120; // Several batches.
         const EntryFields entry{*Decimal::fromThousandths(80'000), {f.clock.now()}, weight.key, {}};
         unwrap(f.store->addEntries(QList<EntryFields>(count, entry)));
-        const auto correct = [&f] {
+        const auto correct = [&f](const QString &group = {}) {
             Tracker edited = f.tracker(u"Weight"_s);
+            edited.group = group;
             edited.fields[0].unit = u"lb"_s;
             return f.store->correctUnits(edited).has_value();
         };
+        QVERIFY(!correct(QString(1000, u'x'))); // An invalid tracker changes no entry.
+        QCOMPARE(f.summary().count(u"80.0 kg"), count);
         qint64 done = 0;
         f.store->setProgress(
             {[&done](const Progress::Value &value) { done = value.count; }, [&done] { return done > 0; }});
