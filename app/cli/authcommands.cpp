@@ -3,6 +3,7 @@
 #include "app/cli/sharedoptions.h"
 #include "app/cli/waitfor.h"
 #include "app/platform/passwordprompt.h"
+#include "app/platform/terminationsignals.h"
 #include "app/profile/accountregistry.h"
 #include "models/exchange/exporter.h"
 #include "models/store/daybookschema.h"
@@ -10,6 +11,7 @@
 
 #include <DaybookSync/Account>
 
+#include <QCoreApplication>
 #include <QTextStream>
 #include <QUrl>
 
@@ -514,8 +516,18 @@ Result<ExitCode> runAdopt(const CommandContext &context, const AccountSelector &
     const QStringList otherCollections{trackerCollection().name, trackerSettingCollection().name,
                                        settingCollection().name, profileCollection().name};
     TRY_ASSIGN(const qint64 othersBefore, remainingCount(otherCollections));
-    TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, {}, onlySource));
+    // Ctrl+C must end the move in order, so that the remaining entries keep their trackers.
+    bool isInterrupted = false;
+    const TerminationSignals termination;
+    QObject::connect(&termination, &TerminationSignals::received, &termination,
+                     [&isInterrupted] { isInterrupted = true; });
+    const Progress progress{[](const Progress::Value &) { QCoreApplication::processEvents(); },
+                            [&isInterrupted] { return isInterrupted; }};
+    TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, progress, onlySource));
     context.notifyDataChanged();
+    if (isInterrupted)
+        return Error{ErrorKind::Canceled,
+                     u"the move was stopped; run the command again to move the remaining entries"_s};
     TRY_ASSIGN(const qint64 othersAfter, remainingCount(otherCollections));
     const qint64 otherCount = othersBefore - othersAfter;
     const qint64 count = recordCount - otherCount;
