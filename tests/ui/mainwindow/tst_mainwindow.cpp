@@ -207,7 +207,7 @@ private Q_SLOTS:
     {
         window().resize(1280, 800);
         QTest::keyClick(&window(), Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
-        QVERIFY(window().inspector().isVisible() && !window().inspector().isFloating());
+        WAIT_VERIFY(window().inspector().isVisible() && !window().inspector().isFloating());
         QCOMPARE(window().size(), QSize(1280, 800));
         window().inspector().close();
         QVERIFY(!m_fixture->action("syncInspectorAction").isChecked());
