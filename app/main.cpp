@@ -182,6 +182,7 @@ int main(int argc, char **argv)
 {
     checkStandardOutputAtExit("daybook");
     ignoreFileSizeSignal();
+    disableOpenSslCleanup();
     QApplication::setApplicationName(u"daybook"_s);
     QApplication::setApplicationDisplayName(u"Daybook"_s);
     QApplication::setDesktopFileName(u"org.daybook.Daybook"_s);

@@ -99,6 +99,7 @@ int main(int argc, char **argv)
 {
     checkStandardOutputAtExit("daybook-cli");
     ignoreFileSizeSignal();
+    disableOpenSslCleanup();
     QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationName(u"daybook-cli"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));

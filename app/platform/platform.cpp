@@ -1,6 +1,7 @@
 #include "app/platform/platform.h"
 
 #include <QCoreApplication>
+#include <QLibrary>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QStringDecoder>
@@ -44,6 +45,14 @@ void terminateWithParent([[maybe_unused]] QProcess &process)
 
 void ignoreFileSizeSignal() { std::signal(SIGXFSZ, SIG_IGN); }
 
+void disableOpenSslCleanup()
+{
+    constexpr quint64 noAtExit = 0x80000; // OPENSSL_INIT_NO_ATEXIT; clients do not link to OpenSSL.
+    using Initialize = int (*)(quint64, const void *);
+    if (const auto symbol = QLibrary::resolve(QStringLiteral("crypto"), 3, "OPENSSL_init_crypto"))
+        reinterpret_cast<Initialize>(symbol)(noAtExit, nullptr);
+}
+
 bool isDecodableArgument(const char *argument)
 {
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
@@ -56,6 +65,8 @@ bool isTerminal(std::FILE *stream) { return ::isatty(::fileno(stream)) != 0; }
 #else
 
 void ignoreFileSizeSignal() {}
+
+void disableOpenSslCleanup() {}
 
 bool isDecodableArgument(const char *) { return true; }
 

@@ -13,6 +13,10 @@ namespace daybook {
 /// Makes a write beyond the file size limit fail with an error instead of raising SIGXFSZ.
 void ignoreFileSizeSignal();
 
+/// Keeps OpenSSL 3 from freeing its state at exit. Qt does not join its network threads, which may still be
+/// releasing their part of that state. Call this before any use of the network.
+void disableOpenSslCleanup();
+
 /// Returns false if this system uses X11 or Wayland and the environment names no display or platform plugin.
 bool hasDisplay();
 
