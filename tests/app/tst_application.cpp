@@ -12,6 +12,7 @@
 #include "tests/support/accounthelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/entries/entrytableview.h"
