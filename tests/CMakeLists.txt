@@ -91,7 +91,7 @@ daybook_test_group(blackbox
 daybook_test_group(integration WIDGETS
   SOURCES integration/servercluster.cpp
   EXCLUDE robustness/
-  FULL tst_deployment
+  FULL tst_citus tst_deployment
   LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store SQLite::SQLite3
   PROGRAMS daybook daybook-cli daybook-server)
 daybook_test_group(compatibility LINK daybook_programs PROGRAMS daybook-cli daybook-server)
@@ -122,7 +122,7 @@ endif()
 
 # SQLite and PostgreSQL must behave identically. The first variants cover the driver and the locking, and the others
 # run in tests/run --full.
-foreach(name apitokens batch changefeed idempotency phones readings)
+foreach(name apitokens batch changefeed idempotency phones quota readings registration)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 endforeach()
 foreach(name accessmatrix collections exactcontent idempotencyproperties recordcommands retentionjob serverintegrity sessions
@@ -133,7 +133,14 @@ foreach(name blackboxcollections blackboxidempotency blackboxvalidation)
   set(subject "DAYBOOK_SUBJECT=exec $<TARGET_FILE:daybook-servers>")
   daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_2 ENVIRONMENT "${subject} 2")
   daybook_add_test(blackbox tst_${name} SUFFIX _postgresql_1 ENVIRONMENT "${subject} 1" CONFIGURATIONS Full)
+  daybook_add_test(blackbox tst_${name} SUFFIX _citus ENVIRONMENT "${subject} 2" DAYBOOK_TEST_CITUS=1 CONFIGURATIONS Full)
+  list(APPEND citus_tests tst_${name}_citus)
 endforeach()
+daybook_add_test(server tst_distributionkeys SUFFIX _citus ENVIRONMENT DAYBOOK_TEST_CITUS=1)
+if(NOT EXISTS ${DAYBOOK_POSTGRESQL_FOLDER}/../lib/citus.so) # CTest lists these tests as not run.
+  message(STATUS "Citus is not installed: its tests will not run")
+  set_tests_properties(tst_citus tst_distributionkeys_citus ${citus_tests} PROPERTIES DISABLED ON)
+endif()
 
 # This test checks the cost of password hashing, which the test presets lower.
 set_tests_properties(tst_service PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TEST_FAST_PASSWORD_HASH=unset:)
@@ -154,6 +161,10 @@ if(DAYBOOK_KEYCHAIN AND DAYBOOK_NOTIFICATIONS AND NOT DAYBOOK_SANITIZE) # libsec
     COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/run ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${CMAKE_CURRENT_BINARY_DIR}/desktop)
   set_tests_properties(desktop_services PROPERTIES TIMEOUT 400)
 endif()
+
+add_test(NAME patroni CONFIGURATIONS Full
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/deployment/patroni ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${DAYBOOK_POSTGRESQL_FOLDER})
+set_tests_properties(patroni PROPERTIES TIMEOUT 900 PROCESSORS 2)
 
 add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/web/run ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Starts early, because it mostly waits.

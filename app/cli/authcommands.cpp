@@ -36,6 +36,7 @@ enum class AuthMode { SignUp, SignIn };
 struct SignInArguments
 {
     AccountSelector account;
+    Invitation invitation;
     QString displayName;
     QByteArray trustedFingerprint; ///< SHA-256 of the server certificate
     bool keepSessionInFile = false;
@@ -96,7 +97,7 @@ Result<SignInResult> requestSession(const CommandContext &context, const SignInA
     AccountManager &accounts = context.accounts;
     const auto attempt = [&] {
         if (mode == AuthMode::SignUp)
-            return waitFor(accounts.signUp(request, arguments.displayName));
+            return waitFor(accounts.signUp(request, arguments.displayName, arguments.invitation.code));
         return waitFor(movedAccount ? accounts.changeServer(request, movedAccount->serverAccountId)
                                     : accounts.signIn(request));
     };
@@ -168,8 +169,10 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
 {
     Console &console = context.console;
     TRY(checkLogin(login, arguments.allowPlainHttp));
-    const QString prompt = escapeControlCharacters(
-        u"Password for %1 at %2: "_s.arg(toSingleLine(login.username), login.serverOrigin));
+    const QString prompt =
+        escapeControlCharacters((arguments.invitation.isPasswordReset() ? u"New password for %1 at %2: "_s
+                                                                        : u"Password for %1 at %2: "_s)
+                                    .arg(toSingleLine(login.username), login.serverOrigin));
     const auto password = mode == AuthMode::SignUp ? readConfirmedPassword(prompt) : readPassword(prompt);
     if (!password)
         return console.printError(password.error(), ExitCode::SignInRequired);
@@ -216,18 +219,24 @@ Result<QueueSummary> loadQueueSummary(const CommandContext &context, const Accou
     return store->queueSummary();
 }
 
+/// Prints \p warning, and returns whether the user then types the username of \p account.
+bool confirmWithUsername(Console &console, const Account &account, const QString &warning)
+{
+    console.printDiagnostic(warning + u"\nType the username to confirm:\n"_s);
+    return QTextStream(stdin).readLine().trimmed() == account.username;
+}
+
 /// Asks the user to confirm the permanent loss of the unsynced changes of \p account, if there are any.
 Result<void> confirmDiscard(const CommandContext &context, const Account &account)
 {
     TRY_ASSIGN(const QueueSummary queue, loadQueueSummary(context, account));
     if (queue.unfinished() == 0)
         return {};
-    context.console.printDiagnostic(
+    const QString warning =
         u"This permanently discards the unsynced changes of %1: %2 pending, %3 rejected, "
-        "%4 in conflict.\nType the username to confirm:\n"_s.arg(
-            toSingleLine(account.username), QString::number(queue.queued()),
-            QString::number(queue.needAttention()), QString::number(queue.conflict)));
-    if (QTextStream(stdin).readLine().trimmed() == account.username)
+        "%4 in conflict."_s.arg(toSingleLine(account.username), QString::number(queue.queued()),
+                                QString::number(queue.needAttention()), QString::number(queue.conflict));
+    if (confirmWithUsername(context.console, account, warning))
         return {};
     return Error{ErrorKind::InvalidArgument,
                  u"The sign-out was canceled and nothing was discarded. Use --yes to confirm in a script."_s};
@@ -372,19 +381,33 @@ void addConnectionOptions(Command command, SignInArguments &arguments)
                     arguments.allowPlainHttp);
 }
 
-void addSessionOptions(Command command, SignInArguments &arguments, bool isAccountRequired)
+Result<Invitation> parseInvitation(const QString &text)
 {
+    if (const auto invitation = Invitation::fromLink(text))
+        return *invitation;
+    return Error{ErrorKind::InvalidArgument, u"expected the complete link from the server administrator"_s};
+}
+
+void addSessionOptions(Command command, SignInArguments &arguments)
+{
+    const Option server = command.addOption("--server", "URL", "The server address",
+                                            arguments.account.serverOrigin, parseServerOrigin);
     command
-        .addOption("--server", "URL", "The server address", arguments.account.serverOrigin, parseServerOrigin)
-        .required(isAccountRequired);
-    command.addOption("--username", "NAME", "The username", arguments.account.username, parseNonEmpty)
-        .required(isAccountRequired);
+        .addOption("--invitation", "LINK", "An invitation or a password reset link", arguments.invitation,
+                   parseInvitation)
+        .excludes(server);
+    command.addOption("--username", "NAME", "The username", arguments.account.username, parseNonEmpty);
     addConnectionOptions(command, arguments);
 }
 
 Result<ExitCode> runSignUp(const CommandContext &context, const SignInArguments &arguments)
 {
-    return authenticate(context, arguments, AuthMode::SignUp, arguments.account);
+    AccountSelector login = arguments.account;
+    if (login.serverOrigin.isEmpty())
+        login.serverOrigin = arguments.invitation.server;
+    if (login.username.isEmpty())
+        login.username = arguments.invitation.username;
+    return authenticate(context, arguments, AuthMode::SignUp, login);
 }
 
 void addSignUpCommand(Command parent)
@@ -394,12 +417,14 @@ void addSignUpCommand(Command parent)
                           "The password is read from standard input. On a terminal, you type it twice.\n" +
                               std::string(serverHelp));
     SignInArguments &arguments = command.setHandler(runSignUp);
-    addSessionOptions(command, arguments, true);
+    addSessionOptions(command, arguments);
     command.addOption("--display-name", "TEXT", "The name to display for the account", arguments.displayName);
 }
 
 Result<ExitCode> runSignIn(const CommandContext &context, const SignInArguments &arguments)
 {
+    if (!arguments.invitation.code.isEmpty())
+        return runSignUp(context, arguments);
     TRY_ASSIGN(const auto login, withPreviousSignIn(context.accounts, arguments.account));
     return authenticate(context, arguments, AuthMode::SignIn, login);
 }
@@ -410,10 +435,10 @@ void addSignInCommand(Command parent)
         parent.addCommand("sign-in", "Sign in to an account", {signInExample, "< password.txt"},
                           "The password is read from standard input. The server and username default to\n"
                           "those of the previous sign-in. If you have forgotten the password, ask the\n"
-                          "server administrator to reset it.\n" +
+                          "server administrator for a link, and pass it to --invitation.\n" +
                               std::string(serverHelp));
     SignInArguments &arguments = command.setHandler(runSignIn);
-    addSessionOptions(command, arguments, false);
+    addSessionOptions(command, arguments);
 }
 
 Result<ExitCode> runSignOut(const CommandContext &context, const SignOutArguments &arguments)
@@ -467,6 +492,47 @@ void addSignOutCommand(Command parent)
     command.addFlag("--force", "Remove it even if entries may be lost", arguments.forceRemoval)
         .needs(removeData);
     addAccountSelection(command, arguments.account);
+}
+
+Result<ExitCode> runDeleteAccount(const CommandContext &context, const bool &isConfirmed)
+{
+    TRY_ASSIGN(const Account account, context.signedInAccount());
+    const QString name = u"%1 at %2"_s.arg(toSingleLine(account.username), account.serverOrigin);
+    TRY_ASSIGN(const QString password,
+               readPassword(escapeControlCharacters(u"Password for %1: "_s.arg(name))));
+    if (!isConfirmed &&
+        !confirmWithUsername(
+            context.console, account,
+            u"This permanently deletes the account %1 and all of its entries on the server."_s.arg(name)))
+        return Error{ErrorKind::InvalidArgument,
+                     u"The account was not deleted. Use --yes to confirm in a script."_s};
+    // Another process may have switched accounts during the prompts.
+    TRY_ASSIGN(const Account current, context.signedInAccount());
+    if (current != account)
+        return Error{ErrorKind::Stale, u"Another account has signed in, so nothing was deleted."_s};
+    if (const auto deleted = waitFor(context.accounts.deleteAccount(password)); !deleted) {
+        Error error = toCommandError(deleted.error());
+        if (deleted.error().reason == AccountError::Reason::WrongPassword)
+            error = {ErrorKind::Rejected, u"The password is incorrect. Nothing was deleted."_s, error.code};
+        else if (deleted.error().reason == AccountError::Reason::SessionEnded ||
+                 error.code == clientcode::noReply)
+            error.detail =
+                u"The server did not confirm the deletion. Run 'daybook-cli sign-in' and try again. If your password is no longer accepted, the account may already be deleted."_s;
+        return error;
+    }
+    if (!context.console.isJson())
+        context.console.print(u"Deleted the account %1.\n"_s.arg(name));
+    return signOutAccount(context, {}, account, false);
+}
+
+void addDeleteAccountCommand(Command parent)
+{
+    const Command command = parent.addCommand(
+        "delete-account", "Permanently delete the account on the server", {"--yes < password.txt"},
+        "The password is read from standard input. All devices are signed out. Each\n"
+        "computer keeps its copy, including unsynced changes, until you remove it.");
+    bool &isConfirmed = command.setHandler(runDeleteAccount);
+    command.addFlag("--yes", "Do not ask for confirmation", isConfirmed);
 }
 
 Result<ExitCode> runSetServer(const CommandContext &context, const SignInArguments &arguments)
@@ -560,6 +626,7 @@ void addAuthCommands(Command parent)
     addSignUpCommand(parent);
     addSignInCommand(parent);
     addSignOutCommand(parent);
+    addDeleteAccountCommand(parent);
     addSetServerCommand(parent);
     addAdoptCommand(parent);
 }

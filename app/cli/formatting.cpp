@@ -449,6 +449,7 @@ QJsonObject toJson(const QueueSummary &summary)
         {u"oldestWaitingAt"_s, toJsonOrNull(summary.oldestQueuedAt)},
         {u"nextAttemptAt"_s, toJsonOrNull(summary.nextAttemptAt)},
         {u"blockedUntil"_s, toJsonOrNull(summary.throttledUntil)},
+        {u"overQuota"_s, summary.isOverQuota},
         {u"lastConfirmedAt"_s, toJsonOrNull(summary.lastAcknowledgedAt)},
     };
 }

@@ -164,6 +164,14 @@ Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arg
     return run;
 }
 
+Error overQuotaError()
+{
+    return {ErrorKind::Rejected,
+            u"Your storage on the server is full, so changes stay queued. Delete entries that you no "
+            "longer need, or ask the server administrator for more space."_s,
+            u"QUOTA_EXCEEDED"_s};
+}
+
 /// Returns the exit status for the state of the queue after \p run, and prints why changes are pending.
 Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
 {
@@ -179,6 +187,8 @@ Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
         return run.queue.queued() > 0
                    ? Result(console.printError(accountDisabledError(), ExitCode::ChangesPending))
                    : accountDisabledError();
+    if (run.queue.isOverQuota && run.status.connection == ServiceStatus::Connection::Online)
+        return console.printError(overQuotaError(), ExitCode::ChangesPending);
     if (run.queue.sending > 0)
         console.printWarning(u"Another process is sending changes. If it does not finish, they can be "
                              "retried within 90 seconds."_s);
@@ -327,6 +337,8 @@ Result<ExitCode> runStatus(const CommandContext &context)
     if (isDisabled)
         text += u"  The last sync found that the account is disabled. Ask the server administrator to enable "
                 "it.\n"_s;
+    if (queue.isOverQuota)
+        text += u"  %1\n"_s.arg(overQuotaError().detail);
     text += describeQueue(queue) + describeLostDeletions(lostDeletionCount) + toText(invalidRecords);
     QJsonArray signedOutAccounts;
     QJsonArray unsyncedAccounts;

@@ -9,6 +9,7 @@ set(web_files app.js dom.js form.js icon.png index.html manifest.webmanifest ser
   text.js values.js)
 list(TRANSFORM web_files PREPEND ../web/)
 qt_add_resources(daybook_server_options web PREFIX /web BASE ../web FILES ${web_files})
+qt_add_resources(daybook_server_options start_page PREFIX / FILES start.html)
 
 add_executable(daybook-server main.cpp accounttables.cpp accounttables.h backup.cpp backup.h
   ../platform/passwordprompt.cpp ../platform/passwordprompt.h)

@@ -3,6 +3,7 @@
 #include "sync/core/text.h"
 
 #include <QDateTime>
+#include <QLocale>
 
 namespace daybook::server {
 
@@ -13,6 +14,19 @@ namespace {
 QString timeText(std::optional<Instant> time)
 {
     return time ? toUtcDateTime(*time).toString(Qt::ISODate) : u"-"_s;
+}
+
+QString sizeText(qint64 bytes)
+{
+    return bytes < 1000 ? u"%1B"_s.arg(bytes)
+                        : QLocale::c().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat).remove(u' ');
+}
+
+QString quotaText(std::optional<qint64> bytes)
+{
+    if (!bytes)
+        return u"default"_s;
+    return *bytes > 0 ? sizeText(*bytes) : u"none"_s;
 }
 
 /// Aligns the cells of \p rows in columns. Escapes control characters, because users choose the names.
@@ -38,15 +52,16 @@ QStringList alignColumns(QList<QStringList> rows)
 
 QStringList accountTable(const QList<AccountSummary> &accounts)
 {
-    QList<QStringList> rows = {
-        {u"USERNAME"_s, u"STATUS"_s, u"DEVICES"_s, u"TOKENS"_s, u"CREATED"_s, u"LAST-USED"_s, u"NAME"_s}};
+    QList<QStringList> rows = {{u"USERNAME"_s, u"STATUS"_s, u"DEVICES"_s, u"TOKENS"_s, u"CREATED"_s,
+                                u"LAST-USED"_s, u"USAGE"_s, u"QUOTA"_s, u"NAME"_s}};
     for (const AccountSummary &summary : accounts) {
         const QList<Credential> &credentials = summary.credentials;
         const auto devices = std::ranges::count(credentials, false, &Credential::isApiToken);
         rows.append({summary.account.username, summary.isDisabled ? u"disabled"_s : u"enabled"_s,
                      QString::number(devices), QString::number(credentials.size() - devices),
                      timeText(summary.createdAt), timeText(credentials.value(0).lastUsedAt),
-                     summary.account.displayName});
+                     summary.storedBytes ? sizeText(*summary.storedBytes) : u"-"_s,
+                     quotaText(summary.quotaBytes), summary.account.displayName});
     }
     return alignColumns(rows);
 }

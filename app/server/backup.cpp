@@ -1,9 +1,11 @@
 #include "app/server/backup.h"
 
+#include "app/server/readingrequest.h"
 #include "sync/server/auth/accountservice.h"
 #include "sync/server/records/integritycheck.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
+#include "sync/server/storage/sqlitefiles.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -12,7 +14,6 @@
 #include <array>
 #include <cerrno>
 #include <fcntl.h>
-#include <list>
 #include <unistd.h>
 
 namespace daybook::server {
@@ -21,8 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// SQLite appends these suffixes to the path of a database to name its files.
-constexpr std::array databaseSuffixes = {""_L1, "-wal"_L1, "-shm"_L1, "-journal"_L1};
 constexpr auto ownerOnly = QFileDevice::ReadOwner | QFileDevice::WriteOwner;
 
 Error backupError(const QString &detail) { return {ErrorKind::StoreUnavailable, detail}; }
@@ -46,15 +45,6 @@ QString resolvedPath(const QString &path)
     const QDir folder = target.dir();
     return folder.exists() ? QDir::cleanPath(QDir(folder.canonicalPath()).filePath(target.fileName()))
                            : QDir::cleanPath(target.filePath());
-}
-
-/// Returns the paths of the database \p path and of its companion files, whether or not they exist.
-QStringList databaseFiles(const QString &path)
-{
-    QStringList paths;
-    for (const QLatin1StringView suffix : databaseSuffixes)
-        paths.append(path + suffix);
-    return paths;
 }
 
 /// Returns the first file of the database \p path that exists, or an empty string.
@@ -151,31 +141,6 @@ Result<QStringList> prepareForServing(const ServiceOptions &options, const Clock
     return violations;
 }
 
-/// Opens and locks the existing files of the database \p path. The locks last until the files are closed.
-///
-/// Each SQLite connection in WAL mode holds a shared lock on the database file and on the -shm file, so this
-/// detects a running server even if the database is damaged or was deleted.
-Result<std::list<QFile>> lockDatabaseFiles(const QString &path)
-{
-    std::list<QFile> files;
-    for (const QString &filePath : databaseFiles(path)) {
-        if (!QFile::exists(filePath))
-            continue;
-        QFile &file = files.emplace_back(filePath);
-        if (!file.open(QIODevice::ReadWrite | QIODevice::ExistingOnly))
-            return backupError(u"Cannot open %1: %2."_s.arg(filePath, file.errorString()));
-        struct flock lock = {};
-        lock.l_type = F_WRLCK;
-        if (::fcntl(file.handle(), F_OFD_SETLK, &lock) == 0)
-            continue;
-        if (errno != EAGAIN && errno != EACCES)
-            return systemError("lock", filePath);
-        return backupError(
-            u"The database %1 is in use. Stop the server, and run the command again."_s.arg(path));
-    }
-    return files;
-}
-
 /// Gives \p path the owner of the database or of its folder, so that the service can open a database that
 /// root has restored.
 Result<void> inheritOwner(const QString &path, const QString &databasePath)
@@ -210,6 +175,47 @@ Result<void> renameAll(const QList<std::pair<QString, QString>> &renames)
         return result;
     }
     return {};
+}
+
+/// Describes the changes in the database \p replacedPath that \p restoredPath lacks. The replaced database
+/// may have the schema of Daybook 1.0.
+QStringList describeDiscardedChanges(const QString &replacedPath, const QString &restoredPath)
+{
+    const QStringList unknown(u"The previous database is missing or unreadable, so the discarded changes are "
+                              "unknown. Sensor readings since the backup may be lost."_s);
+    const auto database = openReadOnly(replacedPath, RequiredSchema::CurrentOrOlder);
+    if (!database ||
+        (*database)->query("ATTACH ? AS restored", std::array{SqlValue(restoredPath)})->failure())
+        return unknown;
+    // The backup includes all changes up to the last common checkpoint. Only the operation IDs of sensors and
+    // phones contain "#", apart from the 16 bytes of a packed UUID.
+    const auto rows = (*database)->query(
+        "WITH pairs AS MATERIALIZED (SELECT a.username, a.actor_id, b.actor_id AS restored_id,"
+        "  (SELECT coalesce(max(change_number), 0) FROM main.history h JOIN restored.history g"
+        "   USING (change_number, tag) WHERE h.actor_id = a.actor_id AND g.actor_id = b.actor_id) AS common"
+        "  FROM main.accounts a LEFT JOIN restored.accounts b USING (account_id))"
+        " SELECT username, restored_id IS NULL, count(record_id), sum(collection = ? AND NOT deleted"
+        "  AND length(last_operation_id) <> 16 AND instr(last_operation_id, CAST('#' AS BLOB)))"
+        " FROM pairs p LEFT JOIN main.records r ON r.actor_id = p.actor_id AND change_number > common"
+        "  AND collection <> ? AND NOT EXISTS (SELECT 1 FROM restored.records s WHERE s.actor_id = "
+        "restored_id"
+        "   AND s.record_id = r.record_id AND s.deleted = r.deleted AND s.fields = r.fields)"
+        " GROUP BY p.actor_id HAVING count(record_id) > 0 OR restored_id IS NULL ORDER BY username",
+        std::array{SqlValue(entryCollection().name), SqlValue(bindingCollection().name)});
+    QStringList lines;
+    while (rows->next())
+        lines += u"  %1: %2, including %3 from sensors or phones%4"_s.arg(
+            rows->text(0), QString::number(rows->integer(2)), QString::number(rows->integer(3)),
+            rows->integer(1) != 0 ? u" (the account is not in the backup)"_s : QString());
+    if (rows->failure())
+        return unknown;
+    if (lines.isEmpty())
+        return {u"No changes to records were discarded."_s};
+    lines.prepend(u"Discarded changes to records, by account:"_s);
+    return lines
+           << u"Devices upload the changes that they have again. Readings from sensors or phones that no "
+              "device has downloaded may now exist only in the replaced database. To undo the restore, "
+              "run \"restore\" with that file."_s;
 }
 
 } // namespace
@@ -260,7 +266,7 @@ Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QStrin
         return backupError(u"%1 is not a file, or is not accessible. Check the path."_s.arg(path));
     if (databaseFiles(databasePath).contains(source))
         return backupError(u"%1 is part of the database itself. Name a backup file."_s.arg(path));
-    TRY_ASSIGN(const auto currentFiles, lockDatabaseFiles(databasePath));
+    TRY_ASSIGN(auto currentFiles, lockDatabaseFiles(databasePath));
 
     const QString folder = QFileInfo(databasePath).path();
     if (!QFile::exists(folder) && QDir().mkpath(folder))
@@ -287,7 +293,9 @@ Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QStrin
     renames.emplaceBack(copy.databaseLocation, databasePath);
     TRY(renameAll(renames));
     TRY(flushToDisk(folder));
-    return BackupReport{*violations, QFile::exists(replacedPath) ? replacedPath : QString()};
+    currentFiles.clear(); // The locks would block SQLite.
+    return BackupReport{*violations, QFile::exists(replacedPath) ? replacedPath : QString(),
+                        describeDiscardedChanges(replacedPath, databasePath)};
 }
 
 } // namespace daybook::server

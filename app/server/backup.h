@@ -14,7 +14,8 @@ struct BackupReport
     /// The messages of checkIntegrity(). They do not cause a failure, because an inconsistent copy may be the
     /// only copy.
     QStringList violations;
-    QString replacedPath; ///< the new path of the database that a restore replaced, if any
+    QString replacedPath;         ///< the new path of the database that a restore replaced, if any
+    QStringList discardedChanges; ///< lines of text about the changes that the restored backup lacks
 };
 
 /// Returns true to cancel a backup or restore. Called between steps, and never after the first change.

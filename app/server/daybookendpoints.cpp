@@ -19,6 +19,17 @@ constexpr const char *contentSecurityPolicy =
     "manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
     "require-trusted-types-for 'script'; trusted-types worker";
 
+ServerResponse browserResponse(const QByteArray &mediaType, const QByteArray &policy,
+                               const QByteArray &content)
+{
+    return {200,
+            mediaType,
+            {{"Content-Security-Policy", policy},
+             {"Referrer-Policy", "no-referrer"},
+             {"X-Content-Type-Options", "nosniff"}},
+            content};
+}
+
 QMap<QString, ServerResponse> webAppResponses()
 {
     const QMap<QString, QByteArray> mediaTypes{{u"css"_s, "text/css; charset=utf-8"},
@@ -32,12 +43,7 @@ QMap<QString, ServerResponse> webAppResponses()
         const QByteArray content = QResource(file.filePath()).uncompressedData();
         version.addData(content);
         responses.insert(file.fileName().remove(u"index.html"_s),
-                         {200,
-                          mediaTypes.value(file.suffix()),
-                          {{"Content-Security-Policy", contentSecurityPolicy},
-                           {"Referrer-Policy", "no-referrer"},
-                           {"X-Content-Type-Options", "nosniff"}},
-                          content});
+                         browserResponse(mediaTypes.value(file.suffix()), contentSecurityPolicy, content));
     }
     // Browsers update the app only if the service worker changes.
     const QStringList names = responses.keys();
@@ -45,6 +51,20 @@ QMap<QString, ServerResponse> webAppResponses()
         .body.replace("@VERSION@", version.result().toHex())
         .replace("@FILES@", names.join(u',').toUtf8());
     return responses;
+}
+
+/// Returns start.html, with a policy that allows only its inline script and style sheet.
+ServerResponse startPageResponse()
+{
+    const QByteArray page = QResource(u":/start.html"_s).uncompressedData();
+    QByteArray policy = "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    for (const QByteArray tag : {"script", "style"}) {
+        const qsizetype begin = page.indexOf(QByteArray('<' + tag + '>')) + tag.size() + 2;
+        const QByteArray content = page.mid(begin, page.indexOf(QByteArray("</" + tag)) - begin);
+        policy += "; " + tag + "-src 'sha256-" +
+                  QCryptographicHash::hash(content, QCryptographicHash::Sha256).toBase64() + '\'';
+    }
+    return browserResponse("text/html; charset=utf-8", policy, page);
 }
 
 } // namespace
@@ -55,6 +75,7 @@ void addDaybookEndpoints(ServiceOptions &options)
     options.decodePhoneEntry = decodePhoneEntry;
     options.listPhoneDefinitions = listPhoneDefinitions;
     options.webApp = webAppResponses();
+    options.startPage = startPageResponse();
 }
 
 } // namespace daybook::server

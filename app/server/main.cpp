@@ -10,6 +10,8 @@
 #include "sync/server/http/httpserver.h"
 #include "sync/server/records/integritycheck.h"
 #include "sync/server/service.h"
+#include "sync/server/storage/databasecopy.h"
+#include "sync/server/storage/distribution.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
 
@@ -125,6 +127,18 @@ Result<std::unique_ptr<HttpServer>> listenForAdmin(const ServerOptions &options,
         });
 }
 
+/// Returns a thread that exits the process with the result of \p onSignal if one of the blocked
+/// \p terminationSignals arrives.
+std::jthread exitOnSignal(const sigset_t &terminationSignals, int (*onSignal)())
+{
+    return std::jthread([terminationSignals, onSignal](const std::stop_token &stopToken) {
+        constexpr timespec interval{0, 10'000'000};
+        while (!stopToken.stop_requested())
+            if (sigtimedwait(&terminationSignals, nullptr, &interval) > 0)
+                std::_Exit(onSignal());
+    });
+}
+
 /// Calls openService(), but exits if one of the blocked \p terminationSignals arrives while it waits for
 /// PostgreSQL, which then rolls back the migration.
 Result<std::unique_ptr<Service>> openServiceOrExit(const ServerOptions &options, const Clock &clock,
@@ -132,13 +146,39 @@ Result<std::unique_ptr<Service>> openServiceOrExit(const ServerOptions &options,
 {
     if (!isPostgres(options.service.databaseLocation))
         return openService(options, clock);
-    const std::jthread watcher([&terminationSignals](const std::stop_token &stopToken) {
-        constexpr timespec interval{0, 10'000'000};
-        while (!stopToken.stop_requested())
-            if (sigtimedwait(&terminationSignals, nullptr, &interval) > 0)
-                std::_Exit(Success);
-    });
+    const std::jthread watcher = exitOnSignal(terminationSignals, [] { return int(Success); });
     return openService(options, clock);
+}
+
+/// Prints the link of \p invitation. Without `public-url`, uses \p listenUrl, and writes a note to \p notes
+/// if other computers cannot use that address.
+void printInvitation(Invitation invitation, const ServerOptions &options, const QUrl &listenUrl,
+                     std::FILE *notes)
+{
+    const bool hasPublicUrl = !options.publicUrl.isEmpty();
+    invitation.server = hasPublicUrl ? options.publicUrl : listenUrl.toString();
+    std::puts(qPrintable(invitation.link()));
+    if (!hasPublicUrl &&
+        (hasLoopbackHost(listenUrl) || listenUrl.host() == "0.0.0.0"_L1 || listenUrl.host() == "::"_L1))
+        std::fputs(
+            "Other computers cannot reach this address. Replace the part before the #, or set public-url.\n",
+            notes);
+}
+
+int invite(const ServerOptions &options, const Clock &clock)
+{
+    const auto service = openService(options, clock);
+    if (!service)
+        return fail(GeneralFailure, service.error());
+    const auto invitation = (*service)->accounts().invite(options.invitationLifetime, options.username);
+    if (!invitation)
+        return fail(GeneralFailure, invitation.error());
+    QUrl listenUrl;
+    listenUrl.setScheme(options.http.tlsKey.isEmpty() ? u"http"_s : u"https"_s);
+    listenUrl.setHost(options.http.host);
+    listenUrl.setPort(options.http.port);
+    printInvitation(*invitation, options, listenUrl, stderr);
+    return Success;
 }
 
 int serve(const ServerOptions &options, const Clock &clock)
@@ -170,9 +210,17 @@ int serve(const ServerOptions &options, const Clock &clock)
     if (!adminServer)
         return fail(GeneralFailure, adminServer.error());
     (*service)->startWebhookDelivery();
+    const auto invitation = (*service)->accounts().inviteFirstAccount(options.invitationLifetime);
+    if (!invitation)
+        qCWarning(lcServer, "Cannot check for a first account. %s",
+                  qUtf8Printable(invitation.error().detail));
     std::printf("listening on %s\n", qPrintable((*server)->url()));
     if (*adminServer)
         std::printf("serving metrics on %s\n", qPrintable((*adminServer)->url()));
+    if (invitation && *invitation) {
+        std::puts("To create the first account, paste this link into Account > Sign In in Daybook:");
+        printInvitation(**invitation, options, QUrl((*server)->url()), stdout);
+    }
     std::fflush(stdout);
 
     int signal = 0;
@@ -267,6 +315,8 @@ int manageAccounts(const ServerOptions &options, const Clock &clock)
     if (!service)
         return fail(GeneralFailure, service.error());
     AccountService &accounts = (*service)->accounts();
+    if (options.command == SetQuota)
+        return report(accounts.setQuota(options.username, options.quotaBytes), "Set the quota.");
     if (options.command == DisableAccount)
         return report(accounts.setDisabled(options.username, true),
                       "Disabled the account. Its devices keep their unsent changes.");
@@ -323,6 +373,19 @@ int runMaintenance(const ServerOptions &options, const Clock &clock)
     return report((*service)->beginEpoch(), "Recorded the restore. Clients will download all entries again.");
 }
 
+int distribute(const QString &location)
+{
+    const std::jthread watcher = exitOnSignal(blockTerminationSignals(), [] {
+        return fail(GeneralFailure,
+                    {ErrorKind::Rejected, u"Interrupted. No data was lost. Run the command again."_s});
+    });
+    const auto printProgress = [](const QString &line) {
+        std::puts(qPrintable(line));
+        std::fflush(stdout);
+    };
+    return report(distributeDatabase(location, printProgress), "The database is distributed.");
+}
+
 int checkDatabase(const ServiceOptions &options)
 {
     const QString &location = options.databaseLocation;
@@ -339,6 +402,18 @@ bool isTerminationPending()
     sigset_t pending;
     sigpending(&pending);
     return sigismember(&pending, SIGTERM) == 1 || sigismember(&pending, SIGINT) == 1;
+}
+
+int copyToTarget(const ServerOptions &options)
+{
+    blockTerminationSignals();
+    const auto print = [](const QString &line) {
+        std::puts(qPrintable(line));
+        std::fflush(stdout);
+    };
+    return report(copyServerDatabase(options.service.databaseLocation, options.copyTarget,
+                                     {print, isTerminationPending}),
+                  "Copied the database. Set \"database\" to the target before you start the server.");
 }
 
 int backUpOrRestore(const ServerOptions &options, const Clock &clock)
@@ -358,6 +433,7 @@ int backUpOrRestore(const ServerOptions &options, const Clock &clock)
     QStringList lines(u"Restored %1 from %2."_s.arg(database, path));
     if (!result->replacedPath.isEmpty())
         lines.append(u"The replaced database is now %1."_s.arg(result->replacedPath));
+    lines.append(result->discardedChanges);
     lines.append(u"All devices were signed out, and all API tokens were revoked. Old passwords are valid "
                  "again: accounts are as they were at the time of the backup. Repeat any later password "
                  "changes, and disable or remove accounts again."_s);
@@ -378,10 +454,12 @@ int main(int argc, char *argv[])
     const SystemClock clock;
     switch (options->command) {
     case ServerOptions::Command::Serve: return serve(*options, clock);
+    case ServerOptions::Command::Invite: return invite(*options, clock);
     case ServerOptions::Command::AddAccount:
     case ServerOptions::Command::ChangePassword: return addAccountOrChangePassword(*options, clock);
     case ServerOptions::Command::RemoveAccount: return removeAccount(*options, clock);
     case ServerOptions::Command::ListAccounts:
+    case ServerOptions::Command::SetQuota:
     case ServerOptions::Command::DisableAccount:
     case ServerOptions::Command::EnableAccount:
     case ServerOptions::Command::ListSessions: return manageAccounts(*options, clock);
@@ -390,8 +468,10 @@ int main(int argc, char *argv[])
     case ServerOptions::Command::ListWebhooks:
     case ServerOptions::Command::RemoveWebhook: return manageWebhooks(*options, clock);
     case ServerOptions::Command::Check: return checkDatabase(options->service);
+    case ServerOptions::Command::Copy: return copyToTarget(*options);
     case ServerOptions::Command::BackUp:
     case ServerOptions::Command::Restore: return backUpOrRestore(*options, clock);
+    case ServerOptions::Command::Distribute: return distribute(options->service.databaseLocation);
     case ServerOptions::Command::Purge:
     case ServerOptions::Command::BeginEpoch: return runMaintenance(*options, clock);
     case ServerOptions::Command::ShowHelp: std::fputs(qPrintable(options->helpText), stdout); return Success;

@@ -6,6 +6,7 @@
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/objectreader.h"
 
+#include <QRegularExpression>
 #include <QTimeZone>
 #include <QtEndian>
 
@@ -15,26 +16,44 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// How far the time of a reading may be ahead of the server's clock, which may itself be behind.
+constexpr std::chrono::days maxReadingLead(30);
+
 /// An entry as the client sent it. The category is a tracker name, and the keys of the values are field
 /// names.
 struct ReadingRequest
 {
     EntryFields entry;
     bool hasTime = false;
+    bool hasUtcOffset = false;
     QString unit = {}; ///< of `value`
     Fields units = {}; ///< of `values`, by the same names
 };
+
+/// Returns the value of a JSON number, or of a string that contains only such a number.
+std::optional<double> numericValue(const JsonValue *json)
+{
+    static const QRegularExpression pattern(uR"(^\s*[+-]?(\d+(\.\d+)?|\.\d+)([eE][+-]?\d+)?\s*$)"_s);
+    const auto *content = json ? &json->content : nullptr;
+    std::string text;
+    if (const auto *number = std::get_if<JsonNumber>(content))
+        text = number->text;
+    else if (const auto *string = std::get_if<JsonString>(content);
+             string && pattern.match(string->toString()).hasMatch())
+        text = string->utf8;
+    bool isFinite = false;
+    const double value = QByteArray::fromStdString(text).toDouble(&isFinite);
+    return isFinite ? std::optional(value) : std::nullopt;
+}
 
 /// Rounds the number \p json to three fraction digits, because sensors send values such as 72.400001526. A
 /// double represents every Decimal exactly enough for this.
 Result<Decimal> toRoundedDecimal(const JsonValue *json)
 {
-    const auto *number = json ? std::get_if<JsonNumber>(&json->content) : nullptr;
-    bool isFinite = false;
-    const double value = number ? QByteArray::fromStdString(number->text).toDouble(&isFinite) : 0;
-    if (!isFinite)
+    const std::optional<double> value = numericValue(json);
+    if (!value)
         return Error{ErrorKind::InvalidValue, u"must be a number, such as 72.4"_s};
-    return Decimal::fromJsonNumber(QByteArray::number(value, 'f', 3).toStdString());
+    return Decimal::fromJsonNumber(QByteArray::number(*value, 'f', 3).toStdString());
 }
 
 EntryValues readValues(ObjectReader &members)
@@ -50,6 +69,22 @@ EntryValues readValues(ObjectReader &members)
             members.reject("values", member.name.toString() + ": "_L1 + value.error().detail);
     }
     return values;
+}
+
+void readReadingTime(ObjectReader &members, ReadingRequest &request)
+{
+    const JsonValue *json = members.any("recordedAt");
+    const std::optional<double> seconds = numericValue(json);
+    request.hasTime = json != nullptr;
+    request.hasUtcOffset = json && !seconds;
+    // Other numbers are probably milliseconds, a date such as 20260501, or from a clock that was never set.
+    if (seconds && *seconds >= 1e9 && *seconds < 1e10)
+        request.entry.recordedAt = {fromEpochMilliseconds(qRound64(*seconds * 1000))};
+    else if (seconds)
+        members.reject("recordedAt",
+                       u"must be a Unix time in seconds with ten digits, or an RFC 3339 time"_s);
+    else if (json)
+        request.entry.recordedAt = members.time("recordedAt");
 }
 
 ReadingRequest readReadingRequest(ObjectReader &members)
@@ -74,33 +109,23 @@ ReadingRequest readReadingRequest(ObjectReader &members)
             !Field{.name = name, .maximumCodePoints = maximumUnitCodePoints}.check(unit))
             members.reject("units", u"must have a short text for members of \"values\""_s);
     }
-    request.hasTime = members.any("recordedAt") != nullptr;
-    if (request.hasTime)
-        entry.recordedAt = members.time("recordedAt");
+    readReadingTime(members, request);
     entry.label = members.optionalText("label", maximumLabelCodePoints);
     return request;
 }
 
-/// Returns the current time in the chosen time zone of the account, or else in that of the API token, or else
+/// Returns \p instant in the chosen time zone of the account, or else in that of the API token, or else
 /// in the automatic one, or else in UTC.
-OffsetDateTime currentTime(const DraftContext &context, const AccountSettings &settings)
+OffsetDateTime inSenderTimeZone(Instant instant, const DraftContext &context, const AccountSettings &settings)
 {
     for (const QByteArray &id : {settings.timeZone, context.timeZone.toUtf8(), settings.automaticTimeZone}) {
         // QTimeZone would interpret an ID that is not in its list as a file path.
         if (!QTimeZone::isTimeZoneIdAvailable(id))
             continue;
-        const std::chrono::seconds offset(QTimeZone(id).offsetFromUtc(toUtcDateTime(context.now)));
-        return {context.now, std::chrono::duration_cast<std::chrono::minutes>(offset)};
+        const std::chrono::seconds offset(QTimeZone(id).offsetFromUtc(toUtcDateTime(instant)));
+        return {instant, std::chrono::duration_cast<std::chrono::minutes>(offset)};
     }
-    return {context.now};
-}
-
-/// The records of this collection remember which tracker a name first meant for a token. Clients do not sync
-/// them.
-const Collection &bindingCollection()
-{
-    static const Collection collection{u"reading_targets"_s};
-    return collection;
+    return {instant};
 }
 
 /// Returns a tracker with the fields and units of \p request.
@@ -173,6 +198,11 @@ Decoded<EntryFields> assignValues(const Tracker &tracker, const ReadingRequest &
 
 Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const DraftContext &context)
 {
+    const Instant instant = request.hasTime ? request.entry.recordedAt.instant : context.now;
+    if (instant > context.now + maxReadingLead)
+        return validationFailed(
+            {{u"/recordedAt"_s, u"is more than %1 days in the future; check the clock of the sender"_s.arg(
+                                    maxReadingLead.count())}});
     const auto records = context.records(trackerCollection().name);
     const auto settings = context.records(settingCollection().name);
     const auto bindings = context.records(bindingCollection().name);
@@ -187,13 +217,19 @@ Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const Dra
     if (const auto valid = tracker.record ? Result<void>() : tracker.checkEdit(); !valid)
         return validationFailed({{u"/values"_s, valid.error().detail}});
     EntryFields entry = trackers.followMerges(std::get<EntryFields>(assigned));
-    if (!request.hasTime)
-        entry.recordedAt = currentTime(context, AccountSettings::from(*settings));
+    if (!request.hasUtcOffset)
+        entry.recordedAt = inSenderTimeZone(instant, context, AccountSettings::from(*settings));
     completed.fields = entry;
     return completed;
 }
 
 } // namespace
+
+const Collection &bindingCollection()
+{
+    static const Collection collection{u"reading_targets"_s};
+    return collection;
+}
 
 bool assignValue(const Tracker &tracker, const TrackerField &field, const Quantity &value, EntryFields &entry)
 {
@@ -222,8 +258,14 @@ Decoded<RecordDraft> decodeReadingRequest(const QByteArray &body)
         requested.set(u"recordedAt"_s, {});
     requested.set(u"unit"_s, request.unit)
         .set(u"units"_s, request.units.isEmpty() ? FieldValue() : JsonText{encodeFields(request.units)});
-    return RecordDraft{entryCollection(), requested,
-                       [request](const DraftContext &context) { return completeReading(request, context); }};
+    // The stored entry would reveal the keys, units and merges of the tracker to an add-only token.
+    const auto redact = [requested](const Fields &stored) -> Fields {
+        return Fields(requested).set(u"recordedAt"_s, EntryFields::from(stored).recordedAt);
+    };
+    return RecordDraft{.collection = entryCollection(),
+                       .requested = requested,
+                       .complete = std::bind_front(completeReading, request),
+                       .redact = redact};
 }
 
 } // namespace daybook::server

@@ -8,6 +8,7 @@
 #include <QFile>
 #include <QMap>
 #include <QRegularExpression>
+#include <QUrl>
 
 #include <CLI/CLI.hpp>
 
@@ -31,7 +32,7 @@ Error invalidValue(const QString &value, const char *expected)
     return usageError(u"Invalid value \"%1\". Expected %2."_s.arg(value, QLatin1StringView(expected)));
 }
 
-Result<void> setDatabase(ServerOptions &options, const QString &value)
+Result<void> setDatabaseLocation(QString &location, const QString &value)
 {
     const QString scheme = u"sqlite://"_s;
     const bool isFile = value.startsWith(scheme + u'/') && !value.endsWith(u'/');
@@ -40,8 +41,19 @@ Result<void> setDatabase(ServerOptions &options, const QString &value)
         return usageError(u"Invalid database URL. Expected sqlite:///folder/file or "
                           "postgresql://user@host/database. In a password, write @, / and ? as "
                           "%40, %2F and %3F."_s);
-    options.service.databaseLocation = isFile ? value.mid(scheme.size()) : value;
+    location = isFile ? value.mid(scheme.size()) : value;
     return {};
+}
+
+Result<void> setDatabase(ServerOptions &options, const QString &value)
+{
+    return setDatabaseLocation(options.service.databaseLocation, value);
+}
+
+/// Returns \p text without the contents of PostgreSQL URLs, which may include a password.
+QString withoutDatabaseUrls(const std::string &text)
+{
+    return QString::fromStdString(text).replace(QRegularExpression(u"(postgres(ql)?://).*"_s), u"\\1..."_s);
 }
 
 Result<void> setListenAddress(HttpOptions &http, const QString &value)
@@ -66,6 +78,14 @@ Result<void> setAdminListenAddress(ServerOptions &options, const QString &value)
     return setListenAddress(*options.adminHttp, value);
 }
 
+Result<void> setPublicUrl(ServerOptions &options, const QString &value)
+{
+    options.publicUrl = canonicalServerAddress(value);
+    if (options.publicUrl.isEmpty())
+        return invalidValue(value, "a URL such as https://daybook.example.org");
+    return {};
+}
+
 Result<void> setRegistration(ServerOptions &options, const QString &value)
 {
     if (value != "open"_L1 && value != "closed"_L1)
@@ -74,20 +94,37 @@ Result<void> setRegistration(ServerOptions &options, const QString &value)
     return {};
 }
 
-Result<void> setRequestsPerMinute(ServerOptions &options, const QString &value)
+Result<void> setLimit(int &limit, const QString &value)
 {
     static const QRegularExpression pattern(uR"(^\d{1,9}$)"_s);
     if (!pattern.match(value).hasMatch())
         return invalidValue(value, "a number such as 6000, or 0 for no limit");
-    options.service.requestsPerMinute = value.toInt();
+    limit = value.toInt();
     return {};
 }
 
 Result<void> setTrustedProxy(ServerOptions &options, const QString &value)
 {
-    if (!isLoopback(value).has_value())
-        return invalidValue(value, "an IP address, such as 127.0.0.1");
-    options.http.trustedProxy = value;
+    for (const QString &item : value.split(u',')) {
+        const auto range = AddressRange::parse(item.trimmed());
+        if (!range)
+            return invalidValue(item, "IP addresses or ranges, such as 127.0.0.1,10.0.0.0/24");
+        options.http.trustedProxies += *range;
+    }
+    return {};
+}
+
+Result<void> setAllowedOrigins(ServerOptions &options, const QString &value)
+{
+    for (const QString &item : value.split(u',')) {
+        QUrl url(item.trimmed(), QUrl::StrictMode);
+        if (!url.isValid() || url.scheme().isEmpty() || url.host().isEmpty() || url.path().size() > 1 ||
+            url.hasQuery() || url.hasFragment() || !url.userInfo().isEmpty())
+            return invalidValue(item, "origins, such as https://example.org,http://localhost:3000");
+        if (url.port() == (url.scheme() == "https"_L1 ? 443 : 80))
+            url.setPort(-1); // Browsers omit the default port (RFC 6454, 6.2).
+        options.http.allowedOrigins += url.toEncoded(QUrl::RemovePath);
+    }
     return {};
 }
 
@@ -129,6 +166,23 @@ Result<void> assign(std::chrono::seconds &target, const QString &value)
     return {};
 }
 
+/// Returns the number of bytes in \p value, or 0 for no limit.
+Result<qint64> parseQuota(const QString &value)
+{
+    static const QRegularExpression pattern(uR"(^([1-9]\d{0,8}) ?([kmg]?b)$)"_s);
+    const auto match = pattern.match(value.toLower());
+    if (!match.hasMatch() && value != "none"_L1)
+        return invalidValue(value, "none, or a whole number followed by B, kB, MB or GB, such as 500MB");
+    const QMap<QString, qint64> factors = {{u"kb"_s, 1000}, {u"mb"_s, 1'000'000}, {u"gb"_s, 1'000'000'000}};
+    return match.captured(1).toLongLong() * factors.value(match.captured(2), 1);
+}
+
+Result<void> setDefaultQuota(ServerOptions &options, const QString &value)
+{
+    TRY_ASSIGN(options.service.quotaBytes, parseQuota(value));
+    return {};
+}
+
 struct OptionSpec
 {
     QString name;
@@ -147,6 +201,8 @@ const QList<OptionSpec> settings = {
      setDatabase},
     {u"listen"_s, "HOST:PORT", "IP address and port; port 0 selects a free port\n(default: 127.0.0.1:8640)",
      [](auto &options, auto &value) { return setListenAddress(options.http, value); }},
+    {u"public-url"_s, "URL", "Address of the server in invitation links\n(default: the listen address)",
+     setPublicUrl},
     {u"admin-listen"_s, "HOST:PORT",
      "Serve /metrics only here, over plain HTTP,\ntogether with /livez and /readyz", setAdminListenAddress},
     {u"tls-cert"_s, "FILE", "Serve HTTPS with this PEM certificate chain",
@@ -155,9 +211,17 @@ const QList<OptionSpec> settings = {
      [](auto &options, auto &value) { return assign(options.http.tlsKey, value); }},
     {u"allow-plain-http"_s, nullptr, "Allow plain HTTP on a non-loopback address",
      [](auto &options, auto &value) { return assign(options.allowPlainHttp, value); }},
-    {u"trusted-proxy"_s, "ADDRESS", "Trust X-Forwarded-For from this IP address", setTrustedProxy},
+    {u"trusted-proxy"_s, "LIST",
+     "Trust X-Forwarded-For from these IP addresses\nand CIDR ranges, separated by commas", setTrustedProxy},
+    {u"allowed-origins"_s, "LIST", "Let web pages at these origins use the API\n(CORS), separated by commas",
+     setAllowedOrigins},
     {u"registration"_s, "open|closed", "Whether users can sign up (default: closed)", setRegistration},
-    {u"requests-per-minute"_s, "COUNT", "Limit per device or token (default: 0, none)", setRequestsPerMinute},
+    {u"sign-ups-per-hour"_s, "COUNT",
+     "Limit per client address without an invitation;\n0 for none (default: 10)",
+     [](auto &options, auto &value) { return setLimit(options.service.signUpsPerHour, value); }},
+    {u"requests-per-minute"_s, "COUNT", "Limit per device or token (default: 0, none)",
+     [](auto &options, auto &value) { return setLimit(options.service.requestsPerMinute, value); }},
+    {u"quota"_s, "SIZE", "Storage per account, such as 1GB (default: none)", setDefaultQuota},
     {u"response-retention"_s, "TIME", "How long responses are replayed (default: 30d)",
      [](auto &options, auto &value) { return assign(options.service.responseRetention, value); }},
     {u"tombstone-retention"_s, "TIME", "How long retries are recognized (default: 400d)",
@@ -176,6 +240,8 @@ const QList<OptionSpec> commandOptions = {
      [](auto &options, auto &value) { return assign(options.username, value); }},
     {u"display-name"_s, "TEXT", "Name that the app shows for the account",
      [](auto &options, auto &value) { return assign(options.displayName, value); }},
+    {u"expires"_s, "TIME", "How long the link is valid (default: 7d)",
+     [](auto &options, auto &value) { return assign(options.invitationLifetime, value); }},
     {u"yes"_s, nullptr, "Remove the account without confirmation",
      [](auto &options, auto &value) { return assign(options.isConfirmed, value); }},
     {u"all"_s, nullptr, "Revoke the sessions of all accounts",
@@ -202,6 +268,14 @@ const QList<CommandSpec> commands = {
      "Examples:\n"
      "  daybook-server serve\n"
      "  daybook-server serve --listen 0.0.0.0:8640 --tls-cert chain.pem --tls-key key.pem"},
+    {Command::Invite,
+     nullptr,
+     "invite",
+     "Print a link to sign up or reset a password",
+     {u"username"_s, u"expires"_s, u"public-url"_s},
+     "The link works once, even if registration is closed. With --username, it sets\n"
+     "a new password for that account instead of creating an account.\n\n"
+     "Examples:\n  daybook-server invite\n  daybook-server invite --username ana --expires 1h"},
     {Command::AddAccount,
      "account",
      "add",
@@ -226,9 +300,17 @@ const QList<CommandSpec> commands = {
     {Command::ListAccounts,
      "account",
      "list",
-     "List accounts and their last activity",
+     "List accounts, their usage and last activity",
      {},
      "Example:\n  daybook-server account list"},
+    {Command::SetQuota,
+     "account",
+     "quota",
+     "Set the storage limit of an account",
+     {u"username"_s},
+     "--username is required. Over its quota, an account can only download and delete,\n"
+     "and its devices keep their unsent changes.\n\n"
+     "Example:\n  daybook-server account quota 2GB --username ana"},
     {Command::DisableAccount,
      "account",
      "disable",
@@ -290,6 +372,14 @@ const QList<CommandSpec> commands = {
      {},
      "Exits with status 1 if it finds a problem.\n\n"
      "Example:\n  daybook-server check --database sqlite:///srv/backup/server.sqlite"},
+    {Command::Copy,
+     nullptr,
+     "copy",
+     "Copy the database between SQLite and PostgreSQL",
+     {},
+     "Stop the server first. --database is the source, and is not modified.\n"
+     "The copy is verified. Devices, phones and API tokens stay signed in.\n\n"
+     "Example:\n  daybook-server copy postgresql:///daybook"},
     {Command::BackUp,
      nullptr,
      "backup",
@@ -306,6 +396,13 @@ const QList<CommandSpec> commands = {
      "All devices are signed out, and all API tokens are revoked.\n"
      "For PostgreSQL, use pg_restore.\n\n"
      "Example:\n  daybook-server restore /srv/backup/daybook-2026-05-01.sqlite"},
+    {Command::Distribute,
+     nullptr,
+     "distribute",
+     "Shard a PostgreSQL database across Citus workers",
+     {},
+     "Stop the server first. The database must be a Citus coordinator with workers.\n\n"
+     "Example:\n  daybook-server distribute --database postgresql:///daybook"},
     {Command::BeginEpoch,
      nullptr,
      "restored",
@@ -350,7 +447,7 @@ void describeCommandLine(CLI::App &app)
         addOption(app, spec, "Settings");
     for (const OptionSpec &spec : commandOptions)
         addOption(app, spec, "Account options");
-    app.add_subcommand("account", "Manage accounts: add, passwd, remove, list,\ndisable, enable");
+    app.add_subcommand("account", "Manage accounts: add, passwd, remove, list,\nquota, disable, enable");
     app.add_subcommand("session", "Manage devices and API tokens: list, revoke");
     app.add_subcommand("webhook", "Manage webhooks: add, list, remove");
 
@@ -363,6 +460,10 @@ void describeCommandLine(CLI::App &app)
             subcommand->add_option("NUMBER")->description("Number shown by \"webhook list\"")->required();
         if (command.command == Command::RevokeSessions)
             subcommand->add_option("ID")->description("ID shown by \"session list\"");
+        if (command.command == Command::Copy)
+            subcommand->add_option("TARGET_URL")->description("URL of an empty database")->required();
+        if (command.command == Command::SetQuota)
+            subcommand->add_option("SIZE")->description("A size such as 2GB, none, or default")->required();
         if (command.command == Command::BackUp)
             subcommand->add_option("FILE")->description("File to create; must not exist")->required();
         if (command.command == Command::Restore)
@@ -432,7 +533,8 @@ Result<CommandSpec> selectedCommand(const CLI::App &app)
         return usageError(u"A command is required: %1 or %2."_s.arg(names.join(", "_L1), last));
     }
     return usageError(
-        u"A command is required: serve, account, session, webhook, purge, check, backup, restore "
+        u"A command is required: serve, invite, account, session, webhook, purge, check, distribute, copy, "
+        u"backup, restore "
         "or restored."_s);
 }
 
@@ -440,7 +542,12 @@ Result<void> applyCommand(ServerOptions &options, const CommandSpec &command, co
 {
     options.command = command.command;
     options.webhook = values.value(u"URL"_s, values.value(u"NUMBER"_s));
+    if (const QString size = values.value(u"SIZE"_s, u"default"_s); size != "default"_L1) {
+        TRY_ASSIGN(options.quotaBytes, parseQuota(size));
+    }
     options.sessionId = values.value(u"ID"_s);
+    if (command.command == Command::Copy)
+        TRY(setDatabaseLocation(options.copyTarget, values.value(u"TARGET_URL"_s)));
     options.backupPath = values.value(u"FILE"_s);
     if (values.contains(u"FILE"_s) && (options.backupPath.isEmpty() || options.backupPath == "-"_L1))
         return invalidValue(options.backupPath, "the path of a file");
@@ -454,6 +561,8 @@ Result<void> applyCommand(ServerOptions &options, const CommandSpec &command, co
     if (qstrcmp(command.group, "account") == 0 && command.options.contains(u"username"_s) &&
         options.username.isEmpty())
         return usageError(u"--username is required."_s);
+    if (command.command == Command::Invite && values.contains(u"username"_s) && options.username.isEmpty())
+        return usageError(u"--username must not be empty."_s);
     const std::array selectors = {!options.sessionId.isEmpty(), !options.username.isEmpty(),
                                   options.isAllSelected};
     if (command.command == Command::RevokeSessions && std::ranges::count(selectors, true) != 1)
@@ -560,9 +669,9 @@ Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QPr
         const auto command = selectedCommand(app);
         const std::vector<std::string> unexpected = app.remaining(true);
         if (!command && !unexpected.empty() && unexpected.front()[0] != '-')
-            return usageError(u"Unknown command \"%1\". %2"_s.arg(QString::fromStdString(unexpected.front()),
+            return usageError(u"Unknown command \"%1\". %2"_s.arg(withoutDatabaseUrls(unexpected.front()),
                                                                   command.error().detail));
-        return usageError(QString::fromUtf8(error.what()) + u'.');
+        return usageError(withoutDatabaseUrls(error.what()) + u'.');
     }
 
     const OptionValues values = parsedValues(app);

@@ -25,10 +25,12 @@ struct ServerOptions
 {
     enum class Command {
         Serve,
+        Invite,
         AddAccount,
         ChangePassword,
         RemoveAccount,
         ListAccounts,
+        SetQuota,
         DisableAccount,
         EnableAccount,
         ListSessions,
@@ -38,8 +40,10 @@ struct ServerOptions
         RemoveWebhook,
         Purge,
         Check,
+        Copy,
         BackUp,
         Restore,
+        Distribute,
         BeginEpoch,
         ShowHelp,
         ShowVersion
@@ -50,16 +54,20 @@ struct ServerOptions
     HttpOptions http = {.port = 8640};
     std::optional<HttpOptions> adminHttp; ///< the listener for metrics and health checks, if any
     bool allowPlainHttp = false;
+    QString publicUrl; ///< the address in invitation links; empty to use the listen address
     QString logLevel = QStringLiteral("warning"); ///< see installJsonLogger()
 
     // Arguments of individual commands.
     QString username;
     QString displayName;
-    bool isConfirmed = false; ///< `--yes`
+    std::chrono::seconds invitationLifetime = std::chrono::days(7);
+    bool isConfirmed = false;         ///< `--yes`
+    std::optional<qint64> quotaBytes; ///< see AccountService::setQuota()
     QString sessionId;
     bool isAllSelected = false; ///< `--all`
     QString webhook;            ///< the URL to add or the number to remove
     QString backupPath;         ///< the file to write or restore
+    QString copyTarget;         ///< SQLite file path or `postgresql://` URL
     QString helpText;           ///< for ShowHelp
 };
 

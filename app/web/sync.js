@@ -53,7 +53,8 @@ async function authorized(session, method, path, headers, body) {
     throw new SyncError(current.delay.reason);
   const credentials = {'Authorization': `Bearer ${session.token}`, 'Daybook-Account': session.accountId};
   const response = await request(method, path, {...headers, ...credentials}, body);
-  if (response.delayMs > 0) {
+  // The quota does not delay downloads and deletions.
+  if (response.delayMs > 0 && response.json.code !== 'QUOTA_EXCEEDED') {
     const reason = response.json.code === 'ACCOUNT_DISABLED' ? 'disabled' : 'busy';
     const until = Date.now() + Math.min(response.delayMs, 86_400_000);
     await store.updateSession(session, {delay: {from: Date.now(), until, reason}});
@@ -86,7 +87,9 @@ async function verify(session, entries) {
 const acknowledgment = ({header, time}) =>
   ({checkpoint: header('Daybook-Checkpoint'), acknowledgedAt: time, isMissing: false, isCorrected: false, error: ''});
 
-/** Returns the changes for `entry`, or nothing if the outcome is unknown. */
+const overQuota = Symbol('overQuota');
+
+/** Returns the changes for `entry`, `overQuota` if the account is full, or nothing if the outcome is unknown. */
 async function sendCreation(session, entry) {
   const response = await authorized(session, 'POST', 'entries', {'Idempotency-Key': entry.key}, entry.body);
   const {status, header, json} = response;
@@ -96,6 +99,8 @@ async function sendCreation(session, entry) {
     const error = status === 410 && entry.isCorrected ? 'notCorrected' : '';
     return {...acknowledgment(response), contentHash, state: entry.deletionKey ? 'deleting' : 'synced', error};
   }
+  if (json.code === 'QUOTA_EXCEEDED')
+    return entry.deletionKey ? {state: 'deleting'} : overQuota;
   if (json.retryable !== false)
     return undefined;
   const errors = {'/tracker': 'rejectedTracker', '/values': 'rejectedValues'};
@@ -131,12 +136,19 @@ async function syncOnce({session, entries}) {
   }
 
   let hasFailed = false;
+  let isOverQuota = false;
   const current = (await store.load()).entries.filter(({accountId}) => accountId === session.accountId);
   for (let entry of current) {
+    if (isOverQuota && !entry.deletionKey)
+      continue;
     if (!entry.wasSent)
       entry = await store.updateEntry(entry, {wasSent: true});
     while (entry && isQueued(entry)) {
       const changes = await (entry.state === 'pending' ? sendCreation : sendDeletion)(session, entry);
+      if (changes === overQuota) {
+        isOverQuota = true;
+        break;
+      }
       hasFailed ||= !changes;
       entry = changes && await store.updateEntry(entry, changes);
     }
@@ -149,6 +161,8 @@ async function syncOnce({session, entries}) {
   }
   if (hasFailed)
     throw new SyncError('unreachable');
+  if (isOverQuota)
+    throw new SyncError('overQuota');
 }
 
 /**
@@ -169,7 +183,8 @@ export function startSyncing(report) {
         report();
       } catch (error) {
         const {session = {}} = await store.load().catch(() => ({}));
-        delayMs = remainingDelayMs(session) || Math.min(1000 * 2 ** failures++, maxBackoffMs) * (1 - Math.random() / 2);
+        if (error.message !== 'overQuota')
+          delayMs = remainingDelayMs(session) || Math.min(1000 * 2 ** failures++, maxBackoffMs) * (1 - Math.random() / 2);
         report(error);
       }
       const timer = setTimeout(wake, delayMs);

@@ -23,6 +23,8 @@ export const texts = {
   unreachable: ['The server cannot be reached. Check your connection.', '서버에 연결할 수 없습니다. 네트워크를 확인하세요.'],
   busy: ['The server is busy. Sending will resume later.', '서버가 사용 중입니다. 잠시 후 전송을 재개합니다.'],
   disabled: ['The account is disabled. Ask the server administrator to enable it.', '계정이 비활성화되었습니다. 서버 관리자에게 활성화를 요청하세요.'],
+  overQuota: ['Your storage on the server is full. Delete entries that you no longer need, or ask the server administrator for more space.',
+    '서버의 저장 공간이 가득 찼습니다. 필요 없는 기록을 삭제하거나 서버 관리자에게 추가 공간을 요청하세요.'],
   tooManyTrackers: ['The account has too many trackers for a phone. Use your computer.', '트래커가 너무 많아 휴대전화에서 사용할 수 없습니다. 컴퓨터를 사용하세요.'],
   storageFull: ['Cannot save, because the storage is full. Earlier entries are kept. Free some space without clearing the browser’s data, then try again.',
     '저장 공간이 가득 차 저장할 수 없습니다. 이전 기록은 보관되어 있습니다. 브라우저 데이터를 지우지 말고 공간을 확보한 후 다시 시도하세요.'],

@@ -2665,6 +2665,14 @@
         <source>Record entries in the browser of a phone</source>
         <translation>휴대전화 브라우저에서 기록을 입력합니다</translation>
     </message>
+    <message>
+        <source>De&amp;lete Account…</source>
+        <translation>계정 삭제(&amp;L)…</translation>
+    </message>
+    <message>
+        <source>Permanently delete this account and its entries from the server</source>
+        <translation>이 계정과 기록을 서버에서 영구적으로 삭제합니다</translation>
+    </message>
 </context>
 <context>
     <name>PasswordError</name>
@@ -2993,6 +3001,30 @@
     <message>
         <source>If this network requires a sign-in, complete it in a browser. %1 retries automatically.</source>
         <translation>이 네트워크에 로그인이 필요하면 브라우저에서 로그인하세요. %1이 자동으로 다시 시도합니다.</translation>
+    </message>
+    <message>
+        <source>the link is incorrect or was revoked</source>
+        <translation>링크가 올바르지 않거나 해지되었습니다</translation>
+    </message>
+    <message>
+        <source>Ask the server administrator for a new link.</source>
+        <translation>서버 관리자에게 새 링크를 요청하세요.</translation>
+    </message>
+    <message>
+        <source>the link has expired</source>
+        <translation>링크가 만료되었습니다</translation>
+    </message>
+    <message>
+        <source>the link has already been used</source>
+        <translation>이미 사용된 링크입니다</translation>
+    </message>
+    <message>
+        <source>your storage on the server is full</source>
+        <translation>서버의 저장 공간이 가득 찼습니다</translation>
+    </message>
+    <message>
+        <source>Delete entries that you no longer need, or ask the server administrator for more space.</source>
+        <translation>필요 없는 기록을 삭제하거나 서버 관리자에게 추가 공간을 요청하세요.</translation>
     </message>
 </context>
 <context>
@@ -4666,6 +4698,10 @@ Last error: %2</source>
         <source>Skip</source>
         <translation>건너뛰기</translation>
     </message>
+    <message>
+        <source>Your storage on the server is full. Changes are kept on this device and will be sent when there is space. Delete entries that you no longer need, or ask the server administrator for more space.</source>
+        <translation>서버의 저장 공간이 가득 찼습니다. 변경 사항은 이 기기에 보관되며 공간이 생기면 전송됩니다. 필요 없는 기록을 삭제하거나 서버 관리자에게 추가 공간을 요청하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ChangePasswordDialog</name>
@@ -5060,6 +5096,22 @@ Last error: %2</source>
     <message>
         <source>The phone is connected.</source>
         <translation>휴대전화가 연결되었습니다.</translation>
+    </message>
+    <message>
+        <source>Deleting the account signs you out. Continue?</source>
+        <translation>계정을 삭제하면 로그아웃됩니다. 계속할까요?</translation>
+    </message>
+    <message>
+        <source>C&amp;ontinue</source>
+        <translation>계속(&amp;O)</translation>
+    </message>
+    <message>
+        <source>The account was deleted. To export or remove the copy on this device, choose Account &gt; Sign In.</source>
+        <translation>계정을 삭제했습니다. 이 기기의 사본을 내보내거나 제거하려면 계정 &gt; 로그인을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The server did not confirm the deletion. Sign in if asked, and try again. If your password is no longer accepted, the account may already be deleted.</source>
+        <translation>서버가 삭제를 확인하지 않았습니다. 필요하면 로그인한 후 다시 시도하세요. 비밀번호로 더 이상 로그인할 수 없다면 계정이 이미 삭제되었을 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -5544,6 +5596,29 @@ If you have moved the database, quit and put it back in this folder:
     <message>
         <source>This day already has such an entry.</source>
         <translation>이 날짜에는 같은 기록이 이미 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DeleteAccountDialog</name>
+    <message>
+        <source>Delete Account</source>
+        <translation>계정 삭제</translation>
+    </message>
+    <message>
+        <source>This permanently deletes the account “%1” and all of its entries from %2. It cannot be undone.</source>
+        <translation>%2에서 “%1” 계정과 모든 기록을 영구적으로 삭제합니다. 되돌릴 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>All devices are signed out. Each computer keeps its copy, including unsynced changes, until you remove it. To keep using your entries, export them first.</source>
+        <translation>모든 기기가 로그아웃됩니다. 각 컴퓨터의 사본은 동기화되지 않은 변경 사항을 포함하여 직접 제거할 때까지 유지됩니다. 기록을 계속 사용하려면 먼저 내보내세요.</translation>
+    </message>
+    <message>
+        <source>&amp;Password:</source>
+        <translation>비밀번호(&amp;P):</translation>
+    </message>
+    <message>
+        <source>Enter your password.</source>
+        <translation>비밀번호를 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -8533,8 +8608,24 @@ Last error: %2 %3</source>
         <translation>비밀번호 확인</translation>
     </message>
     <message>
-        <source>If you have forgotten your password, ask the server administrator to set a new one. The entries on this device are kept.</source>
-        <translation>비밀번호를 잊었다면 서버 관리자에게 새 비밀번호 설정을 요청하세요. 이 기기의 기록은 유지됩니다.</translation>
+        <source>https://daybook.example.org or an invitation link</source>
+        <translation>https://daybook.example.org 또는 초대 링크</translation>
+    </message>
+    <message>
+        <source>If you have forgotten your password, ask the server administrator for a link and paste it here. The entries on this device are kept.</source>
+        <translation>비밀번호를 잊었다면 서버 관리자에게 링크를 요청하여 여기에 붙여넣으세요. 이 기기의 기록은 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>Set Password</source>
+        <translation>비밀번호 설정</translation>
+    </message>
+    <message>
+        <source>&amp;New password:</source>
+        <translation>새 비밀번호(&amp;N):</translation>
+    </message>
+    <message>
+        <source>The link is incomplete. Copy all of it and paste it again.</source>
+        <translation>링크가 완전하지 않습니다. 전체를 복사하여 다시 붙여넣으세요.</translation>
     </message>
 </context>
 <context>
@@ -9079,6 +9170,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Account disabled</source>
         <translation>계정 비활성화됨</translation>
+    </message>
+    <message>
+        <source>Server storage full</source>
+        <translation>서버 저장 공간 부족</translation>
     </message>
 </context>
 <context>

@@ -158,6 +158,14 @@ void AccountClient::changePassword(const QString &currentPassword, const QString
               }});
 }
 
+void AccountClient::deleteAccount(const QString &password)
+{
+    d->start({"POST", path::accountDeletion, encodeAccountDeletion(password), [this](const QByteArray &) {
+                  Q_EMIT accountDeleted();
+                  return true;
+              }});
+}
+
 void AccountClient::listDevices() { d->list(path::sessions, &AccountClient::devicesListed); }
 
 void AccountClient::signOutDevice(const QString &id)

@@ -29,6 +29,8 @@ public:
     /// Changes the password and emits passwordChanged(). The server signs out all other devices, and revokes
     /// the read-only tokens among tokensAffectedByPasswordChange().
     void changePassword(const QString &currentPassword, const QString &newPassword);
+    /// Deletes the account on the server and emits accountDeleted().
+    void deleteAccount(const QString &password);
 
     /// Requests the signed-in devices and emits devicesListed().
     void listDevices();
@@ -52,6 +54,7 @@ public:
 
 Q_SIGNALS:
     void passwordChanged();
+    void accountDeleted();
     /// The most recently used device comes first.
     void devicesListed(const QList<daybook::Credential> &devices);
     void deviceSignedOut(const QString &id);

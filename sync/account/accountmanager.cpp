@@ -119,12 +119,12 @@ public:
         return future();
     }
 
-    AccountFuture<SignInResult> signUp(const QString &displayName)
+    AccountFuture<SignInResult> signUp(const QString &displayName, const QString &invitation)
     {
         if (m_manager.database.path.isEmpty())
             finish(notOpenError());
         else
-            m_client.signUp(m_input.server, m_input.username, m_input.password, displayName);
+            m_client.signUp(m_input.server, m_input.username, m_input.password, displayName, invitation);
         return future();
     }
 
@@ -457,9 +457,10 @@ AccountFuture<SignInResult> AccountManager::signIn(const SignInInput &input)
     return (new SignInCall(*d, input))->signIn();
 }
 
-AccountFuture<SignInResult> AccountManager::signUp(const SignInInput &input, const QString &displayName)
+AccountFuture<SignInResult> AccountManager::signUp(const SignInInput &input, const QString &displayName,
+                                                   const QString &invitation)
 {
-    return (new SignInCall(*d, input))->signUp(displayName);
+    return (new SignInCall(*d, input))->signUp(displayName, invitation);
 }
 
 AccountFuture<SignInResult> AccountManager::changeServer(const SignInInput &input,
@@ -588,6 +589,11 @@ AccountFuture<void> AccountManager::changePassword(const QString &currentPasswor
 {
     return d->request<void>(&AccountClient::passwordChanged, &AccountClient::changePassword, currentPassword,
                             newPassword);
+}
+
+AccountFuture<void> AccountManager::deleteAccount(const QString &password)
+{
+    return d->request<void>(&AccountClient::accountDeleted, &AccountClient::deleteAccount, password);
 }
 
 AccountFuture<QList<Credential>> AccountManager::devices()

@@ -141,8 +141,11 @@ public:
     /// Obtains and stores a session, makes its account current, and signs out the previous account. Check
     /// SignInResult::outcome. Cancels an unfinished sign-in.
     AccountFuture<SignInResult> signIn(const SignInInput &input);
-    /// Creates an account and then works like signIn(). The server must allow registration.
-    AccountFuture<SignInResult> signUp(const SignInInput &input, const QString &displayName = {});
+    /// Creates an account and then works like signIn(). The server must allow registration, or
+    /// \p invitation must be an Invitation::code. With the code of a password reset, sets the password of the
+    /// existing account instead. After a lost response, repeat the call.
+    AccountFuture<SignInResult> signUp(const SignInInput &input, const QString &displayName = {},
+                                       const QString &invitation = {});
     /// Works like signIn(), but moves the account with \p serverAccountId to the server of \p input. Its
     /// records and unsynced changes are kept. Neither address receives the tokens of the other.
     AccountFuture<SignInResult> changeServer(const SignInInput &input, const QString &serverAccountId);
@@ -214,6 +217,10 @@ public:
     /// Changes the password. The server signs out all other devices, and revokes the read-only tokens among
     /// tokensAffectedByPasswordChange().
     AccountFuture<void> changePassword(const QString &currentPassword, const QString &newPassword);
+    /// Permanently deletes the account and its records on the server, and ends all of its sessions. Changes
+    /// no local data; call signOut() or scheduleRemoval() afterward. A retry after a lost response fails with
+    /// AccountError::Reason::SessionEnded.
+    AccountFuture<void> deleteAccount(const QString &password);
     AccountFuture<QList<Credential>> devices(); ///< including paired phones; most recently used first
     /// Ends the session \p id of another device. The server also revokes the read-only tokens among
     /// tokensAffectedBySignOut(). Fails with NotFound if the account has no such session.

@@ -76,12 +76,12 @@ AuthClient::AuthClient(std::unique_ptr<Transport> transport, QObject *parent)
 AuthClient::~AuthClient() = default;
 
 void AuthClient::signUp(const QString &serverOrigin, const QString &username, const QString &password,
-                        const QString &displayName)
+                        const QString &displayName, const QString &invitation)
 {
     const Result<QString> origin = canonicalOrigin(serverOrigin);
     if (!origin)
         return failLater(origin.error());
-    d->call = d->transport->send(signUpRequest(*origin, username, password, displayName),
+    d->call = d->transport->send(signUpRequest(*origin, username, password, displayName, invitation),
                                  [this, origin = *origin](const TransportReply &reply) {
                                      const auto account =
                                          isServerSuccess(reply) ? decodeAccount(reply.body) : std::nullopt;

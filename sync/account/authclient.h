@@ -36,7 +36,7 @@ public:
     /// \p serverOrigin is user input such as `https://example.org/`. The emitted account contains its
     /// canonical form.
     void signUp(const QString &serverOrigin, const QString &username, const QString &password,
-                const QString &displayName);
+                const QString &displayName, const QString &invitation = {});
     /// Creates a session and emits signedIn() or failed().
     void signIn(const QString &serverOrigin, const QString &username, const QString &password);
     /// Revokes the session of \p tokens, refreshing it first if the access token has expired.

@@ -16,9 +16,11 @@ constexpr Milliseconds clockOffsetTolerance = std::chrono::seconds(1);
 
 void ConnectionMonitor::recordOutcome(const RequestOutcome &outcome, Instant now, Direction direction)
 {
-    // In a batch, a success must not hide the error of another operation.
-    const auto failure = std::ranges::find_if(
-        outcome.responses, [](const ClassifiedResponse &each) { return !each.outcome.errorCode.isEmpty(); });
+    // In a batch, a success must not hide the error of another operation. QueueSummary reports an exceeded
+    // quota instead, because that condition can end without a request.
+    const auto failure = std::ranges::find_if(outcome.responses, [](const ClassifiedResponse &each) {
+        return !each.outcome.errorCode.isEmpty() && each.kind != ClassifiedResponse::Kind::OverQuota;
+    });
     const bool isError = failure != outcome.responses.end();
     const ClassifiedResponse &response = isError ? *failure : outcome.responses.first();
     const bool isServerResponse = outcome.isFromServer(response);
@@ -29,8 +31,8 @@ void ConnectionMonitor::recordOutcome(const RequestOutcome &outcome, Instant now
                               : ServiceStatus::Connection::NotResponding;
     m_status.untrustedCertificate = outcome.reply.untrustedCertificate;
     if (isError || direction == Direction::Push || !m_isPushError) {
-        m_status.lastErrorCode = response.outcome.errorCode;
-        m_status.lastErrorDetail = response.outcome.errorDetail;
+        m_status.lastErrorCode = isError ? response.outcome.errorCode : QString();
+        m_status.lastErrorDetail = isError ? response.outcome.errorDetail : QString();
         m_isPushError = isError && direction == Direction::Push;
     }
     const auto offset = isServerResponse ? clockOffset(outcome.reply, outcome.sentAt, now) : std::nullopt;

@@ -203,6 +203,13 @@ Result<ChangedRecords> Pusher::commit(const QList<Lease> &leases, QList<Classifi
     }
     TRY_ASSIGN(const auto acknowledged, m_store.recordAcknowledged(acknowledgments));
     changed += acknowledged;
+    // Each completed operation suggests free space. Resuming two for each empties the queue quickly, but
+    // wastes few attempts if the account is soon full again.
+    const auto completedCount = acknowledgments.size() +
+                                std::ranges::count(responses, Kind::Conflict, &ClassifiedResponse::kind) +
+                                std::ranges::count(responses, Kind::Rejected, &ClassifiedResponse::kind);
+    TRY_ASSIGN(const auto resumed, m_store.resumeHeld(2 * static_cast<int>(completedCount)));
+    changed += resumed;
     if (!isBatch || !isFullyAcknowledged || !isBatchingEnabled())
         return changed;
     TRY_ASSIGN(const auto leased, m_store.leaseNextBatch(m_batchSize.value(), m_trigger));
@@ -223,6 +230,7 @@ Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedRespo
     switch (response.kind) {
     case Kind::Conflict: return m_store.recordConflict(lease, outcome, response.serverState);
     case Kind::Rejected: return m_store.recordRejected(lease, outcome);
+    case Kind::OverQuota: return m_store.recordRetry(lease, outcome, {});
     case Kind::Throttled:
         response.backoff =
             throttleBackoff(response.retryAfter, m_stateMachine.backoffState().probeStep, m_random);

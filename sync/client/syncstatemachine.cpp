@@ -65,6 +65,7 @@ void SyncStateMachine::handleResponse(const ClassifiedResponse &response, Instan
     case ClassifiedResponse::Kind::Conflict:
     case ClassifiedResponse::Kind::Rejected:
     case ClassifiedResponse::Kind::ServerTooOld:
+    case ClassifiedResponse::Kind::OverQuota:
         if (isPush)
             m_failingRecords.clear();
         return handleSuccess();

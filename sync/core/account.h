@@ -65,6 +65,7 @@ struct QueueSummary
         nextAttemptAt; ///< earliest backoff expiry; empty if an operation is ready or none is queued
     std::optional<Instant> throttledUntil;     ///< set while the server throttles the account
     std::optional<Instant> lastAcknowledgedAt; ///< latest acknowledgment that has not been purged
+    bool isOverQuota = false;                  ///< operations wait for free space on the server
 
     /// Returns the number of operations that will be sent without user action.
     qint64 queued() const { return pending + sending + retryWaiting; }
@@ -88,6 +89,21 @@ DAYBOOKSYNC_EXPORT bool hasLoopbackHost(const QUrl &url);
 /// Returns true if \p url uses plain HTTP and its host is not a loopback host. Signing in or signing up at
 /// such a server requires the user's explicit consent.
 DAYBOOKSYNC_EXPORT bool requiresPlainHttpConsent(const QUrl &url);
+
+/// A single-use code from the server's operator, which creates an account or resets a password.
+struct DAYBOOKSYNC_EXPORT Invitation
+{
+    QString server;        ///< see canonicalServerAddress()
+    QString code;          ///< 32 lowercase hexadecimal digits; never log it
+    QString username = {}; ///< set only for a password reset
+
+    bool isPasswordReset() const { return !username.isEmpty(); }
+    /// Returns `SERVER/#invite=CODE` or `SERVER/#reset=USERNAME:CODE`. Browsers do not send the fragment.
+    QString link() const;
+    /// Parses the last link() in \p text. Ignores the surrounding text, such as the content of a field into
+    /// which the link was pasted.
+    static std::optional<Invitation> fromLink(const QString &text);
+};
 
 /// A server certificate that failed TLS verification, for example because it is self-signed or expired.
 struct ServerCertificate

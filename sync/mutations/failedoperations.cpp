@@ -171,6 +171,8 @@ Result<void> FailedOperations::unblockDeletion(Transaction &transaction, const R
         return {};
     if (pending.isRejected() && !conflictsWithUpload(pending.operations, *pending.head()))
         return sendAsNew(transaction, id);
+    if (pending.isOverQuota())
+        return cancelIfHasSuccessor(transaction, id);
     // The deletion targets the server's record, so only the user may discard it.
     if (pending.head()->mayExistOnServer)
         return {};

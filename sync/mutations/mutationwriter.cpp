@@ -383,7 +383,7 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
         operation->mayExistOnServer = true;
     if (plan.supersedes == CoalescingPlan::Supersedes::AllOperations)
         return m_context.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);
-    if (operation && (pending.isRejected() || pending.isServerTooOld()))
+    if (operation && (pending.isRejected() || isBlockedByHead(mutation, pending)))
         TRY(requestCancel(transaction, *pending.head()));
     if (plan.supersedes == CoalescingPlan::Supersedes::LastOperation) {
         const OperationId successorId = operation ? operation->id : OperationId();

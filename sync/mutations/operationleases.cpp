@@ -1,6 +1,7 @@
 #include "sync/mutations/operationleases.h"
 
 #include "sync/queue/backoffstate.h"
+#include "sync/queue/coalescing.h"
 #include "sync/queue/payload.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/record/record.h"
@@ -18,6 +19,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr Milliseconds ownerCheckInterval = std::chrono::seconds(1);
+constexpr Milliseconds quotaProbeInterval = std::chrono::minutes(1);
 
 AttemptOutcome outcomeWithoutResponse(AttemptResult result, QLatin1StringView code)
 {
@@ -54,7 +56,8 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
     TRY_ASSIGN(auto ready, m_context.queue.ready(now, limit));
     QList<Operation> abandoned;
     QList<Operation> others;
-    QSet<RecordId> changed = recovered;
+    TRY_ASSIGN(const auto probed, scheduleQuotaProbe(transaction));
+    QSet<RecordId> changed = recovered + QSet<RecordId>(probed.begin(), probed.end());
     for (Operation &operation : ready) {
         // A proxy that rejects one operation would reject every batch that contains it.
         const bool needsOwnRequest =
@@ -194,7 +197,7 @@ Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Oper
         next.lastErrorCode = outcome.errorCode;
         next.lastErrorDetail = outcome.errorDetail;
     }
-    if (state == OperationState::RetryWaiting) {
+    if (state == OperationState::RetryWaiting && !isQuotaError(outcome.errorCode)) {
         next.backoffStartedAt = now;
         next.backoffDuration = delay;
     }
@@ -221,6 +224,7 @@ Result<ChangedRecords> OperationLeases::release(Transaction &transaction)
 
 Result<ChangedRecords> OperationLeases::expireBackoffs(Transaction &transaction, int limit)
 {
+    TRY(scheduleQuotaProbe(transaction));
     const Instant now = m_context.clock.now();
     TRY_ASSIGN(const auto waiting, m_context.queue.backingOff(now, limit));
     ChangedRecords changed;
@@ -234,6 +238,27 @@ Result<ChangedRecords> OperationLeases::expireBackoffs(Transaction &transaction,
         changed.append(operation.recordId);
     }
     return changed;
+}
+
+Result<ChangedRecords> OperationLeases::resumeHeld(Transaction &transaction, int limit, Milliseconds delay)
+{
+    TRY_ASSIGN(const auto held, m_context.queue.held(limit));
+    ChangedRecords changed;
+    for (const Operation &operation : held) {
+        Operation scheduled = operation;
+        scheduled.backoffStartedAt = m_context.clock.now();
+        scheduled.backoffDuration = delay;
+        TRY(transition(transaction, operation, scheduled));
+        changed.append(operation.recordId);
+    }
+    return changed;
+}
+
+/// Ensures that one retry will detect free space while operations are held.
+Result<ChangedRecords> OperationLeases::scheduleQuotaProbe(Transaction &transaction)
+{
+    TRY_ASSIGN(const bool isNeeded, m_context.queue.needsQuotaProbe());
+    return isNeeded ? resumeHeld(transaction, 1, quotaProbeInterval) : ChangedRecords();
 }
 
 Result<void> OperationLeases::transition(Transaction &transaction, const Operation &from, const Operation &to)

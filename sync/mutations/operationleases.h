@@ -40,7 +40,7 @@ public:
     /// operation has finished.
     Result<std::optional<Operation>> leasedOperation(const Lease &lease) const;
     /// Finishes the attempt of a leased operation and moves it to \p state. \p delay applies only to
-    /// RetryWaiting.
+    /// RetryWaiting. After QUOTA_EXCEEDED, the operation is held instead.
     Result<void> finishAttempt(Transaction &transaction, const Operation &operation,
                                const AttemptOutcome &outcome, OperationState state, Milliseconds delay = {});
     /// Makes the leased \p operation pending again and records its attempt as aborted.
@@ -49,8 +49,11 @@ public:
     Result<ChangedRecords> release(Transaction &transaction);
     /// Makes up to \p limit backing-off operations due immediately.
     Result<ChangedRecords> expireBackoffs(Transaction &transaction, int limit);
+    /// Makes up to \p limit held operations due after \p delay; see OperationQueue::held().
+    Result<ChangedRecords> resumeHeld(Transaction &transaction, int limit, Milliseconds delay);
 
 private:
+    Result<ChangedRecords> scheduleQuotaProbe(Transaction &transaction);
     Result<bool> isPaused(Instant now) const;
     Result<QSet<RecordId>> recoverExpired(Transaction &transaction, Instant now);
     Result<QSet<RecordId>> recoverFromDeadOwners(Transaction &transaction);

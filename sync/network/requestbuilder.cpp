@@ -153,9 +153,10 @@ TransportRequest withHistory(TransportRequest request, const HistoryPosition &hi
 }
 
 TransportRequest signUpRequest(const QString &serverOrigin, const QString &username, const QString &password,
-                               const QString &displayName)
+                               const QString &displayName, const QString &invitation)
 {
-    return jsonPostRequest(serverOrigin, path::accounts, encodeSignUp({username, password, displayName}));
+    return jsonPostRequest(serverOrigin, path::accounts,
+                           encodeSignUp({username, password, displayName, invitation}));
 }
 
 TransportRequest signInRequest(const QString &serverOrigin, const QString &username, const QString &password,

@@ -33,7 +33,7 @@ TransportRequest changesRequest(const Account &account, const Schema &schema, co
 TransportRequest withHistory(TransportRequest request, const HistoryPosition &history);
 
 TransportRequest signUpRequest(const QString &serverOrigin, const QString &username, const QString &password,
-                               const QString &displayName);
+                               const QString &displayName, const QString &invitation = {});
 TransportRequest signInRequest(const QString &serverOrigin, const QString &username, const QString &password,
                                const QString &deviceName);
 TransportRequest refreshRequest(const QString &serverOrigin, const QString &refreshToken);

@@ -418,6 +418,9 @@ ClassifiedResponse classifyResponse(const Operation &operation, const TransportR
     const std::optional<Problem> problem = decodeServerProblem(reply, operation.collection);
     if (problem && !isPossibleRejection(operation, *problem))
         return unexpectedResponse(reply);
+    if (problem && problem->code == ProblemCode::QuotaExceeded)
+        return withoutBackoff(makeResponse(Kind::OverQuota, AttemptResult::Deferred, reply,
+                                           problemInfo(problem->code).name, problem->detail));
     const ClassifiedResponse result = classifyError(reply, problem, now);
     return problem && result.kind == Kind::Rejected
                ? classifyRecordRejection(operation, reply, *problem, result)

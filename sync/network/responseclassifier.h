@@ -25,6 +25,7 @@ struct ClassifiedResponse
         Throttled,        ///< pause the account for retryAfter or the probe backoff
         ServerError,      ///< retry after the operation's backoff
         ServerTooOld,     ///< not executed, because the server must be updated; retry after the backoff
+        OverQuota,        ///< not executed, because the account's storage is full; hold the operation
         SessionExpired,   ///< refresh the access token and retry
         AccountMismatch,  ///< the token belongs to another account; pause syncing
         NotReachable,     ///< nothing was sent; back off and then probe the server

@@ -102,7 +102,8 @@ struct SignUpRequest
 {
     QString username;
     QString password;
-    QString displayName; ///< optional
+    QString displayName;     ///< optional
+    QString invitation = {}; ///< optional; an Invitation::code
 
     bool operator==(const SignUpRequest &) const = default;
 };
@@ -151,6 +152,8 @@ QByteArray encodeSignIn(const SignInRequest &request);
 Decoded<SignInRequest> decodeSignIn(const QByteArray &body);
 QByteArray encodePasswordChange(const PasswordChange &change);
 Decoded<PasswordChange> decodePasswordChange(const QByteArray &body);
+QByteArray encodeAccountDeletion(const QString &accountPassword);
+Decoded<QString> decodeAccountDeletion(const QByteArray &body);
 QByteArray encodeRefresh(const QString &refreshToken);
 Decoded<QString> decodeRefresh(const QByteArray &body);
 QByteArray encodeSession(const SessionResource &session);

@@ -34,6 +34,9 @@ constexpr auto problems = std::to_array<ProblemInfo>({
     {AccountMismatch, "ACCOUNT_MISMATCH"_L1, 403, "The operation belongs to another account"_L1, false},
     {AccountDisabled, "ACCOUNT_DISABLED"_L1, 403, "The account is disabled"_L1, true},
     {RegistrationClosed, "REGISTRATION_CLOSED"_L1, 403, "Registration is closed"_L1, false},
+    {InvitationInvalid, "INVITATION_INVALID"_L1, 403, "The invitation is not valid"_L1, false},
+    {InvitationExpired, "INVITATION_EXPIRED"_L1, 403, "The invitation has expired"_L1, false},
+    {InvitationUsed, "INVITATION_USED"_L1, 409, "The invitation has already been used"_L1, false},
     {EntryNotFound, "ENTRY_NOT_FOUND"_L1, 404, "The entry was not found"_L1, false},
     {OperationUnknown, "OPERATION_UNKNOWN"_L1, 404, "The operation was not found"_L1, false},
     {NotFound, "NOT_FOUND"_L1, 404, "The resource was not found"_L1, false},
@@ -64,6 +67,7 @@ constexpr auto problems = std::to_array<ProblemInfo>({
     {PreconditionRequired, "PRECONDITION_REQUIRED"_L1, 428, "If-Match is required"_L1, false},
     {RateLimited, "RATE_LIMITED"_L1, 429, "Too many requests"_L1, true},
     {InternalError, "INTERNAL_ERROR"_L1, 500, "Internal server error"_L1, true},
+    {QuotaExceeded, "QUOTA_EXCEEDED"_L1, 507, "The account's storage is full"_L1, true},
     {StorageUnavailable, "STORAGE_UNAVAILABLE"_L1, 503, "The server's storage is not available"_L1, true},
 });
 

@@ -27,6 +27,9 @@ enum class ProblemCode {
     AccountMismatch,
     AccountDisabled,
     RegistrationClosed,
+    InvitationInvalid,
+    InvitationExpired,
+    InvitationUsed,
     EntryNotFound,
     OperationUnknown,
     NotFound,
@@ -53,6 +56,7 @@ enum class ProblemCode {
     PreconditionRequired,
     RateLimited,
     InternalError,
+    QuotaExceeded,
     StorageUnavailable,
 };
 

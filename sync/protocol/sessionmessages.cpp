@@ -88,18 +88,21 @@ std::optional<AccountResource> decodeAccount(const QByteArray &body)
 
 QByteArray encodeSignUp(const SignUpRequest &request)
 {
-    return JsonWriter()
-        .text(username, request.username)
+    JsonWriter writer;
+    writer.text(username, request.username)
         .text(password, request.password)
-        .text(displayName, request.displayName)
-        .object();
+        .text(displayName, request.displayName);
+    if (!request.invitation.isEmpty()) // A version 1.0 server rejects this member.
+        writer.text("invitation"_L1, request.invitation);
+    return writer.object();
 }
 
 Decoded<SignUpRequest> decodeSignUp(const QByteArray &body)
 {
     return decodeRequest(body, [](ObjectReader &members) {
         return SignUpRequest{members.text(username, checkUsername), members.text(password, checkNewPassword),
-                             members.optionalText(displayName, maximumDisplayNameCodePoints)};
+                             members.optionalText(displayName, maximumDisplayNameCodePoints),
+                             members.optionalText("invitation"_L1, maximumTokenCodePoints)};
     });
 }
 
@@ -135,6 +138,17 @@ Decoded<PasswordChange> decodePasswordChange(const QByteArray &body)
         return PasswordChange{members.text(currentPassword, maximumPasswordCodePoints),
                               members.text(newPassword, checkNewPassword)};
     });
+}
+
+QByteArray encodeAccountDeletion(const QString &accountPassword)
+{
+    return JsonWriter().text(password, accountPassword).object();
+}
+
+Decoded<QString> decodeAccountDeletion(const QByteArray &body)
+{
+    return decodeRequest(
+        body, [](ObjectReader &members) { return members.text(password, maximumPasswordCodePoints); });
 }
 
 QByteArray encodeRefresh(const QString &token) { return JsonWriter().text(refreshToken, token).object(); }

@@ -1,5 +1,6 @@
 #include "sync/queue/coalescing.h"
 
+#include "sync/protocol/problem.h"
 #include "sync/queue/payload.h"
 
 #include <algorithm>
@@ -170,6 +171,17 @@ std::optional<Fields> stateWithout(const Operation &canceled, const std::optiona
     return mergeFields(canceled.collection, *local, *remote, *canceled.base).fields;
 }
 
+bool isQuotaError(const QString &errorCode)
+{
+    return errorCode == problemInfo(ProblemCode::QuotaExceeded).name;
+}
+
+bool isBlockedByHead(const Mutation &mutation, const PendingOperations &pending)
+{
+    return pending.isServerTooOld() || (pending.isOverQuota() && mutation.isDeletion() &&
+                                        !conflictsWithUpload(pending.operations, *pending.head()));
+}
+
 bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending)
 {
     if (pending.operations.isEmpty())
@@ -179,8 +191,8 @@ bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending
     case OperationState::PermanentFailed: return !pending.mayHaveArrived;
     case OperationState::Pending:
     case OperationState::RetryWaiting:
-        return !pending.mayHaveArrived &&
-               (pending.isServerTooOld() || (mutation.isUndo && !isUnsent(head) && !head.mayExistOnServer));
+        return !pending.mayHaveArrived && (isBlockedByHead(mutation, pending) ||
+                                           (mutation.isUndo && !isUnsent(head) && !head.mayExistOnServer));
     default: return false;
     }
 }

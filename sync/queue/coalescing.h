@@ -26,6 +26,9 @@ struct Mutation
     bool isDeletion() const { return !fields; }
 };
 
+/// Returns true if \p errorCode is QUOTA_EXCEEDED.
+bool isQuotaError(const QString &errorCode);
+
 /// The unfinished operations of a record in queue order. The first operation is called the head.
 struct PendingOperations
 {
@@ -43,7 +46,16 @@ struct PendingOperations
         return head() != nullptr && head()->state != OperationState::Sending &&
                head()->lastErrorCode == clientcode::serverTooOld;
     }
+    /// Returns true if the first operation waits for free space in the account.
+    bool isOverQuota() const
+    {
+        return head() != nullptr && head()->state == OperationState::RetryWaiting &&
+               isQuotaError(head()->lastErrorCode);
+    }
 };
+
+/// Returns true if the server defers the first operation indefinitely, but may accept \p mutation.
+bool isBlockedByHead(const Mutation &mutation, const PendingOperations &pending);
 
 /// Returns true if \p head is in conflict until an update of the application accepts the server state.
 bool isMergePostponed(const Operation &head);
@@ -104,9 +116,9 @@ std::optional<Fields> stateWithout(const Operation &canceled, const std::optiona
 
 /// Returns true if \p mutation may supersede the record's first operation.
 ///
-/// This requires an operation that cannot have been executed and that the server rejected or does not support
-/// yet. An undo may also supersede an operation whose attempts certainly did not reach the server. Returns
-/// false for a conflict, which needs a resolution.
+/// This requires an operation that cannot have been executed and that the server rejected or keeps
+/// deferring. An undo may also supersede an operation whose attempts certainly did not reach the server.
+/// Returns false for a conflict, which needs a resolution.
 bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending);
 
 /// Returns true if \p mutation restores the state before the last operation and that operation is unsent.

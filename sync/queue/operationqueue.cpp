@@ -365,6 +365,31 @@ Result<QList<Operation>> OperationQueue::backingOff(Instant now, int limit) cons
                      reader(), m_account, now, limit);
 }
 
+Result<QList<Operation>> OperationQueue::held(int limit) const
+{
+    return selectAll(m_connection,
+                     selectOperationsSql(QLatin1StringView(
+                         "state " SQL_IS_RETRY_WAITING " AND wait_started_at IS NULL ORDER BY seq LIMIT ?")),
+                     reader(), m_account, limit);
+}
+
+Result<bool> OperationQueue::needsQuotaProbe() const
+{
+    TRY_ASSIGN(const auto oldest, held(1));
+    if (oldest.isEmpty())
+        return false;
+    // Unlike IS NOT NULL, the range lets the index skip the held operations.
+    TRY_ASSIGN(const auto probe,
+               selectFirst(m_connection,
+                           QStringLiteral("SELECT 1 FROM offline_operations WHERE account_id = @account "
+                                          "AND state " SQL_IS_RETRY_WAITING " AND wait_started_at > -1e18 "
+                                          "AND " SQL_HAS_QUOTA_ERROR " UNION ALL "
+                                          "SELECT 1 FROM offline_operations WHERE account_id = @account "
+                                          "AND state " SQL_IS_SENDING " AND " SQL_HAS_QUOTA_ERROR " LIMIT 1"),
+                           readNumber, m_account));
+    return !probe;
+}
+
 Result<QList<Operation>> OperationQueue::quarantined() const
 {
     return selectAll(

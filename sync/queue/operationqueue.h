@@ -95,6 +95,11 @@ public:
     Result<QList<QString>> leaseOwnersExcept(const QString &owner) const;
     /// Returns up to \p limit operations whose backoff ends after \p now, in any order.
     Result<QList<Operation>> backingOff(Instant now, int limit) const;
+    /// Returns up to \p limit held operations in queue order. A held operation has exceeded the quota and
+    /// waits without a due time.
+    Result<QList<Operation>> held(int limit) const;
+    /// Returns true if operations are held, and no retry that tests the quota is scheduled or in flight.
+    Result<bool> needsQuotaProbe() const;
     Result<QList<Operation>> quarantined() const;
     Result<QList<Operation>> postponedMerges() const; ///< see isMergePostponed()
     /// Returns the rejected operations, and the conflicting or quarantined creates, that precede a deletion.

@@ -67,6 +67,7 @@ Result<QueueSummary> readSummary(const Statement &row)
         summary.oldestQueuedAt = earlier(summary.oldestQueuedAt, row.optionalInstant(column));
     summary.lastAcknowledgedAt = row.optionalInstant(10);
     summary.throttledUntil = row.optionalInstant(11);
+    summary.isOverQuota = row.flag(12);
     return summary;
 }
 
@@ -123,7 +124,11 @@ Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Ins
                       "(SELECT max(completed_at) FROM offline_operations WHERE account_id = @account AND "
                       "state " SQL_IS_DONE " AND completed_at IS NOT NULL), "
                       "(SELECT blocked_until FROM accounts WHERE account_id = @account "
-                      "AND @now BETWEEN blocked_at AND blocked_until - 1) "
+                      "AND @now BETWEEN blocked_at AND blocked_until - 1), "
+                      "EXISTS (SELECT 1 FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_RETRY_WAITING " AND " SQL_HAS_QUOTA_ERROR ") OR "
+                      "EXISTS (SELECT 1 FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_SENDING " AND " SQL_HAS_QUOTA_ERROR ") "
                       "FROM (SELECT count(*) FILTER (WHERE state " SQL_IS_REJECTED ") AS rejected, "
                       "count(*) FILTER (WHERE state " SQL_IS_CONFLICT ") AS conflicting, "
                       "count(*) FILTER (WHERE state " SQL_IS_QUARANTINED ") AS quarantined "

@@ -21,6 +21,9 @@
 #define SQL_IS_UNFINISHED "<= 5"
 #define SQL_IS_FINISHED "> 5"
 
+/// A condition on the whole row: the last attempt of the operation exceeded the account's quota.
+#define SQL_HAS_QUOTA_ERROR "last_error_code = 'QUOTA_EXCEEDED'"
+
 namespace daybook {
 
 static_assert(int(OperationState::Pending) == 0 && int(OperationState::Sending) == 1 &&

@@ -21,6 +21,7 @@ add_library(daybook_server_core STATIC
   auth/accounthistory.cpp auth/accounthistory.h
   auth/accountservice.cpp auth/accountservice.h
   auth/authenticator.cpp auth/authenticator.h
+  auth/invitationrepository.cpp auth/invitationrepository.h
   auth/passwordworker.cpp auth/passwordworker.h
   auth/ratelimiter.cpp auth/ratelimiter.h
   auth/sessionrepository.cpp auth/sessionrepository.h
@@ -41,13 +42,18 @@ add_library(daybook_server_core STATIC
   records/recordoperation.cpp records/recordoperation.h
   records/recordrepository.cpp records/recordrepository.h
   records/retentionjob.cpp records/retentionjob.h
+  storage/accountstate.cpp storage/accountstate.h
+  storage/circuitbreaker.h
   storage/database.cpp storage/database.h
+  storage/distribution.cpp storage/distribution.h
+  storage/databasecopy.cpp storage/databasecopy.h
   storage/fairqueue.h
   storage/migrations.cpp storage/migrations.h
   storage/postgresdatabase.cpp storage/postgresdatabase.h
   storage/postgresnotifier.cpp storage/postgresnotifier.h
   storage/resultset.h
   storage/sqlitedatabase.cpp storage/sqlitedatabase.h
+  storage/sqlitefiles.cpp storage/sqlitefiles.h
   storage/sqlvalue.h
   storage/storedids.cpp storage/storedids.h
   storage/transaction.cpp storage/transaction.h
@@ -64,6 +70,7 @@ qt_add_resources(daybook_server_core description PREFIX / FILES openapi.json)
 
 # The HTTP listener. This is the only library that uses Boost.Beast.
 add_library(daybook_server_http STATIC
+  http/addressrange.cpp http/addressrange.h
   http/beastconversion.cpp http/beastconversion.h
   http/bufferquota.h
   http/clientaddress.cpp http/clientaddress.h

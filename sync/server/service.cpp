@@ -43,7 +43,7 @@ Result<void> toResult(const ServerResponse &response)
     if (response.status < 300)
         return {};
     const auto problem = decodeProblem(response.body, response.status);
-    return Error{ErrorKind::Rejected, problem ? problem->detail : u"The request was rejected."_s};
+    return Error{ErrorKind::Rejected, problem ? firstErrorDetail(*problem) : u"The request was rejected."_s};
 }
 
 } // namespace
@@ -54,7 +54,7 @@ struct Service::Private
             std::unique_ptr<TransactionExecutor> opened);
     ~Private();
 
-    void signUp(const ServerRequest &request, ResponseCallback respond);
+    void deleteAccount(const ServerRequest &request, ResponseCallback respond);
     void handleReadiness(ResponseCallback respond);
     ServerResponse metricsResponse() const;
     ServerResponse configResponse() const;
@@ -84,11 +84,13 @@ Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &ser
       executor(std::move(opened)),
       changes(*executor, options.schema, authenticator, timer),
       recordController(*executor, options.schema, authenticator, clock,
-                       {options.responseRetention, options.tombstoneRetention}, metrics, timer, changes),
+                       {options.responseRetention, options.tombstoneRetention}, options.quotaBytes, metrics,
+                       timer, changes),
       accounts(*executor, authenticator, clock),
-      accountController(*executor, authenticator, accounts, clock)
+      accountController(*executor, authenticator, accounts, clock, options.registrationOpen,
+                        options.signUpsPerHour)
 {
-    retentionJob.emplace(*executor, options.schema, authenticator, clock, options.purgeInterval);
+    retentionJob.emplace(*executor, options.schema, authenticator, accounts, clock, options.purgeInterval);
 }
 
 // The order matters: stop everything that submits tasks, then the executor. Its remaining callbacks still use
@@ -96,19 +98,20 @@ Service::Private::Private(const ServiceOptions &serviceOptions, const Clock &ser
 Service::Private::~Private()
 {
     webhookDispatcher.reset();
+    accountController.stop(); // An account deletion uses the retention job.
     retentionJob.reset();
-    accountController.stop();
     timer.stop();
     changes.stopLongPolls();
     executor.reset();
 }
 
-void Service::Private::signUp(const ServerRequest &request, ResponseCallback respond)
+void Service::Private::deleteAccount(const ServerRequest &request, ResponseCallback respond)
 {
-    if (options.registrationOpen)
-        return accountController.signUp(request, std::move(respond));
-    respond(problemResponse({ProblemCode::RegistrationClosed,
-                             u"Registration is closed. Ask the server administrator for an account."_s}));
+    accountController.deleteAccount(request, [this, respond = std::move(respond)](ServerResponse response) {
+        if (response.status == 204)
+            retentionJob->requestRemovals();
+        respond(std::move(response));
+    });
 }
 
 void Service::Private::handleReadiness(ResponseCallback respond)
@@ -165,7 +168,8 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
         return respond(*rejection);
     const auto &matched = std::get<Route>(routed);
     switch (matched.endpoint) {
-    case Endpoint::SignUp: return d->signUp(request, std::move(respond));
+    case Endpoint::SignUp: return d->accountController.signUp(request, std::move(respond));
+    case Endpoint::DeleteAccount: return d->deleteAccount(request, std::move(respond));
     case Endpoint::ChangePassword: return d->accountController.changePassword(request, std::move(respond));
     case Endpoint::SignIn: return d->accountController.signIn(request, std::move(respond));
     case Endpoint::Refresh: return d->accountController.refresh(request, std::move(respond));
@@ -195,6 +199,7 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
                                                std::move(respond));
     case Endpoint::DeletePhoneEntry:
         return d->recordController.handlePhoneDeletion(matched.recordId, request, std::move(respond));
+    case Endpoint::ReadStartPage: return respond(d->options.startPage.value_or(unknownPathResponse()));
     case Endpoint::RedirectToWebApp: // A relative location also works under a path prefix.
         return respond({308, {}, {{"Location", "phone/"}}, {}});
     case Endpoint::ReadWebAppFile:
@@ -267,7 +272,7 @@ Result<void> Service::beginEpoch()
         transaction.execute("UPDATE meta SET value = ? WHERE name = 'epoch'",
                             {QString::fromLatin1(QUuid::createUuid().toRfc4122().toHex())});
         // Use the current time, because a counter would repeat if the same backup were restored twice.
-        transaction.execute("UPDATE accounts SET lowest_version = ?",
+        transaction.execute("UPDATE account_state SET lowest_version = ?",
                             {toEpochMilliseconds(d->clock.now()) / 1000});
     }));
 }

@@ -31,13 +31,16 @@ struct ServiceOptions
     DefinitionLister listPhoneDefinitions; ///< serves `GET /v1/phone/definitions`, if set
     /// The responses to `GET /phone/{file}` by file name. The empty name is the start page.
     QMap<QString, ServerResponse> webApp;
+    std::optional<ServerResponse> startPage; ///< the response to `GET /`
     bool registrationOpen = false;
+    int signUpsPerHour = 10;      ///< per client address, not counting invitations; 0 for no limit
     bool hasPublicMetrics = true; ///< if false, only Service::handleAdmin() serves `/metrics`
     std::chrono::seconds responseRetention = std::chrono::hours(24 * 30);
     std::chrono::seconds tombstoneRetention = std::chrono::hours(24 * 400);
     std::chrono::seconds accessTokenLifetime = std::chrono::hours(1);
     std::chrono::seconds sessionIdleTimeout = std::chrono::hours(24 * 180);
     int requestsPerMinute = 0; ///< per credential, counting each operation of a batch; 0 for no limit
+    qint64 quotaBytes = 0;     ///< the default limit for AccountState::storedBytes; 0 for no limit
     std::chrono::milliseconds purgeInterval = std::chrono::hours(1);
     HttpClient::Options webhooks;
     TimeLimit databaseTimeLimit = TimeLimit::PerStatement;

@@ -207,8 +207,12 @@ Result<ChangedRecords> SyncStore::Private::finishAttempt(const Lease &lease, con
             return ChangedRecords();
         if (state == OperationState::PermanentFailed && operation->cancelRequested)
             return finishCanceled(transaction, *operation, outcome);
+        const bool isOverQuota = isQuotaError(outcome.errorCode);
+        // The quota does not apply to a cancellation that the user has requested during the attempt.
+        if (isOverQuota && operation->cancelRequested && !lease.operation.cancelRequested)
+            state = OperationState::Pending;
         TRY(leases.finishAttempt(transaction, *operation, outcome, state, delay));
-        if (state == OperationState::PermanentFailed)
+        if (state == OperationState::PermanentFailed || isOverQuota)
             return unblockDeletion(transaction, lease.operation.recordId);
         const bool isBlocked = outcome.result == AttemptResult::Unexpected &&
                                operation->lastErrorCode == clientcode::unexpectedReply;
@@ -254,6 +258,11 @@ Result<ChangedRecords> SyncStore::Private::unblockDeletion(Transaction &transact
 }
 
 // --- Backoff and status ----------------------------------------------------------------------------------
+
+Result<ChangedRecords> SyncStore::resumeHeld(int limit)
+{
+    return d->write([&](Transaction &transaction) { return d->leases.resumeHeld(transaction, limit, {}); });
+}
 
 Result<ChangedRecords> SyncStore::clearBackoff()
 {

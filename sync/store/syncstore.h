@@ -63,6 +63,9 @@ public:
     ///
     /// After a repeated unexpected response or clientcode::serverTooOld, an operation with a successor is
     /// canceled instead, because it could block the successor indefinitely.
+    ///
+    /// After QUOTA_EXCEEDED, the operation is held regardless of \p delay. See "Over quota" in
+    /// resources/docs/queue.md.
     Result<ChangedRecords> recordRetry(const Lease &lease, const AttemptOutcome &outcome, Milliseconds delay);
     /// Makes the operation pending again without increasing its backoff. Use this if the operation did not
     /// cause the failure: the server was unreachable, the token expired, or the request was aborted.
@@ -76,6 +79,8 @@ public:
     Result<ChangedRecords> recordConflict(const Lease &lease, const AttemptOutcome &outcome,
                                           const std::optional<ServerState> &server);
 
+    /// Makes up to \p limit operations due that are held because of the quota, oldest first.
+    Result<ChangedRecords> resumeHeld(int limit);
     /// Clears the account's backoff and makes all retries due, for Sync Now. Uses several short transactions.
     Result<ChangedRecords> clearBackoff();
     /// Releases this owner's leases at shutdown. The operations become pending, and their attempts are

@@ -11,6 +11,7 @@
 #include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
+#include "ui/account/deleteaccountdialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/tokensecretdialog.h"
 
@@ -85,6 +86,42 @@ private Q_SLOTS:
         WAIT_VERIFY(!dialog);
         QVERIFY(otherDevice().runCli({u"sync"_s}).exitCode != 0);
         QCOMPARE(signInOtherDevice(newPassword), 0);
+    }
+
+    void passwordResetKeepsUnsentChanges()
+    {
+        const AccountId id = m_application->database().account().id;
+        QCOMPARE(m_server->run({u"session"_s, u"revoke"_s, u"--all"_s}), 0);
+        addEntry(*m_application, u"kept"_s);
+        WAIT_VERIFY(driver().action("signInAction").isVisible());
+        driver().trigger("signInAction");
+        const QPointer dialog(driver().dialog<SignInDialog>());
+        QVERIFY(dialog);
+        childNamed<QLineEdit>(*dialog, "passwordEdit")->insert(m_server->passwordResetLink(ana));
+        for (const char *name : {"passwordEdit", "confirmationEdit"})
+            childNamed<QLineEdit>(*dialog, name)->setText(u"a new password"_s);
+        WindowDriver::click(*dialog, "signInButton");
+        WAIT_VERIFY(!dialog);
+        QCOMPARE(m_application->database().account().id, id);
+        WAIT_COMPARE(m_application->session()->viewState().queue.unfinished(), 0);
+        QCOMPARE(signInOtherDevice(u"a new password"_s), 0);
+        QCOMPARE(otherDevice().runCli({u"sync"_s}).exitCode, 0);
+        QVERIFY(otherDevice().runCli({u"list"_s, u"--json"_s}).output.contains("kept"));
+    }
+
+    void deletesAccountAndKeepsLocalCopy()
+    {
+        addEntry(*m_application, u"kept"_s);
+        driver().trigger("deleteAccountAction");
+        const QPointer dialog(driver().dialog<DeleteAccountDialog>());
+        childNamed<QLineEdit>(*dialog, "passwordEdit")->setText(u"wrong"_s);
+        WindowDriver::click(*dialog, "deleteAccountButton");
+        WAIT_VERIFY(!messageIn(*dialog).isEmpty());
+        childNamed<QLineEdit>(*dialog, "passwordEdit")->setText(password);
+        WindowDriver::click(*dialog, "deleteAccountButton");
+        WAIT_VERIFY(m_application->database().account().isLocalOnly());
+        QCOMPARE(m_application->database().accounts().signedOutAccounts()->size(), 1);
+        QCOMPARE(signInOtherDevice(password), 5);
     }
 
     void signsOutOtherDevice()

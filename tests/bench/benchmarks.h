@@ -58,5 +58,6 @@ Result<QList<ReportRow>> measureClientLatencies(const QDir &folder, const Scale 
 Result<QList<ReportRow>> measureServerLatencies(const QDir &folder, const Scale &scale); ///< L2
 Result<QList<ReportRow>> measureSlowLink(const QDir &folder, const Scale &scale);        ///< L3
 Result<QList<ReportRow>> measureLongPolls(const QDir &folder, const Scale &scale);       ///< L4
+Result<QList<ReportRow>> measureCitus(const QDir &folder, const Scale &scale);           ///< L5
 
 } // namespace daybook

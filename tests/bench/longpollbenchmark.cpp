@@ -2,12 +2,13 @@
 #include "sync/protocol/changemessages.h"
 #include "sync/server/auth/sessionrepository.h"
 #include "sync/server/common/crypto.h"
+#include "sync/server/storage/distribution.h"
 #include "sync/server/storage/transactionexecutor.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/httpload.h"
 #include "tests/bench/storesetup.h"
+#include "tests/support/cituscluster.h"
 #include "tests/support/files.h"
-#include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/sync/server/rawclient.h"
 
@@ -37,8 +38,9 @@ Result<QList<QByteArray>> createSessions(const QString &database, int deviceCoun
         for (qint64 actorId = 1; headers.size() < deviceCount; ++actorId) {
             const QString name = u"user%1"_s.arg(actorId);
             transaction.execute("INSERT INTO accounts (actor_id, account_id, username, username_key, "
-                                "display_name, password_hash, created_at) VALUES (?, ?, ?, ?, '', '', 0)",
+                                "display_name, password_hash, created_at) VALUES (?, ?, ?, ?, '', '*', 0)",
                                 {actorId, name, name, name});
+            transaction.execute("INSERT INTO account_state VALUES (?, 0, 1, 0)", {actorId});
             for (int device = 0; device < devicesPerAccount; ++device)
                 headers.append(authenticationHeaders(sessions.create(actorId, {name, name, {}}, {})));
         }
@@ -49,11 +51,14 @@ Result<QList<QByteArray>> createSessions(const QString &database, int deviceCoun
     return headers;
 }
 
-/// Returns the CPU time that \p process has used, in user and kernel mode.
+/// Returns the CPU time that \p process and its finished children have used, in user and kernel mode.
 double cpuMilliseconds(qint64 process)
 {
     const QByteArrayList fields = fileContents(u"/proc/%1/stat"_s.arg(process)).split(' ');
-    return (fields.value(13).toDouble() + fields.value(14).toDouble()) * 1000 / double(sysconf(_SC_CLK_TCK));
+    double ticks = 0;
+    for (const int field : {13, 14, 15, 16})
+        ticks += fields.value(field).toDouble();
+    return ticks * 1000 / double(sysconf(_SC_CLK_TCK));
 }
 
 /// Reads a page from \p device. Fails unless it has \p changeCount changes.
@@ -120,7 +125,76 @@ Result<QList<ReportRow>> measureDevices(const QString &databaseName, const QStri
                                       delays.median(), delays.percentile(99)}};
 }
 
+/// Measures the CPU time per request of the server, and of the \p nodes of \p database, which are named.
+Result<QList<ReportRow>> measureNodes(const QString &database, const QList<QByteArray> &headers, int count,
+                                      const QMultiMap<QString, qint64> &nodes)
+{
+    QMap<QString, QList<QByteArray>> loads;
+    QList<QByteArray> firstPulls;
+    for (const QByteArray &device : headers)
+        firstPulls += server::get("/v1/changes", device);
+    for (qsizetype i = 0; const Operation &sample : sampleOperations(count)) {
+        loads[u"empty pull"_s] += firstPulls[i % headers.size()];
+        loads[u"write"_s] += createRequest(sample, headers[i++ % headers.size()]);
+    }
+    const auto run = [&](const QList<QByteArray> &requests) -> Result<QMap<QString, double>> {
+        QMap<QString, double> times;
+        for (const auto &[name, process] : nodes.asKeyValueRange())
+            times[name] -= cpuMilliseconds(process);
+        ServerProcess server(database);
+        server.start();
+        TRY(generateLoad({static_cast<quint16>(server.url().port())}, 4, requests));
+        times[u"the server for "_s + nodes.firstKey()] = cpuMilliseconds(server.processId());
+        server.terminate();
+        QThread::sleep(1); // A session counts after it has ended.
+        for (const auto &[name, process] : nodes.asKeyValueRange())
+            times[name] += cpuMilliseconds(process);
+        return times;
+    };
+    TRY(run(firstPulls)); // The first use of a token is a write.
+    QList<ReportRow> rows;
+    for (const auto &[kind, requests] : loads.asKeyValueRange()) {
+        TRY_ASSIGN(const auto times, run(requests));
+        for (const auto &[name, milliseconds] : times.asKeyValueRange())
+            rows += valueRow("L5", u"CPU time of %1 per %2"_s.arg(name, kind), "ms", milliseconds / count);
+    }
+    return rows;
+}
+
 } // namespace
+
+Result<QList<ReportRow>> measureCitus(const QDir &, const Scale &scale)
+{
+    PostgresqlServer postgresql;
+    const QString database = postgresql.createDatabase();
+    TRY_ASSIGN(const auto headers, createSessions(database, scale.pollingDevices));
+    TRY_ASSIGN(auto rows,
+               measureNodes(database, headers, scale.requests, {{u"PostgreSQL"_s, postgresql.processId()}}));
+    const auto sizeOf = [&](const QString &tables) {
+        return postgresql
+                   .query(u"SELECT sum(pg_total_relation_size(t)) FROM unnest('{%1}'::regclass[]) t"_s.arg(
+                              tables),
+                          database.section(u'/', -1))
+                   .toDouble() /
+               1000;
+    };
+    rows += valueRow("L5", u"Size of an entry with its response"_s, "kB",
+                     sizeOf(u"records,idempotency_records,history"_s) / scale.requests);
+    rows += valueRow("L5", u"Size of an account with two devices"_s, "kB",
+                     sizeOf(u"accounts,sessions,token_pairs"_s) * devicesPerAccount / scale.pollingDevices);
+    if (postgresql.query(u"SELECT 1 FROM pg_available_extensions WHERE name = 'citus'"_s).isEmpty()) {
+        qWarning("Citus is not installed, so L5 measures only PostgreSQL.");
+        return rows;
+    }
+    const CitusCluster citus;
+    TRY_ASSIGN(const auto citusHeaders, createSessions(citus.url(), scale.pollingDevices));
+    TRY(server::distributeDatabase(citus.url(), [](const QString &) {}));
+    TRY_ASSIGN(const auto citusRows, measureNodes(citus.url(), citusHeaders, scale.requests,
+                                                  {{u"the coordinator"_s, citus.coordinator.processId()},
+                                                   {u"the workers"_s, citus.workers[0].processId()},
+                                                   {u"the workers"_s, citus.workers[1].processId()}}));
+    return rows + citusRows;
+}
 
 Result<QList<ReportRow>> measureLongPolls(const QDir &folder, const Scale &scale)
 {

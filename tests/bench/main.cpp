@@ -45,12 +45,25 @@ int runBenchmarks(const QString &parent, const Scale &scale, const QString &only
     QList<ReportRow> rows;
     using Benchmark = Result<QList<ReportRow>> (*)(const QDir &, const Scale &);
     const std::initializer_list<std::pair<const char *, Benchmark>> benchmarks = {
-        {"P1", measureSaves},           {"P2", measurePush},           {"P3", measureStartup},
-        {"P4", measureLeases},          {"P5", measureResponsiveness}, {"P6", measureServer},
-        {"P7", measureServerScaling},   {"P8", measureDiskUsage},      {"P9", measureIdle},
-        {"P10", measurePull},           {"P11", measureImport},        {"P12", measureSearch},
-        {"P12", measureStatistics},     {"P13", measureCommands},      {"L1", measureClientLatencies},
-        {"L2", measureServerLatencies}, {"L3", measureSlowLink},       {"L4", measureLongPolls}};
+        {"P1", measureSaves},
+        {"P2", measurePush},
+        {"P3", measureStartup},
+        {"P4", measureLeases},
+        {"P5", measureResponsiveness},
+        {"P6", measureServer},
+        {"P7", measureServerScaling},
+        {"P8", measureDiskUsage},
+        {"P9", measureIdle},
+        {"P10", measurePull},
+        {"P11", measureImport},
+        {"P12", measureSearch},
+        {"P12", measureStatistics},
+        {"P13", measureCommands},
+        {"L1", measureClientLatencies},
+        {"L2", measureServerLatencies},
+        {"L3", measureSlowLink},
+        {"L4", measureLongPolls},
+        {"L5", measureCitus}};
     for (const auto &[name, benchmark] : benchmarks) {
         if (!only.isEmpty() && only != QLatin1StringView(name))
             continue;

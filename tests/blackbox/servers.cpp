@@ -1,10 +1,11 @@
 // Usage: daybook-servers COUNT [OPTION...]
 //
 // Runs COUNT daybook-server processes on one private PostgreSQL database, behind a round-robin TCP proxy. A
-// retry on a new connection therefore reaches a different process.
+// retry on a new connection therefore reaches a different process. With DAYBOOK_TEST_CITUS, the database is
+// distributed.
 
 #include "app/platform/terminationsignals.h"
-#include "tests/support/postgresqlserver.h"
+#include "tests/support/cituscluster.h"
 #include "tests/support/serverprocess.h"
 
 #include <QCoreApplication>
@@ -56,9 +57,16 @@ int main(int argc, char **argv)
 {
     const QCoreApplication application(argc, argv);
     const QStringList options = QCoreApplication::arguments().mid(2);
-    PostgresqlServer postgresql;
+    std::optional<PostgresqlServer> postgresql;
+    std::optional<CitusCluster> citus;
+    const QString database = qEnvironmentVariableIsSet("DAYBOOK_TEST_CITUS")
+                                 ? citus.emplace().url()
+                                 : postgresql.emplace().createDatabase();
+    if (ServerProcess first(database);
+        citus && !(first.start() && first.terminate() == 0 && first.run({QStringLiteral("distribute")}) == 0))
+        qFatal("Cannot distribute the database.");
     const Servers servers =
-        startServers(QCoreApplication::arguments().value(1).toInt(), postgresql.createDatabase(),
+        startServers(QCoreApplication::arguments().value(1).toInt(), database,
                      options + QStringList{QStringLiteral("--registration"), QStringLiteral("open")});
 
     QTcpServer proxy;

@@ -8,11 +8,12 @@ constexpr int serverTimeoutMs = 30'000;
 QString startCommand(const QString &folder)
 {
     const QString configuredCommand = qEnvironmentVariable("DAYBOOK_SUBJECT");
-    return configuredCommand.isEmpty() ? QStringLiteral("exec " DAYBOOK_SERVER_PROGRAM
-                                                        " serve --listen 127.0.0.1:0 --registration open"
-                                                        " --database sqlite://%1/server.sqlite")
-                                             .arg(folder)
-                                       : configuredCommand;
+    return configuredCommand.isEmpty()
+               ? QStringLiteral("exec " DAYBOOK_SERVER_PROGRAM
+                                " serve --listen 127.0.0.1:0 --registration open"
+                                " --sign-ups-per-hour 0 --database sqlite://%1/server.sqlite")
+                     .arg(folder)
+               : configuredCommand;
 }
 
 } // namespace

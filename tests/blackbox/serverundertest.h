@@ -14,7 +14,7 @@ namespace daybook {
 /// select a different server:
 ///
 /// - `DAYBOOK_SUBJECT` is a shell command, to which the test appends options. The command must use a private
-///   database and a free port, allow registration, and print `listening on URL`. For example,
+///   database and a free port, allow unlimited sign-ups, and print `listening on URL`. For example,
 ///   `daybook-servers` runs several processes that share a database but not their metrics or rate limits.
 /// - `DAYBOOK_SUBJECT_URL` is the URL of a running server. Tests that need options still start a server.
 class ServerUnderTest

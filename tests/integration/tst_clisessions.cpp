@@ -86,6 +86,37 @@ private Q_SLOTS:
         QCOMPARE(accountValue("signedIn"_L1), QJsonValue(true));
     }
 
+    void signsUpWithPrintedInvitation()
+    {
+        ServerProcess server(m_fixture->path(u"empty.sqlite"_s));
+        QVERIFY(server.start());
+        const QString link = server.takeOutput().section(u'\n', 1, 1);
+        const auto signUp = [&](const QString &username) {
+            return cli({u"sign-up"_s, u"--invitation"_s, link, u"--username"_s, username,
+                        u"--keep-session-in-file"_s},
+                       "another password\n");
+        };
+        QCOMPARE(signUp(u"bob"_s).exitCode, 0);
+        const ProcessResult again = signUp(u"cem"_s);
+        QVERIFY2(again.exitCode == 1 && again.errorOutput.contains("already been used"), again.description());
+    }
+
+    void resetsPasswordAndDeletesAccount()
+    {
+        m_fixture->addEntry(u"1"_s);
+        const QString link = m_fixture->server.passwordResetLink(u"ana"_s);
+        QCOMPARE(
+            cli({u"sign-in"_s, u"--invitation"_s, link, u"--keep-session-in-file"_s}, "another password\n")
+                .exitCode,
+            0);
+        QCOMPARE(cli({u"delete-account"_s}, "another password\nno\n").exitCode, 2);
+        QCOMPARE(cli({u"delete-account"_s, u"--yes"_s}, "wrong\n").exitCode, 1);
+        const ProcessResult deleted = cli({u"delete-account"_s, u"--json"_s}, "another password\nana\n");
+        QVERIFY2(deleted.exitCode == 0 && deleted.json().value("unsynced"_L1).toInt() > 0,
+                 deleted.description());
+        QCOMPARE(m_fixture->signIn(u"ana"_s, "another password").exitCode, 5);
+    }
+
     void plainHttpRequiresConsent_data()
     {
         QTest::addColumn<QString>("command");

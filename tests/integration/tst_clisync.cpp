@@ -12,6 +12,7 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void replaysLostResponse();
+    void keepsChangesQueuedOverQuota();
     void retriesLostRequest();
     void failsIfPullIsImpossible();
     void captivePortalIsNoAcknowledgment();
@@ -74,6 +75,45 @@ void TestCliSync::replaysLostResponse()
     QCOMPARE(attempts.last().toObject().value(QLatin1String("replayed")).toBool(), true);
     const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {120000, 1, false}}};
     QCOMPARE(m_system->serverEntries(), expected);
+}
+
+void TestCliSync::keepsChangesQueuedOverQuota()
+{
+    using namespace Qt::StringLiterals;
+    const auto setQuota = [this](const QString &size) {
+        return m_system->server.run({u"account"_s, u"quota"_s, size, u"--username"_s, u"ana"_s});
+    };
+    const Installation &client = m_system->client;
+    const QString deletedId = m_system->addEntry(u"1"_s);
+    QCOMPARE(m_system->sync().exitCode, 0);
+    const Installation other(m_system->path(u"other"_s));
+    QVERIFY(m_system->signInOn(other));
+    QCOMPARE(other.runCli({u"add"_s, u"2"_s}).exitCode, 0);
+    QCOMPARE(other.runCli({u"sync"_s}).exitCode, 0);
+
+    QCOMPARE(setQuota(u"1B"_s), 0);
+    QStringList ids;
+    for (int i = 0; i < 8; ++i) // Enough for a batch.
+        ids.append(m_system->addEntry(u"3"_s));
+    QCOMPARE(client.runCli({u"edit"_s, deletedId, u"--note"_s, u"blocked"_s}).exitCode, 0);
+    const ProcessResult blocked = client.runCli({u"sync"_s});
+    QCOMPARE(blocked.exitCode, 3);
+    QVERIFY2(blocked.output.contains("sent: 0, received: 1") && blocked.errorOutput.contains("is full"),
+             blocked.description());
+    QVERIFY(client.runCli({u"status"_s}).output.contains("is full"));
+
+    QCOMPARE(client.runCli({u"delete"_s, deletedId}).exitCode, 0);
+    QCOMPARE(m_system->sync().exitCode, 3);
+    QCOMPARE(m_system->serverEntries().size(), 2);
+    QVERIFY(m_system->serverEntries().value(deletedId).deleted);
+
+    QCOMPARE(setQuota(u"none"_s), 0);
+    QCOMPARE(m_system->sync().exitCode, 0);
+    const auto entries = m_system->serverEntries();
+    QCOMPARE(entries.size(), 10);
+    for (const QString &id : std::as_const(ids))
+        QCOMPARE(entries.value(id), (SystemFixture::ServerEntry{3000, 1, false}));
+    QVERIFY(!client.runCli({u"status"_s}).output.contains("is full"));
 }
 
 void TestCliSync::retriesLostRequest()

@@ -28,18 +28,17 @@ QString documentedCommands(const QString &heading)
 ///
 /// `sudo -u` selects a PostgreSQL role. Commands for root, which control packages and services, are skipped.
 bool runDocumentedCommands(const QString &heading, const PostgresqlServer &postgresql,
-                           const QTemporaryDir &folder)
+                           const QTemporaryDir &folder, const QString &database = u"postgresql:///daybook"_s)
 {
-    const QString commands = documentedCommands(heading);
+    const QString commands = documentedCommands(heading).remove("?host=/run/postgresql"_L1);
     const QString prelude = u"sudo() { [ $1 != -u ] || PGUSER=$2 \"${@:3}\"; }\n"
-                            "export DAYBOOK_SERVER_DATABASE=postgresql:///daybook\n"
+                            "export DAYBOOK_SERVER_DATABASE=$1\n"
                             "daybook-server() { PGUSER=daybook-server \"$0\" \"$@\"; }\n"_s;
     ChildProcess shell;
     shell.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     shell.setProcessEnvironment(postgresql.clientEnvironment());
     shell.setWorkingDirectory(folder.path());
-    shell.start(u"bash"_s, {u"-ec"_s, prelude + commands, QStringLiteral(DAYBOOK_SERVER_PROGRAM)});
-    shell.write("a long password\n"); // for `account add`
+    shell.start(u"bash"_s, {u"-ec"_s, prelude + commands, QStringLiteral(DAYBOOK_SERVER_PROGRAM), database});
     shell.closeWriteChannel();
     return shell.waitForFinished(testTimeoutMs) && shell.exitCode() == 0 && !commands.isEmpty();
 }
@@ -297,7 +296,10 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         const PostgresqlServer postgresql;
         postgresql.query(u"CREATE ROLE postgres LOGIN SUPERUSER"_s);
-        QVERIFY(runDocumentedCommands(u"PostgreSQL"_s, postgresql, folder));
+        const QString sqlite = "sqlite://"_L1 + folder.filePath(u"server.sqlite"_s);
+        QVERIFY(ServerProcess(sqlite).addAccount(u"ben"_s, u"a long password"_s));
+        QVERIFY(runDocumentedCommands(u"Moving the database"_s, postgresql, folder, sqlite));
+        QCOMPARE(postgresql.query(u"SELECT username FROM accounts"_s, u"daybook"_s), "ben");
         const QString database = u"daybook"_s;
         ServerProcess server(u"postgresql://daybook-server@%1/%2"_s.arg(postgresql.address(), database));
         const Installation device(folder.filePath(u"device"_s));

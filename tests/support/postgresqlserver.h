@@ -22,6 +22,7 @@ public:
 
     /// Returns the host and port in the form that a URL uses.
     QString address() const { return QStringLiteral("127.0.0.1:") + m_port; }
+    qint64 processId() const { return m_process.processId(); }
     /// Returns an environment in which `psql` and the other PostgreSQL tools connect to this server.
     QProcessEnvironment clientEnvironment() const;
     /// Runs \p sql in \p database as a superuser, and returns one line per row. Aborts the test on failure.

@@ -25,6 +25,9 @@ public:
     {
         m_process.setProgram(QStringLiteral(DAYBOOK_SERVER_PROGRAM));
         m_process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
+        // All clients have one address. Version 1.0 ignores the variable, but would reject the option.
+        if (!extraOptions.filter(QStringLiteral("--registration")).isEmpty())
+            setEnvironmentVariable(QStringLiteral("DAYBOOK_SERVER_SIGN_UPS_PER_HOUR"), QStringLiteral("0"));
     }
     ~ServerProcess() { kill(); }
 
@@ -105,7 +108,7 @@ public:
 
     /// Runs another server command, such as `check`, on the same database. The server may be running.
     /// \returns the exit code, or -1 if the command was killed by a signal or timed out.
-    int run(const QStringList &command, const QByteArray &input = {}) const
+    int run(const QStringList &command, const QByteArray &input = {}, QByteArray *output = nullptr) const
     {
         ChildProcess process;
         process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
@@ -115,8 +118,23 @@ public:
         process.closeWriteChannel();
         const bool hasFinished =
             process.waitForFinished(timeoutMs) && process.exitStatus() == QProcess::NormalExit;
+        if (output)
+            *output = process.readAllStandardOutput();
         return hasFinished ? process.exitCode() : -1;
     }
+
+    /// Returns a link that resets the password of \p username. The server must have been started.
+    QString passwordResetLink(const QString &username) const
+    {
+        QByteArray output;
+        run({QStringLiteral("invite"), QStringLiteral("--username"), username, QStringLiteral("--public-url"),
+             m_url.toString()},
+            {}, &output);
+        return QString::fromUtf8(output).trimmed();
+    }
+
+    /// Returns the standard output that has arrived after the first line.
+    QString takeOutput() { return QString::fromUtf8(m_process.readAllStandardOutput()); }
 
     bool addAccount(const QString &username, const QString &password) const
     {

@@ -6,6 +6,7 @@
 #include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
+#include "ui/account/deleteaccountdialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/removedatadialog.h"
 #include "ui/account/signindialog.h"
@@ -333,6 +334,11 @@ private Q_SLOTS:
             auto *dialog = new ChangePasswordDialog(&f.window);
             dialog->open();
             dialog->showError({QStringLiteral("Wrong"), FormError::Field::CurrentPassword});
+        });
+        add("delete account", DeleteAccountDialog::staticMetaObject, [](WindowFixture &f) {
+            auto *dialog = new DeleteAccountDialog({}, &f.window);
+            dialog->open();
+            dialog->showError(QStringLiteral("Wrong"));
         });
         add("devices and tokens", CredentialsDialog::staticMetaObject, [](WindowFixture &f) {
             auto *dialog = new CredentialsDialog(f.clock, &f.window);

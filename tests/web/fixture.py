@@ -78,7 +78,8 @@ class Server(http.server.ThreadingHTTPServer):
         subprocess.run(self.command(*arguments), check=True, stdout=subprocess.DEVNULL)
 
     def start(self):
-        command = self.command('serve', '--listen', '127.0.0.1:0', '--registration', 'open', '--log-level', 'warning')
+        command = self.command('serve', '--listen', '127.0.0.1:0', '--registration', 'open', '--sign-ups-per-hour', '0',
+                               '--log-level', 'warning')
         self.process = subprocess.Popen(command, stdout=subprocess.PIPE, text=True)
         self.upstream = self.process.stdout.readline().strip().removeprefix('listening on http://')
 

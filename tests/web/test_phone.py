@@ -67,6 +67,21 @@ class PhoneTest(unittest.TestCase):
         self.phone.expect_badges('synced ' * len(values))
         self.assertEqual(self.computer.values(), list(values))
 
+    def test_keeps_entries_and_sends_deletions_over_quota(self):
+        self.phone.record(71)
+        self.expect_synced(71)
+        self.server.run('account', 'quota', '1B', '--username', 'ann')
+        self.phone.record(72, 73)
+        self.phone.expect_text('#status', 'storage on the server is full')
+        self.phone.delete(71)
+        self.phone.delete(72)
+        self.phone.expect_badges('pending')
+        self.assertEqual(self.computer.values(), [])
+        self.server.run('account', 'quota', 'none', '--username', 'ann')
+        self.go_online()
+        self.expect_synced(73)
+        self.phone.expect_text('#status', 'Nothing to send. This page')
+
     def test_starts_offline_after_browser_was_killed(self):
         keys = self.lose_responses()
         self.phone.record(71)

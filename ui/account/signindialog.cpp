@@ -47,8 +47,16 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
         hint->setForegroundRole(QPalette::PlaceholderText);
 
     for (QLineEdit *field :
-         {ui->serverEdit, ui->usernameEdit, ui->displayNameEdit, ui->passwordEdit, ui->confirmationEdit})
+         {ui->serverEdit, ui->usernameEdit, ui->displayNameEdit, ui->passwordEdit, ui->confirmationEdit}) {
         connect(field, &QLineEdit::textEdited, ui->errorMessage, &InlineMessage::clear);
+        connect(field, &QLineEdit::textEdited, this, &SignInDialog::applyPastedLink);
+    }
+    connect(ui->serverEdit, &QLineEdit::textChanged, this, [this] {
+        // Another server must not receive the code.
+        if (!m_invitation.code.isEmpty() &&
+            serverOriginFromText(ui->serverEdit->text()) != m_invitation.server)
+            ui->signUpCheckBox->setChecked(false);
+    });
     connect(ui->signUpCheckBox, &QCheckBox::toggled, this, &SignInDialog::updateMode);
     connect(ui->serverEdit, &QLineEdit::textChanged, this, &SignInDialog::updatePlainHttpWarning);
     connect(ui->buttonBox, &QDialogButtonBox::accepted, this, &SignInDialog::submit);
@@ -80,17 +88,44 @@ void SignInDialog::showEvent(QShowEvent *event)
 void SignInDialog::updateMode()
 {
     const bool signUp = ui->signUpCheckBox->isChecked();
-    if (m_movedAccountId.isEmpty())
+    if (!signUp)
+        m_invitation = {};
+    const bool isReset = m_invitation.isPasswordReset();
+    setWindowTitle(!m_movedAccountId.isEmpty() ? tr("Change Server Address")
+                   : isReset                   ? tr("Set Password")
+                                               : tr("Sign In"));
+    ui->signUpCheckBox->setVisible(m_movedAccountId.isEmpty() && !isReset);
+    ui->usernameEdit->setReadOnly(isReset);
+    ui->passwordLabel->setText(isReset ? tr("&New password:") : tr("&Password:"));
+    if (isReset)
+        m_submitButton->setText(tr("Set Password"));
+    else if (m_movedAccountId.isEmpty())
         m_submitButton->setText(signUp ? tr("Create Account") : tr("Sign In"));
     else
         m_submitButton->setText(tr("Change Address"));
-    ui->displayNameEdit->setVisible(signUp);
-    ui->displayNameLabel->setVisible(signUp);
+    ui->displayNameEdit->setVisible(signUp && !isReset);
+    ui->displayNameLabel->setVisible(signUp && !isReset);
     ui->confirmationEdit->setVisible(signUp);
     ui->confirmationLabel->setVisible(signUp);
     ui->passwordHintLabel->setVisible(!signUp);
     ui->errorMessage->clear();
     growToFit(*this);
+}
+
+void SignInDialog::applyPastedLink(const QString &text)
+{
+    const std::optional<Invitation> pasted = Invitation::fromLink(text);
+    if (!pasted || !m_movedAccountId.isEmpty())
+        return;
+    for (QLineEdit *field : {ui->displayNameEdit, ui->passwordEdit, ui->confirmationEdit})
+        field->setText({});
+    ui->serverEdit->setText(pasted->server);
+    ui->usernameEdit->setText(pasted->username);
+    ui->serverHintLabel->hide();
+    ui->signUpCheckBox->setChecked(true);
+    m_invitation = *pasted;
+    updateMode();
+    (pasted->isPasswordReset() ? ui->passwordEdit : ui->usernameEdit)->setFocus();
 }
 
 void SignInDialog::updatePlainHttpWarning()
@@ -122,8 +157,6 @@ void SignInDialog::confirmPlainHttp(const QString &origin)
 void SignInDialog::startServerChange(const Account &account)
 {
     m_movedAccountId = account.serverAccountId;
-    setWindowTitle(tr("Change Server Address"));
-    ui->signUpCheckBox->hide();
     ui->localEntriesHintLabel->setText(tr(
         "Your entries and unsynced changes are kept, and will be synced with the server at this address."));
     ui->localEntriesHintLabel->show();
@@ -271,8 +304,9 @@ void SignInDialog::setBusy(bool busy)
 {
     m_submitButton->setEnabled(!busy);
     if (busy)
-        m_submitButton->setText(ui->signUpCheckBox->isChecked() ? tr("Creating Account…")
-                                                                : tr("Signing In…"));
+        m_submitButton->setText(ui->signUpCheckBox->isChecked() && !m_invitation.isPasswordReset()
+                                    ? tr("Creating Account…")
+                                    : tr("Signing In…"));
     else
         updateMode();
 }
@@ -283,6 +317,9 @@ void SignInDialog::submit()
         showFormError(*this, *ui->errorMessage, text, field);
     };
     const QString origin = serverOriginFromText(ui->serverEdit->text());
+    if (origin.isEmpty() && m_movedAccountId.isEmpty() && ui->serverEdit->text().contains(u'#'))
+        return showFieldError(ui->serverEdit,
+                              tr("The link is incomplete. Copy all of it and paste it again."));
     if (origin.isEmpty())
         return showFieldError(ui->serverEdit,
                               tr("Enter a server address, for example https://daybook.example.org."));

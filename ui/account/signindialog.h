@@ -18,7 +18,7 @@ class SignInDialog;
 }
 
 /// Asks for a server address, username and password to sign in, to create an account, or to change the
-/// address of an account.
+/// address of an account. An invitation or a password reset link can be pasted into any field.
 ///
 /// The dialog emits a request and stays open. The owner closes it on success, or calls showError().
 class SignInDialog final : public QDialog
@@ -47,6 +47,8 @@ public:
     void offerServerChange(const Account &account);
     /// Validates the form and emits one of the requests.
     void submit();
+    /// Returns the link that the user has pasted, which belongs to signUpRequested(). It may be empty.
+    Invitation invitation() const { return m_invitation; }
 
 Q_SIGNALS:
     void signInRequested(const QString &serverOrigin, const QString &username, const QString &password,
@@ -64,6 +66,7 @@ protected:
 
 private:
     void updateMode();
+    void applyPastedLink(const QString &text);
     void updatePlainHttpWarning();
     void confirmPlainHttp(const QString &origin);
     QString signedOutAccountText(const SignedOutAccount &summary,
@@ -77,6 +80,7 @@ private:
     QPushButton *m_cannotSignInButton = nullptr; ///< Hidden while the export hint is visible.
     QString m_allowedPlainHttpOrigin;
     QString m_submittedOrigin;
+    Invitation m_invitation;
     QString m_movedAccountId; ///< Set by startServerChange().
 };
 

@@ -170,6 +170,9 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
           Menus::tr("Sign in to another account and keep the data of this account on this device"))),
       changePassword(createAction(window, "", Menus::tr("Change &Password…"),
                                   Menus::tr("Change the password and sign out the other devices"))),
+      deleteAccount(
+          createAction(window, "", Menus::tr("De&lete Account…"),
+                       Menus::tr("Permanently delete this account and its entries from the server"))),
       addPhone(createAction(window, "", Menus::tr("Add P&hone…"),
                             Menus::tr("Record entries in the browser of a phone"))),
       credentials(createAction(window, "", Menus::tr("&Devices and API Tokens…"),
@@ -270,6 +273,7 @@ void MainWindowActions::setObjectNames() const
     signOut->setObjectName(u"signOutAction"_s);
     switchAccount->setObjectName(u"switchAccountAction"_s);
     changePassword->setObjectName(u"changePasswordAction"_s);
+    deleteAccount->setObjectName(u"deleteAccountAction"_s);
     addPhone->setObjectName(u"addPhoneAction"_s);
     credentials->setObjectName(u"credentialsAction"_s);
     changeServer->setObjectName(u"changeServerAction"_s);
@@ -315,7 +319,8 @@ void MainWindowActions::addMenus(QMainWindow *window)
                                             {compareWithServer, syncInspector}});
     accountMenu = addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount},
                                                   {changePassword, addPhone, credentials},
-                                                  {moveLocalEntries, changeServer, certificate}});
+                                                  {moveLocalEntries, changeServer, certificate},
+                                                  {deleteAccount}});
     addMenu(Menus::tr("&Help"), {{userGuide}, {about}});
 }
 
@@ -340,10 +345,11 @@ void MainWindowActions::updateForState(const ViewState &viewState)
         viewMenu->addAction(syncInspector);
     syncDetails->setText(hasServer ? Menus::tr("Sync &Details") : Menus::tr("Entry &Details"));
     signIn->setVisible(!hasServer || !viewState.account.signedIn || needsSignIn);
-    for (QAction *action : {signOut, switchAccount, changePassword, addPhone, credentials, changeServer})
+    for (QAction *action :
+         {signOut, switchAccount, changePassword, addPhone, credentials, changeServer, deleteAccount})
         action->setVisible(hasServer);
     for (QAction *action :
-         {signIn, signOut, switchAccount, changePassword, addPhone, credentials, changeServer})
+         {signIn, signOut, switchAccount, changePassword, addPhone, credentials, changeServer, deleteAccount})
         action->setEnabled(!viewState.isTemporaryProfile);
     certificate->setVisible(viewState.service.untrustedCertificate.has_value());
     moveLocalEntries->setVisible(hasServer && viewState.hasLocalRecords);

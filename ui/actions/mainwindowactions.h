@@ -74,6 +74,7 @@ struct MainWindowActions
     QAction *signOut;
     QAction *switchAccount;
     QAction *changePassword;
+    QAction *deleteAccount;
     QAction *addPhone;
     QAction *credentials;
     QAction *changeServer;

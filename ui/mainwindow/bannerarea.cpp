@@ -72,6 +72,11 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
                         tr("The server administrator has disabled your account. Changes are kept on this "
                            "device and will be sent after the account is enabled."),
                         tr("Check Again"), actions.syncNow);
+    m_quotaBanner = addActionBanner("quota", "needs-attention",
+                                    tr("Your storage on the server is full. Changes are kept on this device "
+                                       "and will be sent when there is space. Delete entries that you no "
+                                       "longer need, or ask the server administrator for more space."),
+                                    tr("Check Again"), actions.syncNow);
     m_certificateBanner = addActionBanner(
         "certificate", "session", tr("Syncing has stopped because the server’s certificate is not trusted."),
         tr("Review Certificate…"), actions.certificate);
@@ -138,6 +143,7 @@ void BannerArea::updateStatus(const ViewState &viewState)
                                !viewState.service.isKeychainLocked);
     m_keychainBanner->setVisible(viewState.service.isKeychainLocked);
     m_accountDisabledBanner->setVisible(viewState.service.isAccountDisabled);
+    m_quotaBanner->setVisible(viewState.queue.isOverQuota);
     m_certificateBanner->setVisible(viewState.service.untrustedCertificate.has_value());
     m_faultBanner->setViewState(viewState);
     m_invalidRecordsBanner->setCount(viewState.invalidRecordCount);

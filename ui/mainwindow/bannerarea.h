@@ -60,6 +60,7 @@ private:
     Banner *m_signInBanner = nullptr;
     Banner *m_keychainBanner = nullptr;
     Banner *m_accountDisabledBanner = nullptr;
+    Banner *m_quotaBanner = nullptr;
     Banner *m_certificateBanner = nullptr;
     Banner *m_problemBanner = nullptr;
     QLabel *m_profileLabel;

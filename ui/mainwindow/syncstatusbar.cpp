@@ -47,6 +47,8 @@ QString connectionText(const ViewState &viewState)
         viewState.service.connection != ServiceStatus::Connection::WorkingOffline &&
         viewState.service.connection != ServiceStatus::Connection::SignInNeeded)
         return connectionText(ServiceStatus::Connection::Paused);
+    if (viewState.queue.isOverQuota && viewState.service.connection == ServiceStatus::Connection::Online)
+        return SyncStatusBar::tr("Server storage full");
     return viewState.service.untrustedCertificate ? SyncStatusBar::tr("Certificate not trusted")
                                                   : connectionText(viewState.service.connection);
 }
@@ -59,9 +61,10 @@ QString connectionToolTip(const ViewState &viewState)
     };
     if (const SyncBlocker blocker = syncBlockerFor(viewState); !blocker.reason.isEmpty())
         return withAdvice(SyncStatusBar::tr("Not syncing: %1.").arg(blocker.reason), blocker.advice);
-    if (viewState.service.lastErrorCode.isEmpty())
+    const QString code = viewState.queue.isOverQuota ? u"QUOTA_EXCEEDED"_s : viewState.service.lastErrorCode;
+    if (code.isEmpty())
         return {};
-    const ProblemText error = problemText(viewState.service.lastErrorCode);
+    const ProblemText error = problemText(code);
     return withAdvice(SyncStatusBar::tr("Last error: %1.").arg(error.reason), error.advice);
 }
 
@@ -71,7 +74,8 @@ QColor connectionColor(const ViewState &viewState, const QPalette &palette)
     if (viewState.service.untrustedCertificate || viewState.service.isAccountDisabled ||
         viewState.service.connection == SignInNeeded || viewState.service.connection == Paused)
         return severityColor(Severity::Error, palette);
-    if (viewState.service.connection == NotReachable || viewState.service.connection == NotResponding)
+    if (viewState.service.connection == NotReachable || viewState.service.connection == NotResponding ||
+        viewState.queue.isOverQuota)
         return severityColor(Severity::Warning, palette);
     return viewState.service.connection == Online ? accentColor(palette)
                                                   : severityColor(Severity::Muted, palette);
@@ -145,6 +149,7 @@ QStringList announcementsFor(const ViewState &previous, const ViewState &current
     if (current.service.connection == SignInNeeded && previous.service.connection != SignInNeeded)
         announcements << connectionText(current);
     if ((current.service.untrustedCertificate && !previous.service.untrustedCertificate) ||
+        (current.queue.isOverQuota && !previous.queue.isOverQuota) ||
         (current.service.isAccountDisabled && !previous.service.isAccountDisabled))
         announcements << connectionText(current);
     if (current.account.isLocalOnly() && !previous.account.isLocalOnly())

@@ -23,7 +23,7 @@ QLatin1StringView emblemFor(const ViewState &viewState)
     if (viewState.service.connection == ServiceStatus::Connection::SignInNeeded ||
         viewState.service.untrustedCertificate)
         return "sign-in"_L1;
-    if (viewState.service.isAccountDisabled ||
+    if (viewState.service.isAccountDisabled || viewState.queue.isOverQuota ||
         viewState.entryCounts.needAttention + viewState.entryCounts.conflicts > 0)
         return "needs-attention"_L1;
     return viewState.queue.queued() > 0 ? pendingEmblem : QLatin1StringView();

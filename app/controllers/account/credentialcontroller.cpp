@@ -7,6 +7,7 @@
 #include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
+#include "ui/account/deleteaccountdialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/tokensecretdialog.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -34,6 +35,10 @@ CredentialController::CredentialController(const Clock &clock, Database &databas
             &CredentialController::openPasswordDialog);
     connect(window.windowActions().credentials, &QAction::triggered, this,
             &CredentialController::openCredentialsDialog);
+    connect(window.windowActions().deleteAccount, &QAction::triggered, this, [this] {
+        m_window.confirmLeave(tr("Deleting the account signs you out. Continue?"), tr("C&ontinue"),
+                              [this] { openDeletionDialog(); });
+    });
 }
 
 CredentialController::~CredentialController()
@@ -41,6 +46,7 @@ CredentialController::~CredentialController()
     delete m_addPhoneDialog;
     delete m_passwordDialog;
     delete m_credentialsDialog;
+    delete m_deletionDialog;
 }
 
 /// Calls \p function of the AccountManager with \p arguments, and later \p onSuccess or \p onError. In
@@ -99,6 +105,42 @@ void CredentialController::changePassword(const QString &currentPassword, const 
             m_window.showWarning(tr("The password change was not confirmed. %1").arg(formError.text));
     };
     request(onSuccess, onError, &AccountManager::changePassword, currentPassword, newPassword);
+}
+
+void CredentialController::openDeletionDialog()
+{
+    m_deletionDialog = new DeleteAccountDialog(m_database.account(), &m_window);
+    m_deletionDialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(m_deletionDialog, &DeleteAccountDialog::deletionRequested, this,
+            &CredentialController::deleteAccount);
+    m_deletionDialog->open();
+}
+
+void CredentialController::deleteAccount(const QString &password)
+{
+    // Signing out destroys this controller.
+    const auto onSuccess = [&database = m_database, &window = m_window, dialog = m_deletionDialog] {
+        if (dialog)
+            dialog->accept();
+        const Result<void> signedOut = database.signOut();
+        window.showSuccess(tr("The account was deleted. To export or remove the copy on this device, choose "
+                              "Account > Sign In."));
+        if (!signedOut)
+            window.showError(signedOut.error());
+    };
+    const auto onError = [this, dialog = m_deletionDialog](const AccountError &error) {
+        QString text = toFormError(error).text;
+        if (error.reason == AccountError::Reason::WrongPassword)
+            text = tr("The current password is incorrect.");
+        else if (error.reason == AccountError::Reason::SessionEnded || error.code == clientcode::noReply)
+            text = tr("The server did not confirm the deletion. Sign in if asked, and try again. If your "
+                      "password is no longer accepted, the account may already be deleted.");
+        if (dialog)
+            dialog->showError(text);
+        else
+            m_window.showWarning(text);
+    };
+    request(onSuccess, onError, &AccountManager::deleteAccount, password);
 }
 
 void CredentialController::openCredentialsDialog()

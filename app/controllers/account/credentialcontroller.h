@@ -13,12 +13,13 @@ class AddPhoneDialog;
 class ChangePasswordDialog;
 class CredentialsDialog;
 class Database;
+class DeleteAccountDialog;
 class EntryStore;
 class MainWindow;
 class NewTokenDialog;
 
-/// Carries out Change Password, Add Phone, and Devices and API Tokens by connecting their dialogs to
-/// AccountManager.
+/// Carries out Change Password, Delete Account, Add Phone, and Devices and API Tokens by connecting their
+/// dialogs to AccountManager.
 ///
 /// Closing a dialog does not abort its request, because the server may already have executed it. The
 /// destructor closes the dialogs and ignores the remaining responses. Lives on the GUI thread.
@@ -40,6 +41,8 @@ private:
 
     void openPasswordDialog();
     void changePassword(const QString &currentPassword, const QString &newPassword);
+    void openDeletionDialog();
+    void deleteAccount(const QString &password);
     void openCredentialsDialog();
     void loadCredentials();
     void requestCredentials(const ListHandler &onSuccess, const ErrorHandler &onError);
@@ -65,6 +68,7 @@ private:
     QPointer<AddPhoneDialog> m_addPhoneDialog;
     QPointer<ChangePasswordDialog> m_passwordDialog;
     QPointer<CredentialsDialog> m_credentialsDialog;
+    QPointer<DeleteAccountDialog> m_deletionDialog;
     QPointer<NewTokenDialog> m_newTokenDialog;
 };
 

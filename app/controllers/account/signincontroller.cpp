@@ -90,12 +90,14 @@ void SignInController::createDialog(const Account &account, bool hasLocalEntries
             [this](const QString &server, const QString &username, const QString &password, bool allowsFile) {
                 watch(m_database.accounts().signIn({server, username, password, allowsFile}));
             });
-    connect(
-        dialog, &SignInDialog::signUpRequested, this,
-        [this](const QString &server, const QString &username, const QString &password,
-               const QString &displayName, bool allowsFile) {
-            watch(m_database.accounts().signUp({server, username, password, allowsFile}, displayName), true);
-        });
+    connect(dialog, &SignInDialog::signUpRequested, this,
+            [this](const QString &server, const QString &username, const QString &password,
+                   const QString &displayName, bool allowsFile) {
+                const Invitation invitation = m_dialog->invitation();
+                watch(m_database.accounts().signUp({server, username, password, allowsFile}, displayName,
+                                                   invitation.code),
+                      !invitation.isPasswordReset());
+            });
     connect(
         dialog, &SignInDialog::serverChangeRequested, this,
         [this](const QString &accountId, const QString &server, const QString &username,

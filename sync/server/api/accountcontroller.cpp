@@ -1,5 +1,6 @@
 #include "sync/server/api/accountcontroller.h"
 
+#include "sync/core/logging.h"
 #include "sync/protocol/jsonwriter.h"
 #include "sync/server/common/response.h"
 #include "sync/server/records/recordoperation.h"
@@ -23,13 +24,18 @@ Decoded<T> decodeJsonBody(const ServerRequest &request, Decoded<T> (*decode)(con
 } // namespace
 
 AccountController::AccountController(TransactionExecutor &executor, Authenticator &authenticator,
-                                     AccountService &accounts, const Clock &clock)
+                                     AccountService &accounts, const Clock &clock, bool isRegistrationOpen,
+                                     int signUpsPerHour)
     : m_executor(executor),
       m_authenticator(authenticator),
       m_accounts(accounts),
       m_clock(clock),
+      m_isRegistrationOpen(isRegistrationOpen),
       m_passwordWorker(clock)
 {
+    if (signUpsPerHour > 0)
+        m_signUpLimiter.emplace(signUpsPerHour,
+                                std::chrono::microseconds(std::chrono::hours(1)) / signUpsPerHour);
 }
 
 void AccountController::signUp(const ServerRequest &request, ResponseCallback respond)
@@ -38,8 +44,31 @@ void AccountController::signUp(const ServerRequest &request, ResponseCallback re
     if (const auto *problem = std::get_if<Problem>(&decoded))
         return respond(problemResponse(*problem));
     const auto &signUpRequest = std::get<SignUpRequest>(decoded);
-    const auto check = [this, signUpRequest] { return m_accounts.signUp(signUpRequest); };
+    if (!m_isRegistrationOpen && signUpRequest.invitation.isEmpty())
+        return respond(
+            problemResponse({ProblemCode::RegistrationClosed,
+                             u"Registration is closed. Ask the server administrator for an invitation."_s}));
+    const auto check = [this, signUpRequest, client = request.clientKey.toUtf8()] {
+        return signUpWithinLimit(signUpRequest, client);
+    };
     m_passwordWorker.enqueue(signUpRequest.username, request, check, std::move(respond));
+}
+
+/// Runs on the password worker, so concurrent sign-ups count like sequential ones.
+ServerResponse AccountController::signUpWithinLimit(const SignUpRequest &request, const QByteArray &client)
+{
+    const bool isLimited = m_signUpLimiter && request.invitation.isEmpty();
+    if (isLimited) {
+        if (const auto delay = m_signUpLimiter->retryAfter(client, m_clock.steady()); delay.count() > 0)
+            return rateLimitedResponse(u"Too many accounts were created from this address."_s, delay);
+    }
+    ServerResponse response = m_accounts.signUp(request);
+    if (response.status == 201) {
+        qCWarning(lcServer, "An account was created from %s", client.constData());
+        if (isLimited)
+            m_signUpLimiter->tryAcquire(client, m_clock.steady());
+    }
+    return response;
 }
 
 void AccountController::signIn(const ServerRequest &request, ResponseCallback respond)
@@ -87,22 +116,24 @@ void AccountController::signOut(const ServerRequest &request, ResponseCallback r
 
 // Authenticates on a database thread, then moves to the password worker, because hashing would block the
 // database thread.
-void AccountController::changePassword(const ServerRequest &request, ResponseCallback respond)
+template<typename Body>
+void AccountController::handleWithPassword(
+    const ServerRequest &request, Decoded<Body> (*decode)(const QByteArray &),
+    ServerResponse (AccountService::*handler)(const Actor &, const Body &), ResponseCallback respond)
 {
-    const auto decoded =
-        std::make_shared<Decoded<PasswordChange>>(decodeJsonBody(request, decodePasswordChange));
+    const auto decoded = std::make_shared<Decoded<Body>>(decodeJsonBody(request, decode));
     const auto actor = std::make_shared<Actor>();
     const auto identify = [actor, decoded](Transaction &, const Actor &authenticated) {
         *actor = authenticated;
         const auto *problem = std::get_if<Problem>(decoded.get());
         return problem ? problemResponse(*problem) : ServerResponse{204, {}, {}, {}};
     };
-    const auto onAuthenticated = [this, actor, decoded, request,
+    const auto onAuthenticated = [this, actor, decoded, request, handler,
                                   respond = std::move(respond)](const ServerResponse &authResponse) {
         if (authResponse.status >= 300)
             return respond(authResponse);
-        const auto check = [this, actor, passwordChange = std::get<PasswordChange>(*decoded)] {
-            return m_accounts.changePassword(*actor, passwordChange);
+        const auto check = [this, actor, handler, body = std::get<Body>(*decoded)] {
+            return (m_accounts.*handler)(*actor, body);
         };
         m_passwordWorker.enqueue(
             actor->account.username, request, check, [actor, respond](ServerResponse response) {
@@ -110,6 +141,16 @@ void AccountController::changePassword(const ServerRequest &request, ResponseCal
             });
     };
     m_executor.read(deviceTask(request, identify, onAuthenticated));
+}
+
+void AccountController::changePassword(const ServerRequest &request, ResponseCallback respond)
+{
+    handleWithPassword(request, decodePasswordChange, &AccountService::changePassword, std::move(respond));
+}
+
+void AccountController::deleteAccount(const ServerRequest &request, ResponseCallback respond)
+{
+    handleWithPassword(request, decodeAccountDeletion, &AccountService::deleteAccount, std::move(respond));
 }
 
 void AccountController::listCredentials(CredentialKind kind, const ServerRequest &request,

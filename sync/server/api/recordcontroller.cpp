@@ -54,13 +54,14 @@ std::optional<Problem> checkPhoneDeletion(const std::optional<StoredRecord> &rec
 
 RecordController::RecordController(TransactionExecutor &executor, const Schema &schema,
                                    Authenticator &authenticator, const Clock &clock,
-                                   IdempotencyGate::Retention retention, Metrics &metrics, TimerThread &timer,
-                                   ChangeFeed &changes)
+                                   IdempotencyGate::Retention retention, qint64 quotaBytes, Metrics &metrics,
+                                   TimerThread &timer, ChangeFeed &changes)
     : m_executor(executor),
       m_schema(schema),
       m_authenticator(authenticator),
       m_clock(clock),
       m_retention(retention),
+      m_quotaBytes(quotaBytes),
       m_metrics(metrics),
       m_timer(timer),
       m_changes(changes)
@@ -186,9 +187,14 @@ void RecordController::handleDraft(const DraftDecoder &decode, AccessRule rule, 
             return problemResponse(*problem);
         const auto &draft = std::get<RecordDraft>(decoded);
         ServerResponse response = executeDraft(transaction, actor, key, draft);
-        if (const auto record =
-                draft.phoneId.isNull() ? std::nullopt : decodeRecord(draft.collection, response.body))
+        auto record = decodeRecord(draft.collection, response.body);
+        if (record && !draft.phoneId.isNull())
             response.headers.emplaceBack(header::contentHash, contentHash(record->fields).toHex());
+        if (record &&
+            draft.redact) { // This also covers replays of the responses that version 1.0 has stored.
+            record->fields = draft.redact(record->fields);
+            response.body = encodeRecord(draft.collection, *record);
+        }
         return response;
     };
     submitKeyedWrite(OperationType::Create, rule, request, execute, std::move(respond));
@@ -301,8 +307,9 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
             .execute(operation, checkRecordRequest(draft.collection, operation.request))
             .response;
     for (const Record &companion : std::get<CompletedDraft>(completed).companions) {
+        // No quota applies, because the record has no meaning without its companions.
         if (records.find(recordId) && !records.find(companion.id))
-            gate(transaction, actor)
+            IdempotencyGate(transaction, m_schema, actor.id, m_clock.now(), m_retention, 0)
                 .execute({.id = operationId + '#' + companion.id.toString().toLatin1(),
                           .collection = companion.collection,
                           .request = {.id = companion.id, .fields = companion.fields},

@@ -19,8 +19,8 @@ class RecordController
 {
 public:
     RecordController(TransactionExecutor &executor, const Schema &schema, Authenticator &authenticator,
-                     const Clock &clock, IdempotencyGate::Retention retention, Metrics &metrics,
-                     TimerThread &timer, ChangeFeed &changes);
+                     const Clock &clock, IdempotencyGate::Retention retention, qint64 quotaBytes,
+                     Metrics &metrics, TimerThread &timer, ChangeFeed &changes);
 
     void handleOperation(OperationType type, const Route &route, const ServerRequest &request,
                          ResponseCallback respond);
@@ -65,7 +65,8 @@ private:
                                  ResponseCallback respond);
     IdempotencyGate gate(Transaction &transaction, const Actor &actor) const
     {
-        return {transaction, m_schema, actor.id, m_clock.now(), m_retention};
+        return {transaction,   m_schema,    actor.id,
+                m_clock.now(), m_retention, actor.quotaBytes.value_or(m_quotaBytes)};
     }
 
     TransactionExecutor &m_executor;
@@ -73,6 +74,7 @@ private:
     Authenticator &m_authenticator;
     const Clock &m_clock;
     const IdempotencyGate::Retention m_retention;
+    const qint64 m_quotaBytes;
     Metrics &m_metrics;
     TimerThread &m_timer;
     InFlightKeys m_inFlight;

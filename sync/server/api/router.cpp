@@ -28,6 +28,7 @@ struct RouteDefinition
 constexpr std::array routeTable = {
     RouteDefinition{"POST", path::accounts, NoParameter, Endpoint::SignUp},
     RouteDefinition{"PUT", path::password, NoParameter, Endpoint::ChangePassword},
+    RouteDefinition{"POST", path::accountDeletion, NoParameter, Endpoint::DeleteAccount},
     RouteDefinition{"POST", path::sessions, NoParameter, Endpoint::SignIn},
     RouteDefinition{"POST", path::sessionRefresh, NoParameter, Endpoint::Refresh},
     RouteDefinition{"DELETE", path::currentSession, NoParameter, Endpoint::SignOut},
@@ -42,6 +43,7 @@ constexpr std::array routeTable = {
     RouteDefinition{"GET", path::phoneDefinitions, NoParameter, Endpoint::ReadPhoneDefinitions},
     RouteDefinition{"POST", path::phoneEntries, NoParameter, Endpoint::AddPhoneEntry},
     RouteDefinition{"DELETE", path::phoneEntries, RecordParameter, Endpoint::DeletePhoneEntry},
+    RouteDefinition{"GET", path::startPage, NoParameter, Endpoint::ReadStartPage},
     RouteDefinition{"GET", path::webApp, NoParameter, Endpoint::RedirectToWebApp},
     RouteDefinition{"GET", path::webApp, FileParameter, Endpoint::ReadWebAppFile},
     RouteDefinition{"POST", nullptr, NoParameter, Endpoint::CreateRecord},

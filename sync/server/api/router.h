@@ -12,6 +12,7 @@ namespace daybook::server {
 enum class Endpoint {
     SignUp,
     ChangePassword,
+    DeleteAccount,
     SignIn,
     Refresh,
     SignOut,
@@ -26,6 +27,7 @@ enum class Endpoint {
     ReadPhoneDefinitions,
     AddPhoneEntry,
     DeletePhoneEntry,
+    ReadStartPage,
     RedirectToWebApp,
     ReadWebAppFile,
     CreateRecord,

@@ -2,6 +2,7 @@
 
 #include "sync/protocol/endpoints.h"
 #include "sync/server/common/response.h"
+#include "sync/server/storage/accountstate.h"
 
 #include <QRandomGenerator>
 
@@ -14,15 +15,14 @@ using namespace Qt::StringLiterals;
 Checkpoint AccountHistory::current()
 {
     Checkpoint checkpoint;
-    {
-        Rows rows = m_transaction.execute(
-            "SELECT last_change, coalesce((SELECT tag FROM history h WHERE h.actor_id = a.actor_id"
-            " AND change_number = last_change), 0) FROM accounts a WHERE actor_id = ?",
-            {m_actorId});
-        if (!rows.next())
-            return {};
+    if (Rows rows = m_transaction.execute(
+            "SELECT last_change, coalesce((SELECT tag FROM history h WHERE h.actor_id = ?"
+            " AND change_number = last_change), 0) FROM account_state WHERE actor_id = ?",
+            {m_actorId, m_actorId});
+        rows.next())
         checkpoint = {rows.integer(0), rows.integer(1)};
-    }
+    else if (!AccountState::create(m_transaction, m_actorId))
+        return {};
     if (!checkpoint.isNull())
         return checkpoint;
     if (!m_transaction.isWritable()) {

@@ -13,7 +13,9 @@ struct AccountSummary
     AccountResource account;
     bool isDisabled = false;
     Instant createdAt;
-    QList<Credential> credentials; ///< most recently used first
+    QList<Credential> credentials;          ///< most recently used first
+    std::optional<qint64> quotaBytes = {};  ///< see AccountService::setQuota()
+    std::optional<qint64> storedBytes = {}; ///< see AccountState; empty if it cannot be read
 };
 
 /// Creates, disables and removes accounts, verifies passwords and starts sessions.
@@ -27,7 +29,17 @@ public:
 
     /// Creates an account and returns 201. If the user name exists, returns 200 for the same password and 409
     /// for a different one.
+    ///
+    /// An invitation in \p request is checked first, and used up only if it creates the account or resets the
+    /// password. A reset and a retry return 200.
     ServerResponse signUp(const SignUpRequest &request);
+    /// Creates a code for a new account, or for a password reset of \p username. The result has no server.
+    Result<Invitation> invite(std::chrono::seconds lifetime, const QString &username = {});
+    /// Creates a code that ends when any account is created. Returns nothing if there is an account.
+    Result<std::optional<Invitation>> inviteFirstAccount(std::chrono::seconds lifetime);
+    /// Verifies \p password, ends the sessions of \p actor, frees the username and returns 204. The data
+    /// stays until finishRemoval().
+    ServerResponse deleteAccount(const Actor &actor, const QString &password);
     /// Starts a session and returns 201, 401 if the credentials are wrong, or 403 if the account is disabled.
     ServerResponse signIn(const SignInRequest &request);
     /// Changes the password of \p actor, calls SessionRepository::revokeAfterPasswordChange() and returns
@@ -40,6 +52,10 @@ public:
     /// other writers are not delayed. If interrupted, the account cannot sign in until another call finishes
     /// the removal.
     Result<void> removeAccount(const QString &username);
+    /// Deletes the data of \p actorId, whose removal has begun. Returns early if a stop is requested.
+    TransactionExecutor::Outcome finishRemoval(qint64 actorId, const std::stop_token &stopToken = {});
+    /// Sets the quota of \p username: 0 for no limit, or no value for ServiceOptions::quotaBytes.
+    Result<void> setQuota(const QString &username, std::optional<qint64> bytes);
     /// Disables or enables \p username. A disabled account keeps its data and sessions, but its requests
     /// fail.
     Result<void> setDisabled(const QString &username, bool isDisabled);
@@ -49,7 +65,7 @@ public:
     /// \returns the affected tokens; see SessionRepository::revokeCredential().
     Result<QList<Credential>> revokeCredential(const QString &id);
     /// Revokes all devices and API tokens of \p username, or of all accounts if it is empty. Returns their
-    /// number.
+    /// number. Also revokes the invitations.
     Result<int> revokeAllCredentials(const QString &username = {});
 
 private:
@@ -64,6 +80,11 @@ private:
 
     TransactionExecutor::Outcome findAccount(const QString &username, std::optional<StoredAccount> &stored);
     ServerResponse createAccount(const SignUpRequest &request);
+    ServerResponse findOrCreateAccount(const SignUpRequest &request);
+    ServerResponse resetPassword(const SignUpRequest &request, const StoredAccount &stored);
+    std::optional<qint64> insertAccount(Transaction &transaction, const AccountResource &account,
+                                        const QByteArray &passwordHash) const;
+    Result<void> updateAccount(const char *sql, const SqlValue &value, const QString &username);
 
     TransactionExecutor &m_executor;
     const Authenticator &m_authenticator;

@@ -1,6 +1,7 @@
 #include "sync/server/auth/sessionrepository.h"
 
 #include "sync/core/logging.h"
+#include "sync/server/auth/invitationrepository.h"
 #include "sync/server/common/crypto.h"
 
 #include <QJsonDocument>
@@ -73,8 +74,8 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
     {
         Rows rows = m_transaction.execute(
             "SELECT session_id, number, access_expires_at, first_used_at, actor_id, account_id, username,"
-            " display_name, disabled, scope, name, time_zone, last_used_at, public_id, grants FROM "
-            "token_pairs"
+            " display_name, disabled, scope, name, time_zone, last_used_at, public_id, grants,"
+            " quota_bytes FROM token_pairs"
             " JOIN sessions USING (session_id) JOIN accounts USING (actor_id)"
             " WHERE access_hash = ? AND (scope IN ('add', 'read') OR last_used_at >= ?)",
             {tokenHash(token), idleCutoff()});
@@ -89,7 +90,8 @@ Decoded<Actor> SessionRepository::authenticate(const ServerRequest &request)
                  .scope = rows.required(accessScopeFromName(rows.text(9))),
                  .sessionName = rows.text(10),
                  .timeZone = rows.text(11),
-                 .credentialId = rows.text(13)};
+                 .credentialId = rows.text(13),
+                 .quotaBytes = rows.optionalInteger(15)};
         if (actor.scope == AccessScope::Phone)
             actor.grants = QJsonDocument::fromJson(rows.bytes(14)).toVariant().toStringList();
         number = rows.integer(1);
@@ -367,6 +369,7 @@ QList<Credential> SessionRepository::revokeAfterPasswordChange(qint64 actorId, q
     m_transaction.execute(
         "DELETE FROM sessions WHERE actor_id = ? AND scope IN ('device', 'phone') AND session_id <> ?",
         {actorId, currentSessionId});
+    InvitationRepository(m_transaction, m_now).revokePasswordResets(actorId);
     const QList<Credential> tokens = tokensAffectedByPasswordChange(list(actorId, currentSessionId));
     revokeReadOnly(tokens);
     return tokens;
@@ -384,6 +387,7 @@ int SessionRepository::revokeAll(qint64 actorId)
     lockAccount(actorId);
     const auto count = static_cast<int>(list(actorId).size());
     m_transaction.execute("DELETE FROM sessions WHERE actor_id = ?", {actorId});
+    InvitationRepository(m_transaction, m_now).revokePasswordResets(actorId);
     return count;
 }
 

@@ -15,10 +15,11 @@ struct Actor
     AccountResource account;
     bool isDisabled = false; ///< the operator has disabled the account
     AccessScope scope = AccessScope::Device;
-    QString sessionName = {};  ///< the name of the device or the API token
-    QString timeZone = {};     ///< see ApiTokenRequest::timeZone
-    QString credentialId = {}; ///< see Credential::id; unlike `sessionId`, it is never reused
-    QStringList grants = {};   ///< see PairingRequest::grants; empty unless the scope is Phone
+    QString sessionName = {};              ///< the name of the device or the API token
+    QString timeZone = {};                 ///< see ApiTokenRequest::timeZone
+    QString credentialId = {};             ///< see Credential::id; unlike `sessionId`, it is never reused
+    QStringList grants = {};               ///< see PairingRequest::grants; empty unless the scope is Phone
+    std::optional<qint64> quotaBytes = {}; ///< see AccountService::setQuota()
 };
 
 /// The credential of a paired phone.

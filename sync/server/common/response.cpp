@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::seconds defaultRetryAfter(5);
-constexpr std::chrono::seconds disabledRetryAfter(60);
+constexpr std::chrono::seconds accountRetryAfter(60);
 
 ServerResponse makeProblemResponse(const Problem &problem, std::chrono::seconds retryAfter)
 {
@@ -19,7 +19,8 @@ ServerResponse makeProblemResponse(const Problem &problem, std::chrono::seconds 
     if (response.status == 401)
         response.headers.emplaceBack("WWW-Authenticate", "Bearer");
     if (problem.code == ProblemCode::StorageUnavailable || problem.code == ProblemCode::RateLimited ||
-        problem.code == ProblemCode::OperationInProgress || problem.code == ProblemCode::AccountDisabled)
+        problem.code == ProblemCode::OperationInProgress || problem.code == ProblemCode::AccountDisabled ||
+        problem.code == ProblemCode::QuotaExceeded)
         response.headers.emplaceBack(header::retryAfter, QByteArray::number(qint64(retryAfter.count())));
     return response;
 }
@@ -30,8 +31,9 @@ ServerResponse jsonResponse(int status, const QByteArray &body) { return {status
 
 ServerResponse problemResponse(const Problem &problem)
 {
-    return makeProblemResponse(problem, problem.code == ProblemCode::AccountDisabled ? disabledRetryAfter
-                                                                                     : defaultRetryAfter);
+    const bool concernsAccount =
+        problem.code == ProblemCode::AccountDisabled || problem.code == ProblemCode::QuotaExceeded;
+    return makeProblemResponse(problem, concernsAccount ? accountRetryAfter : defaultRetryAfter);
 }
 
 ServerResponse rateLimitedResponse(const QString &detail, std::chrono::seconds retryAfter)

@@ -40,6 +40,27 @@ void acknowledgeNow([[maybe_unused]] HttpStream::Socket &socket)
 #endif
 }
 
+/// Returns the response to a CORS preflight request. The wildcard does not cover Authorization.
+ServerResponse preflightResponse()
+{
+    return {204,
+            {},
+            {{"Access-Control-Allow-Methods", "GET, POST, PUT, DELETE"},
+             {"Access-Control-Allow-Headers", "Authorization, *"},
+             {"Access-Control-Max-Age", "7200"}},
+            {}};
+}
+
+void addCorsHeaders(ServerResponse &response, const QByteArray &origin, const QByteArrayList &allowedOrigins)
+{
+    if (!allowedOrigins.isEmpty())
+        response.headers.emplaceBack("Vary", "Origin");
+    if (!allowedOrigins.contains(origin))
+        return;
+    response.headers.emplaceBack("Access-Control-Allow-Origin", origin);
+    response.headers.emplaceBack("Access-Control-Expose-Headers", "*"); // Valid without cookies.
+}
+
 /// Keeps a connection alive until its response arrives. The member order matters: the connection's socket
 /// must be destroyed before the io_context.
 struct ResponseTarget
@@ -92,6 +113,7 @@ void HttpConnection::abort()
 void HttpConnection::awaitRequest()
 {
     m_responseOptions = {};
+    m_origin.clear();
     m_clientKey = m_peerAddress;
     m_phase = Phase::Idle;
     startDeadline(m_context->limits.idleTimeout);
@@ -136,6 +158,7 @@ void HttpConnection::parseHeader()
     m_parser->body_limit(maxBodySize);
     error_code error;
     m_buffer.consume(m_parser->put(m_buffer.data(), error));
+    m_origin = QByteArray::fromStdString(std::string(m_parser->get()[http::field::origin]));
     if (error)
         return reject(problemFromParser(error).value_or(Problem{}));
     const auto &header = m_parser->get();
@@ -207,6 +230,8 @@ void HttpConnection::handle()
     stopDeadline();
     m_phase = Phase::Handling;
     m_parser.reset();
+    if (m_request.method == "OPTIONS" && m_context->allowedOrigins.contains(m_origin))
+        return write(preflightResponse());
     ResponseTarget target{m_context->io.lock(), shared_from_this()};
     m_context->handler(std::exchange(m_request, {}), [target = std::move(target)](ServerResponse response) {
         net::post(target.connection->m_socket.get_executor(),
@@ -244,6 +269,7 @@ void HttpConnection::write(ServerResponse response)
         return close(); // An error status would wrongly imply that nothing was committed.
     if (m_finishing)
         m_responseOptions.keepAlive = false;
+    addCorsHeaders(response, m_origin, m_context->allowedOrigins);
     m_response = toHttpResponse(std::move(response), m_responseOptions);
     startDeadline(m_context->limits.writeTimeout);
     http::async_write(m_stream, m_response, [self = shared_from_this()](error_code error, std::size_t) {

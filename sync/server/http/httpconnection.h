@@ -22,6 +22,7 @@ struct HttpContext
     HttpContext(const HttpOptions &options, std::optional<boost::asio::ssl::context> tlsContext,
                 HttpHandler httpHandler, std::weak_ptr<boost::asio::io_context> ioContext)
         : limits(options.limits),
+          allowedOrigins(options.allowedOrigins),
           requestRejected(options.requestRejected),
           handler(std::move(httpHandler)),
           io(std::move(ioContext)),
@@ -33,6 +34,7 @@ struct HttpContext
     }
 
     const HttpLimits limits;
+    const QByteArrayList allowedOrigins;
     const std::function<void(const Problem &, const QString &)> requestRejected;
     const HttpHandler handler;
     const std::weak_ptr<boost::asio::io_context> io;
@@ -95,6 +97,7 @@ private:
     boost::asio::steady_timer m_deadline;
     const QString m_peerAddress; ///< empty for a trusted proxy
     QString m_clientKey;         ///< client key of the current request
+    QByteArray m_origin;         ///< the Origin header of the current request
     boost::beast::flat_buffer m_buffer;
     std::optional<BodyParser> m_parser;
     ServerRequest m_request;

@@ -96,8 +96,7 @@ struct HttpServer::Private
 {
     Private(HttpOptions httpOptions, std::optional<net::ssl::context> tls, HttpHandler handler)
         : options(std::move(httpOptions)),
-          context(std::make_shared<HttpContext>(options, std::move(tls), std::move(handler), io)),
-          trustedProxy(parseAddress(options.trustedProxy.toStdString()))
+          context(std::make_shared<HttpContext>(options, std::move(tls), std::move(handler), io))
     {
     }
 
@@ -112,7 +111,6 @@ struct HttpServer::Private
     // Shared with pending response callbacks, which may outlive the server. Must be destroyed last.
     std::shared_ptr<net::io_context> io = std::make_shared<net::io_context>(ioThreadCount);
     std::shared_ptr<HttpContext> context;
-    const std::optional<net::ip::address> trustedProxy;
     tcp::endpoint endpoint; // with the bound port
     tcp::acceptor acceptor{net::make_strand(*io)};
     net::steady_timer acceptRetryTimer{acceptor.get_executor()};
@@ -164,8 +162,9 @@ void HttpServer::Private::handleAccept(const error_code &error, tcp::socket sock
 void HttpServer::Private::startConnection(tcp::socket socket, const tcp::endpoint &peer)
 {
     const std::string address = peer.address().to_string();
-    // Behind the trusted proxy, the client address comes from the X-Forwarded-For header of each request.
-    const bool isProxy = parseAddress(address) == trustedProxy;
+    // Behind a trusted proxy, the client address comes from the X-Forwarded-For header of each request.
+    const bool isProxy = std::ranges::any_of(
+        options.trustedProxies, [&address](const AddressRange &range) { return range.contains(address); });
     const QString client = isProxy ? QString() : clientKey(address);
     if (!context->registry.canAccept(client))
         return context->tls ? void() : rejectConnection(std::move(socket));

@@ -3,6 +3,7 @@
 #include "sync/core/result.h"
 #include "sync/protocol/batchmessages.h"
 #include "sync/server/common/request.h"
+#include "sync/server/http/addressrange.h"
 
 #include <chrono>
 #include <cstddef>
@@ -36,7 +37,8 @@ struct HttpOptions
     quint16 port = 0;                           ///< 0 selects a free port
     QString tlsCertificate = {};                ///< PEM file with the full chain; empty for plain HTTP
     QString tlsKey = {};                        ///< PEM file
-    QString trustedProxy = {}; ///< IP address whose `X-Forwarded-For` header is trusted; may be empty
+    QList<AddressRange> trustedProxies = {};    ///< the peers whose `X-Forwarded-For` header is trusted
+    QByteArrayList allowedOrigins = {};         ///< the values of `Origin` that get CORS headers
     HttpLimits limits = {};
     QString addressOption = QStringLiteral("--listen"); ///< the option to suggest if listening fails
 

@@ -4,6 +4,7 @@
 #include "sync/server/auth/accounthistory.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/records/recordrepository.h"
+#include "sync/server/storage/accountstate.h"
 
 #include <algorithm>
 
@@ -49,17 +50,11 @@ Decoded<ChangePage> findChanges(Transaction &transaction, const Schema &schema, 
                                 const ChangeQuery &query)
 {
     ChangeCursor start;
-    qint64 latest = 0;
-    {
-        Rows rows = transaction.execute("SELECT value, last_change, lowest_version FROM meta, accounts"
-                                        " WHERE name = 'epoch' AND actor_id = ?",
-                                        {actor.id});
-        if (rows.next()) {
-            latest = rows.integer(1);
-            start.epoch = rows.text(0) + QLatin1Char('-') + QString::number(rows.integer(2));
-            start.accountHash = shortHashString(actor.account.accountId.toLatin1());
-        }
-    }
+    const AccountState state = AccountState::read(transaction, actor.id).value_or(AccountState());
+    const qint64 latest = state.lastChange;
+    if (Rows rows = transaction.execute("SELECT value FROM meta WHERE name = 'epoch'"); rows.next())
+        start.epoch = rows.text(0) + QLatin1Char('-') + QString::number(state.lowestVersion);
+    start.accountHash = shortHashString(actor.account.accountId.toLatin1());
     QStringList collections = query.collections;
     if (!collections.isEmpty())
         start.collectionsHash = shortHashString(collections.join(QLatin1Char(',')).toLatin1());

@@ -13,6 +13,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// Withdrawals may exceed the quota by this much, because a client may need one before it can delete a
+/// record.
+constexpr qint64 withdrawalReserveBytes = 100'000'000;
+
+Problem quotaExceededProblem()
+{
+    return {
+        ProblemCode::QuotaExceeded,
+        u"This account has used up its storage on the server. Delete entries, or ask the server administrator for more storage."_s};
+}
+
 /// Returns the headers that a replay must repeat, one per line.
 QByteArray serializeHeaders(const ServerResponse &response)
 {
@@ -66,12 +77,13 @@ RecordOperation placeholderOperation(const QByteArray &operationId)
 } // namespace
 
 IdempotencyGate::IdempotencyGate(Transaction &transaction, const Schema &schema, qint64 actorId, Instant now,
-                                 Retention retention)
+                                 Retention retention, qint64 quotaBytes)
     : m_transaction(transaction),
       m_records(transaction, schema, actorId),
       m_actorId(actorId),
       m_now(now),
-      m_retention(retention)
+      m_retention(retention),
+      m_quotaBytes(quotaBytes)
 {
 }
 
@@ -117,12 +129,19 @@ OperationResult IdempotencyGate::execute(const RecordOperation &operation,
         return {problemResponse(*problem)};
     }
     m_records.lock();
-    Decoded<OperationResult> outcome = executeOperation(m_records, operation, m_now);
+    const bool isFull = isOverQuota();
+    Decoded<OperationResult> outcome = isFull && operation.request.type != OperationType::Delete
+                                           ? quotaExceededProblem()
+                                           : executeOperation(m_records, operation, m_now);
     if (const auto *rejection = std::get_if<Problem>(&outcome)) {
         releaseClaim(operation.id);
         return {problemResponse(*rejection)};
     }
     auto result = std::get<OperationResult>(std::move(outcome));
+    if (isFull && result.response.status >= 400) {
+        releaseClaim(operation.id);
+        return {withReplayHeaders(std::move(result.response), false, m_now)};
+    }
     complete(operation, result);
     failpoint(Failpoint::ServerBeforeCommit);
     result.response = withReplayHeaders(std::move(result.response), false, m_now + m_retention.response);
@@ -150,6 +169,10 @@ ServerResponse IdempotencyGate::withdraw(const QByteArray &operationId)
     const RecordOperation operation = placeholderOperation(operationId);
     if (claim(operation)) {
         m_records.lock(); // Detects a concurrent account removal.
+        if (isOverQuota(withdrawalReserveBytes)) {
+            releaseClaim(operationId);
+            return problemResponse(quotaExceededProblem());
+        }
         complete(operation, rejectOperation(operation.collection, operation.request.type, std::nullopt));
     }
     return receipt(operationId);
@@ -228,6 +251,7 @@ void IdempotencyGate::releaseClaim(const QByteArray &operationId)
 
 void IdempotencyGate::complete(const RecordOperation &operation, const OperationResult &result)
 {
+    m_records.addStoredBytes(operationOverheadBytes + result.response.body.size());
     appendClaim(m_completedRows, operation);
     m_completedRows.insert(m_completedRows.end(),
                            {result.response.status, serializeHeaders(result.response), result.response.body,

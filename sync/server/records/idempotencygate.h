@@ -22,8 +22,10 @@ public:
         std::chrono::seconds tombstone{}; ///< how long a retry is recognized
     };
 
+    /// While the account stores \p quotaBytes or more, new creates and updates fail with QuotaExceeded, and
+    /// no rejection is stored. A quota of 0 means no limit.
     IdempotencyGate(Transaction &transaction, const Schema &schema, qint64 actorId, Instant now,
-                    Retention retention);
+                    Retention retention, qint64 quotaBytes);
     ~IdempotencyGate();
     Q_DISABLE_COPY_MOVE(IdempotencyGate)
 
@@ -52,6 +54,10 @@ private:
         Instant responseExpiresAt;
     };
 
+    bool isOverQuota(qint64 reserveBytes = 0) const
+    {
+        return m_quotaBytes > 0 && m_records.storedBytes() >= m_quotaBytes + reserveBytes;
+    }
     bool claim(const RecordOperation &operation);
     QSet<QByteArray> claimAll(const QList<const RecordOperation *> &operations);
     void appendClaim(std::vector<SqlValue> &values, const RecordOperation &operation) const;
@@ -68,6 +74,7 @@ private:
     const qint64 m_actorId;
     const Instant m_now;
     const Retention m_retention;
+    const qint64 m_quotaBytes;
     bool m_isBatch = false;
     QSet<QByteArray> m_unusedClaims; ///< the packed IDs that beginBatch() has claimed for execute()
     std::vector<SqlValue> m_completedRows;

@@ -23,12 +23,24 @@ constexpr std::array integrityRules = {
     // Each write increments the record's version and the account's change number, so the totals must match.
     // Restored accounts skip versions and are exempt from that comparison.
     IntegrityRule{"Accounts with inconsistent change numbers: %1",
-                  "SELECT count(*) FROM accounts LEFT JOIN (SELECT actor_id, sum(version) AS writes,"
+                  "SELECT count(*) FROM accounts JOIN (SELECT actor_id FROM account_state"
+                  " LEFT JOIN (SELECT actor_id, sum(version) AS writes,"
                   " max(change_number) AS latest FROM records GROUP BY actor_id) AS changes USING (actor_id)"
-                  " WHERE (last_change <> coalesce(latest, 0)"
-                  " OR (lowest_version = 1 AND last_change <> coalesce(writes, 0)))"
-                  " AND password_hash <> ''"},
-    IntegrityRule{"Partly removed accounts (run \"account remove\" again): %1",
+                  " WHERE last_change <> coalesce(latest, 0)"
+                  " OR (lowest_version = 1 AND last_change <> coalesce(writes, 0))) AS wrong"
+                  " USING (actor_id) WHERE password_hash <> ''"},
+    // The numbers are recordOverheadBytes and operationOverheadBytes.
+    IntegrityRule{"Accounts with an incorrect storage usage: %1",
+                  "SELECT count(*) FROM accounts JOIN (SELECT actor_id FROM"
+                  " (SELECT actor_id, -stored_bytes AS bytes FROM account_state"
+                  " UNION ALL SELECT actor_id, 250 + octet_length(fields) FROM records WHERE deleted = 0"
+                  " UNION ALL SELECT actor_id, 50 + coalesce(length(response_body), 0)"
+                  " FROM idempotency_records) AS parts GROUP BY actor_id HAVING sum(bytes) <> 0) AS wrong"
+                  " USING (actor_id) WHERE password_hash <> ''"},
+    IntegrityRule{"Accounts that a worker has lost (their devices upload the entries again): %1",
+                  "SELECT count(*) FROM accounts LEFT JOIN account_state s USING (actor_id)"
+                  " WHERE s.actor_id IS NULL AND password_hash <> ''"},
+    IntegrityRule{"Partly removed accounts (run \"purge\" to finish): %1",
                   "SELECT count(*) FROM accounts WHERE password_hash = ''"},
     IntegrityRule{"Incomplete operations: %1",
                   "SELECT count(*) FROM idempotency_records WHERE response_status IS NULL"},
@@ -50,9 +62,10 @@ constexpr std::array integrityRules = {
         " coalesce((SELECT CAST(value AS BIGINT) FROM meta WHERE name = 'forgotten_until'), 0)"},
     IntegrityRule{
         "Rows without an account: %1",
-        "SELECT count(*) FROM (SELECT actor_id FROM records"
-        " UNION ALL SELECT actor_id FROM idempotency_records UNION ALL SELECT actor_id FROM collections"
-        " UNION ALL SELECT actor_id FROM sessions) AS owned LEFT JOIN accounts a USING (actor_id)"
+        "SELECT sum(n) FROM (SELECT actor_id, count(*) AS n FROM (SELECT actor_id FROM records"
+        " UNION ALL SELECT actor_id FROM idempotency_records UNION ALL SELECT actor_id FROM collections)"
+        " AS sharded GROUP BY actor_id"
+        " UNION ALL SELECT actor_id, 1 FROM sessions) AS owned LEFT JOIN accounts a USING (actor_id)"
         " WHERE a.actor_id IS NULL"},
 };
 

@@ -6,6 +6,7 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <map>
 
 namespace daybook::server {
 
@@ -39,15 +40,20 @@ QByteArray eventPayload(const QString &accountId, const StoredRecord &record)
 
 /// Returns due retries first, then new events in order. Skips new events that are behind a failed event of
 /// the same record.
-std::vector<OutboxEvent> dueEvents(Transaction &transaction, qint64 webhookId, Instant now)
+std::vector<OutboxEvent> dueEvents(Transaction &transaction, qint64 webhookId, Instant now,
+                                   std::optional<qint64> actorId)
 {
-    Rows rows = transaction.execute(
+    const QByteArray sql =
         "SELECT event_number, actor_id, record_id, operation_id, event_id, payload, attempts"
         " FROM outbox e WHERE webhook_id = ? AND due_at <= ? AND (attempts > 0 OR NOT EXISTS"
-        " (SELECT 1 FROM outbox f WHERE f.attempts > 0 AND f.actor_id = e.actor_id"
-        " AND f.record_id = e.record_id AND f.webhook_id = e.webhook_id))"
-        " ORDER BY due_at DESC, event_number LIMIT ?",
-        {webhookId, toEpochMilliseconds(now), maxEventsPerBatch});
+        " (SELECT 1 FROM outbox f WHERE f.attempts > 0 AND f.record_id = e.record_id"
+        " AND f.webhook_id = e.webhook_id AND f.actor_id = " +
+        QByteArray(actorId ? "?)) AND actor_id = ?" : "e.actor_id))") +
+        " ORDER BY due_at DESC, event_number LIMIT ?";
+    const qint64 time = toEpochMilliseconds(now);
+    Rows rows = actorId ? transaction.execute(sql.constData(),
+                                              {webhookId, time, *actorId, *actorId, maxEventsPerBatch})
+                        : transaction.execute(sql.constData(), {webhookId, time, maxEventsPerBatch});
     std::vector<OutboxEvent> events;
     while (rows.next())
         events.push_back({.number = rows.integer(0),
@@ -60,42 +66,81 @@ std::vector<OutboxEvent> dueEvents(Transaction &transaction, qint64 webhookId, I
     return events;
 }
 
-} // namespace
-
-void Outbox::add(qint64 actorId, const QString &accountId, const StoredRecord &record)
+/// Reads only the coordinator of a Citus cluster, whereas the outbox is on all workers.
+bool hasWebhooks(Transaction &transaction)
 {
-    const RecordResource &resource = record.resource;
-    m_transaction.execute(
-        "INSERT INTO outbox (webhook_id, actor_id, record_id, operation_id, event_id, payload,"
-        " created_at) SELECT webhook_id, ?, ?, ?, ?, ?, ? FROM webhooks"
-        " WHERE status = 'active' AND (actor_id IS NULL OR actor_id = ?)",
-        {actorId, resource.id.toString(), QString::fromLatin1(record.lastOperationId),
-         QUuid::createUuid().toString(QUuid::WithoutBraces), eventPayload(accountId, record),
-         toEpochMilliseconds(resource.updatedAt), actorId});
+    return transaction.execute("SELECT 1 FROM webhooks LIMIT 1").next();
 }
 
-std::vector<DeliveryBatch> Outbox::findDue(Instant now) const
+/// Returns the webhooks that have events. Skips through the index, because DISTINCT would read a whole
+/// backlog.
+QList<qint64> webhooksWithEvents(Transaction &transaction)
 {
-    std::vector<DeliveryBatch> batches;
-    {
-        Rows rows = m_transaction.execute(
-            "SELECT webhook_id, url, secret, status, lease, failures FROM webhooks w WHERE free_at <= ?"
-            // With EXISTS, PostgreSQL would scan the events of all webhooks.
-            " AND (SELECT due_at FROM outbox e WHERE e.webhook_id = w.webhook_id AND due_at <= ?"
-            " ORDER BY due_at DESC LIMIT 1) IS NOT NULL"
-            " ORDER BY free_at LIMIT ?",
-            {toEpochMilliseconds(now), toEpochMilliseconds(now), maxWebhooksPerScan});
-        while (rows.next())
-            batches.push_back({.webhookId = rows.integer(0),
-                               .url = rows.text(1),
-                               .secret = rows.text(2),
-                               .isActive = rows.text(3) == "active"_L1,
-                               .leaseToken = rows.integer(4),
-                               .failures = static_cast<int>(rows.integer(5))});
+    QList<qint64> ids;
+    for (bool hasMore = hasWebhooks(transaction); hasMore;) {
+        Rows rows = transaction.execute("SELECT min(webhook_id) FROM outbox WHERE webhook_id > ?",
+                                        {ids.isEmpty() ? 0 : ids.last()});
+        hasMore = rows.next() && !rows.isNull(0);
+        if (hasMore)
+            ids.append(rows.integer(0));
     }
-    for (DeliveryBatch &batch : batches)
-        batch.events = dueEvents(m_transaction, batch.webhookId, now);
-    std::erase_if(batches, [](const DeliveryBatch &batch) { return batch.events.empty(); });
+    return ids;
+}
+
+} // namespace
+
+Subscribers Outbox::subscribers(qint64 actorId) const
+{
+    Subscribers result;
+    Rows rows = m_transaction.execute(
+        "SELECT webhook_id, (SELECT account_id FROM accounts WHERE actor_id = ?) FROM webhooks"
+        " WHERE status = 'active' AND (actor_id IS NULL OR actor_id = ?)",
+        {actorId, actorId});
+    while (rows.next()) {
+        result.webhookIds.append(rows.integer(0));
+        result.accountId = rows.text(1);
+    }
+    return result;
+}
+
+void Outbox::add(qint64 actorId, const Subscribers &subscribers, const StoredRecord &record)
+{
+    if (subscribers.webhookIds.isEmpty())
+        return;
+    const QString eventId = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    const QByteArray payload = eventPayload(subscribers.accountId, record);
+    for (const qint64 webhookId : subscribers.webhookIds)
+        m_transaction.execute(
+            "INSERT INTO outbox (webhook_id, actor_id, record_id, operation_id, event_id, payload,"
+            " created_at) VALUES (?, ?, ?, ?, ?, ?, ?)",
+            {webhookId, actorId, record.resource.id.toString(), QString::fromLatin1(record.lastOperationId),
+             eventId, payload, toEpochMilliseconds(record.resource.updatedAt)});
+}
+
+std::vector<DeliveryBatch> Outbox::findDue(Instant now, std::optional<qint64> actorId) const
+{
+    std::multimap<qint64, DeliveryBatch> candidates; // by free_at
+    const QList<qint64> ids = actorId ? subscribers(*actorId).webhookIds : webhooksWithEvents(m_transaction);
+    for (const qint64 id : ids) {
+        Rows rows = m_transaction.execute("SELECT free_at, url, secret, status, lease, failures FROM webhooks"
+                                          " WHERE webhook_id = ? AND free_at <= ?",
+                                          {id, toEpochMilliseconds(now)});
+        if (rows.next())
+            candidates.insert({rows.integer(0),
+                               {.webhookId = id,
+                                .url = rows.text(1),
+                                .secret = rows.text(2),
+                                .isActive = rows.text(3) == "active"_L1,
+                                .leaseToken = rows.integer(4),
+                                .failures = static_cast<int>(rows.integer(5))}});
+    }
+    std::vector<DeliveryBatch> batches;
+    for (auto &[freeAt, batch] : candidates) {
+        if (std::ssize(batches) < maxWebhooksPerScan)
+            batch.events = dueEvents(m_transaction, batch.webhookId, now, actorId);
+        if (!batch.events.empty())
+            batches.push_back(std::move(batch));
+    }
     // All dispatchers lease in the same order to avoid deadlocks.
     std::sort(batches.begin(), batches.end(),
               [](const DeliveryBatch &a, const DeliveryBatch &b) { return a.webhookId < b.webhookId; });
@@ -126,18 +171,21 @@ void Outbox::commitResults(const DeliveryBatch &batch, int failures, Instant ava
             {batch.webhookId});
     for (const OutboxEvent &event : batch.events) {
         if (event.state == OutboxEvent::State::Delivered || !batch.isActive)
-            m_transaction.execute("DELETE FROM outbox WHERE event_number = ? AND event_id = ?",
-                                  {event.number, QString::fromLatin1(event.id)});
-        else if (event.state == OutboxEvent::State::Failed)
             m_transaction.execute(
-                "UPDATE outbox SET attempts = ?, due_at = ? WHERE event_number = ? AND event_id = ?",
-                {event.failures, toEpochMilliseconds(event.dueAt), event.number,
-                 QString::fromLatin1(event.id)});
+                "DELETE FROM outbox WHERE actor_id = ? AND event_number = ? AND event_id = ?",
+                {event.actorId, event.number, QString::fromLatin1(event.id)});
+        else if (event.state == OutboxEvent::State::Failed)
+            m_transaction.execute("UPDATE outbox SET attempts = ?, due_at = ? WHERE actor_id = ? AND "
+                                  "event_number = ? AND event_id = ?",
+                                  {event.failures, toEpochMilliseconds(event.dueAt), event.actorId,
+                                   event.number, QString::fromLatin1(event.id)});
     }
 }
 
 OutboxStats Outbox::stats() const
 {
+    if (!hasWebhooks(m_transaction))
+        return {};
     Rows rows = m_transaction.execute("SELECT count(*), min(created_at) FROM outbox");
     return rows.next() ? OutboxStats{rows.integer(0), fromEpochMilliseconds(rows.integer(1))} : OutboxStats();
 }

@@ -48,11 +48,13 @@ class Outbox
 public:
     explicit Outbox(Transaction &transaction) : m_transaction(transaction) {}
 
-    /// Queues an event with the state of \p record for each webhook that applies to the account.
-    void add(qint64 actorId, const QString &accountId, const StoredRecord &record);
+    Subscribers subscribers(qint64 actorId) const;
+    /// Queues an event with the state of \p record for each of the \p subscribers of the account.
+    void add(qint64 actorId, const Subscribers &subscribers, const StoredRecord &record);
 
-    /// Returns the batches that are due at \p now, without leasing them.
-    std::vector<DeliveryBatch> findDue(Instant now) const;
+    /// Returns the batches that are due at \p now, without leasing them. With \p actorId, returns only the
+    /// events of that account, and reads only its shard.
+    std::vector<DeliveryBatch> findDue(Instant now, std::optional<qint64> actorId = {}) const;
     /// Leases \p batch until \p until. Returns false if another dispatcher has leased the webhook since
     /// findDue().
     bool lease(const DeliveryBatch &batch, Instant until);

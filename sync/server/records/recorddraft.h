@@ -42,6 +42,8 @@ struct RecordDraft
     /// Returns the new records, or a 422 problem. Runs on a database thread.
     std::function<Decoded<CompletedDraft>(const DraftContext &)> complete;
     RecordId phoneId = {}; ///< the ID that a phone has given to the record; null for other clients
+    /// Returns the fields that the response shows instead of the \p stored fields. Optional.
+    std::function<Fields(const Fields &stored)> redact = {};
 };
 
 /// Decodes the body of `POST /v1/readings` or `POST /v1/phone/entries`.

@@ -16,30 +16,28 @@ constexpr const char *findRecordSql =
     "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
     " last_operation_id, change_number FROM records WHERE actor_id = ? AND record_id = ?";
 
+qint64 storedBytesOf(bool isDeleted, const QByteArray &fields)
+{
+    return isDeleted ? 0 : recordOverheadBytes + fields.size();
+}
+
 } // namespace
 
 RecordRepository::~RecordRepository()
 {
     writePostponedRows();
-    if (m_writeCount > 0)
-        m_transaction.execute("UPDATE accounts SET last_change = last_change + ? WHERE actor_id = ?",
-                              {m_writeCount, m_actorId});
+    if (m_writeCount > 0 || m_addedBytes != 0)
+        m_transaction.execute("UPDATE account_state SET last_change = last_change + ?,"
+                              " stored_bytes = stored_bytes + ? WHERE actor_id = ?",
+                              {m_writeCount, m_addedBytes, m_actorId});
 }
 
 void RecordRepository::lock()
 {
-    static const QByteArray select =
-        "SELECT last_change, lowest_version, (SELECT account_id FROM webhooks WHERE status = 'active'"
-        " AND (webhooks.actor_id IS NULL OR webhooks.actor_id = accounts.actor_id) LIMIT 1)"
-        " FROM accounts WHERE actor_id = ?";
-    static const QByteArray selectForUpdate = select + " FOR NO KEY UPDATE";
     if (m_account)
         return;
-    Rows rows = m_transaction.execute(
-        (m_transaction.hasConcurrentWriters() ? selectForUpdate : select).constData(), {m_actorId});
-    if (rows.next())
-        m_account = {rows.integer(0), rows.integer(1), rows.text(2)};
-    else
+    m_account = AccountState::read(m_transaction, m_actorId, AccountState::Locking::ForUpdate);
+    if (!m_account)
         m_transaction.requestRetry(); // The account was removed after authentication.
 }
 
@@ -48,17 +46,19 @@ StoredRecord RecordRepository::recordFromRow(const Rows &rows) const
 {
     const Collection collection = collectionNamed(m_schema, rows.text(1));
     const bool isDeleted = rows.flag(5);
-    return {.collection = collection,
-            .resource = {.serverId = QString::fromLatin1(unpackKey(rows.bytes(2))),
-                         .id = rows.required(unpackRecordId(rows.bytes(3))),
-                         .version = rows.integer(4),
-                         .fields = isDeleted ? Fields()
-                                             : rows.required(decodeStoredFields(collection, rows.bytes(0))),
-                         .createdAt = fromEpochMilliseconds(rows.integer(6)),
-                         .updatedAt = fromEpochMilliseconds(rows.integer(7))},
-            .deleted = isDeleted,
-            .lastOperationId = unpackKey(rows.bytes(8)),
-            .changeNumber = rows.integer(9)};
+    const QByteArray fields = rows.bytes(0);
+    return {
+        .collection = collection,
+        .resource = {.serverId = QString::fromLatin1(unpackKey(rows.bytes(2))),
+                     .id = rows.required(unpackRecordId(rows.bytes(3))),
+                     .version = rows.integer(4),
+                     .fields = isDeleted ? Fields() : rows.required(decodeStoredFields(collection, fields)),
+                     .createdAt = fromEpochMilliseconds(rows.integer(6)),
+                     .updatedAt = fromEpochMilliseconds(rows.integer(7))},
+        .deleted = isDeleted,
+        .lastOperationId = unpackKey(rows.bytes(8)),
+        .changeNumber = rows.integer(9),
+        .storedBytes = storedBytesOf(isDeleted, fields)};
 }
 
 void RecordRepository::prefetch(const QList<RecordId> &ids)
@@ -154,30 +154,32 @@ bool RecordRepository::addCollection(const Collection &collection)
                                                 {m_actorId, collection.name})
                                        .next())
         return true;
-    return m_transaction
-        .execute("INSERT INTO collections SELECT ?, ? WHERE (SELECT count(*) FROM collections WHERE actor_id "
-                 "= ?) < ?",
-                 {m_actorId, collection.name, m_actorId, maximumCollections})
-        .hasAffectedRows();
+    Rows count = m_transaction.execute("SELECT count(*) FROM collections WHERE actor_id = ?", {m_actorId});
+    return count.next() && count.integer(0) < maximumCollections &&
+           m_transaction.execute("INSERT INTO collections VALUES (?, ?)", {m_actorId, collection.name})
+               .hasAffectedRows();
 }
 
 void RecordRepository::write(StoredRecord &record)
 {
     if (!m_account) // lock() has failed the transaction.
         return;
+    if (m_writeCount == 0)
+        m_subscribers = Outbox(m_transaction).subscribers(m_actorId);
     const qint64 changeNumber = m_account->lastChange + ++m_writeCount;
     record.resource.version = std::max(record.resource.version, m_account->lowestVersion);
     const RecordResource &resource = record.resource;
+    const QByteArray fields = encodeFields(resource.fields);
+    const qint64 bytes = storedBytesOf(record.deleted, fields);
+    m_addedBytes += bytes - std::exchange(record.storedBytes, bytes);
     m_postponedRows.insert(m_postponedRows.end(),
                            {m_actorId, packRecordId(resource.id), record.collection.name,
                             packKey(resource.serverId.toLatin1()), resource.version, record.deleted,
                             toEpochMilliseconds(resource.createdAt), toEpochMilliseconds(resource.updatedAt),
-                            changeNumber, packKey(record.lastOperationId),
-                            SqlValue::fromUtf8(encodeFields(resource.fields))});
+                            changeNumber, packKey(record.lastOperationId), SqlValue::fromUtf8(fields)});
     if (!m_prefetched.contains(resource.id))
         writePostponedRows();
-    if (!m_account->webhookAccountId.isEmpty())
-        Outbox(m_transaction).add(m_actorId, m_account->webhookAccountId, record);
+    Outbox(m_transaction).add(m_actorId, m_subscribers, record);
     record.changeNumber = changeNumber;
 }
 

@@ -2,7 +2,7 @@
 
 #include "sync/protocol/changemessages.h"
 #include "sync/record/record.h"
-#include "sync/server/storage/transaction.h"
+#include "sync/server/storage/accountstate.h"
 
 #include <map>
 
@@ -16,6 +16,7 @@ struct StoredRecord
     bool deleted = false;
     QByteArray lastOperationId; ///< the operation that wrote this state
     qint64 changeNumber = 0;    ///< position in the change feed; 0 for a new record
+    qint64 storedBytes = 0;     ///< the share of the stored row in AccountState::storedBytes
 };
 
 /// The records that follow a position in the change feed.
@@ -23,6 +24,13 @@ struct ChangedRecords
 {
     std::vector<StoredRecord> records; ///< in ascending order of their change numbers
     bool hasMore = false;              ///< never true if `records` is empty
+};
+
+/// The active webhooks that apply to an account.
+struct Subscribers
+{
+    QString accountId;
+    QList<qint64> webhookIds;
 };
 
 /// Reads and writes the records of one account.
@@ -39,7 +47,7 @@ public:
     {
     }
 
-    /// Stores the postponed writes and the last change number. A repository must therefore be destroyed
+    /// Stores the postponed writes and the AccountState. A repository must therefore be destroyed
     /// before the savepoint or transaction in which it has written ends.
     ~RecordRepository();
     Q_DISABLE_COPY_MOVE(RecordRepository)
@@ -71,23 +79,22 @@ public:
     /// Sets the change number of \p record. Call lock() first.
     void write(StoredRecord &record);
 
-private:
-    /// The values that each write needs. They cannot change while the account is locked.
-    struct LockedAccount
-    {
-        qint64 lastChange = 0;
-        qint64 lowestVersion = 0;
-        QString webhookAccountId; ///< the account ID if an active webhook applies
-    };
+    /// Returns AccountState::storedBytes, including the changes of this repository. Call lock() first.
+    qint64 storedBytes() const { return m_account.value_or(AccountState()).storedBytes + m_addedBytes; }
+    /// Counts \p bytes of other rows than records, or frees them if negative. Call lock() first.
+    void addStoredBytes(qint64 bytes) { m_addedBytes += bytes; }
 
+private:
     StoredRecord recordFromRow(const Rows &rows) const;
     void writePostponedRows();
 
     Transaction &m_transaction;
     const Schema &m_schema;
     qint64 m_actorId;
-    std::optional<LockedAccount> m_account; ///< set by lock()
+    std::optional<AccountState> m_account; ///< set by lock()
     qint64 m_writeCount = 0;
+    qint64 m_addedBytes = 0;
+    Subscribers m_subscribers; ///< set by the first write
     std::map<RecordId, std::optional<StoredRecord>> m_prefetched;
     std::vector<SqlValue> m_postponedRows;
 };

@@ -39,6 +39,8 @@ public:
     /// Returns whether write transactions run concurrently. If so, they must lock the rows that they depend
     /// on.
     bool hasConcurrentWriters() const { return m_hasConcurrentWriters; }
+    /// Returns whether Citus had distributed the tables when the connection was opened.
+    virtual bool isDistributed() const { return false; }
 
     /// Sets the limit for later statements. The default is TimeLimit::None.
     void setTimeLimit(TimeLimit limit) { m_timeLimit = limit; }
@@ -46,6 +48,8 @@ public:
     /// Begins a transaction that reads from one snapshot.
     virtual std::optional<Failure> beginRead() = 0;
     virtual std::optional<Failure> beginWrite() = 0;
+    /// Commits the transaction. After Retryable and NoResponse, it may have taken effect.
+    virtual std::optional<Failure> commit() { return execute("COMMIT"); }
     /// Executes a statement without parameters. Logs and returns the failure, if any.
     virtual std::optional<Failure> execute(const char *sql) = 0;
     /// Calls execute() and returns true on success.

@@ -171,22 +171,59 @@ constexpr const char *v8Release2[] = {
     " grants TEXT NOT NULL,"
     " expires_at INTEGER NOT NULL) STRICT",
     "CREATE INDEX pairings_by_session ON pairings (session_id)",
+
+    // See AccountState and AccountService::setQuota().
+    "CREATE TABLE account_state ("
+    " actor_id INTEGER NOT NULL PRIMARY KEY REFERENCES accounts,"
+    " last_change INTEGER NOT NULL,"
+    " lowest_version INTEGER NOT NULL,"
+    " stored_bytes INTEGER NOT NULL) STRICT",
+    "INSERT INTO account_state SELECT actor_id, last_change, lowest_version,"
+    " (SELECT coalesce(sum(250 + octet_length(fields)), 0) FROM records r"
+    " WHERE r.actor_id = a.actor_id AND deleted = 0) +"
+    " (SELECT 50 * count(*) + coalesce(sum(length(response_body)), 0) FROM idempotency_records o"
+    " WHERE o.actor_id = a.actor_id) FROM accounts a",
+    "ALTER TABLE accounts DROP COLUMN last_change",
+    "ALTER TABLE accounts DROP COLUMN lowest_version",
+    "ALTER TABLE accounts ADD COLUMN quota_bytes INTEGER",
+
+    // An unused invitation with an actor_id resets the password of that account. See InvitationRepository.
+    "CREATE TABLE invitations ("
+    " code_hash BLOB NOT NULL PRIMARY KEY,"
+    " actor_id INTEGER REFERENCES accounts,"
+    " first_account INTEGER NOT NULL,"
+    " used INTEGER NOT NULL DEFAULT 0,"
+    " expires_at INTEGER NOT NULL) STRICT",
+    "CREATE INDEX invitations_by_account ON invitations (actor_id)",
+};
+
+// Citus requires actor_id in each unique key; see distributedTables. In SQLite, both old keys are row IDs.
+constexpr const char *v8PostgresKeys[] = {
+    "ALTER TABLE idempotency_records DROP COLUMN serial_number,"
+    " DROP CONSTRAINT idempotency_records_actor_id_operation_id_key, ADD PRIMARY KEY (actor_id, "
+    "operation_id)",
+    // A restored coordinator repeats event numbers.
+    "ALTER TABLE outbox DROP CONSTRAINT outbox_pkey, ADD PRIMARY KEY (actor_id, event_number, event_id)",
+    "DROP INDEX outbox_by_account",
 };
 
 struct Migration
 {
     int version; ///< the result; the migration applies to databases with a lower version
     std::span<const char *const> statements;
+    bool isPostgresOnly = false;
 };
 
-constexpr std::array migrations = {Migration{7, v7Release1}, Migration{8, v8Release2}};
+constexpr std::array migrations = {Migration{7, v7Release1}, Migration{8, v8Release2},
+                                   Migration{8, v8PostgresKeys, true}};
 constexpr int latestVersion = migrations.back().version;
 
 bool applyMigrations(Database &database, int from)
 {
     for (const Migration &migration : migrations)
         for (const char *statement : migration.statements)
-            if (from < migration.version && !database.executeSchemaStatement(statement))
+            if (from < migration.version && (!migration.isPostgresOnly || database.hasConcurrentWriters()) &&
+                !database.executeSchemaStatement(statement))
                 return false;
     return true;
 }

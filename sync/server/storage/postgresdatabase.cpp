@@ -217,14 +217,21 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
     std::unique_ptr<PostgresDatabase> database(new PostgresDatabase(connection));
     // By default, libpq prints notices to standard error, where they would corrupt the JSON log.
     PQsetNoticeProcessor(
-        connection, [](void *, const char *) {}, nullptr);
+        connection, [](void *hasNotice, const char *) { *static_cast<bool *>(hasNotice) = true; },
+        &database->m_hasNotice);
     database->setTimeLimit(TimeLimit::PerStatement); // A pooler accepts connections while PostgreSQL hangs.
     const bool isConnected = database->isOpen() && PQsetnonblocking(connection, 1) == 0;
     const auto processId = isConnected ? database->queryInt("SELECT pg_backend_pid()") : std::nullopt;
+    auto distributedCount =
+        processId ? database->queryInt("SELECT count(to_regclass('pg_dist_partition'))") : std::nullopt;
+    if (distributedCount == 1)
+        distributedCount = database->queryInt(
+            "SELECT count(*) FROM pg_dist_partition WHERE logicalrelid = to_regclass('account_state')");
+    database->m_isDistributed = distributedCount == 1;
     database->setTimeLimit(TimeLimit::None);
     if (database->m_hasTimedOut)
         return error(u"PostgreSQL does not respond. Check the database server."_s);
-    if (!processId)
+    if (!processId || !distributedCount)
         return error(u"Cannot connect to PostgreSQL: %1"_s.arg(
             QString::fromUtf8(PQerrorMessage(connection)).simplified()));
     // A pooler invents the process ID in its handshake, because it has not assigned a session yet.
@@ -236,8 +243,14 @@ PostgresDatabase::~PostgresDatabase() { PQfinish(m_connection); }
 
 std::optional<Failure> PostgresDatabase::begin(const char *sql)
 {
-    QByteArray statements = sql + transactionSettings;
-    if (!statementDeadline().isForever())
+    const bool hasTimeLimit = !statementDeadline().isForever();
+    QByteArray statements = sql;
+    if (m_isDistributed)
+        statements += "; SET LOCAL client_min_messages = warning"; // See commit().
+    if (m_isDistributed && hasTimeLimit) // Otherwise, the workers ignore the timeouts.
+        statements += "; SET LOCAL citus.propagate_set_commands = 'local'";
+    statements += transactionSettings;
+    if (hasTimeLimit)
         statements += statementTimeoutSetting;
     return execute(statements.constData());
 }
@@ -253,6 +266,18 @@ std::optional<Failure> PostgresDatabase::beginWrite()
     return begin("BEGIN ISOLATION LEVEL READ COMMITTED READ WRITE;"
                  " SELECT set_config('synchronous_commit', 'local', true)"
                  " WHERE current_setting('synchronous_commit') = 'off'");
+}
+
+std::optional<Failure> PostgresDatabase::commit()
+{
+    m_hasNotice = false;
+    const std::optional<Failure> failure = execute("COMMIT");
+    if (!m_isDistributed || failure == Failure::NoResponse || (!failure && !m_hasNotice))
+        return failure;
+    // If the commit fails on a worker, Citus reports success with a warning. After an error on the
+    // coordinator, the worker may have committed.
+    qCWarning(lcServer, "Citus did not confirm a commit on all nodes");
+    return Failure::Retryable;
 }
 
 std::optional<Failure> PostgresDatabase::execute(const char *sql)

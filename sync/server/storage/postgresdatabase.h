@@ -23,8 +23,11 @@ public:
     static Result<std::unique_ptr<PostgresDatabase>> open(const QString &url);
     ~PostgresDatabase() override;
 
+    bool isDistributed() const override { return m_isDistributed; }
+
     std::optional<Failure> beginRead() override;
     std::optional<Failure> beginWrite() override;
+    std::optional<Failure> commit() override;
     std::optional<Failure> execute(const char *sql) override;
     std::unique_ptr<ResultSet> query(const char *sql, std::span<const SqlValue> values) override;
 
@@ -54,6 +57,8 @@ private:
     pg_conn *const m_connection;
     bool m_hasTimedOut = false; ///< libpq rejects further statements, because one is still in progress
     bool m_isPooled = true;
+    bool m_isDistributed = false;
+    bool m_hasNotice = false;                       ///< PostgreSQL has sent a notice or a warning
     QHash<QByteArray, QByteArray> m_statementNames; ///< by SQL text; empty behind a pooler
 };
 

@@ -98,7 +98,8 @@ void PostgresNotifier::receive()
 void PostgresNotifier::pollAccounts()
 {
     QHash<QByteArray, qint64> lastChanges;
-    const auto rows = m_database->query("SELECT account_id, last_change FROM accounts", {});
+    const auto rows = m_database->query(
+        "SELECT account_id, last_change FROM accounts JOIN account_state USING (actor_id)", {});
     while (rows->next()) {
         const QByteArray accountId = rows->bytes(0);
         lastChanges.insert(accountId, rows->integer(1));

@@ -17,6 +17,7 @@ enum class Failure {
     Retryable,     ///< a deadlock or a lost connection; an immediate retry may succeed
     NoResponse,    ///< the database did not respond in time; the connection is unusable
     Deferred,      ///< the task must wait for other tasks of its account; see Transaction::admit()
+    WorkerFailing, ///< the task did not run, because the Citus worker of its account has just failed
 };
 
 /// The rows and the status of an executed statement. Must not outlive its Database.

@@ -63,6 +63,12 @@ int bindValue(sqlite3_stmt *statement, int position, const SqlValue &value)
     return sqlite3_bind_null(statement, position);
 }
 
+/// Implements the SQL function `octet_length`, which SQLite has only since version 3.43.
+void octetLength(sqlite3_context *context, int /*count*/, sqlite3_value **arguments)
+{
+    sqlite3_result_int(context, sqlite3_value_bytes(*arguments));
+}
+
 /// Steps through a bound statement, and resets it on destruction.
 class SqliteResultSet final : public ResultSet
 {
@@ -143,6 +149,8 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
     const char *settings = isReadOnly ? "PRAGMA journal_mode" : sqliteWriterSettings;
     if (sqlite3_open_v2(QFile::encodeName(path).constData(), &connection, flags, nullptr) != SQLITE_OK ||
         sqlite3_busy_timeout(connection, sqliteBusyTimeoutMs) != SQLITE_OK ||
+        sqlite3_create_function(connection, "octet_length", 1, SQLITE_UTF8, nullptr, octetLength, nullptr,
+                                nullptr) != SQLITE_OK ||
         sqlite3_exec(connection, settings, nullptr, nullptr, nullptr) != SQLITE_OK)
         return openError(connection);
     // `daybook-server restore` may have replaced the file while this connection waited for its lock.

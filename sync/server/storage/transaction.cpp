@@ -48,9 +48,20 @@ Rows Transaction::query(const char *sql, std::span<const SqlValue> values)
 
 bool Transaction::admit(qint64 actorId)
 {
-    if (!hasFailed() && m_admission && !m_admission(actorId))
-        fail(Failure::Deferred);
+    m_admittedWorker = workerOf(actorId);
+    if (!hasFailed() && m_admission)
+        m_failure = m_admission(actorId, m_admittedWorker);
     return !hasFailed();
+}
+
+qint64 Transaction::workerOf(qint64 actorId)
+{
+    if (!m_database.isDistributed())
+        return 0;
+    Rows rows = execute("SELECT groupid FROM pg_dist_placement WHERE shardid ="
+                        " (SELECT get_shard_id_for_distribution_column('account_state', ?))",
+                        {actorId});
+    return rows.next() ? rows.integer(0) : 0;
 }
 
 bool Transaction::lock(const char *sql, std::initializer_list<SqlValue> values)

@@ -29,6 +29,10 @@ public:
     bool isNull(int column) const { return m_results->isNull(column); }
     bool flag(int column) const { return integer(column) != 0; }
     qint64 integer(int column) const { return m_results->integer(column); }
+    std::optional<qint64> optionalInteger(int column) const
+    {
+        return isNull(column) ? std::nullopt : std::optional(integer(column));
+    }
     QString text(int column) const { return m_results->text(column); }
     QByteArray bytes(int column) const { return m_results->bytes(column); }
     /// Unwraps \p value, which was parsed from a column. If it is empty, fails the transaction and returns a
@@ -61,8 +65,8 @@ class Transaction
 public:
     enum class Access { Read, Write };
 
-    /// Returns whether the task may now work for the account with the given actor ID.
-    using Admission = std::function<bool(qint64)>;
+    /// Returns the reason why the task may not work for an account now, if any.
+    using Admission = std::function<std::optional<Failure>(qint64 actorId, qint64 worker)>;
 
     Transaction(Database &database, Access access, Admission admission = {})
         : m_database(database),
@@ -76,6 +80,10 @@ public:
     /// If the account has other tasks, fails the transaction and returns false. The executor then runs the
     /// task again after them.
     bool admit(qint64 actorId);
+    /// Returns the group ID of the Citus worker that stores the account \p actorId, or 0 without Citus.
+    qint64 workerOf(qint64 actorId);
+    /// Returns the worker of the account that was passed to admit(), or 0.
+    qint64 admittedWorker() const { return m_admittedWorker; }
 
     /// Executes \p sql with positional \p values. Only one Rows object per statement may exist at a time.
     Rows execute(const char *sql, std::initializer_list<SqlValue> values = {});
@@ -125,6 +133,7 @@ private:
     Database &m_database;
     Access m_access;
     Admission m_admission;
+    qint64 m_admittedWorker = 0;
     bool m_needsRestartAsWrite = false;
     bool m_isPreviousCommitInDoubt = false;
     bool m_hasClaimTimedOut = false; ///< shortens later claim waits, so that a batch waits only once

@@ -14,6 +14,8 @@ constexpr int sqliteReaderCount = 2;
 /// PostgreSQL needs more connections to hide its latency, and groups their commits itself.
 constexpr int postgresReaderCount = 4;
 const int postgresWriterCount = std::clamp(2 * static_cast<int>(std::thread::hardware_concurrency()), 4, 32);
+/// The number of readers and of writers with Citus, where one worker gets only half of them.
+const int citusThreadCount = std::max(postgresWriterCount, 8);
 /// Bounds the latency of the first task in a group, and the size of a commit.
 constexpr std::size_t maxGroupSize = 256;
 /// After this time, a group takes no further tasks, so that a busy account cannot delay the commit.
@@ -32,15 +34,25 @@ using Outcome = TransactionExecutor::Outcome;
 using Access = Transaction::Access;
 using TaskQueue = FairQueue<TransactionExecutor::Task>;
 
-/// Returns an admission that gives \p task the key of its account, and succeeds if the task was queued under
-/// that key or the key is free.
-Transaction::Admission admissionFor(TransactionExecutor::Task &task, TaskQueue &queue,
-                                    QByteArrayList &heldKeys)
+QByteArray accountKey(qint64 actorId) { return "account " + QByteArray::number(actorId); }
+
+/// Gives \p task the serial \p key. Returns Deferred unless the task was queued under that key or the key is
+/// free.
+std::optional<Failure> acquireKey(const QByteArray &key, TransactionExecutor::Task &task, TaskQueue &queue,
+                                  QByteArrayList &heldKeys)
 {
-    return [&task, &queue, &heldKeys](qint64 actorId) {
-        const QByteArray key = "account " + QByteArray::number(actorId);
-        return std::exchange(task.serialKey, key) == key || queue.tryAcquire(key, heldKeys);
-    };
+    if (std::exchange(task.serialKey, key) == key || queue.tryAcquire(key, heldKeys))
+        return std::nullopt;
+    return Failure::Deferred;
+}
+
+/// Moves the retained key of \p task, if any, to \p heldKeys.
+void returnRetainedKey(TransactionExecutor::Task &task, QByteArrayList &heldKeys)
+{
+    if (task.retainedKey.isEmpty())
+        return;
+    task.serialKey = std::exchange(task.retainedKey, {});
+    heldKeys.append(task.serialKey);
 }
 
 /// Runs \p task in its own transaction. Sets \p isCommitInDoubt if the COMMIT of a write failed but may have
@@ -56,7 +68,7 @@ std::optional<Failure> runTransaction(Database &database, const TransactionExecu
             failure == Failure::NoResponse || database.run("ROLLBACK") || failure == Failure::Deferred;
         return isFinal ? failure : Failure::Retryable;
     }
-    const auto failure = database.execute("COMMIT");
+    const auto failure = database.commit();
     isCommitInDoubt |=
         (failure == Failure::Retryable || failure == Failure::NoResponse) && transaction.isWritable();
     return failure;
@@ -83,7 +95,9 @@ bool commitGroup(Database &database, TaskQueue &queue, QByteArrayList &heldKeys,
     const QDeadlineTimer timeSlice(groupTimeSlice);
     while (outcomes.size() < group.size()) {
         const auto task = group.begin() + std::ssize(outcomes);
-        Transaction transaction(database, Access::Write, admissionFor(*task, queue, heldKeys));
+        Transaction transaction(database, Access::Write, [&](qint64 actorId, qint64) {
+            return acquireKey(accountKey(actorId), *task, queue, heldKeys);
+        });
         if (!runInSavepoint(database, *task, transaction))
             return false;
         if (transaction.failure() == Failure::Deferred) {
@@ -118,6 +132,7 @@ TransactionExecutor::Outcome TransactionExecutor::toOutcome(std::optional<Failur
     case Failure::LockTimeout:
     case Failure::NoResponse:
     case Failure::Deferred:
+    case Failure::WorkerFailing:
     case Failure::Retryable: break;
     }
     return Outcome::Unavailable;
@@ -128,17 +143,20 @@ Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QSt
 {
     TRY_ASSIGN(auto database, Database::open(location));
     TRY(migrate(*database, location));
-    return std::unique_ptr<TransactionExecutor>(
-        new TransactionExecutor(location, database->hasConcurrentWriters(), timeLimit));
+    return std::unique_ptr<TransactionExecutor>(new TransactionExecutor(location, *database, timeLimit));
 }
 
-TransactionExecutor::TransactionExecutor(const QString &location, bool concurrentWriters, TimeLimit timeLimit)
+TransactionExecutor::TransactionExecutor(const QString &location, const Database &database,
+                                         TimeLimit timeLimit)
     : m_location(location),
-      m_timeLimit(timeLimit)
+      m_timeLimit(timeLimit),
+      m_isDistributed(database.isDistributed())
 {
-    for (int i = 0; i < (concurrentWriters ? postgresReaderCount : sqliteReaderCount); ++i)
+    const bool concurrentWriters = database.hasConcurrentWriters();
+    const int readerCount = concurrentWriters ? postgresReaderCount : sqliteReaderCount;
+    for (int i = 0; i < (m_isDistributed ? citusThreadCount : readerCount); ++i)
         m_readers.emplace_back([this] { runTasks(m_reads, Access::Read); });
-    for (int i = 0; concurrentWriters && i < postgresWriterCount; ++i)
+    for (int i = 0; concurrentWriters && i < (m_isDistributed ? citusThreadCount : postgresWriterCount); ++i)
         m_writers.emplace_back([this] { runTasks(m_writes, Access::Write); });
     if (!concurrentWriters)
         m_writers.emplace_back([this] { runGroupCommit(); });
@@ -187,6 +205,29 @@ void TransactionExecutor::runTasks(FairQueue<Task> &queue, Access access)
     }
 }
 
+Transaction::Admission TransactionExecutor::admissionFor(Task &task, Access access, QByteArrayList &heldKeys)
+{
+    return [this, &task, access, &heldKeys](qint64 actorId, qint64 worker) -> std::optional<Failure> {
+        TaskQueue &queue = access == Access::Read ? m_reads : m_writes;
+        if (task.retainedKey.isEmpty()) {
+            if (const auto failure = acquireKey(accountKey(actorId), task, queue, heldKeys);
+                failure || worker == 0)
+                return failure;
+            task.retainedKey = task.serialKey;
+            heldKeys.removeOne(task.retainedKey);
+        }
+        const QByteArray probeKey = "probe";
+        const CircuitBreaker::State state = m_workers.state(worker);
+        if (state == CircuitBreaker::State::Open ||
+            (state == CircuitBreaker::State::HalfOpen && !heldKeys.contains(probeKey) &&
+             !queue.tryAcquire(probeKey, heldKeys)))
+            return Failure::WorkerFailing;
+        const qint64 slot = actorId % (citusThreadCount / 2);
+        return acquireKey("worker " + QByteArray::number(worker) + ' ' + QByteArray::number(slot), task,
+                          queue, heldKeys);
+    };
+}
+
 std::optional<TransactionExecutor::Outcome> TransactionExecutor::runWithRetries(Task &task, Access access,
                                                                                 Connection &connection,
                                                                                 QByteArrayList &heldKeys)
@@ -197,7 +238,9 @@ std::optional<TransactionExecutor::Outcome> TransactionExecutor::runWithRetries(
     FairQueue<Task> &queue = access == Access::Read ? m_reads : m_writes;
     std::optional<Failure> failure = Failure::Retryable;
     bool isCommitInDoubt = false;
+    qint64 worker = 0; // of the last attempt
     for (int attempt = 0; attempt < maxAttempts && failure == Failure::Retryable; ++attempt) {
+        worker = 0;
         if (connection.database == nullptr && !isCommitInDoubt &&
             SteadyClock::now() < m_unavailableUntil.load())
             break;
@@ -209,23 +252,30 @@ std::optional<TransactionExecutor::Outcome> TransactionExecutor::runWithRetries(
                 m_unavailableUntil = SteadyClock::now() + failFastPeriod;
             break;
         }
-        Transaction transaction(*database, access, admissionFor(task, queue, heldKeys));
+        Transaction transaction(*database, access, admissionFor(task, access, heldKeys));
         if (isCommitInDoubt)
             transaction.setPreviousCommitInDoubt();
         failure = runTransaction(*database, task, transaction, isCommitInDoubt);
+        worker = transaction.admittedWorker();
         if (failure == Failure::Deferred) {
             queue.requeue(std::move(task));
             return std::nullopt;
         }
         if (!failure && transaction.needsRestartAsWrite()) {
+            returnRetainedKey(task, heldKeys);
             write(std::move(task));
             return std::nullopt;
         }
-        if (failure == Failure::Retryable || failure == Failure::Unavailable)
+        if (failure == Failure::Retryable || failure == Failure::Unavailable ||
+            failure == Failure::NoResponse)
             connection.database.reset();
     }
-    if (failure == Failure::NoResponse) {
-        connection.database.reset();
+    returnRetainedKey(task, heldKeys);
+    if (worker != 0 && !failure)
+        m_workers.recordSuccess(worker);
+    else if (worker != 0 && connection.database == nullptr)
+        m_workers.recordFailure(worker);
+    if (failure == Failure::NoResponse && !m_isDistributed) { // With Citus, only a worker may hang.
         m_lastNoResponseAt = SteadyClock::now();
         m_unavailableUntil = SteadyClock::now() + failFastPeriod;
     }

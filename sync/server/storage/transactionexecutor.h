@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/result.h"
+#include "sync/server/storage/circuitbreaker.h"
 #include "sync/server/storage/fairqueue.h"
 #include "sync/server/storage/transaction.h"
 
@@ -20,6 +21,9 @@ namespace daybook::server {
 ///
 /// An account occupies at most one reader and one writer, and accounts are served in round-robin order. The
 /// account of a task is known only after authentication; see Transaction::admit().
+///
+/// With Citus, the accounts of one worker occupy at most half of the threads, and those of all failing
+/// workers one thread. A frozen worker therefore cannot block the accounts of other workers.
 class TransactionExecutor
 {
 public:
@@ -41,6 +45,8 @@ public:
         std::function<void(Transaction &)> run;
         std::function<void(Outcome)> finished; ///< runs on an executor thread and must not block
         QByteArray serialKey = {};             ///< tasks with the same key run one at a time
+        /// Set by the executor: the key of the account, which stays held while the task waits for its worker.
+        QByteArray retainedKey = {};
     };
 
     /// Opens and migrates the database at \p location (see Database::open() and migrate()), and starts the
@@ -51,6 +57,12 @@ public:
     Q_DISABLE_COPY_MOVE(TransactionExecutor)
 
     const QString &location() const { return m_location; }
+    bool isDistributed() const { return m_isDistributed; }
+    /// Returns whether the last task on the Citus worker of \p actorId has failed.
+    bool isWorkerFailing(Transaction &transaction, qint64 actorId) const
+    {
+        return m_workers.state(transaction.workerOf(actorId)) != CircuitBreaker::State::Closed;
+    }
 
     void read(Task task) { submit(m_reads, std::move(task)); }
     void write(Task task) { submit(m_writes, std::move(task)); }
@@ -71,7 +83,7 @@ private:
 
     struct Connection;
 
-    TransactionExecutor(const QString &location, bool concurrentWriters, TimeLimit timeLimit);
+    TransactionExecutor(const QString &location, const Database &database, TimeLimit timeLimit);
 
     static void submit(FairQueue<Task> &queue, Task task)
     {
@@ -85,11 +97,15 @@ private:
     /// Returns nothing if \p task was moved to a queue, because it is deferred or must restart as a write.
     std::optional<Outcome> runWithRetries(Task &task, Access access, Connection &connection,
                                           QByteArrayList &heldKeys);
+    /// Returns the admission for a \p task that runs in its own transaction.
+    Transaction::Admission admissionFor(Task &task, Access access, QByteArrayList &heldKeys);
     /// Opens \p connection if it is closed, retrying for up to \p timeout. Returns null on failure.
     Database *ensureConnected(Connection &connection, std::chrono::milliseconds timeout = {}) const;
 
     const QString m_location;
     const TimeLimit m_timeLimit;
+    const bool m_isDistributed;
+    CircuitBreaker m_workers;
     FairQueue<Task> m_reads;
     FairQueue<Task> m_writes;
     std::atomic<std::size_t> m_lastGroupSize = 0;

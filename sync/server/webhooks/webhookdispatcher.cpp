@@ -14,6 +14,7 @@ using std::chrono::steady_clock;
 constexpr int maxConcurrentRequests = 16; ///< per webhook
 constexpr Milliseconds scanInterval(250);
 constexpr std::chrono::seconds metricsInterval(10);
+constexpr std::chrono::seconds fullScanBackoff(30);
 constexpr std::chrono::hours maxEventBackoff(1);
 constexpr std::chrono::minutes maxWebhookBackoff(5);
 constexpr std::chrono::hours maxRetryAfter(6); // Recent versions of libcurl report at most this value.
@@ -55,7 +56,7 @@ void WebhookDispatcher::run(const std::stop_token &stopToken)
 
 void WebhookDispatcher::updateMetrics()
 {
-    if (steady_clock::now() < m_nextMetricsAt)
+    if (steady_clock::now() < std::max(m_nextMetricsAt, m_nextFullScanAt))
         return;
     m_nextMetricsAt = steady_clock::now() + metricsInterval;
     OutboxStats stats;
@@ -65,15 +66,46 @@ void WebhookDispatcher::updateMetrics()
     m_metrics.setOutboxStats(stats.depth, stats.depth > 0 ? m_clock.now() - stats.oldestAt : Milliseconds(0));
 }
 
+/// A scan of the whole outbox needs all Citus workers. While one of them fails, scans the recently active
+/// accounts of the others in turn.
+std::vector<DeliveryBatch> WebhookDispatcher::findDueEvents()
+{
+    std::vector<DeliveryBatch> due;
+    const auto scan = [&](std::optional<qint64> actorId) {
+        return m_executor.readBlocking([&](Transaction &transaction) {
+            if (!actorId ||
+                (!m_executor.isWorkerFailing(transaction, *actorId) && transaction.admit(*actorId)))
+                due = Outbox(transaction).findDue(m_clock.now(), actorId);
+        }) == TransactionExecutor::Outcome::Committed;
+    };
+    if (steady_clock::now() >= m_nextFullScanAt) {
+        if (scan(std::nullopt) || !m_executor.isDistributed())
+            return due;
+        m_nextFullScanAt = steady_clock::now() + fullScanBackoff;
+    }
+    QList<qint64> actorIds;
+    m_executor.readBlocking([&](Transaction &transaction) {
+        Rows rows = transaction.execute("SELECT DISTINCT actor_id FROM sessions WHERE actor_id > ? AND "
+                                        "last_used_at > ? ORDER BY 1 LIMIT 100",
+                                        {std::exchange(m_lastScannedActorId, 0),
+                                         toEpochMilliseconds(m_clock.now() - 2 * maxEventBackoff)});
+        while (rows.next())
+            actorIds.append(rows.integer(0));
+    });
+    while (due.empty() && !actorIds.isEmpty()) {
+        m_lastScannedActorId = actorIds.takeFirst();
+        scan(m_lastScannedActorId);
+    }
+    return due;
+}
+
 void WebhookDispatcher::leaseDueEvents()
 {
     const SteadyTime startedAt = steady_clock::now();
     if (startedAt < m_nextScanAt)
         return;
     m_nextScanAt = startedAt + scanInterval;
-    std::vector<DeliveryBatch> due;
-    m_executor.readBlocking(
-        [&](Transaction &transaction) { due = Outbox(transaction).findDue(m_clock.now()); });
+    const std::vector<DeliveryBatch> due = findDueEvents();
     if (due.empty())
         return;
     std::vector<DeliveryBatch> leased;

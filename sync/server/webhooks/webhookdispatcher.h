@@ -40,6 +40,7 @@ private:
 
     void run(const std::stop_token &stopToken);
     void updateMetrics();
+    std::vector<DeliveryBatch> findDueEvents();
     void leaseDueEvents();
     void send(Delivery &delivery);
     OutboxEvent *nextEvent(Delivery &delivery) const;
@@ -58,6 +59,8 @@ private:
     std::list<Delivery> m_deliveries;
     SteadyTime m_nextScanAt;
     SteadyTime m_nextMetricsAt;
+    SteadyTime m_nextFullScanAt; ///< in the future after a scan of all Citus workers has failed
+    qint64 m_lastScannedActorId = 0;
     std::jthread m_thread;
 };
 

@@ -18,18 +18,23 @@ bool WebhookRepository::add(const QString &url, const QString &secret, const QSt
             return false;
         actorId = rows.integer(0);
     }
-    m_transaction.execute("INSERT INTO webhooks (actor_id, url, secret, status, created_at)"
-                          " VALUES (?, ?, ?, 'active', ?)",
-                          {actorId, url, secret, toEpochMilliseconds(now)});
+    Rows added = m_transaction.execute("INSERT INTO webhooks (actor_id, url, secret, status, created_at)"
+                                       " VALUES (?, ?, ?, 'active', ?) RETURNING webhook_id",
+                                       {actorId, url, secret, toEpochMilliseconds(now)});
+    // A restored Citus coordinator repeats IDs, while the workers still have the events of the lost webhooks.
+    if (added.next())
+        m_transaction.execute("DELETE FROM outbox WHERE webhook_id = ?", {added.integer(0)});
     return true;
 }
 
 QStringList WebhookRepository::list() const
 {
-    Rows rows = m_transaction.execute("SELECT webhook_id, url, username, status, failures,"
-                                      " (SELECT count(*) FROM outbox o WHERE o.webhook_id = w.webhook_id)"
-                                      " FROM webhooks w LEFT JOIN accounts a ON a.actor_id = w.actor_id"
-                                      " WHERE status <> 'removed' ORDER BY webhook_id");
+    Rows rows =
+        m_transaction.execute("SELECT webhook_id, url, username, status, failures, coalesce(events, 0)"
+                              " FROM webhooks LEFT JOIN accounts USING (actor_id)"
+                              " LEFT JOIN (SELECT webhook_id, count(*) AS events FROM outbox"
+                              " GROUP BY webhook_id) AS pending USING (webhook_id)"
+                              " WHERE status <> 'removed' ORDER BY webhook_id");
     QStringList lines;
     while (rows.next()) {
         const QString url = QUrl(rows.text(1)).toString(QUrl::RemoveUserInfo | QUrl::RemoveQuery);

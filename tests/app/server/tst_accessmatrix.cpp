@@ -47,6 +47,7 @@ const QList<RouteRow> matrix = {
     {"GET /v1/receipts",                           "200 401 401 401 401 403 403 403 404 403 403 401"},
     {"DELETE /v1/receipts",                        "200 401 401 401 401 403 403 403 404 403 403 401"},
     {"PUT /v1/accounts/me/password",               "204 401 401 401 401 403 403 403 204 403 403 401", encodePasswordChange({u"a long secret"_s, u"another secret"_s})},
+    {"POST /v1/accounts/me/deletion",              "204 401 401 401 401 403 403 403 204 403 403 401", encodeAccountDeletion(u"a long secret"_s)},
     {"GET /v1/sessions",                           "200 401 401 401 401 403 403 403 200 403 403 401"},
     {"DELETE /v1/sessions/{id}",                   "204 401 401 401 401 403 403 403 404 403 403 401"},
     {"DELETE /v1/sessions/current",                "204 401 401 401 401 403 403 204 204 403 403 401"},
@@ -64,6 +65,7 @@ const QList<RouteRow> matrix = {
     {"POST /v1/phone/session",                      "401", phoneSessionRequest(u"BEARER"_s).body},
     {"GET /phone",                                  "308"},
     {"GET /phone/{file}",                           "200"},
+    {"GET /",                                      "200"},
     {"GET /v1/config",                             "200"},
     {"GET /livez",                                 "200"},
     {"GET /readyz",                                "200"},
@@ -207,7 +209,7 @@ private:
         return fixture.querySql(u"SELECT last_change, password_hash, (SELECT count(*) FROM sessions s WHERE "
                                 u"s.actor_id = a.actor_id),"
                                 " (SELECT count(*) FROM idempotency_records i WHERE i.actor_id = a.actor_id)"
-                                " FROM accounts a WHERE username = 'ann'"_s);
+                                " FROM accounts a NATURAL JOIN account_state WHERE username = 'ann'"_s);
     }
 
     QByteArray m_database;

@@ -33,10 +33,13 @@ private Q_SLOTS:
     void listsAccountsAndSessions()
     {
         QCOMPARE(run(u"account disable --username BOB"_s), 0);
+        QCOMPARE(run(u"account quota 1500MB --username bob"_s), 0);
+        QCOMPARE(run(u"account quota 1,5GB --username bob"_s), 2);
         QCOMPARE(run(u"account list"_s), 0);
         QCOMPARE(tableRows(),
-                 QStringList({u"USERNAME STATUS DEVICES TOKENS CREATED LAST-USED NAME"_s,
-                              u"ann enabled 1 1 TIME TIME ann"_s, u"bob disabled 1 0 TIME TIME bob"_s}));
+                 QStringList({u"USERNAME STATUS DEVICES TOKENS CREATED LAST-USED USAGE QUOTA NAME"_s,
+                              u"ann enabled 1 1 TIME TIME 0B default ann"_s,
+                              u"bob disabled 1 0 TIME TIME 0B 1.5GB bob"_s}));
         QCOMPARE(run(u"session list --username ann"_s), 0);
         QCOMPARE(tableRows(),
                  QStringList({u"ID USERNAME SCOPE CREATED LAST-USED NAME"_s, u"ID ann device TIME TIME"_s,

@@ -183,6 +183,7 @@ private:
         m_fixture->executeSql(u"ALTER TABLE sessions DROP COLUMN device_name"_s);
         m_fixture->executeSql(u"ALTER TABLE sessions DROP COLUMN grants"_s);
         m_fixture->executeSql(u"DROP TABLE pairings"_s);
+        m_fixture->executeSql(u"DROP TABLE invitations"_s);
         m_fixture->executeSql(isPostgres(m_fixture->options.databaseLocation)
                                   ? u"UPDATE schema_version SET version = 7"_s
                                   : u"PRAGMA user_version = 7"_s);

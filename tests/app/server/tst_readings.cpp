@@ -46,6 +46,19 @@ private Q_SLOTS:
                R"({"tracker":"bp","value":120,"values":{"DIASTOLIC":80,"pulse":64},)"
                R"("recordedAt":"2026-01-02T03:04:05-05:00","label":"left","note":"seated"})",
                "bp 120 2026-01-02T03:04:05-05:00 diastolic=80 pulse=64 left seated");
+        addRow("numeric strings", R"({"tracker":"bp","value":"72.4","values":{"pulse":" -6e1\n"}})",
+               "bp 72.4 2026-01-13T17:00:00+09:00 pulse=-60");
+        for (const char *text : {"72,4", "1,234", "1 234", "72.4 kg", "0x10", "nan", "inf", " "})
+            addRow(text, "{\"tracker\":\"bp\",\"value\":\"" + QByteArray(text) + "\"}", "/value");
+        const auto addTimeRow = [&](const QByteArray &time, const QByteArray &expected) {
+            addRow(time.constData(), R"({"tracker":"bp","value":1,"recordedAt":)" + time + '}', expected);
+        };
+        addTimeRow("1767225600", "bp 1 2026-01-01T09:00:00+09:00");
+        addTimeRow("\"1767225600.25\"", "bp 1 2026-01-01T09:00:00.250+09:00");
+        addTimeRow("\"2026-02-12T08:00:00Z\"", "bp 1 2026-02-12T08:00:00Z");
+        for (const char *time : {"1767225600000", "20260101", "0", "4294967295", "\"2026-02-12T08:00:01Z\"",
+                                 "\"9999-01-01T00:00:00Z\""})
+            addTimeRow(time, "/recordedAt");
         addRow("no tracker", R"({"value":1})", "/tracker");
         addRow("blank tracker", R"({"tracker":" ","value":1})", "/tracker");
         addRow("no value", R"({"tracker":"Weight"})", "/value");
@@ -132,7 +145,7 @@ private Q_SLOTS:
         const auto rollBack = [this] {
             for (const QString &table : {u"records"_s, u"idempotency_records"_s, u"history"_s})
                 m_fixture->executeSql("DELETE FROM "_L1 + table);
-            m_fixture->executeSql(u"UPDATE accounts SET last_change = 0"_s);
+            m_fixture->executeSql(u"UPDATE account_state SET last_change = 0, stored_bytes = 0"_s);
         };
         const RecordResource first = postedEntry();
         rollBack();
@@ -258,6 +271,22 @@ private Q_SLOTS:
         stored.sort();
         QCOMPARE(stored, QStringList({u"first 4"_s, u"first 80.014 value@lb=176.4"_s,
                                       u"second 11.023 value@kg=5"_s}));
+    }
+
+    void responseRevealsOnlyRequest()
+    {
+        Tracker tracker = weightTracker(u"private name"_s, u"kg"_s);
+        tracker.fields.append({u"private"_s, u"Fat"_s, u"kg"_s});
+        QCOMPARE(store(trackerCollection(), tracker.id(), tracker.toFields()), 201);
+        const QByteArray body = R"({"tracker":"weight","value":176.4,"unit":"lb","values":{"fat":9}})";
+        const QByteArray first = post("k", body).body;
+        QVERIFY2(first.contains("\"weight\"") && first.contains("\"value\":176.4"), first);
+        const QByteArray all = first + post("k", weight).body;
+        for (const char *secret : {"private", "80.014", "kg", "differingFields"})
+            QVERIFY2(!all.contains(secret), all);
+        QCOMPARE(post("k", body).body, first);
+        m_fixture->clock.advance(24h * 31); // The stored response expires.
+        QCOMPARE(post("k", body).body, first);
     }
 
     void rejectsRatingOutsideItsScale()

@@ -1,4 +1,6 @@
+#include "app/server/daybookendpoints.h"
 #include "sync/server/storage/database.h"
+#include "tests/app/server/phonehelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/serverprocess.h"
@@ -119,6 +121,37 @@ private Q_SLOTS:
         QCOMPARE(query(m_database, countAccounts), "2");
     }
 
+    void restoreReportsDiscardedChanges()
+    {
+        ServiceFixture fixture;
+        fixture.options.databaseLocation = m_database;
+        addDaybookEndpoints(fixture.options);
+        fixture.start();
+        const TestAccount ana = signIn(fixture, u"ana"_s, u"a long password"_s);
+        const auto postReading = [&](const QByteArray &key) {
+            return fixture
+                .send(keyedRequest(ana, key, "POST", "/v1/readings", R"({"tracker":"a","value":1})"))
+                .status;
+        };
+        QCOMPARE(postReading("before"), 201);
+        QVERIFY(QFile::remove(m_backup));
+        QCOMPARE(runQuietly({u"backup"_s, m_backup}), 0);
+        QCOMPARE(postReading("after"), 201);
+        QCOMPARE(storeTracker(fixture, ana, Tracker::forKey(u"b"_s)), 201);
+        signUp(fixture, u"bob"_s);
+        fixture.stop();
+
+        const auto restorePrints = [this](const char *text) {
+            return runQuietly({u"restore"_s, m_backup}) == 0 && m_output.contains(text);
+        };
+        QVERIFY(
+            restorePrints("  ana: 2, including 1 from sensors or phones\n"
+                          "  bob: 0, including 0 from sensors or phones (the account is not in the backup)"));
+        QVERIFY(restorePrints("No changes to records were discarded"));
+        QVERIFY(overwriteFile(m_database, "damaged"));
+        QVERIFY(restorePrints("unreadable"));
+    }
+
     void restoresDamagedOrMissingDatabase()
     {
         QVERIFY(overwriteFile(m_database, "damaged"));
@@ -220,13 +253,14 @@ private:
                                             QFileDevice::ReadUser | QFileDevice::WriteUser);
     }
 
-    /// Runs \p command and stores its standard error in m_errorOutput. Returns the exit code.
+    /// Runs \p command and stores its output in m_output and m_errorOutput. Returns the exit code.
     int runQuietly(const QStringList &command)
     {
         const QString url = m_database.startsWith(u'/') ? QString("sqlite://"_L1 + m_database) : m_database;
         ChildProcess process;
         process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM), command + QStringList{u"--database"_s, url});
         process.waitForFinished(testTimeoutMs);
+        m_output = process.readAllStandardOutput();
         m_errorOutput = process.readAllStandardError();
         return process.exitCode();
     }
@@ -235,6 +269,7 @@ private:
     QString m_database;
     QString m_backup;
     std::optional<ServerProcess> m_server;
+    QByteArray m_output;
     QByteArray m_errorOutput;
 };
 

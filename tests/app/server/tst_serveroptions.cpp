@@ -75,6 +75,7 @@ private Q_SLOTS:
             {QStringLiteral("webhook remove 3"), Command::RemoveWebhook},
             {QStringLiteral("purge"), Command::Purge},
             {QStringLiteral("check"), Command::Check},
+            {QStringLiteral("invite --username ann --expires 1h"), Command::Invite},
             {QStringLiteral("backup a.sqlite"), Command::BackUp},
             {QStringLiteral("restore a.sqlite"), Command::Restore},
             {QStringLiteral("restored"), Command::BeginEpoch}};
@@ -91,7 +92,9 @@ private Q_SLOTS:
             commandLine(
                 QStringLiteral("serve --database sqlite:///a/b#c.db --listen [::]:0 --registration open "
                                "--response-retention 90m --tombstone-retention 2h --requests-per-minute 600 "
-                               "--allow-plain-http --allow-private-webhooks --trusted-proxy ::1")),
+                               "--allow-plain-http --allow-private-webhooks "
+                               "--trusted-proxy ::1,172.16.0.0/12,fd00::/8 "
+                               "--allowed-origins https://A.example:443/,http://localhost:3000")),
             environment());
         QVERIFY2(options, options ? "" : qPrintable(options.error().detail));
         QCOMPARE(options->service.databaseLocation, QStringLiteral("/a/b#c.db"));
@@ -103,7 +106,16 @@ private Q_SLOTS:
         QCOMPARE(options->service.requestsPerMinute, 600);
         QVERIFY(options->allowPlainHttp);
         QVERIFY(options->service.webhooks.allowPrivate);
-        QCOMPARE(options->http.trustedProxy, QStringLiteral("::1"));
+        const auto isTrusted = [&options](const char *address) {
+            return std::ranges::any_of(options->http.trustedProxies, [address](const AddressRange &range) {
+                return range.contains(address);
+            });
+        };
+        for (const char *address : {"::1", "172.16.0.0", "::ffff:172.31.255.255", "fdff::1"})
+            QVERIFY2(isTrusted(address), address);
+        for (const char *address : {"::2", "172.15.255.255", "172.32.0.0", "fc00::1"})
+            QVERIFY2(!isTrusted(address), address);
+        QCOMPARE(options->http.allowedOrigins.join(' '), "https://a.example http://localhost:3000");
     }
 
     void tlsAllowsPublicListenAddress()
@@ -258,12 +270,20 @@ private Q_SLOTS:
         row("serve --listen ::1:80", "--listen");
         row("serve --listen 0.0.0.0:80", "--allow-plain-http");
         row("serve --trusted-proxy proxy.example", "--trusted-proxy");
+        row("serve --trusted-proxy 10.0.0.0/33", "--trusted-proxy");
+        row("serve --trusted-proxy 10.0.0.0/", "--trusted-proxy");
+        row("serve --allowed-origins *", "--allowed-origins");
+        row("serve --allowed-origins https://a.example/page", "--allowed-origins");
+        row("copy server.sqlite", "Invalid database URL");
+        row("copy sqlite:///a postgresql://ann:secret@host/b", "postgresql://...");
         row("serve --listen [::]:80", "--allow-plain-http");
         row("serve --database /tmp/x", "sqlite:///");
         row("serve --database sqlite://x", "sqlite:///");
         row("serve --database sqlite:///folder/", "sqlite:///");
         row("serve --database postgresql:/h/d", "postgresql://");
         row("serve --registration maybe", "open or closed");
+        row("invite --public-url example.org", "https://");
+        row("invite --username=", "must not be empty");
         row("serve --response-retention 0d", "30d");
         row("serve --response-retention 30", "30d");
         row("serve --response-retention 1w", "30d");
@@ -365,7 +385,7 @@ private Q_SLOTS:
         QTest::addColumn<QString>("command");
         for (const char *command :
              {"serve", "account add", "account passwd", "account remove", "webhook add", "webhook list",
-              "webhook remove", "purge", "check", "backup", "restore", "restored"})
+              "webhook remove", "purge", "check", "copy", "backup", "restore", "restored"})
             QTest::newRow(command) << QString::fromLatin1(command);
     }
 

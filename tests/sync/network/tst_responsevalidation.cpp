@@ -83,7 +83,7 @@ TransportReply rejection(ProblemCode code, qint64 version, bool isDeleted)
 
 TransportReply unknownError(int status, bool isRetryable)
 {
-    TransportReply reply = problemReply(status, "QUOTA_EXCEEDED");
+    TransportReply reply = problemReply(status, "FUTURE_ERROR");
     if (isRetryable)
         reply.body.replace("false", "true");
     return reply;
@@ -321,7 +321,7 @@ private Q_SLOTS:
     void reportsUnknownErrorCodeAndDetail()
     {
         const ClassifiedResponse response = classifyFailure(unknownError(422, false), now);
-        QCOMPARE(response.outcome.errorCode, QStringLiteral("QUOTA_EXCEEDED"));
+        QCOMPARE(response.outcome.errorCode, QStringLiteral("FUTURE_ERROR"));
         QCOMPARE(response.outcome.errorDetail, QStringLiteral("d"));
     }
 

@@ -77,7 +77,7 @@ private Q_SLOTS:
         const QString origin = u"http://server"_s;
         const TransportReply session = serverReply(
             201, R"({"accessToken":"SECRET-1","refreshToken":"SECRET-2"})", {{"Set-Cookie", "a=SECRET"}});
-        QTest::newRow("sign-up") << signUpRequest(origin, u"ana"_s, u"SECRET \"quoted\""_s, {})
+        QTest::newRow("sign-up") << signUpRequest(origin, u"ana"_s, u"SECRET \"quoted\""_s, {}, u"SECRET"_s)
                                  << serverReply(201);
         QTest::newRow("sign-in") << signInRequest(origin, u"ana"_s, u"SECRET"_s, {}) << session;
         QTest::newRow("refresh") << refreshRequest(origin, u"SECRET"_s) << session;

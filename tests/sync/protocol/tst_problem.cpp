@@ -34,6 +34,9 @@ constexpr Row rows[] = {
     {ProblemCode::AccountMismatch, "ACCOUNT_MISMATCH", 403, false},
     {ProblemCode::AccountDisabled, "ACCOUNT_DISABLED", 403, true},
     {ProblemCode::RegistrationClosed, "REGISTRATION_CLOSED", 403, false},
+    {ProblemCode::InvitationInvalid, "INVITATION_INVALID", 403, false},
+    {ProblemCode::InvitationExpired, "INVITATION_EXPIRED", 403, false},
+    {ProblemCode::InvitationUsed, "INVITATION_USED", 409, false},
     {ProblemCode::EntryNotFound, "ENTRY_NOT_FOUND", 404, false},
     {ProblemCode::OperationUnknown, "OPERATION_UNKNOWN", 404, false},
     {ProblemCode::NotFound, "NOT_FOUND", 404, false},
@@ -60,6 +63,7 @@ constexpr Row rows[] = {
     {ProblemCode::PreconditionRequired, "PRECONDITION_REQUIRED", 428, false},
     {ProblemCode::RateLimited, "RATE_LIMITED", 429, true},
     {ProblemCode::InternalError, "INTERNAL_ERROR", 500, true},
+    {ProblemCode::QuotaExceeded, "QUOTA_EXCEEDED", 507, true},
     {ProblemCode::StorageUnavailable, "STORAGE_UNAVAILABLE", 503, true},
 };
 

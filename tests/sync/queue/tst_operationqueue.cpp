@@ -212,6 +212,7 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(queue.leasedBy(QStringLiteral("x")));
         unwrap(queue.leaseOwnersExcept(QStringLiteral("x")));
         unwrap(queue.backingOff(now, 10));
+        unwrap(queue.held(10));
         unwrap(queue.supersedeUnsent(transaction, operation, {}, now));
         unwrap(queue.discardUnsent(transaction, id, now));
         unwrap(queue.finishAll(transaction, id, OperationState::Superseded, {}, now));

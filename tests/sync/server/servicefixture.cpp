@@ -50,6 +50,7 @@ ServiceFixture::ServiceFixture(const QByteArray &database)
     options.databaseLocation = databasePath();
     options.schema = {{entryCollection()}};
     options.registrationOpen = true;
+    options.signUpsPerHour = 0;
     if (postgresql() != nullptr) {
         options.databaseLocation = postgresql()->createDatabase(QString::fromLatin1(database));
         return;

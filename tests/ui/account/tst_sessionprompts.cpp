@@ -65,6 +65,20 @@ private Q_SLOTS:
         QVERIFY(!banner->isVisible());
     }
 
+    void exceededQuotaShowsBannerAndStatus()
+    {
+        WindowFixture fixture(std::make_unique<ListEntrySource>());
+        ViewState state = WindowFixture::signedInState();
+        state.service.connection = ServiceStatus::Connection::Online;
+        for (const bool isOverQuota : {true, false}) {
+            state.queue.isOverQuota = isOverQuota;
+            fixture.window.state().setStatus(state);
+            QCOMPARE(childNamed<QWidget>(fixture.window, "quotaBanner")->isVisible(), isOverQuota);
+            QCOMPARE(childNamed<QLabel>(fixture.window, "connectionLabel")->text(),
+                     SyncStatusBar::tr(isOverQuota ? "Server storage full" : "Online"));
+        }
+    }
+
     void onlyLoopbackHostsDefaultToHttp()
     {
         QCOMPARE(serverOriginFromText(u"127.example.org"_s), u"https://127.example.org"_s);

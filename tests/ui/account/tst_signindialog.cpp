@@ -78,6 +78,38 @@ private Q_SLOTS:
         QCOMPARE(requests.value(0), expected);
     }
 
+    void pastedLinkFillsForm_data()
+    {
+        QTest::addColumn<QByteArray>("target");
+        QTest::addColumn<QString>("fragment");
+        QTest::addColumn<QString>("username");
+        for (const QByteArray target : {"serverEdit", "usernameEdit", "passwordEdit"}) {
+            QTest::addRow("invitation in %s", target.data()) << target << "invite="
+                                                             << "";
+            QTest::addRow("reset in %s", target.data()) << target << "reset=a%3A%C3%A4:"
+                                                        << "a:ä";
+        }
+    }
+
+    void pastedLinkFillsForm()
+    {
+        using namespace Qt::StringLiterals;
+        QFETCH(const QByteArray, target);
+        QFETCH(const QString, fragment);
+        const QString code(32, u'a');
+        SignInDialog dialog({});
+        fill(dialog, u"https://old.example"_s, u"ann"_s, u"a secret"_s);
+        field(dialog, target.data())->insert(u"https://example.org/daybook/#"_s + fragment + code);
+        QCOMPARE(field(dialog, "serverEdit")->text(), u"https://example.org/daybook"_s);
+        QTEST(field(dialog, "usernameEdit")->text(), "username");
+        QVERIFY(field(dialog, "passwordEdit")->text().isEmpty());
+        QVERIFY(field(dialog, "confirmationEdit")->isVisibleTo(&dialog));
+        QCOMPARE(dialog.invitation().code, code);
+
+        field(dialog, "serverEdit")->setText(u"other.example"_s);
+        QVERIFY(dialog.invitation().code.isEmpty());
+    }
+
     void signUpRequiresMatchingConfirmation()
     {
         SignInDialog dialog({});

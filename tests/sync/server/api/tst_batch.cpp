@@ -251,7 +251,8 @@ void TestBatch::acceptsMaximumBatchSize()
                             QUuid::createUuid().toByteArray(QUuid::WithoutBraces))
                          .expect(201, "\"1\"", "false"));
     m_service->runBatch(steps);
-    QCOMPARE(m_service->querySql(QStringLiteral("SELECT last_change FROM accounts WHERE username = 'ann'")),
+    QCOMPARE(m_service->querySql(QStringLiteral(
+                 "SELECT last_change FROM accounts NATURAL JOIN account_state WHERE username = 'ann'")),
              QStringLiteral("100"));
 }
 

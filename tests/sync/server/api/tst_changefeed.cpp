@@ -107,10 +107,10 @@ void TestChangeFeed::cursorCoversConcurrentChange()
 {
     m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false"),
                          create("k2", "2", entryTwo).expect(201, "\"1\"", "false")});
-    m_service->executeSql(QStringLiteral("UPDATE accounts SET last_change = 1 WHERE last_change = 2"));
+    m_service->executeSql(QStringLiteral("UPDATE account_state SET last_change = 1 WHERE last_change = 2"));
     const ChangePage page = fetchPage({});
     QCOMPARE(page.changes.size(), size_t(2));
-    m_service->executeSql(QStringLiteral("UPDATE accounts SET last_change = 2 WHERE last_change = 1"));
+    m_service->executeSql(QStringLiteral("UPDATE account_state SET last_change = 2 WHERE last_change = 1"));
     QVERIFY(fetchPage(page.nextCursor).changes.empty());
 }
 

@@ -5,6 +5,7 @@
 #include "sync/protocol/credentialmessages.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/server/api/router.h"
+#include "sync/server/auth/accountservice.h"
 #include "sync/server/records/changecursor.h"
 #include "sync/server/webhooks/webhookdispatcher.h"
 #include "tests/app/server/phonehelpers.h"
@@ -204,11 +205,12 @@ private Q_SLOTS:
         recordRow("EntryChange", entryCollection(), OperationType::Update);
         recordRow("NewRecord", {u"notes"_s}, OperationType::Create);
         recordRow("RecordChange", {u"notes"_s}, OperationType::Update);
-        QTest::newRow("SignUp") << encodeSignUp({u"ann"_s, u"a long secret"_s, u"Ann"_s})
+        QTest::newRow("SignUp") << encodeSignUp({u"ann"_s, u"a long secret"_s, u"Ann"_s, u"code"_s})
                                 << accepts(decodeSignUp);
         QTest::newRow("SignIn") << encodeSignIn({u"ann"_s, u"a long secret"_s, u"desk"_s})
                                 << accepts(decodeSignIn);
         QTest::newRow("Refresh") << encodeRefresh(u"token"_s) << accepts(decodeRefresh);
+        QTest::newRow("AccountDeletion") << encodeAccountDeletion(secret) << accepts(decodeAccountDeletion);
         QTest::newRow("PasswordChange") << encodePasswordChange({u"a long secret"_s, u"another secret"_s})
                                         << accepts(decodePasswordChange);
         QTest::newRow("NewApiToken") << encodeApiTokenRequest(
@@ -363,6 +365,12 @@ private:
         return authenticated(jsonRequest(method, target, body), m_ann);
     }
 
+    static ServerRequest deletionRequest(const TestAccount &account, const QString &password)
+    {
+        return authenticated(jsonRequest("POST", "/v1/accounts/me/deletion", encodeAccountDeletion(password)),
+                             account);
+    }
+
     ServerRequest readingRequest(const QByteArray &value) const
     {
         return withHeader(
@@ -423,9 +431,10 @@ private:
              requestAsAnn("POST", "/v1/tokens", encodeApiTokenRequest({u"new"_s})),
              requestAsAnn("GET", "/v1/tokens"),
              requestAsAnn("DELETE", "/v1/tokens/" + tokenId.toLatin1()),
+             deletionRequest(signUp(m_fixture, u"dan"_s), secret),
              requestAsAnn("PUT", "/v1/accounts/me/password", encodePasswordChange({secret, secret}))};
         for (const char *path : {"/v1/config", "/livez", "/readyz", "/metrics", "/openapi.json", "/phone",
-                                 "/phone/", "/phone/app.js"})
+                                 "/phone/", "/phone/app.js", "/"})
             requests.append(jsonRequest("GET", path, {}));
         return requests;
     }
@@ -484,6 +493,13 @@ private:
             sendAndValidate(requestAsAnn("DELETE", path));
         const QByteArray wrongPassword = encodePasswordChange({u"another secret"_s, u"a third secret"_s});
         sendAndValidate(authenticated(jsonRequest("PUT", "/v1/accounts/me/password", wrongPassword), m_ann));
+        sendAndValidate(deletionRequest(m_ann, u"another secret"_s));
+        sendWithApiTokens(deletionRequest(m_ann, secret));
+        AccountService &accounts = m_fixture.service().accounts();
+        for (const QString &code : {u"none"_s, accounts.invite(0s)->code, accounts.invite(1h)->code})
+            for (const QString &username : {u"eva"_s, u"fay"_s})
+                sendAndValidate(
+                    jsonRequest("POST", "/v1/accounts", encodeSignUp({username, secret, {}, code})));
     }
 
     /// Provokes the errors for expired responses and closed registration, then signs out.

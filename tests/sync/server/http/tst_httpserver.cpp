@@ -428,7 +428,9 @@ private Q_SLOTS:
     {
         HttpLimits limits;
         limits.maxConnectionsPerAddress = 1;
-        EchoServer server(HttpOptions{.trustedProxy = QStringLiteral("127.0.0.1"), .limits = limits});
+        EchoServer server(HttpOptions{.trustedProxies = {*AddressRange::parse(QStringLiteral("::1")),
+                                                         *AddressRange::parse(QStringLiteral("127.0.0.0/8"))},
+                                      .limits = limits});
         RawClient first(server.url());
         RawClient second(server.url());
         const std::pair<QByteArray, QString> clients[] = {
@@ -450,11 +452,35 @@ private Q_SLOTS:
 
     void ignoresForwardedAddressFromUntrustedPeer()
     {
-        EchoServer server(HttpOptions{.trustedProxy = QStringLiteral("192.0.2.1")});
+        EchoServer server(HttpOptions{.trustedProxies = {*AddressRange::parse(QStringLiteral("192.0.2.1"))}});
         RawClient client(server.url());
         client.send(get("/", "X-Forwarded-For: 192.0.2.7\r\n"));
         QCOMPARE(client.receive().status, 200);
         QCOMPARE(server.lastRequest().clientKey, QStringLiteral("127.0.0.1"));
+    }
+
+    void sendsCorsHeadersOnlyToAllowedOrigins()
+    {
+        const QByteArray allowed = "https://a.example";
+        EchoServer server(HttpOptions{.allowedOrigins = {allowed}});
+        RawClient client(server.url());
+        const auto send = [&client](const QByteArray &method, const QByteArray &origin) {
+            client.send(method + " / HTTP/1.1\r\nHost: x\r\nOrigin: " + origin + "\r\n\r\n");
+            return client.receive();
+        };
+        const RawResponse preflight = send("OPTIONS", allowed);
+        QCOMPARE(preflight.status, 204);
+        QVERIFY(preflight.header("Access-Control-Allow-Headers").contains("Authorization"));
+        for (const char *origin : {"https://a.example.org", "http://a.example", "null", ""}) {
+            const RawResponse response = send("OPTIONS", origin);
+            QVERIFY(!response.head.contains("Access-Control"));
+            QCOMPARE(response.header("Vary"), "Origin");
+        }
+        for (const RawResponse &response :
+             {preflight, send("GET", allowed), send("POST", allowed + "\r\nContent-Length: 9999999")}) {
+            QCOMPARE(response.header("Access-Control-Allow-Origin"), allowed);
+            QCOMPARE(response.header("Access-Control-Expose-Headers"), "*");
+        }
     }
 
     void stalledClientsDoNotBlockServer_data()

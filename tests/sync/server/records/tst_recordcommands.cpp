@@ -156,7 +156,7 @@ void TestRecordCommands::appliesOperations()
              QStringLiteral("0"));
     // Each account's counter matches its latest change.
     QCOMPARE(
-        m_service->querySql(QStringLiteral("SELECT username FROM accounts JOIN records USING (actor_id)"
+        m_service->querySql(QStringLiteral("SELECT actor_id FROM account_state JOIN records USING (actor_id)"
                                            " GROUP BY actor_id HAVING max(change_number) <> last_change")),
         QString());
 }

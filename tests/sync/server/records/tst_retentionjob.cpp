@@ -58,7 +58,8 @@ void TestRetentionJob::r02_recognizesRetryAfter45Days()
     QCOMPARE(headerValue(response, "ETag"), QByteArray("\"1\""));
     QCOMPARE(headerValue(response, "Idempotent-Replayed"), QByteArray("true"));
     QCOMPARE(m_service->entries(), QStringLiteral("ann 1 1500"));
-    QCOMPARE(m_service->querySql(QStringLiteral("SELECT last_change FROM accounts WHERE username = 'ann'")),
+    QCOMPARE(m_service->querySql(QStringLiteral(
+                 "SELECT last_change FROM accounts NATURAL JOIN account_state WHERE username = 'ann'")),
              QStringLiteral("1"));
 }
 
@@ -248,10 +249,16 @@ void TestRetentionJob::purgesMultipleBatches()
     m_service->executeSql(
         QStringLiteral(
             "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 1700)"
-            " INSERT INTO idempotency_records SELECT i + 1, actor_id, %1, 2, fingerprint, record_id, NULL, 0,"
+            " INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint, "
+            "record_id,"
+            " created_at, response_expires_at, tombstone_expires_at, response_status, response_headers,"
+            " response_body) SELECT actor_id, %1, 2, fingerprint, record_id,"
             " created_at, response_expires_at, tombstone_expires_at - (i % 2) * 1e10, 404, response_headers,"
             " response_body FROM idempotency_records, n")
             .arg(uniqueBlob));
+    m_service->executeSql(QStringLiteral("UPDATE account_state SET stored_bytes = stored_bytes +"
+                                         " (SELECT sum(50 + length(response_body)) FROM idempotency_records"
+                                         " WHERE response_status = 404) WHERE last_change > 0"));
     advanceAndPurge(24h * 300);
     QCOMPARE(selectFromRecords(QStringLiteral("count(*) || '/' || count(response_body)")),
              QStringLiteral("851/0"));

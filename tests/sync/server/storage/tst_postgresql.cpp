@@ -169,7 +169,7 @@ void TestPostgresql::heldClaimTimesOutAsInProgress()
 
 void TestPostgresql::lockedAccountReturns503WithoutRecord()
 {
-    const auto blocker = openTransaction("SELECT 1 FROM accounts FOR UPDATE");
+    const auto blocker = openTransaction("SELECT 1 FROM account_state FOR UPDATE");
     verifyRetryable(m_first->send(request(create("k1", "1"))), "STORAGE_UNAVAILABLE");
     QVERIFY(blocker->run("ROLLBACK"));
     QCOMPARE(problemCode(m_second->send(request(receipt("k1")))), QStringLiteral("OPERATION_UNKNOWN"));
@@ -451,7 +451,8 @@ void TestPostgresql::revocationAndTokenCreationAreMutuallyExclusive()
 /// The request is authenticated, then blocks on the account row while the account is removed.
 void TestPostgresql::rejectsWriteDuringAccountRemoval()
 {
-    const auto remover = openTransaction("DELETE FROM sessions; DELETE FROM accounts");
+    const auto remover =
+        openTransaction("DELETE FROM sessions; DELETE FROM account_state; DELETE FROM accounts");
     auto blockedWrite = m_first->sendAsync(request(create("k1", "1")));
     waitForLock();
     QVERIFY(remover->run("COMMIT"));

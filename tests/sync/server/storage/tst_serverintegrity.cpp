@@ -38,7 +38,7 @@ void TestServerIntegrity::reportsViolation_data()
     const auto row = [](const char *name, const char *corruptingSql, const char *expectedMessage) {
         QTest::newRow(name) << QString::fromLatin1(corruptingSql) << QString::fromLatin1(expectedMessage);
     };
-    row("wrong change counter", "UPDATE accounts SET last_change = 3 WHERE username = 'ann'",
+    row("wrong change counter", "UPDATE account_state SET last_change = 3 WHERE last_change = 2",
         "Accounts with inconsistent change numbers: 1");
     row("missing entry", "DELETE FROM records WHERE version = 2",
         "Accounts with inconsistent change numbers: 1");
@@ -58,9 +58,11 @@ void TestServerIntegrity::reportsViolation_data()
     row("malformed fields", "UPDATE records SET fields = '{' WHERE version = 2",
         "Records with invalid fields: 1");
     row("missing required field", "UPDATE records SET fields = '{}'", "Records with invalid fields: 2");
-    row("partly removed account",
-        "UPDATE accounts SET password_hash = '', last_change = 9 WHERE username = 'ann'",
-        "Partly removed accounts (run \"account remove\" again): 1");
+    row("partly removed account", "UPDATE accounts SET password_hash = '' WHERE username = 'ann'",
+        "Partly removed accounts (run \"purge\" to finish): 1");
+    row("wrong usage", "UPDATE account_state SET stored_bytes = 1",
+        "Accounts with an incorrect storage usage: 2");
+    row("missing state", "DELETE FROM account_state", "Accounts that a worker has lost");
     row("orphaned rows", "DELETE FROM accounts WHERE username = 'bob'", "Rows without an account");
 }
 
