@@ -80,7 +80,7 @@ private Q_SLOTS:
             QVERIFY2(help.output.contains("--data") && help.output.count('\n') < maxLines, help.output);
             QCOMPARE(help.output.contains("--fault"), command == "sync"_L1);
         }
-        QCOMPARE(commandCount, 38);
+        QCOMPARE(commandCount, 39);
         QVERIFY(run(u"--help-all"_s).output.contains("--account-id"));
         QVERIFY(run(u"list -v"_s).output.startsWith("daybook-cli "));
     }

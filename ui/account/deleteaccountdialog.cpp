@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 DeleteAccountDialog::DeleteAccountDialog(const Account &account, QWidget *parent)
     : QDialog(parent),
-      m_passwordEdit(new QLineEdit),
+      m_passwordEdit(new QLineEdit(this)),
       m_message(new InlineMessage(this))
 {
     setWindowTitle(tr("Delete Account"));
@@ -39,8 +39,9 @@ DeleteAccountDialog::DeleteAccountDialog(const Account &account, QWidget *parent
     grid->addWidget(m_passwordEdit, 1, 1);
     grid->setRowStretch(3, 1);
 
-    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Cancel);
-    m_deleteButton = buttons->addButton(tr("Delete Account"), QDialogButtonBox::AcceptRole);
+    auto *buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel, this);
+    m_deleteButton = buttons->button(QDialogButtonBox::Ok);
+    m_deleteButton->setText(tr("Delete Account"));
     m_deleteButton->setObjectName(u"deleteAccountButton"_s);
     grid->addWidget(buttons, 4, 0, 1, 2);
     connect(m_passwordEdit, &QLineEdit::textEdited, m_message, &InlineMessage::clear);

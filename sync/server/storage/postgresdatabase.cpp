@@ -217,8 +217,7 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
     std::unique_ptr<PostgresDatabase> database(new PostgresDatabase(connection));
     // By default, libpq prints notices to standard error, where they would corrupt the JSON log.
     PQsetNoticeProcessor(
-        connection, [](void *hasNotice, const char *) { *static_cast<bool *>(hasNotice) = true; },
-        &database->m_hasNotice);
+        connection, [](void *, const char *) {}, nullptr);
     database->setTimeLimit(TimeLimit::PerStatement); // A pooler accepts connections while PostgreSQL hangs.
     const bool isConnected = database->isOpen() && PQsetnonblocking(connection, 1) == 0;
     const auto processId = isConnected ? database->queryInt("SELECT pg_backend_pid()") : std::nullopt;
@@ -245,8 +244,9 @@ std::optional<Failure> PostgresDatabase::begin(const char *sql)
 {
     const bool hasTimeLimit = !statementDeadline().isForever();
     QByteArray statements = sql;
-    if (m_isDistributed)
-        statements += "; SET LOCAL client_min_messages = warning"; // See commit().
+    if (m_isDistributed) // Otherwise, each scan of all shards opens new connections, with their own
+                         // snapshots.
+        statements += "; SET LOCAL citus.max_adaptive_executor_pool_size = 1";
     if (m_isDistributed && hasTimeLimit) // Otherwise, the workers ignore the timeouts.
         statements += "; SET LOCAL citus.propagate_set_commands = 'local'";
     statements += transactionSettings;
@@ -270,14 +270,9 @@ std::optional<Failure> PostgresDatabase::beginWrite()
 
 std::optional<Failure> PostgresDatabase::commit()
 {
-    m_hasNotice = false;
     const std::optional<Failure> failure = execute("COMMIT");
-    if (!m_isDistributed || failure == Failure::NoResponse || (!failure && !m_hasNotice))
-        return failure;
-    // If the commit fails on a worker, Citus reports success with a warning. After an error on the
-    // coordinator, the worker may have committed.
-    qCWarning(lcServer, "Citus did not confirm a commit on all nodes");
-    return Failure::Retryable;
+    // With Citus, a worker may have committed although the coordinator reports an error.
+    return m_isDistributed && failure && failure != Failure::NoResponse ? Failure::Retryable : failure;
 }
 
 std::optional<Failure> PostgresDatabase::execute(const char *sql)

@@ -58,7 +58,6 @@ private:
     bool m_hasTimedOut = false; ///< libpq rejects further statements, because one is still in progress
     bool m_isPooled = true;
     bool m_isDistributed = false;
-    bool m_hasNotice = false;                       ///< PostgreSQL has sent a notice or a warning
     QHash<QByteArray, QByteArray> m_statementNames; ///< by SQL text; empty behind a pooler
 };
 

@@ -179,14 +179,19 @@ private:
     void upgradeFromVersion1()
     {
         m_fixture->stop();
-        m_fixture->executeSql(u"ALTER TABLE sessions DROP COLUMN device_id"_s);
-        m_fixture->executeSql(u"ALTER TABLE sessions DROP COLUMN device_name"_s);
-        m_fixture->executeSql(u"ALTER TABLE sessions DROP COLUMN grants"_s);
-        m_fixture->executeSql(u"DROP TABLE pairings"_s);
-        m_fixture->executeSql(u"DROP TABLE invitations"_s);
-        m_fixture->executeSql(isPostgres(m_fixture->options.databaseLocation)
-                                  ? u"UPDATE schema_version SET version = 7"_s
-                                  : u"PRAGMA user_version = 7"_s);
+        QString script = u"ALTER TABLE sessions DROP device_id; ALTER TABLE sessions DROP device_name;"
+                         "ALTER TABLE sessions DROP grants; DROP TABLE pairings; DROP TABLE invitations;"
+                         "DROP TABLE account_state; ALTER TABLE accounts DROP quota_bytes;"
+                         "ALTER TABLE accounts ADD last_change INTEGER DEFAULT 0;"
+                         "ALTER TABLE accounts ADD lowest_version INTEGER DEFAULT 1;"_s;
+        script += isPostgres(m_fixture->options.databaseLocation)
+                      ? "ALTER TABLE idempotency_records DROP CONSTRAINT idempotency_records_pkey,"
+                        " ADD serial_number BIGINT PRIMARY KEY, ADD UNIQUE (actor_id, operation_id);"
+                        "CREATE INDEX outbox_by_account ON outbox (actor_id);"
+                        "UPDATE schema_version SET version = 7"_L1
+                      : "PRAGMA user_version = 7"_L1;
+        for (const QString &statement : script.split(u';'))
+            m_fixture->executeSql(statement);
         m_fixture->start();
     }
 

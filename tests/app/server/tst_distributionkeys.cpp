@@ -101,7 +101,9 @@ private:
                              " JOIN pg_dist_local_group USING (groupid) WHERE shardminvalue <>"
                              " (SELECT shardminvalue FROM pg_dist_shard WHERE shardid = %1)"_s.arg(
                                  m_citus->shardOf(u"ann"_s)));
-            worker.query(u"BEGIN; LOCK %1; PREPARE TRANSACTION 'locks'"_s.arg(QLatin1StringView(shards)));
+            worker.query(
+                u"BEGIN; SET citus.enable_manual_changes_to_shards = on; LOCK %1; PREPARE TRANSACTION 'locks'"_s
+                    .arg(QLatin1StringView(shards)));
         }
     }
 

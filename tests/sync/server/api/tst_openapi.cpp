@@ -495,6 +495,7 @@ private:
         sendAndValidate(authenticated(jsonRequest("PUT", "/v1/accounts/me/password", wrongPassword), m_ann));
         sendAndValidate(deletionRequest(m_ann, u"another secret"_s));
         sendWithApiTokens(deletionRequest(m_ann, secret));
+        sendWhileDisabled(deletionRequest(m_ann, secret));
         AccountService &accounts = m_fixture.service().accounts();
         for (const QString &code : {u"none"_s, accounts.invite(0s)->code, accounts.invite(1h)->code})
             for (const QString &username : {u"eva"_s, u"fay"_s})

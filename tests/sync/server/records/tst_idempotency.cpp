@@ -222,6 +222,7 @@ void TestIdempotency::purgedKeyCannotBeReused()
          remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     m_service->purgeAllRecords();
     m_service->executeSql(QStringLiteral("DELETE FROM idempotency_records")); // 1.0 also purged deletions.
+    m_service->executeSql(QStringLiteral("UPDATE account_state SET stored_bytes = 0"));
     m_service->runSteps({update("k2", "\"2\"", "9").expect(409, keyReusedCode),
                          remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     QCOMPARE(m_service->entries(), QStringLiteral("ann 2 0 deleted"));
