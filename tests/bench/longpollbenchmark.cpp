@@ -125,7 +125,7 @@ Result<QList<ReportRow>> measureDevices(const QString &databaseName, const QStri
                                       delays.median(), delays.percentile(99)}};
 }
 
-/// Measures the CPU time per request of the server, and of the \p nodes of \p database, which are named.
+/// Measures the CPU time per request of the server, and of the database \p nodes (names and process IDs).
 Result<QList<ReportRow>> measureNodes(const QString &database, const QList<QByteArray> &headers, int count,
                                       const QMultiMap<QString, qint64> &nodes)
 {
