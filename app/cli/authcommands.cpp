@@ -185,7 +185,8 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
     // The user is now signed in, so the remaining steps must not fail the command.
     const auto profile = profileSummary(context.paths);
     const qint64 localEntryCount = profile ? profile->localEntryCount : 0;
-    QString hints = adoptionHint(localEntryCount, profile ? profile->localRecordCount : 0);
+    QString hints = adoptionHint(localEntryCount, profile ? profile->localRecordCount : 0,
+                                 profile && profile->hasReplacedEntries);
     if (profile) {
         for (const SignedOutAccount &summary : profile->signedOutAccounts) {
             if (!summary.transferCommand.isEmpty())

@@ -695,8 +695,12 @@ QString removalHint(const QString &command)
         toSingleLine(command));
 }
 
-QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount)
+QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount, bool hasReplacedEntries)
 {
+    if (hasReplacedEntries)
+        return u"This computer has data of an earlier account with the same username, which may have "
+               u"belonged to another user.\n"
+               "Run 'daybook-cli adopt' only if that data is yours. It moves the data and any local entries into this account.\n"_s;
     if (localRecordCount == 0)
         return {};
     if (localEntryCount == 0)

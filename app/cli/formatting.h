@@ -57,7 +57,7 @@ QString formatRecordCount(qint64 count);
 /// Returns "1 change" or, for example, "2 changes".
 QString formatChangeCount(qint64 count);
 /// Returns a line that suggests the `adopt` command, or an empty string if there are no local records.
-QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount);
+QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount, bool hasReplacedEntries);
 /// Returns a line that offers the \p command from removalCommandLine() and names its consequence.
 QString removalHint(const QString &command);
 /// Describes the entries of a signed-out account, and the commands that give access to them.

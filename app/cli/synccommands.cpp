@@ -355,7 +355,7 @@ Result<ExitCode> runStatus(const CommandContext &context)
         text += toText(summary) + removalHint(removal);
     }
     if (!account.isLocalOnly())
-        text += adoptionHint(profile.localEntryCount, profile.localRecordCount);
+        text += adoptionHint(profile.localEntryCount, profile.localRecordCount, profile.hasReplacedEntries);
     context.console.printResult({{u"account"_s, accountJson},
                                  {u"queue"_s, toJson(queue)},
                                  {u"invalidRecords"_s, toJson(invalidRecords)},

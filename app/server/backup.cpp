@@ -207,12 +207,20 @@ QStringList describeDiscardedChanges(const QString &replacedPath, const QString 
         lines += u"  %1: %2, including %3 from sensors or phones%4"_s.arg(
             rows->text(0), QString::number(rows->integer(2)), QString::number(rows->integer(3)),
             rows->integer(1) != 0 ? u" (the account is not in the backup)"_s : QString());
-    if (rows->failure())
+    QStringList returned;
+    const auto deleted = (*database)->query(
+        "SELECT username FROM restored.accounts WHERE password_hash <> '' AND account_id NOT IN"
+        " (SELECT account_id FROM main.accounts WHERE password_hash <> '') ORDER BY username",
+        {});
+    while (deleted->next())
+        returned +=
+            u"The account %1 exists again. If it was deleted on purpose, remove it."_s.arg(deleted->text(0));
+    if (rows->failure() || deleted->failure())
         return unknown;
     if (lines.isEmpty())
-        return {u"No changes to records were discarded."_s};
-    lines.prepend(u"Discarded changes to records, by account:"_s);
-    return lines
+        return returned << u"No changes to records were discarded."_s;
+    return returned
+           << u"Discarded changes to records, by account:"_s << lines
            << u"Devices upload the changes that they have again. Readings from sensors or phones that no "
               "device has downloaded may now exist only in the replaced database. To undo the restore, "
               "run \"restore\" with that file."_s;

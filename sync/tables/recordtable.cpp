@@ -86,7 +86,7 @@ Result<QList<CollectionTable>> RecordTable::tablesInCopyOrder() const
             selectFirst(m_connection,
                         u"SELECT 1 FROM %1 WHERE account_id = ? LIMIT 1 OFFSET 500"_s.arg(source.name()),
                         readNumber, m_account));
-        (isLarge ? largeTables : smallTables) += source;
+        (isLarge || source.collection().flatEndpoint ? largeTables : smallTables) += source;
     }
     return smallTables + largeTables;
 }

@@ -37,8 +37,8 @@ public:
     RecordTable(Connection &connection, const Schema &schema, AccountId account);
 
     const QList<CollectionTable> &tables() const { return m_tables; }
-    /// Returns tables() with those last in which the account has more than 500 records. A transfer or restore
-    /// that the user stops has then copied the few definitions that the many other records refer to.
+    /// Returns tables() with those last that have a FlatEndpoint or more than 500 records. If the user or a
+    /// quota stops a transfer or restore, it has then copied the definitions that the other records refer to.
     Result<QList<CollectionTable>> tablesInCopyOrder() const;
     /// Returns the table of \p collection, which must belong to the schema.
     const CollectionTable &table(const Collection &collection) const;

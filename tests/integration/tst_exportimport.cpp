@@ -122,6 +122,22 @@ private Q_SLOTS:
         QVERIFY(serverEntries().size() == onServer.size() && !setup.serverEntries().value(ids[1]).deleted);
     }
 
+    void adoptionUploadsTrackerBeforeItsEntries()
+    {
+        const SystemFixture setup;
+        const Installation local(setup.path(u"local"_s));
+        for (const QString &command : {u"tracker add Mass --template weight"_s, u"add 80kg --tracker Mass"_s})
+            QCOMPARE(local.runCli(command.split(u' ')).exitCode, 0);
+        QCOMPARE(setup.server.run(u"account quota 1B --username ana"_s.split(u' ')), 0); // Admits one record.
+        QVERIFY(setup.signInOn(local));
+        QCOMPARE(local.runCli({u"adopt"_s}).exitCode, 0);
+        QCOMPARE(local.runCli({u"sync"_s}).exitCode, 3);
+        setup.sync();
+        QCOMPARE(setup.client.runCli({u"list"_s, u"--json"_s}).json().value("entries"_L1),
+                 QJsonValue(QJsonArray()));
+        QCOMPARE(setup.add(u"176lb"_s, {u"--tracker"_s, u"Mass"_s}).exitCode, 0);
+    }
+
     void removingDataRemovesImportHistory()
     {
         const SystemFixture setup;

@@ -249,6 +249,7 @@ private Q_SLOTS:
         QCOMPARE(system.server.terminate(), 0);
         QVERIFY(QFile::remove(system.path(u"server.sqlite"_s)));
         QVERIFY(startAndSignIn(system.server, device));
+        QVERIFY(device.runCli({u"status"_s}).output.contains("data of an earlier account"));
         QCOMPARE(device.runCli({u"adopt"_s}).exitCode, 0);
         QCOMPARE(syncOn(device), 0);
         QCOMPARE(syncedEntries(device), entries);

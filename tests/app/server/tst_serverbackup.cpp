@@ -148,6 +148,8 @@ private Q_SLOTS:
             restorePrints("  ana: 2, including 1 from sensors or phones\n"
                           "  bob: 0, including 0 from sensors or phones (the account is not in the backup)"));
         QVERIFY(restorePrints("No changes to records were discarded"));
+        QCOMPARE(runQuietly(u"account remove --yes --username ana"_s.split(u' ')), 0);
+        QVERIFY(restorePrints("The account ana exists again"));
         QVERIFY(overwriteFile(m_database, "damaged"));
         QVERIFY(restorePrints("unreadable"));
     }
