@@ -149,6 +149,8 @@ set_tests_properties(tst_service PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TES
 set_tests_properties(tst_importer PROPERTIES TIMEOUT 900)
 # Most cases of this test start a server and two clients, which takes minutes on a busy machine.
 set_tests_properties(tst_household PROPERTIES TIMEOUT 900)
+# Each case of this test starts three database servers.
+set_tests_properties(tst_citus PROPERTIES TIMEOUT 900)
 
 daybook_rapidcheck_parameters("max_success=10" tst_importer)
 daybook_rapidcheck_parameters("max_success=6" tst_typingproperties)
