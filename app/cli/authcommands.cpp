@@ -566,14 +566,40 @@ void addSetServerCommand(Command parent)
     addConnectionOptions(command, arguments);
 }
 
-Result<ExitCode> runAdopt(const CommandContext &context, const AccountSelector &selector)
+struct AdoptArguments
+{
+    AccountSelector source;
+    bool skipConfirmation = false;
+};
+
+/// Returns whether the user claims the data of an earlier account, because a username does not prove
+/// identity.
+Result<bool> askAboutEarlierAccount(Console &console)
+{
+    console.printDiagnostic(
+        u"This computer has data of an earlier account with the same username. Is it yours?\n"
+        "Type yes to move it into this account, or no to move only the local entries:\n"_s);
+    const QString answer = QTextStream(stdin).readLine().trimmed().toLower();
+    if (answer != "yes"_L1 && answer != "no"_L1)
+        return Error{ErrorKind::InvalidArgument,
+                     u"Nothing was moved. Type yes or no, or use --yes in a script."_s};
+    return answer == "yes"_L1;
+}
+
+Result<ExitCode> runAdopt(const CommandContext &context, const AdoptArguments &arguments)
 {
     TRY_ASSIGN(const Account account, context.signedInAccount());
+    TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     std::optional<AccountId> onlySource;
-    if (!selector.isEmpty()) {
-        TRY_ASSIGN(const Account source, selectAccount(context.paths, selector));
+    if (!arguments.source.isEmpty()) {
+        TRY_ASSIGN(const Account source, selectAccount(context.paths, arguments.source));
         TRY(context.accounts.markReplaced(source.id, account.id));
         onlySource = source.id;
+    } else if (profile.hasReplacedEntries && !arguments.skipConfirmation) {
+        TRY_ASSIGN(const bool isOwner, askAboutEarlierAccount(context.console));
+        TRY_ASSIGN(const Account localOnly, context.accounts.localOnly());
+        if (!isOwner)
+            onlySource = localOnly.id;
     }
     context.console.showProgress(u"Moving entries..."_s);
     const auto remainingCount = [&](const QStringList &collections) {
@@ -616,8 +642,10 @@ void addAdoptCommand(Command parent)
                           {"--json", "--server https://old.example.org"},
                           "The options select a signed-out account with the same username as the source.\n"
                           "Use them if that account was lost and the current account replaces it.");
-    AccountSelector &selector = command.setHandler(runAdopt);
-    addAccountSelection(command, selector);
+    AdoptArguments &arguments = command.setHandler(runAdopt);
+    addAccountSelection(command, arguments.source);
+    command.addFlag("--yes", "Also move an earlier account's data without asking",
+                    arguments.skipConfirmation);
 }
 
 } // namespace

@@ -700,7 +700,7 @@ QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount, bool hasRe
     if (hasReplacedEntries)
         return u"This computer has data of an earlier account with the same username, which may have "
                u"belonged to another user.\n"
-               "Run 'daybook-cli adopt' only if that data is yours. It moves the data and any local entries into this account.\n"_s;
+               "Run 'daybook-cli adopt' to move any local entries into this account. It asks whether to include that data.\n"_s;
     if (localRecordCount == 0)
         return {};
     if (localEntryCount == 0)

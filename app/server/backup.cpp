@@ -2,10 +2,10 @@
 
 #include "app/server/readingrequest.h"
 #include "sync/server/auth/accountservice.h"
-#include "sync/server/records/integritycheck.h"
+#include "sync/server/maintenance/integritycheck.h"
+#include "sync/server/maintenance/sqlitefiles.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
-#include "sync/server/storage/sqlitefiles.h"
 
 #include <QDateTime>
 #include <QDir>

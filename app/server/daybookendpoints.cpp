@@ -58,7 +58,7 @@ ServerResponse startPageResponse()
 {
     const QByteArray page = QResource(u":/start.html"_s).uncompressedData();
     QByteArray policy = "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-    for (const QByteArray tag : {"script", "style"}) {
+    for (const QByteArray &tag : {"script"_ba, "style"_ba}) {
         const qsizetype begin = page.indexOf(QByteArray('<' + tag + '>')) + tag.size() + 2;
         const QByteArray content = page.mid(begin, page.indexOf(QByteArray("</" + tag)) - begin);
         policy += "; " + tag + "-src 'sha256-" +

@@ -8,10 +8,10 @@
 #include "sync/server/api/requestlog.h"
 #include "sync/server/common/timerthread.h"
 #include "sync/server/http/httpserver.h"
-#include "sync/server/records/integritycheck.h"
+#include "sync/server/maintenance/databasecopy.h"
+#include "sync/server/maintenance/distribution.h"
+#include "sync/server/maintenance/integritycheck.h"
 #include "sync/server/service.h"
-#include "sync/server/storage/databasecopy.h"
-#include "sync/server/storage/distribution.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
 
@@ -69,9 +69,11 @@ Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const
             return withDatabaseName(existing.error(), path);
     }
     auto service = Service::open(serviceOptions, clock);
-    if (service)
-        return service;
-    return withDatabaseName(service.error(), path);
+    if (!service)
+        return withDatabaseName(service.error(), path);
+    if (const auto usable = checkCopyMarkers(path); !usable && options.command != BeginEpoch)
+        return withDatabaseName(usable.error(), path);
+    return service;
 }
 
 /// Raises the soft limit on open files, typically 1024, because each connection needs a file descriptor.

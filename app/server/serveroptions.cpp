@@ -377,7 +377,8 @@ const QList<CommandSpec> commands = {
      "copy",
      "Copy the database between SQLite and PostgreSQL",
      {},
-     "Stop the server first. --database is the source, and is not modified.\n"
+     "Stop the server first. --database is the source. It keeps its data, but\n"
+     "the server no longer starts on it, unless you run \"restored\".\n"
      "The copy is verified. Devices, phones and API tokens stay signed in.\n\n"
      "Example:\n  daybook-server copy postgresql:///daybook"},
     {Command::BackUp,

@@ -71,8 +71,8 @@
         <translation>로컬 기록은 이 기기에만 저장되며 동기화되지 않습니다. 나중에 계정 메뉴에서 이동할 수도 있습니다.</translation>
     </message>
     <message>
-        <source>The server has a new account with this username, possibly because it lost its database. This device still has the entries of the earlier account. Moving them uploads them again.</source>
-        <translation>서버에 이 사용자 이름으로 새 계정이 있습니다. 서버의 데이터베이스가 손실되었을 수 있습니다. 이 기기에는 이전 계정의 기록이 남아 있습니다. 기록을 이동하면 다시 업로드됩니다.</translation>
+        <source>The server has a new account with this username, possibly because it lost its database. This device still has the entries of the earlier account. Move them only if they are yours.</source>
+        <translation>서버에 이 사용자 이름으로 새 계정이 있습니다. 서버의 데이터베이스가 손실되었을 수 있습니다. 이 기기에는 이전 계정의 기록이 남아 있습니다. 본인의 기록인 경우에만 이동하세요.</translation>
     </message>
     <message>
         <source>Move to Account</source>

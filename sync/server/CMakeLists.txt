@@ -33,27 +33,27 @@ add_library(daybook_server_core STATIC
   common/response.cpp common/response.h
   common/responsebudget.cpp common/responsebudget.h
   common/timerthread.cpp common/timerthread.h
+  maintenance/databasecopy.cpp maintenance/databasecopy.h
+  maintenance/distribution.cpp maintenance/distribution.h
+  maintenance/integritycheck.cpp maintenance/integritycheck.h
+  maintenance/retentionjob.cpp maintenance/retentionjob.h
+  maintenance/sqlitefiles.cpp maintenance/sqlitefiles.h
   records/changecursor.cpp records/changecursor.h
   records/idempotencygate.cpp records/idempotencygate.h
-  records/integritycheck.cpp records/integritycheck.h
   records/outbox.cpp records/outbox.h
   records/recordcommands.cpp records/recordcommands.h
   records/recorddraft.h
   records/recordoperation.cpp records/recordoperation.h
   records/recordrepository.cpp records/recordrepository.h
-  records/retentionjob.cpp records/retentionjob.h
   storage/accountstate.cpp storage/accountstate.h
   storage/circuitbreaker.h
   storage/database.cpp storage/database.h
-  storage/distribution.cpp storage/distribution.h
-  storage/databasecopy.cpp storage/databasecopy.h
   storage/fairqueue.h
   storage/migrations.cpp storage/migrations.h
   storage/postgresdatabase.cpp storage/postgresdatabase.h
   storage/postgresnotifier.cpp storage/postgresnotifier.h
   storage/resultset.h
   storage/sqlitedatabase.cpp storage/sqlitedatabase.h
-  storage/sqlitefiles.cpp storage/sqlitefiles.h
   storage/sqlvalue.h
   storage/storedids.cpp storage/storedids.h
   storage/transaction.cpp storage/transaction.h

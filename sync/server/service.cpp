@@ -8,8 +8,8 @@
 #include "sync/server/api/router.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/response.h"
-#include "sync/server/records/integritycheck.h"
-#include "sync/server/records/retentionjob.h"
+#include "sync/server/maintenance/integritycheck.h"
+#include "sync/server/maintenance/retentionjob.h"
 #include "sync/server/webhooks/webhookdispatcher.h"
 #include "sync/server/webhooks/webhookrepository.h"
 
@@ -271,6 +271,7 @@ Result<void> Service::beginEpoch()
     return toResult(d->executor->writeBlocking([this](Transaction &transaction) {
         transaction.execute("UPDATE meta SET value = ? WHERE name = 'epoch'",
                             {QString::fromLatin1(QUuid::createUuid().toRfc4122().toHex())});
+        transaction.execute("DELETE FROM meta WHERE name = 'moved_to'"); // See checkCopyMarkers().
         // Use the current time, because a counter would repeat if the same backup were restored twice.
         transaction.execute("UPDATE account_state SET lowest_version = ?",
                             {toEpochMilliseconds(d->clock.now()) / 1000});

@@ -8,6 +8,7 @@
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
+#include "ui/account/accountprompts.h"
 #include "ui/account/addphonedialog.h"
 #include "ui/account/changepassworddialog.h"
 #include "ui/account/credentialsdialog.h"
@@ -280,6 +281,16 @@ private Q_SLOTS:
         WindowDriver::click(*banner, "accountDisabledButton");
         WAIT_COMPARE(queue().unfinished(), 0);
         WAIT_VERIFY(!banner->isVisible());
+    }
+
+    void keepsEntriesOfEarlierAccountByDefault()
+    {
+        QWidget parent;
+        openLocalEntriesPrompt(
+            &parent, {.username = ana, .count = 1, .hasReplacedEntries = true, .movesByDefault = true}, [] {},
+            [] {});
+        const auto *prompt = parent.findChild<QMessageBox *>();
+        QCOMPARE(prompt->buttonRole(prompt->defaultButton()), QMessageBox::RejectRole);
     }
 
     void movesLocalEntriesByDefaultOnlyToNewAccount()

@@ -239,14 +239,14 @@ void TestServerMove::uploadsCopyAfterDatabaseLoss()
     QCOMPARE(m_server->run(u"account remove --username ana --yes"_s.split(u' ')), 0);
     QVERIFY(m_server->addAccount(ana, password));
     signIn(other, m_previousAddress->url());
-    run(other, u"adopt"_s);
+    run(other, u"adopt --yes"_s);
     run(other, u"sync"_s);
 
     const QString url = hasNewAddress ? serverUrl() : m_previousAddress->url();
     run(*m_device, u"set-server "_s + url, 1);
     QVERIFY(signIn(*m_device, url).output.contains(" adopt"));
     QCOMPARE(unwrap(profileSummary(paths())).hasReplacedEntries, !hasNewAddress && !isSignedOut);
-    QString adopt = u"adopt --json"_s;
+    QString adopt = u"adopt --json --yes"_s;
     if (hasNewAddress || isSignedOut) {
         QCOMPARE(run(*m_device, adopt).json()["adopted"_L1].toInt(), 0);
         const QJsonObject status = run(*m_device, u"status --json"_s).json();

@@ -2,7 +2,7 @@
 #include "sync/protocol/changemessages.h"
 #include "sync/server/auth/sessionrepository.h"
 #include "sync/server/common/crypto.h"
-#include "sync/server/storage/distribution.h"
+#include "sync/server/maintenance/distribution.h"
 #include "sync/server/storage/transactionexecutor.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/httpload.h"

@@ -250,7 +250,11 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(system.path(u"server.sqlite"_s)));
         QVERIFY(startAndSignIn(system.server, device));
         QVERIFY(device.runCli({u"status"_s}).output.contains("data of an earlier account"));
-        QCOMPARE(device.runCli({u"adopt"_s}).exitCode, 0);
+        QCOMPARE(device.runCli({u"adopt"_s}).exitCode, 2);
+        QCOMPARE(device.runCli({u"adopt"_s}, "no\n").exitCode, 0);
+        QCOMPARE(syncOn(device), 0);
+        QCOMPARE(syncedEntries(device), QByteArrayList());
+        QCOMPARE(device.runCli({u"adopt"_s}, "yes\n").exitCode, 0);
         QCOMPARE(syncOn(device), 0);
         QCOMPARE(syncedEntries(device), entries);
 

@@ -59,9 +59,8 @@ void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
         explanation.prepend(
             AccountPrompts::tr(
                 "The server has a new account with this username, possibly because it lost its "
-                "database. This device still has the entries of the earlier account. Moving them uploads "
-                "them "
-                "again.") +
+                "database. This device still has the entries of the earlier account. Move them only "
+                "if they are yours.") +
             "\n\n"_L1);
     box->setInformativeText(explanation);
     auto *moveButton = box->addButton(AccountPrompts::tr("Move to Account"), QMessageBox::AcceptRole);
@@ -69,7 +68,7 @@ void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
     auto *laterButton = box->addButton(AccountPrompts::tr("Decide Later"), QMessageBox::RejectRole);
     QObject::connect(moveButton, &QPushButton::clicked, box, onMove);
     QObject::connect(keepButton, &QPushButton::clicked, box, onKeepSeparate);
-    box->setDefaultButton(offer.movesByDefault ? moveButton : laterButton);
+    box->setDefaultButton(offer.movesByDefault && !offer.hasReplacedEntries ? moveButton : laterButton);
     box->setEscapeButton(laterButton);
     box->setObjectName(u"localEntriesMessageBox"_s);
     openPrompt(box);

@@ -189,7 +189,8 @@ ServerResponse AccountService::signUp(const SignUpRequest &request)
     if (!invitation->isUsed)
         return stored && isSameUser ? resetPassword(request, *stored)
                                     : invitationRejected(ProblemCode::InvitationInvalid);
-    // Verify the password for any username, so that timing does not reveal who has used the invitation.
+    // Verify the password for any username, so that timing does not reveal which account has used the
+    // invitation.
     const bool isRetry = stored && verifyPassword(request.password, stored->passwordHash) && isSameUser;
     return isRetry ? jsonResponse(200, encodeAccount(stored->account))
                    : invitationRejected(ProblemCode::InvitationUsed);

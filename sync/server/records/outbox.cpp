@@ -109,12 +109,21 @@ void Outbox::add(qint64 actorId, const Subscribers &subscribers, const StoredRec
         return;
     const QString eventId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     const QByteArray payload = eventPayload(subscribers.accountId, record);
+    const qint64 createdAt = toEpochMilliseconds(record.resource.updatedAt);
+    // A sequence would repeat its numbers after a restore of a Citus coordinator. The time orders the events
+    // of different accounts approximately, so that no account is starved.
+    qint64 number = createdAt * 1000;
+    if (Rows rows = m_transaction.execute("SELECT event_number FROM outbox WHERE actor_id = ?"
+                                          " AND event_number > ? ORDER BY event_number DESC LIMIT 1",
+                                          {actorId, number});
+        rows.next())
+        number = rows.integer(0);
     for (const qint64 webhookId : subscribers.webhookIds)
         m_transaction.execute(
-            "INSERT INTO outbox (webhook_id, actor_id, record_id, operation_id, event_id, payload,"
-            " created_at) VALUES (?, ?, ?, ?, ?, ?, ?)",
-            {webhookId, actorId, record.resource.id.toString(), QString::fromLatin1(record.lastOperationId),
-             eventId, payload, toEpochMilliseconds(record.resource.updatedAt)});
+            "INSERT INTO outbox (event_number, webhook_id, actor_id, record_id, operation_id, event_id,"
+            " payload, created_at) VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+            {++number, webhookId, actorId, record.resource.id.toString(),
+             QString::fromLatin1(record.lastOperationId), eventId, payload, createdAt});
 }
 
 std::vector<DeliveryBatch> Outbox::findDue(Instant now, std::optional<qint64> actorId) const

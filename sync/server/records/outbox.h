@@ -9,7 +9,7 @@ struct OutboxEvent
 {
     enum class State { Pending, InFlight, Delivered, Failed };
 
-    qint64 number = 0; ///< increases with each event
+    qint64 number = 0; ///< orders the undelivered events of an account; can be reused after delivery
     qint64 actorId = 0;
     QString recordId;
     QByteArray operationId;
@@ -50,6 +50,7 @@ public:
 
     Subscribers subscribers(qint64 actorId) const;
     /// Queues an event with the state of \p record for each of the \p subscribers of the account.
+    /// The caller must have locked the account.
     void add(qint64 actorId, const Subscribers &subscribers, const StoredRecord &record);
 
     /// Returns the batches that are due at \p now, without leasing them. With \p actorId, returns only the

@@ -195,16 +195,33 @@ constexpr const char *v8Release2[] = {
     " used INTEGER NOT NULL DEFAULT 0,"
     " expires_at INTEGER NOT NULL) STRICT",
     "CREATE INDEX invitations_by_account ON invitations (actor_id)",
+
+    // Events are now numbered per account; see Outbox::add().
+    "ALTER TABLE outbox RENAME TO old_outbox",
+    "CREATE TABLE outbox ("
+    " event_number INTEGER NOT NULL,"
+    " webhook_id INTEGER NOT NULL,"
+    " actor_id INTEGER NOT NULL,"
+    " record_id TEXT NOT NULL,"
+    " operation_id TEXT NOT NULL,"
+    " event_id TEXT NOT NULL,"
+    " payload BLOB NOT NULL,"
+    " created_at INTEGER NOT NULL,"
+    " due_at INTEGER NOT NULL DEFAULT 0,"
+    " attempts INTEGER NOT NULL DEFAULT 0,"
+    " PRIMARY KEY (actor_id, event_number)) STRICT",
+    "INSERT INTO outbox SELECT event_number, webhook_id, actor_id, record_id, operation_id, event_id,"
+    " payload, created_at, due_at, attempts FROM old_outbox",
+    "DROP TABLE old_outbox",
+    "CREATE INDEX outbox_by_due ON outbox (webhook_id, due_at DESC, event_number, created_at)",
+    "CREATE INDEX outbox_tried ON outbox (actor_id, record_id) WHERE attempts > 0",
 };
 
-// Citus requires actor_id in each unique key; see distributedTables. In SQLite, both old keys are row IDs.
+// Citus requires actor_id in each unique key; see distributedTables. In SQLite, the old key is the row ID.
 constexpr const char *v8PostgresKeys[] = {
     "ALTER TABLE idempotency_records DROP COLUMN serial_number,"
     " DROP CONSTRAINT idempotency_records_actor_id_operation_id_key, ADD PRIMARY KEY (actor_id, "
     "operation_id)",
-    // A restored coordinator repeats event numbers.
-    "ALTER TABLE outbox DROP CONSTRAINT outbox_pkey, ADD PRIMARY KEY (actor_id, event_number, event_id)",
-    "DROP INDEX outbox_by_account",
 };
 
 struct Migration

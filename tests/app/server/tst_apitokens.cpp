@@ -187,7 +187,6 @@ private:
         script += isPostgres(m_fixture->options.databaseLocation)
                       ? "ALTER TABLE idempotency_records DROP CONSTRAINT idempotency_records_pkey,"
                         " ADD serial_number BIGINT PRIMARY KEY, ADD UNIQUE (actor_id, operation_id);"
-                        "CREATE INDEX outbox_by_account ON outbox (actor_id);"
                         "UPDATE schema_version SET version = 7"_L1
                       : "PRAGMA user_version = 7"_L1;
         for (const QString &statement : script.split(u';'))

@@ -1,11 +1,12 @@
 #include "app/server/daybookendpoints.h"
-#include "sync/server/storage/databasecopy.h"
+#include "sync/server/maintenance/databasecopy.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
+#include "tests/sync/server/twouserservice.h"
 
 namespace daybook::server::tst_copycommand {
 
@@ -154,6 +155,44 @@ private Q_SLOTS:
                     }}).contains("disk space"_L1));
         }
         QCOMPARE(copy(), QString());
+    }
+
+    void serverStartsOnlyOnCurrentDatabase()
+    {
+        QVERIFY(copy({.isCanceled = [] { return true; }}).startsWith("Interrupted"_L1));
+        QVERIFY(ServerProcess(m_source).start());
+        QVERIFY(!ServerProcess(m_target).start());
+
+        QCOMPARE(copy(), QString());
+        QVERIFY(!ServerProcess(m_source).start());
+        QVERIFY(ServerProcess(m_target).start());
+        m_target = m_postgresql->createDatabase();
+        QCOMPARE(copy(), QString());
+        QVERIFY(ServerProcess(m_target).start());
+
+        QCOMPARE(ServerProcess(m_source).run({u"restored"_s}), 0);
+        QVERIFY(ServerProcess(m_source).start());
+    }
+
+    void keepsEventOrderAfterClockAndSequencesGoBack()
+    {
+        serve(m_source);
+        QVERIFY(m_fixture->service().addWebhook(u"https://example.org/"_s, {}));
+        const TestAccount bob = signUp(*m_fixture, u"bob"_s);
+        for (const TestAccount &account : {m_ann, bob})
+            QCOMPARE(m_fixture->send(makeRequest(create("k1", "1"), account)).status, 201);
+        m_fixture->clock.setNow(m_fixture->clock.now() - std::chrono::minutes(1));
+        if (!m_source.startsWith(u'/')) // A restore of a Citus coordinator has this effect.
+            m_fixture->executeSql(u"SELECT setval(oid, 1, false) FROM pg_class WHERE relkind = 'S'"_s);
+        QCOMPARE(m_fixture->send(makeRequest(update("k2", "\"1\"", "2"), bob)).status, 200);
+        m_fixture->stop();
+        QCOMPARE(copy(), QString());
+        m_fixture->options.databaseLocation = m_target;
+        QCOMPARE(
+            m_fixture->querySql(
+                u"SELECT count(*) FROM outbox a JOIN outbox b USING (actor_id)"
+                " WHERE a.operation_id = 'k1' AND b.operation_id = 'k2' AND a.event_number < b.event_number"_s),
+            u"1"_s);
     }
 
     void errorsOmitPassword()

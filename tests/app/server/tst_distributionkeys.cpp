@@ -1,5 +1,5 @@
 #include "app/server/daybookendpoints.h"
-#include "sync/server/storage/distribution.h"
+#include "sync/server/maintenance/distribution.h"
 #include "tests/support/cituscluster.h"
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"

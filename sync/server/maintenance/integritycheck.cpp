@@ -1,4 +1,4 @@
-#include "sync/server/records/integritycheck.h"
+#include "sync/server/maintenance/integritycheck.h"
 
 #include "sync/server/records/recordrepository.h"
 #include "sync/server/storage/migrations.h"

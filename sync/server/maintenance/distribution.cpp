@@ -1,6 +1,6 @@
-#include "sync/server/storage/distribution.h"
+#include "sync/server/maintenance/distribution.h"
 
-#include "sync/server/storage/databasecopy.h"
+#include "sync/server/maintenance/databasecopy.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
 #include "sync/server/storage/transaction.h"

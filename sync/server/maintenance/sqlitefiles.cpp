@@ -1,4 +1,4 @@
-#include "sync/server/storage/sqlitefiles.h"
+#include "sync/server/maintenance/sqlitefiles.h"
 
 #include <cerrno>
 #include <fcntl.h>

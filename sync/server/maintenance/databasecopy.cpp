@@ -1,8 +1,8 @@
-#include "sync/server/storage/databasecopy.h"
+#include "sync/server/maintenance/databasecopy.h"
 
+#include "sync/server/maintenance/sqlitefiles.h"
 #include "sync/server/storage/migrations.h"
 #include "sync/server/storage/postgresdatabase.h"
-#include "sync/server/storage/sqlitefiles.h"
 #include "sync/server/storage/transaction.h"
 
 #include <QCryptographicHash>
@@ -104,6 +104,7 @@ public:
     Result<void> beginReading(const QList<TableLayout> &tables);
     /// Fails if another process has used the source since beginReading(), and keeps the source locked.
     Result<void> finishReading();
+    Result<void> markAsMoved(const QString &targetLocation);
     Result<TableChecksum> read(const TableLayout &table, const BatchHandler &onBatch);
 
     Result<void> beginWriting(const QList<TableLayout> &tables);
@@ -214,6 +215,17 @@ Result<void> CopyConnection::finishReading()
     return {};
 }
 
+Result<void> CopyConnection::markAsMoved(const QString &targetLocation)
+{
+    m_lockedFiles.clear();
+    m_database.reset();
+    TRY_ASSIGN(m_database, Database::open(m_location));
+    TRY(execute("INSERT INTO meta VALUES ('moved_to', ?)"
+                " ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+                {withoutPassword(targetLocation)}));
+    return {};
+}
+
 Result<TableChecksum> CopyConnection::read(const TableLayout &table, const BatchHandler &onBatch)
 {
     QByteArray sql = "SELECT " + table.columns.join(", ") + " FROM " + table.name;
@@ -251,6 +263,8 @@ Result<void> CopyConnection::beginWriting(const QList<TableLayout> &tables)
         TRY_ASSIGN(m_database, withLocation(Database::open(m_location)));
     }
     TRY(withLocation(migrate(*m_database, m_location)));
+    // The following transaction deletes this marker.
+    TRY(execute("INSERT INTO meta VALUES ('copy_unfinished', '') ON CONFLICT (name) DO NOTHING"));
     if (!m_isPostgres) // PostgreSQL has no foreign keys to accounts, so it can have rows without an account.
         TRY(execute("PRAGMA foreign_keys = OFF"));
     if (m_database->beginWrite())
@@ -287,6 +301,7 @@ Result<void> CopyConnection::advanceSequences(const TableLayout &table)
 
 Result<void> CopyConnection::commit()
 {
+    TRY(execute("DELETE FROM meta WHERE name = 'moved_to'")); // The source may have been copied before.
     if (m_isPostgres) // With SQLite, a server cannot start during a write transaction.
         TRY(checkIsUnused());
     if (!m_database->commit())
@@ -343,6 +358,26 @@ Result<void> checkPostgresIsUnused(Database &database)
                  "it, and run the command again."_s};
 }
 
+Result<void> checkCopyMarkers(const QString &location)
+{
+    TRY_ASSIGN(const auto database, Database::open(location));
+    const auto rows =
+        database->query("SELECT name, value FROM meta WHERE name IN ('copy_unfinished', 'moved_to')", {});
+    if (rows->failure())
+        return Error{ErrorKind::StoreUnavailable,
+                     u"Cannot read the database. Check the connection and the disk."_s};
+    if (!rows->next())
+        return {};
+    if (rows->bytes(0) == "copy_unfinished")
+        return Error{
+            ErrorKind::Rejected,
+            u"The copy into this database did not finish. Run \"copy\" again, or keep using its source."_s};
+    return Error{
+        ErrorKind::Rejected,
+        u"This database has moved to %1. Set \"database\" to that location. To use this database "
+        "again, without any changes since the move, run \"daybook-server restored\"."_s.arg(rows->text(1))};
+}
+
 Result<void> copyServerDatabase(const QString &sourceLocation, const QString &targetLocation,
                                 const CopyObserver &observer)
 {
@@ -357,7 +392,10 @@ Result<void> copyServerDatabase(const QString &sourceLocation, const QString &ta
     for (const TableLayout &table : tables)
         TRY(copyTableRows(table, source, target, observer));
     TRY(source.finishReading());
-    return target.commit();
+    TRY(target.commit());
+    if (!source.markAsMoved(targetLocation))
+        observer.reportProgress(u"Warning: Cannot mark the source as moved. Do not start a server on it."_s);
+    return {};
 }
 
 } // namespace daybook::server

@@ -1,4 +1,4 @@
-#include "sync/server/records/retentionjob.h"
+#include "sync/server/maintenance/retentionjob.h"
 
 #include "sync/protocol/flatformat.h"
 #include "sync/server/common/timerthread.h"
