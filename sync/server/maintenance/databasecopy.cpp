@@ -217,12 +217,14 @@ Result<void> CopyConnection::finishReading()
 
 Result<void> CopyConnection::markAsMoved(const QString &targetLocation)
 {
+    const QString url = isPostgres(targetLocation) ? withoutPassword(targetLocation)
+                                                   : QString("sqlite://"_L1 + targetLocation);
     m_lockedFiles.clear();
     m_database.reset();
     TRY_ASSIGN(m_database, Database::open(m_location));
     TRY(execute("INSERT INTO meta VALUES ('moved_to', ?)"
                 " ON CONFLICT (name) DO UPDATE SET value = excluded.value",
-                {withoutPassword(targetLocation)}));
+                {url}));
     return {};
 }
 
