@@ -135,9 +135,9 @@ private Q_SLOTS:
             A: tracker edit Water --default 2 --reminder 09:00 --target 8..
             A: sync
             lose the server
-            B: adopt
+            B: adopt --yes
             B: sync
-            A: adopt
+            A: adopt --yes
             A: sync => conflicts: 1
             A: resolve --all --keep mine
             sync

@@ -210,8 +210,7 @@ constexpr const char *v8Release2[] = {
     " due_at INTEGER NOT NULL DEFAULT 0,"
     " attempts INTEGER NOT NULL DEFAULT 0,"
     " PRIMARY KEY (actor_id, event_number)) STRICT",
-    "INSERT INTO outbox SELECT event_number, webhook_id, actor_id, record_id, operation_id, event_id,"
-    " payload, created_at, due_at, attempts FROM old_outbox",
+    "INSERT INTO outbox SELECT * FROM old_outbox",
     "DROP TABLE old_outbox",
     "CREATE INDEX outbox_by_due ON outbox (webhook_id, due_at DESC, event_number, created_at)",
     "CREATE INDEX outbox_tried ON outbox (actor_id, record_id) WHERE attempts > 0",

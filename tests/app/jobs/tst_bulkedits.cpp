@@ -12,6 +12,7 @@
 #include "ui/widgets/progressdialog.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
@@ -105,8 +106,12 @@ void TestBulkEdits::importAndWait(int count)
 
 void TestBulkEdits::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
 {
-    window().activateWindow(); // The test has no window manager to activate the window.
-    QVERIFY(QTest::qWaitForWindowActive(&window()));
+    // qWaitForWindowActive() also succeeds if a progress dialog is active, and the shortcut is then ignored.
+    const auto activate = [this] {
+        window().activateWindow(); // The test has no window manager to activate the window.
+        return QApplication::activeWindow() == &window();
+    };
+    WAIT_VERIFY(activate());
     table().setFocus();
     QTest::keyClick(&table(), key, modifiers);
 }
@@ -187,7 +192,8 @@ void TestBulkEdits::undoesConcurrentEditFirst()
     add(QStringLiteral("meanwhile"));
     QCOMPARE(menuText("undoAction"), undoText(MutationKind::Add));
     QTRY_COMPARE_WITH_TIMEOUT(entryCount(), 1, longTimeoutMs);
-    WAIT_COMPARE(menuText("redoAction"), QString()); // A new mutation clears the redo stack.
+    WAIT_VERIFY(!window().findChild<ProgressDialog *>()); // The job has returned its undo history.
+    WAIT_COMPARE(menuText("redoAction"), QString());      // A new mutation clears the redo stack.
     press(Qt::Key_Z, Qt::ControlModifier);
     WAIT_COMPARE(entryCount(), 0);
 }
