@@ -1,8 +1,8 @@
 # Code that daybook and daybook-cli share.
 add_library(daybook_profile STATIC
   platform/autostart.cpp platform/autostart.h
-  platform/passwordprompt.cpp platform/passwordprompt.h
   platform/platform.cpp platform/platform.h
+  platform/terminal.cpp platform/terminal.h
   platform/terminationsignals.cpp platform/terminationsignals.h
   profile/accountregistry.cpp profile/accountregistry.h
   profile/accountselector.cpp profile/accountselector.h
@@ -66,11 +66,12 @@ if(DAYBOOK_NOTIFICATIONS)
   target_compile_definitions(daybook_application PUBLIC DAYBOOK_NOTIFICATIONS)
 endif()
 
-add_executable(daybook
+add_executable(daybook WIN32
   main.cpp
   desktop/reportcommand.cpp desktop/reportcommand.h)
 target_link_libraries(daybook PRIVATE daybook_application)
 
 set_target_properties(daybook_profile daybook_application daybook PROPERTIES AUTOMOC ON)
+daybook_isolate_windows_sources(platform/terminal.cpp platform/terminationsignals.cpp profile/singleinstance.cpp)
 daybook_use_pch(core daybook_profile)
 daybook_use_pch(widgets daybook_application daybook)

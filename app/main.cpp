@@ -3,7 +3,9 @@
 #include "app/desktop/reportcommand.h"
 #include "app/desktop/scenarios.h"
 #include "app/platform/platform.h"
+#include "app/platform/terminal.h"
 #include "app/platform/terminationsignals.h"
+#include "sync/core/filesystem.h"
 #include "sync/core/outputcheck.h"
 #include "sync/core/text.h"
 #include "ui/presentation/translations.h"
@@ -11,7 +13,8 @@
 
 #include <QApplication>
 #include <QCommandLineParser>
-#include <QTextStream>
+#include <QMessageBox>
+#include <QTextDocument>
 
 #include <algorithm>
 #include <cstdio>
@@ -29,7 +32,10 @@ constexpr int exitCorruptDatabase = 6; ///< Only for `--report`; the same as in 
 
 void printError(const QString &message)
 {
-    QTextStream(stderr) << "daybook: " << escapeControlCharacters(message) << "\n";
+    if (hasStandardError())
+        writeText(stderr, u"daybook: %1\n"_s.arg(escapeControlCharacters(message)));
+    else
+        QMessageBox::critical(nullptr, {}, Qt::convertFromPlainText(message, Qt::WhiteSpaceNormal));
 }
 
 /// Drops two Qt warnings that the user cannot act on: an unset XDG_RUNTIME_DIR, which Daybook does not need,
@@ -93,15 +99,17 @@ std::optional<Options> parseOptions()
     return options;
 }
 
-/// Selects the offscreen platform for --scenario without --watch. Call this before QApplication exists.
-void hideUnwatchedScenario(int argc, char **argv)
+/// Selects the offscreen platform for --report, and for --scenario without --watch. Call this before
+/// QApplication exists.
+void selectHeadlessPlatform(int argc, char **argv)
 {
     const auto hasOption = [&](const char *name) {
         return std::any_of(argv + 1, argv + argc, [name](const char *argument) {
             return QByteArray(argument).split('=').first() == name;
         });
     };
-    if (!hasOption("--scenario") || hasOption("--watch"))
+    const bool isHeadless = hasOption("--report") || (hasOption("--scenario") && !hasOption("--watch"));
+    if (!isHeadless || isWindows) // On Windows, the offscreen platform cannot use the fonts of the system.
         return;
     qputenv("QT_QPA_PLATFORM", "offscreen");
     qunsetenv("QT_QPA_PLATFORMTHEME"); // The GTK theme requires a display.
@@ -166,7 +174,7 @@ Result<int> runApplication(const ProfilePaths &paths, const TerminationSignals &
 bool handleFailure(const Result<int> &result, const ProfilePaths &paths,
                    const TerminationSignals &termination)
 {
-    if (!result)
+    if (!result && hasStandardError())
         printError(u"cannot open the database: %1"_s.arg(result.error().detail));
     if (QApplication::platformName() == "offscreen"_L1)
         return false; // No user can respond to a dialog.
@@ -181,13 +189,12 @@ bool handleFailure(const Result<int> &result, const ProfilePaths &paths,
 int main(int argc, char **argv)
 {
     checkStandardOutputAtExit("daybook");
-    ignoreFileSizeSignal();
-    disableOpenSslCleanup();
+    initializeProcess();
     QApplication::setApplicationName(u"daybook"_s);
     QApplication::setApplicationDisplayName(u"Daybook"_s);
     QApplication::setDesktopFileName(u"org.daybook.Daybook"_s);
     QApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));
-    hideUnwatchedScenario(argc, argv);
+    selectHeadlessPlatform(argc, argv);
     if (!hasDisplay()) {
         const QCoreApplication app(argc, argv);
         if (!parseOptions())
@@ -197,6 +204,8 @@ int main(int argc, char **argv)
     }
     suppressPlatformWarnings();
     QApplication app(argc, argv);
+    if (isWindows) // Unlike the native style of Windows 10, Fusion follows the dark mode.
+        QApplication::setStyle(u"fusion"_s);
     const std::optional<Options> options = parseOptions();
     if (!options)
         return exitUsage;

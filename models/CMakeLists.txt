@@ -50,9 +50,11 @@ set_source_files_properties(tracker/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INC
 set_source_files_properties(tracker/calculator.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # File formats and import profiles. Does not access the database.
+daybook_isolate_windows_sources(io/codepage.cpp)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 add_library(daybook_io STATIC
+  io/codepage.cpp io/codepage.h
   io/csvformat.cpp io/csvformat.h
   io/csvreader.cpp io/csvreader.h
   io/datetimeparser.cpp io/datetimeparser.h

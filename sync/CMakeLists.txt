@@ -7,7 +7,7 @@ add_library(daybook_core STATIC
   core/dateformat.cpp core/dateformat.h
   core/decimal.cpp core/decimal.h
   core/errordetail.cpp core/errordetail.h
-  core/filesync.cpp core/filesync.h
+  core/filesystem.cpp core/filesystem.h
   core/global.h
   core/ids.cpp core/ids.h
   core/logging.cpp core/logging.h
@@ -189,6 +189,7 @@ else()
 endif()
 
 set_target_properties(daybook_store daybook_client PROPERTIES AUTOMOC ON)
+daybook_isolate_windows_sources(core/filesystem.cpp sql/turnstile.cpp)
 daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
 
 if(TARGET Qt6::Widgets AND TARGET Qt6::Concurrent)

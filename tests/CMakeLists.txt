@@ -1,6 +1,5 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 find_package(rapidcheck REQUIRED)
-find_package(SQLite3 REQUIRED)
 if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8) # Its QTRY macros convert the timeout from long to int.
   set_property(TARGET Qt6::Test APPEND PROPERTY INTERFACE_COMPILE_OPTIONS -Wno-conversion)
 endif()
@@ -17,29 +16,43 @@ daybook_test_group(store
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
 daybook_test_group(client FOLDERS sync/network sync/account sync/client
   LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
-daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol LABELS asan_long)
-daybook_test_group(bench SOURCES bench/durations.cpp)
-
-# The screen has 1366x768 pixels at 200%, less a taskbar.
-daybook_add_test(ui tst_accessibility SUFFIX _smallscreen)
-set_tests_properties(tst_accessibility_smallscreen PROPERTIES ENVIRONMENT_MODIFICATION
-  QT_QPA_PLATFORM=string_append::configfile=${CMAKE_CURRENT_SOURCE_DIR}/ui/smallscreen.json)
 
 daybook_rapidcheck_parameters("max_success=1000" tst_protocolproperties)
 daybook_rapidcheck_parameters("max_success=30 max_size=40" tst_undoproperties)
 daybook_rapidcheck_parameters("max_success=20 max_size=600" tst_queueproperties)
 
-add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
-add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
-add_test(NAME tutorial_snippets COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/snippets)
-add_test(NAME tutorial_add_a_field COMMAND_EXPAND_LISTS COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/add-a-field
-  ${CMAKE_CXX_COMPILER} "$<TARGET_PROPERTY:daybook_entry,INCLUDE_DIRECTORIES>")
-add_test(NAME translations COMMAND ${CMAKE_SOURCE_DIR}/resources/translations/update --check)
+if(NOT WIN32) # The tests of the user interface and the shell scripts assume a Unix system.
+  daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol LABELS asan_long)
+  daybook_test_group(bench SOURCES bench/durations.cpp)
+
+  # The screen has 1366x768 pixels at 200%, less a taskbar.
+  daybook_add_test(ui tst_accessibility SUFFIX _smallscreen)
+  set_tests_properties(tst_accessibility_smallscreen PROPERTIES ENVIRONMENT_MODIFICATION
+    QT_QPA_PLATFORM=string_append::configfile=${CMAKE_CURRENT_SOURCE_DIR}/ui/smallscreen.json)
+
+  add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
+  add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
+  add_test(NAME tutorial_snippets COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/snippets)
+  add_test(NAME tutorial_add_a_field COMMAND_EXPAND_LISTS COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/add-a-field
+    ${CMAKE_CXX_COMPILER} "$<TARGET_PROPERTY:daybook_entry,INCLUDE_DIRECTORIES>")
+  add_test(NAME translations COMMAND ${CMAKE_SOURCE_DIR}/resources/translations/update --check)
+endif()
 
 if(NOT DAYBOOK_SERVER)
   message(STATUS "DAYBOOK_SERVER is off: omitting the tests that need the server")
+  daybook_test_group(serverless
+    FOLDERS app/profile
+    TESTS app/tst_importer.cpp integration/tst_cli.cpp integration/tst_clistats.cpp integration/tst_terminalescaping.cpp
+    SOURCES support/installation.cpp
+    LINK daybook_profile daybook_protocol rapidcheck Qt6::Sql
+    PROGRAMS daybook-cli)
+  target_compile_definitions(test_serverless PRIVATE DAYBOOK_PROGRAM_FOLDER="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
+  set_tests_properties(tst_importer PROPERTIES TIMEOUT 900)
+  daybook_rapidcheck_parameters("max_success=10" tst_importer)
   return()
 endif()
+
+find_package(SQLite3 REQUIRED)
 
 # Runs daybook-server and PostgreSQL as child processes.
 add_library(daybook_server_process STATIC support/postgresqlserver.cpp)

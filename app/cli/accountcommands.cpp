@@ -1,8 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/waitfor.h"
-#include "app/platform/passwordprompt.h"
-#include "app/platform/platform.h"
+#include "app/platform/terminal.h"
 #include "app/profile/accountselector.h"
 #include "models/tracker/trackerlist.h"
 #include "sync/core/text.h"
@@ -222,7 +221,7 @@ Result<ExitCode> runTokenCreate(const CommandContext &context, const TokenArgume
     context.console.printDiagnostic(u"Store this token now. It is shown only once. %1:\n  %2\n"_s.arg(
         scope == AccessScope::ReadOnly ? u"To read the records"_s
                                        : u"To add a reading (with a new key each time)"_s,
-        toSingleLine(exampleCurlCommand(account.serverOrigin, scope, secret).join(u' '))));
+        toSingleLine(exampleTokenCommand(account.serverOrigin, scope, secret, false))));
     return ExitCode::Success;
 }
 

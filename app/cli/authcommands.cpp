@@ -2,7 +2,7 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/cli/waitfor.h"
-#include "app/platform/passwordprompt.h"
+#include "app/platform/terminal.h"
 #include "app/platform/terminationsignals.h"
 #include "app/profile/accountregistry.h"
 #include "models/exchange/exporter.h"
@@ -12,7 +12,6 @@
 #include <DaybookSync/Account>
 
 #include <QCoreApplication>
-#include <QTextStream>
 #include <QUrl>
 
 #include <cstdio>
@@ -113,6 +112,11 @@ Result<SignInResult> requestSession(const CommandContext &context, const SignInA
         error.detail += u". The password was not sent. If the server administrator confirms this "
                         "fingerprint, add --trust %1 to the command."_s.arg(
                             QLatin1StringView(certificate->fingerprint.toHex(':').toUpper()));
+    if (error.code == "INVITATION_INVALID"_L1 && arguments.invitation.isPasswordReset() &&
+        request.username != arguments.invitation.username)
+        error.detail =
+            u"This link resets the password of %1. Run the command again without --username."_s.arg(
+                toSingleLine(arguments.invitation.username));
     if (error.code == "NOT_FOUND"_L1)
         error.detail =
             u"No Daybook server responds at %1. Check the address, including its path."_s.arg(request.server);
@@ -224,7 +228,7 @@ Result<QueueSummary> loadQueueSummary(const CommandContext &context, const Accou
 bool confirmWithUsername(Console &console, const Account &account, const QString &warning)
 {
     console.printDiagnostic(warning + u"\nType the username to confirm:\n"_s);
-    return QTextStream(stdin).readLine().trimmed() == account.username;
+    return readAnswer() == account.username;
 }
 
 /// Asks the user to confirm the permanent loss of the unsynced changes of \p account, if there are any.
@@ -424,8 +428,12 @@ void addSignUpCommand(Command parent)
 
 Result<ExitCode> runSignIn(const CommandContext &context, const SignInArguments &arguments)
 {
-    if (!arguments.invitation.code.isEmpty())
+    if (!arguments.invitation.code.isEmpty()) {
+        if (!arguments.invitation.isPasswordReset())
+            context.console.printWarning(
+                u"This link does not reset a password. It creates a new account if the username is free."_s);
         return runSignUp(context, arguments);
+    }
     TRY_ASSIGN(const auto login, withPreviousSignIn(context.accounts, arguments.account));
     return authenticate(context, arguments, AuthMode::SignIn, login);
 }
@@ -579,7 +587,7 @@ Result<bool> askAboutEarlierAccount(Console &console)
     console.printDiagnostic(
         u"This computer has data of an earlier account with the same username. Is it yours?\n"
         "Type yes to move it into this account, or no to move only the local entries:\n"_s);
-    const QString answer = QTextStream(stdin).readLine().trimmed().toLower();
+    const QString answer = readAnswer().toLower();
     if (answer != "yes"_L1 && answer != "no"_L1)
         return Error{ErrorKind::InvalidArgument,
                      u"Nothing was moved. Type yes or no, or use --yes in a script."_s};

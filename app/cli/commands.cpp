@@ -1,7 +1,6 @@
 #include "app/cli/commands.h"
 
-#include "app/platform/passwordprompt.h"
-#include "app/platform/platform.h"
+#include "app/platform/terminal.h"
 #include "app/profile/singleinstance.h"
 #include "models/store/recurringentries.h"
 

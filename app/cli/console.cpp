@@ -1,10 +1,9 @@
 #include "app/cli/console.h"
 
-#include "app/platform/platform.h"
+#include "app/platform/terminal.h"
 #include "sync/core/text.h"
 
 #include <QJsonDocument>
-#include <QTextStream>
 
 #include <cstdio>
 
@@ -70,7 +69,7 @@ void Console::printEvent(const QJsonObject &json, const QString &text)
 void Console::print(const QString &text)
 {
     clearProgress();
-    QTextStream(stdout) << escapeControlCharacters(text);
+    writeText(stdout, escapeControlCharacters(text));
 }
 
 void Console::writeData(const QByteArray &data)
@@ -84,7 +83,7 @@ void Console::writeData(const QByteArray &data)
 void Console::printDiagnostic(const QString &text)
 {
     clearProgress();
-    QTextStream(stderr) << escapeControlCharacters(text);
+    writeText(stderr, escapeControlCharacters(text));
 }
 
 void Console::printWarning(const QString &message)
@@ -114,7 +113,7 @@ void Console::showProgress(const QString &text)
     if (text == m_progress || !isTerminal(stderr))
         return;
     // Spaces erase the rest of the previous text without requiring escape sequences.
-    QTextStream(stderr) << '\r' << text.leftJustified(m_progress.size()) << '\r';
+    writeText(stderr, u'\r' + text.leftJustified(m_progress.size()) + u'\r');
     m_progress = text;
 }
 

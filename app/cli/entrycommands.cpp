@@ -18,7 +18,8 @@ namespace {
 
 constexpr int defaultListLimit = 50;
 constexpr int listPageSize = 1000;
-constexpr auto keepBothHint = "Only entries can be kept twice. Use --keep with mine or theirs."_L1;
+constexpr auto keepBothHint =
+    "Keeping both versions is not possible here. Use --keep with mine or theirs."_L1;
 
 constexpr const char *timeHelp =
     R"(TIME is a date without a time (2026-05-01), a local time ("2026-05-01 09:00"), or

@@ -55,11 +55,7 @@ Result<QByteArray> renderPdfReport(const ProfilePaths &paths, const QJsonObject 
             ErrorKind::NotFound,
             u"A PDF file requires the desktop application. Install daybook, or export a CSV file."_s};
 
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    environment.insert(u"QT_QPA_PLATFORM"_s, u"offscreen"_s);
-    environment.remove(u"QT_QPA_PLATFORMTHEME"_s); // The GTK theme requires a display.
     QProcess process;
-    process.setProcessEnvironment(environment);
     process.start(program, {u"--data"_s, paths.path(), u"--report"_s,
                             QString::fromUtf8(QJsonDocument(request).toJson(QJsonDocument::Compact))});
     if (!process.waitForFinished(-1) || process.exitStatus() != QProcess::NormalExit)

@@ -98,8 +98,7 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
 int main(int argc, char **argv)
 {
     checkStandardOutputAtExit("daybook-cli");
-    ignoreFileSizeSignal();
-    disableOpenSslCleanup();
+    initializeProcess();
     QCoreApplication application(argc, argv);
     QCoreApplication::setApplicationName(u"daybook-cli"_s);
     QCoreApplication::setApplicationVersion(QStringLiteral(DAYBOOK_VERSION));

@@ -271,7 +271,7 @@ void addRecurringCommands(Command parent)
 {
     constexpr const char *daysHelp =
         "DAYS is daily, weekdays such as mon,thu, or a day of the month. An interval can\n"
-        "follow: fri/2 is every second Friday, and 15/12 is once a year.";
+        "follow: fri/2 is every second Friday, and 15/3 is day 15 of every third month.";
     const Command recurring = parent.addCommand("recurring", "Create entries on a schedule",
                                                 {"add Expenses 900 --on 1 --note Rent", "list"});
     const Command add =

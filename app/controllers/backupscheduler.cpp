@@ -143,8 +143,8 @@ void BackupScheduler::updateSnapshot()
             qCWarning(lcStore) << "cannot write the daily snapshot:" << result.error().detail;
             m_window.showWarning(
                 result.error().kind == ErrorKind::StoreCorrupt
-                    ? tr("The daily snapshot was not saved because the database is damaged. Choose Sync > "
-                         "Sync Inspector, open Diagnostics and click Verify.")
+                    ? tr("The daily snapshot was not saved because the database is damaged. Press "
+                         "Ctrl+Shift+L, open Diagnostics and click Verify.")
                     : tr("The daily snapshot was not saved. Check the free space and the permissions of %1.")
                           .arg(QDir::toNativeSeparators(snapshotFolder(m_database.path))));
         });

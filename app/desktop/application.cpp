@@ -5,6 +5,7 @@
 #include "models/store/daybookschema.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/inspector/inspectordock.h"
+#include "ui/mainwindow/trayicon.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAction>
@@ -117,7 +118,10 @@ void Application::connectSyncControls()
 void Application::connectInspector()
 {
     ScenariosView *scenarios = &m_window.inspector().scenarios();
-    scenarios->setScenarios(scenarioInfos());
+    if (const auto supported = checkScenarioSupport())
+        scenarios->setScenarios(scenarioInfos());
+    else
+        scenarios->setUnavailable(supported.error().detail);
     connect(scenarios, &ScenariosView::runRequested, &m_scenarios, &ScenarioLauncher::start);
     connect(&m_scenarios, &ScenarioLauncher::runChanged, scenarios, &ScenariosView::setRun);
 
@@ -143,6 +147,9 @@ void Application::connectNotifier()
     connect(&m_window.notificationPolicy(), &NotificationPolicy::notificationChanged, &m_notifier,
             &Notifier::setText);
     connect(&m_notifier, &Notifier::activated, &m_window, &MainWindow::showAndActivate);
+#else
+    connect(&m_window.notificationPolicy(), &NotificationPolicy::notificationChanged, &m_window.trayIcon(),
+            [this](Notification, const QString &text) { m_window.trayIcon().showMessage(text); });
 #endif
 }
 

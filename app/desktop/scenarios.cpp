@@ -2,6 +2,7 @@
 
 #include "app/desktop/scenariorun.h"
 #include "app/platform/terminationsignals.h"
+#include "sync/core/filesystem.h"
 #include "sync/network/transport.h"
 #include "sync/protocol/problem.h"
 
@@ -344,6 +345,15 @@ Result<bool> runScenario(const Scenario &scenario, const ScenarioOptions &option
 
 } // namespace
 
+Result<void> checkScenarioSupport()
+{
+    if (!isWindows)
+        return {};
+    return Error{ErrorKind::NotFound,
+                 Scenario::tr("Scenarios start their own server, which needs Linux. On Windows, sign in to a "
+                              "server and inject faults in the Sync Inspector instead.")};
+}
+
 QList<ScenarioInfo> scenarioInfos()
 {
     QList<ScenarioInfo> infos;
@@ -354,6 +364,7 @@ QList<ScenarioInfo> scenarioInfos()
 
 Result<bool> runScenarios(const ScenarioOptions &options, const TerminationSignals &termination)
 {
+    TRY(checkScenarioSupport());
     QStringList names{u"all"_s};
     bool haveAllPassed = true;
     for (const Scenario &scenario : allScenarios()) {

@@ -21,6 +21,9 @@ struct ScenarioOptions
     bool isWatched = false; ///< pauses between the steps, and keeps the window open until the user closes it
 };
 
+/// Fails with a translated explanation if this system cannot run scenarios.
+Result<void> checkScenarioSupport();
+
 QList<ScenarioInfo> scenarioInfos();
 
 /// Runs the scenarios that \p options selects, and prints their steps and results to standard output.

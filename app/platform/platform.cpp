@@ -6,11 +6,14 @@
 #include <QStandardPaths>
 #include <QStringDecoder>
 
+#include <cstdio>
 #include <tuple>
 
 #ifdef Q_OS_UNIX
 #include <csignal>
-#include <unistd.h>
+#else
+#include <fcntl.h>
+#include <io.h>
 #endif
 #ifdef Q_OS_LINUX
 #include <sys/prctl.h>
@@ -28,6 +31,8 @@ bool hasDisplay()
 #endif
 }
 
+bool hasStandardError() { return ::fileno(stderr) >= 0; }
+
 QString findProgram(const QString &name)
 {
     const QString program = QStandardPaths::findExecutable(name, {QCoreApplication::applicationDirPath()});
@@ -43,10 +48,12 @@ void terminateWithParent([[maybe_unused]] QProcess &process)
 
 #ifdef Q_OS_UNIX
 
-void ignoreFileSizeSignal() { std::signal(SIGXFSZ, SIG_IGN); }
-
-void disableOpenSslCleanup()
+void initializeProcess()
 {
+    std::signal(SIGXFSZ, SIG_IGN); // A write beyond the file size limit fails with an error instead.
+
+    // Keep OpenSSL 3 from freeing its state at exit. Qt does not join its network threads, which may still be
+    // releasing their part of that state.
     constexpr quint64 noAtExit = 0x80000; // OPENSSL_INIT_NO_ATEXIT; clients do not link to OpenSSL.
     using Initialize = int (*)(quint64, const void *);
     if (const auto symbol = QLibrary::resolve(QStringLiteral("crypto"), 3, "OPENSSL_init_crypto"))
@@ -60,17 +67,21 @@ bool isDecodableArgument(const char *argument)
     return !decoder.hasError();
 }
 
-bool isTerminal(std::FILE *stream) { return ::isatty(::fileno(stream)) != 0; }
-
 #else
 
-void ignoreFileSizeSignal() {}
-
-void disableOpenSslCleanup() {}
+void initializeProcess()
+{
+    // Text mode would change the line ends of exports, and end an import at the first byte 0x1A.
+    for (std::FILE *stream : {stdin, stdout, stderr}) {
+        if (::_fileno(stream) >= 0)
+            ::_setmode(::_fileno(stream), _O_BINARY);
+    }
+    // Cygwin sets an IANA id, which the C runtime would misread as UTC with American daylight saving time.
+    if (qgetenv("TZ").contains('/'))
+        qunsetenv("TZ");
+}
 
 bool isDecodableArgument(const char *) { return true; }
-
-bool isTerminal(std::FILE *) { return false; }
 
 #endif
 

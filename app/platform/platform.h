@@ -2,20 +2,17 @@
 
 #include <QString>
 
-#include <cstdio>
-
 class QProcess;
 
-// System-specific functions for which Qt has no equivalent. Only the Linux behavior is tested.
+// System-specific functions for which Qt has no equivalent.
 
 namespace daybook {
 
-/// Makes a write beyond the file size limit fail with an error instead of raising SIGXFSZ.
-void ignoreFileSizeSignal();
+/// Adjusts the defaults of the system for the app and the CLI. Call this at the start of main().
+void initializeProcess();
 
-/// Keeps OpenSSL 3 from freeing its state at exit. Qt does not join its network threads, which may still be
-/// releasing their part of that state. Call this before any use of the network.
-void disableOpenSslCleanup();
+/// Returns false if standard error leads nowhere, as in a Windows program without a console.
+bool hasStandardError();
 
 /// Returns false if this system uses X11 or Wayland and the environment names no display or platform plugin.
 bool hasDisplay();
@@ -28,10 +25,7 @@ bool isDecodableArgument(const char *argument);
 QString findProgram(const QString &name);
 
 /// Makes \p process receive SIGTERM when the calling thread ends, even after a crash. Call this before
-/// starting the process. Does nothing on systems other than Linux.
+/// starting the process. Requires Linux, like the scenarios that use it.
 void terminateWithParent(QProcess &process);
-
-/// Returns true if \p stream is a terminal. Always false on systems other than Unix.
-bool isTerminal(std::FILE *stream);
 
 } // namespace daybook

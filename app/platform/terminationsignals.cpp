@@ -7,6 +7,10 @@
 #include <csignal>
 #include <fcntl.h>
 #include <unistd.h>
+#else
+#include <QCoreApplication>
+#include <QPointer>
+#include <qt_windows.h>
 #endif
 
 namespace daybook {
@@ -38,6 +42,16 @@ TerminationSignals::TerminationSignals(QObject *parent) : QObject(parent)
     };
     for (const int number : {SIGTERM, SIGINT, SIGHUP})
         ::sigaction(number, &action, nullptr);
+#else
+    static const QPointer<TerminationSignals> instance = this;
+    // Windows calls the handler on a new thread.
+    const auto handler = [](DWORD event) -> BOOL {
+        return (event == CTRL_C_EVENT || event == CTRL_BREAK_EVENT) && QMetaObject::invokeMethod(qApp, [] {
+                   if (instance)
+                       Q_EMIT instance->received();
+               });
+    };
+    ::SetConsoleCtrlHandler(handler, TRUE);
 #endif
 }
 

@@ -4,9 +4,10 @@
 
 namespace daybook {
 
-/// Emits received() on SIGTERM, SIGINT or SIGHUP, so that the application can quit normally.
+/// Emits received() on SIGTERM, SIGINT or SIGHUP, so that the application can quit normally. On Windows,
+/// emits it when the user presses Ctrl+C or Ctrl+Break in the console.
 ///
-/// Create at most one instance, in a thread with an event loop. Has no effect on systems other than Unix.
+/// Create at most one instance, in a thread with an event loop.
 class TerminationSignals final : public QObject
 {
     Q_OBJECT

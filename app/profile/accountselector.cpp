@@ -1,6 +1,7 @@
 #include "app/profile/accountselector.h"
 
 #include "app/profile/profilepaths.h"
+#include "sync/core/filesystem.h"
 
 #include <DaybookSync/AccountManager>
 
@@ -15,13 +16,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Quotes \p word for a POSIX shell. Usernames come from the server and may contain metacharacters.
-QString shellQuoted(const QString &word)
+/// Quotes \p word for a POSIX shell, or for PowerShell on Windows. Usernames come from the server and may
+/// contain metacharacters.
+QString shellQuoted(QString word)
 {
-    static const QRegularExpression safePattern(u"^[\\w.:/@][\\w.:/@-]*$"_s);
-    return safePattern.match(word).hasMatch()
-               ? word
-               : QLatin1Char('\'') + QString(word).replace(QLatin1Char('\''), "'\\''"_L1) + QLatin1Char('\'');
+    static const QRegularExpression safePattern(u"^[\\w.:/][\\w.:/@-]*$"_s);
+    static const QRegularExpression specialInDoubleQuotes(u"[\"“”„$`%\\\\]"_s);
+    static const QRegularExpression singleQuote(u"(['‘’‚‛])"_s);
+    if (word.contains(safePattern))
+        return word;
+    if (!isWindows)
+        return u'\'' + word.replace(u'\'', "'\\''"_L1) + u'\'';
+    if (!word.contains(specialInDoubleQuotes)) // This form also works in the Command Prompt.
+        return u'"' + word + u'"';
+    return u'\'' + word.replace(singleQuote, uR"(\1\1)"_s) + u'\'';
 }
 
 bool isSameUsername(const QString &left, const QString &right)
@@ -108,16 +116,28 @@ Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &acc
     return cliCommandLine(paths, u"sign-out --remove-data --force"_s, selectorFor(account, knownAccounts));
 }
 
-QStringList exampleCurlCommand(const QString &serverOrigin, AccessScope scope, const QString &secret)
+QString exampleTokenCommand(const QString &serverOrigin, AccessScope scope, const QString &secret,
+                            bool isWrapped)
 {
-    const QString authorization = secret.isEmpty()
-                                      ? uR"(-H "Authorization: Bearer $TOKEN")"_s
-                                      : u"-H "_s + shellQuoted(u"Authorization: Bearer "_s + secret);
-    if (scope == AccessScope::ReadOnly)
-        return {u"curl "_s + shellQuoted(serverOrigin + u"/v1/changes"_s), authorization};
-    return {u"curl "_s + shellQuoted(serverOrigin + u"/v1/readings"_s), authorization,
-            u"-H 'Idempotency-Key: weight-%1'"_s.arg(QDate::currentDate().toString(Qt::ISODate)),
-            uR"(--json '{"tracker": "Weight", "value": 72.4}')"_s};
+    const bool isReading = scope == AccessScope::ReadOnly;
+    const QString url = shellQuoted(serverOrigin + (isReading ? "/v1/changes"_L1 : "/v1/readings"_L1));
+    const QString bearer = isWindows ? u"Bearer "_s : u"Authorization: Bearer "_s;
+    const QString authorization =
+        secret.isEmpty() ? uR"("%1$TOKEN")"_s.arg(bearer) : shellQuoted(bearer + secret);
+    const QString key = "weight-"_L1 + QDate::currentDate().toString(Qt::ISODate);
+    const QString body = uR"('{"tracker": "Weight", "value": 72.4}')"_s;
+    if (isWindows) { // Windows PowerShell removes the quotes from a JSON argument of curl.
+        QStringList parts{"Invoke-RestMethod "_L1 + url,
+                          u"-Headers @{Authorization=%1%2}"_s.arg(
+                              authorization, isReading ? QString() : u"; 'Idempotency-Key'='%1'"_s.arg(key))};
+        if (!isReading)
+            parts << u"-Method Post -ContentType application/json"_s << "-Body "_L1 + body;
+        return parts.join(isWrapped ? " `\n  "_L1 : " "_L1);
+    }
+    QStringList parts{"curl "_L1 + url, "-H "_L1 + authorization};
+    if (!isReading)
+        parts << u"-H 'Idempotency-Key: %1'"_s.arg(key) << "--json "_L1 + body;
+    return parts.join(isWrapped ? " \\\n  "_L1 : " "_L1);
 }
 
 } // namespace daybook

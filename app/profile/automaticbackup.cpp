@@ -1,7 +1,7 @@
 #include "app/profile/automaticbackup.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/core/filesync.h"
+#include "sync/core/filesystem.h"
 
 #include <DaybookSync/Maintenance>
 
@@ -106,7 +106,8 @@ QString AutomaticBackup::ownFolder() const
     // The name identifies the computer, the data folder and the account. A stored id would be copied with the
     // data folder.
     static const QRegularExpression unsafe(u"\\W+"_s, QRegularExpression::UseUnicodePropertiesOption);
-    const QString id = fileNameHash(QString::fromLatin1(QSysInfo::machineUniqueId()) + settingsPath());
+    const QString id =
+        fileNameHash(QString::fromLatin1(QSysInfo::machineUniqueId()) + foldPathCase(settingsPath()));
     QString name = u"%1-%2-%3"_s.arg(QSysInfo::machineHostName().left(32), m_account.username.left(32), id);
     return QDir(folder).filePath("Daybook Backups/"_L1 + name.replace(unsafe, u"-"_s));
 }

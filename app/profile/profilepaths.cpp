@@ -1,6 +1,7 @@
 #include "app/profile/profilepaths.h"
 
 #include "models/store/daybookschema.h"
+#include "sync/core/filesystem.h"
 
 #include <QCryptographicHash>
 #include <QDir>
@@ -19,11 +20,13 @@ ProfilePaths::ProfilePaths(const QString &path)
     // canonicalFilePath() requires an existing path, so resolve the nearest existing ancestor.
     QFileInfo ancestor(QDir::cleanPath(QFileInfo(requestedPath).absoluteFilePath()));
     QString missingPath;
-    while (!ancestor.exists() && !ancestor.isRoot()) {
+    while (!ancestor.exists() && !QDir(ancestor.filePath()).isRoot()) {
         missingPath.prepend(QLatin1Char('/') + ancestor.fileName());
         ancestor = QFileInfo(ancestor.path());
     }
-    m_path = QDir::cleanPath(ancestor.canonicalFilePath() + missingPath);
+    // On Windows, even the root may be missing, such as an unplugged drive.
+    m_path = QDir::cleanPath((ancestor.exists() ? ancestor.canonicalFilePath() : ancestor.filePath()) +
+                             missingPath);
 }
 
 QString ProfilePaths::databasePath() const { return m_path + u"/daybook.sqlite"_s; }
@@ -45,7 +48,7 @@ QString ProfilePaths::secondDevicePath(AccountId account) const
 QString ProfilePaths::socketName() const
 {
     const QByteArray hash =
-        QCryptographicHash::hash(m_path.toUtf8(), QCryptographicHash::Sha256).toHex().left(16);
+        QCryptographicHash::hash(foldPathCase(m_path).toUtf8(), QCryptographicHash::Sha256).toHex().left(16);
     return u"daybook-"_s + QString::fromLatin1(hash);
 }
 

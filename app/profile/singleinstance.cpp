@@ -11,6 +11,8 @@
 #include <sys/stat.h>
 #include <sys/un.h>
 #include <unistd.h>
+#else
+#include <qt_windows.h>
 #endif
 
 namespace daybook {
@@ -120,6 +122,10 @@ bool notifyInstance(const ProfilePaths &paths, InstanceMessage message)
     socket.connectToServer(path);
     if (!socket.waitForConnected(instanceTimeoutMs))
         return false;
+#ifdef Q_OS_WIN
+    if (message == InstanceMessage::Raise) // Otherwise, only the taskbar button would flash.
+        ::AllowSetForegroundWindow(ASFW_ANY);
+#endif
     const char byte = static_cast<char>(message);
     socket.write(&byte, 1);
     socket.waitForBytesWritten(instanceTimeoutMs);

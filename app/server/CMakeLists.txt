@@ -12,6 +12,6 @@ qt_add_resources(daybook_server_options web PREFIX /web BASE ../web FILES ${web_
 qt_add_resources(daybook_server_options start_page PREFIX / FILES start.html)
 
 add_executable(daybook-server main.cpp accounttables.cpp accounttables.h backup.cpp backup.h
-  ../platform/passwordprompt.cpp ../platform/passwordprompt.h)
+  ../platform/terminal.cpp ../platform/terminal.h)
 target_link_libraries(daybook-server PRIVATE daybook_server_options)
 daybook_use_pch(core daybook_server_options daybook-server)

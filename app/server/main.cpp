@@ -1,4 +1,4 @@
-#include "app/platform/passwordprompt.h"
+#include "app/platform/terminal.h"
 #include "app/server/accounttables.h"
 #include "app/server/backup.h"
 #include "app/server/serveroptions.h"

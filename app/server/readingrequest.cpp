@@ -18,6 +18,8 @@ namespace {
 
 /// How far the time of a reading may be ahead of the server's clock, which may itself be behind.
 constexpr std::chrono::days maxReadingLead(30);
+/// A clock that was never set counts from the start of 1970.
+constexpr std::chrono::sys_days minReadingTime(std::chrono::year(1971) / 1 / 1);
 
 /// An entry as the client sent it. The category is a tracker name, and the keys of the values are field
 /// names.
@@ -203,6 +205,8 @@ Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const Dra
         return validationFailed(
             {{u"/recordedAt"_s, u"is more than %1 days in the future; check the clock of the sender"_s.arg(
                                     maxReadingLead.count())}});
+    if (instant < minReadingTime)
+        return validationFailed({{u"/recordedAt"_s, u"is before 1971; check the clock of the sender"_s}});
     const auto records = context.records(trackerCollection().name);
     const auto settings = context.records(settingCollection().name);
     const auto bindings = context.records(bindingCollection().name);

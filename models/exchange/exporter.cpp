@@ -4,7 +4,7 @@
 #include "models/exchange/spreadsheetformatter.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
-#include "sync/core/filesync.h"
+#include "sync/core/filesystem.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -85,8 +85,7 @@ Result<void> writeDurably(const QString &path, const ChunkSource &nextChunk)
         return writeError(path,
                           file.error() == QFileDevice::NoError ? qt_error_string() : file.errorString());
     };
-    if (!file.open(QIODevice::WriteOnly) ||
-        !file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner))
+    if (!file.open(QIODevice::WriteOnly) || !restrictToOwner(file))
         return lastError();
     for (;;) {
         TRY_ASSIGN(const auto chunk, nextChunk());
@@ -110,8 +109,9 @@ Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSo
                            Exporter::tr("The file %1 already exists. Choose another name.").arg(path),
                            u"FILE_ERROR"_s}
                    : writeError(path, placeholder.errorString());
+    placeholder.close(); // Windows cannot replace an open file.
     const auto written = writeDurably(path, nextChunk);
-    if (!written && placeholder.isOpen())
+    if (!written && existing == ExistingFile::Fail)
         placeholder.remove();
     return written;
 }

@@ -1,5 +1,6 @@
 #include "models/io/textencoding.h"
 
+#include "models/io/codepage.h"
 #include "models/io/vocabulary.h"
 
 #include <QRegularExpression>
@@ -137,10 +138,7 @@ DetectedEncoding detectEncoding(const QByteArray &bytes)
             suggested != westernEncoding && std::ranges::count_if(sample, isNonAsciiByte) >= requiredBytes};
 }
 
-bool isSupportedEncoding(const QByteArray &name)
-{
-    return !name.isEmpty() && QStringDecoder(name.constData()).isValid();
-}
+bool isSupportedEncoding(const QByteArray &name) { return !decodeText("text", name).isNull(); }
 
 const QByteArrayList &commonEncodings()
 {
@@ -159,9 +157,10 @@ const QByteArrayList &commonEncodings()
 
 QString decodeText(QByteArrayView bytes, const QByteArray &encoding)
 {
-    if (!isSupportedEncoding(encoding))
+    if (encoding.isEmpty())
         return {};
-    return QStringDecoder(encoding.constData()).decode(bytes);
+    QStringDecoder decoder(encoding.constData());
+    return decoder.isValid() ? QString(decoder.decode(bytes)) : decodeWithCodePage(bytes, encoding);
 }
 
 QString nonAsciiSample(const QString &text)

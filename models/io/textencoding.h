@@ -19,7 +19,7 @@ struct DetectedEncoding
 /// known word. Text that is plausible in Windows-1252 is certain too.
 DetectedEncoding detectEncoding(const QByteArray &bytes);
 
-/// Returns true if QStringDecoder knows the encoding \p name. With ICU, this includes all common encodings.
+/// Returns true if decodeText() knows the encoding \p name.
 bool isSupportedEncoding(const QByteArray &name);
 /// Returns the names of the encodings that the import wizard offers.
 const QByteArrayList &commonEncodings();

@@ -115,7 +115,6 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
             .arg(m_columns.fullText(index.column(), shown->fields));
     case TargetRole: return m_columns.compareWithTarget(index.column(), shown->fields);
     case EntryRole: return QVariant::fromValue(*shown);
-    case IdRole: return QVariant::fromValue(shown->id);
     case SyncStatusRole: return QVariant::fromValue(shown->sync);
     default: return {};
     }

@@ -23,7 +23,6 @@ public:
     enum Column : int { Badge, Day, Time, Category, Value, Note, FirstExtraColumn };
     enum Role {
         EntryRole = Qt::UserRole, ///< daybook::Entry
-        IdRole,                   ///< daybook::RecordId
         SyncStatusRole,           ///< daybook::SyncStatus
         TargetRole,               ///< int: see EntryColumns::compareWithTarget()
         SuspectRole,              ///< true if the cell has a suspect meter reading

@@ -32,6 +32,15 @@ if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release AND NOT MSVC)
     "$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${daybook_hot_targets}>,-O2,-O1>")
 endif()
 
+# daybook_isolate_windows_sources(<file>...)
+#
+# Keeps the macros of <windows.h>, which the files include, from the other files of a unity build.
+function(daybook_isolate_windows_sources)
+  if(WIN32)
+    set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+  endif()
+endfunction()
+
 # daybook_add_pch(<name> LINK <target>... [HEADERS <header>...])
 #
 # Defines a precompiled header that contains the common Qt Core and standard headers, and HEADERS.

@@ -1,4 +1,4 @@
-# Install rules and Debian packages. Run resources/packaging/run, or build the programs preset and run `cpack --preset deb`.
+# Install rules, Debian packages and the relocatable archive. To build the packages, run resources/packaging/run.
 include(GNUInstallDirs)
 
 # Adds <target>, which compresses <source> to <output> in the build folder.
@@ -48,7 +48,19 @@ if(DAYBOOK_SERVER)
   install(DIRECTORY examples DESTINATION ${CMAKE_INSTALL_DATADIR}/doc/daybook-server COMPONENT server)
 endif()
 
-set(CPACK_GENERATOR DEB)
+if(NOT CMAKE_CROSSCOMPILING) # CMake finds runtime dependencies only in native builds.
+  include(Archive.cmake)
+endif()
+
+# Library packages have other names in each release of a distribution, so a package is specific to its release.
+cmake_host_system_information(RESULT system QUERY DISTRIB_INFO)
+string(REGEX REPLACE "[^a-z0-9.]" "" CPACK_DEBIAN_PACKAGE_RELEASE "${system_ID}${system_VERSION_ID}")
+
+set(CPACK_GENERATOR DEB TGZ)
+set(CPACK_PROJECT_CONFIG_FILE ${CMAKE_CURRENT_SOURCE_DIR}/CPackOptions.cmake)
+set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_SOURCE_DIR}/CPackPreBuild.cmake)
+set(CPACK_PACKAGE_FILE_NAME daybook-${PROJECT_VERSION}-linux-${CMAKE_SYSTEM_PROCESSOR})
+set(CPACK_PACKAGE_CHECKSUM SHA256)
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)
 set(CPACK_PACKAGE_CONTACT "The Daybook authors <daybook@localhost>")

@@ -28,6 +28,14 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
+    <release version="2.0.0" date="2027-01-01">
+      <description>
+        <p>
+          This release adds recording on a phone, goals, recurring entries, calculated fields and automatic backups.
+          It converts units, and imports spreadsheets, bank statements and Apple Health data.
+        </p>
+      </description>
+    </release>
     <release version="1.0.0" date="2026-12-29">
       <description>
         <p>

@@ -1167,6 +1167,10 @@
         <source>the %1 must be a date with a four-digit year and a time, such as %2</source>
         <translation>%1 값은 연도가 네 자리인 날짜와 시각이어야 합니다(예: %2)</translation>
     </message>
+    <message>
+        <source>%1 is in a network folder, where a database can be damaged; choose a folder on this computer</source>
+        <translation>%1 파일이 네트워크 폴더에 있어 데이터베이스가 손상될 수 있습니다. 이 컴퓨터의 폴더를 선택하세요</translation>
+    </message>
 </context>
 <context>
     <name>ErrorText</name>
@@ -3771,6 +3775,10 @@
         <source>The scenario was stopped.</source>
         <translation>시나리오가 중지되었습니다.</translation>
     </message>
+    <message>
+        <source>Scenarios start their own server, which needs Linux. On Windows, sign in to a server and inject faults in the Sync Inspector instead.</source>
+        <translation>시나리오는 자체 서버를 시작하므로 Linux가 필요합니다. Windows에서는 서버에 로그인한 후 동기화 검사기에서 장애를 주입하세요.</translation>
+    </message>
 </context>
 <context>
     <name>SpreadsheetFormatter</name>
@@ -4620,12 +4628,12 @@ Last error: %2</source>
 <context>
     <name>daybook::BackupScheduler</name>
     <message>
-        <source>The daily snapshot was not saved because the database is damaged. Choose Sync &gt; Sync Inspector, open Diagnostics and click Verify.</source>
-        <translation>데이터베이스가 손상되어 일일 스냅샷을 저장하지 못했습니다. 동기화 &gt; 동기화 검사기에서 진단을 열고 검사를 클릭하세요.</translation>
-    </message>
-    <message>
         <source>The daily snapshot was not saved. Check the free space and the permissions of %1.</source>
         <translation>일일 스냅샷을 저장하지 못했습니다. 여유 공간과 %1 폴더의 권한을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The daily snapshot was not saved because the database is damaged. Press Ctrl+Shift+L, open Diagnostics and click Verify.</source>
+        <translation>데이터베이스가 손상되어 일일 스냅샷을 저장하지 못했습니다. Ctrl+Shift+L 키를 누르고 진단을 연 다음 검사를 클릭하세요.</translation>
     </message>
 </context>
 <context>

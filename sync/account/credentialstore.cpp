@@ -1,6 +1,7 @@
 #include "sync/account/credentialstore.h"
 
 #include "sync/core/errordetail.h"
+#include "sync/core/filesystem.h"
 
 #include <QCryptographicHash>
 #include <QDebug>
@@ -42,7 +43,7 @@ std::optional<TokenPair> deserializeTokens(const QByteArray &bytes, const QStrin
 QString sessionKey(const CredentialScope &scope)
 {
     QCryptographicHash hash(QCryptographicHash::Sha256);
-    for (const QString &part : {scope.dataFolder, scope.serverOrigin, scope.serverAccountId}) {
+    for (const QString &part : {foldPathCase(scope.dataFolder), scope.serverOrigin, scope.serverAccountId}) {
         hash.addData(part.toUtf8());
         hash.addData(QByteArrayView("\n"));
     }
@@ -52,9 +53,10 @@ QString sessionKey(const CredentialScope &scope)
 QString sessionFolder(const QString &applicationName)
 {
     const QString folder = qEnvironmentVariable(sessionFolderVariable);
+    // On Windows, the configuration folder is also the data folder, which must contain no tokens.
     return !folder.isEmpty() ? folder
                              : QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
-                                   u'/' + applicationName + u"/sessions"_s;
+                                   u'/' + applicationName + (isWindows ? u"-sessions"_s : u"/sessions"_s);
 }
 
 void createKeychainMarker(const QString &path)
@@ -224,12 +226,12 @@ Result<std::optional<TokenPair>> CredentialStore::loadFromFile(const QString &pa
 Result<void> CredentialStore::storeInFile(const QString &path, const TokenPair &tokens)
 {
     const QString folder = QFileInfo(path).absolutePath();
-    constexpr auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner;
     QSaveFile file(path);
-    const bool written = QDir().mkpath(folder) &&
-                         QFile::setPermissions(folder, ownerOnly | QFile::ExeOwner) &&
-                         file.open(QIODevice::WriteOnly) && file.setPermissions(ownerOnly) &&
-                         file.write(serializeTokens(tokens, m_scope.serverAccountId)) > 0 && file.commit();
+    const bool written =
+        QDir().mkpath(folder) &&
+        QFile::setPermissions(folder, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner) &&
+        file.open(QIODevice::WriteOnly) && restrictToOwner(file) &&
+        file.write(serializeTokens(tokens, m_scope.serverAccountId)) > 0 && file.commit();
     if (!written)
         return Error{ErrorKind::Credentials,
                      errorDetail(QT_TRANSLATE_NOOP("Error", "cannot store the session in %1: %2"))

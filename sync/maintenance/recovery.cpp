@@ -1,6 +1,6 @@
 #include "sync/maintenance/maintenance.h"
 
-#include "sync/core/filesync.h"
+#include "sync/core/filesystem.h"
 #include "sync/core/result.h"
 #include "sync/maintenance/btreescanner.h"
 #include "sync/maintenance/lostrecords.h"
@@ -409,7 +409,7 @@ Result<RecoveredDatabase> copyBestEffort(const QTemporaryDir &directory, const Q
 ///
 /// The damaged file is hard-linked before the atomic rename. If \p path were missing at any moment, another
 /// process would create an empty database.
-Result<QString> replaceDatabase(const QString &path, const QString &recoveredPath, Instant now)
+Result<QString> replaceDatabase(const QString &path, RecoveredDatabase recovered, Instant now)
 {
     const auto native = [](const QString &name) { return QFileInfo(name).filesystemFilePath(); };
     const QFileInfo file(path);
@@ -430,11 +430,28 @@ Result<QString> replaceDatabase(const QString &path, const QString &recoveredPat
     }
     if (!syncFolder(file.absolutePath()))
         return Error{ErrorKind::StoreUnavailable, u"cannot create %1"_s.arg(backupPath)};
+    // Windows cannot replace an open file, so the exclusive lock ends early. If another process now opens the
+    // database, the rename fails: that process still has the file open, or has removed the temporary folder.
+    if (isWindows) {
+        recovered.connection.reset();
+        recovered.scanner.reset();
+    }
     for (const auto *suffix : {"-wal", "-shm"}) // SQLite would apply them to the new database.
         QFile::remove(path + QLatin1StringView(suffix));
-    std::filesystem::rename(native(recoveredPath), native(path), errorCode);
-    if (errorCode)
-        return Error{ErrorKind::StoreUnavailable, u"cannot replace %1"_s.arg(path)};
+    if (!QFileInfo::exists(path + "-wal"_L1))
+        std::filesystem::rename(native(recovered.path), native(path), errorCode);
+    else
+        errorCode = std::make_error_code(std::errc::device_or_resource_busy);
+    if (errorCode) {
+        // A remaining hard link would look like a copy, but change with the database.
+        if (QFileInfo::exists(path + "-wal"_L1))
+            QFile::remove(backupPath + "-wal"_L1);
+        else
+            QFile::rename(backupPath + "-wal"_L1, path + "-wal"_L1);
+        QFile::remove(backupPath);
+        return Error{ErrorKind::StoreUnavailable,
+                     u"cannot replace %1; close other programs that use it, and try again"_s.arg(path)};
+    }
     return QFileInfo::exists(backupPath) ? backupPath : QString();
 }
 
@@ -449,7 +466,7 @@ Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database, const Pro
     if (!directory.isValid())
         return Error{ErrorKind::StoreReadOnly, u"cannot create a temporary folder next to %1: %2"_s.arg(
                                                    database.path, directory.errorString())};
-    TRY_ASSIGN(const auto copied, copyBestEffort(directory, database.path, database.schema, progress));
+    TRY_ASSIGN(auto copied, copyBestEffort(directory, database.path, database.schema, progress));
     TRY(progress.check());
     Connection &connection = *copied.connection;
     { // The migration needs a connection without the damaged file, whose tables have the same names.
@@ -481,7 +498,8 @@ Result<RecoveryReport> recoverDatabase(const DatabaseHandle &database, const Pro
     TRY(selectFirst(connection, u"PRAGMA main.journal_mode = DELETE"_s, readText));
     TRY(connection.ioStatus());
     TRY(progress.check());
-    TRY_ASSIGN(const auto backupPath, replaceDatabase(database.path, copied.path, database.clock->now()));
+    TRY_ASSIGN(const auto backupPath,
+               replaceDatabase(database.path, std::move(copied), database.clock->now()));
     report.damagedFilePath = backupPath;
     return report;
 }

@@ -17,12 +17,12 @@ namespace daybook {
 /// | 1 | the schema version of the request |
 /// | 1 | operation type: 1 create, 2 update, 3 delete |
 /// | 16 | the record id in RFC 9562 byte order |
-/// | 4 + n | only in version 2: the collection name |
+/// | 4 + n | from version 2: the collection name |
 /// | | a deletion ends here; otherwise each top-level field of a FlatEndpoint follows in one of three forms |
-/// | 8 | a decimal in thousandths, signed |
+/// | 8 | a decimal in thousandths, signed; the minimum value if the decimal is absent |
 /// | 8 | a time in milliseconds since the Unix epoch, signed |
 /// | 4 + n | the length of a text in bytes, then the text |
-/// | 4 + n | only in version 2: the nested fields as encodeFields() returns them |
+/// | 4 + n | from version 2: the nested fields as encodeFields() returns them |
 ///
 /// The encoding is unambiguous, because each part has a fixed width or a length prefix.
 QByteArray canonicalForm(const Collection &collection, const RecordRequest &request);

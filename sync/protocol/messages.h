@@ -165,18 +165,15 @@ struct ServerConfig
     std::chrono::seconds responseRetention{};
     std::chrono::seconds tombstoneRetention{};
     qint64 maximumBodyBytes = 0;
-    /// The limits of the top-level text fields, by field name. decodeConfig() does not read them.
+    /// The limits of the top-level text fields, by field name.
     QMap<QString, int> maximumCodePoints;
     QList<int> schemaVersions;
     Instant serverTime;
     bool registrationOpen = false;
     int maximumBatch = 0;    ///< operations per batch; 0 if the server does not support batches
     int collectionLimit = 0; ///< collections per account; 0 if the server lacks `/v1/collections`
-
-    bool operator==(const ServerConfig &) const = default;
 };
 
 QByteArray encodeConfig(const ServerConfig &config);
-std::optional<ServerConfig> decodeConfig(const QByteArray &body);
 
 } // namespace daybook

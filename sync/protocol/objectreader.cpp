@@ -168,20 +168,6 @@ const JsonValue *ObjectReader::any(QAnyStringView name)
     return value && !value->isNull() ? value : nullptr;
 }
 
-QList<int> ObjectReader::integers(QAnyStringView name)
-{
-    QList<int> integers;
-    for (const JsonValue &element : array(name)) {
-        const auto *number = std::get_if<JsonNumber>(&element.content);
-        const std::optional<qint64> whole = number ? toInteger(*number) : std::nullopt;
-        if (whole && *whole >= 0 && *whole <= std::numeric_limits<int>::max())
-            integers.append(static_cast<int>(*whole));
-        else
-            reject(name, u"must contain integers"_s);
-    }
-    return integers;
-}
-
 QStringList ObjectReader::texts(QAnyStringView name)
 {
     QStringList texts;

@@ -37,8 +37,6 @@ public:
     RecordId recordId(QAnyStringView name);
     /// Returns a nested object for use with another ObjectReader, or null after recording an error.
     const JsonValue *object(QAnyStringView name);
-    /// Reads an array of non-negative integers.
-    QList<int> integers(QAnyStringView name);
     QStringList texts(QAnyStringView name);
     /// Returns an array, or an empty array after recording an error.
     const JsonArray &array(QAnyStringView name);

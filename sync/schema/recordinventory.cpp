@@ -8,7 +8,6 @@
 #include "sync/sql/statement.h"
 
 #include <QFileInfo>
-#include <QUrl>
 
 #include <algorithm>
 
@@ -146,8 +145,7 @@ bool RecordInventory::coversRecord(const Contents &older, const QString &account
 Result<void> readCopy(Connection &connection, const QString &path, const std::function<Result<void>()> &read)
 {
     const QFileInfo file(path);
-    const QString uri =
-        QUrl::fromLocalFile(file.absoluteFilePath()).toString(QUrl::FullyEncoded) + "?mode=ro&immutable=1"_L1;
+    const QString uri = Connection::fileUri(file.filePath()) + "?mode=ro&immutable=1"_L1;
     TRY(execute(connection, u"ATTACH ? AS copy"_s, uri));
     const auto result = [&]() -> Result<void> {
         TRY_ASSIGN(const QString check, selectOne(connection, u"PRAGMA copy.quick_check(1)"_s, readText));

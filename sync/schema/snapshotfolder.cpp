@@ -1,12 +1,13 @@
 #include "sync/schema/snapshotfolder.h"
 
-#include "sync/core/filesync.h"
+#include "sync/core/filesystem.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 
 #include <QDir>
 #include <QLockFile>
+#include <QScopeGuard>
 #include <QStorageInfo>
 #include <QTemporaryDir>
 #include <QTemporaryFile>
@@ -131,11 +132,16 @@ Result<void> copyDatabase(Connection &connection, const QString &path)
 
 Result<void> writeDatabaseFile(const QString &path, const std::function<Result<void>(const QString &)> &write)
 {
-    QTemporaryFile file(QFileInfo(path).absoluteFilePath() + ".part-XXXXXX"_L1);
-    if (!file.open())
-        return snapshotFileError(u"cannot create"_s, path);
-    const QString temporaryPath = file.fileName();
-    file.close();
+    QString temporaryPath;
+    { // Windows cannot rename an open file, and QTemporaryFile::close() keeps the file open.
+        QTemporaryFile file(QFileInfo(path).absoluteFilePath() + ".part-XXXXXX"_L1);
+        // On Unix, the file is already private.
+        if (!file.open() || (isWindows && !restrictToOwner(file)))
+            return snapshotFileError(u"cannot create"_s, path);
+        temporaryPath = file.fileName();
+        file.setAutoRemove(false);
+    }
+    const QScopeGuard cleanup([&] { QFile::remove(temporaryPath); });
     const auto copied = write(temporaryPath);
     QFile::remove(temporaryPath + "-journal"_L1); // An I/O error leaves the journal behind.
     TRY(copied);

@@ -1,6 +1,7 @@
 #include "sync/sql/connection.h"
 
 #include "sync/core/errordetail.h"
+#include "sync/core/filesystem.h"
 #include "sync/core/result.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
@@ -49,7 +50,7 @@ void restrictPermissions(const QString &path)
     for (const auto *suffix : {"", "-wal", "-shm"}) {
         QFile file(path + QLatin1String(suffix));
         if (file.exists() && (file.permissions() & ~(ownerOnlyFile | QFile::ReadUser | QFile::WriteUser)))
-            file.setPermissions(ownerOnlyFile);
+            restrictToOwner(file);
     }
 }
 
@@ -137,7 +138,7 @@ Connection::Connection(const QString &path, Access access)
       m_turnstile(QFileInfo(path).absolutePath())
 {
     // mode=rw prevents SQLite from creating an empty file.
-    QString uri = QUrl::fromLocalFile(path).toString(QUrl::FullyEncoded) + "?mode=rw"_L1;
+    QString uri = fileUri(path) + "?mode=rw"_L1;
     if (access == Access::ReadOnly) {
         // With readonly_shm, SQLite builds the WAL index in memory and uses the index file only for locks.
         // That fails if the index file is missing or the WAL is only a header. A WAL without changes can be
@@ -162,10 +163,23 @@ Connection::~Connection()
 Result<std::unique_ptr<Connection>> Connection::openOrCreate(const QString &path, int maximumVersion,
                                                              const Initializer &initialize)
 {
+    if (isNetworkPath(path)) // WAL mode requires shared memory; see https://www.sqlite.org/wal.html.
+        return Error{ErrorKind::StoreUnavailable,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "%1 is in a network folder, where a database can "
+                                                            "be damaged; choose a folder on this computer"))
+                         .arg(QDir::toNativeSeparators(path))};
     TRY_ASSIGN(const bool exists, fileExists(path));
     if (!exists)
         TRY(createDatabaseFile(path, initialize));
     return openExisting(path, maximumVersion);
+}
+
+QString Connection::fileUri(const QString &path)
+{
+    // QUrl would make the server of a Windows network path the authority, which SQLite refuses.
+    const QString absolutePath = QFileInfo(path).absoluteFilePath();
+    return (absolutePath.startsWith(u'/') ? "file://"_L1 : "file:///"_L1) +
+           QString::fromLatin1(QUrl::toPercentEncoding(absolutePath, "/:"));
 }
 
 QString Connection::temporaryNameTemplate(const QString &path)

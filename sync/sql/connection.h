@@ -46,6 +46,8 @@ public:
     /// Creates a database without tables in the existing empty file \p path. No other connection may use the
     /// file.
     static Result<std::unique_ptr<Connection>> create(const QString &path);
+    /// Returns the URI of the file at \p path, without a query; see https://www.sqlite.org/uri.html.
+    static QString fileUri(const QString &path);
     /// Returns a QTemporaryFile template for files next to the database \p path. openOrCreate() removes
     /// leftover files that match the template.
     static QString temporaryNameTemplate(const QString &path);

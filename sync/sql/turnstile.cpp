@@ -10,9 +10,14 @@
 #include <fcntl.h>
 #include <sys/file.h>
 #include <unistd.h>
+#else
+#include <QCryptographicHash>
+#include <qt_windows.h>
 #endif
 
 namespace daybook {
+
+constexpr int turnstileTimeoutMs = 100;
 
 #ifdef Q_OS_UNIX
 
@@ -30,7 +35,7 @@ Turnstile::~Turnstile()
 
 void Turnstile::lock()
 {
-    const QDeadlineTimer deadline(std::chrono::milliseconds(100));
+    const QDeadlineTimer deadline(turnstileTimeoutMs);
     for (;;) {
         const bool isLocked = ::flock(m_descriptor, LOCK_EX | LOCK_NB) == 0;
         m_isSupported = isLocked || errno == EWOULDBLOCK;
@@ -44,10 +49,21 @@ void Turnstile::unlock() { ::flock(m_descriptor, LOCK_UN); }
 
 #else
 
-Turnstile::Turnstile(const QString &) {}
-Turnstile::~Turnstile() = default;
-void Turnstile::lock() {}
-void Turnstile::unlock() {}
+Turnstile::Turnstile(const QString &folder)
+{
+    const QByteArray hash = QCryptographicHash::hash(folder.toLower().toUtf8(), QCryptographicHash::Sha256);
+    m_mutex = ::CreateMutexA(nullptr, FALSE, ("daybook-turnstile-" + hash.toHex()).constData());
+}
+
+Turnstile::~Turnstile()
+{
+    if (m_mutex)
+        ::CloseHandle(m_mutex);
+}
+
+void Turnstile::lock() { m_isSupported = ::WaitForSingleObject(m_mutex, turnstileTimeoutMs) != WAIT_FAILED; }
+
+void Turnstile::unlock() { ::ReleaseMutex(m_mutex); }
 
 #endif
 

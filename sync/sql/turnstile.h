@@ -10,8 +10,8 @@ namespace daybook {
 /// until it has the write lock. The previous writer must pass the turnstile before its next transaction, so
 /// it cannot overtake the waiting writer.
 ///
-/// The turnstile is an advisory `flock()` on the folder of the database. It affects only the order of
-/// writers, and has no effect if the platform or the file system lacks `flock()`.
+/// The turnstile is an advisory `flock()` on the folder of the database, or a named mutex on Windows. It
+/// affects only the order of writers, and has no effect if the file system lacks `flock()`.
 class Turnstile
 {
 public:
@@ -27,7 +27,11 @@ public:
     void yield() const;
 
 private:
+#ifdef Q_OS_UNIX
     int m_descriptor = -1;
+#else
+    Qt::HANDLE m_mutex = nullptr;
+#endif
     bool m_isSupported = false; ///< as of the last call to lock()
 };
 

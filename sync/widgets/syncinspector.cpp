@@ -1,6 +1,7 @@
 #include "sync/widgets/syncinspector.h"
 
 #include "sync/client/database.h"
+#include "sync/core/filesystem.h"
 #include "sync/store/recordreader.h"
 #include "sync/widgets/faultsview.h"
 #include "sync/widgets/queueview.h"
@@ -68,9 +69,8 @@ Result<QueuePage> readQueuePage(const DatabaseHandle &database, const QueueReque
 Result<void> writeTrafficFile(const QString &path, const QByteArray &har)
 {
     QSaveFile file(path);
-    if (file.open(QIODevice::WriteOnly) &&
-        file.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner) &&
-        file.write(har) == har.size() && file.commit())
+    if (file.open(QIODevice::WriteOnly) && restrictToOwner(file) && file.write(har) == har.size() &&
+        file.commit())
         return {};
     return Error{ErrorKind::InvalidArgument,
                  SyncInspector::tr("Cannot write the traffic to %1 (%2). Choose another location.")

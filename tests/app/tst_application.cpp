@@ -50,6 +50,7 @@ private Q_SLOTS:
     void signOutAbortsRequestAndClearsWindow();
     void discardCompletesBeforeExit();
     void stoppedSignOutKeepsChanges();
+    void discardDismissesMoveProgress();
     void lateResponseAffectsOnlyItsAccount();
     void movesLocalEntriesInBackground();
     void laterMoveSupersedesEarlierMove();
@@ -206,6 +207,22 @@ void TestApplication::stoppedSignOutKeepsChanges()
     const Account account = AccountManager(paths().database()).current().value();
     QCOMPARE(account.username, QStringLiteral("ana"));
     QCOMPARE(AccountManager::unsyncedRecords(paths().database(account.id))->size(), 1);
+}
+
+void TestApplication::discardDismissesMoveProgress()
+{
+    add(QStringLiteral("local"));
+    signIn(QStringLiteral("ana"));
+    driver().setWorkingOffline(true);
+    add(QStringLiteral("unsynced"));
+    const auto otherConnection = openDatabase(paths().databasePath(), daybookSchema());
+    const auto writeLock = Transaction::begin(**otherConnection); // Keeps the move from finishing.
+    driver().clickMessageBoxButton(QMessageBox::AcceptRole);
+    auto *moveProgress = window().findChild<QProgressDialog *>();
+    QVERIFY(moveProgress);
+    moveProgress->show();
+    driver().discardAndSignOut();
+    QVERIFY(!driver().dialog<QProgressDialog>());
 }
 
 void TestApplication::lateResponseAffectsOnlyItsAccount()

@@ -20,6 +20,7 @@
 #include "tests/support/installation.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
+#include "tests/support/timezone.h"
 
 #include <QDir>
 #include <QScopeGuard>
@@ -58,7 +59,7 @@ class TestImporter : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { qputenv("TZ", "Europe/Berlin"); }
+    void initTestCase() { setLocalTimeZone("Europe/Berlin"); }
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void cleanup();
     void r30_usesOneDateAndDecimalFormatPerFile();
@@ -91,7 +92,9 @@ private Q_SLOTS:
     void reportsBadRows_data();
     void reportsBadRows();
     void reportsUnavailableDatabase();
+#ifndef Q_OS_WIN
     void diskFullLosesNoData();
+#endif
     void cliImportsAndExports();
 
 private:
@@ -676,6 +679,7 @@ void TestImporter::reportsUnavailableDatabase()
     QVERIFY(report.error && report.isWriteRequested);
 }
 
+#ifndef Q_OS_WIN // Windows has no file size limit for a process.
 void TestImporter::diskFullLosesNoData()
 {
     QCOMPARE(runImport(paths(), write(csvWithRows(10))).added, 10);
@@ -697,6 +701,7 @@ void TestImporter::diskFullLosesNoData()
     QCOMPARE(storedFields(paths()).size(), 10);
     QCOMPARE(runImport(paths(), file).added, 490);
 }
+#endif
 
 void TestImporter::cliImportsAndExports()
 {

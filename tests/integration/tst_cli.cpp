@@ -25,11 +25,15 @@ private Q_SLOTS:
     void preservesValuePrecision_data();
     void preservesValuePrecision();
     void acceptsNegativeValuesInAnyPosition();
+#ifndef Q_OS_WIN
     void canonicalizesDataFolderPath();
+#endif
     void filtersList();
     void sortsListAndFiltersByDate();
     void reportsUnusableDataFolder();
+#ifndef Q_OS_WIN
     void reportsFileSizeLimitAsDiskFull();
+#endif
     void recoversCorruptDatabase();
     void verifyCountsViolations();
     void acceptsAndDocumentsAllFaults();
@@ -204,6 +208,7 @@ void TestCli::acceptsNegativeValuesInAnyPosition()
     QVERIFY2(editResult.exitCode == 0, editResult.description());
 }
 
+#ifndef Q_OS_WIN // On Windows, QFile::link() creates a shortcut instead of a symbolic link.
 void TestCli::canonicalizesDataFolderPath()
 {
     QTemporaryDir folder;
@@ -214,6 +219,7 @@ void TestCli::canonicalizesDataFolderPath()
     QVERIFY(QDir().mkpath(before.path()));
     QCOMPARE(ProfilePaths(folder.filePath(QStringLiteral("link/new/../new/data"))).path(), before.path());
 }
+#endif
 
 void TestCli::filtersList()
 {
@@ -291,6 +297,7 @@ void TestCli::reportsUnusableDataFolder()
     QCOMPARE(result.errorOutput.count('\n'), 1);
 }
 
+#ifndef Q_OS_WIN // Windows has no file size limit for a process.
 void TestCli::reportsFileSizeLimitAsDiskFull()
 {
     QTemporaryDir folder;
@@ -305,6 +312,7 @@ void TestCli::reportsFileSizeLimitAsDiskFull()
     QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("disk"), result.description());
     QVERIFY2(client.runCli({QStringLiteral("verify")}).output.contains("records: 1,"), result.description());
 }
+#endif
 
 void TestCli::recoversCorruptDatabase()
 {
@@ -323,6 +331,7 @@ void TestCli::recoversCorruptDatabase()
     QVERIFY2(result.errorOutput.contains("run daybook-cli rescue"), result.errorOutput);
     QVERIFY(file.open(QIODevice::ReadOnly)); // The corrupt file is unchanged.
     QCOMPARE(file.readAll(), garbage);
+    file.close();
     const ProcessResult rescueResult = client.runCli({QStringLiteral("rescue"), QStringLiteral("--json")});
     QVERIFY2(rescueResult.exitCode == 0, rescueResult.description());
     QVERIFY(QFile::exists(rescueResult.json().value(QStringLiteral("kept")).toString()));

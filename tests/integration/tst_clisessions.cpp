@@ -101,6 +101,27 @@ private Q_SLOTS:
         QVERIFY2(again.exitCode == 1 && again.errorOutput.contains("already been used"), again.description());
     }
 
+    void signInWarnsThatInvitationCreatesAccount()
+    {
+        ServerProcess server(m_fixture->path(u"empty.sqlite"_s));
+        QVERIFY(server.start());
+        const QString link = server.takeOutput().section(u'\n', 1, 1);
+        const ProcessResult result = cli(
+            {u"sign-in"_s, u"--invitation"_s, link, u"--username"_s, u"bob"_s, u"--keep-session-in-file"_s},
+            "another password\n");
+        QVERIFY2(result.exitCode == 0 && result.errorOutput.contains("new account"), result.description());
+    }
+
+    void resetWithOtherUsernameNamesAccount()
+    {
+        const QString link = m_fixture->server.passwordResetLink(u"ana"_s);
+        const ProcessResult result = cli(
+            {u"sign-in"_s, u"--invitation"_s, link, u"--username"_s, u"bob"_s, u"--keep-session-in-file"_s},
+            "another password\n");
+        QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("password of ana"),
+                 result.description());
+    }
+
     void resetsPasswordAndDeletesAccount()
     {
         m_fixture->addEntry(u"1"_s);

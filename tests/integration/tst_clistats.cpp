@@ -13,7 +13,9 @@ class TestCliStats : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+#ifndef Q_OS_WIN // On Windows, this is the system's zone; see timezone.h.
     void initTestCase() { m_installation.setEnvironment(u"TZ"_s, u"Europe/Berlin"_s); }
+#endif
 
     void printsConsumptionByMonth()
     {

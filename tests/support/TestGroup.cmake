@@ -1,5 +1,9 @@
 # Functions that build the QtTest classes and register them with CTest.
 
+if(WIN32)
+  add_compile_definitions(Q_OS_WIN=) # For moc, which does not read the Qt headers here.
+endif()
+
 # <QTest> depends on the Qt modules that a target links, so there is one precompiled header for each set of modules.
 set(test_core_modules Qt6::Test Qt6::Network)
 set(test_widgets_modules Qt6::Test Qt6::Network Qt6::Widgets)
@@ -13,15 +17,16 @@ add_custom_target(asan_tests)
 add_custom_target(asan_long_tests)
 add_custom_target(tsan_tests)
 
-# daybook_test_group(<group> [WIDGETS] [FOLDERS <folder>...] [SOURCES <file>...] [LINK <target>...]
+# daybook_test_group(<group> [WIDGETS] [FOLDERS <folder>...] [TESTS <file>...] [SOURCES <file>...] [LINK <target>...]
 #                    [PROGRAMS <target>...] [LABELS <asan|asan_long|tsan>...] [EXCLUDE <regex>...] [FULL <test>...])
 #
 # Builds SOURCES and the tst_*.cpp files below FOLDERS into the executable test_<group>, with one CTest entry for each
 # tst_ file. FOLDERS defaults to <group>. EXCLUDE is matched against the path of each file, relative to its FOLDERS item.
+# TESTS adds tst_ files from other folders.
 # WIDGETS runs the tests with a QApplication. PROGRAMS are the executables that the tests start.
 # The tests listed in FULL run only in tests/run --full.
 function(daybook_test_group group)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "WIDGETS" "" "FOLDERS;SOURCES;LINK;PROGRAMS;LABELS;EXCLUDE;FULL")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "WIDGETS" "" "FOLDERS;TESTS;SOURCES;LINK;PROGRAMS;LABELS;EXCLUDE;FULL")
   set(target test_${group})
   set(kind test_core)
   if(arg_WIDGETS)
@@ -54,7 +59,7 @@ function(daybook_test_group group)
     list(APPEND test_files ${files})
   endforeach()
 
-  foreach(source IN LISTS test_files)
+  foreach(source IN LISTS test_files arg_TESTS)
     cmake_path(GET source STEM name)
     # Unlike AUTOMOC, this runs moc without the include paths, so moc does not parse the Qt headers.
     set(moc ${CMAKE_CURRENT_BINARY_DIR}/moc/${name}.moc)
@@ -79,6 +84,9 @@ function(daybook_add_test group name)
   get_target_property(labels test_${group} LABELS)
   list(APPEND labels ${group})
   list(APPEND arg_ENVIRONMENT QT_QPA_PLATFORM=offscreen LC_ALL=C.UTF-8 XDG_CONFIG_HOME=${CMAKE_CURRENT_BINARY_DIR}/config)
+  if(WIN32)
+    list(APPEND arg_ENVIRONMENT TZ=Europe/Berlin) # Sets the system time zone of Wine; see timezone.h.
+  endif()
   add_test(NAME ${name}${arg_SUFFIX} COMMAND test_${group} ${name} CONFIGURATIONS ${arg_CONFIGURATIONS})
   set_tests_properties(${name}${arg_SUFFIX} PROPERTIES
     TIMEOUT 400

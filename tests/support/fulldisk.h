@@ -2,6 +2,7 @@
 
 #include <QtGlobal>
 
+#ifndef Q_OS_WIN // Windows has no file size limit for a process.
 #include <csignal>
 #include <sys/resource.h>
 
@@ -29,3 +30,4 @@ private:
 };
 
 } // namespace daybook
+#endif

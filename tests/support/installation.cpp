@@ -24,6 +24,7 @@ void removeFaketimeFiles(const QProcess &process)
 
 } // namespace
 
+#ifdef DAYBOOK_FAKETIME
 void Installation::setClockOffset(std::chrono::seconds offset)
 {
     QDir().mkpath(m_folder);
@@ -37,6 +38,7 @@ void Installation::setClockOffset(std::chrono::seconds offset)
     m_environment.insert(QStringLiteral("FAKETIME_NO_CACHE"), QStringLiteral("1"));
     m_environment.insert(QStringLiteral("FAKETIME_DONT_FAKE_MONOTONIC"), QStringLiteral("1"));
 }
+#endif
 
 std::unique_ptr<QProcess> Installation::createProcess() const
 {

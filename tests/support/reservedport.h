@@ -1,11 +1,12 @@
 #pragma once
 
+#include <QNetworkProxy>
 #include <QRandomGenerator>
 #include <QTcpServer>
+#include <QUdpSocket>
 
-#include <netinet/in.h>
-#include <sys/socket.h>
-#include <unistd.h>
+#include <list>
+#include <mutex>
 
 namespace daybook {
 
@@ -16,20 +17,19 @@ namespace daybook {
 /// number serves as a lock between test processes and leaves the TCP port available.
 inline void listenOnReservedPort(QTcpServer &server)
 {
+    static std::mutex mutex;
+    const std::lock_guard guard(mutex);
+    static auto *const locks = new std::list<QUdpSocket>; // Never deleted: the sockets outlive their threads.
+    QUdpSocket &lock = locks->emplace_back();
+    lock.setProxy(QNetworkProxy::NoProxy);
+
     constexpr int maxAttempts = 1000;
     for (int attempt = 0; attempt < maxAttempts; ++attempt) {
         const auto port = static_cast<quint16>(QRandomGenerator::global()->bounded(10'000, 32'000));
-        sockaddr_in address{};
-        address.sin_family = AF_INET;
-        address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-        address.sin_port = htons(port);
-        const int lock = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-        if (lock < 0)
-            break;
-        if (::bind(lock, reinterpret_cast<const sockaddr *>(&address), sizeof address) == 0 &&
+        if (lock.bind(QHostAddress::LocalHost, port, QUdpSocket::DontShareAddress) &&
             server.listen(QHostAddress::LocalHost, port))
             return;
-        ::close(lock);
+        lock.close();
     }
     qFatal("Cannot reserve a loopback port.");
 }

@@ -80,6 +80,13 @@ int main(int argc, char **argv)
 {
     using namespace daybook;
 
+#ifdef Q_OS_WIN
+    // Wine drops the QT_ variables of the host, and passes on a TZ that the C runtime would misread.
+    qputenv("QT_QPA_PLATFORM", "offscreen");
+    qputenv("QT_FORCE_STDERR_LOGGING", "1");
+    qputenv("QT_QPA_FONTDIR", qgetenv("WINDIR") + "/Fonts");
+    qunsetenv("TZ");
+#endif
     const TestFactory factory = argc > 1 ? registeredTests().value(QString::fromUtf8(argv[1])) : nullptr;
     if (factory == nullptr) {
         std::fprintf(stderr, "Usage: %s TEST [QtTest arguments]\nTests: %s\n", argv[0],

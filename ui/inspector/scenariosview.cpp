@@ -75,6 +75,12 @@ void ScenariosView::setScenarios(const QList<ScenarioInfo> &scenarios)
     }
 }
 
+void ScenariosView::setUnavailable(const QString &reason)
+{
+    m_list->hide();
+    m_text->setPlainText(reason);
+}
+
 void ScenariosView::setRun(const QString &name, Status status, const QString &output)
 {
     // Indexed by Status.

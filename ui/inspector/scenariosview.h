@@ -26,6 +26,8 @@ public:
     explicit ScenariosView(QWidget *parent = nullptr);
 
     void setScenarios(const QList<ScenarioInfo> &scenarios);
+    /// Shows \p reason instead of the scenarios.
+    void setUnavailable(const QString &reason);
     /// Shows the \p status and the whole \p output of the latest run of the scenario \p name.
     void setRun(const QString &name, Status status, const QString &output);
 

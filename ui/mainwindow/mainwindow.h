@@ -55,6 +55,7 @@ public:
     EntryBrowser &browser() { return *m_browser; }
     BannerArea &banners() { return *m_banners; }
     Toast &message() { return *m_message; } ///< The message about the last action.
+    TrayIcon &trayIcon() { return *m_trayIcon; }
     NotificationPolicy &notificationPolicy() { return *m_notificationPolicy; }
 
     /// Shows the entries of another account. Resets state(), the search and the selection, dismisses prompts

@@ -69,7 +69,14 @@ TrayIcon::TrayIcon(const AccountState &state, const MainWindowActions &actions, 
         if (reason == QSystemTrayIcon::Trigger)
             Q_EMIT openRequested();
     });
+    connect(&m_icon, &QSystemTrayIcon::messageClicked, this, &TrayIcon::openRequested);
     connect(&state, &AccountState::statusChanged, this, &TrayIcon::updateStatus);
+}
+
+void TrayIcon::showMessage(const QString &text)
+{
+    if (!text.isEmpty())
+        m_icon.showMessage(tr("Daybook"), text, applicationIcon());
 }
 
 void TrayIcon::updateStatus(const ViewState &viewState)

@@ -20,6 +20,8 @@ public:
 
     QString toolTip() const { return m_icon.toolTip(); }
     bool isVisible() const { return m_icon.isVisible(); }
+    /// Shows \p text as a notification, unless it is empty. A click on it emits openRequested().
+    void showMessage(const QString &text);
 
 Q_SIGNALS:
     void openRequested();

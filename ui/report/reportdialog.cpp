@@ -20,7 +20,6 @@
 #include <QPrintPreviewWidget>
 #include <QPrinter>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QScreen>
 
 namespace daybook {
@@ -353,10 +352,7 @@ void ReportDialog::updateControls()
 
 void ReportDialog::chooseFile()
 {
-    static const QRegularExpression reservedCharacters(uR"([/\\:*?"<>|\p{Cc}])"_s);
-    constexpr qsizetype maxNameLength = 80; // File systems allow 255 bytes.
-    const QString name = m_document->title().replace(reservedCharacters, u"-"_s).left(maxNameLength);
-    openSaveFileDialog(this, tr("Save Report"), {tr("PDF files (*.pdf)")}, name,
+    openSaveFileDialog(this, tr("Save Report"), {tr("PDF files (*.pdf)")}, m_document->title(),
                        [this, document = m_document](const QString &path) {
                            setBusy(tr("Saving…"));
                            Q_EMIT saveRequested(document, path);

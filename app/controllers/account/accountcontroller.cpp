@@ -108,6 +108,7 @@ void AccountController::connectSignOut()
     connect(&m_transfer, &AccountTransferJob::failed, this, &AccountController::handleSignOutError);
     connect(&m_transfer, &AccountTransferJob::discardFinished, this, [this](const Result<void> &result) {
         m_signOutProgress.reset();
+        showMoveProgress();
         if (!result && result.error().kind == ErrorKind::Canceled)
             m_window.showWarning(
                 tr("Discarding was stopped. The remaining changes are synced when you sign in again."));
@@ -142,6 +143,7 @@ void AccountController::signOut()
 
 void AccountController::discardAndSignOut(const QString &exportPath)
 {
+    m_moveProgress.reset(); // The export cancels the move.
     m_transfer.exportUnsynced(account().id, exportPath);
     showSignOutProgress(tr("Collecting the unsynced changes…"),
                         [this] { handleSignOutError(Progress::canceledError()); });
@@ -257,6 +259,14 @@ void AccountController::moveLocalEntries(std::optional<AccountId> onlySource)
     // The move cannot be undone. Clear the undo history, or Undo would revert an earlier edit instead.
     m_database.store().takeUndoHistory();
     m_transfer.moveLocalEntries(account().id, onlySource);
+    showMoveProgress();
+}
+
+/// Shows the progress of a move, unless the move is still queued behind the discard of a sign-out.
+void AccountController::showMoveProgress()
+{
+    if (m_signOutProgress || !m_transfer.isMoving())
+        return;
     m_moveProgress.reset(
         new ProgressDialog(m_window.windowTitle(), tr("Moving entries into the account…"), &m_window));
     connect(m_moveProgress.get(), &QProgressDialog::canceled, this, [this] {

@@ -79,6 +79,7 @@ private:
     void warnAboutOrphanedAccount(const SignedOutAccount &summary);
     void warnAboutPreviousAddress();
     void moveLocalEntries(std::optional<AccountId> onlySource = {});
+    void showMoveProgress();
     qint64 offeredCount() const;
     Account account() const;
 

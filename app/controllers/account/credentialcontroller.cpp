@@ -283,9 +283,9 @@ void CredentialController::createToken(const QString &name, AccessScope scope)
 
 void CredentialController::showToken(const NewApiToken &token)
 {
-    const QStringList command =
-        exampleCurlCommand(m_database.account().serverOrigin, token.credential.scope, token.secret);
-    auto *dialog = new TokenSecretDialog(token, command.join(" \\\n  "_L1), dialogParent());
+    const QString command =
+        exampleTokenCommand(m_database.account().serverOrigin, token.credential.scope, token.secret, true);
+    auto *dialog = new TokenSecretDialog(token, command, dialogParent());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
     dialog->open();

@@ -36,12 +36,10 @@ QString levelName(QtMsgType type)
 /// interleave.
 void writeJsonLogLine(QtMsgType type, const QMessageLogContext &context, const QString &message)
 {
-    const QString trackerKey = QString::fromUtf8(context.category);
+    const QString category = QString::fromUtf8(context.category);
     JsonWriter line;
-    line.time("time"_L1, SystemClock().now())
-        .text("level"_L1, levelName(type))
-        .text("category"_L1, trackerKey);
-    if (trackerKey == QLatin1StringView(lcRequests().categoryName()))
+    line.time("time"_L1, SystemClock().now()).text("level"_L1, levelName(type)).text("category"_L1, category);
+    if (category == QLatin1StringView(lcRequests().categoryName()))
         line.rawJson("request"_L1, message.toUtf8());
     else
         line.text("message"_L1, message);

@@ -1,5 +1,6 @@
 #include "sync/server/auth/accountservice.h"
 
+#include "sync/core/logging.h"
 #include "sync/server/auth/invitationrepository.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/common/response.h"
@@ -391,6 +392,9 @@ ServerResponse AccountService::deleteAccount(const Actor &actor, const QString &
     });
     if (outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
+    if (isDeleted)
+        qCWarning(lcServer, "The account %s was deleted by its user",
+                  qUtf8Printable(actor.account.accountId));
     // If nothing was updated, the password changed concurrently. Start again with the new hash.
     return isDeleted ? ServerResponse{204, {}, {}, {}} : deleteAccount(actor, password);
 }

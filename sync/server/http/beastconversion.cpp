@@ -25,7 +25,9 @@ boost::beast::string_view toView(const QByteArray &bytes)
 QString forwardedClient(const ServerRequest &request)
 {
     const QList<QByteArray> lines = request.headerValues("X-Forwarded-For");
-    return lines.isEmpty() ? QString() : clientKey(lines.last().split(',').last().trimmed().toStdString());
+    const QString key =
+        lines.isEmpty() ? QString() : clientKey(lines.last().split(',').last().trimmed().toStdString());
+    return key.isEmpty() ? unknownClientKey : key;
 }
 
 } // namespace

@@ -9,6 +9,10 @@
 
 namespace daybook::server {
 
+/// The key of a client whose address a trusted proxy has not supplied. With the address of the proxy in the
+/// log, fail2ban would block all clients.
+inline constexpr QLatin1StringView unknownClientKey("unknown");
+
 /// Parses an IP address, converting IPv4-mapped IPv6 addresses to IPv4. Returns nothing if \p text is
 /// invalid.
 std::optional<boost::asio::ip::address> parseAddress(const std::string &text);

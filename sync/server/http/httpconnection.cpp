@@ -1,6 +1,7 @@
 #include "sync/server/http/httpconnection.h"
 
 #include "sync/server/common/response.h"
+#include "sync/server/http/clientaddress.h"
 #include "sync/server/http/requestframing.h"
 
 #include <boost/asio/buffer.hpp>
@@ -114,7 +115,7 @@ void HttpConnection::awaitRequest()
 {
     m_responseOptions = {};
     m_origin.clear();
-    m_clientKey = m_peerAddress;
+    m_clientKey = m_peerAddress.isEmpty() ? unknownClientKey : m_peerAddress;
     m_phase = Phase::Idle;
     startDeadline(m_context->limits.idleTimeout);
     readHeader();

@@ -1,6 +1,6 @@
 #include "sync/server/storage/migrations.h"
 
-#include "sync/core/filesync.h"
+#include "sync/core/filesystem.h"
 #include "sync/server/storage/postgresdatabase.h"
 
 #include <QCryptographicHash>

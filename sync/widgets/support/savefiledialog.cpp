@@ -5,6 +5,7 @@
 #include <QFileDialog>
 #include <QMessageBox>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QStandardPaths>
 
 namespace daybook {
@@ -67,7 +68,10 @@ QFileDialog *openSaveFileDialog(QWidget *parent, const QString &title, const QSt
     QObject::connect(dialog, &QFileDialog::filterSelected, dialog,
                      [dialog](const QString &filter) { dialog->setDefaultSuffix(suffixOfFilter(filter)); });
     dialog->setDirectory(defaultFileDialogFolder());
-    dialog->selectFile(name + QLatin1Char('.') + suffixOfFilter(filters.first()));
+    static const QRegularExpression reservedCharacters(uR"([/\\:*?"<>|\p{Cc}])"_s);
+    constexpr qsizetype maxNameLength = 80; // File systems allow 255 bytes.
+    dialog->selectFile(name.left(maxNameLength).replace(reservedCharacters, u"-"_s) + QLatin1Char('.') +
+                       suffixOfFilter(filters.first()));
     QObject::connect(dialog, &QFileDialog::fileSelected, parent, [parent, onSelected](const QString &path) {
         if (QFileInfo::exists(path))
             confirmOverwrite(parent, path, [onSelected, path] { onSelected(path); });

@@ -3,6 +3,8 @@
 #include "app/profile/profilepaths.h"
 #include "tests/support/testing.h"
 
+#include <QDir>
+
 namespace daybook::tst_accountselector {
 
 class TestAccountSelector : public QObject
@@ -42,11 +44,18 @@ private Q_SLOTS:
             QTest::newRow(name) << QString::fromUtf8(name) << QString::fromUtf8(options);
         };
         row("ana.b-c@example", "--username ana.b-c@example");
-        row("ana;reboot", "--username 'ana;reboot'");
         row("$(reboot)", "--username '$(reboot)'");
+#ifdef Q_OS_WIN
+        row("ana;reboot", "--username \"ana;reboot\"");
+        row("o'neill", "--username \"o'neill\"");
+        row("o'$neill", "--username 'o''$neill'");
+        row("-ana", "--username \"-ana\"");
+#else
+        row("ana;reboot", "--username 'ana;reboot'");
         row("o'neill", "--username 'o'\\''neill'");
         row("-ana", "--username '-ana'");
         row("아나", "--username '아나'");
+#endif
     }
 
     void quotesUsernameForShell()
@@ -60,9 +69,9 @@ private Q_SLOTS:
         const AccountSelector ana{QStringLiteral("ana"), {}, {}};
         QCOMPARE(cliCommandLine(ProfilePaths({}), QStringLiteral("export x.csv"), ana),
                  QStringLiteral("daybook-cli export x.csv --username ana"));
-        QCOMPARE(cliCommandLine(ProfilePaths(QStringLiteral("/no such/folder")),
-                                QStringLiteral("export x.csv"), ana),
-                 QStringLiteral("daybook-cli --data '/no such/folder' export x.csv --username ana"));
+        const QString folder = QDir::rootPath() + QStringLiteral("no such/$folder");
+        QCOMPARE(cliCommandLine(ProfilePaths(folder), QStringLiteral("export x.csv"), ana),
+                 QStringLiteral("daybook-cli --data '%1' export x.csv --username ana").arg(folder));
     }
 
 private:

@@ -66,7 +66,7 @@ private:
     {
         QList<RecordId> ids;
         for (int row = 0; row < table().model()->rowCount(); ++row)
-            ids += table().model()->index(row, 0).data(EntryTableModel::IdRole).value<RecordId>();
+            ids += table().model()->index(row, 0).data(EntryTableModel::EntryRole).value<Entry>().id;
         return ids;
     }
 

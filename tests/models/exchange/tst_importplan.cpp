@@ -6,6 +6,7 @@
 #include "tests/support/files.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
+#include "tests/support/timezone.h"
 
 #include <QBuffer>
 #include <QDir>
@@ -132,7 +133,7 @@ class TestImportPlan : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { qputenv("TZ", "Europe/Berlin"); }
+    void initTestCase() { setLocalTimeZone("Europe/Berlin"); }
 
     void readsSampleFiles_data();
     void readsSampleFiles();
@@ -608,12 +609,14 @@ void TestImportPlan::usesExistingTrackers()
 void TestImportPlan::usesLocalZone()
 {
     QCOMPARE(describeImport("2026-02-03,1\n").first(), u"02-03 : 1"_s);
-    const auto zone = qScopeGuard([] { qputenv("TZ", "Europe/Berlin"); });
-    qputenv("TZ", "Asia/Seoul");
+#ifndef Q_OS_WIN // A Windows process cannot select these time zones.
+    const auto zone = qScopeGuard([] { setLocalTimeZone("Europe/Berlin"); });
+    setLocalTimeZone("Asia/Seoul");
     QVERIFY(describeImport(sampleFile(u"scale-utc-times.csv"_s)).first().startsWith(u"02-14T07:10:00+09:00"));
-    qputenv("TZ", "America/Santiago"); // Daylight saving time starts at midnight.
+    setLocalTimeZone("America/Santiago"); // Daylight saving time starts at midnight.
     QCOMPARE(describeImport("2026-09-06,1\n2026-09-06 00:00:00,1\n"),
              (QStringList{u"09-06-03:00 : 1"_s, u"09-06T01:00:00-03:00 : 1"_s}));
+#endif
 }
 
 void TestImportPlan::reportsEverythingLeftOut()

@@ -37,9 +37,13 @@ void TestCsv::detectsEncoding_data()
 {
     QTest::addColumn<QByteArray>("encoding");
     QTest::addColumn<QString>("text");
-    const auto row = [](const char *encoding, const char *text) {
-        QTest::addRow("%s: %s", encoding, text)
-            << QByteArray(encoding) << QString::fromUtf8(text).replace(u"BOM"_s, u"\uFEFF"_s);
+    QTest::addColumn<QByteArray>("bytes");
+    // Without ICU, QStringEncoder lacks the legacy encodings, so their rows list the bytes.
+    const auto row = [](const char *encoding, const char *pattern, const char *hex = nullptr) {
+        const QString text = QString::fromUtf8(pattern).replace(u"BOM"_s, u"\uFEFF"_s);
+        QTest::addRow("%s: %s", encoding, pattern)
+            << QByteArray(encoding) << text
+            << (hex ? QByteArray::fromHex(hex) : QByteArray(QStringEncoder(encoding).encode(text)));
     };
     row("utf-8", "");
     row("utf-8", "Café €");
@@ -48,22 +52,22 @@ void TestCsv::detectsEncoding_data()
     row("utf-16be", "BOM값");
     row("utf-16le", "1;");
     row("utf-16be", "1;");
-    row("windows-1252", "Café € – ü");
-    row("windows-1252", "Café");
-    row("windows-1252", "Alimentação;Educação");
-    row("windows-1252", "Crème brûlée;20 °C;5 m³");
-    row("windows-949", "날짜,한글, 똠 값");
-    row("windows-1250", "Datum;Částka;Pečivo");
-    row("windows-1251", "Дата;Сумма");
-    row("shift_jis", "日付,金額");
-    row("gb18030", "日期,金额");
+    row("windows-1252", "Café € – ü", "436166e92080209620fc");
+    row("windows-1252", "Café", "436166e9");
+    row("windows-1252", "Alimentação;Educação", "416c696d656e7461e7e36f3b4564756361e7e36f");
+    row("windows-1252", "Crème brûlée;20 °C;5 m³", "4372e86d65206272fb6ce9653b323020b0433b35206db3");
+    row("windows-949", "날짜,한글, 똠 값", "b3afc2a52cc7d1b1db2c208c6320b0aa");
+    row("windows-1250", "Datum;Částka;Pečivo", "446174756d3bc8e173746b613b5065e869766f");
+    row("windows-1251", "Дата;Сумма", "c4e0f2e03bd1f3ecece0");
+    row("shift_jis", "日付,金額", "93fa95742c8be08a7a");
+    row("gb18030", "日期,金额", "c8d5c6da2cbdf0b6ee");
 }
 
 void TestCsv::detectsEncoding()
 {
     QFETCH(QByteArray, encoding);
     QFETCH(QString, text);
-    const QByteArray bytes = QStringEncoder(encoding.constData()).encode(text);
+    QFETCH(QByteArray, bytes);
     QCOMPARE(detectEncoding(bytes).name, encoding);
     QVERIFY(detectEncoding(bytes).isCertain);
     QCOMPARE(decodeText(bytes, encoding), text.remove(QChar(0xFEFF)));
@@ -72,9 +76,9 @@ void TestCsv::detectsEncoding()
 void TestCsv::asksForUncertainEncoding_data()
 {
     QTest::addColumn<QByteArray>("bytes");
-    for (const auto &[encoding, text] :
-         {std::pair("windows-1250", u"Chleb, masło"), {"windows-1251", u"хлеб"}, {"windows-1253", u"ψωμί"}})
-        QTest::newRow(encoding) << QByteArray(QStringEncoder(encoding).encode(QStringView(text)));
+    QTest::newRow("windows-1250: Chleb, masło") << QByteArray::fromHex("43686c65622c206d6173b36f");
+    QTest::newRow("windows-1251: хлеб") << QByteArray::fromHex("f5ebe5e1");
+    QTest::newRow("windows-1253: ψωμί") << QByteArray::fromHex("f8f9ecdf");
 }
 
 void TestCsv::asksForUncertainEncoding()

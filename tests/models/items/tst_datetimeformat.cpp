@@ -2,6 +2,7 @@
 #include "models/items/datetimeformat.h"
 #include "models/items/typeddatetime.h"
 #include "tests/support/testing.h"
+#include "tests/support/timezone.h"
 
 namespace daybook::tst_datetimeformat {
 
@@ -10,7 +11,7 @@ class TestDateTimeFormat : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { qputenv("TZ", "UTC"); }
+    void initTestCase() { setLocalTimeZone("UTC"); }
 
     void formatsDay_data()
     {
@@ -141,13 +142,13 @@ private Q_SLOTS:
     /// When daylight saving time ends, 02:30 occurs twice.
     void showsOffsetInAmbiguousDstHour()
     {
-        qputenv("TZ", "Europe/Berlin");
+        setLocalTimeZone("Europe/Berlin");
         const auto format = [](const char *time) {
             return timeOfDayText(*OffsetDateTime::fromRfc3339(time), QLocale::c());
         };
         const QStringList texts{format("2026-10-25T02:30:00+02:00"), format("2026-10-25T02:30:00+01:00"),
                                 format("2026-10-25T03:30:00+01:00")};
-        qputenv("TZ", "UTC");
+        setLocalTimeZone("UTC");
         QCOMPARE(texts, QStringList({QStringLiteral("02:30 UTC+02:00"), QStringLiteral("02:30 UTC+01:00"),
                                      QStringLiteral("03:30")}));
     }

@@ -5,6 +5,7 @@
 #include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
+#include "tests/support/timezone.h"
 
 #include <QAbstractItemModelTester>
 #include <QRandomGenerator>
@@ -45,7 +46,7 @@ struct TableFixture
     int rows() const { return model.rowCount(); }
     RecordId idAt(int row) const
     {
-        return model.index(row, 0).data(EntryTableModel::IdRole).value<RecordId>();
+        return model.index(row, 0).data(EntryTableModel::EntryRole).value<Entry>().id;
     }
     QString textAt(int row, int column) const { return model.index(row, column).data().toString(); }
     void putEntry(const Entry &entry)
@@ -113,7 +114,7 @@ class TestEntryTableModel : public QObject
 private Q_SLOTS:
     void initTestCase()
     {
-        qputenv("TZ", "UTC");
+        setLocalTimeZone("UTC");
         QLocale::setDefault(QLocale::c());
     }
 

@@ -102,6 +102,7 @@ private Q_SLOTS:
         QCOMPARE(m_errors[0].reason, Reason::Other);
     }
 
+#ifndef Q_OS_WIN // A Windows process cannot select these time zones.
     void createsTokenWithSystemTimeZone_data()
     {
         QTest::addColumn<QString>("timeZone");
@@ -123,6 +124,7 @@ private Q_SLOTS:
         QCOMPARE(m_network->lastRequest().body, encodeApiTokenRequest({scale.name, scale.scope, timeZone}));
         QCOMPARE(created.value(0).value(0).value<NewApiToken>(), token);
     }
+#endif
 
     void reportsReason_data()
     {

@@ -4,6 +4,7 @@
 
 #include <QDirIterator>
 #include <QFileInfo>
+#include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QThread>
 
@@ -79,15 +80,28 @@ struct FakeKeychain
 
 void TestCredentialStore::init()
 {
+#ifdef Q_OS_WIN // The configuration folder is fixed, so scope() selects a temporary folder inside it.
+    m_home = std::make_unique<QTemporaryDir>(
+        QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
+        QStringLiteral("/daybook-test"));
+#else
     m_home = std::make_unique<QTemporaryDir>();
     qputenv("XDG_CONFIG_HOME", m_home->path().toUtf8());
+#endif
+    QVERIFY(m_home->isValid());
     qunsetenv("DBUS_SESSION_BUS_ADDRESS");
 }
 
 CredentialScope TestCredentialStore::scope(const char *accountId, bool fileAllowed) const
 {
-    return {QStringLiteral("/somewhere/daybook"), QStringLiteral("http://127.0.0.1:1"),
-            QString::fromLatin1(accountId), fileAllowed, std::make_shared<TokenMemory>()};
+    CredentialScope result{QStringLiteral("/somewhere/daybook"), QStringLiteral("http://127.0.0.1:1"),
+                           QString::fromLatin1(accountId), fileAllowed, std::make_shared<TokenMemory>()};
+#ifdef Q_OS_WIN
+    result.applicationName.prepend(QFileInfo(m_home->path()).fileName() + u'/');
+    static FakeKeychain lockedKeychain{true, {}}; // The Credential Manager is always available.
+    result = lockedKeychain.attachTo(result);
+#endif
+    return result;
 }
 
 std::optional<TokenPair> TestCredentialStore::load(CredentialStore &store)
@@ -142,6 +156,7 @@ void TestCredentialStore::storesTokensInPrivateFileIfAllowed()
     QVERIFY(save(store, firstTokens));
     QVERIFY(store.isPersistent());
     QCOMPARE(files().size(), 1);
+#ifndef Q_OS_WIN // Windows has no permission bits.
     const QFileInfo file(files().first());
     QCOMPARE(file.permissions() &
                  (QFile::ReadGroup | QFile::WriteGroup | QFile::ReadOther | QFile::WriteOther),
@@ -149,6 +164,7 @@ void TestCredentialStore::storesTokensInPrivateFileIfAllowed()
     QCOMPARE(QFileInfo(file.absolutePath()).permissions() &
                  (QFile::ExeGroup | QFile::ReadGroup | QFile::ReadOther | QFile::ExeOther),
              QFile::Permissions());
+#endif
     CredentialStore reopenedStore(scope("a", false));
     QCOMPARE(load(reopenedStore), firstTokens);
 }

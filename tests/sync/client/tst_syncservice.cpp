@@ -263,7 +263,12 @@ private Q_SLOTS:
         QSignalSpy failed(&service, &SyncService::storeFailed);
         service.start();
         WAIT_VERIFY(failed.count() >= 2);
-        std::filesystem::rename(path().toStdString(), broken.database.path.toStdString());
+        const auto replaceFile = [&] { // Fails on Windows while the service has the file open.
+            std::error_code error;
+            std::filesystem::rename(path().toStdString(), broken.database.path.toStdString(), error);
+            return !error;
+        };
+        QVERIFY(QTest::qWaitFor(replaceFile, testTimeoutMs));
         WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/entries"));
     }
 

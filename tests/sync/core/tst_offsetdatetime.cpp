@@ -1,5 +1,6 @@
 #include "sync/core/offsetdatetime.h"
 #include "tests/support/testing.h"
+#include "tests/support/timezone.h"
 
 #include <QTimeZone>
 
@@ -18,7 +19,7 @@ public:
 private:
     static void setTimeZone(const QByteArray &zone)
     {
-        zone.isNull() ? qunsetenv("TZ") : qputenv("TZ", zone);
+        setLocalTimeZone(zone);
         tzset();
     }
 
@@ -132,12 +133,12 @@ void TestOffsetDateTime::preservesWallClockTime()
 void TestOffsetDateTime::usesOffsetInEffectAtInstant()
 {
     // The offset depends on the instant, not on the current date.
-    const ScopedTimeZone london("Europe/London");
+    const ScopedTimeZone berlin("Europe/Berlin");
     const OffsetDateTime june = withLocalOffset(OffsetDateTime::fromRfc3339("2026-06-15T08:00:00Z")->instant);
     const OffsetDateTime january =
         withLocalOffset(OffsetDateTime::fromRfc3339("2026-01-15T09:00:00Z")->instant);
-    QCOMPARE(june.toRfc3339(), QStringLiteral("2026-06-15T09:00:00+01:00"));
-    QCOMPARE(january.toRfc3339(), QStringLiteral("2026-01-15T09:00:00Z"));
+    QCOMPARE(june.toRfc3339(), QStringLiteral("2026-06-15T10:00:00+02:00"));
+    QCOMPARE(january.toRfc3339(), QStringLiteral("2026-01-15T10:00:00+01:00"));
 }
 
 void TestOffsetDateTime::resolvesLocalTime_data()
@@ -157,11 +158,13 @@ void TestOffsetDateTime::resolvesLocalTime_data()
     row("overlap", "Europe/Berlin", "2026-10-25T02:30:00",
         "2026-10-25T02:30:00+02:00 2026-10-25T02:30:00+01:00");
     row("after the overlap", "Europe/Berlin", "2026-10-25T03:00:00", "2026-10-25T03:00:00+01:00");
+#ifndef Q_OS_WIN // A Windows process cannot select these time zones.
     row("overlap in the southern hemisphere", "Australia/Sydney", "2026-04-05T02:30:00",
         "2026-04-05T02:30:00+11:00 2026-04-05T02:30:00+10:00");
     row("30-minute overlap", "Australia/Lord_Howe", "2026-04-05T01:45:00",
         "2026-04-05T01:45:00+11:00 2026-04-05T01:45:00+10:30");
     row("skipped day", "Pacific/Apia", "2011-12-30T12:00:00", "");
+#endif
     row("no daylight saving time", "UTC", "2026-03-29T02:30:00", "2026-03-29T02:30:00Z");
 }
 

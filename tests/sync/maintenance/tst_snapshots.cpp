@@ -29,8 +29,10 @@ private Q_SLOTS:
         QVERIFY(!isDailySnapshotDue(m_fixture->path, m_fixture->clock.now() + days(maxSnapshotsPerReason)));
         QCOMPARE(snapshots().size(), maxSnapshotsPerReason);
         QVERIFY(snapshots().last().createdAt > m_fixture->clock.now());
+#ifndef Q_OS_WIN // Windows has no permission bits.
         for (const QString &path : {snapshotFolder(m_fixture->path), snapshots().first().path})
             QVERIFY(!(QFile::permissions(path) & (QFile::ReadGroup | QFile::ReadOther)));
+#endif
 
         unwrap(createOnDay(maxSnapshotsPerReason + 30));
         QCOMPARE(snapshots().size(), maxSnapshotsPerReason);
@@ -90,6 +92,7 @@ private Q_SLOTS:
         QVERIFY(unwrap(f.store->entry(edited)).fields == fieldsWith(20));
     }
 
+#ifndef Q_OS_WIN // Windows has no file size limit for a process.
     void failureKeepsSnapshotsAndLeavesNoPartialFile()
     {
         m_fixture->add(1);
@@ -102,6 +105,7 @@ private Q_SLOTS:
         }
         QCOMPARE(folder.entryList(QDir::Files), QStringList{QFileInfo(snapshots().first().path).fileName()});
     }
+#endif
 
     void takesSnapshotBeforeMigration()
     {

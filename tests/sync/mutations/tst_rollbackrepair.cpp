@@ -570,6 +570,7 @@ private Q_SLOTS:
         QTEST(describeEntry(*m_fixture, m_id), "localState");
     }
 
+#ifndef Q_OS_WIN // Windows has no file size limit for a process.
     void resumesRepairAfterFailedWriteAndRestart()
     {
         constexpr qint64 count = 2 * recordsPerTransaction + 1;
@@ -592,6 +593,7 @@ private Q_SLOTS:
         QCOMPARE(unwrap(store().summary()).pending, count);
         QCOMPARE(history().reuploadedCount, count);
     }
+#endif
 
     /// The database is an older copy, in which the create is still unsent.
     void asksForReceiptOfCanceledCreate_data()

@@ -32,7 +32,9 @@ private Q_SLOTS:
                             const char *url = "https://sync.example.org") {
             QTest::newRow(variables) << QString::fromLatin1(url) << QString::fromLatin1(expected);
         };
+#ifndef Q_OS_WIN // Windows ignores the case of variable names.
         row("https_proxy=http://a:1;HTTPS_PROXY=b:2;all_proxy=c:3;http_proxy=d:4", "http a:1");
+#endif
         row("https_proxy=;HTTPS_PROXY=b:2", "http b:2");
         row("https_proxy=a:1;http_proxy=d:4", "http d:4", "http://sync.example.org");
         row("ALL_PROXY=socks5h://c", "socks c:1080");

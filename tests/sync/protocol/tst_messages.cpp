@@ -105,7 +105,7 @@ private Q_SLOTS:
     void sessionsRoundTrip();
     void rejectsInvalidSessions_data();
     void rejectsInvalidSessions();
-    void configRoundTrips();
+    void encodesConfig();
     void responsesMayContainUnknownMembers();
 };
 
@@ -479,19 +479,14 @@ void TestMessages::rejectsInvalidSessions()
     QVERIFY(!decodeSession(body));
 }
 
-void TestMessages::configRoundTrips()
+void TestMessages::encodesConfig()
 {
-    ServerConfig config{
+    const ServerConfig config{
         720h, 9600h, 65536, {{u"category"_s, 64}, {u"note"_s, 2000}}, {1, 2}, instant("2026-01-13T00:10:01Z"),
         true, 100,   32};
     const QByteArray body = encodeConfig(config);
     QVERIFY(body.contains("\"maximumCategoryCodePoints\":64,\"maximumNoteCodePoints\":2000"));
-    config.maximumCodePoints.clear(); // Clients take these limits from their descriptors.
-    QCOMPARE(decodeConfig(body), std::optional(config));
-    QVERIFY(!decodeConfig(QByteArray(body).replace("[1,2]", "[1,\"2\"]")));
-    QVERIFY(!decodeConfig(QByteArray(body).replace("[1,2]", "[1,99999999999]")));
-    QVERIFY(!decodeConfig(QByteArray(body).replace("true", "1")));
-    QVERIFY(!decodeConfig("{}"));
+    QVERIFY(body.contains("\"schemaVersions\":[1,2]"));
 }
 
 void TestMessages::responsesMayContainUnknownMembers()
@@ -503,7 +498,6 @@ void TestMessages::responsesMayContainUnknownMembers()
         decodeRecord(entryCollection(), withUnknownMember(encodeRecord(entryCollection(), sampleEntry()))));
     QVERIFY(decodeAccount(withUnknownMember(encodeAccount({u"1"_s, u"a"_s, {}}))));
     QVERIFY(decodeSession(withUnknownMember(encodeSession({u"a"_s, 1s, u"b"_s, {u"1"_s, u"a"_s, {}}}))));
-    QVERIFY(decodeConfig(withUnknownMember(encodeConfig({}))));
     QVERIFY(decodeReceipt(
         withUnknownMember(encodeReceipt({200, OperationType::Update, entryId(), 2, Instant(), Instant()}))));
 }

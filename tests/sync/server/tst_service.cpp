@@ -2,6 +2,9 @@
 #include "tests/support/testing.h"
 #include "tests/sync/server/twouserservice.h"
 
+#include <QJsonArray>
+#include <QJsonDocument>
+
 #include <sys/stat.h>
 
 namespace daybook::server::tst_service {
@@ -274,16 +277,16 @@ void TestService::reportsLivenessAndReadiness()
 
 void TestService::reportsConfiguration()
 {
-    const auto config = decodeConfig(m_service->send({"GET", "/v1/config", {}, {}, {}}).body);
-    QVERIFY(config);
-    QCOMPARE(config->responseRetention, m_service->options.responseRetention);
-    QCOMPARE(config->tombstoneRetention, m_service->options.tombstoneRetention);
-    QCOMPARE(config->maximumBodyBytes, 64 * 1024);
-    QCOMPARE(config->maximumBatch, 100);
-    QCOMPARE(config->schemaVersions, QList<int>({1, 2, 3}));
-    QCOMPARE(config->collectionLimit, 32);
-    QCOMPARE(config->serverTime, m_service->clock.now());
-    QVERIFY(config->registrationOpen);
+    const auto config = QJsonDocument::fromJson(m_service->send({"GET", "/v1/config", {}, {}, {}}).body);
+    QCOMPARE(config[u"responseRetentionSeconds"].toInt() * 1s, m_service->options.responseRetention);
+    QCOMPARE(config[u"tombstoneRetentionSeconds"].toInt() * 1s, m_service->options.tombstoneRetention);
+    QCOMPARE(config[u"maximumBodyBytes"].toInt(), 64 * 1024);
+    QCOMPARE(config[u"maximumBatchOperations"].toInt(), 100);
+    QCOMPARE(config[u"schemaVersions"].toArray(), QJsonArray({1, 2, 3}));
+    QCOMPARE(config[u"maximumCollections"].toInt(), 32);
+    QCOMPARE(QDateTime::fromString(config[u"serverTime"].toString(), Qt::ISODateWithMs),
+             toUtcDateTime(m_service->clock.now()));
+    QVERIFY(config[u"registrationOpen"].toBool());
 }
 
 void TestService::rejectsInvalidDescriptor()

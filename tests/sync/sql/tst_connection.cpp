@@ -67,6 +67,7 @@ private Q_SLOTS:
         QCOMPARE(pragma(**connection, "integrity_check"), QStringLiteral("ok"));
     }
 
+#ifndef Q_OS_WIN // Windows has no permission bits.
     void restrictsPermissionsToOwner()
     {
         const auto connection = openEntries(m_path);
@@ -96,6 +97,7 @@ private Q_SLOTS:
         QVERIFY(openEntries(m_folder->filePath(QStringLiteral("here.sqlite"))).has_value());
         QCOMPARE(QFileInfo(m_folder->path()).permissions(), before);
     }
+#endif
 
     void leavesNoTemporaryFiles()
     {

@@ -5,10 +5,11 @@
 #include "tests/support/testing.h"
 
 #include <QFile>
+#include <QProcess>
 
 #include <array>
-#include <sys/wait.h>
-#include <unistd.h>
+#include <cstdio>
+#include <cstdlib>
 
 namespace daybook::tst_storecrash {
 
@@ -16,10 +17,14 @@ namespace {
 
 constexpr int neverCrash = 0;
 
-/// Exit codes of the child process. A crash exits with exitCodeFirstFailpoint plus the number of the
-/// failpoint.
-constexpr int exitCodeCompleted = 1;
-constexpr int exitCodeFirstFailpoint = 2;
+/// This environment variable is set only in the child process, and contains its arguments, one per line.
+constexpr const char *childVariable = "DAYBOOK_TEST_CRASH_CHILD";
+
+/// The child process prints this prefix and its status, which is statusCompleted, or statusFirstFailpoint
+/// plus the number of the failpoint.
+constexpr QByteArrayView statusPrefix = "Status: ";
+constexpr int statusCompleted = 1;
+constexpr int statusFirstFailpoint = 2;
 
 /// At these failpoints, the step has been committed.
 constexpr std::array failpointsAfterCommit = {Failpoint::SaveCommitted, Failpoint::LeaseCommitted,
@@ -46,6 +51,29 @@ QStringList contents(Connection &connection)
     return rows;
 }
 
+/// Prints \p status and blocks until the parent kills this process. On Windows, even _Exit() runs the
+/// destructors of the Qt libraries, which could close the database.
+[[noreturn]] void waitForKill(int status)
+{
+    std::printf("%s%d\n", statusPrefix.data(), status);
+    std::fflush(stdout);
+    std::getchar();
+    std::_Exit(EXIT_FAILURE);
+}
+
+[[noreturn]] void runChild(const QString &path, const QString &before, const QString &step, int crashAtHit)
+{
+    StoreFixture fixture(path);
+    StoreScenario steps(fixture, fixture.add(100));
+    steps.play(before);
+    setFailpointHandler([remaining = crashAtHit](Failpoint point) mutable {
+        if (--remaining == 0)
+            waitForKill(statusFirstFailpoint + static_cast<int>(point));
+    });
+    steps.play(step);
+    waitForKill(statusCompleted);
+}
+
 } // namespace
 
 /// Kills a process at each failpoint that a step reaches, and checks that the database is in the state before
@@ -60,9 +88,9 @@ private Q_SLOTS:
     void everyStepIsAtomic();
 
 private:
-    /// Plays \p before and then \p step in a child process, which exits when \p step reaches its nth
+    /// Plays \p before and then \p step in a child process, which is killed when \p step reaches its nth
     /// failpoint, where n is \p crashAtHit.
-    /// \returns the exit code and the contents of the database.
+    /// \returns the status and the contents of the database.
     std::pair<int, QStringList> runInChildProcess(const QString &before, const QString &step, int crashAtHit);
 
     QTemporaryDir m_folder;
@@ -70,7 +98,14 @@ private:
     QString m_path = m_folder.filePath(QStringLiteral("daybook.sqlite"));
 };
 
-void TestStoreCrash::initTestCase() { const StoreFixture fixture(m_templatePath); }
+void TestStoreCrash::initTestCase()
+{
+    if (qEnvironmentVariableIsSet(childVariable)) {
+        const QStringList arguments = qEnvironmentVariable(childVariable).split(u'\n');
+        runChild(arguments[0], arguments[1], arguments[2], arguments[3].toInt());
+    }
+    const StoreFixture fixture(m_templatePath);
+}
 
 std::pair<int, QStringList> TestStoreCrash::runInChildProcess(const QString &before, const QString &step,
                                                               int crashAtHit)
@@ -78,24 +113,27 @@ std::pair<int, QStringList> TestStoreCrash::runInChildProcess(const QString &bef
     for (const char *suffix : {"", "-wal", "-shm"})
         QFile::remove(m_path + QLatin1String(suffix));
     QFile::copy(m_templatePath, m_path);
-    const pid_t child = fork();
-    if (child == 0) {
-        StoreFixture fixture(m_path);
-        StoreScenario steps(fixture, fixture.add(100));
-        steps.play(before);
-        setFailpointHandler([remaining = crashAtHit](Failpoint point) mutable {
-            if (--remaining == 0)
-                _exit(exitCodeFirstFailpoint + static_cast<int>(point));
-        });
-        steps.play(step);
-        _exit(exitCodeCompleted);
+    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    environment.insert(QLatin1String(childVariable),
+                       QStringList{m_path, before, step, QString::number(crashAtHit)}.join(u'\n'));
+    for (const char *name : {"TMPDIR", "TMP"}) // A killed process leaves its temporary folders behind.
+        environment.insert(QLatin1String(name), m_folder.path());
+    QProcess child;
+    child.setProcessEnvironment(environment);
+    child.setProcessChannelMode(QProcess::ForwardedErrorChannel);
+    child.start(QCoreApplication::applicationFilePath(), {QStringLiteral("tst_storecrash")});
+    QByteArray output;
+    while (!(output.contains(statusPrefix) && output.endsWith('\n'))) {
+        if (!child.waitForReadyRead(testTimeoutMs))
+            qFatal("The child process failed: %s", output.constData());
+        output += child.readAll();
     }
-    int status = 0;
-    if (waitpid(child, &status, 0) != child || !WIFEXITED(status))
-        return {};
+    child.kill();
+    child.waitForFinished();
+    const int status = output.split(' ').constLast().trimmed().toInt();
     const auto connection = unwrap(openDatabase(m_path, daybookSchema()));
     const IntegrityReport report = unwrap(checkIntegrity(*connection, daybookSchema()));
-    return {report.violations.isEmpty() ? WEXITSTATUS(status) : 0, contents(*connection)};
+    return {report.violations.isEmpty() ? status : 0, contents(*connection)};
 }
 
 void TestStoreCrash::everyStepIsAtomic_data()
@@ -125,19 +163,19 @@ void TestStoreCrash::everyStepIsAtomic()
 {
     QFETCH(QString, before);
     QFETCH(QString, step);
-    const auto [beforeExitCode, rowsBefore] = runInChildProcess(before, {}, neverCrash);
-    const auto [stepExitCode, rowsAfter] = runInChildProcess(before, step, neverCrash);
-    QCOMPARE(beforeExitCode, exitCodeCompleted);
-    QCOMPARE(stepExitCode, exitCodeCompleted);
+    const auto [beforeStatus, rowsBefore] = runInChildProcess(before, {}, neverCrash);
+    const auto [stepStatus, rowsAfter] = runInChildProcess(before, step, neverCrash);
+    QCOMPARE(beforeStatus, statusCompleted);
+    QCOMPARE(stepStatus, statusCompleted);
     QVERIFY(rowsBefore != rowsAfter);
     for (int crashAtHit = 1;; ++crashAtHit) {
-        const auto [exitCode, actualRows] = runInChildProcess(before, step, crashAtHit);
-        if (exitCode == exitCodeCompleted) {
+        const auto [status, actualRows] = runInChildProcess(before, step, crashAtHit);
+        if (status == statusCompleted) {
             QVERIFY(crashAtHit > 2);
             return;
         }
-        QVERIFY2(exitCode >= exitCodeFirstFailpoint, "the integrity check failed");
-        const auto point = static_cast<Failpoint>(exitCode - exitCodeFirstFailpoint);
+        QVERIFY2(status >= statusFirstFailpoint, "the integrity check failed");
+        const auto point = static_cast<Failpoint>(status - statusFirstFailpoint);
         const bool isCommitted = std::find(failpointsAfterCommit.begin(), failpointsAfterCommit.end(),
                                            point) != failpointsAfterCommit.end();
         QVERIFY2(actualRows == (isCommitted ? rowsAfter : rowsBefore), failpointName(point));

@@ -112,6 +112,7 @@ private Q_SLOTS:
                 .status;
         };
         QCOMPARE(deleteWith(otherSecret), 401);
+        QTest::ignoreMessage(QtWarningMsg, "The account " + account.accountId + " was deleted by its user");
         QCOMPARE(deleteWith(secret), 204);
         QCOMPARE(redeem(invite(), ann), u"201"_s);
         QCOMPARE(deleteWith(secret), 401);

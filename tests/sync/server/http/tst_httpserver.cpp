@@ -438,8 +438,8 @@ private Q_SLOTS:
             {"X-Forwarded-For: 192.0.2.7\r\nx-forwarded-for: 198.51.100.1, 192.0.2.8\r\n",
              QStringLiteral("192.0.2.8")},
             {"X-Forwarded-For: 2001:db8:1:2:3:4:5:6\r\n", QStringLiteral("2001:db8:1:2::/64")},
-            {"X-Forwarded-For: unknown\r\n", QString()},
-            {"", QString()},
+            {"X-Forwarded-For: unknown\r\n", QStringLiteral("unknown")},
+            {"", QStringLiteral("unknown")},
         };
         for (const auto &[header, client] : clients) {
             for (RawClient *connection : {&first, &second}) {

@@ -1,15 +1,17 @@
-#include "app/platform/passwordprompt.h"
+#include "app/platform/terminal.h"
 
 #include <QStringDecoder>
 
-#include <cstdio>
+#include <optional>
 
 #ifdef Q_OS_UNIX
 #include <array>
 #include <csignal>
-#include <optional>
 #include <termios.h>
 #include <unistd.h>
+#else
+#include <io.h>
+#include <qt_windows.h>
 #endif
 
 namespace daybook {
@@ -19,7 +21,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// Limits the input, in bytes. The longest valid password is much shorter.
-constexpr qsizetype maxPasswordLineLength = 4096;
+constexpr int maxInputLineLength = 4096;
 
 #ifdef Q_OS_UNIX
 
@@ -72,25 +74,51 @@ private:
     std::array<struct sigaction, terminatingSignals.size()> m_previous = {};
 };
 
+#else
+
+HANDLE streamHandle(std::FILE *stream)
+{
+    return reinterpret_cast<HANDLE>(::_get_osfhandle(::_fileno(stream)));
+}
+
+/// Disables console echo on standard input until the guard is destroyed.
+class EchoGuard
+{
+public:
+    EchoGuard()
+    {
+        ::GetConsoleMode(streamHandle(stdin), &m_original);
+        ::SetConsoleMode(streamHandle(stdin), m_original & ~DWORD{ENABLE_ECHO_INPUT});
+    }
+
+    ~EchoGuard()
+    {
+        ::SetConsoleMode(streamHandle(stdin), m_original);
+        writeText(stderr, u"\n"_s);
+    }
+
+    Q_DISABLE_COPY_MOVE(EchoGuard)
+
+private:
+    DWORD m_original = 0;
+};
+
 #endif
 
-Result<QByteArray> promptForLine(const QString &prompt)
+Result<QByteArray> readInputLine()
 {
-#ifdef Q_OS_UNIX
-    std::optional<EchoGuard> echoGuard;
-    if (::isatty(STDIN_FILENO) != 0) {
-        echoGuard.emplace();
-        std::fputs(qUtf8Printable(prompt), stderr);
+#ifdef Q_OS_WIN
+    if (isTerminal(stdin)) {
+        QString typed(maxInputLineLength, Qt::Uninitialized);
+        DWORD length = 0;
+        ::ReadConsoleW(streamHandle(stdin), typed.data(), maxInputLineLength, &length, nullptr);
+        return typed.left(length).section(u'\r', 0, 0).toUtf8();
     }
-    // Bypass the stdio buffer, so that later lines remain available to the next process.
-    const auto readByte = [](char &byte) { return ::read(STDIN_FILENO, &byte, 1); };
-#else
-    std::fprintf(stderr, "%s(visible while typing) ", qUtf8Printable(prompt));
-    const auto readByte = [](char &byte) { return static_cast<int>(std::fread(&byte, 1, 1, stdin)); };
 #endif
     QByteArray line;
-    for (char byte = 0; line.size() < maxPasswordLineLength; line += byte) {
-        const auto count = readByte(byte);
+    for (char byte = 0; line.size() < maxInputLineLength; line += byte) {
+        // Bypass the stdio buffer, so that later lines remain available to the next process.
+        const auto count = ::read(::fileno(stdin), &byte, 1);
         if (count < 0)
             return Error{ErrorKind::InvalidArgument, u"Cannot read the password from standard input."_s};
         if (count == 0 || byte == '\n')
@@ -103,9 +131,43 @@ Result<QByteArray> promptForLine(const QString &prompt)
 
 } // namespace
 
+bool isTerminal(std::FILE *stream)
+{
+#ifdef Q_OS_WIN
+    DWORD mode = 0; // isatty() is also true for the device NUL.
+    return ::GetConsoleMode(streamHandle(stream), &mode) != 0;
+#else
+    return ::isatty(::fileno(stream)) != 0;
+#endif
+}
+
+void writeText(std::FILE *stream, const QString &text)
+{
+#ifdef Q_OS_WIN
+    DWORD length = 0;
+    if (isTerminal(stream) && ::WriteConsoleW(streamHandle(stream), text.utf16(),
+                                              static_cast<DWORD>(text.size()), &length, nullptr))
+        return;
+#endif
+    const QByteArray bytes = text.toUtf8();
+    std::fwrite(bytes.constData(), 1, static_cast<std::size_t>(bytes.size()), stream);
+    std::fflush(stream);
+}
+
+QString readAnswer()
+{
+    const auto line = readInputLine();
+    return line ? QString::fromUtf8(*line).trimmed() : QString();
+}
+
 Result<QString> readPassword(const QString &prompt)
 {
-    TRY_ASSIGN(const auto line, promptForLine(prompt));
+    std::optional<EchoGuard> echoGuard;
+    if (isTerminal(stdin)) {
+        echoGuard.emplace();
+        writeText(stderr, prompt);
+    }
+    TRY_ASSIGN(const auto line, readInputLine());
     QStringDecoder decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless);
     const QString password = decoder(line);
     if (decoder.hasError())
