@@ -138,17 +138,9 @@ set_source_files_properties(${PROJECT_SOURCE_DIR}/LICENSE PROPERTIES QT_RESOURCE
 qt_add_resources(daybook_ui daybook PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources
   FILES ${icons} ${PROJECT_SOURCE_DIR}/resources/docs/user-guide.md ${PROJECT_SOURCE_DIR}/LICENSE)
 
-# Embeds every translation of Daybook, and Qt's own translation for the same language if it is installed.
+# Embeds every translation of Daybook. Qt's own translations have another license, and stay separate files.
 file(GLOB ts_files CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/translations/daybook_*.ts)
 qt_add_lrelease(daybook_ui TS_FILES ${ts_files} QM_FILES_OUTPUT_VARIABLE translations)
-foreach(ts_file IN LISTS ts_files)
-  get_filename_component(name ${ts_file} NAME_WE)
-  string(REPLACE daybook_ qtbase_ name ${name})
-  set(qt_translation ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_TRANSLATIONS}/${name}.qm)
-  if(EXISTS ${qt_translation})
-    list(APPEND translations ${qt_translation})
-  endif()
-endforeach()
 foreach(translation IN LISTS translations)
   get_filename_component(name ${translation} NAME)
   set_source_files_properties(${translation} PROPERTIES QT_RESOURCE_ALIAS ${name})

@@ -9,6 +9,7 @@ install(FILES qt.conf DESTINATION bin ${archive})
 install(FILES ../../LICENSE DESTINATION . ${archive})
 install(FILES org.daybook.Daybook.desktop DESTINATION share/applications ${archive})
 install(FILES ../icons/daybook.svg RENAME org.daybook.Daybook.svg DESTINATION share/icons/hicolor/scalable/apps ${archive})
+install(DIRECTORY ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_TRANSLATIONS}/ DESTINATION translations ${archive} FILES_MATCHING PATTERN qtbase_*)
 
 # Qt deploys plugins on Linux only since version 6.5.
 set(CPACK_DAYBOOK_PLUGIN_DIR ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_PLUGINS})

@@ -79,7 +79,7 @@ readings and expenses. Entries are saved locally and synced between devices
 when a network is available. This package contains the desktop application.")
 set(CPACK_DEBIAN_APP_PACKAGE_SECTION utils)
 set(CPACK_DEBIAN_APP_PACKAGE_DEPENDS "${client_depends}, qt6-svg-plugins | libqt6svg6 (<< 6.5)")
-set(CPACK_DEBIAN_APP_PACKAGE_RECOMMENDS "ca-certificates, daybook-cli, qt6-wayland")
+set(CPACK_DEBIAN_APP_PACKAGE_RECOMMENDS "ca-certificates, daybook-cli, qt6-translations-l10n, qt6-wayland")
 set(CPACK_DEBIAN_APP_PACKAGE_SUGGESTS daybook-server) # Runs the scenarios of the Sync Inspector.
 
 set(CPACK_COMPONENT_CLI_DESCRIPTION "command-line client for Daybook

@@ -2,7 +2,7 @@
 set(stage ${CPACK_TEMPORARY_DIRECTORY})
 
 # Third-party code that is compiled into the programs, by component.
-set(embedded_app /usr/include/boost/version.hpp qt6-translations-l10n)
+set(embedded_app /usr/include/boost/version.hpp)
 set(embedded_cli /usr/include/boost/version.hpp libcli11-dev)
 set(embedded_server ${embedded_cli})
 
@@ -20,7 +20,7 @@ elseif(EXISTS ${stage}/bin/qt.conf)
   file(GLOB plugins RELATIVE ${stage}/plugins ${stage}/plugins/*/*)
   list(TRANSFORM libraries PREPEND ${CPACK_DAYBOOK_LIBRARY_DIR}/)
   list(TRANSFORM plugins PREPEND ${CPACK_DAYBOOK_PLUGIN_DIR}/)
-  collect_licenses(${stage}/licenses ${embedded_app} ${embedded_cli} ${libraries} ${plugins})
+  collect_licenses(${stage}/licenses ${embedded_cli} qt6-translations-l10n ${libraries} ${plugins})
 
   # INSTALL_RPATH would also change the Debian packages, and CMake cannot add a search path to a copied library.
   file(GLOB files ${stage}/bin/daybook* ${stage}/lib/*)

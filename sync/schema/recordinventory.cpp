@@ -4,6 +4,7 @@
 #include "sync/record/recorddetails.h"
 #include "sync/schema/collectionlayout.h"
 #include "sync/schema/collectiontable.h"
+#include "sync/sql/connection.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
 

@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QDir>
+#include <QLibraryInfo>
 #include <QLocale>
 #include <QTranslator>
 
@@ -22,10 +23,10 @@ QString effectiveLanguage(const QString &language)
                                                    : preferredLanguage(QLocale::system().uiLanguages());
 }
 
-void installTranslation(const QString &name)
+void installTranslation(const QString &name, const QString &folder = translationsFolder)
 {
     auto *translator = new QTranslator(qApp);
-    if (translator->load(name, translationsFolder))
+    if (translator->load(name, folder))
         QCoreApplication::installTranslator(translator);
 }
 
@@ -65,7 +66,7 @@ void applyLanguage(const QString &language)
     // The translator installed last is searched first, so the English plurals are the fallback.
     installTranslation(daybookPrefix + QString(sourceLanguage));
     if (effective != sourceLanguage) {
-        installTranslation(u"qtbase_"_s + effective);
+        installTranslation(u"qtbase_"_s + effective, QLibraryInfo::path(QLibraryInfo::TranslationsPath));
         installTranslation(daybookPrefix + effective);
     }
 }

@@ -58,6 +58,7 @@ VIAddVersionKey /LANG=0 LegalCopyright "The Daybook authors"
   Delete $INSTDIR\uninstall.exe
   RMDir /r $INSTDIR\licenses
   RMDir /r $INSTDIR\plugins
+  RMDir /r $INSTDIR\translations
 !macroend
 
 # Adds (+) or removes (-) the folder of daybook-cli in the user's search path. Leaves a path that NSIS would truncate unchanged.
