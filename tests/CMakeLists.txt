@@ -17,6 +17,7 @@ daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS 
 daybook_test_group(client FOLDERS sync/network sync/account sync/client
   LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
 
+set_tests_properties(tst_earlierzonerules PROPERTIES ENVIRONMENT_MODIFICATION TZ=set:America/Sao_Paulo)
 daybook_rapidcheck_parameters("max_success=1000" tst_protocolproperties)
 daybook_rapidcheck_parameters("max_success=30 max_size=40" tst_undoproperties)
 daybook_rapidcheck_parameters("max_success=20 max_size=600" tst_queueproperties)
@@ -42,7 +43,8 @@ if(NOT DAYBOOK_SERVER)
   message(STATUS "DAYBOOK_SERVER is off: omitting the tests that need the server")
   daybook_test_group(serverless
     FOLDERS app/profile
-    TESTS app/tst_importer.cpp integration/tst_cli.cpp integration/tst_clistats.cpp integration/tst_terminalescaping.cpp
+    TESTS app/tst_importer.cpp integration/tst_cli.cpp integration/tst_clistats.cpp integration/tst_portability.cpp
+      integration/tst_terminalescaping.cpp
     SOURCES support/installation.cpp
     LINK daybook_profile daybook_protocol rapidcheck Qt6::Sql
     PROGRAMS daybook-cli)

@@ -14,6 +14,7 @@
 #include <DaybookSync/Maintenance>
 
 #include <QAction>
+#include <QDir>
 
 #include <QFileInfo>
 #include <utility>
@@ -93,7 +94,8 @@ void BackupController::backUp(const QString &path)
                    m_progressDialog.reset();
                    if (count)
                        m_window.showSaved(
-                           tr("%Ln record(s) backed up to %1.", nullptr, static_cast<int>(*count)).arg(path),
+                           tr("%Ln record(s) backed up to %1.", nullptr, static_cast<int>(*count))
+                               .arg(QDir::toNativeSeparators(path)),
                            QFileInfo(path).path());
                    else if (count.error().kind != ErrorKind::Canceled)
                        m_window.showWarning(errorText(count.error()));

@@ -14,6 +14,7 @@
 
 #include <QAction>
 #include <QClipboard>
+#include <QDir>
 #include <QDragEnterEvent>
 #include <QFileDialog>
 #include <QGuiApplication>
@@ -223,8 +224,9 @@ void ImportExportController::startExport(const QString &path, const ExportScope 
             m_exportDialog.reset();
             m_window.dismissOutdatedConfirmation();
             if (count)
-                m_window.showSaved(
-                    tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count)).arg(path), path);
+                m_window.showSaved(tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count))
+                                       .arg(QDir::toNativeSeparators(path)),
+                                   path);
             else if (count.error().kind != ErrorKind::Canceled)
                 m_window.showError(count.error());
         },

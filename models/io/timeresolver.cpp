@@ -50,10 +50,17 @@ Instant clockTimeOf(QDate date, Milliseconds timeOfDay)
 
 QTimeZone parseTimeZoneName(QStringView text)
 {
-    // CET and similar names usually mean the zone including its summer time, which the IANA database defines.
-    static const QRegularExpression ianaPattern(uR"(\A([A-Z][a-z]+(/[\w+-]+){1,2}|[CEW]ET)\z)"_s);
+    // These names usually include summer time. Not every system has the links that the IANA database defines.
+    for (const auto &[name, id] :
+         {std::pair(u"CET", "Europe/Brussels"), {u"EET", "Europe/Athens"}, {u"WET", "Europe/Lisbon"}}) {
+        if (text == QStringView(name))
+            return QTimeZone(id);
+    }
+    // Unlike isTimeZoneIdAvailable(), the constructor knows earlier names such as Asia/Calcutta on every
+    // system.
+    static const QRegularExpression ianaPattern(uR"(\A[A-Z][a-z]+(/[\w+-]+){1,2}\z)"_s);
     if (ianaPattern.match(text.toString()).hasMatch())
-        return QTimeZone::isTimeZoneIdAvailable(text.toLatin1()) ? QTimeZone(text.toLatin1()) : QTimeZone();
+        return QTimeZone(text.toLatin1());
     const auto offset = parseUtcOffset(text);
     return offset ? QTimeZone(static_cast<int>(std::chrono::seconds(*offset).count())) : QTimeZone();
 }

@@ -7923,6 +7923,10 @@ Last error: %2 %3</source>
         <source>As saved for each tracker</source>
         <translation>트래커별로 저장된 이름 사용</translation>
     </message>
+    <message>
+        <source>No printer is installed. Add a printer, or save a PDF file.</source>
+        <translation>설치된 프린터가 없습니다. 프린터를 추가하거나 PDF 파일로 저장하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::RestoreDialog</name>

@@ -1,6 +1,11 @@
 #include "sync/core/offsetdatetime.h"
 
+#include "sync/core/filesystem.h"
+
+#include <QDeadlineTimer>
 #include <QDebug>
+#include <QMutex>
+#include <QTimeZone>
 #include <QVarLengthArray>
 
 #include <optional>
@@ -168,8 +173,22 @@ QDateTime OffsetDateTime::wallClock() const
 
 OffsetDateTime withLocalOffset(Instant instant)
 {
-    const int offset = toUtcDateTime(instant).toLocalTime().offsetFromUtc();
-    return {instant, floor<minutes>(seconds(offset))};
+    const QDateTime utc = toUtcDateTime(instant);
+    // The C runtime of Windows applies this year's rules to all years. The time zone also has the earlier
+    // rules.
+    if (isWindows && utc.date().year() < QDate::currentDate().year() && qEnvironmentVariableIsEmpty("TZ")) {
+        static QMutex mutex;
+        static QTimeZone zone;
+        static QDeadlineTimer expiry; // Loading the zone from the registry is slow.
+        const QMutexLocker lock(&mutex);
+        if (expiry.hasExpired()) {
+            zone = QTimeZone::systemTimeZone();
+            expiry.setRemainingTime(1s);
+        }
+        if (zone.isValid())
+            return {instant, floor<minutes>(seconds(zone.offsetFromUtc(utc)))};
+    }
+    return {instant, floor<minutes>(seconds(utc.toLocalTime().offsetFromUtc()))};
 }
 
 QList<OffsetDateTime> resolveLocalTime(const QDateTime &wallClock)

@@ -1,5 +1,6 @@
 #include "ui/account/signindialog.h"
 
+#include "sync/core/filesystem.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui_signindialog.h"
@@ -40,6 +41,8 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
     ui->signedOutLabel->hide();
     ui->signedOutAccounts->hide();
     ui->exportHintLabel->hide();
+    ui->keepInFileCheckBox->setHidden(isWindows); // Windows always has a keychain.
+    ui->keepInFileHintLabel->setHidden(isWindows);
     ui->serverHintLabel->setVisible(account.isLocalOnly());
     ui->localEntriesHintLabel->setVisible(hasLocalEntries);
     for (QLabel *hint :

@@ -1,5 +1,6 @@
 #include "ui/diagnostics/databaseerrordialog.h"
 
+#include "sync/core/filesystem.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/errortext.h"
 
@@ -67,9 +68,11 @@ DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
                     .arg(folder)};
     default:
         return {DatabaseErrorDialog::tr("The database cannot be opened."),
-                DatabaseErrorDialog::tr(
-                    "Check that this folder exists and is readable and writable, then try again:\n%1")
-                    .arg(folder)};
+                isNetworkPath(folder)
+                    ? error.detail + u'.'
+                    : DatabaseErrorDialog::tr(
+                          "Check that this folder exists and is readable and writable, then try again:\n%1")
+                          .arg(folder)};
     }
 }
 

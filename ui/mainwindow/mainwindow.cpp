@@ -28,6 +28,7 @@
 #include <QAction>
 #include <QCloseEvent>
 #include <QDesktopServices>
+#include <QDir>
 #include <QGuiApplication>
 #include <QKeyEvent>
 #include <QMenuBar>
@@ -235,7 +236,8 @@ void MainWindow::showSaved(const QString &text, const QString &path)
 {
     m_message->showWithButton(text, tr("Open"), [this, path] {
         if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path)))
-            m_message->showError(tr("No program could open %1. Open it from your file manager.").arg(path));
+            m_message->showError(tr("No program could open %1. Open it from your file manager.")
+                                     .arg(QDir::toNativeSeparators(path)));
     });
 }
 

@@ -1,5 +1,6 @@
 #include "ui/presentation/theme.h"
 
+#include "sync/core/filesystem.h"
 #include "sync/widgets/support/themedicon.h"
 #include "ui/presentation/flatstyle.h"
 
@@ -127,7 +128,11 @@ void applyTheme(Theme theme)
     QApplication::setPalette(QPalette()); // A palette without explicit colors follows the desktop.
     const QPalette desktop = QApplication::palette();
     const QPalette fallback = QApplication::style()->standardPalette();
-    if (usesFlatStyle && desktop.window() == fallback.window() && desktop.highlight() == fallback.highlight())
+    // On Windows, users choose these colors only in a contrast theme, which has a single background color.
+    const bool hasDefaultColors =
+        isWindows ? desktop.window() != desktop.base()
+                  : desktop.window() == fallback.window() && desktop.highlight() == fallback.highlight();
+    if (usesFlatStyle && hasDefaultColors)
         QApplication::setPalette(isDark(desktop) ? darkPalette() : lightPalette());
 }
 

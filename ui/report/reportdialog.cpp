@@ -1,6 +1,7 @@
 #include "ui/report/reportdialog.h"
 
 #include "models/statistics/figuretext.h"
+#include "sync/core/filesystem.h"
 #include "sync/widgets/support/elidedlabel.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/savefiledialog.h"
@@ -362,6 +363,8 @@ void ReportDialog::chooseFile()
 void ReportDialog::choosePrinter()
 {
     const auto printer = std::make_shared<QPrinter>(QPrinter::HighResolution);
+    if (isWindows && printer->outputFormat() != QPrinter::NativeFormat) // The dialog would not open.
+        return m_message->showError(tr("No printer is installed. Add a printer, or save a PDF file."));
     printer->setPageSize(m_document->pageSize());
     printer->setDocName(m_document->title());
     auto *dialog = new QPrintDialog(printer.get(), this);

@@ -3,6 +3,7 @@
 #include "models/io/datetimeparser.h"
 #include "models/io/numberparser.h"
 #include "models/io/textencoding.h"
+#include "models/io/timeresolver.h"
 #include "tests/support/testing.h"
 
 #include <QStringEncoder>
@@ -22,6 +23,8 @@ private Q_SLOTS:
     void asksForUncertainEncoding_data();
     void asksForUncertainEncoding();
     void truncatedCharacterIsStillUtf8();
+    void marksInvalidBytes();
+    void knowsZoneAliases();
     void splitsRows_data();
     void splitsRows();
     void parsesNumbers_data();
@@ -91,6 +94,24 @@ void TestCsv::asksForUncertainEncoding()
 void TestCsv::truncatedCharacterIsStillUtf8()
 {
     QCOMPARE(detectEncoding("M\xC3;" + QByteArray("\xC3\xBC ").repeated(30)).name, "utf-8");
+}
+
+void TestCsv::marksInvalidBytes()
+{
+    QCOMPARE(decodeText("\xB0\xA1,\xB0,1", "windows-949"), u"가,\uFFFD,1"_s);
+    QVERIFY(!isSupportedEncoding("windows-9"));
+}
+
+void TestCsv::knowsZoneAliases()
+{
+    const QDateTime summer = QDateTime::fromString(u"2026-07-01T00:00:00Z"_s, Qt::ISODate);
+    for (const auto &[name, minutes] : {std::pair(u"WET", 60),
+                                        {u"CET", 120},
+                                        {u"EET", 180},
+                                        {u"Asia/Calcutta", 330},
+                                        {u"Europe/Kiev", 180}})
+        QCOMPARE(parseTimeZoneName(name).offsetFromUtc(summer), minutes * 60);
+    QVERIFY(!parseTimeZoneName(u"Europe/Atlantis").isValid());
 }
 
 void TestCsv::splitsRows_data()
