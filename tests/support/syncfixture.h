@@ -24,6 +24,8 @@ namespace daybook {
 /// clock, timers and transports are fakes.
 class SyncFixture
 {
+    QTemporaryDir m_folder; // Destroyed last, because Windows cannot delete an open database.
+
 public:
     using RequestHandler = std::function<TransportReply(const TransportRequest &)>;
 
@@ -224,7 +226,6 @@ private:
     }
 
     Schema m_schema;
-    QTemporaryDir m_folder;
     AccountId m_account;
     FakeTimer *m_sessionTimer = nullptr;
     int m_startCount = 0;

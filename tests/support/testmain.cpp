@@ -38,6 +38,8 @@ void failOnQtWarning(QtMsgType type, const QMessageLogContext &context, const QS
         return qtTestMessageHandler(type, context, message);
     if (message.startsWith(u"This plugin does not support"))
         return; // The offscreen platform has no window manager.
+    if (message == u"Failed to enumerate ciphers")
+        return; // Wine does not implement this part of Schannel.
     const std::lock_guard lock(warningMutex);
     if (!QByteArrayView(context.category).startsWith("daybook.")) {
         QTest::failOnWarning(qUtf8Printable(message));

@@ -1,5 +1,6 @@
 #include "sync/account/credentialstore.h"
 
+#include "sync/core/filesystem.h"
 #include "tests/support/testing.h"
 
 #include <QDirIterator>
@@ -283,7 +284,8 @@ void TestCredentialStore::clearIgnoresLockedKeychainThatWasNeverUsed()
 
 void TestCredentialStore::reportsUnwritableTokenFile()
 {
-    QFile blockingFile(m_home->filePath(QStringLiteral("daybook"))); // A file blocks the path of the folder.
+    // A file blocks the path of the folder.
+    QFile blockingFile(m_home->filePath(QLatin1StringView(isWindows ? "daybook-sessions" : "daybook")));
     QVERIFY(blockingFile.open(QIODevice::WriteOnly));
     CredentialStore store(scope("a", true));
     const auto saveResult = save(store, firstTokens);

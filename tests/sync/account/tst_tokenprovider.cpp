@@ -370,6 +370,9 @@ void TestTokenProvider::reportsLockFileFailure()
     const QTemporaryDir folder;
     TokenFixture fixture;
     fixture.storage->lockPath = folder.filePath(QStringLiteral("missing/refresh.lock"));
+#ifdef Q_OS_WIN
+    QTest::ignoreMessage(QtWarningMsg, "Got unexpected locking error 3");
+#endif
     const auto provider = fixture.createProvider();
     fixture.requestToken(*provider);
     fixture.rejectToken(*provider, oldPair.accessToken);

@@ -3,7 +3,7 @@
 
 namespace daybook::tst_earlierzonerules {
 
-/// CTest runs this class in the time zone of São Paulo, which abolished daylight saving time in 2019.
+/// CTest runs this class in the time zone of New York, where daylight saving time began in April until 2006.
 class TestEarlierZoneRules : public QObject
 {
     Q_OBJECT
@@ -12,7 +12,7 @@ private Q_SLOTS:
     void usesRulesOfYear()
     {
         for (const char *text :
-             {"2018-01-20T12:00:00-02:00", "2018-07-20T12:00:00-03:00", "2021-01-20T12:00:00-03:00"})
+             {"2006-03-20T12:00:00-05:00", "2006-07-20T12:00:00-04:00", "2007-03-20T12:00:00-04:00"})
             QCOMPARE(withLocalOffset(OffsetDateTime::fromRfc3339(text)->instant).toRfc3339(),
                      QLatin1StringView(text));
     }

@@ -148,7 +148,7 @@ void TestOffsetDateTime::resolvesLocalTime_data()
     QTest::addColumn<QString>("expected");
     const auto row = [](const char *name, const char *zone, const char *wallClock, const char *expected) {
         QTest::newRow(name) << QByteArray(zone)
-                            << QDateTime::fromString(QString::fromLatin1(wallClock), Qt::ISODate)
+                            << QDateTime::fromString(QString::fromLatin1(wallClock) + u'Z', Qt::ISODate)
                             << QString::fromLatin1(expected);
     };
     row("regular day", "Europe/Berlin", "2026-01-15T02:30:00", "2026-01-15T02:30:00+01:00");

@@ -21,7 +21,12 @@ private Q_SLOTS:
         m_transfer = unwrap(AccountTransfer::open(m_fixture->handle()));
     }
 
-    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
+    void cleanup()
+    {
+        m_transfer.reset();
+        m_local.reset();
+        QCOMPARE(m_fixture->integrityViolations(), QString());
+    }
 
     void transfersLocalEntries()
     {

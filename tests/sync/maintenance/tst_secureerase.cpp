@@ -22,7 +22,11 @@ private Q_SLOTS:
         m_erase = unwrap(SecureErase::open(m_fixture->handle()));
     }
 
-    void cleanup() { QCOMPARE(m_fixture->integrityViolations(), QString()); }
+    void cleanup()
+    {
+        m_erase.reset();
+        QCOMPARE(m_fixture->integrityViolations(), QString());
+    }
 
     void listsAndDiscardsUnsyncedEntries()
     {

@@ -239,8 +239,9 @@ void TestHttpJob::unreachableNetworkIsNotConnected()
 
 void TestHttpJob::failedHandshakeIsNotConnected()
 {
-    ScriptedServer server(
-        {Step{.bytes = "HTTP/1.1 400 Bad Request\r\n\r\n", .closeConnection = true, .respondEarly = true}});
+    // Wine reads the start of the response as the length of a TLS record, and waits for that many bytes.
+    const QByteArray response = "HTTP/1.1 400 Bad Request\r\n\r\n" + QByteArray(21'000, ' ');
+    ScriptedServer server({Step{.bytes = response, .closeConnection = true, .respondEarly = true}});
     QUrl url = server.url();
     url.setScheme(QStringLiteral("https"));
     NetworkTransport transport;

@@ -10,6 +10,8 @@ class TestAccountRepository : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
+    void cleanup() { m_connection.reset(); }
+
     void init()
     {
         m_folder = std::make_unique<QTemporaryDir>();
