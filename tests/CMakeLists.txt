@@ -17,8 +17,8 @@ daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS 
 daybook_test_group(client FOLDERS sync/network sync/account sync/client
   LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
 
-set_tests_properties(tst_earlierzonerules PROPERTIES ENVIRONMENT_MODIFICATION TZ=set:America/New_York
-  RUN_SERIAL "${WIN32}") # The processes of a Wine prefix share the name of the time zone.
+set_tests_properties(tst_earlierzonerules PROPERTIES ENVIRONMENT_MODIFICATION
+  "TZ=set:America/New_York;WINEPREFIX=string_append:-new-york") # The processes of a Wine prefix share one time zone.
 daybook_rapidcheck_parameters("max_success=1000" tst_protocolproperties)
 daybook_rapidcheck_parameters("max_success=30 max_size=40" tst_undoproperties)
 daybook_rapidcheck_parameters("max_success=20 max_size=600" tst_queueproperties)

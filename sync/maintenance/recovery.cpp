@@ -424,8 +424,9 @@ Result<QString> replaceDatabase(const QString &path, RecoveredDatabase recovered
         TRY_ASSIGN(const bool exists, fileExists(from));
         if (!exists)
             continue;
-        std::filesystem::create_hard_link(native(from), native(to), errorCode);
-        if (errorCode && !QFile::copy(from, to)) // Not every file system supports hard links.
+        if (!isWindows) // Windows could not remove the link again while another program has the file open.
+            std::filesystem::create_hard_link(native(from), native(to), errorCode);
+        if ((isWindows || errorCode) && !QFile::copy(from, to)) // Not every file system supports hard links.
             return Error{ErrorKind::StoreUnavailable, u"cannot create %1"_s.arg(to)};
     }
     if (!syncFolder(file.absolutePath()))
