@@ -19,6 +19,7 @@ daybook_test_group(client FOLDERS sync/network sync/account sync/client
 
 set_tests_properties(tst_earlierzonerules PROPERTIES ENVIRONMENT_MODIFICATION
   "TZ=set:America/New_York;WINEPREFIX=string_append:-new-york") # The processes of a Wine prefix share one time zone.
+set_tests_properties(tst_storecrash PROPERTIES TIMEOUT 900) # Starts hundreds of processes.
 daybook_rapidcheck_parameters("max_success=1000" tst_protocolproperties)
 daybook_rapidcheck_parameters("max_success=30 max_size=40" tst_undoproperties)
 daybook_rapidcheck_parameters("max_success=20 max_size=600" tst_queueproperties)
