@@ -663,10 +663,11 @@ Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
             continue;
         const qint64 first = std::abs((*filled)->number.thousandths());
         const QDateTime clock = row.entry->recordedAt().wallClock();
+        // A file may omit the seconds or the milliseconds.
+        const QDateTime end = clock.addSecs(clock.time().second() == 0 ? 60 : 1);
         TRY_ASSIGN(const auto records,
-                   m_store.records(Query(entryCollection().name)
-                                       .whereLocalTime(u"recordedAt"_s, clock, clock.addMSecs(1))
-                                       .limit(100)));
+                   m_store.records(
+                       Query(entryCollection().name).whereLocalTime(u"recordedAt"_s, clock, end).limit(100)));
         QSet<QString> keys;
         for (const Record &record : records) {
             const EntryFields other = EntryFields::from(record.fields);

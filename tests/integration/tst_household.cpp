@@ -306,6 +306,23 @@ private Q_SLOTS:
             B: import FOLDER/sheet.csv --accept => added: 4,
             AB: stats Gas --json => "exactTotal": "70"
             B: list => ^\S+ 2026-03-02 7 \S+ \S+ 2026-03-01T09:00:00\+09:00 25 )");
+        row("a tracker is named like a direction or a unit", R"(
+            file 1.csv: Date,Tracker,Count|2026-01-01,Steps,8000|2026-01-02,Steps,9000
+            A: tracker add Expenses --template expenses
+            A: add 11 --tracker Expenses --at 2026-01-01T09:00:01.250Z
+            A: add 22 --tracker Expenses --at 2026-01-02T09:00:02.500Z
+            A: export FOLDER/sheet.csv --spreadsheet
+            A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 2,
+            A: import FOLDER/sheet.csv --tracker Other --accept => already has nearly all
+            B: import FOLDER/sheet.csv --accept => added: 2,
+            B: list --tracker Expenses => ^\S+ \S+ 22.00 .* 11.00
+            B: import FOLDER/1.csv --accept => new tracker 'Steps')");
+        row("each tracker in a file keeps its signs", R"(
+            file 1.csv: Date,Tracker,Amount,Income|2026-01-01,Bank,-1,|2026-01-02,Bank,-2,|2026-01-03,Cash,3,|2026-01-04,Cash,,900
+            A: tracker add Cash --template expenses
+            A: add 3 --tracker Cash --at 2026-01-03
+            A: import FOLDER/1.csv --accept => added: 3, changed: 0, duplicates: 1,.*900.00( \S+)? in total
+            A: list --tracker Bank => 2026-01-02 -2 .* 2026-01-01 -1 )");
         row("a spreadsheet export has entries without values", R"(
             A: tracker add Weight --template weight
             A: tracker add Diary --field Value

@@ -61,7 +61,7 @@ QString effectOf(const SeriesField &values, const TrackerField &field, TrackerKi
             text(values.latest.second < values.earliest.second
                      ? values.riseSum
                      : double(values.latest.second - values.earliest.second)));
-    if (kind == TrackerKind::Amount && spendingSign != 0) {
+    if (kind == TrackerKind::Amount && spendingSign != 0 && !field.isIncome) {
         const double spent = spendingSign > 0 ? values.positiveSum : -values.negativeSum;
         return ImportPlan::tr("%1 spent, %2 received")
             .arg(text(spent), text(values.positiveSum - values.negativeSum - spent));

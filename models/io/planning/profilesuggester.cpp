@@ -120,10 +120,8 @@ void ProfileSuggester::addRules(bool usesTableName)
     const int tracker = int(m_roles.indexOf(ColumnRole::Tracker));
     const bool hasWholeNames =
         tracker >= 0 && !values.isEmpty() &&
-        (m_columns[tracker].isNamed({Term::Tracker}) || isGenericFieldName(m_columns[values[0]].name.name));
-    // Daybook's own layout has such a column.
-    m_profile.importsNotes |=
-        tracker >= 0 && !hasRule(tracker) && m_columns[tracker].isNamed({Term::Tracker});
+        (m_detector.namesTrackers() || isGenericFieldName(m_columns[values[0]].name.name));
+    m_profile.importsNotes |= m_detector.namesTrackers() && !hasRule(tracker);
     QHash<int, QString> seriesNames;
     for (const int i : values) {
         QString series = seriesFor(i, seriesNames);
@@ -324,8 +322,9 @@ void ProfileSuggester::suggestSigns()
                       : amount.creditMarks > 0                         ? Signs::CreditMarks
                       : balance >= 0 && m_detector.signsBetween(first, balance).contains(-1) ? Signs::Balance
                                                                                              : Signs::Written;
+    // Each tracker in a file has its own convention, so the majority of the rows proves nothing.
     if (hasDirection || m_profile.signs != Signs::Written ||
-        (isMoney &&
+        (isMoney && !m_detector.namesTrackers() &&
          (amount.negatives * 2 > amount.numbers ||
           (balance >= 0 && amount.negatives > 0 && m_detector.signsBetween(first, balance).contains(-1)))))
         m_profile.spendingSign = -1;

@@ -56,6 +56,9 @@ void RoleDetector::detect(QList<ColumnRule> &rules)
     }
     groupRepeatedColumns();
     detectTime();
+    // The name of a tracker can look like a direction ("Expenses") or a unit ("Steps").
+    assignWhere(ColumnRole::Tracker,
+                [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
     detectTimeOfDay();
     detectValues();
     detectBalance();
@@ -331,7 +334,8 @@ void RoleDetector::detectBalance()
     const auto isLarge = [this](int i) {
         return m_columns[i].largestPlainNumber >= 1'000'000 || m_columns[i].isMoney();
     };
-    if (values.size() == 2 && valueColumns().size() == 2 && m_columns[values[0]].group.isEmpty() &&
+    if (!namesTrackers() && values.size() == 2 && valueColumns().size() == 2 &&
+        m_columns[values[0]].group.isEmpty() &&
         used(values[0]) + used(values[1]) == m_columns[values[0]].rowCount &&
         (m_roles.contains(Balance) || isLarge(values[0]) || isLarge(values[1])))
         askForRole(
@@ -412,7 +416,6 @@ void RoleDetector::detectTexts()
         return isFreeText(column) && column.maxLength <= maximumTrackerNameCodePoints &&
                !column.isNamed({Term::Note});
     };
-    assignWhere(Tracker, [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
     for (const Term term : {Term::Category, Term::SeriesName, Term::Source})
         assignWhere(Tracker, [&](const ColumnSummary &column) {
             return isGeneric && hasNames(column) && column.isNamed({term});
@@ -484,6 +487,12 @@ QList<int> RoleDetector::valueColumns() const
     QList<int> columns = columnsWith(ColumnRole::Value);
     std::ranges::stable_sort(columns, {}, [this](int i) { return m_ranks[i]; });
     return columnsWith(ColumnRole::Debit) + columnsWith(ColumnRole::Credit) + columns;
+}
+
+bool RoleDetector::namesTrackers() const
+{
+    const qsizetype column = m_roles.indexOf(ColumnRole::Tracker);
+    return column >= 0 && m_columns[column].isNamed({Term::Tracker});
 }
 
 void RoleDetector::ask(const ImportQuestion &question)

@@ -26,6 +26,8 @@ public:
     const QList<int> &unassignedNumbers() const { return m_unassignedNumbers; }
     QList<int> columnsWith(ColumnRole role) const;
     QList<int> valueColumns() const; ///< the most suitable primary field first
+    /// Returns true if the table has a column "Tracker", as in Daybook's layout for spreadsheets.
+    bool namesTrackers() const;
     QList<int> signsBetween(int amount, int balance) const;
 
 private:
