@@ -3,16 +3,36 @@
 #include "models/entry/fieldtext.h"
 #include "models/io/csvformat.h"
 #include "models/tracker/valuetext.h"
+#include "sync/core/filesystem.h"
 
 #include <QRegularExpression>
+#include <QSettings>
 
 using namespace Qt::StringLiterals;
 
 namespace daybook {
 
+namespace {
+
+/// Returns the separator that spreadsheets expect between cells. Excel uses a regional setting of Windows.
+QLatin1Char listSeparator(const QLocale &locale)
+{
+    if (isWindows && locale == QLocale::system()) {
+        const QSettings region(uR"(HKEY_CURRENT_USER\Control Panel\International)"_s,
+                               QSettings::NativeFormat);
+        const QString separator = region.value("sList").toString();
+        if (separator == u';' || separator == u'|')
+            return QLatin1Char(separator.front().toLatin1());
+    }
+    return QLatin1Char(locale.decimalPoint() == u',' ? ';' : ',');
+}
+
+} // namespace
+
 SpreadsheetFormatter::SpreadsheetFormatter(TrackerList trackers, const QLocale &locale)
     : m_trackers(std::move(trackers)),
       m_locale(locale),
+      m_separator(listSeparator(locale)),
       m_dateFormat(locale.dateFormat(QLocale::ShortFormat))
 {
     static const QRegularExpression year(u"y+"_s);
@@ -115,8 +135,7 @@ QString SpreadsheetFormatter::zoneOf(const OffsetDateTime &time) const
 
 QByteArray SpreadsheetFormatter::toLine(const QStringList &cells) const
 {
-    // Where the decimal separator is a comma, spreadsheets expect semicolons between the cells.
-    return toCsvRow(cells, QLatin1Char(m_locale.decimalPoint() == u',' ? ';' : ',')).toUtf8();
+    return toCsvRow(cells, m_separator).toUtf8();
 }
 
 } // namespace daybook

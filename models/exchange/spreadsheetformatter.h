@@ -29,6 +29,7 @@ private:
 
     TrackerList m_trackers;
     QLocale m_locale;
+    QLatin1Char m_separator;
     QString m_dateFormat;
     QStringList m_valueTitles;
     QStringList m_textFields;

@@ -205,8 +205,9 @@ QList<Decimal> Decimal::parseCandidates(const QString &text, const QLocale &loca
     const auto localValue = parseWithSeparators(
         input, pointMayBeGroupSeparator ? Separators{u'.', u','} : localSeparators, locale);
     const auto pointValue = parseWithSeparators(input, {u',', u'.'}, locale);
+    // If the locale does not use commas in numbers, as in Switzerland, 1,234 can have either meaning.
     if (!localValue)
-        return pointValue ? QList{*pointValue} : QList<Decimal>();
+        return pointValue && !parseWithDecimalComma(input) ? QList{*pointValue} : QList<Decimal>();
     return pointMayBeGroupSeparator && pointValue ? QList{*localValue, *pointValue} : QList{*localValue};
 }
 

@@ -157,6 +157,9 @@ void TestDecimal::parsesUserInput_data()
     row("four fraction digits", english, QStringLiteral("1.2345"), "");
     row("exponent", english, QStringLiteral("1e3"), "");
     row("word", english, QStringLiteral("twelve"), "");
+    const QLocale swiss(QLocale::German, QLocale::Switzerland);
+    row("Swiss group", swiss, QStringLiteral("1'234.5"), "1234.5");
+    row("Swiss comma", swiss, QStringLiteral("1,234"), "");
     row("empty", english, QString(), "");
     row("point only", english, QStringLiteral("."), "");
     row("sign only", english, QStringLiteral("-"), "");
