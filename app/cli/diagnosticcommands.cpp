@@ -127,7 +127,11 @@ Result<ExitCode> runRescue(const CommandContext &context)
                               "snapshots with 'daybook-cli snapshots' and use 'daybook-cli restore'.\n"_s.arg(
                                   formatInstant(snapshots.first().createdAt)));
     context.console.showProgress(u"Recovering the database..."_s);
-    TRY_ASSIGN(const auto recovery, recoverDatabase(context.paths.database()));
+    auto recovered = recoverDatabase(context.paths.database());
+    if (!recovered && recovered.error().kind == ErrorKind::StoreBusy)
+        return Error{ErrorKind::StoreBusy,
+                     u"the database is in use; quit Daybook, and run the command again"_s};
+    TRY_ASSIGN(const auto recovery, std::move(recovered));
     // Print the location of the previous file even if the following check fails.
     if (!context.console.isJson()) {
         context.console.print(u"recovered: %1 (%2 unsynced), lost: %3\n"_s.arg(

@@ -79,7 +79,7 @@ QString formatTimeAndValues(const Tracker &tracker, const EntryFields &entry)
         numbers += formatNumber(field, tracker.valueOf(entry, field.key));
     while (!numbers.isEmpty() && numbers.last().isEmpty())
         numbers.removeLast();
-    return u"%1  %2"_s.arg(entry.recordedAt.toRfc3339().left(hasTimeOfDay(entry.recordedAt) ? -1 : 10), -25)
+    return u"%1  %2"_s.arg(entry.recordedAt.toRfc3339().left(hasTimeOfDay(entry.recordedAt) ? -1 : 10), -29)
         .arg(numbers.join(u'/'), 12);
 }
 

@@ -19,6 +19,7 @@
 #include "sync/testhooks/failpoint.h"
 
 #include <QCoreApplication>
+#include <QFile>
 #include <QFileInfo>
 #include <QFutureWatcher>
 #include <QLockFile>
@@ -135,7 +136,8 @@ private:
     void continueAfterDiscard()
     {
         const auto lock = createDiscardLock(m_manager.database);
-        if (!lock->tryLock(0) && lock->error() == QLockFile::LockFailedError)
+        if (QFile::exists(lock->fileName()) && !lock->tryLock(0) &&
+            lock->error() == QLockFile::LockFailedError)
             return QTimer::singleShot(Milliseconds(100), this, [this] { continueAfterDiscard(); });
         lock->unlock();
         if (const auto handled = isCanceled() ? Result<void>() : handleSession(); !handled)

@@ -26,6 +26,13 @@ private Q_SLOTS:
         QCOMPARE(cli(u"add 1 --note precious"_s).exitCode, 0);
     }
 
+    void recoveryAsksToQuitOtherProcess()
+    {
+        const auto connection = Connection::openOrCreate(database(), latestSchemaVersion, {}).value();
+        const ProcessResult result = cli(u"rescue"_s);
+        QVERIFY2(result.exitCode == 1 && result.errorOutput.contains("quit Daybook"), result.description());
+    }
+
     void reportsCauseOfFailure_data()
     {
         QTest::addColumn<QString>("command");

@@ -195,6 +195,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
 {
     undo->setAutoRepeat(false); // The user must be able to read the effect of each step.
     redo->setAutoRepeat(false);
+    redo->setShortcuts({redo->shortcut(), Qt::CTRL | Qt::Key_Y});
     workOffline->setCheckable(true);
     syncDetails->setCheckable(true);
     chart->setCheckable(true);

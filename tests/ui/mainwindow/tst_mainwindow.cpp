@@ -108,6 +108,8 @@ private Q_SLOTS:
         QCOMPARE(undoSpy.size(), 1);
         QTest::keyClick(&table(), Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
         QCOMPARE(redoSpy.size(), 1);
+        QTest::keyClick(&table(), Qt::Key_Y, Qt::ControlModifier);
+        QCOMPARE(redoSpy.size(), 2);
         viewState.undo = {MutationKind::Add, {}};
         window().state().setStatus(viewState);
         QVERIFY(undo.isEnabled() && !redo.isEnabled());
