@@ -319,9 +319,9 @@ private Q_SLOTS:
             B: import FOLDER/1.csv --accept => new tracker 'Steps')");
         row("each tracker in a file keeps its signs", R"(
             file 1.csv: Date,Tracker,Amount,Income|2026-01-01,Bank,-1,|2026-01-02,Bank,-2,|2026-01-03,Cash,3,|2026-01-04,Cash,,900
-            A: tracker add Cash --template expenses
+            A: tracker add Cash --template budget
             A: add 3 --tracker Cash --at 2026-01-03
-            A: import FOLDER/1.csv --accept => added: 3, changed: 0, duplicates: 1,.*900.00( \S+)? in total
+            A: import FOLDER/1.csv --accept => added: 3, changed: 0, duplicates: 1,.*900,00 € in total
             A: list --tracker Bank => 2026-01-02 -2 .* 2026-01-01 -1 )");
         row("a spreadsheet export has entries without values", R"(
             A: tracker add Weight --template weight
