@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QLibrary>
+#include <QLocale>
 #include <QProcess>
 #include <QStandardPaths>
 #include <QStringDecoder>
@@ -79,6 +80,11 @@ void initializeProcess()
     // Cygwin sets an IANA id, which the C runtime would misread as UTC with American daylight saving time.
     if (qgetenv("TZ").contains('/'))
         qunsetenv("TZ");
+    // Users can set both separators to the same character. Eight thousand would then look like eight.
+    if (QLocale locale; locale.groupSeparator() == locale.decimalPoint()) {
+        locale.setNumberOptions(QLocale::OmitGroupSeparator);
+        QLocale::setDefault(locale);
+    }
 }
 
 bool isDecodableArgument(const char *) { return true; }

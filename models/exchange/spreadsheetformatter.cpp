@@ -17,7 +17,7 @@ namespace {
 /// Returns the separator that spreadsheets expect between cells. Excel uses a regional setting of Windows.
 QLatin1Char listSeparator(const QLocale &locale)
 {
-    if (isWindows && locale == QLocale::system()) {
+    if (isWindows && locale.name() == QLocale::system().name()) {
         const QSettings region(uR"(HKEY_CURRENT_USER\Control Panel\International)"_s,
                                QSettings::NativeFormat);
         const QString separator = region.value("sList").toString();

@@ -28,7 +28,7 @@
   </provides>
   <content_rating type="oars-1.1"/>
   <releases>
-    <release version="2.0.0" date="2027-01-01">
+    <release version="2.0.0" date="2027-01-02">
       <description>
         <p>
           This release adds recording on a phone, goals, recurring entries, calculated fields and automatic backups.
