@@ -9,11 +9,41 @@
 
 #include <QTimer>
 
+#include <atomic>
 #include <optional>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Drops requests while a switch to offline mode waits for the sync thread. The switch then aborts their
+/// calls.
+///
+/// Without this, a busy thread could send a change that was saved after SyncService::setWorkingOffline().
+class OfflineGate final : public Transport
+{
+public:
+    OfflineGate(std::unique_ptr<Transport> transport, const std::atomic<int> &pendingSwitches)
+        : m_transport(std::move(transport)),
+          m_pendingSwitches(pendingSwitches)
+    {
+    }
+
+    std::unique_ptr<TransportCall> send(const TransportRequest &request, Handler handler) override
+    {
+        return m_pendingSwitches > 0 ? std::make_unique<TransportCall>()
+                                     : m_transport->send(request, std::move(handler));
+    }
+    bool supportsBatches() const override { return m_transport->supportsBatches(); }
+
+private:
+    std::unique_ptr<Transport> m_transport;
+    const std::atomic<int> &m_pendingSwitches;
+};
+
+} // namespace
 
 /// Creates, owns and destroys the worker and its dependencies in the sync thread.
 class SyncService::WorkerHost final : public QObject
@@ -31,6 +61,8 @@ public:
     void close();
     /// Runs \p task on the worker. Retries opening the database first, and skips the task if that fails.
     void withWorker(const std::function<void(SyncWorker &)> &task);
+    /// Stops pushes until the matching setWorkingOffline(true) has run. This function is thread-safe.
+    void announceOffline() { ++m_pendingOfflineSwitches; }
     void setWorkingOffline(bool offline);
     void setSingleStepping(bool enabled);
 
@@ -43,6 +75,7 @@ private:
     SyncService &m_service; ///< outlives the thread; use only through queued calls
 
     QTimer m_reopenTimer{this}; ///< a child, so that moveToThread() moves it too
+    std::atomic<int> m_pendingOfflineSwitches = 0;
     bool m_isWorkingOffline = false;
     bool m_isSingleStepping = false;
     std::optional<LeaseOwner> m_leaseOwner;
@@ -76,11 +109,12 @@ std::unique_ptr<SyncWorker> SyncService::WorkerHost::createWorker(std::unique_pt
         const TransportFactory &factory = m_configuration.transportFactory;
         return factory ? factory() : std::make_unique<NetworkTransport>();
     };
-    return std::make_unique<SyncWorker>(
-        SyncWorker::Dependencies{std::move(store), createTransport(), createTransport(), createTransport(),
-                                 m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
-                                 std::make_unique<EventLoopTimer>(), *m_configuration.database.clock,
-                                 *m_configuration.database.random, m_configuration.longPollTimeout});
+    auto pushTransport = std::make_unique<OfflineGate>(createTransport(), m_pendingOfflineSwitches);
+    return std::make_unique<SyncWorker>(SyncWorker::Dependencies{
+        std::move(store), std::move(pushTransport), createTransport(), createTransport(),
+        m_configuration.tokenStoreFactory(), std::make_unique<EventLoopTimer>(),
+        std::make_unique<EventLoopTimer>(), *m_configuration.database.clock, *m_configuration.database.random,
+        m_configuration.longPollTimeout});
 }
 
 /// The service lives in another thread, so these connections are queued.
@@ -125,6 +159,8 @@ void SyncService::WorkerHost::setWorkingOffline(bool offline)
 {
     m_isWorkingOffline = offline;
     withWorker([offline](SyncWorker &worker) { worker.setWorkingOffline(offline); });
+    if (offline)
+        --m_pendingOfflineSwitches;
 }
 
 void SyncService::WorkerHost::setSingleStepping(bool enabled)
@@ -181,6 +217,8 @@ void SyncService::syncNow()
 
 void SyncService::setWorkingOffline(bool offline)
 {
+    if (offline)
+        m_host->announceOffline();
     post([offline](WorkerHost &host) { host.setWorkingOffline(offline); });
 }
 

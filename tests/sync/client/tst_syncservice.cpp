@@ -10,9 +10,11 @@
 #include "tests/support/testing.h"
 
 #include <QDeadlineTimer>
+#include <QSemaphore>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
+#include <atomic>
 #include <filesystem>
 
 namespace daybook::tst_syncservice {
@@ -153,6 +155,38 @@ private Q_SLOTS:
         WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/entries"));
     }
 
+    void busyThreadDoesNotSendEntrySavedOffline()
+    {
+        ScriptedServer server({noResponse});
+        openStore(server);
+        std::atomic<int> pushCount = 0;
+        std::atomic<int> pullCount = 0;
+        QSemaphore mayContinue;
+        SyncService::Configuration blocking = configuration();
+        blocking.transportFactory = [&] {
+            return std::make_unique<NetworkTransport>(TrustedCertificates(), [&](QNetworkRequest &request) {
+                if (request.url().path() == u"/v1/entries")
+                    ++pushCount;
+                else if (++pullCount == 1)
+                    mayContinue.tryAcquire(1, testTimeoutMs);
+            });
+        };
+        SyncService service(blocking);
+        service.start();
+        WAIT_COMPARE(pullCount.load(), 1);
+
+        service.wake(AttemptTrigger::NewOperation); // The thread handles this first.
+        service.setWorkingOffline(true);
+        QVERIFY(m_store->addEntry({Decimal(), {m_clock.now()}, {}, {}}));
+        mayContinue.release();
+        WAIT_COMPARE(service.status().connection, ConnectionState::WorkingOffline);
+        QCOMPARE(pushCount.load(), 0);
+        QCOMPARE(onlyOperation().state, OperationState::Pending);
+
+        service.setWorkingOffline(false);
+        WAIT_COMPARE(pushCount.load(), 1);
+    }
+
     void replacesFaultsWhileRunning()
     {
         ScriptedServer server({captivePortal});
@@ -275,7 +309,7 @@ private Q_SLOTS:
 private:
     QString path() const { return m_folder->filePath(QStringLiteral("daybook.sqlite")); }
 
-    RecordId addEntry(const ScriptedServer &server)
+    void openStore(const ScriptedServer &server)
     {
         const auto connection = openDatabase(path(), daybookSchema()).value();
         auto transaction = Transaction::begin(*connection).value();
@@ -288,6 +322,11 @@ private:
         if (!transaction.commit())
             qFatal("cannot create the account");
         m_store = EntryStore::open({path(), daybookSchema(), m_account, &m_clock, &m_random}).value();
+    }
+
+    RecordId addEntry(const ScriptedServer &server)
+    {
+        openStore(server);
         return m_store->addEntry({Decimal(), {m_clock.now()}, {}, {}}).value();
     }
 
