@@ -105,7 +105,10 @@ void SignInController::createDialog(const Account &account, bool hasLocalEntries
             watch(m_database.accounts().changeServer({server, username, password, allowsFile}, accountId));
         });
     connect(dialog, &SignInDialog::removeDataRequested, &m_accounts, &AccountController::removeData);
-    connect(dialog, &QDialog::rejected, this, [this] { m_request.cancel(); });
+    connect(dialog, &QDialog::rejected, this, [this] {
+        if (!m_request.isFinished()) // Otherwise, Qt 6.4 would write to the freed continuation.
+            m_request.cancel();
+    });
 }
 
 void SignInController::watch(const AccountFuture<SignInResult> &future, bool isSignUp)
