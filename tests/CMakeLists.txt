@@ -159,10 +159,11 @@ if(NOT EXISTS ${DAYBOOK_POSTGRESQL_FOLDER}/../lib/citus.so) # CTest lists these 
   set_tests_properties(tst_citus tst_distributionkeys_citus ${citus_tests} PROPERTIES DISABLED ON)
 endif()
 
-# This test checks the cost of password hashing, which the test presets lower.
 # Overwrite freed memory, because AddressSanitizer does not see a use after free within Qt.
 set_property(TEST tst_accountmanagement APPEND PROPERTY ENVIRONMENT_MODIFICATION
   GLIBC_TUNABLES=set:glibc.malloc.perturb=165:glibc.malloc.tcache_count=0)
+
+# This test checks the cost of password hashing, which the test presets lower.
 set_tests_properties(tst_service PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TEST_FAST_PASSWORD_HASH=unset:)
 
 # This test imports each sample five times, which takes minutes with sanitizers.
