@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 if(CMAKE_SOURCE_DIR STREQUAL CMAKE_CURRENT_SOURCE_DIR) # Cache variables would also change a project that embeds Daybook.
-  set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo or MinSizeRel")
+  set(CMAKE_BUILD_TYPE Release CACHE STRING "Debug, Release, RelWithDebInfo, MinSizeRel or Quick")
   option(CMAKE_UNITY_BUILD "Compile several source files as one translation unit" ON)
   set(CMAKE_UNITY_BUILD_BATCH_SIZE 32 CACHE STRING "Source files per translation unit")
   set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
@@ -21,10 +21,8 @@ set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF) # moc reads no generated files.
 option(DAYBOOK_LIBRARY_ONLY "Build only the DaybookSync library; its Widgets module is optional" ${is_embedded})
 option(DAYBOOK_INSTALL_LIBRARY "Add the install rules of the DaybookSync library" ${PROJECT_IS_TOP_LEVEL})
 option(DAYBOOK_SERVER "Build daybook-server" ${LINUX})
-option(DAYBOOK_KEYCHAIN "Store sessions in the system keychain (requires QtKeychain)" ON)
 option(DAYBOOK_NOTIFICATIONS "Show freedesktop.org notifications (requires Qt D-Bus)" ${LINUX})
 option(DAYBOOK_TESTS "Build the tests, and add the daybook-bench target" OFF)
-option(DAYBOOK_CRASH_POINTS "Enable DAYBOOK_CRASH_AT and DAYBOOK_TEST_FAST_PASSWORD_HASH (tests only)" OFF)
 option(DAYBOOK_FUZZ "Build the fuzz targets (Clang only)" OFF)
 option(DAYBOOK_PRECOMPILED_HEADERS "Precompile the most common Qt and standard headers" OFF)
 set(DAYBOOK_SANITIZE "" CACHE STRING "Sanitizers, in the syntax of -fsanitize=")
@@ -42,6 +40,14 @@ else()
   find_package(CLI11 2.1 CONFIG REQUIRED)
 endif()
 
+if(DAYBOOK_SERVER)
+  find_package(SQLite3 3.37 REQUIRED)
+  if(NOT TARGET SQLite3::SQLite3) # Older versions of CMake have only the deprecated name.
+    add_library(SQLite3::SQLite3 ALIAS SQLite::SQLite3)
+  endif()
+endif()
+
+include(resources/cmake/OptionalParts.cmake)
 include(resources/cmake/CompilerOptions.cmake)
 include(resources/cmake/BuildSpeed.cmake)
 

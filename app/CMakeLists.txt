@@ -1,3 +1,5 @@
+# Each program is linked from the object library PROGRAM_objects, which the tests link again with their hooks.
+
 # Code that daybook and daybook-cli share.
 add_library(daybook_profile STATIC
   platform/autostart.cpp platform/autostart.h
@@ -66,12 +68,14 @@ if(DAYBOOK_NOTIFICATIONS)
   target_compile_definitions(daybook_application PUBLIC DAYBOOK_NOTIFICATIONS)
 endif()
 
-add_executable(daybook WIN32
+add_library(daybook_objects OBJECT
   main.cpp
   desktop/reportcommand.cpp desktop/reportcommand.h)
-target_link_libraries(daybook PRIVATE daybook_application)
+target_link_libraries(daybook_objects PUBLIC daybook_application)
+add_executable(daybook WIN32)
+target_link_libraries(daybook PRIVATE daybook_objects)
 
-set_target_properties(daybook_profile daybook_application daybook PROPERTIES AUTOMOC ON)
+daybook_add_moc(daybook_profile daybook_application)
 daybook_isolate_windows_sources(platform/terminal.cpp platform/terminationsignals.cpp profile/singleinstance.cpp)
 daybook_use_pch(core daybook_profile)
-daybook_use_pch(widgets daybook_application)
+daybook_use_pch(widgets daybook_application daybook_objects)

@@ -127,6 +127,6 @@ add_library(daybook_items STATIC
   items/typeddatetime.cpp items/typeddatetime.h)
 target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
-set_target_properties(daybook_entrystore daybook_items PROPERTIES AUTOMOC ON)
+daybook_add_moc(daybook_entrystore daybook_items)
 daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_exchange daybook_items)
 

@@ -35,7 +35,10 @@ add_library(daybook_core STATIC
   record/reports.h
   record/syncstate.cpp
   record/undohistory.cpp
-  testhooks/failpoint.cpp testhooks/failpoint.h)
+  testhooks/failpoint.cpp testhooks/failpoint.h
+  testhooks/inactivehooks.cpp
+  testhooks/passwordhashcost.h)
+set_source_files_properties(testhooks/inactivehooks.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 target_link_libraries(daybook_core PUBLIC daybook_options Qt6::Core)
 
 # The messages that the client and the server exchange, and their JSON encoding.
@@ -178,17 +181,13 @@ add_library(daybook_client STATIC
   network/trustedcertificates.cpp network/trustedcertificates.h)
 target_link_libraries(daybook_client PUBLIC daybook_store daybook_protocol Qt6::Network)
 if(DAYBOOK_KEYCHAIN)
-  find_package(Qt6Keychain QUIET)
-  if(NOT Qt6Keychain_FOUND)
-    message(FATAL_ERROR "QtKeychain for Qt 6 was not found. Install it, or configure with -DDAYBOOK_KEYCHAIN=OFF.")
-  endif()
-  target_sources(daybook_client PRIVATE account/keychain.cpp)
+  target_sources(daybook_client PRIVATE account/keychain.cpp account/keychainrelay.h)
   target_link_libraries(daybook_client PRIVATE qt6keychain)
 else()
   target_sources(daybook_client PRIVATE account/keychain_none.cpp)
 endif()
 
-set_target_properties(daybook_store daybook_client PROPERTIES AUTOMOC ON)
+daybook_add_moc(daybook_store daybook_client)
 daybook_isolate_windows_sources(core/filesystem.cpp sql/turnstile.cpp)
 daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
 

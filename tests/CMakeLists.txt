@@ -5,6 +5,20 @@ if(Qt6_VERSION VERSION_GREATER_EQUAL 6.8) # Its QTRY macros convert the timeout 
 endif()
 include(support/TestGroup.cmake)
 
+# Failpoints and the fast password hash work only in executables that link this library. The tests start such variants
+# of the programs, which are in this folder. The programs in bin cannot activate the hooks.
+add_library(daybook_testhooks OBJECT support/testhooks.cpp)
+target_link_libraries(daybook_testhooks PRIVATE daybook_options INTERFACE daybook_core)
+set(test_programs ${CMAKE_CURRENT_BINARY_DIR})
+foreach(program daybook daybook-cli daybook-server)
+  if(TARGET ${program})
+    add_executable(${program}_with_hooks)
+    target_link_libraries(${program}_with_hooks PRIVATE ${program}_objects daybook_testhooks
+      $<TARGET_NAME_IF_EXISTS:${program}_resources>)
+    set_target_properties(${program}_with_hooks PROPERTIES OUTPUT_NAME ${program} RUNTIME_OUTPUT_DIRECTORY ${test_programs})
+  endif()
+endforeach()
+
 daybook_test_group(core FOLDERS sync/core sync/inspection sync/record models/entry models/io models/statistics models/tracker
   LINK daybook_io LABELS asan)
 daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
@@ -50,21 +64,16 @@ if(NOT DAYBOOK_SERVER)
     SOURCES support/installation.cpp
     LINK daybook_profile daybook_protocol rapidcheck Qt6::Sql
     PROGRAMS daybook-cli)
-  target_compile_definitions(test_serverless PRIVATE DAYBOOK_PROGRAM_FOLDER="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
   set_tests_properties(tst_importer PROPERTIES TIMEOUT 900)
   daybook_rapidcheck_parameters("max_success=10" tst_importer)
   return()
 endif()
 
-find_package(SQLite3 REQUIRED)
-
 # Runs daybook-server and PostgreSQL as child processes.
 add_library(daybook_server_process STATIC support/postgresqlserver.cpp)
 target_link_libraries(daybook_server_process PUBLIC daybook_options Qt6::Network Qt6::Test)
-target_compile_definitions(daybook_server_process PUBLIC
-  DAYBOOK_SERVER_PROGRAM="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/daybook-server")
 file(GLOB postgresql_folders /usr/lib/postgresql/*/bin)
-find_path(DAYBOOK_POSTGRESQL_FOLDER initdb HINTS ${postgresql_folders} PATHS ENV PATH REQUIRED)
+find_path(DAYBOOK_POSTGRESQL_FOLDER initdb PATHS ${postgresql_folders} PATH_SUFFIXES bin) # For tests/run --all
 target_compile_definitions(daybook_server_process PRIVATE DAYBOOK_POSTGRESQL_FOLDER="${DAYBOOK_POSTGRESQL_FOLDER}")
 if(DAYBOOK_SANITIZE MATCHES thread)
   target_sources(daybook_server_process INTERFACE support/tsanclone.cpp)
@@ -77,12 +86,10 @@ target_link_libraries(daybook_service_fixture PUBLIC daybook_entry daybook_serve
 set_target_properties(daybook_service_fixture PROPERTIES AUTOMOC ON)
 
 # Runs daybook and daybook-cli as child processes.
-find_file(DAYBOOK_FAKETIME libfaketimeMT.so.1 REQUIRED
-  PATHS /usr/lib/${CMAKE_LIBRARY_ARCHITECTURE} /usr/lib64 /usr/lib PATH_SUFFIXES faketime)
+find_library(DAYBOOK_FAKETIME libfaketimeMT.so.1 REQUIRED PATH_SUFFIXES faketime)
 add_library(daybook_programs STATIC integration/systemfixture.cpp support/installation.cpp)
 target_link_libraries(daybook_programs PUBLIC daybook_server_process Qt6::Sql)
-target_compile_definitions(daybook_programs PUBLIC
-  DAYBOOK_PROGRAM_FOLDER="${CMAKE_RUNTIME_OUTPUT_DIRECTORY}" DAYBOOK_FAKETIME="${DAYBOOK_FAKETIME}")
+target_compile_definitions(daybook_programs PUBLIC DAYBOOK_FAKETIME="${DAYBOOK_FAKETIME}")
 
 # An HTTP client for a server that is known only by its address.
 add_library(daybook_blackbox STATIC blackbox/testuser.cpp blackbox/serverundertest.cpp)
@@ -109,14 +116,14 @@ daybook_test_group(integration WIDGETS
   SOURCES integration/servercluster.cpp
   EXCLUDE robustness/
   FULL tst_citus tst_deployment
-  LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store SQLite::SQLite3
+  LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store SQLite3::SQLite3
   PROGRAMS daybook daybook-cli daybook-server)
 daybook_test_group(compatibility LINK daybook_programs PROGRAMS daybook-cli daybook-server)
 daybook_add_test(compatibility tst_version1 SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 daybook_test_group(robustness WIDGETS
   FOLDERS integration/robustness
   SOURCES integration/robustness/httpsystem.cpp integration/robustness/inprocesssystem.cpp
-  LINK daybook_application daybook_service_fixture SQLite::SQLite3
+  LINK daybook_application daybook_service_fixture SQLite3::SQLite3
   PROGRAMS daybook-server)
 if(NOT DAYBOOK_NOTIFICATIONS)
   list(APPEND excluded_tests tst_notifier)
@@ -189,7 +196,7 @@ add_test(NAME patroni CONFIGURATIONS Full
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/deployment/patroni ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${DAYBOOK_POSTGRESQL_FOLDER})
 set_tests_properties(patroni PROPERTIES TIMEOUT 900 PROCESSORS 2)
 
-add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/web/run ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/web/run ${test_programs})
 set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Starts early, because it mostly waits.
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
@@ -200,6 +207,14 @@ add_subdirectory(simulation)
 if(DAYBOOK_FUZZ)
   add_subdirectory(fuzz)
 endif()
+
+# tests/run leaves the tests with these labels to tests/run --all.
+get_directory_property(postgresql_tests TESTS)
+list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")
+daybook_label_tests(postgresql ${postgresql_tests} tst_checkcommand tst_copycommand tst_databasetimeout
+  tst_distributionkeys tst_servercluster tst_serverfailover tst_serverrollback)
+# conda-forge lacks Chromium, PgBouncer, desktop-file-utils and a Qt with libproxy.
+daybook_label_tests(debian web tst_postgresql packaging desktop_proxy)
 
 # A test in a folder without a group would never run.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS tst_*.cpp)

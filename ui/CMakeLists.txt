@@ -126,11 +126,13 @@ add_library(daybook_ui STATIC
   widgets/prompts.cpp widgets/prompts.h
   widgets/screenfitter.cpp widgets/screenfitter.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)
-find_package(PkgConfig REQUIRED)
-pkg_check_modules(qrcodegencpp REQUIRED IMPORTED_TARGET qrcodegencpp)
-target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items daybook_widgets
-  PRIVATE Qt6::PrintSupport PkgConfig::qrcodegencpp)
-set_target_properties(daybook_ui PROPERTIES AUTOMOC ON AUTOUIC ON)
+target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items daybook_widgets PRIVATE Qt6::PrintSupport)
+if(DAYBOOK_QR_CODES)
+  target_link_libraries(daybook_ui PRIVATE PkgConfig::qrcodegencpp)
+  target_compile_definitions(daybook_ui PRIVATE DAYBOOK_QR_CODES)
+endif()
+set_target_properties(daybook_ui PROPERTIES AUTOUIC ON)
+daybook_add_moc(daybook_ui)
 daybook_use_pch(widgets daybook_ui)
 
 file(GLOB icons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/icons/*.svg)

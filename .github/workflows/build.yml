@@ -18,7 +18,7 @@ jobs:
       matrix:
         include:
           - {debian: 12, script: .ci/run}
-          - {debian: 13, script: tests/run} # The format check depends on Debian 12's version of clang-format.
+          - {debian: 13, script: PRESET=dev tests/run --all} # The format check depends on Debian 12's version of clang-format.
     runs-on: ubuntu-24.04
     container:
       image: debian:${{ matrix.debian }}
@@ -35,6 +35,13 @@ jobs:
         with:
           fetch-depth: 0
       - run: ${{ matrix.script }}
+
+  newest:
+    runs-on: ubuntu-24.04
+    steps:
+      - uses: actions/checkout@v5
+      - uses: mamba-org/setup-micromamba@v2
+      - run: DAYBOOK_CONDA=1 PRESET=newest tests/run --all
 
   linux:
     if: github.ref_type == 'tag'
@@ -76,7 +83,7 @@ jobs:
           if-no-files-found: error
 
   release:
-    needs: [check, linux, windows]
+    needs: [check, newest, linux, windows]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

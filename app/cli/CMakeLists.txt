@@ -1,4 +1,4 @@
-add_executable(daybook-cli
+add_library(daybook-cli_objects OBJECT
   ../platform/compacthelpformatter.h
   ../platform/manualpage.h
   accountcommands.cpp
@@ -23,5 +23,8 @@ add_executable(daybook-cli
   trackercommands.cpp)
 # CLI11 is slow to compile. Do not compile it again when a command changes.
 set_source_files_properties(commandline.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-target_link_libraries(daybook-cli PRIVATE daybook_profile CLI11::CLI11)
-daybook_use_pch(core daybook-cli)
+target_link_libraries(daybook-cli_objects PUBLIC daybook_profile PRIVATE CLI11::CLI11)
+daybook_use_pch(core daybook-cli_objects)
+
+add_executable(daybook-cli)
+target_link_libraries(daybook-cli PRIVATE daybook-cli_objects)

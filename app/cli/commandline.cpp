@@ -208,6 +208,7 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
 {
     Invocation invocation;
     CLI::App program("Records Daybook entries and syncs them with a server.", "daybook-cli");
+    program.option_defaults()->group("Options");
     program.set_help_flag("-h,--help", "Print this help and exit");
     program.formatter(std::make_shared<CompactHelpFormatter>());
     program.fallthrough(); // Commands inherit this setting, so --version is also valid after a command.
@@ -242,7 +243,9 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
     } catch (const CLI::Success &helpOrVersionRequest) {
         std::ostringstream text;
         program.exit(helpOrVersionRequest, text);
-        if (tokens.optionNames.contains("--help-all"_L1)) { // CLI11 expands only one level of commands.
+        if (tokens.optionNames.contains("--help-all"_L1)) {
+            for (const CLI::App *command : std::as_const(program).get_subcommands({}))
+                text << '\n' << command->help("daybook-cli");
             for (const CLI::App *command : subcommands(program))
                 text << '\n' << command->help("daybook-cli " + command->get_parent()->get_name());
         }

@@ -7,6 +7,7 @@
 #include <DaybookSync/Clock>
 
 #include <QJsonDocument>
+#include <QJsonValue>
 
 #include <cstdio>
 

@@ -1,20 +1,54 @@
 #pragma once
 
+#include <QByteArray>
+
 #include <CLI/CLI.hpp>
 
 namespace daybook {
 
 /// Formats the help of daybook-cli and daybook-server.
 ///
-/// Uses the labels "COMMAND", "Arguments" and "(required)", and omits the "Needs:" and "Excludes:"
-/// annotations.
+/// The layout is the same with all versions of CLI11. Its own layout has changed, and now wraps examples as
+/// if they were prose. Omits the "Needs:" and "Excludes:" annotations.
 class CompactHelpFormatter : public CLI::Formatter
 {
 public:
     CompactHelpFormatter()
     {
         label("SUBCOMMAND", "COMMAND");
-        label("Positionals", "Arguments");
+        label("SUBCOMMANDS", "COMMAND");
+    }
+
+    std::string make_help(const CLI::App *app, std::string name, CLI::AppFormatMode) const override
+    {
+        constexpr auto mode = CLI::AppFormatMode::Normal;
+        // Without a name, every version starts the line with "Usage:".
+        std::string usage = QByteArray::fromStdString(make_usage(app, {})).trimmed().toStdString();
+        usage.insert(usage.find(':') + 1, ' ' + name);
+        return app->get_description() + '\n' + usage + '\n' + make_positionals(app) + make_groups(app, mode) +
+               make_subcommands(app, mode) + '\n' + make_footer(app);
+    }
+
+    std::string make_group(std::string heading, bool isPositional,
+                           std::vector<const CLI::Option *> options) const override
+    {
+        return Formatter::make_group(isPositional ? "Arguments" : heading, isPositional, options);
+    }
+
+    std::string make_footer(const CLI::App *app) const override
+    {
+        return app->get_footer().empty() ? "" : app->get_footer() + '\n';
+    }
+
+    std::string make_subcommand(const CLI::App *command) const override
+    {
+        return row(command->get_display_name(true), command->get_description());
+    }
+
+    std::string make_option(const CLI::Option *option, bool isPositional) const override
+    {
+        return row(make_option_name(option, isPositional) + make_option_opts(option),
+                   option->get_description());
     }
 
     std::string make_option_opts(const CLI::Option *option) const override
@@ -22,6 +56,18 @@ public:
         const bool hasValueName = option->nonpositional() && option->get_items_expected_max() > 0;
         return (hasValueName ? ' ' + option->get_type_name() : "") +
                (option->get_required() ? " (required)" : "");
+    }
+
+private:
+    /// Returns two columns. After a long \p name, the \p description starts on the next line.
+    std::string row(const std::string &name, const std::string &description) const
+    {
+        const auto width = static_cast<qsizetype>(get_column_width());
+        const QByteArray lineBreak = '\n' + QByteArray(width, ' ');
+        QByteArray text = QByteArray::fromStdString("  " + name);
+        text = text.size() < width ? text.leftJustified(width) : text + lineBreak;
+        text += QByteArray::fromStdString(description).replace('\n', lineBreak);
+        return text.toStdString() + '\n';
     }
 };
 

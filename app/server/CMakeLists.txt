@@ -11,7 +11,10 @@ list(TRANSFORM web_files PREPEND ../web/)
 qt_add_resources(daybook_server_options web PREFIX /web BASE ../web FILES ${web_files})
 qt_add_resources(daybook_server_options start_page PREFIX / FILES start.html)
 
-add_executable(daybook-server main.cpp accounttables.cpp accounttables.h backup.cpp backup.h
+add_library(daybook-server_objects OBJECT main.cpp accounttables.cpp accounttables.h backup.cpp backup.h
   ../platform/terminal.cpp ../platform/terminal.h)
-target_link_libraries(daybook-server PRIVATE daybook_server_options)
-daybook_use_pch(core daybook_server_options daybook-server)
+target_link_libraries(daybook-server_objects PUBLIC daybook_server_options)
+daybook_use_pch(core daybook_server_options daybook-server_objects)
+
+add_executable(daybook-server)
+target_link_libraries(daybook-server PRIVATE daybook-server_objects)

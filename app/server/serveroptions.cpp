@@ -441,6 +441,7 @@ void describeCommandLine(CLI::App &app)
     app.formatter(std::make_shared<CompactHelpFormatter>());
     app.get_formatter()->column_width(32);
     app.fallthrough()->require_subcommand(0, 1)->group("Commands");
+    app.option_defaults()->group("Options");
     app.set_help_flag("-h,--help", "Show this help");
     app.set_version_flag("-v,--version", "", "Show the version");
     addOption(app, configOption);

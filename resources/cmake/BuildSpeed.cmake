@@ -17,20 +17,48 @@ if(LINUX AND NOT CMAKE_LINKER_TYPE AND NOT CMAKE_EXE_LINKER_FLAGS MATCHES -fuse-
     check_linker_flag(CXX -fuse-ld=${linker} DAYBOOK_HAS_${linker})
     if(DAYBOOK_HAS_${linker})
       # Release builds keep the default linker, which supports the compiler's link-time optimization.
-      target_link_options(daybook_options INTERFACE $<$<CONFIG:Debug>:-fuse-ld=${linker}>)
+      target_link_options(daybook_options INTERFACE $<$<CONFIG:Debug,Quick>:-fuse-ld=${linker}>)
       break()
     endif()
   endforeach()
 endif()
 
-# A release build spends most of its time in the optimizer. It uses -O2 for the code that runs for each record or
-# request, and -O1 for the rest.
-if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE STREQUAL Release AND NOT MSVC)
+# An optimized build spends most of its time in the optimizer, so the code that runs for each record or request gets a
+# higher level than the rest. The build type Quick is for app/run and the tests, and Release is for the packages.
+if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE MATCHES "^(Quick|Release)$" AND NOT MSVC)
   set(daybook_hot_targets daybook_core daybook_entry daybook_entrystore daybook_protocol daybook_server_core
     daybook_server_http daybook_store daybook_tracker pch_hot)
+  set(hot_level -O2)
+  set(other_level -O1)
+  if(CMAKE_BUILD_TYPE STREQUAL Quick)
+    list(APPEND daybook_hot_targets daybook_client daybook_exchange daybook_io daybook_items)
+    set(hot_level -O1)
+    set(other_level -O0)
+  endif()
   target_compile_options(daybook_options INTERFACE
-    "$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${daybook_hot_targets}>,-O2,-O1>")
+    "$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${daybook_hot_targets}>,${hot_level},${other_level}>")
 endif()
+
+# daybook_add_moc(<target>...)
+#
+# Runs moc on the headers in the sources of each target, and compiles the output as one file. AUTOMOC would pass the
+# include paths of Qt, and moc would spend nearly all of its time on Qt's headers.
+function(daybook_add_moc)
+  foreach(target IN LISTS ARGN)
+    get_target_property(headers ${target} SOURCES)
+    list(FILTER headers INCLUDE REGEX [[\.h$]])
+    set(outputs "")
+    qt_wrap_cpp(outputs ${headers} OPTIONS --no-notes -DDAYBOOKSYNC_EXPORT= -DDAYBOOKSYNC_WIDGETS_EXPORT=)
+    list(TRANSFORM outputs REPLACE "(.+)" "#include \"\\1\"\n" OUTPUT_VARIABLE lines)
+    string(CONCAT content ${lines})
+    set(combined ${CMAKE_CURRENT_BINARY_DIR}/moc_${target}.cpp)
+    file(CONFIGURE OUTPUT ${combined} CONTENT "${content}" @ONLY)
+    set_source_files_properties(${combined} PROPERTIES
+      OBJECT_DEPENDS "${outputs}" SKIP_AUTOGEN ON SKIP_UNITY_BUILD_INCLUSION ON)
+    target_sources(${target} PRIVATE ${combined})
+    set_target_properties(${target} PROPERTIES AUTOMOC OFF) # A project that embeds Daybook may enable it globally.
+  endforeach()
+endfunction()
 
 # daybook_isolate_windows_sources(<file>...)
 #
@@ -53,7 +81,8 @@ function(daybook_add_pch name)
   add_library(pch_${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/pch_${name}.cpp)
   target_link_libraries(pch_${name} PRIVATE daybook_options ${arg_LINK})
   target_precompile_headers(pch_${name} PRIVATE
-    <QCoreApplication> <QDateTime> <QDir> <QHash> <QLocale> <QLoggingCategory> <QSet> <QThread> <QTimer> <QUrl> <QUuid>
+    <QCoreApplication> <QDateTime> <QDir> <QHash> <QLocale> <QLoggingCategory> <QRegularExpression> <QSet> <QThread>
+    <QTimer> <QUrl> <QUuid>
     <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <variant> <vector>
     ${arg_HEADERS})
 endfunction()
@@ -65,7 +94,7 @@ endfunction()
 function(daybook_use_pch name)
   if(DAYBOOK_PRECOMPILED_HEADERS)
     foreach(target IN LISTS ARGN)
-      if(target IN_LIST daybook_hot_targets) # GCC 12 can crash on a header with another optimization level.
+      if(target IN_LIST daybook_hot_targets) # The header must have the same optimization level.
         target_precompile_headers(${target} REUSE_FROM pch_hot)
       else()
         target_precompile_headers(${target} REUSE_FROM pch_${name})

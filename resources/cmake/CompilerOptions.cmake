@@ -3,8 +3,7 @@ add_library(daybook_options INTERFACE)
 target_include_directories(daybook_options INTERFACE ${PROJECT_SOURCE_DIR})
 target_compile_definitions(daybook_options INTERFACE
   QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_KEYWORDS QT_NO_FOREACH DAYBOOK_SHORT_MACROS
-  DAYBOOK_VERSION="${PROJECT_VERSION}"
-  $<$<BOOL:${DAYBOOK_CRASH_POINTS}>:DAYBOOK_CRASH_POINTS>)
+  DAYBOOK_VERSION="${PROJECT_VERSION}")
 
 # The remaining options use GCC and Clang syntax.
 if(MSVC)
@@ -28,10 +27,11 @@ endif()
 
 # Hardening, verified by resources/packaging/check-hardening. _FORTIFY_SOURCE requires optimization.
 set(optimized $<CONFIG:Release,RelWithDebInfo,MinSizeRel>)
-target_compile_options(daybook_options INTERFACE $<${optimized}:-fstack-protector-strong>)
+set(hardened $<OR:${optimized},$<CONFIG:Quick>>)
+target_compile_options(daybook_options INTERFACE $<${hardened}:-fstack-protector-strong>)
 if(NOT CMAKE_CXX_FLAGS MATCHES _FORTIFY_SOURCE) # Keep a level that the packager has chosen.
   target_compile_options(daybook_options INTERFACE "$<${optimized}:-U_FORTIFY_SOURCE;-D_FORTIFY_SOURCE=2>")
 endif()
 if(LINUX)
-  target_link_options(daybook_options INTERFACE "$<${optimized}:LINKER:-z,relro,-z,now>")
+  target_link_options(daybook_options INTERFACE "$<${hardened}:LINKER:-z,relro,-z,now>")
 endif()

@@ -1,11 +1,12 @@
 #include "sync/account/keychain.h"
 
+#include "sync/account/keychainrelay.h"
+
 #include <QCoreApplication>
 #include <QThread>
 #include <QTimer>
 
 #include <memory>
-#include <utility>
 
 #include <qt6keychain/keychain.h>
 
@@ -15,29 +16,6 @@ namespace {
 
 /// Limits the wait for an unlock prompt, which may not be visible if the process runs from cron or over SSH.
 constexpr std::chrono::seconds keychainTimeout{30};
-
-/// Delivers a result from the main thread to the thread that made the request.
-class KeychainRelay final : public QObject
-{
-    Q_OBJECT
-
-public:
-    KeychainRelay() { moveToThread(QCoreApplication::instance()->thread()); }
-
-    /// Emits finished() for the first result only. A job cannot be canceled, so it may finish after the
-    /// timeout.
-    void finish(const KeychainResult &result)
-    {
-        if (!std::exchange(m_isFinished, true))
-            Q_EMIT finished(result);
-    }
-
-Q_SIGNALS:
-    void finished(const daybook::KeychainResult &result);
-
-private:
-    bool m_isFinished = false;
-};
 
 /// Runs the job that \p makeJob creates on the main thread. \p readSecret extracts the secret from a
 /// successful job.
@@ -96,5 +74,3 @@ void removeFromKeychain(QObject *context, const KeychainKey &key, const Keychain
 }
 
 } // namespace daybook
-
-#include "keychain.moc"

@@ -15,8 +15,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-using boost::json::error_code;
 using boost::json::string_view;
+using boost::system::error_code;
 
 constexpr std::size_t typicalMemberCount = 10;
 

@@ -130,7 +130,9 @@ Result<void> StoreContext::replaceOperations(Transaction &transaction, const Rec
 Result<std::optional<RecordConflict>> StoreContext::conflictOf(const Record &record) const
 {
     TRY_ASSIGN(const auto head, queue.head(record.id));
-    return head ? findConflict({record, {OperationDetails{*head, {}}}}) : std::nullopt;
+    if (!head)
+        return std::optional<RecordConflict>();
+    return findConflict({record, {OperationDetails{*head, {}}}});
 }
 
 Result<Record> StoreContext::completeRecord(Record record) const

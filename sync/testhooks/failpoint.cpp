@@ -1,13 +1,5 @@
 #include "sync/testhooks/failpoint.h"
 
-#ifdef DAYBOOK_CRASH_POINTS
-#include <atomic>
-#include <cstdlib>
-#include <cstring>
-#include <string>
-#include <utility>
-#endif
-
 namespace daybook {
 
 const char *failpointName(Failpoint point)
@@ -40,43 +32,5 @@ const char *failpointName(Failpoint point)
     }
     return nullptr;
 }
-
-#ifdef DAYBOOK_CRASH_POINTS
-namespace {
-
-struct FailpointTrigger
-{
-    std::string name;
-    int hitNumber = 1;
-};
-
-FailpointTrigger failpointTriggerFromEnvironment()
-{
-    const char *text = std::getenv("DAYBOOK_CRASH_AT");
-    if (text == nullptr)
-        return {};
-    const char *colon = std::strchr(text, ':');
-    if (colon == nullptr)
-        return {text, 1};
-    return {std::string(text, colon), std::atoi(colon + 1)};
-}
-
-/// Global state is acceptable here because only test builds contain it.
-std::function<void(Failpoint)> failpointHandler;
-
-} // namespace
-
-void setFailpointHandler(std::function<void(Failpoint)> handler) { failpointHandler = std::move(handler); }
-
-void failpoint(Failpoint point)
-{
-    if (failpointHandler)
-        failpointHandler(point);
-    static const FailpointTrigger trigger = failpointTriggerFromEnvironment();
-    static std::atomic<int> hitCount = 0;
-    if (trigger.name == failpointName(point) && ++hitCount == trigger.hitNumber)
-        std::_Exit(failpointExitCode);
-}
-#endif
 
 } // namespace daybook

@@ -1,13 +1,11 @@
 #pragma once
 
-#include <functional>
-
 namespace daybook {
 
 /// A named point between two side effects at which a test can simulate a crash.
 ///
 /// Set `DAYBOOK_CRASH_AT=NAME`, or `NAME:N` for the Nth hit, to make the process exit there without flushing
-/// or unwinding. Failpoints are compiled in only with the CMake option DAYBOOK_CRASH_POINTS.
+/// or unwinding. This works only in the programs that link tests/support/testhooks.cpp.
 enum class Failpoint {
     RecordInserted,       ///< save: the record is written, but its operation is not
     OperationInserted,    ///< save: the record and its operation are written, but not committed
@@ -38,16 +36,9 @@ enum class Failpoint {
 /// The exit code of a process that a failpoint terminates.
 constexpr int failpointExitCode = 42;
 
-#ifdef DAYBOOK_CRASH_POINTS
-/// Terminates the process if DAYBOOK_CRASH_AT selects \p point.
+/// Does nothing in the product. In a test program, terminates the process if DAYBOOK_CRASH_AT selects \p
+/// point.
 void failpoint(Failpoint point);
-/// Installs \p handler, which is called at every failpoint in the thread that reaches it.
-///
-/// In-process simulations throw from the handler to simulate a crash. Call this before starting any thread.
-void setFailpointHandler(std::function<void(Failpoint)> handler);
-#else
-inline void failpoint(Failpoint) {}
-#endif
 
 /// Returns the name of \p point in DAYBOOK_CRASH_AT, such as `record-inserted`, or null if \p point is out of
 /// range.

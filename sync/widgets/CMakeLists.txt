@@ -29,5 +29,6 @@ add_library(daybook_widgets STATIC
   support/text/timetext.cpp support/text/timetext.h
   daybooksyncwidgets.qrc)
 target_link_libraries(daybook_widgets PUBLIC daybook_client Qt6::Concurrent Qt6::Widgets)
-set_target_properties(daybook_widgets PROPERTIES AUTOMOC ON AUTORCC ON)
+set_target_properties(daybook_widgets PROPERTIES AUTORCC ON)
+daybook_add_moc(daybook_widgets)
 daybook_use_pch(widgets daybook_widgets)

@@ -295,7 +295,6 @@ private Q_SLOTS:
 
     void runsScenarioWithOneClick()
     {
-        qputenv("PATH", QByteArray(DAYBOOK_PROGRAM_FOLDER ":") + qgetenv("PATH"));
         WindowDriver::click(window(), "duplicateScenarioButton");
         WAIT_VERIFY(
             childNamed<QPlainTextEdit>(window(), "scenarioText")->toPlainText().endsWith(u"PASS duplicate"));

@@ -1,4 +1,3 @@
-find_package(SQLite3 REQUIRED)
 set(CMAKE_AUTOMOC ON)
 
 add_executable(daybook-bench
@@ -33,14 +32,14 @@ add_executable(daybook-bench
   syncrunner.cpp syncrunner.h
   testbed.cpp testbed.h)
 target_link_libraries(daybook-bench PRIVATE daybook_profile daybook_entrystore daybook_client daybook_programs daybook_server_core
-  daybook_server_http daybook_server_process Qt6::Network SQLite::SQLite3)
+  daybook_server_http daybook_server_process Qt6::Network SQLite3::SQLite3)
 target_compile_definitions(daybook-bench PRIVATE DAYBOOK_PGBENCH_SCRIPT="${CMAKE_CURRENT_SOURCE_DIR}/operation.pgbench")
 
 # Helper executables that daybook-bench starts and measures as separate processes.
 add_executable(daybook-bench-launch launch.cpp)
 target_link_libraries(daybook-bench-launch PRIVATE daybook_options)
 add_executable(daybook-bench-select selectnewest.cpp)
-target_link_libraries(daybook-bench-select PRIVATE daybook_options SQLite::SQLite3)
+target_link_libraries(daybook-bench-select PRIVATE daybook_options SQLite3::SQLite3)
 add_executable(daybook-bench-window window.cpp)
 target_link_libraries(daybook-bench-window PRIVATE daybook_profile daybook_entrystore daybook_items daybook_ui)
 add_executable(daybook-bench-stalls

@@ -1,4 +1,5 @@
 #include "tests/blackbox/serverundertest.h"
+#include "tests/support/programs.h"
 
 namespace daybook {
 namespace {
@@ -9,10 +10,9 @@ QString startCommand(const QString &folder)
 {
     const QString configuredCommand = qEnvironmentVariable("DAYBOOK_SUBJECT");
     return configuredCommand.isEmpty()
-               ? QStringLiteral("exec " DAYBOOK_SERVER_PROGRAM
-                                " serve --listen 127.0.0.1:0 --registration open"
+               ? QStringLiteral("exec '%2' serve --listen 127.0.0.1:0 --registration open"
                                 " --sign-ups-per-hour 0 --database sqlite://%1/server.sqlite")
-                     .arg(folder)
+                     .arg(folder, serverProgram())
                : configuredCommand;
 }
 

@@ -1,5 +1,6 @@
 #include "tests/support/files.h"
 #include "tests/support/installation.h"
+#include "tests/support/programs.h"
 #include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
 
@@ -124,8 +125,8 @@ private:
 
     int traceServer(const QStringList &arguments) const
     {
-        return trace(QStringList{QStringLiteral(DAYBOOK_SERVER_PROGRAM)}
-                     << arguments << u"--database"_s << u"sqlite://%1"_s.arg(m_serverDatabase));
+        return trace(QStringList{serverProgram()} << arguments << u"--database"_s
+                                                  << u"sqlite://%1"_s.arg(m_serverDatabase));
     }
 
     /// Runs \p command under strace and returns its exit code. LeakSanitizer does not work under ptrace.

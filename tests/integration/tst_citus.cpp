@@ -1,6 +1,7 @@
 #include "tests/blackbox/testuser.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/cituscluster.h"
+#include "tests/support/programs.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/testing.h"
 
@@ -94,8 +95,7 @@ private Q_SLOTS:
         m_server->terminate();
         coordinator.query(u"BEGIN; LOCK outbox; PREPARE TRANSACTION 'blocker'"_s);
         ChildProcess command;
-        command.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
-                      {u"distribute"_s, "--database="_L1 + m_cluster->url()});
+        command.start(serverProgram(), {u"distribute"_s, "--database="_L1 + m_cluster->url()});
         for (QByteArray output; !output.contains("outbox"); output += command.readAll())
             QVERIFY(command.waitForReadyRead());
         if (signal == 0) {

@@ -2,6 +2,7 @@
 #include "models/store/daybookschema.h"
 #include "sync/testhooks/failpoint.h"
 #include "tests/integration/servercluster.h"
+#include "tests/support/programs.h"
 #include "tests/support/testing.h"
 
 #include <future>
@@ -75,7 +76,7 @@ void TestServerCluster::concurrentStartsCreateSchemaOnce()
     std::array<QProcess, 4> programs;
     int number = 0;
     for (QProcess &program : programs)
-        program.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
+        program.start(serverProgram(),
                       {QStringLiteral("account"), QStringLiteral("add"), QStringLiteral("--username"),
                        QStringLiteral("user%1").arg(++number), QStringLiteral("--database"), emptyDatabase});
     for (QProcess &program : programs) {

@@ -1,6 +1,7 @@
 #include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/postgresqlserver.h"
+#include "tests/support/programs.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_serverrollback {
@@ -38,7 +39,7 @@ bool runDocumentedCommands(const QString &heading, const PostgresqlServer &postg
     shell.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     shell.setProcessEnvironment(postgresql.clientEnvironment());
     shell.setWorkingDirectory(folder.path());
-    shell.start(u"bash"_s, {u"-ec"_s, prelude + commands, QStringLiteral(DAYBOOK_SERVER_PROGRAM), database});
+    shell.start(u"bash"_s, {u"-ec"_s, prelude + commands, serverProgram(), database});
     shell.closeWriteChannel();
     return shell.waitForFinished(testTimeoutMs) && shell.exitCode() == 0 && !commands.isEmpty();
 }

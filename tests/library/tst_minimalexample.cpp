@@ -182,8 +182,7 @@ private Q_SLOTS:
         }
         m_proxy->fault = Fault::WithholdResponse;
         ChildProcess program;
-        program.start(QFileInfo(QStringLiteral(DAYBOOK_SERVER_PROGRAM)).dir().filePath(u"daybook-minimal"_s),
-                      {databasePath()});
+        program.start(programFolder() + u"/../bin/daybook-minimal"_s, {databasePath()});
         WAIT_VERIFY(m_proxy->undeliveredResponseCount > 0);
         program.kill();
         QVERIFY(program.waitForFinished());

@@ -1,8 +1,4 @@
 # A deterministic simulation of several devices and a server in one process. It uses failpoints to simulate crashes.
-if(NOT DAYBOOK_CRASH_POINTS)
-  return()
-endif()
-
 add_executable(daybook-simulation
   accountlifecycle.cpp accountlifecycle.h
   coverage.h
@@ -32,8 +28,8 @@ add_executable(daybook-simulation
   valuelineage.cpp valuelineage.h
   weightedchoice.h)
 target_link_libraries(daybook-simulation PRIVATE
-  daybook_service_fixture daybook_client daybook_entrystore daybook_protocol daybook_options Qt6::Test)
-daybook_use_pch(core daybook-simulation)
+  daybook_service_fixture daybook_client daybook_entrystore daybook_protocol daybook_testhooks Qt6::Test)
+daybook_use_pch(test_core daybook-simulation)
 
 # add_simulation(<name> <argument>... [CONFIGURATIONS Full])
 function(add_simulation name)

@@ -8,6 +8,7 @@
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/support/storefixture.h"
+#include "tests/support/testhooks.h"
 
 #include <QCoreApplication>
 

@@ -34,13 +34,16 @@ function(daybook_test_group group)
   endif()
 
   add_executable(${target} support/testmain.cpp ${arg_SOURCES})
-  target_link_libraries(${target} PRIVATE daybook_options ${${kind}_modules} ${arg_LINK})
+  target_link_libraries(${target} PRIVATE daybook_options daybook_testhooks ${${kind}_modules} ${arg_LINK})
   target_include_directories(${target} PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/moc)
   set_target_properties(${target} PROPERTIES
     RUNTIME_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}
     LABELS "${arg_LABELS}")
   daybook_use_pch(${kind} ${target})
   foreach(program IN LISTS arg_PROGRAMS)
+    if(TARGET ${program}_with_hooks)
+      set(program ${program}_with_hooks)
+    endif()
     add_dependencies(${target} ${program})
   endforeach()
   foreach(label IN LISTS arg_LABELS)
@@ -93,6 +96,11 @@ function(daybook_add_test group name)
     ENVIRONMENT "${arg_ENVIRONMENT}"
     LABELS "${labels}"
     FAIL_REGULAR_EXPRESSION "SKIP   :")
+endfunction()
+
+# daybook_label_tests(<label> <test>...)
+function(daybook_label_tests label)
+  set_property(TEST ${ARGN} APPEND PROPERTY LABELS ${label})
 endfunction()
 
 # daybook_rapidcheck_parameters(<parameters> <test>...)

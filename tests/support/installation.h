@@ -1,5 +1,7 @@
 #pragma once
 
+#include "tests/support/programs.h"
+
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
@@ -63,8 +65,5 @@ private:
     QStringList m_cliWrapper;
     QProcessEnvironment m_environment = QProcessEnvironment::systemEnvironment();
 };
-
-/// Returns the build folder that contains the executables under test.
-inline QString programFolder() { return QStringLiteral(DAYBOOK_PROGRAM_FOLDER); }
 
 } // namespace daybook

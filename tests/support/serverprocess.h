@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/support/childprocess.h"
+#include "tests/support/programs.h"
 #include "tests/support/reservedport.h"
 
 #include <QProcess>
@@ -23,7 +24,7 @@ public:
                                                            : database),
           m_extraOptions(extraOptions)
     {
-        m_process.setProgram(QStringLiteral(DAYBOOK_SERVER_PROGRAM));
+        m_process.setProgram(serverProgram());
         m_process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
         // All clients have one address. Version 1.0 ignores the variable, but would reject the option.
         if (!extraOptions.filter(QStringLiteral("--registration")).isEmpty())

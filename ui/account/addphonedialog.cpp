@@ -16,7 +16,9 @@
 #include <QScreen>
 #include <QStackedWidget>
 
+#ifdef DAYBOOK_QR_CODES
 #include <qrcodegen.hpp>
+#endif
 
 namespace daybook {
 
@@ -24,6 +26,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+#ifdef DAYBOOK_QR_CODES
 /// Returns a QR code of about 200 logical pixels, or a null pixmap if \p text is too long.
 QPixmap qrCodePixmap(const QByteArray &text, qreal devicePixelRatio)
 {
@@ -42,6 +45,9 @@ QPixmap qrCodePixmap(const QByteArray &text, qreal devicePixelRatio)
     pixmap.setDevicePixelRatio(devicePixelRatio);
     return pixmap;
 }
+#else
+QPixmap qrCodePixmap(const QByteArray &, qreal) { return {}; }
+#endif
 
 } // namespace
 
@@ -155,10 +161,17 @@ QWidget *AddPhoneDialog::createCodePage()
 void AddPhoneDialog::showPairing(const Pairing &pairing)
 {
     m_qrCode->setPixmap(qrCodePixmap(QUrl(pairing.link()).toEncoded(), devicePixelRatioF()));
-    m_instructions->setText(
-        tr("Scan the QR code with the phone’s camera. If you add the page to the home screen, "
-           "open it from there and type the code. The code works once, within %n minute(s).",
-           nullptr, static_cast<int>(pairing.expiresIn.count() / 60)));
+    const int minutes = static_cast<int>(pairing.expiresIn.count() / 60);
+    if (m_qrCode->pixmap().isNull())
+        m_instructions->setText(
+            tr("Open the link on the phone. If you add the page to the home screen, "
+               "open it from there and type the code. The code works once, within %n minute(s).",
+               nullptr, minutes));
+    else
+        m_instructions->setText(
+            tr("Scan the QR code with the phone’s camera. If you add the page to the home screen, "
+               "open it from there and type the code. The code works once, within %n minute(s).",
+               nullptr, minutes));
     m_linkEdit->setText(pairing.link());
     m_linkEdit->setCursorPosition(0);
     m_codeEdit->setText(pairing.code);

@@ -1,5 +1,7 @@
 #include "sync/server/common/crypto.h"
 
+#include "sync/testhooks/passwordhashcost.h"
+
 #include <QCryptographicHash>
 #include <QMessageAuthenticationCode>
 
@@ -19,14 +21,10 @@ QByteArray passwordBytes(QString password)
     return password.normalized(QString::NormalizationForm_C).toUtf8();
 }
 
-/// Returns the Argon2id memory cost in bytes. Only builds with failpoints let tests lower it.
+/// Returns the Argon2id memory cost in bytes.
 std::size_t passwordHashMemory()
 {
-#ifdef DAYBOOK_CRASH_POINTS
-    if (qEnvironmentVariableIntValue("DAYBOOK_TEST_FAST_PASSWORD_HASH") != 0)
-        return crypto_pwhash_MEMLIMIT_MIN;
-#endif
-    return crypto_pwhash_MEMLIMIT_INTERACTIVE;
+    return isFastPasswordHashEnabled() ? crypto_pwhash_MEMLIMIT_MIN : crypto_pwhash_MEMLIMIT_INTERACTIVE;
 }
 
 QByteArray randomKeyBytes()

@@ -106,15 +106,17 @@ std::optional<Problem> checkFraming(const http::request_header<> &header)
 
 std::size_t parseBody(BodyParser &parser, std::string_view received, boost::beast::error_code &error)
 {
-    // Beast 1.81 asserts if the final chunk arrives in pieces shorter than this. An unfinished chunked body
-    // always has at least this many bytes left, so it is safe to wait for them.
-    constexpr std::size_t shortestEnd = std::string_view("0\r\n\r\n").size();
-    if (received.empty() || (parser.chunked() && received.size() < shortestEnd))
+    // Beast 1.81 asserts if it receives an incomplete final chunk twice. No body can end with these bytes,
+    // so it is safe to wait for more.
+    constexpr std::string_view incompleteFinalChunk = "0\r\n\r";
+    if (received.empty() || (parser.chunked() && incompleteFinalChunk.starts_with(received)))
         return 0;
     parser.eager(true);
     const std::size_t used = parser.put(boost::asio::buffer(received), error);
     if (error == http::error::need_more)
         error = {};
+    else if (error == http::error::header_limit) // Newer versions of Beast count trailers as headers.
+        error = http::error::bad_chunk;
     return used;
 }
 

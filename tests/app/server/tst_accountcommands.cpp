@@ -1,5 +1,6 @@
 #include "sync/protocol/credentialmessages.h"
 #include "tests/support/childprocess.h"
+#include "tests/support/programs.h"
 #include "tests/support/testing.h"
 #include "tests/sync/server/servicefixture.h"
 
@@ -124,9 +125,8 @@ private:
     int run(const QString &command, const QByteArray &input = {})
     {
         ChildProcess process;
-        process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
-                      QStringList("--database=sqlite://"_L1 + m_fixture->databasePath()) +
-                          command.split(u' '));
+        process.start(serverProgram(), QStringList("--database=sqlite://"_L1 + m_fixture->databasePath()) +
+                                           command.split(u' '));
         process.write(input);
         process.closeWriteChannel();
         process.waitForFinished(testTimeoutMs);

@@ -1,5 +1,6 @@
 #include "tests/support/files.h"
 #include "tests/support/postgresqlserver.h"
+#include "tests/support/programs.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "tests/sync/server/rawclient.h"
@@ -100,8 +101,7 @@ private Q_SLOTS:
         QVERIFY(otherMigration->beginMigration().has_value());
         QVERIFY(otherMigration->run("SET LOCAL idle_in_transaction_session_timeout = 0"));
         ChildProcess server;
-        server.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
-                     {u"serve"_s, u"--listen=127.0.0.1:0"_s, u"--database"_s, url});
+        server.start(serverProgram(), {u"serve"_s, u"--listen=127.0.0.1:0"_s, u"--database"_s, url});
         WAIT_VERIFY(m_primary.query(u"SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'advisory'"
                                     " AND query_start < now() - interval '6 s'"_s) == "1");
         QCOMPARE(server.state(), QProcess::Running);

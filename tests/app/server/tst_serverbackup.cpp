@@ -3,6 +3,7 @@
 #include "tests/app/server/phonehelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/programs.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 
@@ -260,7 +261,7 @@ private:
     {
         const QString url = m_database.startsWith(u'/') ? QString("sqlite://"_L1 + m_database) : m_database;
         ChildProcess process;
-        process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM), command + QStringList{u"--database"_s, url});
+        process.start(serverProgram(), command + QStringList{u"--database"_s, url});
         process.waitForFinished(testTimeoutMs);
         m_output = process.readAllStandardOutput();
         m_errorOutput = process.readAllStandardError();

@@ -1,6 +1,7 @@
 #include "sync/server/storage/database.h"
 #include "tests/support/childprocess.h"
 #include "tests/support/files.h"
+#include "tests/support/programs.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "tests/sync/server/rawclient.h"
@@ -36,7 +37,7 @@ struct ProcessResult
 ProcessResult run(const QStringList &arguments, const QByteArray &input = {})
 {
     ChildProcess process;
-    process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM), arguments);
+    process.start(serverProgram(), arguments);
     process.write(input);
     process.closeWriteChannel();
     if (!process.waitForFinished(processTimeoutMs) || process.exitStatus() != QProcess::NormalExit)
@@ -522,7 +523,7 @@ private Q_SLOTS:
         ChildProcess process;
         process.setStandardInputFile(QString::fromLatin1(ptsname(terminal)));
         process.setReadChannel(QProcess::StandardError);
-        process.start(QStringLiteral(DAYBOOK_SERVER_PROGRAM),
+        process.start(serverProgram(),
                       {QStringLiteral("account"), QStringLiteral("add"), QStringLiteral("--username"),
                        QStringLiteral("ann"), QStringLiteral("--database"),
                        QStringLiteral("sqlite://") + folder.filePath(QStringLiteral("server.sqlite"))});

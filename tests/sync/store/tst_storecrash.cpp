@@ -2,6 +2,7 @@
 #include "sync/schema/opendatabase.h"
 #include "sync/testhooks/failpoint.h"
 #include "tests/support/storescenario.h"
+#include "tests/support/testhooks.h"
 #include "tests/support/testing.h"
 
 #include <QFile>
