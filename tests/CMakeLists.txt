@@ -139,6 +139,12 @@ daybook_test_group(library WIDGETS
   LINK daybook_widgets daybook_minimal daybook_server_process
   PROGRAMS daybook-minimal daybook-server daybook-todo
   LABELS asan_long)
+# tst_readme includes the C++ sample of the README.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/README.md)
+file(READ ${PROJECT_SOURCE_DIR}/README.md readme)
+string(REGEX MATCH "```cpp([^`]*)```" readme_sample "${readme}")
+file(CONFIGURE OUTPUT readme/readmesample.inc CONTENT "@CMAKE_MATCH_1@" @ONLY)
+target_include_directories(test_library PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/readme)
 if(NOT DAYBOOK_SANITIZE) # A separate project may use a compiler with another sanitizer runtime.
   add_test(NAME library_install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/install ${CMAKE_BINARY_DIR})
   set_tests_properties(library_install PROPERTIES ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=" PROCESSORS 2)
