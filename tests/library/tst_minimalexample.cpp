@@ -178,7 +178,7 @@ private Q_SLOTS:
         {
             minimal::Store store;
             QVERIFY(store.open(databasePath()));
-            QVERIFY(store.addEntry(store.session().accountId, u"Milk"_s));
+            QVERIFY(store.addEntry(store.session().account, u"Milk"_s));
         }
         m_proxy->fault = Fault::WithholdResponse;
         ChildProcess program;
@@ -216,6 +216,56 @@ private Q_SLOTS:
         WAIT_COMPARE(rows(), u"Milk (Synced)");
         QCOMPARE(serverTexts(m_username), u"Milk");
         QCOMPARE(serverTexts(otherUser), u"Tea");
+    }
+
+    void sameAccountIdOnAnotherServerIsAnotherAccount()
+    {
+        m_proxy->fault = Fault::Intercept;
+        submit(input(), u"Milk"_s);
+        WAIT_VERIFY(rows().endsWith(u"!)"));
+
+        FaultyProxy otherServer(m_server.url()); // Reports the same account id at another address.
+        m_window.reset();
+        m_window = std::make_unique<minimal::Window>(databasePath(), otherServer.url());
+        signIn(m_username);
+        WAIT_COMPARE(rows(), u"");
+        QCOMPARE(modifySqliteFile(databasePath(), u"UPDATE operations SET ready_at = 0"_s), 1);
+        submit(input(), u"Tea"_s);
+        WAIT_COMPARE(rows(), u"Tea (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Tea");
+
+        m_proxy->fault = Fault::None;
+        openWindow();
+        signIn(m_username);
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+    }
+
+    void accountChangeClearsDraft()
+    {
+        QVERIFY(m_server.addAccount(u"next"_s, password));
+        submit(input(), u"Milk"_s);
+        QTest::keyClicks(input(), u"Draft"_s);
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(input()->text(), u"Draft");
+        signIn(u"next"_s);
+        WAIT_COMPARE(rows(), u"");
+        QCOMPARE(input()->text(), u"");
+        QVERIFY(!input()->isUndoAvailable());
+    }
+
+    void keepsPendingEntryOfVersion2()
+    {
+        m_window.reset();
+        {
+            minimal::Store store;
+            QVERIFY(store.open(databasePath()));
+            QVERIFY(store.addEntry(store.session().account, u"Milk"_s));
+        }
+        for (const QString &table : {u"entries"_s, u"operations"_s})
+            QVERIFY(modifySqliteFile(databasePath(), u"ALTER TABLE %1 DROP server"_s.arg(table)) >= 0);
+        openWindow();
+        WAIT_COMPARE(rows(), u"Milk (Synced)");
+        QCOMPARE(serverTexts(m_username), u"Milk");
     }
 
     void expiredTokenKeepsOperation()

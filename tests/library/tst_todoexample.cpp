@@ -271,6 +271,15 @@ private Q_SLOTS:
         WAIT_COMPARE(m_laptop->items(), u"Milk (synced), Bread (synced)");
     }
 
+    void accountChangeClearsDraft()
+    {
+        auto *input = m_laptop->window.findChild<QLineEdit *>(u"input"_s);
+        QTest::keyClicks(input, u"Draft"_s);
+        QVERIFY(m_laptop->database.signOut());
+        QCOMPARE(input->text(), u"");
+        QVERIFY(!input->isUndoAvailable());
+    }
+
     void explainsPendingItems()
     {
         const auto *problem = m_laptop->window.findChild<QLabel *>(u"problem"_s);

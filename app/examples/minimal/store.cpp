@@ -24,10 +24,11 @@ constexpr const char *setupStatements[] = {
     R"(CREATE TABLE IF NOT EXISTS session (
            id INTEGER PRIMARY KEY CHECK (id = 1), server TEXT, account_id TEXT, username TEXT, token TEXT))",
     R"(CREATE TABLE IF NOT EXISTS entries (
-           id TEXT PRIMARY KEY, account_id TEXT NOT NULL, text TEXT NOT NULL))",
+           id TEXT PRIMARY KEY, server TEXT, account_id TEXT NOT NULL, text TEXT NOT NULL))",
     // An entry is synced if it has no operation.
     R"(CREATE TABLE IF NOT EXISTS operations (
-           id TEXT PRIMARY KEY, account_id TEXT NOT NULL, entry_id TEXT NOT NULL UNIQUE, body BLOB NOT NULL,
+           id TEXT PRIMARY KEY, server TEXT, account_id TEXT NOT NULL,
+           entry_id TEXT NOT NULL UNIQUE, body BLOB NOT NULL,
            state TEXT NOT NULL DEFAULT 'pending', -- pending, sending or rejected
            ready_at INTEGER NOT NULL DEFAULT 0,   -- the end of the lease or the backoff, in Unix milliseconds
            attempt_count INTEGER NOT NULL DEFAULT 0, error TEXT))",
@@ -49,7 +50,8 @@ bool Store::open(const QString &path)
     m_database = QSqlDatabase::addDatabase(u"QSQLITE"_s, createId());
     m_database.setDatabaseName(path);
     return check(m_database.open()) &&
-           std::ranges::all_of(setupStatements, [this](const char *sql) { return exec(sql).has_value(); });
+           std::ranges::all_of(setupStatements, [this](const char *sql) { return exec(sql).has_value(); }) &&
+           migrate();
 }
 
 Session Store::session()
@@ -58,13 +60,14 @@ Session Store::session()
     if (!rows || rows->isEmpty())
         return {};
     const QSqlRecord &row = rows->first();
-    return {row.value(0).toUrl(), row.value(1).toString(), row.value(2).toString(), row.value(3).toString()};
+    return {
+        {row.value(0).toUrl(), row.value(1).toString()}, row.value(2).toString(), row.value(3).toString()};
 }
 
 void Store::setSession(const Session &session)
 {
     write("REPLACE INTO session VALUES (1, ?, ?, ?, ?)",
-          {session.server.toString(), session.accountId, session.username, session.accessToken});
+          {session.account.server.toString(), session.account.id, session.username, session.accessToken});
 }
 
 void Store::discardToken(const QString &accessToken)
@@ -72,15 +75,16 @@ void Store::discardToken(const QString &accessToken)
     write("UPDATE session SET token = NULL WHERE token = ?", {accessToken});
 }
 
-QList<Entry> Store::entries(const QString &accountId)
+QList<Entry> Store::entries(const Account &account)
 {
     static const QHash<QString, SyncState> states{{u"pending"_s, SyncState::Pending},
                                                   {u"sending"_s, SyncState::Sending},
                                                   {u"rejected"_s, SyncState::Rejected}};
     const auto rows = exec(R"(SELECT text, state, error
                               FROM entries LEFT JOIN operations ON entry_id = entries.id
-                              WHERE entries.account_id = ? ORDER BY entries.rowid DESC)",
-                           {accountId});
+                              WHERE entries.server = ? AND entries.account_id = ?
+                              ORDER BY entries.rowid DESC)",
+                           {account.server.toString(), account.id});
     QList<Entry> entries;
     for (const QSqlRecord &row : rows.value_or(QList<QSqlRecord>())) {
         const SyncState state = states.value(row.value(1).toString(), SyncState::Synced);
@@ -89,7 +93,7 @@ QList<Entry> Store::entries(const QString &accountId)
     return entries;
 }
 
-bool Store::addEntry(const QString &accountId, const QString &text)
+bool Store::addEntry(const Account &account, const QString &text)
 {
     // The key and the body are created once, here. A retry can therefore never differ from the first attempt.
     const QString entryId = createId();
@@ -100,9 +104,11 @@ bool Store::addEntry(const QString &accountId, const QString &text)
     // Without the transaction, a crash between the two statements would leave an entry that is never sent.
     const bool isSaved =
         check(m_database.transaction()) &&
-        exec("INSERT INTO entries VALUES (?, ?, ?)", {entryId, accountId, text}) &&
-        exec("INSERT INTO operations (id, account_id, entry_id, body) VALUES (?, ?, ?, ?)",
-             {idempotencyKey, accountId, entryId, QJsonDocument(body).toJson(QJsonDocument::Compact)}) &&
+        exec("INSERT INTO entries (id, server, account_id, text) VALUES (?, ?, ?, ?)",
+             {entryId, account.server.toString(), account.id, text}) &&
+        exec("INSERT INTO operations (id, server, account_id, entry_id, body) VALUES (?, ?, ?, ?, ?)",
+             {idempotencyKey, account.server.toString(), account.id, entryId,
+              QJsonDocument(body).toJson(QJsonDocument::Compact)}) &&
         check(m_database.commit());
     if (!isSaved) {
         m_database.rollback();
@@ -112,23 +118,25 @@ bool Store::addEntry(const QString &accountId, const QString &text)
     return true;
 }
 
-std::optional<Operation> Store::leaseNext(const QString &accountId)
+std::optional<Operation> Store::leaseNext(const Account &account)
 {
     // One statement selects and reserves the operation, so two processes cannot both lease it.
     // If ready_at is further ahead than the longest backoff, the clock was set back.
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
-    const auto rows = exec(R"(
+    const auto rows =
+        exec(R"(
         UPDATE operations SET state = 'sending', ready_at = ?, attempt_count = attempt_count + 1
         WHERE id = (SELECT id FROM operations
-                    WHERE account_id = ? AND state != 'rejected' AND (ready_at <= ? OR ready_at > ?)
+                    WHERE server = ? AND account_id = ? AND state != 'rejected'
+                        AND (ready_at <= ? OR ready_at > ?)
                     ORDER BY ready_at, rowid LIMIT 1)
         RETURNING id, entry_id, body, attempt_count)",
-                           {now + leaseDurationMs, accountId, now, now + maxBackoffMs});
+             {now + leaseDurationMs, account.server.toString(), account.id, now, now + maxBackoffMs});
     if (!rows || rows->isEmpty())
         return std::nullopt;
     Q_EMIT changed();
     const QSqlRecord &row = rows->first();
-    return Operation{row.value(0).toString(), accountId, row.value(1).toString(), row.value(2).toByteArray(),
+    return Operation{row.value(0).toString(), account.id, row.value(1).toString(), row.value(2).toByteArray(),
                      row.value(3).toInt()};
 }
 
@@ -147,6 +155,21 @@ void Store::recordRetry(const Operation &operation, const QString &error)
 void Store::recordRejected(const Operation &operation, const QString &error)
 {
     write("UPDATE operations SET state = 'rejected', error = ? WHERE id = ?", {error, operation.id});
+}
+
+/// Upgrades a database of version 2.0, in which only the session has a server.
+bool Store::migrate()
+{
+    if (m_database.record(u"entries"_s).contains(u"server"_s))
+        return true;
+    const bool isMigrated = check(m_database.transaction()) && exec("ALTER TABLE entries ADD server TEXT") &&
+                            exec("ALTER TABLE operations ADD server TEXT") &&
+                            exec("UPDATE entries SET server = (SELECT server FROM session)") &&
+                            exec("UPDATE operations SET server = (SELECT server FROM session)") &&
+                            check(m_database.commit());
+    if (!isMigrated)
+        m_database.rollback();
+    return isMigrated;
 }
 
 /// Runs one statement to its end, and returns its rows. Returns no value after an error.

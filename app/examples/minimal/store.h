@@ -9,11 +9,19 @@
 
 namespace minimal {
 
-/// The signed-in account. The token is valid only for this account at this server.
-struct Session
+/// Identifies an account. The id alone is not sufficient, because two servers can assign the same id.
+struct Account
 {
     QUrl server;
-    QString accountId; ///< empty before the first sign-in
+    QString id;
+
+    bool operator==(const Account &) const = default;
+};
+
+/// The signed-in account. The token is valid only for this account.
+struct Session
+{
+    Account account; ///< empty before the first sign-in
     QString username;
     QString accessToken; ///< empty after the server has rejected it
 };
@@ -58,13 +66,13 @@ public:
     void discardToken(const QString &accessToken);
 
     /// Returns the entries of an account, newest first.
-    QList<Entry> entries(const QString &accountId);
+    QList<Entry> entries(const Account &account);
     /// Saves an entry and its operation in one transaction. Returns true after both are on disk.
-    bool addEntry(const QString &accountId, const QString &text);
+    bool addEntry(const Account &account, const QString &text);
 
     /// Reserves the next ready operation of an account for one attempt. If no result is recorded, for example
     /// because the process is killed, the lease expires and the operation is ready again.
-    std::optional<Operation> leaseNext(const QString &accountId);
+    std::optional<Operation> leaseNext(const Account &account);
     void recordAcknowledged(const Operation &operation);
     /// Makes \p operation ready again after a backoff, which doubles from one second to one minute.
     void recordRetry(const Operation &operation, const QString &error);
@@ -77,6 +85,7 @@ Q_SIGNALS:
     void failed(const QString &message);
 
 private:
+    bool migrate();
     std::optional<QList<QSqlRecord>> exec(const char *sql, const QVariantList &values = {});
     void write(const char *sql, const QVariantList &values);
     bool check(bool isSuccess);

@@ -105,9 +105,10 @@ void Window::signIn()
         m_signInButton->setEnabled(true);
         const QJsonDocument body = responseBody(*reply);
         const QJsonValue account = body[u"account"];
-        const Session session{m_server, account[u"accountId"].toString(), account[u"username"].toString(),
+        const Session session{{m_server, account[u"accountId"].toString()},
+                              account[u"username"].toString(),
                               body[u"accessToken"].toString()};
-        if (session.accountId.isEmpty() || session.accessToken.isEmpty()) {
+        if (session.account.id.isEmpty() || session.accessToken.isEmpty()) {
             m_error->setText(u"Cannot sign in: "_s + errorText(*reply, body));
             return;
         }
@@ -120,23 +121,27 @@ void Window::addEntry()
 {
     m_error->clear();
     // Clear the input only after the commit. If the write fails, the user still has the text.
-    if (!m_input->text().isEmpty() && m_store.addEntry(m_accountId, m_input->text()))
+    if (!m_input->text().isEmpty() && m_store.addEntry(m_account, m_input->text()))
         m_input->clear();
 }
 
 void Window::reload()
 {
     const Session session = m_store.session();
-    m_accountId = session.accountId;
-    m_input->setEnabled(!m_accountId.isEmpty());
-    if (m_accountId.isEmpty())
+    const bool hasAccount = !session.account.id.isEmpty(); // A read error must not erase the input.
+    if (hasAccount && session.account != m_account) {
+        m_account = session.account;
+        m_input->setText({}); // Unlike clear(), this also erases the previous user's undo history.
+    }
+    m_input->setEnabled(hasAccount);
+    if (!hasAccount)
         m_status->setText(u"Sign in to add entries."_s);
     else if (session.accessToken.isEmpty())
         m_status->setText(u"The session of %1 has expired. Sign in again to sync."_s.arg(session.username));
     else
         m_status->setText(u"Signed in as %1."_s.arg(session.username));
 
-    const QList<Entry> entries = m_store.entries(m_accountId);
+    const QList<Entry> entries = m_store.entries(session.account);
     m_list->setRowCount(int(entries.size()));
     for (int row = 0; row < entries.size(); ++row) {
         m_list->setItem(row, 0, new QTableWidgetItem(entries[row].text));

@@ -40,7 +40,7 @@ private:
     QLabel *m_error = new QLabel;
 
     QUrl m_server;
-    QString m_accountId; ///< the account whose entries are shown
+    Account m_account; ///< the account whose entries are shown
     Store m_store;
     QThread m_workerThread;
     QNetworkAccessManager m_network;

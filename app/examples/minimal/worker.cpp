@@ -26,11 +26,11 @@ void Worker::sendNext()
     const Session session = m_store.session();
     if (session.accessToken.isEmpty())
         return;
-    const std::optional<Operation> operation = m_store.leaseNext(session.accountId);
+    const std::optional<Operation> operation = m_store.leaseNext(session.account);
     if (!operation)
         return;
 
-    QNetworkRequest request = jsonRequest(session.server, u"/v1/collections/notes/records"_s);
+    QNetworkRequest request = jsonRequest(session.account.server, u"/v1/collections/notes/records"_s);
     request.setRawHeader("Authorization", "Bearer " + session.accessToken.toUtf8());
     // The server rejects the request if the token belongs to another account.
     request.setRawHeader("Daybook-Account", operation->accountId.toUtf8());

@@ -34,6 +34,8 @@ TodoWindow::TodoWindow(Database &database, const QString &server)
         if (report(id ? Result<void>() : id.error()))
             input->clear();
     });
+    // Unlike clear(), setText() also erases the undo history, which has the previous user's text.
+    connect(&database, &Database::accountChanged, input, [input] { input->setText({}); });
 
     auto *offline = new QCheckBox(u"Work &offline"_s);
     connect(offline, &QCheckBox::toggled, &database, &Database::setWorkingOffline);
@@ -114,6 +116,7 @@ Result<void> TodoWindow::finishSignIn(const Result<SignInResult> &result)
                                 u"Move the items that were added without an account into this account?"_s,
                                 QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
+    connect(&m_database, &Database::accountAboutToChange, box, &QDialog::reject);
     connect(box->addButton(u"&Move Items"_s, QMessageBox::AcceptRole), &QPushButton::clicked, this,
             [this, local] {
                 const auto moved = AccountManager::transferRecords(m_database.handle(), local.id);
@@ -175,6 +178,7 @@ void TodoWindow::resolve(const Record &record)
     box.setTextFormat(Qt::PlainText);
     const QPushButton *mine = box.addButton(u"Keep &Mine"_s, QMessageBox::AcceptRole);
     const QPushButton *theirs = box.addButton(u"Keep &Theirs"_s, QMessageBox::AcceptRole);
+    connect(&m_database, &Database::accountAboutToChange, &box, &QDialog::reject);
     box.exec();
     const KeptVersion kept = box.clickedButton() == mine ? KeptVersion::Local : KeptVersion::Remote;
     if (box.clickedButton() == mine || box.clickedButton() == theirs)
