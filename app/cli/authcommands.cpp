@@ -159,10 +159,26 @@ Result<void> handleOutcome(const CommandContext &context, const SignInResult &se
                 session.previous.serverOrigin));
     if (session.duplicate) {
         // After a failure, the result of the command refers to 'adopt'.
-        if (const auto moved = moveLocalEntries(context.paths, session.account.id, {}, session.duplicate);
+        if (const auto moved = moveLocalEntries(context.paths, session.account.id, {*session.duplicate});
             !moved)
             context.console.printWarning(moved.error().detail);
     }
+    return {};
+}
+
+/// Finishes an interrupted `adopt` before the user leaves the account. The remaining entries then count as
+/// unsynced changes, and their import history moves with them.
+Result<void> finishAdoption(const CommandContext &context)
+{
+    TRY_ASSIGN(const bool isUnfinished, context.accounts.hasUnfinishedTransfer());
+    if (!isUnfinished)
+        return {};
+    TRY_ASSIGN(const Account account, context.signedInAccount());
+    TRY_ASSIGN(const Account localOnly, context.accounts.localOnly());
+    context.console.printDiagnostic(
+        u"Finishing the move of local entries into the account %1.\n"_s.arg(toSingleLine(account.username)));
+    TRY(moveLocalEntries(context.paths, account.id, {localOnly.id}));
+    context.notifyDataChanged();
     return {};
 }
 
@@ -180,6 +196,7 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
     const auto password = mode == AuthMode::SignUp ? readConfirmedPassword(prompt) : readPassword(prompt);
     if (!password)
         return console.printError(password.error(), ExitCode::SignInRequired);
+    TRY(finishAdoption(context));
     const SignInInput request{login.serverOrigin, login.username, *password, arguments.keepSessionInFile};
     TRY_ASSIGN(const SignInResult session, requestSession(context, arguments, mode, request, movedAccount));
     TRY(handleOutcome(context, session, movedAccount));
@@ -466,6 +483,7 @@ Result<ExitCode> runSignOut(const CommandContext &context, const SignOutArgument
             u"FILE or --discard. "
             "To remove all of its data, including entries that only this computer has, use --remove-data --force."_s
                 .arg(account.username)};
+    TRY(finishAdoption(context));
     if (shouldDiscard && arguments.exportPath.isEmpty() && !arguments.skipConfirmation)
         TRY(confirmDiscard(context, account));
     if (arguments.syncFirst) {
@@ -506,6 +524,7 @@ void addSignOutCommand(Command parent)
 Result<ExitCode> runDeleteAccount(const CommandContext &context, const bool &isConfirmed)
 {
     TRY_ASSIGN(const Account account, context.signedInAccount());
+    TRY(finishAdoption(context));
     const QString name = u"%1 at %2"_s.arg(toSingleLine(account.username), account.serverOrigin);
     TRY_ASSIGN(const QString password,
                readPassword(escapeControlCharacters(u"Password for %1: "_s.arg(name))));
@@ -598,37 +617,43 @@ Result<ExitCode> runAdopt(const CommandContext &context, const AdoptArguments &a
 {
     TRY_ASSIGN(const Account account, context.signedInAccount());
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
-    std::optional<AccountId> onlySource;
+    QList<AccountId> sources = profile.sources;
     if (!arguments.source.isEmpty()) {
         TRY_ASSIGN(const Account source, selectAccount(context.paths, arguments.source));
         TRY(context.accounts.markReplaced(source.id, account.id));
-        onlySource = source.id;
-    } else if (profile.hasReplacedEntries && !arguments.skipConfirmation) {
+        sources = {source.id};
+    } else if (arguments.skipConfirmation) {
+        TRY_ASSIGN(sources, context.accounts.transferSources(account.id));
+    } else if (profile.hasReplacedEntries) {
         TRY_ASSIGN(const bool isOwner, askAboutEarlierAccount(context.console));
         TRY_ASSIGN(const Account localOnly, context.accounts.localOnly());
         if (!isOwner)
-            onlySource = localOnly.id;
+            sources = {localOnly.id};
     }
     context.console.showProgress(u"Moving entries..."_s);
-    const auto remainingCount = [&](const QStringList &collections) {
-        return onlySource ? context.accounts.recordCount(*onlySource, collections)
-                          : context.accounts.transferableCount(collections);
+    const auto remainingCount = [&](const QStringList &collections) -> Result<qint64> {
+        qint64 total = 0;
+        for (const AccountId source : std::as_const(sources)) {
+            TRY_ASSIGN(const qint64 remaining, context.accounts.recordCount(source, collections));
+            total += remaining;
+        }
+        return total;
     };
     const QStringList otherCollections{trackerCollection().name, trackerSettingCollection().name,
                                        settingCollection().name, profileCollection().name};
     TRY_ASSIGN(const qint64 othersBefore, remainingCount(otherCollections));
-    // Ctrl+C must end the move in order, so that the remaining entries keep their trackers.
+    // Ctrl+C must end the move in order, so that the desktop application is notified.
     bool isInterrupted = false;
     const TerminationSignals termination;
     QObject::connect(&termination, &TerminationSignals::received, &termination,
                      [&isInterrupted] { isInterrupted = true; });
     const Progress progress{[](const Progress::Value &) { QCoreApplication::processEvents(); },
                             [&isInterrupted] { return isInterrupted; }};
-    TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, progress, onlySource));
+    TRY_ASSIGN(const qint64 recordCount, moveLocalEntries(context.paths, account.id, sources, progress));
     context.notifyDataChanged();
     if (isInterrupted)
         return Error{ErrorKind::Canceled,
-                     u"the move was stopped; run the command again to move the remaining entries"_s};
+                     u"the move was paused; it continues when you run the command again or sign out"_s};
     TRY_ASSIGN(const qint64 othersAfter, remainingCount(otherCollections));
     const qint64 otherCount = othersBefore - othersAfter;
     const qint64 count = recordCount - otherCount;

@@ -21,7 +21,7 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_correlations(m_session.store().handle(), m_window, m_reports),
       m_backups(services.paths, m_session, m_window, services.backups),
       m_comparison(m_session, m_window),
-      m_credentials(services.clock, services.database, m_session.store(), m_window),
+      m_credentials(services.clock, services.database, m_session.store(), m_window, services.accounts),
       m_signOut(m_session, m_window, services.accounts),
       m_inspector(m_session, m_window, m_entries, services.diagnostics),
       m_secondDevice(services.paths)

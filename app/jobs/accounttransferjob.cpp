@@ -66,17 +66,17 @@ void AccountTransferJob::discardUnsynced(AccountId account, const QList<Record> 
         [this](const Progress::Value &progress) { Q_EMIT signOutProgressChanged(progress.fraction); });
 }
 
-void AccountTransferJob::moveLocalEntries(AccountId account, std::optional<AccountId> onlySource)
+void AccountTransferJob::moveLocalEntries(AccountId account, const QList<AccountId> &sources)
 {
-    if (m_moveTarget == account && m_moveSource == onlySource && !m_move.isFinished() && !m_move.isCanceled())
+    if (m_moveTarget == account && m_moveSources == sources && !m_move.isFinished() && !m_move.isCanceled())
         return;
     cancelMove();
     m_retentionPurge.cancel();
     m_moveTarget = account;
-    m_moveSource = onlySource;
+    m_moveSources = sources;
     m_move = m_queue.run(
-        [paths = m_paths, account, onlySource](const Progress &progress) {
-            return daybook::moveLocalEntries(paths, account, progress, onlySource);
+        [paths = m_paths, account, sources](const Progress &progress) {
+            return daybook::moveLocalEntries(paths, account, sources, progress);
         },
         [this](const Result<qint64> &count, bool isCanceled) {
             m_reload.cancel();

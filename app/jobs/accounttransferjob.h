@@ -39,11 +39,11 @@ public:
     /// Stops discarding after the current batch. The remaining changes stay queued.
     void cancelDiscard() { m_discard.cancel(); }
 
-    /// Moves all local entries into \p account. See daybook::moveLocalEntries().
+    /// Moves the entries of \p sources into \p account. See daybook::moveLocalEntries().
     ///
     /// Cancels a move into another account. Emits entriesMoved(), and failed() on error.
-    void moveLocalEntries(AccountId account, std::optional<AccountId> onlySource = {});
-    /// Stops moving after the current batch. The remaining entries stay in their source account.
+    void moveLocalEntries(AccountId account, const QList<AccountId> &sources);
+    /// Stops moving after the current batch. See AccountManager::hasUnfinishedTransfer().
     void cancelMove() { m_move.cancel(); }
     bool isMoving() const { return !m_move.isFinished(); }
 
@@ -66,7 +66,7 @@ private:
     JobFuture m_discard;
     JobFuture m_move;
     AccountId m_moveTarget;
-    std::optional<AccountId> m_moveSource;
+    QList<AccountId> m_moveSources;
     JobFuture m_retentionPurge;
     RefreshScheduler m_reload{RefreshScheduler::duringJob()};
     JobQueue m_queue;

@@ -6,7 +6,6 @@
 #include "models/exchange/exporter.h"
 #include "models/exchange/importhistory.h"
 #include "models/store/daybookschema.h"
-#include "models/store/entrystore.h"
 #include "sync/core/logging.h"
 
 #include <DaybookSync/Maintenance>
@@ -20,11 +19,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Moves the import history of the transfer sources that have no records left to \p target.
-Result<void> moveImportHistory(const ProfilePaths &paths, AccountId target)
+/// Moves the import history of the \p sources that have no records left to \p target.
+Result<void> moveImportHistory(const ProfilePaths &paths, AccountId target, const QList<AccountId> &sources)
 {
     const AccountManager accounts(paths.database());
-    TRY_ASSIGN(const auto sources, accounts.transferSources(target));
     for (const AccountId source : sources) {
         TRY_ASSIGN(const qint64 count, accounts.recordCount(source));
         if (count == 0)
@@ -36,7 +34,8 @@ Result<void> moveImportHistory(const ProfilePaths &paths, AccountId target)
 /// Removes the data of \p account that is outside the database.
 Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &account)
 {
-    TRY(moveImportHistory(paths, account.id)); // Version 1.0 or a crash may have left them behind.
+    TRY_ASSIGN(const auto sources, AccountManager(paths.database()).transferSources(account.id));
+    TRY(moveImportHistory(paths, account.id, sources)); // Version 1.0 or a crash may have left them behind.
     TRY(ImportHistory(paths.database(account.id)).removeAll());
     if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
         return Error{ErrorKind::StoreReadOnly, u"cannot remove %1"_s.arg(folder.path())};
@@ -44,19 +43,6 @@ Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &accoun
     if (QSettings settings(paths.settingsPath(), QSettings::IniFormat); settings.contains(shownRemindersKey))
         settings.remove(shownRemindersKey);
     return {};
-}
-
-/// Restores those \p previous trackers that an interrupted move has taken from entries in \p store, so that
-/// these entries keep their fields and units.
-Result<void> restoreTrackersInUse(EntryStore &store, const TrackerList &previous)
-{
-    TRY_ASSIGN(const TrackerList current, store.trackers());
-    QList<RecordChange> changes;
-    for (const QList<Tracker> listed = current.listed(); const Tracker &tracker : listed) {
-        if (const auto record = previous.forKey(tracker.key).record; record && !tracker.record)
-            changes.append({record->id, std::nullopt, record->fields, record->collection.name});
-    }
-    return store.apply(MutationKind::Add, changes);
 }
 
 } // namespace
@@ -106,11 +92,17 @@ Result<ProfileSummary> profileSummary(const ProfilePaths &paths)
 {
     const AccountManager accounts(paths.database());
     TRY_ASSIGN(ProfileSummary summary, summarizeAccounts(paths));
-    TRY_ASSIGN(summary.localRecordCount, accounts.transferableCount());
     TRY_ASSIGN(summary.localEntryCount, accounts.transferableCount({entryCollection().name}));
     TRY_ASSIGN(const auto localOnly, accounts.localOnly());
-    TRY_ASSIGN(const auto localOnlyCount, accounts.recordCount(localOnly.id));
-    summary.hasReplacedEntries = summary.localRecordCount > localOnlyCount;
+    TRY_ASSIGN(const auto current, accounts.current());
+    TRY_ASSIGN(const auto sources, accounts.transferSources(current.id));
+    for (const AccountId source : sources) {
+        TRY_ASSIGN(const qint64 count, accounts.recordCount(source));
+        summary.localRecordCount += count;
+        if (source == localOnly.id || count > 0)
+            summary.sources.append(source);
+    }
+    summary.hasReplacedEntries = summary.sources.size() > 1;
     return summary;
 }
 
@@ -130,17 +122,23 @@ Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, co
     return unsynced;
 }
 
-Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Progress &progress,
-                                std::optional<AccountId> onlySource)
+Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const QList<AccountId> &sources,
+                                const Progress &progress)
 {
-    TRY_ASSIGN(const Account localAccount, AccountManager(paths.database()).localOnly());
-    TRY_ASSIGN(const auto local, EntryStore::open(paths.database(localAccount.id)));
-    TRY_ASSIGN(const TrackerList trackers, local->trackers());
-    const auto moved = AccountManager::transferRecords(paths.database(id), onlySource, progress);
-    const auto restored = restoreTrackersInUse(*local, trackers);
-    TRY_ASSIGN(const qint64 count, moved);
-    TRY(restored);
-    TRY(moveImportHistory(paths, id));
+    qint64 count = 0;
+    const Progress totalProgress{[&](const Progress::Value &value) {
+                                     if (progress.onReport)
+                                         progress.onReport({count + value.count});
+                                 },
+                                 progress.shouldCancel};
+    for (const AccountId source : sources) {
+        if (progress.isCanceled())
+            break;
+        TRY_ASSIGN(const qint64 moved,
+                   AccountManager::transferRecords(paths.database(id), source, totalProgress));
+        count += moved;
+    }
+    TRY(moveImportHistory(paths, id, sources));
     // If the database is lost, only a snapshot can tell who owns the records of earlier snapshots.
     if (count > 0) {
         if (const auto renewed = renewDailySnapshot(paths.database(), systemClock().now()); !renewed)

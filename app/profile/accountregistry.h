@@ -28,6 +28,7 @@ struct ProfileSummary
     qint64 localRecordCount = 0;               ///< like localEntryCount, but with trackers and settings
     Account lastAccount;                       ///< the account that signed in most recently
     bool hasReplacedEntries = false;           ///< localRecordCount includes records of a replaced account
+    QList<AccountId> sources = {}; ///< the local-only account, and the replaced accounts that have records
 };
 Result<ProfileSummary> profileSummary(const ProfilePaths &paths);
 /// Works like profileSummary(), but does not count the records that moveLocalEntries() can move.
@@ -37,10 +38,10 @@ Result<ProfileSummary> summarizeAccounts(const ProfilePaths &paths);
 /// writes them to that file.
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
                                      ExistingFile existing, const Progress &progress = {});
-/// Calls AccountManager::transferRecords() for account \p id, then moves the saved import options and renews
-/// the daily snapshot. If the move ends early, the remaining local entries keep a copy of their trackers.
+/// Moves the records and the import history of \p sources into account \p id, and renews the daily snapshot.
+/// See AccountManager::transferRecords().
 /// \returns the number of moved records, including trackers and settings.
-Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Progress &progress = {},
-                                std::optional<AccountId> onlySource = {});
+Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const QList<AccountId> &sources,
+                                const Progress &progress = {});
 
 } // namespace daybook

@@ -4446,8 +4446,12 @@
         <translation>동기화되지 않은 변경 사항을 폐기하는 중…</translation>
     </message>
     <message>
-        <source>The move was stopped. To move the remaining entries, choose Account &gt; Move Local Entries to Account.</source>
-        <translation>이동을 중지했습니다. 남은 기록을 이동하려면 계정 &gt; 로컬 기록을 계정으로 이동을 선택하세요.</translation>
+        <source>Entries are still being moved into this account. Try again after the move has finished.</source>
+        <translation>아직 기록을 이 계정으로 이동하고 있습니다. 이동이 끝난 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The move was paused. To move the remaining entries now, choose Account &gt; Move Local Entries to Account.</source>
+        <translation>이동을 일시 중지했습니다. 남은 기록을 지금 이동하려면 계정 &gt; 로컬 기록을 계정으로 이동을 선택하세요.</translation>
     </message>
 </context>
 <context>

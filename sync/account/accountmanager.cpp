@@ -209,10 +209,10 @@ private:
     Result<SignInResult> commit(const Account &previous, bool isNew)
     {
         failpoint(Failpoint::SessionStored);
-        TRY_ASSIGN(const Account account,
-                   m_manager.write([this](AccountRepository &accounts, Transaction &transaction) {
-                       return accounts.signIn(transaction, m_session.account);
-                   }));
+        TRY_ASSIGN(const Account account, m_manager.writeAccountChange(
+                                              [this](AccountRepository &accounts, Transaction &transaction) {
+                                                  return accounts.signIn(transaction, m_session.account);
+                                              }));
         Account signedOut = previous;
         signedOut.signedIn = false;
         const bool isReplacement = isNew && AccountRepository::canReplace(signedOut, account);
@@ -228,7 +228,7 @@ private:
         credentials->clear([this, previous](const Result<void> &cleared) {
             if (isCanceled())
                 return;
-            const auto changed = m_manager.write(
+            const auto changed = m_manager.writeAccountChange(
                 [&](AccountRepository &accounts, Transaction &transaction) -> Result<SignInResult> {
                     TRY_ASSIGN(const auto duplicate,
                                accounts.changeServer(transaction, m_manager.database.schema, previous.id,
@@ -288,11 +288,39 @@ void AccountManagerPrivate::configure(const DatabaseHandle &handle, const Accoun
         options.certificatesPath = database.path + u".certificates.ini"_s;
 }
 
+template<typename Work>
+auto AccountManagerPrivate::writeAccountChange(const Work &work) const
+    -> std::invoke_result_t<Work, AccountRepository &, Transaction &>
+{
+    using WorkResult = std::invoke_result_t<Work, AccountRepository &, Transaction &>;
+    TRY(finishTransfer());
+    return write([&work](AccountRepository &accounts, Transaction &transaction) -> WorkResult {
+        // Another thread or process may have started a transfer in the meantime.
+        TRY_ASSIGN(const bool isUnfinished, accounts.hasUnfinishedTransfer());
+        if (isUnfinished)
+            return Error{ErrorKind::StoreBusy, u"records are being moved into the account; try again"_s};
+        return work(accounts, transaction);
+    });
+}
+
+Result<void> AccountManagerPrivate::finishTransfer() const
+{
+    TRY_ASSIGN(const bool isUnfinished, q.hasUnfinishedTransfer());
+    if (!isUnfinished)
+        return {};
+    TRY_ASSIGN(const Account target, q.current());
+    TRY_ASSIGN(const Account source, q.localOnly());
+    TRY(AccountManager::transferRecords(database.withAccount(target.id), source.id));
+    if (onTransferFinished)
+        onTransferFinished();
+    return {};
+}
+
 Result<void> AccountManagerPrivate::shareSession(const AccountManager &owner, const Account &account)
 {
     options = owner.d->options;
     sessions = owner.d->sessions;
-    TRY(write([&](AccountRepository &accounts, Transaction &transaction) {
+    TRY(writeAccountChange([&](AccountRepository &accounts, Transaction &transaction) {
         return accounts.signIn(transaction, account);
     }));
     return {};
@@ -399,7 +427,7 @@ Result<void> AccountManagerPrivate::commitSignOut(
     AccountId id, const std::function<Result<void>(AccountRepository &, Transaction &)> &work)
 {
     TRY_ASSIGN(const Account current, q.current());
-    TRY(write(work));
+    TRY(writeAccountChange(work));
     failpoint(Failpoint::SignedOutLocally);
     if (current.id == id)
         cancelAccountRequests();
@@ -526,16 +554,21 @@ Result<void> AccountManager::markReplaced(AccountId source, AccountId target)
     });
 }
 
-Result<qint64> AccountManager::transferRecords(const DatabaseHandle &target,
-                                               std::optional<AccountId> onlySource, const Progress &progress)
+Result<qint64> AccountManager::transferRecords(const DatabaseHandle &target, AccountId source,
+                                               const Progress &progress)
 {
     TRY_ASSIGN(const auto transfer, AccountTransfer::open(target));
     for (qint64 count = 0;;) {
-        TRY_ASSIGN(const qint64 batchSize, transfer->transferBatch(onlySource));
+        TRY_ASSIGN(const qint64 batchSize, transfer->transferBatch(source));
         count += batchSize;
         if (batchSize == 0 || !progress.report({count}))
             return count;
     }
+}
+
+Result<bool> AccountManager::hasUnfinishedTransfer() const
+{
+    return d->read(&AccountRepository::hasUnfinishedTransfer);
 }
 
 Result<QList<Record>> AccountManager::unsyncedRecords(const DatabaseHandle &account, const Progress &progress)

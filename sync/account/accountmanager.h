@@ -178,14 +178,20 @@ public:
     /// Adds \p source to the transferSources() of \p target. A username does not prove identity, so the user
     /// must confirm this. Fails with InvalidArgument unless canReplace() is true.
     Result<void> markReplaced(AccountId source, AccountId target);
-    /// Moves the records of \p onlySource, or of all transferSources(), into the account of \p target, and
-    /// queues them for upload. Call Database::reloadRecords() afterward.
+    /// Moves the records of \p source into the account of \p target, and queues them for upload. Ask the user
+    /// first, and call Database::reloadRecords() afterward.
     ///
-    /// Works in batches that do not delay saves. Stops without an error after cancellation or a sign-out.
+    /// Works in batches that do not delay saves. Stops without an error after cancellation or a sign-out; see
+    /// hasUnfinishedTransfer(). Fails with InvalidArgument unless transferSources() contains \p source.
     /// \returns the number of moved records.
-    static Result<qint64> transferRecords(const DatabaseHandle &target,
-                                          std::optional<AccountId> onlySource = {},
+    static Result<qint64> transferRecords(const DatabaseHandle &target, AccountId source,
                                           const Progress &progress = {});
+    /// Returns true if a transfer from the local-only account is running, or was canceled or interrupted.
+    ///
+    /// The remaining records belong to the current account. A sign-in, signOut() and scheduleRemoval() block
+    /// until they have moved these records, so that no other user sees them. To avoid that delay, and before
+    /// counting or discarding unsynced changes, resume the transfer with transferRecords().
+    Result<bool> hasUnfinishedTransfer() const;
 
     // Removing data
 

@@ -45,6 +45,12 @@ public:
     /// Works like read(), but also passes a transaction.
     template<typename Work>
     auto write(const Work &work) const -> std::invoke_result_t<Work, AccountRepository &, Transaction &>;
+    /// Works like write(), for \p work that signs an account in or out. Finishes an unfinished transfer
+    /// first.
+    template<typename Work>
+    auto writeAccountChange(const Work &work) const
+        -> std::invoke_result_t<Work, AccountRepository &, Transaction &>;
+    Result<void> finishTransfer() const;
     /// Calls \p function of a new AccountClient, and returns the argument of \p succeeded or the error.
     template<typename T, typename Signal, typename Function, typename... Arguments>
     AccountFuture<T> request(Signal succeeded, Function function, const Arguments &...arguments);
@@ -82,6 +88,7 @@ public:
     std::function<Result<void>(const SignInResult &)> onSignedIn;
     std::function<Result<void>(AccountId)> onSignedOut;
     std::function<void()> onCertificateTrusted;
+    std::function<void()> onTransferFinished;
 };
 
 /// Returns the error for a Database that is used before it is open.

@@ -168,6 +168,7 @@ Database::Database(QObject *parent) : QObject(parent), d(std::make_unique<Privat
     manager.shownAccount = [this] { return account(); };
     manager.onSignedIn = [this](const SignInResult &result) { return d->handleSignIn(result); };
     manager.onCertificateTrusted = [this] { syncNow(); };
+    manager.onTransferFinished = [this] { reloadRecords(); };
     manager.onSignedOut = [this](AccountId id) -> Result<void> {
         const Account previous = account();
         if (id != previous.id)

@@ -101,8 +101,8 @@ public:
     QString username() const { return account().username; }
     /// Returns true if no account is signed in, or if the server has ended the session.
     bool needsSignIn() const;
-    /// Calls AccountManager::signIn() with \p server, such as `https://example.org`. Moves no records; see
-    /// AccountManager::transferRecords().
+    /// Calls AccountManager::signIn() with \p server, such as `https://example.org`. Records that are saved
+    /// before the future finishes stay in the previous account; see AccountManager::transferRecords().
     AccountFuture<SignInResult> signIn(const QString &server, const QString &username,
                                        const QString &password);
     /// Checks \p username and \p password, and calls AccountManager::signUp().

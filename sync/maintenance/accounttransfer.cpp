@@ -30,7 +30,7 @@ AccountTransfer::AccountTransfer(std::unique_ptr<StoreContext> context) : m_cont
 
 AccountTransfer::~AccountTransfer() = default;
 
-Result<qint64> AccountTransfer::transferBatch(std::optional<AccountId> onlySource)
+Result<qint64> AccountTransfer::transferBatch(AccountId source)
 {
     if (m_context->account.isLocalOnly())
         return Error{ErrorKind::Credentials, u"records can only be transferred to a signed-in account"_s};
@@ -41,16 +41,12 @@ Result<qint64> AccountTransfer::transferBatch(std::optional<AccountId> onlySourc
         TRY_ASSIGN(const auto target, repository.byId(m_context->account.id));
         if (!target.signedIn) // After a sign-out, new local records may belong to another user.
             return 0;
-        TRY_ASSIGN(const auto accounts, repository.transferSources(target.id));
-        for (const AccountId source : accounts) {
-            if (onlySource && source != *onlySource)
-                continue;
-            TRY_ASSIGN(const auto transferred, transferBatch(transaction, source));
-            TRY(finishIfComplete(transaction, source, transferred > 0));
-            if (transferred > 0)
-                return transferred;
-        }
-        return 0;
+        TRY_ASSIGN(const auto sources, repository.transferSources(target.id));
+        if (!sources.contains(source))
+            return Error{ErrorKind::InvalidArgument, u"the records belong to another user's account"_s};
+        TRY_ASSIGN(const auto transferred, transferBatch(transaction, source));
+        TRY(finishIfComplete(transaction, source, transferred > 0));
+        return transferred;
     });
 }
 
@@ -133,7 +129,8 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
 }
 
 /// Moves the data of deleted records after the last batch. This shares the transaction of the batch, because
-/// no transfer is offered for a source without records.
+/// no transfer is offered for a source without records. After an earlier batch, records the owner of the
+/// remaining local-only records instead.
 Result<void> AccountTransfer::finishIfComplete(Transaction &transaction, AccountId source,
                                                bool hasMovedRecords)
 {
@@ -144,8 +141,10 @@ Result<void> AccountTransfer::finishIfComplete(Transaction &transaction, Account
                selectFirst(connection,
                            u"SELECT 1 FROM %1 WHERE account_id = ? AND deleted = 0"_s.arg(records),
                            readNumber, source));
+    AccountRepository accounts(connection);
+    TRY_ASSIGN(const Account account, accounts.byId(source));
     if (hasMovedRecords && remaining)
-        return {};
+        return account.isLocalOnly() ? accounts.setUnfinishedTransfer(transaction, target) : Result<void>();
     TRY(transferDeletions(transaction, source));
     TRY_ASSIGN(
         const int revisionCount,
@@ -153,9 +152,9 @@ Result<void> AccountTransfer::finishIfComplete(Transaction &transaction, Account
                       u"UPDATE record_history SET account_id = ? WHERE account_id = ? "
                       "AND local_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)"_s.arg(records),
                       target, source, source));
-    TRY_ASSIGN(const Account account, AccountRepository(connection).byId(source));
     if (!account.isLocalOnly())
         return reassignLocalPeriods(connection, transaction, source, target);
+    TRY(accounts.clearUnfinishedTransfer(transaction));
     return hasMovedRecords || revisionCount > 0 ? endLocalPeriod(connection, transaction, target)
                                                 : Result<void>();
 }

@@ -23,14 +23,14 @@ public:
     static Result<std::unique_ptr<AccountTransfer>> open(const DatabaseHandle &database);
     ~AccountTransfer();
 
-    /// Moves a batch of records from AccountRepository::transferSources() into this account, in the order of
+    /// Moves a batch of records from \p source into this account, in the order of
     /// RecordTable::tablesInCopyOrder() and their ids.
     ///
     /// The records, their revisions and their new create operations are written in one transaction. See
     /// queue.md for ids that the account already has.
-    /// If \p onlySource is set, the other sources are ignored.
+    /// Fails with InvalidArgument unless AccountRepository::transferSources() contains \p source.
     /// \returns the number of transferred records; 0 if none can be moved now or the account is signed out.
-    Result<qint64> transferBatch(std::optional<AccountId> onlySource = {});
+    Result<qint64> transferBatch(AccountId source);
 
     /// Returns the SQL executed so far. Tests use this to inspect query plans.
     QStringList preparedStatements() const;

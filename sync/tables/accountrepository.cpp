@@ -32,6 +32,9 @@ constexpr QLatin1StringView replacedAccountKeyPrefix("replaced_");
 /// Followed by an account id, forms the `meta` key that marks an account for removal.
 constexpr QLatin1StringView pendingRemovalKeyPrefix("removal_");
 
+/// The `meta` key whose value is the id of the account that has an unfinished transfer.
+constexpr QLatin1StringView transferTargetKey("transfer_target");
+
 /// Returns the accounts that have a `meta` key with \p keyPrefix whose value is the JSON array
 /// `[server_origin, server_account_id]`. Such a key outlives the row of its account.
 Result<QList<Account>> accountsInMeta(Connection &connection, QLatin1StringView keyPrefix)
@@ -92,7 +95,7 @@ Result<QList<Account>> AccountRepository::serverAccounts() const
                      readAccount);
 }
 
-Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
+Result<Account> AccountRepository::signIn(Transaction &transaction, const Account &account)
 {
     if (account.serverOrigin.isEmpty() || account.serverAccountId.isEmpty())
         return Error{ErrorKind::InvalidArgument, u"cannot sign in to an account without a server"_s};
@@ -105,6 +108,8 @@ Result<Account> AccountRepository::signIn(Transaction &, const Account &account)
                 "AND server_account_id <> ?"_s,
                 replacedAccountKeyPrefix, account.serverOrigin, account.username, account.serverAccountId));
     TRY(signOutWhere(u"signed_in = 1"_s));
+    // A recovery can sign out an account during its transfer. Later local records may be another user's.
+    TRY(clearUnfinishedTransfer(transaction));
     TRY(execute(m_connection,
                 u"INSERT INTO accounts (account_id, server_origin, server_account_id, "
                 "username, display_name, signed_in, sign_in_number) "
@@ -373,6 +378,26 @@ Result<QList<AccountId>> AccountRepository::transferSources(AccountId target) co
         "WHERE a.server_origin = '' OR (a.signed_in = 0 AND (value = i.account_id OR (value = '' "
         "AND a.server_origin = i.server_origin AND a.username = i.username COLLATE NOCASE)))"_s,
         readAccountId, target, replacedAccountKeyPrefix);
+}
+
+Result<bool> AccountRepository::hasUnfinishedTransfer() const
+{
+    TRY_ASSIGN(const auto target,
+               selectFirst(m_connection,
+                           u"SELECT account_id FROM meta JOIN accounts ON account_id = value "
+                           "WHERE key = ? AND signed_in = 1"_s,
+                           readAccountId, transferTargetKey));
+    return target.has_value();
+}
+
+Result<void> AccountRepository::setUnfinishedTransfer(Transaction &, AccountId target)
+{
+    return execute(m_connection, u"INSERT OR REPLACE INTO meta VALUES (?, ?)"_s, transferTargetKey, target);
+}
+
+Result<void> AccountRepository::clearUnfinishedTransfer(Transaction &)
+{
+    return execute(m_connection, u"DELETE FROM meta WHERE key = ?"_s, transferTargetKey);
 }
 
 Result<qint64> AccountRepository::transferableRecordCount(const Schema &schema) const

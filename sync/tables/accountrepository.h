@@ -88,6 +88,13 @@ public:
     /// still signed in when \p target signed in with the same address and username. Such an account no longer
     /// exists on the server.
     Result<QList<AccountId>> transferSources(AccountId target) const;
+    /// Returns true if the signed-in account has received only a part of the local-only records. The
+    /// remaining
+    /// records belong to that account, so finish the transfer before signIn() or signOut().
+    Result<bool> hasUnfinishedTransfer() const;
+    /// Records that \p target owns the remaining local-only records.
+    Result<void> setUnfinishedTransfer(Transaction &transaction, AccountId target);
+    Result<void> clearUnfinishedTransfer(Transaction &transaction);
     /// Returns the number of records that can be transferred to the current account.
     Result<qint64> transferableRecordCount(const Schema &schema) const;
     /// Returns the number of records of account \p id, without deleted records.

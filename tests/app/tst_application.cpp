@@ -54,7 +54,7 @@ private Q_SLOTS:
     void lateResponseAffectsOnlyItsAccount();
     void movesLocalEntriesInBackground();
     void laterMoveSupersedesEarlierMove();
-    void stoppedMoveKeepsTrackerInBothAccounts();
+    void stoppedMoveResumesBeforeSignOut();
     void promptsAgainForNewLocalEntries();
     void staysSignedInIfExportFails();
     void signOutEndsOfflineMode();
@@ -280,13 +280,14 @@ void TestApplication::laterMoveSupersedesEarlierMove()
     signIn(QStringLiteral("bob"));
     AccountTransferJob job(paths());
     QSignalSpy movedSpy(&job, &AccountTransferJob::entriesMoved);
-    job.moveLocalEntries(ana.id);
-    job.moveLocalEntries(current().id);
+    const QList<AccountId> sources = unwrap(profileSummary(paths())).sources;
+    job.moveLocalEntries(ana.id, sources);
+    job.moveLocalEntries(current().id, sources);
     QTRY_COMPARE_WITH_TIMEOUT(profileSummary(paths()).value().localEntryCount, 0, syncTimeoutMs);
     WAIT_VERIFY(movedSpy.size() >= 2);
 }
 
-void TestApplication::stoppedMoveKeepsTrackerInBothAccounts()
+void TestApplication::stoppedMoveResumesBeforeSignOut()
 {
     constexpr int count = 700; // The tracker moves first.
     const QString key = QStringLiteral("Weight");
@@ -296,14 +297,16 @@ void TestApplication::stoppedMoveKeepsTrackerInBothAccounts()
     unwrap(local->saveTracker(tracker));
     unwrap(local->addEntries(QList<EntryFields>(count, {Decimal(), {systemClock().now()}, key, {}})));
     signIn(QStringLiteral("ana"));
-    unwrap(moveLocalEntries(paths(), current().id, {.shouldCancel = [this] { return !notes().isEmpty(); }}));
-    for (const EntryStore *account : {local.get(), &store()}) {
+    driver().clickMessageBoxButton(QMessageBox::RejectRole);
+    unwrap(moveLocalEntries(paths(), current().id, {local->account().id},
+                            {.shouldCancel = [this] { return !notes().isEmpty(); }}));
+    for (const EntryStore *account : {local.get(), &store()})
         QVERIFY(!unwrap(account->entryIds()).isEmpty());
-        QCOMPARE(unwrap(account->trackers()).forKey(key).fields.first().unit, QStringLiteral("kg"));
-    }
+    QCOMPARE(unwrap(store().trackers()).forKey(key).fields.first().unit, QStringLiteral("kg"));
 
-    unwrap(moveLocalEntries(paths(), current().id));
-    QCOMPARE(unwrap(profileSummary(paths())).localRecordCount, 0);
+    driver().trigger("signOutAction");
+    QVERIFY(!window().findChild<SignOutDialog *>());
+    WAIT_COMPARE(unwrap(profileSummary(paths())).localRecordCount, 0);
     QCOMPARE(unwrap(store().entryIds()).size(), count);
     QCOMPARE(unwrap(trackerRecords(store())).size(), 1);
 }

@@ -1,3 +1,4 @@
+#include "sync/testhooks/failpoint.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/sqlitefile.h"
@@ -25,6 +26,35 @@ private Q_SLOTS:
     }
 
     void cleanup() { m_fixture.reset(); }
+
+    void killedAdoptionFinishesForItsOwner_data()
+    {
+        QTest::addColumn<QString>("steps");
+        QTest::addColumn<int>("laterEntryCount");
+        QTest::newRow("sign-out") << u"sign-out"_s << 0;
+        QTest::newRow("later entry") << u"sign-out; add 2"_s << 1;
+        QTest::newRow("switch") << u"as bob"_s << 0;
+        QTest::newRow("removal") << u"sign-out --remove-data"_s << 0;
+    }
+
+    void killedAdoptionFinishesForItsOwner()
+    {
+        QFETCH(const QString, steps);
+        run(u"as ana"_s);
+        // The first transaction moves the tracker, and the second one moves the entry.
+        m_fixture->client.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:2"_s);
+        QCOMPARE(cli({u"adopt"_s}).exitCode, failpointExitCode);
+        m_fixture->client.unsetEnvironment(u"DAYBOOK_CRASH_AT"_s);
+
+        run(steps);
+        QVERIFY(!exported().contains("secret"));
+        run(u"as bob"_s);
+        QTEST(cli({u"adopt"_s, u"--json"_s}).json().value("adopted"_L1).toInt(-1), "laterEntryCount");
+        QVERIFY(!exported().contains("secret"));
+        run(u"as ana; sync"_s);
+        QCOMPARE(exported().count("secret note"), 1);
+        QVERIFY(exported().contains("secretField"));
+    }
 
     void restoreSkipsRecordsOfOtherUser_data()
     {

@@ -63,6 +63,8 @@ private Q_SLOTS:
         row("a repeated sign-in keeps the account", "create ann, save a, in ann, save b", "a b");
         row("a reused username receives nothing",
             "create ann, offline, save a, delete ann, create ann ReplacesAccount, restart", "");
+        row("local records move without a replaced account",
+            "save a, create ann, offline, save b, delete ann, create ann ReplacesAccount, transfer", "a");
         row("a replaced account moves on request",
             "create ann, offline, save a, delete ann, create ann ReplacesAccount, replace", "a");
         row("a signed-out account is not replaced",
@@ -97,6 +99,35 @@ private Q_SLOTS:
         // Only the final account has a session.
         WAIT_VERIFY(accounts().pendingSignOuts()->isEmpty());
         WAIT_COMPARE(tokenFiles().size(), 1);
+    }
+
+    void canceledTransferFinishesForItsOwner_data()
+    {
+        QTest::addColumn<QString>("steps");
+        QTest::addColumn<QString>("notesOfNextUser");
+        QTest::newRow("sign-out") << u"restart, out, save b, create bob, transfer"_s << u"b"_s;
+        QTest::newRow("switch") << u"create bob, transfer"_s << QString();
+        QTest::newRow("reused username")
+            << u"delete ann, create ann ReplacesAccount, transfer"_s << QString();
+    }
+
+    void canceledTransferFinishesForItsOwner()
+    {
+        QFETCH(QString, steps);
+        m_address = m_server->url();
+        for (int i = 0; i < 120; ++i)
+            run({u"save"_s, u"a"_s});
+        run({u"create"_s, u"ann"_s});
+        const DatabaseHandle owner = m_database->handle();
+        const Progress canceled{.shouldCancel = [] { return true; }};
+        QVERIFY(AccountManager::transferRecords(owner, accounts().localOnly()->id, canceled).value() < 120);
+        QVERIFY(accounts().hasUnfinishedTransfer().value());
+
+        for (const QString &step : steps.split(u", "_s))
+            run(step.split(u' '));
+        QTEST(notes(), "notesOfNextUser");
+        QCOMPARE(accounts().recordCount(owner.account).value(), 120);
+        QVERIFY(!accounts().hasUnfinishedTransfer().value());
     }
 
     void usesNameOfApplication()
@@ -202,7 +233,7 @@ private Q_SLOTS:
         QVERIFY(!database.isOpen() && database.needsSignIn());
         QVERIFY(!database.reload() && !database.signOut() && !database.accounts().trustCertificate({}));
         QVERIFY(!awaitResult(database.signUp(m_server->url().toString(), u"ann"_s, password)));
-        QVERIFY(!AccountManager::transferRecords(database.handle()));
+        QVERIFY(!AccountManager::transferRecords(database.handle(), accounts().localOnly()->id));
         QVERIFY(database.open(m_path, schema));
         QVERIFY(!database.open(m_path, schema));
     }
@@ -264,7 +295,8 @@ private:
         } else if (command == u"transfer" || command == u"replace") {
             if (command == u"replace")
                 QVERIFY(accounts().markReplaced(m_previous.id, handle.account));
-            QVERIFY(AccountManager::transferRecords(handle));
+            const AccountId source = command == u"replace" ? m_previous.id : accounts().localOnly()->id;
+            QVERIFY(AccountManager::transferRecords(handle, source));
             m_database->reloadRecords();
         } else if (command == u"discard") {
             const auto unsynced = AccountManager::unsyncedRecords(handle);

@@ -112,7 +112,8 @@ bool AccountLifecycle::adoptLocalRecords()
     const auto existing = recordsOf(m_device.accountId(user));
     const auto transfer = unwrap(AccountTransfer::open(
         {m_device.path(), m_device.schema(), m_device.accountId(user), &m_device.clock, &m_random}));
-    run([&] { unwrap(transfer->transferBatch()); });
+    const AccountId source = unwrap(AccountRepository(m_device.connection()).localOnly()).id;
+    run([&] { unwrap(transfer->transferBatch(source)); });
     const auto after = localOnlyRecords();
     const auto store = openStore(m_device.accountId(user));
     for (const auto &[id, fields] : before) {

@@ -97,7 +97,7 @@ bool TrackerSimulation::adopt(Node &node)
 {
     const auto transfer = unwrap(AccountTransfer::open(node.user->store().handle()));
     bool hasMoved = false;
-    while (unwrap(transfer->transferBatch()) > 0)
+    while (unwrap(transfer->transferBatch(node.localUser->store().account().id)) > 0)
         hasMoved = true;
     node.localUser->store().takeUndoHistory();
     return hasMoved;

@@ -32,6 +32,7 @@ void AccountController::startMaintenance()
 {
     m_removal.resume();
     m_transfer.purgeExpiredData();
+    resumeMove();
     warnAboutPreviousAddress();
 }
 
@@ -55,6 +56,7 @@ void AccountController::updateLocalEntryCount()
     m_localEntryCount = 0;
     m_localRecordCount = 0;
     m_hasReplacedEntries = false;
+    m_sources.clear();
     m_signedOutAccounts.clear();
     // Counting can be slow, and without an account there is nowhere to move the entries.
     if (!account().isLocalOnly()) {
@@ -62,6 +64,7 @@ void AccountController::updateLocalEntryCount()
             m_localEntryCount = summary->localEntryCount;
             m_localRecordCount = summary->localRecordCount;
             m_hasReplacedEntries = summary->hasReplacedEntries;
+            m_sources = summary->sources;
             m_signedOutAccounts = summary->signedOutAccounts;
             // Some entries that the user declined to move no longer exist. Lower the stored count, so that
             // new local entries cause a prompt.
@@ -88,7 +91,7 @@ void AccountController::finishSignIn(const SignInResult &result, bool isSignUp)
                     .arg(origin));
     }
     if (result.duplicate)
-        moveLocalEntries(result.duplicate);
+        moveLocalEntries({*result.duplicate});
 }
 
 void AccountController::connectSignOut()
@@ -133,6 +136,15 @@ void AccountController::connectLocalEntries()
         if (m_moveProgress && hasLocalRecords())
             m_moveProgress->setFraction(double(recordCount) / double(m_localRecordCount));
     });
+}
+
+bool AccountController::prepareAccountChange()
+{
+    if (!resumeMove())
+        return true;
+    m_window.showWarning(
+        tr("Entries are still being moved into this account. Try again after the move has finished."));
+    return false;
 }
 
 void AccountController::signOut()
@@ -193,9 +205,12 @@ void AccountController::promptAboutLocalData(bool isNewAccount)
 
 void AccountController::askAboutLocalEntries(bool movesByDefault)
 {
+    if (resumeMove())
+        return;
     openLocalEntriesPrompt(
         &m_window, {account().username, m_localEntryCount, m_hasReplacedEntries, movesByDefault},
-        [this] { moveLocalEntries(); }, [this] { m_preferences.setDeclinedLocalEntryCount(offeredCount()); });
+        [this, sources = m_sources] { moveLocalEntries(sources); },
+        [this] { m_preferences.setDeclinedLocalEntryCount(offeredCount()); });
 }
 
 /// Handles accounts with the username of the new current account at other addresses, whose server may have
@@ -220,7 +235,7 @@ void AccountController::askAboutReplacedAccount(const SignedOutAccount &summary)
         if (const auto marked = m_database.accounts().markReplaced(source, account().id); !marked)
             Q_EMIT failed(marked.error());
         else
-            moveLocalEntries(source);
+            moveLocalEntries({source});
     };
     openConfirmation(&m_window,
                      tr("Does this account replace “%1” at %2?")
@@ -254,12 +269,25 @@ void AccountController::warnAboutPreviousAddress()
     }
 }
 
-void AccountController::moveLocalEntries(std::optional<AccountId> onlySource)
+void AccountController::moveLocalEntries(const QList<AccountId> &sources)
 {
     // The move cannot be undone. Clear the undo history, or Undo would revert an earlier edit instead.
     m_database.store().takeUndoHistory();
-    m_transfer.moveLocalEntries(account().id, onlySource);
+    m_transfer.moveLocalEntries(account().id, sources);
     showMoveProgress();
+}
+
+/// Resumes an unfinished move of local entries. Returns false if there is none.
+bool AccountController::resumeMove()
+{
+    const auto isUnfinished = m_database.accounts().hasUnfinishedTransfer();
+    if (!isUnfinished || !*isUnfinished)
+        return false;
+    if (const auto localOnly = m_database.accounts().localOnly(); !localOnly)
+        Q_EMIT failed(localOnly.error());
+    else if (!m_transfer.isMoving())
+        moveLocalEntries({localOnly->id});
+    return true;
 }
 
 /// Shows the progress of a move, unless the move is still queued behind the discard of a sign-out.
@@ -271,8 +299,8 @@ void AccountController::showMoveProgress()
         new ProgressDialog(m_window.windowTitle(), tr("Moving entries into the account…"), &m_window));
     connect(m_moveProgress.get(), &QProgressDialog::canceled, this, [this] {
         m_transfer.cancelMove();
-        m_window.showWarning(tr("The move was stopped. To move the remaining entries, choose Account > Move "
-                                "Local Entries to Account."));
+        m_window.showWarning(tr("The move was paused. To move the remaining entries now, choose Account > "
+                                "Move Local Entries to Account."));
     });
 }
 

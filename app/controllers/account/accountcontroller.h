@@ -32,7 +32,7 @@ public:
     AccountController(ProfilePaths paths, Preferences &preferences, Database &database, MainWindow &window,
                       QObject *parent = nullptr);
 
-    /// Starts purging expired data and resuming interrupted account removals in the background.
+    /// Starts purging expired data and resuming interrupted moves and account removals in the background.
     void startMaintenance();
     /// Updates the session and the local entry count after another process has signed in, signed out or moved
     /// local entries. Shows a warning if that has discarded unsaved input.
@@ -40,6 +40,9 @@ public:
     /// Offers to move the data of earlier accounts into the account of \p result, which has just signed in.
     void finishSignIn(const SignInResult &result, bool isSignUp);
 
+    /// Returns true if the user can leave the account now. If a move of local entries is unfinished, resumes
+    /// it in the background, asks the user to wait, and returns false.
+    bool prepareAccountChange();
     /// Signs out, and keeps the unsynced changes on this device.
     void signOut();
     /// Exports the unsynced changes to \p exportPath unless it is empty, signs out, and discards the changes.
@@ -78,7 +81,8 @@ private:
     void askAboutReplacedAccount(const SignedOutAccount &summary);
     void warnAboutOrphanedAccount(const SignedOutAccount &summary);
     void warnAboutPreviousAddress();
-    void moveLocalEntries(std::optional<AccountId> onlySource = {});
+    void moveLocalEntries(const QList<AccountId> &sources);
+    bool resumeMove();
     void showMoveProgress();
     qint64 offeredCount() const;
     Account account() const;
@@ -94,6 +98,7 @@ private:
     qint64 m_localEntryCount = 0;
     qint64 m_localRecordCount = 0;
     bool m_hasReplacedEntries = false;
+    QList<AccountId> m_sources;                  ///< the accounts of the counted local entries
     QList<SignedOutAccount> m_signedOutAccounts; ///< Updated together with the local entry count.
 };
 

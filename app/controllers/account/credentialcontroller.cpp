@@ -1,5 +1,6 @@
 #include "app/controllers/account/credentialcontroller.h"
 
+#include "app/controllers/account/accountcontroller.h"
 #include "app/controllers/account/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountselector.h"
@@ -22,12 +23,13 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 CredentialController::CredentialController(const Clock &clock, Database &database, const EntryStore &store,
-                                           MainWindow &window, QObject *parent)
+                                           MainWindow &window, AccountController &accounts, QObject *parent)
     : QObject(parent),
       m_clock(clock),
       m_database(database),
       m_store(store),
-      m_window(window)
+      m_window(window),
+      m_accounts(accounts)
 {
     connect(window.windowActions().addPhone, &QAction::triggered, this,
             &CredentialController::openAddPhoneDialog);
@@ -109,6 +111,8 @@ void CredentialController::changePassword(const QString &currentPassword, const 
 
 void CredentialController::openDeletionDialog()
 {
+    if (!m_accounts.prepareAccountChange())
+        return;
     m_deletionDialog = new DeleteAccountDialog(m_database.account(), &m_window);
     m_deletionDialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(m_deletionDialog, &DeleteAccountDialog::deletionRequested, this,

@@ -9,6 +9,7 @@
 
 namespace daybook {
 
+class AccountController;
 class AddPhoneDialog;
 class ChangePasswordDialog;
 class CredentialsDialog;
@@ -28,9 +29,9 @@ class CredentialController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p clock, \p database, \p store and \p window must outlive the controller.
+    /// \p clock, \p database, \p store, \p window and \p accounts must outlive the controller.
     CredentialController(const Clock &clock, Database &database, const EntryStore &store, MainWindow &window,
-                         QObject *parent = nullptr);
+                         AccountController &accounts, QObject *parent = nullptr);
     ~CredentialController() override;
 
 private:
@@ -65,6 +66,7 @@ private:
     Database &m_database;
     const EntryStore &m_store;
     MainWindow &m_window;
+    AccountController &m_accounts;
     QPointer<AddPhoneDialog> m_addPhoneDialog;
     QPointer<ChangePasswordDialog> m_passwordDialog;
     QPointer<CredentialsDialog> m_credentialsDialog;

@@ -49,7 +49,7 @@ void SignInController::signIn(const Account &account)
 void SignInController::changeServer()
 {
     m_window.confirmLeave(tr("Change the server address now?"), tr("&Change Address"), [this] {
-        if (m_dialog)
+        if (m_dialog || !m_accounts.prepareAccountChange())
             return;
         createDialog(m_database.account(), false);
         m_dialog->startServerChange(m_database.account());
@@ -59,7 +59,7 @@ void SignInController::changeServer()
 
 void SignInController::openDialog(const Account &account)
 {
-    if (m_dialog)
+    if (m_dialog || !m_accounts.prepareAccountChange())
         return;
     const Account current = m_database.account();
     const bool hasEntries =

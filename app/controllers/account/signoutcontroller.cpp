@@ -26,7 +26,7 @@ SignOutController::SignOutController(AccountSession &session, MainWindow &window
 
 void SignOutController::openDialog()
 {
-    if (m_dialog)
+    if (m_dialog || !m_accounts.prepareAccountChange())
         return;
     // The window's status is throttled, so it may be outdated.
     const ViewState state = m_session.recentViewState();

@@ -32,7 +32,7 @@ private Q_SLOTS:
         const auto localStore = openStore(unwrap(m_accounts->localOnly()));
         unwrap(localStore->addEntry(fieldsWith(1, u"secret transferred"_s)));
         takeSnapshot();
-        unwrap(unwrap(AccountTransfer::open(m_fixture->handle()))->transferBatch());
+        unwrap(unwrap(AccountTransfer::open(m_fixture->handle()))->transferBatch(localStore->account().id));
         const auto otherStore = openStore(m_fixture->signIn(u"b-1"_s));
         for (int i = 0; i < 40; ++i) {
             const QString text = u"secret %1 "_s.arg(i).repeated(i + 1);

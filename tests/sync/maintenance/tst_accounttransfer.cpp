@@ -35,8 +35,8 @@ private Q_SLOTS:
         m_fixture->clock.advance(Milliseconds(1)); // Ids of the same millisecond have no defined order.
         const RecordId second = unwrap(m_local->addEntry(fieldsWith(3)));
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 2);
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 2);
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 0);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 2);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 0);
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
         QCOMPARE(m_local->entry(first).error().kind, ErrorKind::NotFound);
         QCOMPARE(describeEntry(*m_fixture, first), QStringLiteral("2 waiting"));
@@ -55,7 +55,7 @@ private Q_SLOTS:
         unwrap(m_local->update({task, taskFields(QStringLiteral("first")), {}, fields}));
         unwrap(m_local->addEntry(fieldsWith(1)));
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 2);
-        while (unwrap(m_transfer->transferBatch()) > 0) {
+        while (unwrap(m_transfer->transferBatch(localId())) > 0) {
         }
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
         QCOMPARE(unwrap(m_fixture->store->queueSummary()).pending, 2);
@@ -69,7 +69,7 @@ private Q_SLOTS:
         unwrap(m_fixture->syncStore->applyChanges(unwrap(m_fixture->syncStore->pullPosition()),
                                                   {remoteEntry(id, makeServerState(1, fieldsWith(7)))},
                                                   QStringLiteral("next"), true));
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 1);
         QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("7 synced"));
         const QList<Record> tasks = unwrap(m_fixture->store->records(taskCollection().name));
         QCOMPARE(tasks.size(), 1);
@@ -80,7 +80,7 @@ private Q_SLOTS:
     {
         unwrap(m_local->addEntries(QList<EntryFields>(501, fieldsWith(1))));
         const RecordId task = unwrap(m_local->create(taskCollection().name, taskFields(QStringLiteral("a"))));
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 1);
         QCOMPARE(m_fixture->operations(task), QStringLiteral("C:pending"));
     }
 
@@ -90,12 +90,13 @@ private Q_SLOTS:
         for (int i = 0; i < count; ++i)
             unwrap(m_local->addEntry(fieldsWith(i)));
         qint64 moved = 0;
-        while (const qint64 batchSize = unwrap(m_transfer->transferBatch())) {
+        while (const qint64 batchSize = unwrap(m_transfer->transferBatch(localId()))) {
             moved += batchSize;
             QVERIFY(batchSize <= recordsPerTransaction);
             QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)),
                      count - moved); // No entry is lost or duplicated.
             QCOMPARE(unwrap(m_fixture->store->recordCounts()).notSynced, moved);
+            QCOMPARE(unwrap(accounts().hasUnfinishedTransfer()), moved < count);
         }
         QCOMPARE(moved, count);
     }
@@ -106,7 +107,7 @@ private Q_SLOTS:
         auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
         unwrap(accounts().signOut(transaction, m_fixture->account.id));
         unwrap(transaction.commit());
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 0);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 0);
         QVERIFY(m_local->entry(id).has_value());
     }
 
@@ -114,7 +115,7 @@ private Q_SLOTS:
     void transferKeepsPendingChangeWithSameId()
     {
         const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
-        unwrap(m_transfer->transferBatch());
+        unwrap(m_transfer->transferBatch(localId()));
         auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
         const AccountId local = unwrap(accounts().localOnly()).id;
         unwrap(
@@ -122,7 +123,7 @@ private Q_SLOTS:
                 .insert(transaction,
                         {entryCollection(), id, fieldsWith(2), false, {}, {SyncState::LocalOnly, {}, {}}}));
         unwrap(transaction.commit());
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 1);
         QCOMPARE(liveEntryCount(*m_fixture->store), 1);
         QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 waiting"));
         QCOMPARE(m_fixture->history(id).size(), 1);
@@ -135,7 +136,7 @@ private Q_SLOTS:
         unwrap(m_fixture->syncStore->applyChanges(
             unwrap(m_fixture->syncStore->pullPosition()),
             {{entryCollection(), id, makeServerState(5, fieldsWith(7))}}, QStringLiteral("next"), true));
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 1);
         QCOMPARE(liveEntryCount(*m_fixture->store), 1);
         play(*m_fixture, id, QStringLiteral("lease conflict"));
         QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 conflict"));
@@ -146,7 +147,7 @@ private Q_SLOTS:
     void deletionOfTransferredEntryIsQueued()
     {
         const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
-        unwrap(m_transfer->transferBatch());
+        unwrap(m_transfer->transferBatch(localId()));
         play(*m_fixture, id, QStringLiteral("delete"));
         QCOMPARE(m_fixture->operations(id), QStringLiteral("C:pending D:pending"));
     }
@@ -159,7 +160,7 @@ private Q_SLOTS:
         unwrap(m_fixture->syncStore->applyChanges(
             unwrap(m_fixture->syncStore->pullPosition()),
             {{entryCollection(), id, makeServerState(1, fieldsWith(1))}}, QStringLiteral("next"), true));
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 1);
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
         QCOMPARE(liveEntryCount(*m_fixture->store), 1);
         QCOMPARE(describeEntry(*m_fixture, id), QStringLiteral("1 synced"));
@@ -180,8 +181,8 @@ private Q_SLOTS:
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 3);
 
         const auto transfer = unwrap(AccountTransfer::open(m_fixture->handle().withAccount(recreated)));
-        QCOMPARE(unwrap(transfer->transferBatch()), 3);
-        QCOMPARE(unwrap(transfer->transferBatch()), 0);
+        QCOMPARE(unwrap(transfer->transferBatch(m_fixture->account.id)), 3);
+        QCOMPARE(unwrap(transfer->transferBatch(m_fixture->account.id)), 0);
         const auto store = unwrap(EntryStore::open(m_fixture->handle().withAccount(recreated)));
         for (const auto &[id, value] : {std::pair(synced, 1), {edited, 3}, {inFlight, 4}}) {
             QVERIFY(unwrap(store->entry(id)).fields == fieldsWith(value));
@@ -200,10 +201,8 @@ private Q_SLOTS:
         unwrap(transaction.commit());
         const AccountId recreated = m_fixture->signIn(QStringLiteral("a-2")).id;
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
-        QCOMPARE(
-            unwrap(
-                unwrap(AccountTransfer::open(m_fixture->handle().withAccount(recreated)))->transferBatch()),
-            0);
+        const auto transfer = unwrap(AccountTransfer::open(m_fixture->handle().withAccount(recreated)));
+        QCOMPARE(transfer->transferBatch(m_fixture->account.id).error().kind, ErrorKind::InvalidArgument);
         QCOMPARE(unwrap(accounts().signedOutSummaries(m_fixture->schema)).size(), 1);
     }
 
@@ -211,14 +210,14 @@ private Q_SLOTS:
     {
         const auto transfer =
             unwrap(AccountTransfer::open(m_fixture->handle().withAccount(unwrap(accounts().localOnly()).id)));
-        QCOMPARE(transfer->transferBatch().error().kind, ErrorKind::Credentials);
+        QCOMPARE(transfer->transferBatch(localId()).error().kind, ErrorKind::Credentials);
     }
 
     /// With a table scan per entry, 10,000 entries would take minutes.
     void deletionsUseIndex()
     {
         unwrap(m_local->addEntry(fieldsWith(1)));
-        QCOMPARE(unwrap(m_transfer->transferBatch()), 1);
+        QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 1);
         const auto erase = unwrap(SecureErase::open(m_fixture->handle()));
         QCOMPARE(unwrap(erase->discard(unwrap(erase->unsyncedRecords()))), 1);
         int deletions = 0;
@@ -234,6 +233,7 @@ private Q_SLOTS:
 
 private:
     AccountRepository accounts() const { return AccountRepository(*m_fixture->connection); }
+    AccountId localId() const { return m_local->account().id; }
 
     std::unique_ptr<StoreFixture> m_fixture;
     std::unique_ptr<EntryStore> m_local;
