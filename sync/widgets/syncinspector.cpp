@@ -154,7 +154,9 @@ void SyncInspector::Private::setupUi()
     splitter->setSizes({10'800, 9'200});
     splitter->setContentsMargins(6, 0, 6, 6);
     // The minimum is that of the tabbed arrangement, which resizeEvent() chooses for a small widget.
-    splitter->setMinimumSize(q.fontMetrics().averageCharWidth() * 60, q.fontMetrics().height() * 11);
+    // The limit in pixels keeps a window with a docked inspector within a small screen if the font is tall.
+    splitter->setMinimumSize(q.fontMetrics().averageCharWidth() * 60,
+                             std::min(q.fontMetrics().height() * 11, 160));
     auto *column = new QVBoxLayout(&q);
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(message);

@@ -130,16 +130,17 @@ QString SignOutDialog::countsText() const
     const auto unsent = static_cast<int>(queue.queued()) - unconfirmed;
     const auto rejected = static_cast<int>(queue.needAttention());
     const auto conflicts = static_cast<int>(queue.conflict);
-    QStringList lines{tr("%Ln change(s) not synced:", nullptr, static_cast<int>(queue.unfinished()))};
+    QStringList parts;
     if (unsent > 0)
-        lines += tr("%Ln change(s) not sent yet", nullptr, unsent);
+        parts += tr("%Ln change(s) not sent yet", nullptr, unsent);
     if (unconfirmed > 0)
-        lines += tr("%Ln change(s) sent but unconfirmed", nullptr, unconfirmed);
+        parts += tr("%Ln change(s) sent but unconfirmed", nullptr, unconfirmed);
     if (rejected > 0)
-        lines += tr("%Ln change(s) needing attention", nullptr, rejected);
+        parts += tr("%Ln change(s) needing attention", nullptr, rejected);
     if (conflicts > 0)
-        lines += tr("%Ln conflict(s) with another device", nullptr, conflicts);
-    return lines.join(u"\n• "_s);
+        parts += tr("%Ln conflict(s) with another device", nullptr, conflicts);
+    return tr("%Ln change(s) not synced:", nullptr, static_cast<int>(queue.unfinished())) + u' ' +
+           parts.join(u" · "_s);
 }
 
 void SignOutDialog::setViewState(const ViewState &state)

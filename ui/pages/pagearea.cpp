@@ -182,7 +182,7 @@ void PageArea::restoreState(const QVariantMap &state)
 /// shrink.
 QSize PageArea::minimumSizeHint() const
 {
-    return {std::min(fontMetrics().averageCharWidth() * 84, 640), fontMetrics().height() * 4};
+    return {std::min(fontMetrics().averageCharWidth() * 84, 640), std::min(fontMetrics().height() * 4, 56)};
 }
 
 void PageArea::showEvent(QShowEvent *event)

@@ -67,7 +67,6 @@ SettingsDialog::SettingsDialog(const DeviceSettings &device, const AccountSettin
     setWindowTitle(tr("Settings"));
     auto *layout = new QVBoxLayout(this);
     auto *form = new QFormLayout;
-    form->setSpacing(8);
     layout->addLayout(form);
     addDeviceRows(*form);
     addAccountRows(*form);
@@ -75,7 +74,6 @@ SettingsDialog::SettingsDialog(const DeviceSettings &device, const AccountSettin
 
     auto *buttonBox = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
     m_error->setObjectName(u"errorMessage"_s);
-    layout->addSpacing(12);
     layout->addStretch();
     layout->addWidget(m_error);
     layout->addWidget(buttonBox);
