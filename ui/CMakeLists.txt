@@ -125,6 +125,7 @@ add_library(daybook_ui STATIC
   widgets/progressdialog.cpp widgets/progressdialog.h
   widgets/prompts.cpp widgets/prompts.h
   widgets/screenfitter.cpp widgets/screenfitter.h
+  widgets/undokeyrouter.cpp widgets/undokeyrouter.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)
 target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items daybook_widgets PRIVATE Qt6::PrintSupport)
 if(DAYBOOK_QR_CODES)

@@ -143,9 +143,12 @@ private:
             {u"Household"_s, 7, 42, {{}, u"Hardware store"_s}}};
         Tracker &tracker = addTracker(u"budget"_s, u"Expenses"_s);
         tracker.fields[0].maximum = rounded(1600);
+        // Payday was three weeks ago, so that the running budget has entries on any date.
+        tracker.monthStartDay = day(21).day();
         const EntryFields rent{rounded(780), {}, tracker.key, u"Rent"_s, u"Housing"_s};
         const EntryFields salary{{}, {}, tracker.key, u"Salary"_s, {}, {{u"income"_s, rounded(2150)}}};
-        for (const auto &[entry, dayOfMonth] : {std::pair(rent, 1), std::pair(salary, 25)}) {
+        for (const auto &[entry, dayOfMonth] :
+             {std::pair(rent, day(20).day()), std::pair(salary, tracker.monthStartDay)}) {
             const Schedule monthly{.dayOfMonth = dayOfMonth};
             tracker.recurrences.append(
                 {entry.note + " (Sample)"_L1, {{entry, monthly, monthly.next(day(-1))}}});

@@ -64,7 +64,7 @@ void DayController::openGrid()
         if (const auto added = m_store.addEntries(entries); !added)
             return m_grid->showError(added.error());
         m_grid->accept();
-        m_window.pages().entryPage().showDay(m_window.state().calendar().dayOf(entries.last().recordedAt));
+        m_window.pages().entryPage().revealEntries(entries);
         m_window.showUndoable(tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
     });
     m_grid->open();

@@ -20,6 +20,7 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/progressdialog.h"
+#include "ui/widgets/undokeyrouter.h"
 
 #include <QAction>
 #include <QMenu>
@@ -232,6 +233,8 @@ void EntryController::addFromForm(const EntryFields &fields)
     if (!reportIfFailed(id, page.form()))
         return;
     m_window.message().clear();
+    m_window.undoKeys().routeToWindow();
+    page.showPeriodOf({fields});
     if (!page.finishAdding(*id))
         m_window.showSuccess(tr("The entry was saved, but the current filter hides it."));
 }
@@ -243,6 +246,7 @@ void EntryController::addFromOverview(const EntryFields &fields)
         return;
     m_window.message().clear();
     page.entryAdded();
+    m_window.undoKeys().routeToWindow();
 }
 
 void EntryController::openEditor(const Entry &entry, bool isMeterReplaced)
@@ -256,6 +260,9 @@ void EntryController::openEditor(const Entry &entry, bool isMeterReplaced)
         if (!reportIfFailed(store().editEntry(edit, editor->inputs().trackerToSave()), *editor))
             return;
         m_window.message().clear();
+        if (const EntryFields saved = EntryFields::from(edit.fields);
+            saved.recordedAt != EntryFields::from(edit.base).recordedAt)
+            m_window.pages().entryPage().showPeriodOf({saved});
         editor->accept();
     });
     editor->open();
@@ -368,6 +375,7 @@ void EntryController::showReverted(const QString &text, bool isUndo)
     m_session.updateViewState();
     m_undoState = store().undoState();
     m_revertedText = text;
+    m_window.undoKeys().routeToWindow();
     if (isUndo && m_undoState.redo)
         m_window.message().showWithButton(m_revertedText, tr("Redo"),
                                           [redo = m_window.windowActions().redo] { redo->trigger(); });

@@ -10,7 +10,10 @@
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
+#include "ui/pages/pagearea.h"
 #include "ui/widgets/progressdialog.h"
+#include "ui/widgets/undokeyrouter.h"
 
 #include <QAction>
 #include <QClipboard>
@@ -160,9 +163,12 @@ void ImportExportController::finishImport(const ImportReport &report)
     m_window.dismissOutdatedConfirmation();
     if (report.isWriteRequested)
         recordUndo(report);
-    if (report.isWritten && report.importedCount() > 0 && !report.series.isEmpty() &&
-        !report.series.first().tracker.key.isEmpty())
+    if (!report.isWritten || report.importedCount() == 0)
+        return;
+    if (!report.series.isEmpty() && !report.series.first().tracker.key.isEmpty())
         Q_EMIT imported(report.series.first().tracker.key);
+    m_window.pages().entryPage().revealEntries(report.oldestEntries.values() + report.newestEntries.values());
+    m_window.undoKeys().routeToWindow();
 }
 
 void ImportExportController::recordUndo(const ImportReport &report)

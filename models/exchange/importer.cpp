@@ -257,9 +257,13 @@ private:
     void record(const QList<RecordChange> &changes, const QHash<RecordId, RecordId> &replacements = {})
     {
         for (const RecordChange &change : m_request.collectsChanges ? changes : QList<RecordChange>()) {
-            if (change.collection != entryCollection().name)
+            if (change.collection != entryCollection().name) {
                 m_trackerChanges.prepend(change);
-            else if (m_report.changes.size() <= UndoHistory::maxChanges)
+                continue;
+            }
+            if (change.after)
+                m_report.extendTimeSpan(EntryFields::from(*change.after));
+            if (m_report.changes.size() <= UndoHistory::maxChanges)
                 m_report.changes += change;
         }
         if (!m_history.record(m_input.fingerprint, changes, replacements) &&

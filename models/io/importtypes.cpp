@@ -35,6 +35,18 @@ void ImportReport::accept(const EntryFields &entry, bool isChange)
         preview += entry;
 }
 
+void ImportReport::extendTimeSpan(const EntryFields &entry)
+{
+    // The day of an entry depends on its own clock.
+    const auto timeOf = [](const EntryFields &other) {
+        return other.recordedAt.instant + other.recordedAt.utcOffset;
+    };
+    if (timeOf(entry) <= timeOf(oldestEntries.value(entry.trackerKey, entry)))
+        oldestEntries.insert(entry.trackerKey, entry);
+    if (timeOf(entry) >= timeOf(newestEntries.value(entry.trackerKey, entry)))
+        newestEntries.insert(entry.trackerKey, entry);
+}
+
 void ImportReport::ask(const ImportQuestion &next)
 {
     if (!question)

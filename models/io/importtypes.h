@@ -4,6 +4,8 @@
 
 #include <DaybookSync/RecordDetails>
 
+#include <QHash>
+
 #include <memory>
 
 namespace daybook {
@@ -167,6 +169,9 @@ struct ImportReport
     QList<RecordChange> changes;   ///< for undo; stops growing once it exceeds UndoHistory::maxChanges
     std::optional<Error> error;    ///< the error that stopped the import; earlier entries remain imported
     std::shared_ptr<const ImportSource> source;
+    /// The oldest and the newest written entry for each tracker key. Requires ImportRequest::collectsChanges.
+    QHash<QString, EntryFields> oldestEntries;
+    QHash<QString, EntryFields> newestEntries;
 
     qint64 importedCount() const { return added + changed + restoredTrackers; }
     /// Counts and lists \p row.
@@ -175,6 +180,8 @@ struct ImportReport
     void skip(qint64 line, SkippedRow::Reason reason, const EntryFields &entry);
     /// Counts \p entry as added or changed, and appends it to the preview.
     void accept(const EntryFields &entry, bool isChange);
+    /// Updates `oldestEntries` and `newestEntries` with \p entry.
+    void extendTimeSpan(const EntryFields &entry);
     /// Sets `question`, unless an earlier question is open.
     void ask(const ImportQuestion &next);
 };

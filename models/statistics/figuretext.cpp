@@ -148,11 +148,13 @@ QString readingCountText(qint64 count)
     return FigureText::tr("%Ln reading(s)", nullptr, pluralCount(count));
 }
 
-QString runningPeriodText(PeriodUnit unit)
+QString runningPeriodText(const Period &period)
 {
-    if (unit == PeriodUnit::Day)
+    if (period.isRolling)
+        return FigureText::tr("last %Ln day(s)", nullptr, pluralCount(period.range.dayCount()));
+    if (period.unit == PeriodUnit::Day)
         return FigureText::tr("today");
-    return unit == PeriodUnit::Week ? FigureText::tr("this week") : FigureText::tr("this month");
+    return period.unit == PeriodUnit::Week ? FigureText::tr("this week") : FigureText::tr("this month");
 }
 
 QString periodCountText(PeriodUnit unit, qint64 count)
@@ -558,8 +560,9 @@ void describeLatest(SummaryText &text, const Tracker &tracker, const Reading &la
     text.line = text.value + u" \u00b7 "_s + text.when;
 }
 
-/// Sets `value`, `when`, `line` and `target` from the \p total of the running target period.
-void describeTotal(SummaryText &text, const Tracker &tracker, const Rational &total, const QLocale &locale)
+/// Sets `value`, `when`, `line` and `target` from the \p total of \p period.
+void describeTotal(SummaryText &text, const Tracker &tracker, const Period &period, const Rational &total,
+                   const QLocale &locale)
 {
     const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
     const QString number = formatTotal(tracker.kind, field, total, locale);
@@ -567,7 +570,7 @@ void describeTotal(SummaryText &text, const Tracker &tracker, const Rational &to
                      ? FigureText::tr("%1 of %2")
                            .arg(number, exactQuantity(field, field.toDisplay(*field.minimum), locale))
                      : quantityText(field, number, locale);
-    text.when = runningPeriodText(tracker.targetPeriod);
+    text.when = runningPeriodText(period);
     //: A total and its period, such as "186 kWh this month".
     text.line = FigureText::tr("%1 %2", "total and period").arg(text.value, text.when);
     if (field.hasTarget())
@@ -607,7 +610,7 @@ SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary
     }
     text.lastEntry = ageText(summary.latestDay, summary.today, locale);
     if (summary.total)
-        describeTotal(text, tracker, *summary.total, locale);
+        describeTotal(text, tracker, summary.period, *summary.total, locale);
     else
         describeLatest(text, tracker, *summary.latest, locale);
     if (summary.goal)

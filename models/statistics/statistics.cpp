@@ -405,13 +405,16 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
                              const Calendar &calendar)
 {
     const QDate today = summary.today;
-    const Period running = calendar.period(tracker.targetPeriod, today);
+    summary.period = targetFieldIndex(tracker) || tracker.targetPeriod == PeriodUnit::Day
+                         ? calendar.period(tracker.targetPeriod, today)
+                         : Period::lastDays(tracker.targetPeriod == PeriodUnit::Week ? 7 : 30, today);
     const Period lastPoint = calendar.period(std::min(tracker.targetPeriod, PeriodUnit::Week), today);
     TRY_ASSIGN(const auto first, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
     const DateRange history{first ? std::min(first->day, today) : today, today};
     const auto series = createSeries(tracker, calendar, history);
-    TRY(series->read(source, enclosingDays(running.range, {lastPoint.shifted(1 - sparklinePeriods).range.from,
-                                                           lastPoint.range.to})));
+    TRY(series->read(
+        source, enclosingDays(summary.period.range,
+                              {lastPoint.shifted(1 - sparklinePeriods).range.from, lastPoint.range.to})));
 
     const qsizetype index = targetFieldIndex(tracker).value_or(0);
     for (int offset = 1 - sparklinePeriods; offset <= 0; ++offset) {
@@ -423,7 +426,7 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
     }
 
     const TrackerField field = tracker.visibleFields().at(index);
-    summary.total = series->bucket(running.range).fields.at(index).total;
+    summary.total = series->bucket(summary.period.range).fields.at(index).total;
     if (summary.total) {
         summary.targetComparison = field.compareWithTarget(*summary.total);
         if (const auto limit = targetLimit(field); limit && limit->sign() > 0)

@@ -240,7 +240,8 @@ struct TrackerSummary
 
     // Amounts and meters only. The members refer to the field targetFieldIndex(), or else to the primary
     // field.
-    std::optional<Rational> total = {}; ///< of the running target period; empty if no meter readings cover it
+    Period period = {}; ///< the running target period; a week or a month without a target is rolling
+    std::optional<Rational> total = {};  ///< of `period`; empty if no meter readings cover it
     std::optional<double> progress = {}; ///< `total` divided by targetLimit(); can exceed 1
     int targetComparison = 0;            ///< compareWithTarget() for `total`
     int streak = 0;                      ///< Streak::current if the target has a minimum, otherwise 0

@@ -57,7 +57,7 @@ Period Period::shifted(int count) const
     if (unit)
         return periodStartingOn(addPeriods(range.from, *unit, count), *unit);
     const qint64 days = range.dayCount() * count;
-    return {{range.from.addDays(days), range.to.addDays(days)}};
+    return {.range = {range.from.addDays(days), range.to.addDays(days)}, .isRolling = isRolling};
 }
 
 Calendar::Calendar(const AccountSettings &settings) : m_settings(settings)

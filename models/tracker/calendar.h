@@ -34,10 +34,10 @@ struct Period
     int monthStartDay = 1;               ///< of a month; see Calendar::withMonthStart()
     bool isRolling = false;              ///< true for the result of lastDays()
 
-    /// Returns the \p count days that end with \p today.
-    static Period lastDays(int count, QDate today)
+    /// Returns the \p count days that end with \p lastDay.
+    static Period lastDays(int count, QDate lastDay)
     {
-        return {{today.addDays(1 - count), today}, {}, 1, true};
+        return {{lastDay.addDays(1 - count), lastDay}, {}, 1, true};
     }
 
     /// Returns the period of the same unit or length that is \p count periods later. An unbounded period is

@@ -133,6 +133,13 @@
             <numerusform>Every %n weeks on %1</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>last %Ln day(s)</source>
+        <translation>
+            <numerusform>last %Ln day</numerusform>
+            <numerusform>last %Ln days</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::AccountController</name>

@@ -1895,6 +1895,12 @@
         <source>Monthly on day %1</source>
         <translation>매월 %1일</translation>
     </message>
+    <message numerus="yes">
+        <source>last %Ln day(s)</source>
+        <translation>
+            <numerusform>최근 %Ln일</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ImportPlan</name>

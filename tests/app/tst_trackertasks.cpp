@@ -8,11 +8,14 @@
 #include "ui/chart/habitcalendar.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/editor/entryform.h"
+#include "ui/editor/timestampedit.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
+#include "ui/pages/periodselector.h"
 #include "ui/report/reportdialog.h"
 #include "ui/sidebar/sidebar.h"
 
+#include <QClipboard>
 #include <QListWidget>
 #include <QTemporaryDir>
 #include <QTextBrowser>
@@ -121,10 +124,10 @@ public:
         type(text);
     }
 
-    void showLast30Days() const
+    void showMonth(const QDateTime &start) const
     {
-        tabTo("periodCombo");
-        type(u"30"_s);
+        trigger("goToMonthAction");
+        chooseFromMenu([&start](const QAction *item) { return item->data() == start.date(); });
     }
 
     /// Adds the values 1 to \p count like an older version or an import, which create no tracker record.
@@ -249,6 +252,7 @@ private Q_SLOTS:
     {
         m_home->storeEntries(u"Secret"_s, 1, monthsAgo(1, 5));
         enterBloodPressure();
+        m_home->showMonth(monthsAgo(1));
         WAIT_COMPARE(m_home->figures(m_pressureIds), m_pressureFigures);
 
         m_home->trigger("reportAction");
@@ -283,8 +287,7 @@ private Q_SLOTS:
         enterMeterReadings();
 
         WAIT_COMPARE(m_home->figures({u"total"_s}), u"640 kWh"_s);
-        m_home->trigger("goToMonthAction");
-        m_home->chooseFromMenu([](const QAction *item) { return item->data() == twoYearsAgo(1, 1).date(); });
+        m_home->showMonth(twoYearsAgo(1, 1));
         WAIT_COMPARE(m_home->figures({u"total"_s}), u"310 kWh"_s);
     }
 
@@ -353,7 +356,6 @@ private Q_SLOTS:
     {
         m_home->createTracker(u"sleep"_s);
         m_home->enterDays(u"7h 30m|23:15-6:45|7.5|7:30|8|8|8|8|8|7|7|7|7|7"_s.split(u'|'));
-        m_home->showLast30Days();
         WAIT_COMPARE(m_home->tableValues(),
                      u"7:00 7:00 7:00 7:00 7:00 8:00 8:00 8:00 8:00 8:00 7:30 7:30 7:30 7:30"_s);
         QCOMPARE(entryDay(m_home->store().entries()->last().fields.recordedAt, 0), daysAgo(13).date());
@@ -370,6 +372,105 @@ private Q_SLOTS:
 
         m_home->chooseFromMenuBar(&m_home->driver().action("undoAction"));
         WAIT_COMPARE(m_home->trackers(), u"Sleep 0"_s);
+    }
+
+    void olderEntriesAreShown_data()
+    {
+        QTest::addColumn<QString>("source");
+        QTest::addColumn<QString>("values");
+        QTest::newRow("form") << u"form"_s << u"71.0"_s;
+        QTest::newRow("editor") << u"editor"_s << u"70.0"_s;
+        QTest::newRow("grid") << u"grid"_s << u"70.0 72.0 71.0"_s;
+        QTest::newRow("import") << u"import"_s << u"70.0 72.0 71.0"_s;
+    }
+
+    void olderEntriesAreShown()
+    {
+        QFETCH(QString, source);
+        QFETCH(QString, values);
+        m_home->createTracker(u"weight"_s);
+        m_home->type(u"70\n"_s);
+        WAIT_COMPARE(m_home->tableValues(), u"70.0"_s);
+        if (source == u"form") {
+            m_home->addEntry(u"71"_s, daysAgo(40));
+        } else if (source == u"editor") {
+            m_home->driver().selectEntry(m_home->store().entryIds()->first());
+            m_home->driver().trigger("editAction");
+            m_home->focusWidget()->window()->findChild<TimestampEdit *>()->setFocus(Qt::TabFocusReason);
+            m_home->type(daysAgo(40).toString(u"M/d/yyyy h:mm AP") + u'\n');
+        } else if (source == u"grid") {
+            QStringList days(41);
+            days[0] = u"71"_s;
+            days[39] = u"72"_s;
+            m_home->enterDays(days);
+        } else {
+            QGuiApplication::clipboard()->setText(u"Date,Weight (lb)\n%1,71\n%2,72\n"_s.arg(
+                daysAgo(40).date().toString(Qt::ISODate), daysAgo(1).date().toString(Qt::ISODate)));
+            m_home->driver().trigger("pasteEntriesAction");
+            auto *button = childNamed<QPushButton>(*m_home->driver().dialog<QDialog>(), "importButton");
+            WAIT_VERIFY(button->isEnabled());
+            button->click();
+        }
+        WAIT_VERIFY(
+            m_home->window().findChild<PeriodSelector *>()->period().range.contains(daysAgo(40).date()));
+        WAIT_COMPARE(m_home->tableValues(), values);
+    }
+
+    void undoKeyAppliesToEntryUnlessTextWasTyped_data()
+    {
+        QTest::addColumn<QString>("templateId");
+        // Z and Y are Undo and Redo, H repeats a held Ctrl+Z, F focuses the search, and O opens the Overview.
+        QTest::addColumn<QString>("keys");
+        QTest::addColumn<int>("entryCount");
+        QTest::addColumn<QString>("text");
+        const auto row = [](const char *name, const char *templateId, const char *keys, int entryCount,
+                            const char *text = "") {
+            QTest::newRow(name) << QString::fromLatin1(templateId) << QString::fromLatin1(keys) << entryCount
+                                << QString::fromLatin1(text);
+        };
+        row("entry", "weight", "72\nZ", 0);
+        row("two entries", "weight", "72\n73\nZZ", 0);
+        row("entry, held key", "weight", "72\n73\nZHH", 1);
+        row("redo of entry", "weight", "72\nZY", 1);
+        row("text", "weight", "72\n7ZZZ", 1);
+        row("text, held key", "weight", "72\n7ZHH", 1);
+        row("redo of text", "weight", "72\nZ7ZYY", 0, "7");
+        row("default value", "habit", "\nZ", 0);
+        row("several fields", "blood-pressure", "120/80 64\nZ", 0);
+        row("text in previous field", "blood-pressure", "120/80 64\n130/ZZ", 1);
+        row("note", "journal", "rain\nZ", 0);
+        row("empty search", "weight", "72\nFZ", 0);
+        row("search text", "weight", "72\nF7ZZ", 1);
+        row("card", "weight", "O72\nZ", 0);
+        row("text in card", "weight", "O72\n7ZZ", 1);
+    }
+
+    void undoKeyAppliesToEntryUnlessTextWasTyped()
+    {
+        QFETCH(QString, templateId);
+        QFETCH(const QString, keys);
+        m_home->chooseTemplate(templateId);
+        m_home->press(Qt::Key_Return);
+        for (const QChar key : keys) {
+            switch (key.unicode()) {
+            case u'Z': m_home->press(Qt::CTRL | Qt::Key_Z); break;
+            case u'Y': m_home->press(Qt::CTRL | Qt::SHIFT | Qt::Key_Z); break;
+            case u'H':
+                QTest::simulateEvent(m_home->focusWidget(), true, Qt::Key_Z, Qt::ControlModifier, {}, true);
+                break;
+            case u'F': m_home->trigger("findAction"); break;
+            case u'O':
+                m_home->trigger("overviewAction");
+                WAIT_COMPARE(m_home->focusWidget()->objectName(), u"cardInput"_s);
+                break;
+            default: m_home->type(key);
+            }
+        }
+        QTEST(int(m_home->store().entryIds()->size()), "entryCount");
+        QVERIFY(m_home->store().trackers()->listed().size() == 1); // Undo has not removed the tracker.
+        const auto *edit = qobject_cast<QLineEdit *>(m_home->focusWidget());
+        QVERIFY(edit);
+        QTEST(edit->text(), "text");
     }
 
     void formKeepsItsDate()
@@ -394,7 +495,6 @@ private Q_SLOTS:
         m_home->chooseTemplate(u"habit"_s);
         m_home->tabTo(qPrintable(u"targetWeekday%1"_s.arg(daysAgo(1).date().dayOfWeek())));
         m_home->type(u" \n"_s);
-        m_home->showLast30Days();
         const auto *calendar = m_home->window().findChild<HabitCalendar *>();
         WAIT_VERIFY(calendar->isVisible() && !m_home->figures({u"streak"_s}).isEmpty());
         m_home->tabTo("habitCalendar");
@@ -681,10 +781,9 @@ private Q_SLOTS:
         m_home->openTracker(u"Weight"_s);
 
         if (march == monthsAgo(12).date()) // The menu lists only the last eleven months and this month.
-            for (int i = 0; i < 12; ++i)
+            for (int i = 0; i < 13; ++i)   // Steps of 30 days.
                 m_home->trigger("previousPeriodAction");
-        m_home->trigger("goToMonthAction");
-        m_home->chooseFromMenu([march](const QAction *item) { return item->data() == march; });
+        m_home->showMonth(march.startOfDay());
         WAIT_COMPARE(m_home->tableValues(), u"1 2 3"_s);
         m_home->chooseFromMenuBar(childNamed<QMenu>(m_home->window(), "sortMenu")->menuAction());
         const QString title =
@@ -771,6 +870,7 @@ private Q_SLOTS:
         WAIT_VERIFY(!pages.match(pages.index(0, 0), Qt::AccessibleTextRole, u"493"_s, 1, Qt::MatchContains)
                          .isEmpty());
         work.openTracker(u"Blood Pressure"_s);
+        work.showMonth(monthsAgo(1));
         WAIT_COMPARE(work.figures(m_pressureIds), m_pressureFigures);
         work.openTracker(u"Electricity"_s);
         WAIT_COMPARE(work.figures({u"total"_s}), u"640 kWh"_s);

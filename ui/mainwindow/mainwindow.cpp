@@ -24,6 +24,7 @@
 #include "ui/widgets/activationguard.h"
 #include "ui/widgets/prompts.h"
 #include "ui/widgets/screenfitter.h"
+#include "ui/widgets/undokeyrouter.h"
 
 #include <QAction>
 #include <QCloseEvent>
@@ -77,6 +78,7 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
 
     new ScreenFitter(this);
     new ActivationGuard(this);
+    m_undoKeys = new UndoKeyRouter(m_actions.undo->shortcuts() + m_actions.redo->shortcuts(), this);
     m_trackerActions = new TrackerActions(clock, m_state, this);
     m_banners = new BannerArea(m_state, m_actions);
     m_pages = new PageArea(clock, m_state, m_actions, m_banners);
@@ -223,6 +225,7 @@ void MainWindow::showSuccess(const QString &text) { m_message->showSuccess(text)
 void MainWindow::showUndoable(const QString &text)
 {
     m_undoableText = text;
+    m_undoKeys->routeToWindow();
     m_message->showWithButton(text, tr("Undo"), [this] { m_actions.undo->trigger(); });
 }
 

@@ -27,6 +27,7 @@ class InspectorDock;
 class PageArea;
 class TrackerActions;
 class TrayIcon;
+class UndoKeyRouter;
 
 /// Describes the work of the controllers that closing the account would lose.
 struct PendingWork
@@ -56,6 +57,7 @@ public:
     BannerArea &banners() { return *m_banners; }
     Toast &message() { return *m_message; } ///< The message about the last action.
     TrayIcon &trayIcon() { return *m_trayIcon; }
+    UndoKeyRouter &undoKeys() { return *m_undoKeys; }
     NotificationPolicy &notificationPolicy() { return *m_notificationPolicy; }
 
     /// Shows the entries of another account. Resets state(), the search and the selection, dismisses prompts
@@ -158,6 +160,7 @@ private:
     PageArea *m_pages = nullptr;
     EntryBrowser *m_browser = nullptr;
     TrayIcon *m_trayIcon = nullptr;
+    UndoKeyRouter *m_undoKeys = nullptr;
     NotificationPolicy *m_notificationPolicy = nullptr;
     Database *m_inspectedDatabase = nullptr;
     InspectorDock *m_inspector = nullptr;

@@ -83,7 +83,7 @@ CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &sta
     m_day->addItems({tr("on the same day"), tr("on the next day")});
     m_day->setAccessibleName(tr("Day of the second field"));
     m_period->setCalendar(state.calendar());
-    m_period->setPeriod(Period::lastDays(90, state.calendar().dayAt(clock.now())));
+    m_period->setPreferredLength(PeriodSelector::Last90Days);
     m_first->setObjectName(u"firstFieldComboBox"_s);
     m_second->setObjectName(u"secondFieldComboBox"_s);
     m_day->setObjectName(u"dayComboBox"_s);

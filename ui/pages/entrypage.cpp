@@ -1,6 +1,7 @@
 #include "ui/pages/entrypage.h"
 
 #include "models/tracker/calculator.h"
+#include "models/tracker/unit.h"
 #include "sync/widgets/support/elidedlabel.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/themedicon.h"
@@ -11,7 +12,6 @@
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/overview/figuretiles.h"
-#include "ui/pages/periodselector.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/widgets/painting.h"
 
@@ -21,6 +21,7 @@
 #include <QBoxLayout>
 #include <QComboBox>
 #include <QMenu>
+#include <QMetaEnum>
 #include <QPushButton>
 #include <QSplitter>
 #include <QToolButton>
@@ -34,6 +35,22 @@ namespace {
 // These keys are stored in the settings file.
 constexpr QLatin1StringView chartVisibleKey("chart-visible");
 constexpr QLatin1StringView chartSizeKey("chart-size");
+constexpr QLatin1StringView lengthKeyPrefix("period-");
+
+/// Returns a rolling length, unless \p tracker has a budget for a calendar period.
+PeriodSelector::Length defaultLengthOf(const Tracker &tracker)
+{
+    const Tracker view = tracker.focusedOn();
+    const QList<TrackerField> fields = view.visibleFields();
+    if (isAveraged(view.kind)) // Reaching a goal takes months.
+        return fields.first().goal ? PeriodSelector::Last90Days : PeriodSelector::Last30Days;
+    const bool isMonthly = view.targetPeriod == PeriodUnit::Month;
+    if (fields.at(targetFieldIndex(view).value_or(0)).maximum && view.targetPeriod != PeriodUnit::Day)
+        return isMonthly ? PeriodSelector::Month : PeriodSelector::Week;
+    // Meter readings and monthly quantities, such as fuel, have too few entries for 30 days.
+    const bool isSparse = view.kind == TrackerKind::Meter || (isMonthly && !isCurrency(fields.first().unit));
+    return isSparse ? PeriodSelector::Last365Days : PeriodSelector::Last30Days;
+}
 
 EntryFilter::Sync syncFilterOf(Destination::Page page)
 {
@@ -103,6 +120,11 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     connect(&state, &AccountState::calendarChanged, this, &EntryPage::applyCalendar);
     connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryPage::updateHeader);
     connect(m_periodSelector, &PeriodSelector::periodChanged, this, &EntryPage::applyPeriod);
+    connect(m_periodSelector, &PeriodSelector::lengthChosen, this, [this](PeriodSelector::Length length) {
+        if (m_tracker)
+            m_chosenLengths[lengthKey()] =
+                QString::fromLatin1(QMetaEnum::fromType<PeriodSelector::Length>().valueToKey(length));
+    });
     connect(m_fieldBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
     connect(m_labelBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
     connect(m_settingsButton, &QToolButton::clicked, this, &EntryPage::settingsRequested);
@@ -118,8 +140,6 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
         if (const auto record = unsyncedTrackerRecord())
             Q_EMIT trackerBadgeClicked(*record);
     });
-    connect(m_form, &EntryForm::saveRequested, this,
-            [this](const EntryFields &fields) { m_savedDay = m_state.calendar().dayOf(fields.recordedAt); });
     connect(m_chart, &TrackerChart::entryActivated, this, [this](const RecordId &id) {
         if (!m_hasRoomForBoth)
             setChartShown(false);
@@ -237,7 +257,7 @@ void EntryPage::setDestination(const Destination &destination)
     {
         const QSignalBlocker blocker(m_periodSelector);
         applyCalendar();
-        m_periodSelector->setPeriod(initialPeriod());
+        showInitialPeriod();
     }
     applyPeriod();
     updateSections();
@@ -254,6 +274,8 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
     m_actions.updateForTracker(m_tracker);
     applyCalendar();
     updateFieldBox();
+    if (preferredLength() != m_periodSelector->preferredLength()) // For example, after setting a budget.
+        showInitialPeriod();
     updateSections();
 }
 
@@ -327,8 +349,6 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
 
 bool EntryPage::finishAdding(const RecordId &id)
 {
-    if (m_savedDay.isValid())
-        m_periodSelector->showDay(std::exchange(m_savedDay, {}));
     m_form->clear();
     return m_browser->revealAddedEntry(id);
 }
@@ -350,17 +370,42 @@ void EntryPage::focusSearch()
 
 const Period &EntryPage::period() const { return m_periodSelector->period(); }
 
-void EntryPage::showDay(QDate day) { m_periodSelector->showDay(day); }
+bool EntryPage::showPeriodOf(const QList<EntryFields> &entries)
+{
+    QList<QDate> days;
+    for (const EntryFields &entry : entries) {
+        if (!m_tracker || foldTrackerKey(entry.trackerKey) == foldTrackerKey(m_tracker->key))
+            days += m_state.calendar().dayOf(entry.recordedAt);
+    }
+    if (days.isEmpty())
+        return false;
+    m_periodSelector->showDays({std::ranges::min(days), std::ranges::max(days)});
+    return true;
+}
+
+void EntryPage::revealEntries(const QList<EntryFields> &entries)
+{
+    if (!showPeriodOf(entries))
+        return;
+    m_browser->resetSearch();
+    m_labelBox->setCurrentIndex(0);
+    applyPeriod();
+}
 
 void EntryPage::saveState(QVariantMap &state) const
 {
     state.insert(m_browser->saveSplitterState());
+    state.insert(m_chosenLengths);
     state[chartVisibleKey] = m_prefersChart;
     state[chartSizeKey] = m_splitter->saveState();
 }
 
 void EntryPage::restoreState(const QVariantMap &state)
 {
+    for (auto it = state.begin(); it != state.end(); ++it) {
+        if (it.key().startsWith(lengthKeyPrefix))
+            m_chosenLengths.insert(it.key(), it.value());
+    }
     m_browser->restoreSplitterState(state);
     m_prefersChart = state.value(chartVisibleKey, true).toBool();
     m_splitter->restoreState(state.value(chartSizeKey).toByteArray());
@@ -388,25 +433,36 @@ QString EntryPage::title() const
 
 bool EntryPage::isSyncPage() const { return syncFilterOf(m_destination.page) != EntryFilter::Sync::All; }
 
-Period EntryPage::initialPeriod() const
+/// Returns the settings key for the current account and tracker. It does not contain the tracker's name.
+QString EntryPage::lengthKey() const
+{
+    return lengthKeyPrefix + QString::number(m_state.status().account.id.key()) + u'-' +
+           m_tracker->id().toString();
+}
+
+PeriodSelector::Length EntryPage::preferredLength() const
 {
     if (!m_tracker)
-        return {};
-    const Calendar calendar = m_state.calendar().withMonthStart(m_tracker->monthStartDay);
-    const QDate today = calendar.dayAt(m_clock.now());
-    const QDate day = std::min(today, calendar.dayAt(m_tracker->latestEntryAt.value_or(m_clock.now())));
-    const Tracker view = m_tracker->focusedOn();
-    // Meters are read too rarely for a monthly view, and the way to a goal spans months.
-    const Period usual =
-        isAveraged(view.kind) && view.visibleFields().constFirst().goal
-            ? Period::lastDays(90, today)
-            : Period{.unit = view.kind == TrackerKind::Meter ? PeriodUnit::Year : PeriodUnit::Month};
-    const Period last = m_lastPeriods.value(m_tracker->id(), usual);
-    if (const Period recent = Period::lastDays(int(last.range.dayCount()), today);
-        last.isRolling && recent.range.contains(day))
-        return recent;
-    // The user wants to check today in the calendar of a habit.
-    return calendar.period(last.unit.value_or(PeriodUnit::Month), view.isHabit() ? today : day);
+        return PeriodSelector::AllTime;
+    const QByteArray name = m_chosenLengths.value(lengthKey()).toByteArray();
+    bool isValid = false;
+    const int length = QMetaEnum::fromType<PeriodSelector::Length>().keyToValue(name.constData(), &isValid);
+    return isValid ? static_cast<PeriodSelector::Length>(length) : defaultLengthOf(*m_tracker);
+}
+
+void EntryPage::showInitialPeriod()
+{
+    m_periodSelector->setPreferredLength(preferredLength());
+    if (!m_tracker)
+        return;
+    const Calendar &calendar = m_state.calendar();
+    QDate day = calendar.dayAt(m_clock.now());
+    // A traveler's date can be ahead of the account's. A habit stays on today, which the user wants to check.
+    if (const QDate ownToday = m_state.summaries().value(m_tracker->key).today; ownToday > day)
+        day = ownToday;
+    else if (m_tracker->latestEntryAt && !m_tracker->focusedOn().isHabit())
+        day = std::min(day, calendar.dayAt(*m_tracker->latestEntryAt));
+    m_periodSelector->showDays({day, day});
 }
 
 std::optional<Record> EntryPage::unsyncedTrackerRecord() const
@@ -423,8 +479,6 @@ std::optional<Record> EntryPage::unsyncedTrackerRecord() const
 
 void EntryPage::applyPeriod()
 {
-    if (m_tracker && (period().unit || period().isRolling))
-        m_lastPeriods[m_tracker->id()] = period();
     m_browser->setScope({.sync = syncFilterOf(m_destination.page),
                          .trackerKey = m_tracker ? std::optional(m_tracker->key) : std::nullopt,
                          .from = period().range.from,

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "ui/actions/destination.h"
+#include "ui/pages/periodselector.h"
 #include "ui/presentation/accountstate.h"
 
 #include <QWidget>
@@ -17,7 +18,6 @@ namespace daybook {
 class EntryBrowser;
 class EntryForm;
 class FigureTiles;
-class PeriodSelector;
 class TrackerChart;
 class TrackerNotice;
 struct MainWindowActions;
@@ -40,7 +40,7 @@ public:
     void setDestination(const Destination &destination);
     /// Ignores \p statistics unless they belong to the current tracker and period.
     void setStatistics(const TrackerStatistics &statistics);
-    /// Clears the form, and shows the period and the row of the entry \p id that the form has saved.
+    /// Clears the form, and shows the row of the entry \p id that the form has saved.
     /// \returns false if the search hides the entry.
     bool finishAdding(const RecordId &id);
     /// Focuses the form, or the table if the page has no form.
@@ -48,14 +48,18 @@ public:
     void focusSearch();
 
     const Period &period() const;
-    void showDay(QDate day); ///< see PeriodSelector::showDay()
+    /// Selects a period that contains \p entries, ignoring the entries of other trackers.
+    /// \returns false if no entry belongs to this page.
+    bool showPeriodOf(const QList<EntryFields> &entries);
+    /// Works like showPeriodOf(), and also clears the search and the label filter.
+    void revealEntries(const QList<EntryFields> &entries);
     TrackerNotice &notice() { return *m_notice; }
     EntryForm &form() { return *m_form; }
     TrackerChart &chart() { return *m_chart; }
     std::optional<QString> labelFilter() const; ///< empty for all labels
     EntryBrowser &browser() { return *m_browser; }
 
-    /// Adds the visibility and the size of the chart to \p state.
+    /// Adds the chosen period lengths, and the visibility and the size of the chart to \p state.
     void saveState(QVariantMap &state) const;
     void restoreState(const QVariantMap &state);
 
@@ -79,7 +83,9 @@ private:
     void connectActions();
     QString title() const;
     bool isSyncPage() const;
-    Period initialPeriod() const;
+    QString lengthKey() const;
+    PeriodSelector::Length preferredLength() const;
+    void showInitialPeriod();
     std::optional<Record> unsyncedTrackerRecord() const;
     void updateFieldBox();
     void updateLabelBox(const QStringList &labels);
@@ -113,10 +119,9 @@ private:
 
     Destination m_destination;
     std::optional<Tracker> m_tracker;
-    QHash<RecordId, Period> m_lastPeriods; ///< has the last unit or rolling length of each tracker
-    QDate m_savedDay;                      ///< the day of the entry that the form is saving
-    bool m_prefersChart = true;            ///< applies if there is room for the chart and the table
-    bool m_isChartReplacingTable = false;  ///< applies otherwise
+    QVariantMap m_chosenLengths;          ///< the names of PeriodSelector::Length, by lengthKey()
+    bool m_prefersChart = true;           ///< applies if there is room for the chart and the table
+    bool m_isChartReplacingTable = false; ///< applies otherwise
     bool m_hasRoomForBoth = true;
 };
 

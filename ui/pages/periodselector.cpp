@@ -71,8 +71,9 @@ PeriodSelector::PeriodSelector(const Clock &clock, QWidget *parent)
     updateWidgets();
 
     connect(m_titleButton, &QPushButton::clicked, this, &PeriodSelector::showMonthMenu);
-    connect(m_lengthCombo, &QComboBox::currentIndexChanged, this,
-            [this](int index) { setLength(static_cast<Length>(index)); });
+    connect(m_lengthCombo, &QComboBox::currentIndexChanged, this, &PeriodSelector::chooseLength);
+    // The user can also choose the length that showDays() or the menu of months has selected.
+    connect(m_lengthCombo, &QComboBox::activated, this, &PeriodSelector::chooseLength);
     connect(&m_dateWatcher, &DateWatcher::dateChanged, this, &PeriodSelector::followDate);
     ActivationGuard::exempt(*this);
 }
@@ -126,21 +127,28 @@ void PeriodSelector::setCalendar(const Calendar &calendar)
     followDate();
 }
 
-void PeriodSelector::shift(int count)
+void PeriodSelector::setPreferredLength(Length length)
 {
-    Period shifted = m_period.shifted(count);
-    shifted.isRolling = m_period.isRolling;
-    setPeriod(shifted);
+    m_preferredLength = length;
+    setPeriod(periodAt(length, m_today));
 }
 
-void PeriodSelector::showDay(QDate day)
+void PeriodSelector::shift(int count) { setPeriod(m_period.shifted(count)); }
+
+void PeriodSelector::showDays(const DateRange &days)
 {
-    if (m_period.range.contains(day))
-        return;
-    const Period recent = Period::lastDays(int(m_period.range.dayCount()), m_today);
-    setPeriod(m_period.isRolling && recent.range.contains(day)
-                  ? recent
-                  : m_calendar.period(m_period.unit.value_or(PeriodUnit::Month), day));
+    QList<Period> candidates{m_period};
+    for (const Length length : {m_preferredLength, Last30Days, Last90Days, Last365Days, AllTime})
+        candidates << periodAt(length, m_today) << periodAt(length, days.to);
+    setPeriod(*std::ranges::find_if(std::as_const(candidates), [&days](const Period &candidate) {
+        return candidate.range.contains(days.from) && candidate.range.contains(days.to);
+    }));
+}
+
+void PeriodSelector::showToday()
+{
+    if (m_period.range.isBounded())
+        setPeriod(currentPeriod());
 }
 
 void PeriodSelector::showMonthMenu()
@@ -148,9 +156,7 @@ void PeriodSelector::showMonthMenu()
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->setObjectName(u"monthMenu"_s);
-    menu->addAction(tr("&Today"), this, [this] {
-        setPeriod(m_calendar.period(m_period.unit.value_or(PeriodUnit::Month), m_today));
-    });
+    menu->addAction(tr("&Today"), this, [this] { setPeriod(currentPeriod()); });
     menu->addSeparator();
     // List the last twelve months, or the year of the period if the period is older.
     const QDate oldestRecentDay = m_calendar.period(PeriodUnit::Month, m_today.addMonths(-11)).range.from;
@@ -165,21 +171,36 @@ void PeriodSelector::showMonthMenu()
     menu->popup(mapToGlobal(QPoint(m_titleButton->x(), height())));
 }
 
-void PeriodSelector::setLength(Length length)
+void PeriodSelector::chooseLength(int index)
 {
-    if (length == AllTime)
-        setPeriod({});
-    else if (length <= Year)
-        setPeriod(m_calendar.period(selectableUnits[length], anchorDay()));
-    else if (length != Custom)
-        setPeriod(Period::lastDays(rollingDayCounts[length - Last30Days], m_today));
-    else
+    const auto length = static_cast<Length>(index);
+    if (length == Custom) {
         setPeriod({m_period.range.isBounded() ? m_period.range : DateRange{m_today.addMonths(-1), m_today}});
+        return;
+    }
+    m_preferredLength = length;
+    setPeriod(periodAt(length, length <= Year ? anchorDay() : m_today));
+    Q_EMIT lengthChosen(length);
+}
+
+/// Returns the calendar period that contains \p day, the rolling period that ends with it, or all days.
+Period PeriodSelector::periodAt(Length length, QDate day) const
+{
+    if (length <= Year)
+        return m_calendar.period(selectableUnits[length], day);
+    return length <= Last365Days ? Period::lastDays(rollingDayCounts[length - Last30Days], day) : Period();
+}
+
+/// Returns the bounded period that Today selects.
+Period PeriodSelector::currentPeriod() const
+{
+    return periodAt(m_preferredLength == AllTime ? Month : m_preferredLength, m_today);
 }
 
 void PeriodSelector::followDate()
 {
-    const bool wasCurrent = m_period.range.contains(m_today);
+    const bool wasCurrent =
+        m_period.isRolling ? m_period.range.to == m_today : m_period.range.contains(m_today);
     m_today = m_dateWatcher.today();
     if (m_period.unit)
         setPeriod(m_calendar.period(*m_period.unit, wasCurrent ? m_today : anchorDay()));
@@ -187,11 +208,14 @@ void PeriodSelector::followDate()
         setPeriod(Period::lastDays(int(m_period.range.dayCount()), m_today));
 }
 
-/// Returns the day that stays in view when the length changes: today if possible, or else the middle day.
+/// Returns the day that stays in view when the length changes: today if possible, or else the last day
+/// of a rolling period and the middle day of other periods.
 QDate PeriodSelector::anchorDay() const
 {
     const DateRange &range = m_period.range;
-    return range.contains(m_today) ? m_today : range.from.addDays(range.from.daysTo(range.to) / 2);
+    if (range.contains(m_today))
+        return m_today;
+    return m_period.isRolling ? range.to : range.from.addDays(range.from.daysTo(range.to) / 2);
 }
 
 void PeriodSelector::updateWidgets()

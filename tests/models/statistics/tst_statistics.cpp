@@ -567,7 +567,7 @@ private Q_SLOTS:
             "total=$12.50, target=125%!, dailyAverage=$1.25, previous=$1,020.00, change=−$7.50",
             "$12.50 this month");
         add("electricity", "02-01 0, 03-01 280, 03-05 328", "",
-            "total=48 kWh, dailyAverage=12 kWh, previous=280 kWh, change=+2 kWh", "48 kWh this month");
+            "total=48 kWh, dailyAverage=12 kWh, previous=280 kWh, change=+2 kWh", "248 kWh last 30 day");
         add("gas", "03-01 50, 03-09 4", "",
             "total=–, fallingReading=Mar 9!, dailyAverage=–, previous=–, change=–", "4 m³ · yesterday");
         add("habit", "03-06 1, 03-08 1, 03-09 1", "",
@@ -586,6 +586,15 @@ private Q_SLOTS:
             scenario.tracker.fields[0].maximum = decimal(maximum.constData());
         QTEST(figures(scenario.month(3)), "expectedFigures");
         QTEST(summaryText(scenario.tracker, scenario.summary(), english).line, "expectedLine");
+    }
+
+    void rollingPeriodIsComparedWithPrecedingDays()
+    {
+        Scenario expenses(u"expenses"_s, u"01-01 500, 01-02 10, 01-31 20, 02-01 40, 03-02 50"_s);
+        expenses.now = u"03-02T22:00"_s;
+        QCOMPARE(figures(*expenses.compute(Period::lastDays(30, day("03-02")))),
+                 u"total=$90.00, dailyAverage=$3.00, previous=$30.00, change=+$60.00"_s);
+        QCOMPARE(summaryText(expenses.tracker, expenses.summary(), english).value, u"$90.00"_s);
     }
 
     void meterChangeNamesPartlyCoveredPeriod()

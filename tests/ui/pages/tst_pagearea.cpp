@@ -1,7 +1,9 @@
+#include "models/tracker/trackertemplates.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
 
+#include <QComboBox>
 #include <QListWidget>
 #include <QSignalSpy>
 
@@ -30,18 +32,77 @@ private Q_SLOTS:
         QSignalSpy statisticsSpy(&window().pages().entryPage(), &EntryPage::statisticsRequested);
         m_fixture->setTrackers({m_key}, m_fixture->clock.now() - 24h * 60);
         window().showTracker(m_key);
-        const Period november = Calendar().period(PeriodUnit::Month, {2025, 11, 1});
+        const Period latest = Period::lastDays(30, {2025, 11, 14});
         QCOMPARE(m_fixture->model.filter(),
-                 (EntryFilter{.trackerKey = m_key, .from = november.range.from, .to = november.range.to}));
+                 (EntryFilter{.trackerKey = m_key, .from = latest.range.from, .to = latest.range.to}));
         QCOMPARE(statisticsSpy.size(), 1);
         QCOMPARE(statisticsSpy.last().first().value<std::optional<StatisticsRequest>>(),
-                 (StatisticsRequest{m_key, november}));
+                 (StatisticsRequest{m_key, latest}));
         QTest::keyClick(&m_fixture->valueEdit(), Qt::Key_Right, Qt::AltModifier);
-        QCOMPARE(m_fixture->model.filter().from, QDate(2025, 12, 1));
+        QCOMPARE(m_fixture->model.filter().from, QDate(2025, 11, 15));
 
-        QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("72\r"));
+        QVERIFY(window().pages().entryPage().showPeriodOf({SyntheticEntrySource::entry(0).fields}));
         QVERIFY(window().pages().entryPage().finishAdding(SyntheticEntrySource::idAt(0)));
-        QCOMPARE(m_fixture->model.filter().from, QDate(2026, 1, 1));
+        QCOMPARE(m_fixture->model.filter().from, QDate(2025, 12, 15));
+    }
+
+    void periodIsRollingExceptForBudgets_data()
+    {
+        QTest::addColumn<QString>("templateId");
+        QTest::addColumn<bool>("hasMaximum");
+        QTest::addColumn<DateRange>("days");
+        const auto row = [](const char *id, bool hasMaximum, DateRange days) {
+            QTest::addRow("%s%s", id, hasMaximum ? " with maximum" : "")
+                << QString::fromLatin1(id) << hasMaximum << days;
+        };
+        row("blood-pressure", true, m_last30Days);
+        row("habit", false, m_last30Days);
+        row("medication", true, m_last30Days);
+        row("expenses", false, m_last30Days);
+        row("expenses", true, {{2026, 1, 1}, {2026, 1, 31}});
+        row("electricity", false, {{2025, 1, 14}, {2026, 1, 13}});
+        row("fuel", false, {{2025, 1, 14}, {2026, 1, 13}});
+    }
+
+    void periodIsRollingExceptForBudgets()
+    {
+        QFETCH(QString, templateId);
+        QFETCH(bool, hasMaximum);
+        const auto templates = trackerTemplates(QLocale());
+        Tracker tracker = std::ranges::find(templates, templateId, &TrackerTemplate::id)->tracker;
+        tracker.key = m_key;
+        if (hasMaximum)
+            tracker.fields[0].maximum = *Decimal::fromThousandths(200'000);
+        const Record record{trackerCollection(), tracker.id(), tracker.toFields(), false, {}, {}};
+        window().state().setTrackers(TrackerList({record}, {}));
+        QTEST(openedDays(m_key), "days");
+    }
+
+    void remembersLengthForEachTrackerAndAccount_data()
+    {
+        QTest::addColumn<int>("length");
+        QTest::addColumn<DateRange>("days");
+        QTest::newRow("year") << int(PeriodSelector::Year) << DateRange{{2026, 1, 1}, {2026, 12, 31}};
+        QTest::newRow("90 days") << int(PeriodSelector::Last90Days)
+                                 << DateRange{{2025, 10, 16}, {2026, 1, 13}};
+        QTest::newRow("all time") << int(PeriodSelector::AllTime) << DateRange();
+    }
+
+    void remembersLengthForEachTrackerAndAccount()
+    {
+        QFETCH(int, length);
+        switchAccount(1);
+        window().showTracker(m_key);
+        childNamed<QComboBox>(window(), "periodCombo")->setCurrentIndex(length);
+        window().findChild<PeriodSelector *>()->showDays({{2020, 1, 1}, {2025, 1, 1}}); // Not a choice.
+        const QVariantMap state = window().saveUiState();
+        init();
+        window().restoreUiState(state);
+        switchAccount(1);
+        QTEST(openedDays(m_key), "days");
+        QCOMPARE(openedDays(m_otherKey), m_last30Days);
+        switchAccount(2);
+        QCOMPARE(openedDays(m_key), m_last30Days);
     }
 
     void leavesRemovedTrackerUnlessTyping()
@@ -66,13 +127,6 @@ private Q_SLOTS:
 
     void remembersLastPageForEachAccount()
     {
-        const auto switchAccount = [this](qint64 id) {
-            ViewState viewState = WindowFixture::signedInState();
-            viewState.account.id = AccountId(id);
-            window().setEntryModel(&m_fixture->model);
-            m_fixture->setTrackers({m_key});
-            window().state().setStatus(viewState);
-        };
         switchAccount(1);
         window().showTracker(m_key);
         switchAccount(2);
@@ -153,9 +207,26 @@ private Q_SLOTS:
     }
 
 private:
+    void switchAccount(qint64 id)
+    {
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.account.id = AccountId(id);
+        window().setEntryModel(&m_fixture->model);
+        m_fixture->setTrackers({m_key, m_otherKey});
+        window().state().setStatus(viewState);
+    }
+
+    DateRange openedDays(const QString &key) const
+    {
+        window().showTracker(key);
+        return window().pages().entryPage().period().range;
+    }
+
     MainWindow &window() const { return m_fixture->window; }
 
     const QString m_key = SyntheticEntrySource::entry(0).fields.trackerKey;
+    const QString m_otherKey = QStringLiteral("Other");
+    const DateRange m_last30Days{{2025, 12, 15}, {2026, 1, 13}};
     std::unique_ptr<WindowFixture> m_fixture;
 };
 

@@ -31,6 +31,8 @@ private Q_SLOTS:
         row("week", PeriodSelector::Week, {{2026, 1, 11}, {2026, 1, 17}}, {{2026, 1, 4}, {2026, 1, 10}});
         row("month", PeriodSelector::Month, {{2026, 1, 1}, {2026, 1, 31}}, {{2025, 12, 1}, {2025, 12, 31}});
         row("year", PeriodSelector::Year, {{2026, 1, 1}, {2026, 12, 31}}, {{2025, 1, 1}, {2025, 12, 31}});
+        row("30 days", PeriodSelector::Last30Days, {{2025, 12, 15}, {2026, 1, 13}},
+            {{2025, 11, 15}, {2025, 12, 14}});
         row("all time", PeriodSelector::AllTime, {}, {});
     }
 
@@ -44,6 +46,38 @@ private Q_SLOTS:
         QTEST(selector.period().range, "previous");
         selector.showToday();
         QTEST(selector.period().range, "current");
+    }
+
+    void showsDaysWithoutChangingPreferredLength_data()
+    {
+        QTest::addColumn<int>("length");
+        QTest::addColumn<DateRange>("days");
+        QTest::addColumn<DateRange>("shown");
+        const auto row = [](const char *name, int length, DateRange days, DateRange shown) {
+            QTest::newRow(name) << length << days << shown;
+        };
+        const int rolling = PeriodSelector::Last30Days;
+        row("in view", rolling, {{2025, 12, 15}, {2026, 1, 2}}, {{2025, 12, 15}, {2026, 1, 13}});
+        row("older", rolling, {{2025, 6, 20}, {2025, 6, 30}}, {{2025, 6, 1}, {2025, 6, 30}});
+        row("tomorrow", rolling, {{2026, 1, 14}, {2026, 1, 14}}, {{2025, 12, 16}, {2026, 1, 14}});
+        row("31 days", rolling, {{2025, 12, 14}, {2026, 1, 13}}, {{2025, 10, 16}, {2026, 1, 13}});
+        row("years", rolling, {{2020, 1, 1}, {2025, 1, 1}}, {});
+        row("other month", PeriodSelector::Month, {{2024, 2, 3}, {2024, 2, 5}},
+            {{2024, 2, 1}, {2024, 2, 29}});
+        row("two months", PeriodSelector::Month, {{2025, 12, 31}, {2026, 1, 13}},
+            {{2025, 12, 15}, {2026, 1, 13}});
+    }
+
+    void showsDaysWithoutChangingPreferredLength()
+    {
+        QFETCH(int, length);
+        QFETCH(DateRange, days);
+        PeriodSelector selector(m_clock);
+        setLength(selector, length);
+        selector.showDays(days);
+        selector.setCalendar(Calendar()); // The page does this after each change of an entry.
+        QTEST(selector.period().range, "shown");
+        QCOMPARE(int(selector.preferredLength()), length);
     }
 
     void menuReachesLastMarch()
