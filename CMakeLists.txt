@@ -24,7 +24,7 @@ option(DAYBOOK_SERVER "Build daybook-server" ${LINUX})
 option(DAYBOOK_NOTIFICATIONS "Show freedesktop.org notifications (requires Qt D-Bus)" ${LINUX})
 option(DAYBOOK_TESTS "Build the tests, and add the daybook-bench target" OFF)
 option(DAYBOOK_FUZZ "Build the fuzz targets (Clang only)" OFF)
-option(DAYBOOK_PRECOMPILED_HEADERS "Precompile the most common Qt and standard headers" OFF)
+option(DAYBOOK_PRECOMPILED_HEADERS "Precompile the most common headers" OFF)
 set(DAYBOOK_SANITIZE "" CACHE STRING "Sanitizers, in the syntax of -fsanitize=")
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Core Network Sql)

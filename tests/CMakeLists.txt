@@ -8,7 +8,7 @@ include(support/TestGroup.cmake)
 # Failpoints and the fast password hash work only in executables that link this library. The tests start such variants
 # of the programs, which are in this folder. The programs in bin cannot activate the hooks.
 add_library(daybook_testhooks OBJECT support/testhooks.cpp)
-target_link_libraries(daybook_testhooks PRIVATE daybook_options INTERFACE daybook_core)
+target_link_libraries(daybook_testhooks PRIVATE daybook_options INTERFACE daybook_protocol)
 set(test_programs ${CMAKE_CURRENT_BINARY_DIR})
 foreach(program daybook daybook-cli daybook-server)
   if(TARGET ${program})
@@ -53,6 +53,7 @@ if(NOT WIN32) # The tests of the user interface and the shell scripts assume a U
   add_test(NAME tutorial_add_a_field COMMAND_EXPAND_LISTS COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/add-a-field
     ${CMAKE_CXX_COMPILER} "$<TARGET_PROPERTY:daybook_entry,INCLUDE_DIRECTORIES>")
   add_test(NAME translations COMMAND ${CMAKE_SOURCE_DIR}/resources/translations/update --check)
+  set_tests_properties(translations PROPERTIES ENVIRONMENT LUPDATE=$<TARGET_FILE:Qt6::lupdate>)
 endif()
 
 if(NOT DAYBOOK_SERVER)
@@ -203,7 +204,7 @@ add_test(NAME patroni CONFIGURATIONS Full
 set_tests_properties(patroni PROPERTIES TIMEOUT 900 PROCESSORS 2)
 
 add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/web/run ${test_programs})
-set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Starts early, because it mostly waits.
+set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Start the longest test first.
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 add_test(NAME packaging COMMAND ${CMAKE_SOURCE_DIR}/resources/packaging/check ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -71,7 +71,8 @@ endfunction()
 
 # daybook_add_pch(<name> LINK <target>... [HEADERS <header>...])
 #
-# Defines a precompiled header that contains the common Qt Core and standard headers, and HEADERS.
+# Defines a precompiled header that contains the common Qt Core and standard headers, the value types of the library,
+# and HEADERS.
 function(daybook_add_pch name)
   if(NOT DAYBOOK_PRECOMPILED_HEADERS)
     return()
@@ -84,6 +85,7 @@ function(daybook_add_pch name)
     <QCoreApplication> <QDateTime> <QDir> <QHash> <QLocale> <QLoggingCategory> <QRegularExpression> <QSet> <QThread>
     <QTimer> <QUrl> <QUuid>
     <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <variant> <vector>
+    <DaybookSync/Account> <DaybookSync/Query> <DaybookSync/RecordDetails> <DaybookSync/Reports>
     ${arg_HEADERS})
 endfunction()
 
@@ -105,4 +107,6 @@ endfunction()
 
 daybook_add_pch(core LINK Qt6::Core)
 daybook_add_pch(hot LINK Qt6::Core)
-daybook_add_pch(widgets LINK Qt6::Widgets HEADERS <QApplication> <QBoxLayout> <QDialog> <QKeyEvent> <QLabel> <QPainter> <QTreeView>)
+set(daybook_widget_headers <QApplication> <QBoxLayout> <QComboBox> <QDialog> <QFuture> <QKeyEvent> <QLabel> <QLineEdit>
+  <QMainWindow> <QPainter> <QPushButton> <QTreeView> <models/statistics/statistics.h> <models/tracker/trackerlist.h>)
+daybook_add_pch(widgets LINK Qt6::Widgets HEADERS ${daybook_widget_headers})

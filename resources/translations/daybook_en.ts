@@ -167,6 +167,13 @@
             <numerusform>Scan the QR code with the phone’s camera. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minutes.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Open the link on the phone. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minute(s).</source>
+        <translation>
+            <numerusform>Open the link on the phone. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minute.</numerusform>
+            <numerusform>Open the link on the phone. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minutes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::BackupBanners</name>

@@ -4520,6 +4520,12 @@
             <numerusform>휴대전화 카메라로 QR 코드를 스캔하세요. 페이지를 홈 화면에 추가하는 경우 홈 화면에서 열고 코드를 입력하세요. 코드는 %n분 안에 한 번만 사용할 수 있습니다.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Open the link on the phone. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minute(s).</source>
+        <translation>
+            <numerusform>휴대전화에서 링크를 여세요. 페이지를 홈 화면에 추가하는 경우 홈 화면에서 열고 코드를 입력하세요. 코드는 %n분 안에 한 번만 사용할 수 있습니다.</numerusform>
+        </translation>
+    </message>
     <message>
         <source>Enter a name that identifies the phone.</source>
         <translation>휴대전화를 구분할 이름을 입력하세요.</translation>

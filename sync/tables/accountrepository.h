@@ -89,8 +89,7 @@ public:
     /// exists on the server.
     Result<QList<AccountId>> transferSources(AccountId target) const;
     /// Returns true if the signed-in account has received only a part of the local-only records. The
-    /// remaining
-    /// records belong to that account, so finish the transfer before signIn() or signOut().
+    /// remaining records belong to that account, so finish the transfer before signIn() or signOut().
     Result<bool> hasUnfinishedTransfer() const;
     /// Records that \p target owns the remaining local-only records.
     Result<void> setUnfinishedTransfer(Transaction &transaction, AccountId target);

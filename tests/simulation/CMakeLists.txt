@@ -29,7 +29,7 @@ add_executable(daybook-simulation
   weightedchoice.h)
 target_link_libraries(daybook-simulation PRIVATE
   daybook_service_fixture daybook_client daybook_entrystore daybook_protocol daybook_testhooks Qt6::Test)
-daybook_use_pch(test_core daybook-simulation)
+daybook_use_pch(core daybook-simulation)
 
 # add_simulation(<name> <argument>... [CONFIGURATIONS Full])
 function(add_simulation name)

@@ -9,7 +9,7 @@ set(test_core_modules Qt6::Test Qt6::Network)
 set(test_widgets_modules Qt6::Test Qt6::Network Qt6::Widgets)
 set(headers <QJsonArray> <QJsonDocument> <QJsonObject> <QProcess> <QSignalSpy> <QTcpServer> <QTcpSocket> <QTest>)
 daybook_add_pch(test_core LINK ${test_core_modules} HEADERS ${headers})
-daybook_add_pch(test_widgets LINK ${test_widgets_modules} HEADERS ${headers} <QLabel> <QMainWindow> <QTreeView>)
+daybook_add_pch(test_widgets LINK ${test_widgets_modules} HEADERS ${headers} ${daybook_widget_headers})
 
 # Each of these targets builds the tests that have the corresponding label. CI runs only the label asan, and
 # tests/run --full the others.
