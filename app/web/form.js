@@ -12,20 +12,28 @@ function reject(input, message) {
   throw new RangeError(message);
 }
 
+/** Returns the text that a number input shows. */
+const shownText = input => input.value || input.placeholder;
+
 function readThousandths(input) {
   try {
-    return parseThousandths(input.value);
+    return parseThousandths(shownText(input));
   } catch (error) {
     return reject(input, error.message);
   }
 }
 
-/** Creates an input in which typing replaces `value`. With `keepsSign`, that cannot turn spending into a refund. */
-function numberInput(inputMode, value, keepsSign = false) {
-  const input = element('input', {inputMode, value});
-  input.onfocus = ({relatedTarget}) => {
-    if (relatedTarget || input.value === value) // Returning from another app keeps the cursor.
-      input.setSelectionRange(keepsSign && input.value.startsWith('-') ? 1 : 0, input.value.length);
+/**
+ * Creates an input that shows `initialText` until the first edit. The text is a placeholder, so typing replaces it
+ * regardless of the cursor and the selection, which differ between browsers.
+ */
+function numberInput(inputMode, initialText) {
+  const input = element('input', {inputMode, placeholder: initialText});
+  input.oninput = () => input.placeholder = '';
+  input.onkeydown = ({key}) => {
+    // Browsers report no deletion in an empty input.
+    if (input.placeholder && ['Backspace', 'Delete'].includes(key))
+      input.dispatchEvent(new InputEvent('input', {bubbles: true, inputType: 'deleteContentBackward'}));
   };
   return input;
 }
@@ -34,14 +42,23 @@ function numberInput(inputMode, value, keepsSign = false) {
 // the number or NaN.
 
 function numberEditor(field, number) {
-  const value = number === undefined ? (field.spendingIsNegative ? '-' : '') : formatNumber(number);
-  const input = numberInput('decimal', value, field.spendingIsNegative);
+  let keepsSign = field.spendingIsNegative;
+  let text = number === undefined ? (keepsSign ? '-' : '') : formatNumber(number);
+  const input = numberInput('decimal', text);
+  const show = newText => input[input.value ? 'value' : 'placeholder'] = text = newText;
+  // Replacing the number must neither turn spending into a refund nor undo the sign button.
+  input.addEventListener('input', ({inputType}) => {
+    const isSignDeleted = inputType?.startsWith('delete') && text === `-${input.value}`;
+    if (keepsSign && text.startsWith('-') && !/[-−]/.test(input.value) && !isSignDeleted)
+      show(`-${input.value}`);
+    text = shownText(input);
+  });
   // Some keypads have no minus key.
   const sign = element('button', {type: 'button', className: 'compact sign', tabIndex: -1, ariaLabel: tr('changeSign', field.name)}, '±');
   sign.onclick = () => {
-    input.value = input.value.startsWith('-') ? input.value.slice(1) : `-${input.value}`;
+    keepsSign = true;
     input.focus();
-    input.setSelectionRange(input.value.length, input.value.length);
+    show(text.startsWith('-') ? text.slice(1) : `-${text}`); // Setting a value moves the cursor to its end.
   };
   const hint = field.spendingIsNegative && element('small', {}, tr('negativeSpending'));
   const label = element('label', {}, field.unit ? `${field.name} (${field.unit})` : field.name, hint, input);
@@ -57,7 +74,7 @@ function partsEditor(field, number) {
   });
   const read = () => labels.reduce((sum, {control}, index) => {
     const count = readThousandths(control);
-    if (control.value.includes('-') || (sizes[index] > 1 && count % 1000))
+    if (shownText(control).includes('-') || (sizes[index] > 1 && count % 1000))
       reject(control, tr('invalidPart'));
     return count === undefined ? sum : (sum ?? 0) + count * sizes[index];
   }, undefined) / 1000;
@@ -170,5 +187,6 @@ byId('fields').onkeydown = event => {
   if (event.key === 'Enter' && next) {
     event.preventDefault();
     next.focus();
+    next.select(); // Like Tab.
   }
 };

@@ -8,6 +8,8 @@ import time
 import unittest
 from pathlib import Path
 
+from selenium.webdriver import Keys
+
 from fixture import Computer, Phone, Server, wait_for
 
 
@@ -320,6 +322,29 @@ class PhoneTest(unittest.TestCase):
         self.phone.save()
         self.expect_synced(-4.5, 20)
         self.assertEqual(self.computer.entries()[1]['values'], {'tip': -1})
+
+    def test_typing_replaces_default_at_any_cursor_position(self):
+        self.add_trackers(Water='--field Glasses --default 1', Nap='--template sleep --default 1:00',
+                          Coffee='--kind amount --field Amount:EUR --spending negative --default -3.2')
+        # WebKit puts the cursor at the start of the first input.
+        self.phone.record(Keys.HOME + '2', Keys.END + '3', '', tracker='Water')
+        self.phone.record(f'{Keys.HOME}4\t{Keys.HOME}30', tracker='Nap')
+        self.phone.record(Keys.END + '5', tracker='Coffee')
+        for target, keys in [('#fields input', '6'), ('.sign', '7'), ('.sign', '')]:
+            self.phone.type('Water', '')
+            self.phone.tap(target)
+            self.phone.driver.switch_to.active_element.send_keys(keys)
+            self.phone.save()
+        self.phone.expect_badges('synced ' * 8)
+        self.assertEqual(self.computer.values(), [-7, -5, -1, 1, 2, 3, 4.5, 6])
+
+    def test_only_deletion_removes_default_or_sign(self):
+        self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
+        values_by_keys = {'\t1': -3.2, Keys.BACKSPACE + '\t1': None, Keys.BACKSPACE + '2': -2, Keys.BACKSPACE * 2 + '3': 3,
+                          '-4': -4, f'5\t{Keys.SHIFT}\t{Keys.NULL}5': -5, f'6{Keys.HOME}{Keys.DELETE}': 6}
+        self.phone.record(*values_by_keys, tracker='Coffee')
+        self.phone.expect_badges('synced ' * len(values_by_keys))
+        self.assertCountEqual([entry.get('value') for entry in self.computer.entries()], values_by_keys.values())
 
     def test_saves_displayed_time_after_interruption(self):
         self.phone.type('Weight', '71')
