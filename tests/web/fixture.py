@@ -13,11 +13,11 @@ import time
 from pathlib import Path
 
 from selenium import webdriver
-from selenium.common.exceptions import NoSuchElementException, StaleElementReferenceException
+from selenium.common.exceptions import NoSuchElementException, StaleElementReferenceException, WebDriverException
 
 PROGRAMS = Path(os.environ['DAYBOOK_PROGRAM_FOLDER'])
 PREFIX = '/apps/daybook'
-os.environ.update(no_proxy='*', NO_PROXY='*')
+os.environ.update(no_proxy='*', NO_PROXY='*', LC_ALL='C.UTF-8', LANGUAGE='en', DAYBOOK_TEST_FAST_PASSWORD_HASH='1')
 
 
 def wait_for(read, expected=True):
@@ -103,7 +103,7 @@ class Computer:
 
     def __call__(self, *arguments):
         result = subprocess.run([PROGRAMS / 'daybook-cli', '--json', '--data', self.folder, *arguments],
-                                input='a long secret\n', capture_output=True, text=True, check=False)
+                                input='a long secret\n', capture_output=True, encoding='utf-8', check=False)
         assert result.returncode == 0, result
         return json.loads(result.stdout)
 
@@ -125,12 +125,12 @@ class Computer:
 class Phone:
     """Operates the page in Chromium, in the time zone of Berlin. Only loopback hosts and insecure.test resolve."""
 
-    def __init__(self, folder, server, language='en-US'):
+    def __init__(self, folder, server=None):
         self.profile = folder / 'browser'
-        self.url = server.url + '/phone/'
-        self.start(language)
+        self.server = server
+        self.start()
 
-    def start(self, language='en-US'):
+    def start(self):
         self.process = subprocess.Popen(['chromedriver', '--port=0'], stdout=subprocess.PIPE, text=True,
                                         env={**os.environ, 'TZ': 'Europe/Berlin'}, start_new_session=True)
         port = next(line for line in self.process.stdout if 'successfully' in line).split()[-1].rstrip('.')
@@ -138,11 +138,39 @@ class Phone:
         options.binary_location = shutil.which('chromium')
         options.arguments.extend([
             '--headless', '--disable-gpu', '--disable-component-update', '--no-proxy-server',
+            # These features start processes that the tests do not use.
+            '--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess',
             '--host-resolver-rules=MAP insecure.test 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1',
-            f'--user-data-dir={self.profile}', f'--accept-lang={language}', *['--no-sandbox'] * (os.geteuid() == 0)])
+            f'--user-data-dir={self.profile}', '--accept-lang=en-US', *['--no-sandbox'] * (os.geteuid() == 0)])
         self.driver = webdriver.Remote(f'http://127.0.0.1:{port}', options=options)
         self.driver.command_executor._commands['executeCdpCommand'] = ('POST', '/session/$sessionId/goog/cdp/execute')
+        self.emulate_screen()
+
+    def emulate_screen(self):
         self.devtools('Emulation.setDeviceMetricsOverride', width=360, height=740, deviceScaleFactor=1, mobile=False)
+
+    def set_language(self, language):
+        """Sets the language of the current tab."""
+        self.devtools('Emulation.setUserAgentOverride', userAgent=self.evaluate('navigator.userAgent'), acceptLanguage=language)
+
+    def reset(self):
+        """Replaces all tabs with an empty tab, and erases the page's data, because a later server can get the same port."""
+        try:
+            old_tabs = self.driver.window_handles
+            self.driver.switch_to.new_window('tab')
+            for tab in old_tabs:
+                self.devtools('Target.closeTarget', targetId=tab)
+            self.emulate_screen()
+        except WebDriverException:  # A crashed tab must not fail the remaining tests.
+            self.restart()
+        for host in ['127.0.0.1', 'insecure.test']:
+            self.devtools('Storage.clearDataForOrigin', origin=f'http://{host}:{self.server.server_port}',
+                          storageTypes='indexeddb,cache_storage,service_workers')
+
+    def restart(self):
+        """Kills the browser, and starts it again with the same profile."""
+        self.kill()
+        self.start()
 
     def kill(self):
         os.killpg(self.process.pid, signal.SIGKILL)
@@ -158,9 +186,10 @@ class Phone:
         return self.driver.execute_script(f'return (async () => {expression})()')
 
     def open(self, url=None):
-        self.driver.get('about:blank')
-        self.driver.get(url or self.url)
-        wait_for(lambda: self.shows('#home') or self.shows('#pairing'))
+        if url:  # Changing only the fragment would not load the page again.
+            self.driver.get('about:blank')
+        self.driver.get(url or self.server.url + '/phone/')
+        wait_for(lambda: self.shows('#home:not([hidden]), #pairing:not([hidden])'))
 
     def find(self, selector):
         return self.driver.find_element('xpath' if selector.startswith('/') else 'css selector', selector)
@@ -172,7 +201,7 @@ class Phone:
         return self.evaluate(f'[...document.querySelectorAll({selector!r})].map(node => node.textContent)')
 
     def tap(self, selector):
-        wait_for(lambda: self.shows(selector) and self.find(selector).click() is None)
+        wait_for(lambda: (node := self.find(selector)).is_displayed() and node.click() is None)
 
     def pair(self, link):
         self.open(link)

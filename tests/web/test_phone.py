@@ -14,14 +14,22 @@ from fixture import Computer, Phone, Server, wait_for
 
 
 class PhoneTest(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        # Starting a browser is slow, so the tests share it. Each test has its own server, origin and tab.
+        folder = Path(tempfile.mkdtemp())
+        cls.addClassCleanup(shutil.rmtree, folder, ignore_errors=True)
+        cls.phone = Phone(folder)
+        cls.addClassCleanup(cls.phone.kill)
+
     def setUp(self):
         self.folder = Path(tempfile.mkdtemp())
         self.addCleanup(shutil.rmtree, self.folder, ignore_errors=True)
         self.server = Server(self.folder)
         self.addCleanup(self.server.close)
         self.computer = self.add_account('ann')
-        self.phone = Phone(self.folder, self.server)
-        self.addCleanup(self.phone.kill)
+        self.phone.server = self.server
+        self.addCleanup(self.phone.reset)
         self.phone.pair(self.computer.link())
         wait_for(lambda: self.phone.evaluate('(await navigator.serviceWorker.ready).active.state'), 'activated')
 
@@ -90,8 +98,7 @@ class PhoneTest(unittest.TestCase):
         wait_for(lambda: bool(keys))
         self.go_offline()
         self.phone.record(72)
-        self.phone.kill()
-        self.phone.start()
+        self.phone.restart()
         self.phone.open()
         self.phone.record(73)
         self.phone.expect_badges('pending pending pending')
@@ -411,8 +418,7 @@ class PhoneTest(unittest.TestCase):
         self.go_offline()
         self.phone.record(71)
         origin = self.phone.evaluate('origin')
-        self.phone.kill()  # Chromium caches the free space.
-        self.phone.start()
+        self.phone.restart()  # Chromium caches the free space.
         self.phone.devtools('Storage.overrideQuotaForOrigin', origin=origin, quotaSize=1)
         self.phone.open()
         self.phone.type('Weight', '72\n')
@@ -424,8 +430,7 @@ class PhoneTest(unittest.TestCase):
         self.expect_synced(71, 72)
 
     def test_stores_german_input(self):
-        self.phone.kill()
-        self.phone.start('de-DE')
+        self.phone.set_language('de-DE')
         self.add_trackers(Pressure='--template blood-pressure', Sleep='--template sleep', Walk='--template habit',
                           Bank='--kind amount --field Amount:EUR --spending negative')
         self.phone.evaluate('[1, 2].forEach(() => document.querySelector("#trackers .primary").click())')
@@ -437,17 +442,16 @@ class PhoneTest(unittest.TestCase):
         self.phone.record('7\n30', tracker='Sleep')
         self.phone.record('12,50', tracker='Bank')
         self.phone.type('Pressure', '120\n80\n\tleft\tnach dem Frühstück')
-        self.phone.evaluate('Object.assign(time, {value: "2025-07-01T08:15"}).dispatchEvent(new Event("input", {bubbles: true}))')
+        self.phone.evaluate('Object.assign(time, {value: "2005-07-01T08:15"}).dispatchEvent(new Event("input", {bubbles: true}))')
         self.phone.save()
         self.expect_synced(-12.5, 1, 1.234, 7.5, 72.4, 72.5, 120)
         entry = self.computer.entries()[-1]
         self.assertEqual([entry[name] for name in ['values', 'label', 'note', 'recordedAt']],
-                         [{'diastolic': 80}, 'left', 'nach dem Frühstück', '2025-07-01T08:15:00+02:00'])
+                         [{'diastolic': 80}, 'left', 'nach dem Frühstück', '2005-07-01T08:15:00+02:00'])
 
     def test_is_installable_translated_and_parses_no_markup(self):
         name = '<img src=x onerror=alert(1)>'
-        self.phone.kill()
-        self.phone.start('ko-KR')
+        self.phone.set_language('ko-KR')
         self.add_trackers(**{name: ''})
         self.phone.record(5, tracker=name)
         self.expect_synced(5)
