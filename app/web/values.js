@@ -2,7 +2,8 @@
 
 import {tr} from './text.js';
 
-const locale = navigator.language;
+// In the C locale, WebKitGTK reports "C", which is not a language tag.
+const locale = navigator.language === 'C' ? 'en-US' : navigator.language;
 
 export const formatNumber = (number, minimumFractionDigits = 0) => number.toLocaleString(
   locale, {useGrouping: false, numberingSystem: 'latn', minimumFractionDigits, maximumFractionDigits: 3});

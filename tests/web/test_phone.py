@@ -429,6 +429,13 @@ class PhoneTest(unittest.TestCase):
         self.go_online()
         self.expect_synced(71, 72)
 
+    def test_works_in_c_locale(self):
+        self.phone.set_language('C')
+        self.phone.open()
+        self.assertEqual(self.phone.evaluate('navigator.language'), 'C')
+        self.phone.record(71.5)
+        self.expect_synced(71.5)
+
     def test_stores_german_input(self):
         self.phone.set_language('de-DE')
         self.add_trackers(Pressure='--template blood-pressure', Sleep='--template sleep', Walk='--template habit',
