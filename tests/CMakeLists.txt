@@ -42,11 +42,21 @@ if(NOT WIN32) # The tests of the user interface and the shell scripts assume a U
   daybook_test_group(ui WIDGETS LINK daybook_ui daybook_client daybook_protocol LABELS asan_long)
   daybook_test_group(bench SOURCES bench/durations.cpp)
 
+  # Noto Sans, the font of many desktops, has taller lines than the font of the other tests.
+  set(noto "DAYBOOK_TEST_FONT=Noto Sans")
+  foreach(name accessibility entrytableview inspectordock signoutdialog)
+    daybook_add_test(ui tst_${name} SUFFIX _noto ENVIRONMENT ${noto})
+    daybook_label_tests(debian tst_${name}_noto)
+  endforeach()
+
   # The screen has 1366x768 pixels at 200%, less a taskbar.
   daybook_add_test(ui tst_accessibility SUFFIX _smallscreen)
-  set_tests_properties(tst_accessibility_smallscreen PROPERTIES ENVIRONMENT_MODIFICATION
+  daybook_add_test(ui tst_accessibility SUFFIX _smallscreen_noto ENVIRONMENT ${noto})
+  daybook_label_tests(debian tst_accessibility_smallscreen_noto)
+  set_tests_properties(tst_accessibility_smallscreen tst_accessibility_smallscreen_noto PROPERTIES ENVIRONMENT_MODIFICATION
     QT_QPA_PLATFORM=string_append::configfile=${CMAKE_CURRENT_SOURCE_DIR}/ui/smallscreen.json)
 
+  add_test(NAME run_scripts COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/run-scripts)
   add_test(NAME layering COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/check)
   add_test(NAME layering_selftest COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering/selftest)
   add_test(NAME tutorial_snippets COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/snippets)
@@ -74,7 +84,7 @@ endif()
 add_library(daybook_server_process STATIC support/postgresqlserver.cpp)
 target_link_libraries(daybook_server_process PUBLIC daybook_options Qt6::Network Qt6::Test)
 file(GLOB postgresql_folders /usr/lib/postgresql/*/bin)
-find_path(DAYBOOK_POSTGRESQL_FOLDER initdb PATHS ${postgresql_folders} PATH_SUFFIXES bin) # For tests/run --all
+find_path(DAYBOOK_POSTGRESQL_FOLDER initdb HINTS ${postgresql_folders} PATHS ENV PATH PATH_SUFFIXES bin) # For tests/run --all
 target_compile_definitions(daybook_server_process PRIVATE DAYBOOK_POSTGRESQL_FOLDER="${DAYBOOK_POSTGRESQL_FOLDER}")
 if(DAYBOOK_SANITIZE MATCHES thread)
   target_sources(daybook_server_process INTERFACE support/tsanclone.cpp)
@@ -148,7 +158,7 @@ file(CONFIGURE OUTPUT readme/readmesample.inc CONTENT "@CMAKE_MATCH_1@" @ONLY)
 target_include_directories(test_library PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/readme)
 if(NOT DAYBOOK_SANITIZE) # A separate project may use a compiler with another sanitizer runtime.
   add_test(NAME library_install COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/library/install ${CMAKE_BINARY_DIR})
-  set_tests_properties(library_install PROPERTIES ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=" PROCESSORS 2)
+  set_tests_properties(library_install PROPERTIES ENVIRONMENT "CXX=${CMAKE_CXX_COMPILER};CXXFLAGS=" PROCESSORS 2 LABELS slow)
 endif()
 
 # SQLite and PostgreSQL must behave identically. The first variants cover the driver and the locking, and the others
@@ -191,6 +201,8 @@ daybook_rapidcheck_parameters("max_success=10" tst_importer)
 daybook_rapidcheck_parameters("max_success=6" tst_typingproperties)
 daybook_rapidcheck_parameters("max_success=60 max_size=12" tst_idempotencyproperties tst_idempotencyproperties_postgresql)
 
+add_test(NAME inactive_hooks
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/inactive-hooks ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${test_programs})
 add_test(NAME scenarios COMMAND daybook --data ${CMAKE_CURRENT_BINARY_DIR}/config --scenario all)
 
 if(DAYBOOK_KEYCHAIN AND DAYBOOK_NOTIFICATIONS AND NOT DAYBOOK_SANITIZE) # libsecret and GLib are not instrumented.
@@ -216,6 +228,8 @@ if(DAYBOOK_FUZZ)
 endif()
 
 # tests/run leaves the tests with these labels to tests/run --all.
+daybook_label_tests(slow tst_diskfailures tst_household tst_importer tst_shareddevice tst_typingproperties)
+set_tests_properties(tst_household tst_minimalexample PROPERTIES COST 500) # Start long tests first.
 get_directory_property(postgresql_tests TESTS)
 list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")
 daybook_label_tests(postgresql ${postgresql_tests} tst_checkcommand tst_copycommand tst_databasetimeout

@@ -664,10 +664,18 @@ Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
         const qint64 first = std::abs((*filled)->number.thousandths());
         const QDateTime clock = row.entry->recordedAt().wallClock();
         // A file may omit the seconds or the milliseconds.
-        const QDateTime end = clock.addSecs(clock.time().second() == 0 ? 60 : 1);
-        TRY_ASSIGN(const auto records,
-                   m_store.records(
-                       Query(entryCollection().name).whereLocalTime(u"recordedAt"_s, clock, end).limit(100)));
+        const int seconds = clock.time().second() == 0 ? 60 : 1;
+        const Query entries = Query(entryCollection().name).limit(100);
+        TRY_ASSIGN(auto records,
+                   m_store.records(entries.whereLocalTime(u"recordedAt"_s, clock, clock.addSecs(seconds))));
+        // An entry with another UTC offset has the same instant, but another local time.
+        const QDateTime instant =
+            QDateTime::fromMSecsSinceEpoch(row.entry->recordedAt().instant.time_since_epoch().count())
+                .toUTC();
+        TRY_ASSIGN(const auto simultaneous,
+                   m_store.records(entries.where(u"recordedAt"_s, Query::GreaterOrEqual, instant)
+                                       .where(u"recordedAt"_s, Query::Less, instant.addSecs(seconds))));
+        records += simultaneous;
         QSet<QString> keys;
         for (const Record &record : records) {
             const EntryFields other = EntryFields::from(record.fields);

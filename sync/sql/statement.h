@@ -77,7 +77,7 @@ public:
     template<typename... Values>
     void bind(const Values &...values)
     {
-        int position = 0;
+        [[maybe_unused]] int position = 0;
         (bindValue(position++, toColumn(values)), ...);
     }
 

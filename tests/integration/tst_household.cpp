@@ -317,6 +317,11 @@ private Q_SLOTS:
             B: import FOLDER/sheet.csv --accept => added: 2,
             B: list --tracker Expenses => ^\S+ \S+ 22.00 .* 11.00
             B: import FOLDER/1.csv --accept => new tracker 'Steps')");
+        row("another tracker has the rows with another UTC offset", R"(
+            file 1.csv: Time,Count|2026-01-01T09:00:00+01:00,11|2026-01-02T09:00:00+01:00,22
+            A: add 11 --tracker Steps --at 2026-01-01T17:00:00+09:00
+            A: add 22 --tracker Steps --at 2026-01-02T17:00:00+09:00
+            A: import FOLDER/1.csv --tracker Other --accept => already has nearly all)");
         row("each tracker in a file keeps its signs", R"(
             file 1.csv: Date,Tracker,Amount,Income|2026-01-01,Bank,-1,|2026-01-02,Bank,-2,|2026-01-03,Cash,3,|2026-01-04,Cash,,900
             A: tracker add Cash --template budget

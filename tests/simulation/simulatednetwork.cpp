@@ -161,6 +161,10 @@ void SimulatedNetwork::begin(const std::shared_ptr<Exchange> &exchange, bool can
         exchange->fault = NetworkFault::NotConnected;
     m_coverage.count(QLatin1String("network: ") + QLatin1String(name(exchange->fault)));
     const Milliseconds deadline = exchange->request.timeout;
+    // Two arguments of one call must not both draw random numbers, because compilers differ in their order.
+    const auto finishAfterRandomDelay = [&](const TransportReply &reply) {
+        finishLater(exchange, randomDelay(5, 400), reply);
+    };
     switch (exchange->fault) {
     case NetworkFault::NotConnected: {
         TransportReply reply;
@@ -168,10 +172,9 @@ void SimulatedNetwork::begin(const std::shared_ptr<Exchange> &exchange, bool can
         return finishLater(exchange, randomDelay(1, 50), reply);
     }
     case NetworkFault::LoseRequest: return finishLater(exchange, deadline, timeoutReply());
-    case NetworkFault::ForeignReply: return finishLater(exchange, randomDelay(5, 400), randomForeignReply());
-    case NetworkFault::TransientError:
-        return finishLater(exchange, randomDelay(5, 400), randomTransientError(exchange->request));
-    case NetworkFault::Rejection: return finishLater(exchange, randomDelay(5, 400), randomRejection());
+    case NetworkFault::ForeignReply: return finishAfterRandomDelay(randomForeignReply());
+    case NetworkFault::TransientError: return finishAfterRandomDelay(randomTransientError(exchange->request));
+    case NetworkFault::Rejection: return finishAfterRandomDelay(randomRejection());
     case NetworkFault::DelayRequest: {
         const Milliseconds lostAfter = randomDelay(100, static_cast<int>(deadline.count()));
         finishLater(exchange, lostAfter, timeoutReply());
@@ -207,9 +210,10 @@ void SimulatedNetwork::arrive(const std::shared_ptr<Exchange> &exchange)
                            noReply());
     case NetworkFault::TruncateReply:
         return finishLater(exchange, randomDelay(2, 400), noReply(reply.status));
-    case NetworkFault::GatewayError:
-        return finishLater(exchange, randomDelay(2, 400),
-                           foreignReply(randomInt(2) == 0 ? 502 : 504, "<html>Bad gateway</html>"));
+    case NetworkFault::GatewayError: {
+        const int status = randomInt(2) == 0 ? 502 : 504;
+        return finishLater(exchange, randomDelay(2, 400), foreignReply(status, "<html>Bad gateway</html>"));
+    }
     default: return finishLater(exchange, randomDelay(2, 400), reply);
     }
 }

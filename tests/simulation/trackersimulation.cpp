@@ -69,7 +69,8 @@ TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 see
         return true;
     });
     m_events.add("restore server", 1, [this](Node &) {
-        m_server.restore(m_backups[size_t(randomInt(m_backups.size()))], randomInt(4) == 0);
+        const bool isAnnounced = randomInt(4) == 0;
+        m_server.restore(m_backups[size_t(randomInt(m_backups.size()))], isAnnounced);
         m_network.wakeLongPolls();
         return true;
     });

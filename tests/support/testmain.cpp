@@ -10,6 +10,7 @@
 
 #ifdef QT_WIDGETS_LIB
 #include <QApplication>
+#include <QFontDatabase>
 #endif
 
 #include <cstdio>
@@ -103,6 +104,12 @@ int main(int argc, char **argv)
 #ifdef QT_WIDGETS_LIB
     const QApplication application(argc, argv);
     QApplication::setApplicationDisplayName(QStringLiteral("Daybook")); // The library's texts contain it.
+    // Layout tests compare pixels, so they must not depend on the desktop's font.
+    const QString fontFamily = qEnvironmentVariable("DAYBOOK_TEST_FONT", QStringLiteral("DejaVu Sans"));
+    if (QFontDatabase::hasFamily(fontFamily))
+        QApplication::setFont(QFont(fontFamily, QApplication::font().pointSize()));
+    else if (qEnvironmentVariableIsSet("DAYBOOK_TEST_FONT"))
+        qFatal("The font %s is not installed.", qPrintable(fontFamily));
 #else
     const QCoreApplication application(argc, argv);
 #endif

@@ -59,6 +59,7 @@ ColumnLayout::ColumnLayout(EntryTableView *table)
     m_header->addActions(m_actions);
     m_header->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_header->setHighlightSections(false);
+    m_header->setMinimumSectionSize(16); // The default is the font's widest glyph, which can exceed a column.
     m_header->setSectionsMovable(true);
     connect(m_header, &QHeaderView::sectionMoved, this, &ColumnLayout::readOrder);
     connect(m_header, &QHeaderView::sectionResized, this, [this](int column, int, int width) {

@@ -66,8 +66,8 @@ void InspectorDock::claimHeight()
     auto *mainWindow = static_cast<QMainWindow *>(parentWidget());
     const int line = fontMetrics().height();
     const int preferred = std::max(mainWindow->height() * 2 / 5, 16 * line);
-    mainWindow->resizeDocks({this}, {std::max(line, std::min(preferred, mainWindow->height() - 10 * line))},
-                            Qt::Vertical);
+    const int formHeight = std::min(10 * line, mainWindow->height() * 2 / 5);
+    mainWindow->resizeDocks({this}, {std::min(preferred, mainWindow->height() - formHeight)}, Qt::Vertical);
 }
 
 } // namespace daybook

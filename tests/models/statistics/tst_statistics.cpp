@@ -567,7 +567,7 @@ private Q_SLOTS:
             "total=$12.50, target=125%!, dailyAverage=$1.25, previous=$1,020.00, change=−$7.50",
             "$12.50 this month");
         add("electricity", "02-01 0, 03-01 280, 03-05 328", "",
-            "total=48 kWh, dailyAverage=12 kWh, previous=280 kWh, change=+2 kWh", "248 kWh last 30 day");
+            "total=48 kWh, dailyAverage=12 kWh, previous=280 kWh, change=+2 kWh", "248 kWh last 30 day(s)");
         add("gas", "03-01 50, 03-09 4", "",
             "total=–, fallingReading=Mar 9!, dailyAverage=–, previous=–, change=–", "4 m³ · yesterday");
         add("habit", "03-06 1, 03-08 1, 03-09 1", "",
