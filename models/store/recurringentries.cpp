@@ -85,8 +85,16 @@ Result<QHash<RecordId, DeletionCause>> deletionCauses(const EntryStore &store, Q
     return causes;
 }
 
+/// Returns true if a deletion of the occurrence \p id counts as that of a user. A cleared cause does not
+/// count, because the occurrence has been restored since.
+bool isUserDeletion(const RecordId &id, const QHash<RecordId, DeletionCause> &causes)
+{
+    return causes.value(id, DeletionCause::User) == DeletionCause::User;
+}
+
 /// Returns no value unless the entry is an occurrence whose conflict needs no decision of the user.
-std::optional<ConflictResolution> automaticResolution(const RecordDetails &details, DeletionCause cause)
+std::optional<ConflictResolution> automaticResolution(const RecordDetails &details,
+                                                      const QHash<RecordId, DeletionCause> &causes)
 {
     const auto conflict = findConflict(details);
     if (!conflict || !conflict->serverVersion)
@@ -96,6 +104,9 @@ std::optional<ConflictResolution> automaticResolution(const RecordDetails &detai
     const auto keep = [&conflict](const std::optional<Fields> &fields) {
         return ConflictResolution{conflict->id, conflict->serverVersion, fields, {}};
     };
+    // Another device may have restored the occurrence. planUpdates() repeats a deletion that still applies.
+    if (!local && !isUserDeletion(conflict->id, causes))
+        return keep(remote);
     // An edit and a deletion rank above every revision.
     static constexpr int userRank = std::numeric_limits<int>::max();
     const auto rankOf = [](const std::optional<Fields> &side) {
@@ -103,8 +114,9 @@ std::optional<ConflictResolution> automaticResolution(const RecordDetails &detai
     };
     if (std::min(rankOf(local), rankOf(remote)) < userRank)
         return keep(rankOf(local) > rankOf(remote) ? local : remote);
-    if (cause == DeletionCause::Rule && (!local || !remote)) // A rule must not delete an edited occurrence.
-        return keep(local ? local : remote);
+    // A rule must not delete an edited occurrence.
+    if (!remote && causes.value(conflict->id) == DeletionCause::Rule)
+        return keep(local);
     if (!local || !remote || conflict->isRaisedByRepair)
         return {};
 
@@ -427,7 +439,7 @@ Result<bool> RecurringEntries::settleConflicts()
     bool isSettled = false;
     for (const RecordId &id : std::as_const(ids)) {
         TRY_ASSIGN(const RecordDetails details, m_store->details(id));
-        if (const auto resolution = automaticResolution(details, causes.value(id))) {
+        if (const auto resolution = automaticResolution(details, causes)) {
             TRY(m_store->resolveConflict(*resolution));
             isSettled = true;
         }
@@ -466,8 +478,7 @@ Result<bool> RecurringEntries::recordDeletions()
         TRY_ASSIGN(const QList<IdState> states, m_store->idStates(ids));
         Recurrence edited = rule;
         for (qsizetype i = 0; i < ids.size() && edited.deletedDays.size() < maxDeletedDays; ++i) {
-            if (states[i] == IdState::Deleted && causes.value(ids[i]) != DeletionCause::Rule &&
-                !known.contains(ids[i]))
+            if (states[i] == IdState::Deleted && isUserDeletion(ids[i], causes) && !known.contains(ids[i]))
                 edited.deletedDays += deletedDayText(rule, days.value(ids[i]));
         }
         if (edited != rule && !isDisputed(rule)) {

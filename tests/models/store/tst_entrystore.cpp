@@ -32,6 +32,7 @@ private Q_SLOTS:
     void emitsSignalsAfterSave();
     void deletesMultipleEntries();
     void restoresOccurrenceAmongManyEntries();
+    void delayedDeletionByRuleYieldsToRestoredOccurrence();
     void keepsCommittedBatchesAfterError();
 
 private:
@@ -264,6 +265,37 @@ void TestEntryStore::restoresOccurrenceAmongManyEntries()
     QCOMPARE(liveEntryCount(store), 0);
     unwrap(RecurringEntries::undoDeletions(store, ids));
     QCOMPARE(liveEntryCount(store), 1001);
+}
+
+void TestEntryStore::delayedDeletionByRuleYieldsToRestoredOccurrence()
+{
+    EntryStore &store = *fixture().store;
+    const auto recurring = [&store] { return unwrap(RecurringEntries::open(store)); };
+    const EntryFields fare = fieldsWith(3, {}, QStringLiteral("Bus"));
+    const Recurrence rule{QStringLiteral("fare"), {{fare, {.weekdays = 0x7f}, recurring().today()}}};
+    unwrap(store.saveTracker(Tracker::forKey(fare.trackerKey)));
+    unwrap(recurring().save(rule, nullptr));
+    while (unwrap(store.queueSummary()).unfinished() > 0) {
+        const Lease lease = fixture().lease();
+        fixture().acknowledge(lease, makeServerState(1, *lease.operation.fields));
+    }
+    const Entry occurrence = allEntries(store).constFirst();
+
+    // While the rule's deletion is in flight, another device restores the occurrence and clears the cause.
+    unwrap(store.remove({occurrence.id}));
+    const Lease deletion = fixture().lease();
+    for (const DeletionCause cause : {DeletionCause::Rule, DeletionCause::None}) {
+        unwrap(store.apply(MutationKind::Edit,
+                           {RecurringEntries::causeChange(store, fare.trackerKey, occurrence.id, cause)}));
+    }
+    unwrap(recurring().update());
+    unwrap(fixture().syncStore->recordConflict(deletion, attemptOutcome(AttemptResult::Conflict),
+                                               makeServerState(3, asUntouched(occurrence.fields, 2))));
+    unwrap(recurring().update());
+
+    QCOMPARE(liveEntryCount(store), 1);
+    QCOMPARE(unwrap(store.entry(occurrence.id)).sync.state, SyncState::Synced);
+    QCOMPARE(unwrap(store.trackers()).recurrences().constFirst().deletedDays, QStringList());
 }
 
 DAYBOOK_TEST(TestEntryStore)
