@@ -222,6 +222,7 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
     program.footer(mainFooter);
 
     if (ManualPage::isRequested(words)) {
+        prepareHelp(program);
         TRY_ASSIGN(const QString page, ManualPage::generate(program, words.last()));
         console.print(page);
         return Invocation();
@@ -241,6 +242,7 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
     try {
         program.parse(reversedWords);
     } catch (const CLI::Success &helpOrVersionRequest) {
+        prepareHelp(program);
         std::ostringstream text;
         program.exit(helpOrVersionRequest, text);
         if (tokens.optionNames.contains("--help-all"_L1)) {

@@ -71,4 +71,15 @@ private:
     }
 };
 
+/// Limits the help of each command below \p parent to its own options. Newer versions of CLI11 would add the
+/// options of its parents, and a separate group for `--help`. Do not parse arguments afterward.
+inline void prepareHelp(CLI::App &parent)
+{
+    for (CLI::App *command : parent.get_subcommands({})) {
+        command->fallthrough(false);
+        command->get_help_ptr()->group(parent.get_help_ptr()->get_group());
+        prepareHelp(*command);
+    }
+}
+
 } // namespace daybook

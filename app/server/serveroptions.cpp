@@ -655,6 +655,7 @@ Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QPr
     CLI::App app("The sync server for Daybook.", "daybook-server");
     describeCommandLine(app);
     if (ManualPage::isRequested(arguments.mid(1))) {
+        prepareHelp(app);
         TRY_ASSIGN(options.helpText, ManualPage::generate(app, arguments.last()));
         return options;
     }
@@ -662,6 +663,7 @@ Result<ServerOptions> parseServerOptions(const QStringList &arguments, const QPr
     try {
         app.parse(reversedArguments);
     } catch (const CLI::CallForHelp &) {
+        prepareHelp(app);
         options.helpText = QString::fromStdString(app.help());
         return options;
     } catch (const CLI::CallForVersion &) {

@@ -39,6 +39,20 @@ if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE MATCHES "^(Quick|Release)$" AND NOT
     "$<IF:$<IN_LIST:$<TARGET_PROPERTY:NAME>,${daybook_hot_targets}>,${hot_level},${other_level}>")
 endif()
 
+# daybook_link_hot_targets_first()
+#
+# Of all copies of an inline function, mold keeps the first on its command line. This function puts the optimized
+# libraries there, so that they do not call unoptimized copies. Call it after defining these libraries.
+function(daybook_link_hot_targets_first)
+  if(CMAKE_BUILD_TYPE STREQUAL Quick AND DAYBOOK_HAS_mold)
+    foreach(target IN LISTS daybook_hot_targets)
+      if(TARGET ${target} AND NOT target STREQUAL pch_hot)
+        target_link_options(${target} INTERFACE $<TARGET_FILE:${target}>)
+      endif()
+    endforeach()
+  endif()
+endfunction()
+
 # daybook_add_moc(<target>...)
 #
 # Runs moc on the headers in the sources of each target, and compiles the output as one file. AUTOMOC would pass the

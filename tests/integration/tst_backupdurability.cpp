@@ -134,14 +134,17 @@ private:
     {
         const QStringList options{u"-fyqq"_s, u"--output=%1"_s.arg(m_folder->filePath(u"trace"_s)),
                                   u"--env=LSAN_OPTIONS=detect_leaks=0"_s,
-                                  u"--trace=/^(p?write|f(data)?sync|rename|unlink)"_s};
+                                  u"--trace=/^(p?write|f(data)?sync|rename|(un)?link)"_s};
         return QProcess::execute(u"strace"_s, options + command);
     }
 
     /// Returns the traced steps, from the last write on, that created the file whose name ends in \p suffix.
     QStringList stepsOf(const QString &suffix) const
     {
-        const QString calls = QString::fromUtf8(fileContents(m_folder->filePath(u"trace"_s)));
+        QString calls = QString::fromUtf8(fileContents(m_folder->filePath(u"trace"_s)));
+        // If Qt was built without renameat2(), QFile::rename() adds the new name and removes the old one.
+        calls.replace(QRegularExpression(u" link[^\"]*(\"[^\"]*\")(.*)\n.*unlink.*\\1.*"_s),
+                      u" rename(\\1\\2"_s);
         const QRegularExpression renamePattern(u"rename.*\"(.*)\", .*\"(.*)/[^/\n]*%1\""_s.arg(suffix));
         const QRegularExpressionMatch rename = renamePattern.match(calls);
         const QString file = u"<%1>"_s.arg(rename.captured(1));
