@@ -8,6 +8,7 @@
 #include <DaybookSync/Maintenance>
 
 #include <QCoreApplication>
+#include <QFile>
 #include <QTimer>
 
 using namespace daybook;
@@ -68,6 +69,17 @@ void resumeRemovalsBeforeCommand(const CommandContext &context)
         context.console.printWarning(incompleteRemovalError(resumed.error()).detail);
 }
 
+/// Warns that the result of a command lacks the remaining entries of an interrupted `adopt`.
+void warnAboutUnfinishedMove(const CommandContext &context)
+{
+    if (!QFile::exists(context.paths.database().path)) // Reading the accounts would create the file.
+        return;
+    if (const auto isUnfinished = context.accounts.hasUnfinishedTransfer(); isUnfinished && *isUnfinished)
+        context.console.printWarning(
+            u"The move of local entries into this account is unfinished. The remaining entries are not "
+            "listed, synced or backed up until you run 'daybook-cli adopt'."_s);
+}
+
 Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
 {
     TRY_ASSIGN(const Invocation invocation,
@@ -90,6 +102,8 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     TRY_ASSIGN(const ExitCode code, invocation.run(context));
     if (invocation.kind == CommandKind::ChangesEntries)
         runMaintenance(context, code);
+    if (invocation.kind != CommandKind::ExpectsDamagedDatabase)
+        warnAboutUnfinishedMove(context);
     return code;
 }
 

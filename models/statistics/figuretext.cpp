@@ -509,9 +509,9 @@ private:
 
     Figure dailyAverage() const
     {
-        return {u"dailyAverage"_s, FigureText::tr("Average"),
+        return {u"dailyAverage"_s, FigureText::tr("Per day"),
                 roundedHeadline(m_statistics.overall, &FieldStatistics::dailyMean),
-                FigureText::tr("per day")};
+                FigureText::tr("on average")};
     }
 
     Figure fallingReading() const

@@ -1689,10 +1689,6 @@
         <translation>최고 %1</translation>
     </message>
     <message>
-        <source>per day</source>
-        <translation>하루 기준</translation>
-    </message>
-    <message>
         <source>Reading fell</source>
         <translation>검침값 감소</translation>
     </message>
@@ -1900,6 +1896,14 @@
         <translation>
             <numerusform>최근 %Ln일</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Per day</source>
+        <translation>하루당</translation>
+    </message>
+    <message>
+        <source>on average</source>
+        <translation>평균</translation>
     </message>
 </context>
 <context>

@@ -434,6 +434,7 @@ private Q_SLOTS:
         row("redo of entry", "weight", "72\nZY", 1);
         row("text", "weight", "72\n7ZZZ", 1);
         row("text, held key", "weight", "72\n7ZHH", 1);
+        row("text, on a check box", "electricity", "1430\n5\tZF", 1);
         row("redo of text", "weight", "72\nZ7ZYY", 0, "7");
         row("default value", "habit", "\nZ", 0);
         row("several fields", "blood-pressure", "120/80 64\nZ", 0);

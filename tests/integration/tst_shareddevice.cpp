@@ -45,6 +45,7 @@ private Q_SLOTS:
         m_fixture->client.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:2"_s);
         QCOMPARE(cli({u"adopt"_s}).exitCode, failpointExitCode);
         m_fixture->client.unsetEnvironment(u"DAYBOOK_CRASH_AT"_s);
+        QVERIFY(cli({u"sync"_s}).errorOutput.contains("daybook-cli adopt"));
 
         run(steps);
         QVERIFY(!exported().contains("secret"));

@@ -139,6 +139,8 @@ QString SignOutDialog::countsText() const
         parts += tr("%Ln change(s) needing attention", nullptr, rejected);
     if (conflicts > 0)
         parts += tr("%Ln conflict(s) with another device", nullptr, conflicts);
+    if (parts.size() == 1)
+        return parts.first();
     return tr("%Ln change(s) not synced:", nullptr, static_cast<int>(queue.unfinished())) + u' ' +
            parts.join(u" · "_s);
 }

@@ -1,5 +1,6 @@
 #include "ui/widgets/undokeyrouter.h"
 
+#include <QAbstractItemView>
 #include <QApplication>
 #include <QKeyEvent>
 #include <QLineEdit>
@@ -10,14 +11,20 @@ UndoKeyRouter::UndoKeyRouter(QList<QKeySequence> keys, QWidget *window)
     : QObject(window),
       m_keys(std::move(keys))
 {
-    // Forms and cards create their inputs on demand, so watch each line edit when it receives the focus.
+    // Forms and cards create their inputs on demand, so watch each widget when it receives the focus.
     connect(qApp, &QApplication::focusChanged, this, [this, window](QWidget *, QWidget *focused) {
-        auto *edit = qobject_cast<QLineEdit *>(focused);
-        if (!edit || edit->window() != window)
+        if (!focused || focused->window() != window || qobject_cast<QAbstractItemView *>(focused))
             return;
-        edit->installEventFilter(this);
-        connect(edit, &QLineEdit::textEdited, this, &UndoKeyRouter::routeToText, Qt::UniqueConnection);
+        focused->installEventFilter(this);
+        if (const auto *edit = qobject_cast<QLineEdit *>(focused))
+            connect(edit, &QLineEdit::textEdited, this, &UndoKeyRouter::routeToText, Qt::UniqueConnection);
     });
+}
+
+void UndoKeyRouter::routeToText()
+{
+    m_isRoutedToWindow = false;
+    m_lastEdited = qobject_cast<QLineEdit *>(sender());
 }
 
 bool UndoKeyRouter::eventFilter(QObject *watched, QEvent *event)
@@ -25,9 +32,15 @@ bool UndoKeyRouter::eventFilter(QObject *watched, QEvent *event)
     if (event->type() != QEvent::ShortcutOverride ||
         !m_keys.contains(QKeySequence(static_cast<QKeyEvent *>(event)->keyCombination())))
         return false;
-    const auto *edit = static_cast<QLineEdit *>(watched);
     // Accepting the event suppresses the window's shortcut.
-    event->setAccepted(!m_isRoutedToWindow || edit->isUndoAvailable() || edit->isRedoAvailable());
+    if (const auto *edit = qobject_cast<QLineEdit *>(watched)) {
+        event->setAccepted(!m_isRoutedToWindow || edit->isUndoAvailable() || edit->isRedoAvailable());
+        return true;
+    }
+    const bool hasDraft = m_lastEdited && m_lastEdited->isVisible() && !m_lastEdited->text().isEmpty();
+    if (m_isRoutedToWindow || !hasDraft)
+        return false;
+    event->accept();
     return true;
 }
 

@@ -1,16 +1,17 @@
 #pragma once
 
 #include <QKeySequence>
-#include <QObject>
-
-class QWidget;
+#include <QLineEdit>
+#include <QPointer>
 
 namespace daybook {
 
 /// Decides whether the Undo and Redo keys in a line edit apply to its text or trigger the window's actions.
 ///
 /// The keys apply to the text, even if it has no steps left, so that undoing text never continues into saved
-/// data. The exception lasts from routeToWindow() until the user edits any line edit of the window.
+/// data. The exception lasts from routeToWindow() until the user edits any line edit of the window. While
+/// that text is unsaved, the keys do nothing on buttons and other controls. In lists, they always trigger the
+/// actions.
 class UndoKeyRouter final : public QObject
 {
     Q_OBJECT
@@ -27,9 +28,10 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void routeToText() { m_isRoutedToWindow = false; }
+    void routeToText();
 
     QList<QKeySequence> m_keys;
+    QPointer<QLineEdit> m_lastEdited;
     bool m_isRoutedToWindow = false;
 };
 
