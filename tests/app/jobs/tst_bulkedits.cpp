@@ -5,6 +5,7 @@
 #include "sync/sql/transaction.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
+#include "tests/support/testhooks.h"
 #include "tests/support/testing.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/entries/entrytableview.h"
@@ -16,6 +17,7 @@
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QSemaphore>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
@@ -29,7 +31,7 @@ class TestBulkEdits : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
+    void initTestCase();
     void init();
     void cleanup();
     void undoesImportInOneStep();
@@ -45,6 +47,8 @@ private Q_SLOTS:
 private:
     void startImport(int count);
     void importAndWait(int count);
+    void deleteHalfAndAwaitCancellation(int count);
+    void stepAt(Failpoint point);
     void add(const QString &note) const { addEntry(*m_application, note); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier);
     void acceptPrompt() const { driver().clickMessageBoxButton(QMessageBox::AcceptRole); }
@@ -60,9 +64,23 @@ private:
     QString menuText(const char *actionName) const;
 
     static constexpr int longTimeoutMs = 30'000;
+    std::atomic<Failpoint> m_waitPoint = Failpoint::SaveCommitted;
+    std::atomic<bool> m_isStepping = false;
+    QSemaphore m_steps;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<Application> m_application;
 };
+
+void TestBulkEdits::initTestCase()
+{
+    QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
+    setFailpointHandler([this](Failpoint point) {
+        if (QThread::currentThread() == thread())
+            return;
+        while (m_isStepping && m_waitPoint == point && !m_steps.tryAcquire(1, 1)) {
+        }
+    });
+}
 
 void TestBulkEdits::init()
 {
@@ -75,6 +93,8 @@ void TestBulkEdits::init()
 
 void TestBulkEdits::cleanup()
 {
+    m_isStepping = false;
+    m_steps.tryAcquire(m_steps.available());
     m_application.reset();
     const auto store =
         openDatabase(m_folder->filePath(QStringLiteral("data/daybook.sqlite")), daybookSchema());
@@ -102,6 +122,27 @@ void TestBulkEdits::importAndWait(int count)
     dialog()->reject();
     WAIT_VERIFY(!dialog());
     WAIT_COMPARE(table().model()->rowCount(), count);
+}
+
+/// Makes background jobs wait at \p point for a resource of m_steps, until m_isStepping is reset. A test can
+/// thus observe a running job on a machine of any speed.
+void TestBulkEdits::stepAt(Failpoint point)
+{
+    m_waitPoint = point;
+    m_isStepping = true;
+}
+
+/// Starts deleting all \p count entries in a job that cannot finish.
+void TestBulkEdits::deleteHalfAndAwaitCancellation(int count)
+{
+    m_application->workspace().entries().applyEdit(
+        count, [count, ids = store().entryIds().value()](EntryStore &target) {
+            return target.applyInBatches(MutationKind::Delete, {}, ids, [&](const Record &record) {
+                while (record.id == ids[count / 2] && !target.progress().isCanceled())
+                    QThread::msleep(1);
+                return std::optional<Fields>();
+            });
+        });
 }
 
 void TestBulkEdits::press(Qt::Key key, Qt::KeyboardModifiers modifiers)
@@ -146,11 +187,17 @@ void TestBulkEdits::deletesInBackground()
     QVERIFY(messageBox() && messageBox()->text().contains(QLocale().toString(count)));
     QSet<qint64> observedCounts; // Intermediate counts show that the event loop keeps running.
     QTimer pollTimer;
-    connect(&pollTimer, &QTimer::timeout, this, [&] { observedCounts.insert(entryCount()); });
+    connect(&pollTimer, &QTimer::timeout, this, [&] {
+        observedCounts.insert(entryCount());
+        if (m_steps.available() == 0)
+            m_steps.release(10);
+    });
+    stepAt(Failpoint::RecordInserted); // Once for each entry.
     pollTimer.start(1);
     acceptPrompt();
     QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(MutationKind::Delete), longTimeoutMs);
     pollTimer.stop();
+    m_isStepping = false;
     QVERIFY2(observedCounts.size() >= testSize(3, 5), qPrintable(QString::number(observedCounts.size())));
     QCOMPARE(entryCount(), 0);
     WAIT_COMPARE(table().model()->rowCount(), 0);
@@ -164,14 +211,7 @@ void TestBulkEdits::stoppedDeletionCanBeUndone()
     constexpr int count = 1'000;
     importAndWait(count);
     const QSignalSpy failures(&m_application->workspace(), &Workspace::storeFailed);
-    m_application->workspace().entries().applyEdit(
-        count, [ids = store().entryIds().value()](EntryStore &target) {
-            return target.applyInBatches(MutationKind::Delete, {}, ids, [&](const Record &record) {
-                while (record.id == ids[count / 2] && !target.progress().isCanceled())
-                    QThread::msleep(1); // Waits for the click below.
-                return std::optional<Fields>();
-            });
-        });
+    deleteHalfAndAwaitCancellation(count);
     const QPointer<ProgressDialog> progress = window().findChild<ProgressDialog *>();
     QVERIFY(progress);
     QTRY_VERIFY_WITH_TIMEOUT(progress->findChild<QProgressBar *>()->value() > 0, longTimeoutMs);
@@ -231,9 +271,11 @@ void TestBulkEdits::undoesLatestQueuedDeletionFirst()
 void TestBulkEdits::undoesEntryAddedDuringImportFirst()
 {
     const int count = testSize(250, 3'000);
+    stepAt(Failpoint::SaveCommitted);
     startImport(count);
     add(QStringLiteral("meanwhile"));
     QVERIFY(dialog()->isImporting());
+    m_isStepping = false;
     QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), longTimeoutMs);
     dialog()->reject();
     WAIT_VERIFY(!dialog());
@@ -247,7 +289,7 @@ void TestBulkEdits::quitDuringBulkEditPromptsAndCancels()
 {
     constexpr int count = 1'000;
     importAndWait(count);
-    press(Qt::Key_Z, Qt::ControlModifier);
+    deleteHalfAndAwaitCancellation(count);
     QVERIFY(!window().close());
     QVERIFY(messageBox());
     QTRY_VERIFY_WITH_TIMEOUT(entryCount() < count, longTimeoutMs);
@@ -260,6 +302,7 @@ void TestBulkEdits::quitDuringBulkEditPromptsAndCancels()
 void TestBulkEdits::quitDuringImportPrompts()
 {
     QSignalSpy closedSpy(&window(), &MainWindow::closed);
+    stepAt(Failpoint::SaveCommitted);
     startImport(testSize(1'500, 20'000));
     QVERIFY(!window().close());
     QVERIFY(messageBox() &&
