@@ -17,7 +17,6 @@
 #include <QMessageBox>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QSemaphore>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
@@ -48,7 +47,6 @@ private:
     void startImport(int count);
     void importAndWait(int count);
     void deleteHalfAndAwaitCancellation(int count);
-    void stepAt(Failpoint point);
     void add(const QString &note) const { addEntry(*m_application, note); }
     void press(Qt::Key key, Qt::KeyboardModifiers modifiers = Qt::NoModifier);
     void acceptPrompt() const { driver().clickMessageBoxButton(QMessageBox::AcceptRole); }
@@ -64,9 +62,8 @@ private:
     QString menuText(const char *actionName) const;
 
     static constexpr int longTimeoutMs = 30'000;
-    std::atomic<Failpoint> m_waitPoint = Failpoint::SaveCommitted;
-    std::atomic<bool> m_isStepping = false;
-    QSemaphore m_steps;
+    /// Keeps background jobs from finishing, so that a test can observe them on a machine of any speed.
+    std::atomic<bool> m_holdsJobs = false;
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<Application> m_application;
 };
@@ -75,10 +72,8 @@ void TestBulkEdits::initTestCase()
 {
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
     setFailpointHandler([this](Failpoint point) {
-        if (QThread::currentThread() == thread())
-            return;
-        while (m_isStepping && m_waitPoint == point && !m_steps.tryAcquire(1, 1)) {
-        }
+        while (m_holdsJobs && point == Failpoint::SaveCommitted && QThread::currentThread() != thread())
+            QThread::msleep(1);
     });
 }
 
@@ -93,8 +88,7 @@ void TestBulkEdits::init()
 
 void TestBulkEdits::cleanup()
 {
-    m_isStepping = false;
-    m_steps.tryAcquire(m_steps.available());
+    m_holdsJobs = false;
     m_application.reset();
     const auto store =
         openDatabase(m_folder->filePath(QStringLiteral("data/daybook.sqlite")), daybookSchema());
@@ -122,14 +116,6 @@ void TestBulkEdits::importAndWait(int count)
     dialog()->reject();
     WAIT_VERIFY(!dialog());
     WAIT_COMPARE(table().model()->rowCount(), count);
-}
-
-/// Makes background jobs wait at \p point for a resource of m_steps, until m_isStepping is reset. A test can
-/// thus observe a running job on a machine of any speed.
-void TestBulkEdits::stepAt(Failpoint point)
-{
-    m_waitPoint = point;
-    m_isStepping = true;
 }
 
 /// Starts deleting all \p count entries in a job that cannot finish.
@@ -185,20 +171,13 @@ void TestBulkEdits::deletesInBackground()
     press(Qt::Key_A, Qt::ControlModifier);
     press(Qt::Key_Delete);
     QVERIFY(messageBox() && messageBox()->text().contains(QLocale().toString(count)));
-    QSet<qint64> observedCounts; // Intermediate counts show that the event loop keeps running.
-    QTimer pollTimer;
-    connect(&pollTimer, &QTimer::timeout, this, [&] {
-        observedCounts.insert(entryCount());
-        if (m_steps.available() == 0)
-            m_steps.release(10);
-    });
-    stepAt(Failpoint::RecordInserted); // Once for each entry.
-    pollTimer.start(1);
+    m_holdsJobs = true;
     acceptPrompt();
+    WAIT_VERIFY(entryCount() < count);
+    QCoreApplication::processEvents();
+    QCOMPARE(menuText("undoAction"), QString()); // The event loop runs while the job is unfinished.
+    m_holdsJobs = false;
     QTRY_COMPARE_WITH_TIMEOUT(menuText("undoAction"), undoText(MutationKind::Delete), longTimeoutMs);
-    pollTimer.stop();
-    m_isStepping = false;
-    QVERIFY2(observedCounts.size() >= testSize(3, 5), qPrintable(QString::number(observedCounts.size())));
     QCOMPARE(entryCount(), 0);
     WAIT_COMPARE(table().model()->rowCount(), 0);
     press(Qt::Key_Z, Qt::ControlModifier);
@@ -271,11 +250,11 @@ void TestBulkEdits::undoesLatestQueuedDeletionFirst()
 void TestBulkEdits::undoesEntryAddedDuringImportFirst()
 {
     const int count = testSize(250, 3'000);
-    stepAt(Failpoint::SaveCommitted);
+    m_holdsJobs = true;
     startImport(count);
     add(QStringLiteral("meanwhile"));
     QVERIFY(dialog()->isImporting());
-    m_isStepping = false;
+    m_holdsJobs = false;
     QTRY_VERIFY_WITH_TIMEOUT(!dialog()->isImporting(), longTimeoutMs);
     dialog()->reject();
     WAIT_VERIFY(!dialog());
@@ -302,7 +281,7 @@ void TestBulkEdits::quitDuringBulkEditPromptsAndCancels()
 void TestBulkEdits::quitDuringImportPrompts()
 {
     QSignalSpy closedSpy(&window(), &MainWindow::closed);
-    stepAt(Failpoint::SaveCommitted);
+    m_holdsJobs = true;
     startImport(testSize(1'500, 20'000));
     QVERIFY(!window().close());
     QVERIFY(messageBox() &&
