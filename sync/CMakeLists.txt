@@ -38,7 +38,8 @@ add_library(daybook_core STATIC
   testhooks/failpoint.cpp testhooks/failpoint.h
   testhooks/inactivehooks.cpp
   testhooks/passwordhashcost.h)
-set_source_files_properties(testhooks/inactivehooks.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+set_source_files_properties(testhooks/failpoint.cpp testhooks/inactivehooks.cpp # The linker selects these separately.
+  PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 target_link_libraries(daybook_core PUBLIC daybook_options Qt6::Core)
 
 # The messages that the client and the server exchange, and their JSON encoding.
