@@ -70,11 +70,15 @@ QDebug operator<<(QDebug debug, const UuidId<Tag> &id)
     return debug << id.toString();
 }
 
+// Clang exports the members of a template only if its arguments are exported too.
+struct DAYBOOKSYNC_EXPORT RecordIdTag;
+struct DAYBOOKSYNC_EXPORT OperationIdTag;
+
 /// Identifies a record on all devices and on the server. The client generates it. It is unique within an
 /// account, across all collections.
-using RecordId = UuidId<struct RecordIdTag>;
+using RecordId = UuidId<RecordIdTag>;
 /// Identifies an operation. Every attempt sends it in the Idempotency-Key header.
-using OperationId = UuidId<struct OperationIdTag>;
+using OperationId = UuidId<OperationIdTag>;
 
 /// The primary key of an account in the local database. It has no meaning on the server.
 class DAYBOOKSYNC_EXPORT AccountId
