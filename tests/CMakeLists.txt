@@ -8,7 +8,7 @@ include(support/TestGroup.cmake)
 # Failpoints and the fast password hash work only in executables that link this library. The tests start such variants
 # of the programs, which are in this folder. The programs in bin cannot activate the hooks.
 add_library(daybook_testhooks OBJECT support/testhooks.cpp)
-target_link_libraries(daybook_testhooks PRIVATE daybook_options INTERFACE daybook_core)
+target_link_libraries(daybook_testhooks PRIVATE daybook_options INTERFACE daybook_core daybook_protocol)
 set(test_programs ${CMAKE_CURRENT_BINARY_DIR})
 foreach(program daybook daybook-cli daybook-server)
   if(TARGET ${program})
