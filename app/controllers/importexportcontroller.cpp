@@ -167,7 +167,9 @@ void ImportExportController::finishImport(const ImportReport &report)
         return;
     if (!report.series.isEmpty() && !report.series.first().tracker.key.isEmpty())
         Q_EMIT imported(report.series.first().tracker.key);
-    m_window.pages().entryPage().revealEntries(report.oldestEntries.values() + report.newestEntries.values());
+    QList<EntryFields> entries = report.oldestEntries.values();
+    entries += report.newestEntries.values();
+    m_window.pages().entryPage().revealEntries(entries);
     m_window.undoKeys().routeToWindow();
 }
 
