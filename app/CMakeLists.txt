@@ -9,11 +9,13 @@ add_library(daybook_profile STATIC
   profile/accountregistry.cpp profile/accountregistry.h
   profile/accountselector.cpp profile/accountselector.h
   profile/automaticbackup.cpp profile/automaticbackup.h
+  profile/conversion.cpp profile/conversion.h
   profile/profilepaths.cpp profile/profilepaths.h
+  profile/restore.cpp profile/restore.h
   profile/singleinstance.cpp profile/singleinstance.h
   profile/supportreport.cpp profile/supportreport.h)
 target_link_libraries(daybook_profile
-  PUBLIC daybook_exchange daybook_client Qt6::Network)
+  PUBLIC daybook_conversion daybook_exchange daybook_client Qt6::Network)
 
 add_subdirectory(cli)
 add_subdirectory(examples/minimal EXCLUDE_FROM_ALL)
@@ -28,6 +30,7 @@ add_library(daybook_application STATIC
   controllers/accountsession.cpp controllers/accountsession.h
   controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
+  controllers/conversioncontroller.cpp controllers/conversioncontroller.h
   controllers/correlationcontroller.cpp controllers/correlationcontroller.h
   controllers/daycontroller.cpp controllers/daycontroller.h
   controllers/entrycontroller.cpp controllers/entrycontroller.h

@@ -1,10 +1,11 @@
 # The entry type. Depends only on Qt Core.
 add_library(daybook_entry STATIC
   entry/entry.cpp entry/entry.h
-  entry/entryfilter.cpp entry/entryfilter.h
-  entry/entryorder.cpp entry/entryorder.h
+  entry/entryscan.cpp entry/entryscan.h
+  entry/entrytime.cpp entry/entrytime.h
   entry/fieldtext.cpp entry/fieldtext.h
   entry/importedid.cpp entry/importedid.h
+  entry/quantity.cpp entry/quantity.h
   entry/signedoutaccount.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
 
@@ -20,7 +21,6 @@ add_library(daybook_tracker STATIC
   statistics/fieldscale.cpp statistics/fieldscale.h
   statistics/figuretext.cpp statistics/figuretext.h
   statistics/meterseries.cpp statistics/meterseries.h
-  statistics/payment.cpp statistics/payment.h
   statistics/reading.h
   statistics/series.h
   statistics/statistics.cpp statistics/statistics.h
@@ -29,18 +29,27 @@ add_library(daybook_tracker STATIC
   tracker/accountsettings.cpp tracker/accountsettings.h
   tracker/calculator.cpp tracker/calculator.h
   tracker/calendar.cpp tracker/calendar.h
+  tracker/checkedentry.cpp tracker/checkedentry.h
   tracker/datepattern.cpp tracker/datepattern.h
+  tracker/dueitem.h
+  tracker/entryfilter.cpp tracker/entryfilter.h
+  tracker/entryorder.cpp tracker/entryorder.h
+  tracker/payment.cpp tracker/payment.h
+  tracker/paymentmatcher.cpp tracker/paymentmatcher.h
   tracker/rational.cpp tracker/rational.h
   tracker/recurrence.cpp tracker/recurrence.h
   tracker/schedule.cpp tracker/schedule.h
   tracker/tracker.cpp tracker/tracker.h
+  tracker/trackerdisplay.cpp tracker/trackerdisplay.h
   tracker/trackerfield.cpp tracker/trackerfield.h
   tracker/trackerlist.cpp tracker/trackerlist.h
   tracker/trackermapping.cpp tracker/trackermapping.h
+  tracker/trackermerge.cpp tracker/trackermerge.h
   tracker/trackerrecord.cpp
   tracker/trackersettings.cpp tracker/trackersettings.h
   tracker/trackertemplates.cpp tracker/trackertemplates.h
   tracker/unit.cpp tracker/unit.h
+  tracker/unitcorrection.cpp tracker/unitcorrection.h
   tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h)
 target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_protocol Boost::headers PkgConfig::muparser)
@@ -64,6 +73,7 @@ add_library(daybook_io STATIC
   io/importtypes.cpp io/importtypes.h
   io/jsonarraysplitter.cpp io/jsonarraysplitter.h
   io/numberparser.cpp io/numberparser.h
+  io/spreadsheetformatter.cpp io/spreadsheetformatter.h
   io/table.cpp io/table.h
   io/textencoding.cpp io/textencoding.h
   io/timeresolver.cpp io/timeresolver.h
@@ -94,28 +104,38 @@ target_link_libraries(daybook_io PUBLIC daybook_tracker PRIVATE PkgConfig::libzi
 add_library(daybook_entrystore STATIC
   exchange/importwriter.cpp exchange/importwriter.h
   store/daybookschema.cpp store/daybookschema.h
+  store/dueitems.cpp store/dueitems.h
   store/entrycursor.cpp store/entrycursor.h
   store/entrystore.cpp store/entrystore.h
   store/readingquery.cpp store/readingquery.h
-  store/readingscanner.cpp store/readingscanner.h
-  store/recurringentries.cpp store/recurringentries.h)
+  store/readingscanner.cpp store/readingscanner.h)
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
 
 # Imports and exports files.
 add_library(daybook_exchange STATIC
+  exchange/csvexportparser.cpp exchange/csvexportparser.h
   exchange/exporter.cpp exchange/exporter.h
   exchange/exportformatter.cpp exchange/exportformatter.h
   exchange/exportreader.cpp exchange/exportreader.h
   exchange/importer.cpp exchange/importer.h
   exchange/importhistory.cpp exchange/importhistory.h
   exchange/incomeclassifier.cpp exchange/incomeclassifier.h
+  exchange/pairfinder.cpp exchange/pairfinder.h
   exchange/profilestore.cpp exchange/profilestore.h
   exchange/rowidentity.cpp exchange/rowidentity.h
-  exchange/rowmatcher.cpp exchange/rowmatcher.h
-  exchange/spreadsheetformatter.cpp exchange/spreadsheetformatter.h)
-target_link_libraries(daybook_exchange PUBLIC daybook_entrystore daybook_io PRIVATE daybook_protocol)
+  exchange/rowmatcher.cpp exchange/rowmatcher.h)
+find_package(Threads REQUIRED)
+target_link_libraries(daybook_exchange PUBLIC daybook_entrystore daybook_io PRIVATE daybook_protocol Threads::Threads)
 file(GLOB profiles CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/profiles/*.json)
 qt_add_resources(daybook_exchange profiles PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources FILES ${profiles})
+
+# Reads and converts the data of Daybook 2.0.
+add_library(daybook_conversion STATIC
+  conversion/version2file.cpp conversion/version2file.h
+  conversion/version2records.cpp conversion/version2records.h
+  conversion/version2rules.cpp conversion/version2rules.h
+  conversion/version2tracker.cpp conversion/version2tracker.h)
+target_link_libraries(daybook_conversion PUBLIC daybook_tracker daybook_store Qt6::Sql PRIVATE daybook_protocol)
 
 # Item models. They read through the RecordSource interface.
 add_library(daybook_items STATIC
@@ -128,5 +148,6 @@ add_library(daybook_items STATIC
 target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
 daybook_add_moc(daybook_entrystore daybook_items)
-daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_exchange daybook_items)
+daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_exchange daybook_conversion
+  daybook_items)
 

@@ -52,7 +52,6 @@ add_library(daybook_protocol STATIC
   protocol/endpoints.h
   protocol/fieldcodec.cpp protocol/fieldcodec.h
   protocol/fingerprint.cpp protocol/fingerprint.h
-  protocol/flatformat.cpp protocol/flatformat.h
   protocol/jsonreader.cpp protocol/jsonreader.h
   protocol/jsonwriter.cpp protocol/jsonwriter.h
   protocol/membernames.h
@@ -71,6 +70,7 @@ add_library(daybook_store STATIC
   maintenance/accounttransfer.cpp maintenance/accounttransfer.h
   maintenance/backup.cpp
   maintenance/btreescanner.cpp maintenance/btreescanner.h
+  maintenance/carriedrecords.cpp
   maintenance/databaseinfo.cpp
   maintenance/housekeeping.cpp
   maintenance/integritycheck.cpp maintenance/integritycheck.h

@@ -124,13 +124,12 @@ daybook_test_group(blackbox
   PROGRAMS daybook-server daybook-servers
   LABELS asan tsan)
 daybook_test_group(integration WIDGETS
-  SOURCES integration/servercluster.cpp
+  SOURCES integration/scriptrunner.cpp integration/servercluster.cpp
   EXCLUDE robustness/
   FULL tst_citus tst_deployment
-  LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_store SQLite3::SQLite3
+  LINK daybook_programs daybook_blackbox daybook_profile daybook_protocol daybook_server_core daybook_store SQLite3::SQLite3
   PROGRAMS daybook daybook-cli daybook-server)
-daybook_test_group(compatibility LINK daybook_programs PROGRAMS daybook-cli daybook-server)
-daybook_add_test(compatibility tst_version1 SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
+daybook_test_group(compatibility LINK daybook_programs daybook_profile daybook_protocol PROGRAMS daybook-cli daybook-server)
 daybook_test_group(robustness WIDGETS
   FOLDERS integration/robustness
   SOURCES integration/robustness/httpsystem.cpp integration/robustness/inprocesssystem.cpp
@@ -140,7 +139,7 @@ if(NOT DAYBOOK_NOTIFICATIONS)
   list(APPEND excluded_tests tst_notifier)
 endif()
 daybook_test_group(app WIDGETS
-  LINK daybook_application daybook_programs daybook_server_http rapidcheck Qt6::PrintSupport
+  LINK daybook_application daybook_programs daybook_server_http daybook_server_options daybook_service_fixture rapidcheck Qt6::PrintSupport
   PROGRAMS daybook daybook-cli daybook-server
   LABELS asan_long
   EXCLUDE server/ ${excluded_tests})
@@ -163,7 +162,7 @@ endif()
 
 # SQLite and PostgreSQL must behave identically. The first variants cover the driver and the locking, and the others
 # run in tests/run --full.
-foreach(name apitokens batch changefeed idempotency phones quota readings registration)
+foreach(name apitokens batch changefeed entryrequest idempotency phones quota readings registration servermigrations)
   daybook_add_test(server tst_${name} SUFFIX _postgresql ENVIRONMENT DAYBOOK_TEST_POSTGRESQL=1)
 endforeach()
 foreach(name accessmatrix collections exactcontent idempotencyproperties recordcommands retentionjob serverintegrity sessions
@@ -192,8 +191,8 @@ set_tests_properties(tst_service PROPERTIES ENVIRONMENT_MODIFICATION DAYBOOK_TES
 
 # This test imports each sample five times, which takes minutes with sanitizers.
 set_tests_properties(tst_importer PROPERTIES TIMEOUT 900)
-# Most cases of this test start a server and two clients, which takes minutes on a busy machine.
-set_tests_properties(tst_household PROPERTIES TIMEOUT 900)
+# Most cases of these tests start a server and clients, or a window, which takes minutes on a busy machine.
+set_tests_properties(tst_featureactions tst_household tst_trackertasks PROPERTIES TIMEOUT 900)
 # Each case of this test starts three database servers.
 set_tests_properties(tst_citus PROPERTIES TIMEOUT 900)
 
@@ -228,8 +227,8 @@ if(DAYBOOK_FUZZ)
 endif()
 
 # tests/run leaves the tests with these labels to tests/run --all.
-daybook_label_tests(slow tst_accountlifecycle tst_diskfailures tst_household tst_importer tst_shareddevice tst_typingproperties)
-set_tests_properties(tst_household tst_minimalexample PROPERTIES COST 500) # Start long tests first.
+daybook_label_tests(slow tst_accountlifecycle tst_diskfailures tst_featureactions tst_household tst_importer tst_shareddevice tst_typingproperties)
+set_tests_properties(tst_featureactions tst_household tst_minimalexample tst_trackertasks PROPERTIES COST 500) # Start long tests first.
 get_directory_property(postgresql_tests TESTS)
 list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")
 daybook_label_tests(postgresql ${postgresql_tests} tst_checkcommand tst_copycommand tst_databasetimeout

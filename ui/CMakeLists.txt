@@ -17,6 +17,7 @@ add_library(daybook_ui STATIC
   backup/backupbanners.cpp backup/backupbanners.h
   backup/backupfolderedit.cpp backup/backupfolderedit.h
   backup/restoredialog.cpp backup/restoredialog.h
+  backup/restoremodel.cpp backup/restoremodel.h
   chart/calendarrenderer.cpp chart/calendarrenderer.h
   chart/chartaxis.cpp chart/chartaxis.h
   chart/chartdata.cpp chart/chartdata.h
@@ -28,6 +29,7 @@ add_library(daybook_ui STATIC
   chart/trackerchart.cpp chart/trackerchart.h
   conflict/conflictdialog.cpp conflict/conflictdialog.h conflict/conflictdialog.ui
   conflict/conflictgrid.cpp conflict/conflictgrid.h
+  conflict/conflictpart.cpp conflict/conflictpart.h
   conflict/wrappingradiobutton.cpp conflict/wrappingradiobutton.h
   details/attemptproxymodel.cpp details/attemptproxymodel.h
   details/attemptreport.cpp details/attemptreport.h
@@ -83,11 +85,14 @@ add_library(daybook_ui STATIC
   overview/trackercard.cpp overview/trackercard.h
   overview/welcomepage.cpp overview/welcomepage.h
   pages/correlationdialog.cpp pages/correlationdialog.h
+  pages/dueitemlist.cpp pages/dueitemlist.h
   pages/entrypage.cpp pages/entrypage.h
+  pages/omissionnotice.cpp pages/omissionnotice.h
   pages/pagearea.cpp pages/pagearea.h
   pages/periodselector.cpp pages/periodselector.h
   pages/sidebardrawer.cpp pages/sidebardrawer.h
   pages/trackernotice.cpp pages/trackernotice.h
+  pages/unlikelyentriesdialog.cpp pages/unlikelyentriesdialog.h
   presentation/accountstate.cpp presentation/accountstate.h
   presentation/entrytext.cpp presentation/entrytext.h
   presentation/errortext.cpp presentation/errortext.h
@@ -95,6 +100,7 @@ add_library(daybook_ui STATIC
   presentation/largelist.h
   presentation/syncblocker.cpp presentation/syncblocker.h
   presentation/theme.cpp presentation/theme.h
+  presentation/trackerrecordtext.cpp presentation/trackerrecordtext.h
   presentation/translations.cpp presentation/translations.h
   presentation/viewstate.h
   report/pagelayout.cpp report/pagelayout.h
@@ -106,8 +112,12 @@ add_library(daybook_ui STATIC
   sidebar/sidebar.cpp sidebar/sidebar.h
   sidebar/sidebardelegate.cpp sidebar/sidebardelegate.h
   sidebar/sidebarmodel.cpp sidebar/sidebarmodel.h
+  trackers/changedateedit.cpp trackers/changedateedit.h
+  trackers/currencydialog.cpp trackers/currencydialog.h
+  trackers/dueitemdialog.cpp trackers/dueitemdialog.h
   trackers/formulaeditor.cpp trackers/formulaeditor.h
   trackers/mappingeditor.cpp trackers/mappingeditor.h
+  trackers/mergequestionlist.cpp trackers/mergequestionlist.h
   trackers/recurrenceeditdialog.cpp trackers/recurrenceeditdialog.h
   trackers/recurrencelistdialog.cpp trackers/recurrencelistdialog.h
   trackers/scheduleedit.cpp trackers/scheduleedit.h
@@ -117,6 +127,8 @@ add_library(daybook_ui STATIC
   trackers/trackerdialog.cpp trackers/trackerdialog.h
   trackers/trackereditdialog.cpp trackers/trackereditdialog.h
   trackers/trackerfieldseditor.cpp trackers/trackerfieldseditor.h
+  trackers/unitcorrectiondialog.cpp trackers/unitcorrectiondialog.h
+  trackers/unitinput.cpp trackers/unitinput.h
   widgets/activationguard.cpp widgets/activationguard.h
   widgets/banner.cpp widgets/banner.h
   widgets/dialogpointer.h

@@ -8,6 +8,7 @@ add_library(daybook-cli_objects OBJECT
   commandline.cpp commandline.h
   commands.cpp commands.h
   console.cpp console.h
+  convertcommand.cpp
   diagnosticcommands.cpp
   entrycommands.cpp
   filecommands.cpp
@@ -15,12 +16,14 @@ add_library(daybook-cli_objects OBJECT
   importcommand.cpp
   main.cpp
   queuecommands.cpp
+  recurringcommands.cpp
   sampledata.cpp sampledata.h
   settingcommands.cpp
   sharedoptions.cpp sharedoptions.h
   statscommand.cpp
   synccommands.cpp
-  trackercommands.cpp)
+  trackercommands.cpp
+  unitcommand.cpp)
 # CLI11 is slow to compile. Do not compile it again when a command changes.
 set_source_files_properties(commandline.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 target_link_libraries(daybook-cli_objects PUBLIC daybook_profile PRIVATE CLI11::CLI11)

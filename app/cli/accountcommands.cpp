@@ -34,7 +34,7 @@ void printCredentials(Console &console, const QString &jsonKey, const QList<Cred
 }
 
 /// Prints the result of a sign-out or a password change, followed by the state of the \p affected tokens.
-/// Lists the tokens again, because a version 1.0 server revokes none of them.
+/// Lists the tokens again, because the server decides which of them it revokes.
 void printWithAffectedTokens(const CommandContext &context, QJsonObject json, QString text,
                              const QList<Credential> &affected)
 {
@@ -161,10 +161,6 @@ Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments
     }
     const auto pairing =
         responseOf(context.accounts.createPairing(arguments.name, phoneGrants(chosen, includesAll)));
-    if (!pairing && pairing.error().code == "NOT_FOUND"_L1)
-        return Error{ErrorKind::Rejected,
-                     u"This server does not support phones. Upgrade it to version 2.0."_s,
-                     pairing.error().code};
     TRY(pairing);
     Console &console = context.console;
     console.printResult({{u"id"_s, pairing->credentialId},

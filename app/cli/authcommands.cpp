@@ -5,6 +5,7 @@
 #include "app/platform/terminal.h"
 #include "app/platform/terminationsignals.h"
 #include "app/profile/accountregistry.h"
+#include "app/profile/conversion.h"
 #include "models/exchange/exporter.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/text.h"
@@ -157,12 +158,6 @@ Result<void> handleOutcome(const CommandContext &context, const SignInResult &se
         context.console.printWarning(
             u"The session for %1 could not be removed from this computer. Daybook no longer uses it."_s.arg(
                 session.previous.serverOrigin));
-    if (session.duplicate) {
-        // After a failure, the result of the command refers to 'adopt'.
-        if (const auto moved = moveLocalEntries(context.paths, session.account.id, {*session.duplicate});
-            !moved)
-            context.console.printWarning(moved.error().detail);
-    }
     return {};
 }
 
@@ -375,6 +370,9 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
     QString text = u"Signed out %1 and removed the account's data from this computer.\n"
                    "Exports and backups, including automatic backups, were not changed.\n"_s.arg(
                        toSingleLine(account.username));
+    if (!version2Files(context.paths).isEmpty())
+        context.console.printWarning(
+            u"The files of Daybook 2.0 may still contain the account's data. To erase them, run 'daybook-cli convert --erase'."_s);
     TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));
     for (const SignedOutAccount &other : profile.signedOutAccounts) {
         if (!AccountSelector{account.username, {}, {}}.matches(other.account))
@@ -640,7 +638,8 @@ Result<ExitCode> runAdopt(const CommandContext &context, const AdoptArguments &a
         return total;
     };
     const QStringList otherCollections{trackerCollection().name, trackerSettingCollection().name,
-                                       settingCollection().name, profileCollection().name};
+                                       recurrenceCollection().name, settingCollection().name,
+                                       profileCollection().name};
     TRY_ASSIGN(const qint64 othersBefore, remainingCount(otherCollections));
     // Ctrl+C must end the move in order, so that the desktop application is notified.
     bool isInterrupted = false;

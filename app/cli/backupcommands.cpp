@@ -2,6 +2,7 @@
 #include "app/cli/formatting.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/automaticbackup.h"
+#include "app/profile/restore.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/text.h"
 
@@ -9,6 +10,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QJsonDocument>
 #include <QLockFile>
 #include <QProcess>
 
@@ -95,18 +97,49 @@ void addBackupCommand(Command parent)
     command.addOption("FILE", "", "A new file", path, parseNonEmpty).required();
 }
 
+QString describeDifferences(const QList<RestoreDifference> &differences, const TrackerList &trackers)
+{
+    if (differences.isEmpty())
+        return {};
+    QString text;
+    for (const auto &[saved, current] : differences) {
+        text += u"%1\n  backup: %2\n  now:    %3\n"_s.arg(
+            saved.id.toString(), formatFields(saved.collection, saved.fields, trackers),
+            current ? formatFields(saved.collection, *current, trackers) : u"deleted"_s);
+    }
+    return text +
+           u"Changed or deleted since the backup, and left alone: %1. To restore them, add --select ID for each, or --all.\n"_s
+               .arg(formatRecordCount(differences.size()));
+}
+
+QJsonArray differencesToJson(const QList<RestoreDifference> &differences)
+{
+    const auto toObject = [](const Fields &fields) {
+        return QJsonValue(QJsonDocument::fromJson(encodeFields(fields)).object());
+    };
+    QJsonArray objects;
+    for (const auto &[saved, current] : differences)
+        objects.append(QJsonObject{{u"id"_s, saved.id.toString()},
+                                   {u"collection"_s, saved.collection.name},
+                                   {u"backup"_s, toObject(saved.fields)},
+                                   {u"current"_s, current ? toObject(*current) : QJsonValue()}});
+    return objects;
+}
+
 Result<ExitCode> runRestore(const CommandContext &context, const RestoreRequest &request)
 {
     TRY_ASSIGN(const Account account, context.accounts.current());
     const auto report =
-        restoreBackup(context.paths.database(account.id), request,
-                      context.console.percentProgress(request.isPreview ? u"Reading"_s : u"Restoring"_s));
+        restoreAccount(context.paths.database(account.id), request,
+                       context.console.percentProgress(request.isPreview ? u"Reading"_s : u"Restoring"_s));
     if (!request.isPreview) // A failed restore may have written some entries.
         context.notifyDataChanged();
     if (!report) {
         Error error = report.error();
         if (error.code == backupcode::otherAccount)
             error.detail += ". Sign in to that account, or use --from-other-account to copy its entries"_L1;
+        else if (error.code == storecode::tooOld)
+            error.detail += ". If it is from Daybook 2.0, use 'daybook-cli convert' instead"_L1;
         else if (error.kind != ErrorKind::InvalidArgument && !request.isPreview)
             error.detail += ". Run the command again to restore the remaining entries"_L1;
         return error;
@@ -123,6 +156,9 @@ Result<ExitCode> runRestore(const CommandContext &context, const RestoreRequest 
     if (report->ofOtherAccount > 0)
         text +=
             u"Skipped %1 that another account now owns.\n"_s.arg(formatRecordCount(report->ofOtherAccount));
+    TRY_ASSIGN(const auto store, context.openStore(account.id));
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    text += describeDifferences(report->differences, trackers);
     if (request.isPreview)
         text += u"This was a dry run. Nothing was restored.\n"_s;
     context.console.printResult({{u"username"_s, report->source.username},
@@ -132,7 +168,8 @@ Result<ExitCode> runRestore(const CommandContext &context, const RestoreRequest 
                                  {u"unchanged"_s, report->unchanged},
                                  {u"skipped"_s, report->skipped},
                                  {u"ofOtherAccount"_s, report->ofOtherAccount},
-                                 {u"notInBackup"_s, report->notInBackup}},
+                                 {u"notInBackup"_s, report->notInBackup},
+                                 {u"differences"_s, differencesToJson(report->differences)}},
                                 text);
     return report->skipped > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
@@ -141,14 +178,23 @@ void addRestoreCommand(Command parent)
 {
     const Command command =
         parent.addCommand("restore", "Restore entries from a backup or snapshot",
-                          {"2026-05-01.daybook --dry-run", "2026-05-01.daybook"},
-                          "Adds missing entries and resets changed entries. No entry is deleted, and\n"
-                          "'daybook-cli history' lists the overwritten values.");
+                          {"2026-05-01.daybook --dry-run", "2026-05-01.daybook", "2026-05-01.daybook --all"},
+                          "Adds the missing records, and lists those that were changed or deleted since.\n"
+                          "No entry is deleted, and 'daybook-cli history' lists the overwritten values.");
     RestoreRequest &request = command.setHandler(runRestore, CommandKind::ChangesEntries);
     request.isPreview = false;
     command.addOption("FILE", "", "A backup or snapshot", request.path, parseNonEmpty).required();
     command.addFlag("--dry-run", "Report the result without restoring", request.isPreview);
     command.addFlag("--from-other-account", "Accept a backup of another account", request.allowsOtherAccount);
+    command.addFlag("--all", "Also restore all listed records", request.selectsAll);
+    command.addHandledOption("--select", "ID", "Also restore a listed record; can be repeated",
+                             [&request](const QString &text) -> Result<void> {
+                                 const auto id = RecordId::fromString(text);
+                                 if (!id)
+                                     return expectedError(u"the complete id of a listed record"_s, text);
+                                 request.selectedIds += *id;
+                                 return {};
+                             });
 }
 
 Result<void> purgeAndUpdateSnapshot(const CommandContext &context)

@@ -2,7 +2,9 @@
 
 #include "app/platform/terminal.h"
 #include "app/profile/singleinstance.h"
-#include "models/store/recurringentries.h"
+#include "sync/core/textsearch.h"
+
+#include <QRegularExpression>
 
 namespace daybook {
 
@@ -53,22 +55,6 @@ Result<Account> CommandContext::signedInAccount() const
 
 void CommandContext::notifyDataChanged() const { notifyInstance(paths, InstanceMessage::DataChanged); }
 
-bool CommandContext::updateRecurringEntries(EntryStore &store) const
-{
-    auto recurring = RecurringEntries::open(store);
-    const auto outcome = recurring ? recurring->update() : recurring.error();
-    if (!outcome)
-        return false;
-    if (const auto &[count, since, today] = outcome->unconfirmed; count > 0)
-        console.printWarning(
-            u"Recurring entries have been due since %1, and today is %2. If that date is correct, run 'daybook-cli recurring catch-up' to create all %3, or add --skip."_s
-                .arg(since.toString(Qt::ISODate), today.toString(Qt::ISODate))
-                .arg(count));
-    if (outcome->isChanged)
-        notifyDataChanged();
-    return outcome->isChanged;
-}
-
 Error incompleteRemovalError(Error cause)
 {
     cause.detail = u"Some data of the removed account may still be readable: %1. The next "
@@ -93,14 +79,22 @@ Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const
     if (candidates.size() <= 1)
         return candidates.isEmpty() ? std::nullopt : std::optional(candidates.first());
     QString detail =
-        u"Several trackers are named '%1'. Use one of these keys instead of the name, or rename or merge the trackers:"_s
+        u"Several trackers are named '%1'. Use one of these ids instead of the name, or rename or merge the trackers:"_s
             .arg(name);
-    for (const Tracker &tracker : candidates) {
-        const bool isKeyAmbiguous = foldTrackerKey(tracker.key) == foldTrackerKey(name);
-        detail +=
-            u" '%1' for %2;"_s.arg(isKeyAmbiguous ? tracker.id().toString() : tracker.key, tracker.title());
-    }
+    for (const Tracker &tracker : candidates)
+        detail += u" %1 for %2;"_s.arg(tracker.id.toString(), tracker.title());
     return Error{ErrorKind::InvalidArgument, detail.chopped(1) + u'.', u"AMBIGUOUS_TRACKER"_s};
+}
+
+Error unknownTrackerError(const TrackerList &trackers, const QString &name)
+{
+    const QString similar = trackers.similarName(name);
+    const QString hint = similar.isEmpty() ? u"Run 'daybook-cli tracker list' to see the names."_s
+                                           : u"Did you mean '%1'?"_s.arg(similar);
+    return {ErrorKind::NotFound,
+            u"No tracker is named '%1'. %2 To create the tracker, run 'daybook-cli tracker add'."_s.arg(name,
+                                                                                                        hint),
+            u"UNKNOWN_TRACKER"_s};
 }
 
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
@@ -108,11 +102,10 @@ Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
     TRY_ASSIGN(const auto tracker, resolveTracker(trackers, name));
     if (tracker && tracker->isInUse())
         return *tracker;
-    if (tracker && tracker->mergedInto)
+    if (tracker && tracker->isMerged())
         return Error{ErrorKind::NotFound, u"'%1' was merged into '%2'. Use that name."_s.arg(
-                                              name, trackers.forKey(*tracker->mergedInto).name)};
-    return Error{ErrorKind::NotFound,
-                 u"No tracker is named '%1'. Run 'daybook-cli tracker list' to see the names."_s.arg(name)};
+                                              name, trackers.forId(tracker->mergedInto).name)};
+    return unknownTrackerError(trackers, name);
 }
 
 Result<QString> findFieldKey(const Tracker &tracker, const QString &name)
@@ -121,13 +114,49 @@ Result<QString> findFieldKey(const Tracker &tracker, const QString &name)
     for (const CalculatedField &field : tracker.shownCalculatedFields())
         fields += field.toField();
     for (const TrackerField &field : std::as_const(fields)) {
-        if (foldTrackerKey(field.name) == foldTrackerKey(name) || field.key == name)
+        if (foldCase(tracker.uniqueNameOf(field)) == foldCase(name) || field.key == name)
             return field.key;
     }
     return Error{
         ErrorKind::InvalidArgument,
         u"The tracker '%1' has no field '%2'. Run 'daybook-cli tracker list' to see the fields."_s.arg(
             tracker.title(), name)};
+}
+
+Result<QList<Record>> otherRecords(const EntryStore &store)
+{
+    TRY_ASSIGN(const auto trackers, trackerRecords(store));
+    TRY_ASSIGN(const auto settings, store.records(settingCollection().name));
+    TRY_ASSIGN(const auto profiles, store.records(profileCollection().name));
+    return trackers + settings + profiles;
+}
+
+Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text)
+{
+    if (const auto id = RecordId::fromString(text))
+        return *id;
+    static const QRegularExpression abbreviationPattern(u"^[0-9a-fA-F]{4,32}$"_s);
+    const QString digits = QString(text).remove(u'-');
+    if (!abbreviationPattern.match(digits).hasMatch())
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"'%1' is not an entry id. Use at least the last 4 characters of an id from 'list'."_s.arg(text)};
+
+    TRY_ASSIGN(auto ids, store.idsMatching(entryCollection().name, digits, 2));
+    TRY_ASSIGN(const auto records, otherRecords(store));
+    for (const Record &record : records) {
+        const QString hex = record.id.uuid().toString(QUuid::Id128);
+        if (hex.startsWith(digits.toLower()) || hex.endsWith(digits.toLower()))
+            ids += record.id;
+    }
+    if (ids.isEmpty())
+        return Error{ErrorKind::NotFound, u"No entry has an id that starts or ends with '%1'."_s.arg(text)};
+    if (ids.size() > 1)
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"'%1' matches several entries, including %2 and %3. Use more characters from the end of the id."_s
+                .arg(text, ids[0].toString(), ids[1].toString())};
+    return ids.first();
 }
 
 Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments)
@@ -150,7 +179,8 @@ Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList 
     QStringList options;
     for (const TrackerField &from : mapping.source.visibleFields()) {
         const TrackerField *to = mapping.target.field(mapping.keys.value(from.key));
-        options += u"--map '%1=%2'"_s.arg(from.name, to ? to->name : QString());
+        options += u"--map '%1=%2'"_s.arg(mapping.source.uniqueNameOf(from),
+                                          to ? mapping.target.uniqueNameOf(*to) : QString());
     }
     return Error{
         ErrorKind::InvalidArgument,

@@ -22,9 +22,6 @@ struct CommandContext
     Result<std::unique_ptr<EntryStore>> openStore(AccountId account) const;
     /// Returns the current account. Fails with notSignedInError() if it is the local-only account.
     Result<Account> signedInAccount() const;
-    /// Creates the recurring entries that are due, and prints a warning if the user must confirm them.
-    /// Ignores errors, because a database can be read-only. \returns true if it has changed a record.
-    bool updateRecurringEntries(EntryStore &store) const;
 
     /// Makes a running desktop application reload its data.
     void notifyDataChanged() const;
@@ -45,12 +42,21 @@ Error incompleteRemovalError(Error cause);
 Result<QString> readConfirmedPassword(const QString &prompt);
 
 /// Returns the only element of TrackerList::candidatesFor(), or no value if there is none. Fails and lists
-/// the keys if \p name is ambiguous.
+/// the ids if \p name is ambiguous.
 Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const QString &name);
+/// Returns the NotFound error for \p name. It suggests a similar name, and the command that adds a tracker.
+Error unknownTrackerError(const TrackerList &trackers, const QString &name);
 /// Returns the listed tracker that \p name resolves to. Fails with NotFound if there is none.
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name);
-/// Returns the key of the visible or calculated field \p name of \p tracker. Fails if there is none.
+/// Returns the key of the visible or calculated field \p name of \p tracker; see Tracker::uniqueNameOf().
+/// Fails if there is none.
 Result<QString> findFieldKey(const Tracker &tracker, const QString &name);
+
+/// Returns the id that \p text spells out, or the only id in \p store that starts or ends with \p text. The
+/// id can belong to a tracker or a setting.
+Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text);
+/// Returns all records of \p store that are not entries.
+Result<QList<Record>> otherRecords(const EntryStore &store);
 
 /// Returns \p mapping with the \p assignments of `--map`. Fails if it is invalid, or ambiguous without them.
 Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList &assignments);
@@ -60,6 +66,10 @@ Result<ExitCode> syncWithoutSummary(const CommandContext &context, std::optional
 /// Purges expired data, and writes the daily snapshot if it is due. For a large database, a background
 /// process does both once a day. Prints a failure as a warning.
 void runHousekeeping(const CommandContext &context);
+/// Prints a warning for the newest entries of the tracker \p trackerId that the window would mark as
+/// unlikely.
+Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const EntryStore &store,
+                                      const RecordId &trackerId);
 
 // Each of these functions declares the commands of one source file, in the order of the help.
 void addEntryCommands(Command parent);
@@ -67,8 +77,9 @@ void addResolutionCommands(Command parent); ///< in entrycommands.cpp
 void addTrackerCommands(Command parent);
 void addStatsCommand(Command parent);
 void addTrackerSettingCommands(Command tracker); ///< in settingcommands.cpp
-void addRecurringCommands(Command parent);       ///< in settingcommands.cpp
-void addSetupCommands(Command parent);           ///< in trackercommands.cpp
+void addTrackerUnitCommand(Command tracker);     ///< in unitcommand.cpp
+void addRecurringCommands(Command parent);
+void addSetupCommands(Command parent); ///< in trackercommands.cpp
 void addSyncCommands(Command parent);
 void addQueueCommands(Command parent);
 void addAuthCommands(Command parent);
@@ -76,6 +87,7 @@ void addAccountCommands(Command parent);
 void addImportCommand(Command parent);
 void addExportCommand(Command parent);
 void addBackupCommands(Command parent);
+void addConvertCommand(Command parent);
 void addDiagnosticCommands(Command parent);
 
 } // namespace daybook

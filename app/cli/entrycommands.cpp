@@ -4,7 +4,6 @@
 #include "models/entry/fieldtext.h"
 #include "models/io/datetimeparser.h"
 #include "models/io/timeresolver.h"
-#include "models/store/recurringentries.h"
 #include "models/tracker/valuetext.h"
 
 #include <QJsonArray>
@@ -28,7 +27,8 @@ an RFC 3339 time with an offset (2026-05-01T09:00:00+09:00).)";
 constexpr const char *valueHelp =
     R"(VALUE is a number with up to 3 decimals, or a duration such as 7:30. Separate the
 values of several fields with slashes or spaces, as in 120/80/64. A number is in
-the stored unit of its field, unless it names another unit, as in 176.4lb.
+the unit of its field, unless it names another unit, as in 176.4lb. If the field
+has had another unit, a script must name the unit.
 )";
 
 /// The arguments of `add` and `edit`.
@@ -38,8 +38,9 @@ struct EntryArguments
     std::optional<QString> tracker; ///< a name for resolveTracker()
     QStringList values;             ///< by field position; empty text keeps a value, and "-" removes it
     QStringList oldMeterReadings;   ///< has the same form as `values`
-    bool allowsLowerReading = false;
-    std::optional<OffsetDateTime> recordedAt;
+    QStringList units;              ///< see withInputUnits()
+    bool isConfirmed = false;
+    std::optional<EntryTime> recordedAt;
     QStringList fieldAssignments; ///< see confirmMapping()
     std::optional<QString> note;
     QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
@@ -51,17 +52,16 @@ Result<QStringList> parseValueList(const QString &text)
 {
     const QStringList values = splitValues(text);
     for (const QString &value : values) {
-        const bool hasWord = std::ranges::any_of(value, [](QChar c) { return c.isLetter() || c.isSymbol(); });
-        if (value != "-"_L1 && !hasWord && (!value.isEmpty() || values.size() == 1))
+        if (value != "-"_L1 && isBareNumber(value) && (!value.isEmpty() || values.size() == 1))
             TRY(parseValueArgument(
                 {.key = {}, .type = value.contains(u':') ? FieldType::Duration : FieldType::Number}, value));
     }
     return values;
 }
 
-Result<OffsetDateTime> parseTime(const QString &text)
+Result<EntryTime> parseTime(const QString &text)
 {
-    if (const auto time = OffsetDateTime::fromRfc3339(text.toStdString()))
+    if (const auto time = EntryTime::fromString(text))
         return time;
     // ParsedDateTime also accepts ambiguous forms such as 03/04/05, so restrict it to ISO 8601.
     static const QRegularExpression isoPattern(
@@ -72,8 +72,7 @@ Result<OffsetDateTime> parseTime(const QString &text)
     if (!parsed)
         return expectedError(u"2026-05-01, '2026-05-01 09:00' or an RFC 3339 time"_s, text);
     const QDate date = parsed->date(DateOrder::YearFirst);
-    if (date.isValid() && !parsed->timeOfDay)
-        return dateWithoutTime(date);
+
     const QTime time =
         QTime::fromMSecsSinceStartOfDay(int(parsed->timeOfDay.value_or(Milliseconds()).count()));
     if (date.isValid() && time.isValid()) {
@@ -83,7 +82,7 @@ Result<OffsetDateTime> parseTime(const QString &text)
                               : TimeResolver().resolve(clockTime);
         // The conversion checks the range of years.
         if (!times.isEmpty() && OffsetDateTime::fromRfc3339(times.first().toRfc3339().toStdString()))
-            return times.first();
+            return EntryTime(times.first());
     }
     return Error{ErrorKind::InvalidArgument,
                  u"'%1' does not exist in the calendar or the local time zone"_s.arg(text)};
@@ -104,7 +103,7 @@ void setEntryHandler(Command command, Result<ExitCode> (*handler)(const CommandC
 void addFieldOptions(Command command, EntryArguments &arguments)
 {
     command.addOption("--at", "TIME", "The time of the entry", arguments.recordedAt, parseTime);
-    addTrackerOption(command, "The tracker, up to 64 characters", arguments.tracker);
+    addTrackerOption(command, "The name or the id of the tracker", arguments.tracker);
     command.addOption("--note", "TEXT", "The note, up to 2000 characters", arguments.note);
     for (const Field &field : additionalEntryFields()) {
         const bool isText = field.type == Field::Text;
@@ -119,47 +118,8 @@ void addFieldOptions(Command command, EntryArguments &arguments)
     }
     command.addOption("--old-meter", "VALUE", "The last reading of a replaced meter",
                       arguments.oldMeterReadings, parseValueList);
-    command.addFlag("--allow-lower", "Accept a meter reading below the previous one",
-                    arguments.allowsLowerReading);
-}
-
-/// Returns the records of all trackers and settings.
-Result<QList<Record>> otherRecords(const EntryStore &store)
-{
-    TRY_ASSIGN(const auto trackers, trackerRecords(store));
-    TRY_ASSIGN(const auto settings, store.records(settingCollection().name));
-    TRY_ASSIGN(const auto profiles, store.records(profileCollection().name));
-    return trackers + settings + profiles;
-}
-
-/// Returns the id that \p text spells out, or the only id in \p store that starts or ends with \p text. The
-/// id can belong to a tracker or a setting.
-Result<RecordId> resolveEntryId(const EntryStore &store, const QString &text)
-{
-    if (const auto id = RecordId::fromString(text))
-        return *id;
-    static const QRegularExpression abbreviationPattern(u"^[0-9a-fA-F]{4,32}$"_s);
-    const QString digits = QString(text).remove(u'-');
-    if (!abbreviationPattern.match(digits).hasMatch())
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"'%1' is not an entry id. Use at least the last 4 characters of an id from 'list'."_s.arg(text)};
-
-    TRY_ASSIGN(auto ids, store.idsMatching(entryCollection().name, digits, 2));
-    TRY_ASSIGN(const auto records, otherRecords(store));
-    for (const Record &record : records) {
-        const QString hex = record.id.uuid().toString(QUuid::Id128);
-        if (hex.startsWith(digits.toLower()) || hex.endsWith(digits.toLower()))
-            ids += record.id;
-    }
-    if (ids.isEmpty())
-        return Error{ErrorKind::NotFound, u"No entry has an id that starts or ends with '%1'."_s.arg(text)};
-    if (ids.size() > 1)
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"'%1' matches several entries, including %2 and %3. Use more characters from the end of the id."_s
-                .arg(text, ids[0].toString(), ids[1].toString())};
-    return ids.first();
+    addUnitOption(command, arguments.units);
+    command.addFlag("--confirm", "Confirm that an unlikely value is correct", arguments.isConfirmed);
 }
 
 QJsonObject deletedEntryJson(const RecordId &id)
@@ -201,40 +161,53 @@ Result<ExitCode> mutateRecord(const CommandContext &context, const QString &entr
 }
 
 /// Returns \p entry, which belongs to \p tracker, with the values that the command line sets.
-Result<Fields> withFieldOptions(Console &console, const Tracker &tracker, EntryFields entry,
-                                const EntryArguments &arguments)
+Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
+                                     const EntryArguments &arguments)
 {
-    TRY(assignValues(console, tracker, arguments.values, false, entry));
-    TRY(assignValues(console, tracker, arguments.oldMeterReadings, true, entry));
+    TRY_ASSIGN(const Tracker input, withInputUnits(tracker, arguments.units));
+    TRY(assignValues(input, arguments.values, entry.values));
+    TRY(assignValues(input, arguments.oldMeterReadings, entry.replacedReadings));
+    for (const TrackerField &field : tracker.visibleFields()) {
+        const bool isReplaced = !arguments.oldMeterReadings.isEmpty() && entry.replacedReading(field.key);
+        if (isReplaced && tracker.aggregationOf(field) != TrackerKind::Meter)
+            return Error{
+                ErrorKind::InvalidArgument,
+                u"'%1' is not a meter. Omit --old-meter, or choose another tracker."_s.arg(field.name)};
+    }
+    entry.isConfirmed = entry.isConfirmed || arguments.isConfirmed;
     entry.recordedAt = arguments.recordedAt.value_or(entry.recordedAt);
     entry.note = arguments.note.value_or(entry.note);
     Fields result = entry;
     for (const auto &[name, value] : arguments.additionalFields.asKeyValueRange())
         result.set(name, value);
-    return result;
+    return EntryFields::from(result);
 }
 
-/// Fails if \p entry has a meter reading that is below the previous reading or above the next reading. Other
-/// unusual values cause only a warning, because a script cannot confirm them. \p id is null for a new entry.
-Result<void> checkPlausibility(Console &console, const EntryStore &store, const Tracker &tracker,
-                               const EntryFields &entry, const RecordId &id)
+/// Calls checkEntry() with the stored entries around \p draft. \p original is empty for a new entry.
+Result<CheckedEntry> checkDraft(const EntryStore &store, const Tracker &tracker, const EntryFields &draft,
+                                const EntryArguments &arguments, const std::optional<Entry> &original = {})
 {
+    TRY_ASSIGN(const auto adjacent,
+               store.adjacentEntries(tracker, draft.recordedAt, original ? original->id : RecordId()));
+    TRY_ASSIGN(
+        const CheckedEntry checked,
+        checkEntry(draft, tracker, adjacent, original ? std::optional(original->fields) : std::nullopt));
+    return arguments.isConfirmed ? checked.confirmed() : checked;
+}
 
-    TRY_ASSIGN(const auto adjacent, store.adjacentEntries(tracker, entry.recordedAt, id));
-    const auto unusual = findUnusualValue(tracker, entry, adjacent);
-    if (unusual && !unusual->isOutOfOrder())
-        console.printWarning(unusual->question(QLocale::c()) + " If not, run 'daybook-cli edit'."_L1);
-    if (!unusual || !unusual->isOutOfOrder())
-        return {};
-    QString problem =
-        u"%1 is below the previous reading, %2. If the meter was replaced, pass its last reading with --old-meter."_s;
-    if (unusual->reason == UnusualValue::Reason::AboveNextReading)
-        problem = u"%1 is above the next reading, %2. Check the value and the time."_s;
-    else if (unusual->isOldMeter)
-        problem = u"The last reading of the old meter, %1, is below the previous reading, %2."_s;
-    return Error{ErrorKind::InvalidArgument,
-                 problem.arg(unusual->value.toString(), unusual->adjacentValue.toString()) +
-                     " If the value is correct, add --allow-lower."_L1};
+/// Prints the question about the saved \p entry as a warning, because a script cannot answer it.
+void warnAboutQuestion(Console &console, const CheckedEntry &entry, const RecordId &id)
+{
+    const auto &question = entry.question();
+    if (!question)
+        return;
+    QString advice = u"Run 'daybook-cli edit %1' to correct it, or add --confirm to keep it."_s;
+    if (question->reason == UnusualValue::Reason::SamePayment)
+        advice = u"If it is the same payment, run 'daybook-cli delete %1'."_s;
+    else if (question->reason == UnusualValue::Reason::BelowPreviousReading && !question->isOldMeter)
+        advice += " For a replaced meter, add its last reading with --old-meter."_L1;
+    console.printWarning(question->question(QLocale::c()) + " The entry is saved. "_L1 +
+                         advice.arg(id.toString()));
 }
 
 /// Returns the trackers and settings that `list` shows in addition to the entries that match \p filter.
@@ -247,8 +220,8 @@ Result<QList<Record>> matchingOtherRecords(const EntryStore &store, const EntryF
     const EntryFilter syncFilter{.sync = filter.sync, .errorCode = filter.errorCode};
     records.removeIf([&](const Record &record) {
         return !syncFilter.matches({record.id, {}, record.deleted, record.server, record.sync}) ||
-               (filter.trackerKey && record.id != Tracker::forKey(*filter.trackerKey).id() &&
-                record.fields.value(u"tracker"_s) != FieldValue(foldTrackerKey(*filter.trackerKey)));
+               (filter.trackerId && record.id != *filter.trackerId &&
+                record.fields.value(u"tracker"_s) != FieldValue(filter.trackerId->toString()));
     });
     return records;
 }
@@ -256,13 +229,13 @@ Result<QList<Record>> matchingOtherRecords(const EntryStore &store, const EntryF
 /// Returns the collection of \p revision, whose record may no longer exist.
 const Collection &collectionOf(const Revision &revision)
 {
-    if (revision.fields.contains(EntryOrder::timeField))
+    if (revision.fields.contains(u"date"_s))
         return entryCollection();
-    if (revision.fields.contains(u"kind"_s) && !revision.fields.contains(u"color"_s))
-        return trackerSettingCollection();
+    if (revision.fields.contains(u"tracker"_s))
+        return revision.fields.contains(u"kind"_s) ? trackerSettingCollection() : recurrenceCollection();
     if (revision.fields.contains(u"profile"_s))
         return profileCollection();
-    return Tracker::from(revision.fields) ? trackerCollection() : settingCollection();
+    return revision.fields.contains(u"fields"_s) ? trackerCollection() : settingCollection();
 }
 
 /// Warns if a user has signed out. Without an earlier sign-in, the user does not expect entries to sync.
@@ -322,23 +295,22 @@ Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arg
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     const QString name = arguments.tracker.value_or(QString()).trimmed();
     TRY_ASSIGN(const auto existing, resolveTracker(trackers, name));
-    const auto created =
-        existing ? std::nullopt
-                 : std::optional(newTracker({.name = name, .fields = Tracker::forKey({}).fields}));
-    const Tracker &tracker = existing ? *existing : *created;
+    if (!existing)
+        return unknownTrackerError(trackers, name);
+    const Tracker &tracker = *existing;
     const bool hasValues = !arguments.values.join(QString()).isEmpty();
     if (!hasValues && !tracker.defaultValue && arguments.note.value_or(QString()).isEmpty())
         return Error{ErrorKind::InvalidArgument,
                      u"VALUE is required. Run 'daybook-cli add --help' for usage."_s};
-    EntryFields entry{{}, withLocalOffset(context.clock.now()), tracker.key, {}};
+    EntryFields entry{tracker.id, withLocalOffset(context.clock.now())};
     if (arguments.values.value(0).isEmpty())
-        TRY(tracker.setValue(entry, tracker.fields.first().key, tracker.defaultValue));
-    TRY_ASSIGN(const Fields fields, withFieldOptions(context.console, tracker, entry, arguments));
-    entry = trackers.followMerges(EntryFields::from(fields));
-    if (!arguments.allowsLowerReading)
-        TRY(checkPlausibility(context.console, *store, created.value_or(trackers.forKey(entry.trackerKey)),
-                              entry, {}));
-    TRY_ASSIGN(const auto id, store->addEntry(entry, created));
+        entry.setValue(tracker.fields.first().key, tracker.defaultValue);
+    TRY_ASSIGN(entry, withFieldOptions(tracker, entry, arguments));
+    entry = trackers.followMerges(entry);
+    TRY_ASSIGN(const CheckedEntry checked,
+               checkDraft(*store, trackers.forId(entry.trackerId), entry, arguments));
+    TRY_ASSIGN(const auto id, store->addEntry(checked));
+    warnAboutQuestion(context.console, checked, id);
     warnIfSignedOut(context, store->account());
     return reportChange(context, *store, id);
 }
@@ -362,33 +334,23 @@ Result<ExitCode> runEdit(const CommandContext &context, const EntryArguments &ar
         TRY(checkIsEntry(store, id));
         TRY_ASSIGN(const Entry entry, store.entry(id));
         TRY_ASSIGN(const TrackerList trackers, store.trackers());
-        const Tracker source = trackers.forKey(entry.fields.trackerKey);
-        Tracker tracker = source;
+        const Tracker source = trackers.forId(entry.fields.trackerId);
+        TRY_ASSIGN(Tracker tracker,
+                   arguments.tracker ? findTracker(trackers, *arguments.tracker) : Result(source));
         EntryFields moved = entry.fields;
-        TRY_ASSIGN(const auto chosen,
-                   arguments.tracker ? resolveTracker(trackers, *arguments.tracker) : std::optional(source));
-        const bool isMove = !chosen || chosen->id() != source.id();
+        const bool isMove = tracker.id != source.id;
         if (isMove) {
-            TRY_ASSIGN(
-                const TrackerMapping mapping,
-                confirmMapping(chosen ? TrackerMapping::propose(source, *chosen)
-                                      : TrackerMapping::toNewTracker(source, arguments.tracker->trimmed()),
-                               arguments.fieldAssignments));
+            TRY_ASSIGN(const TrackerMapping mapping,
+                       confirmMapping(TrackerMapping::propose(source, tracker), arguments.fieldAssignments));
             const TrackerMapping complete = mapping.completed();
             TRY_ASSIGN(moved, complete.apply(moved));
             tracker = complete.target;
         }
-        TRY_ASSIGN(const Fields fields, withFieldOptions(context.console, tracker, moved, arguments));
-        // The user may have accepted a lower reading before, so a new note or label is not checked.
-        const EntryFields edited = EntryFields::from(fields);
-        const auto reading = [](const EntryFields &e) {
-            return std::tie(e.value, e.values, e.recordedAt, e.trackerKey);
-        };
-        if (!arguments.allowsLowerReading && reading(edited) != reading(entry.fields))
-            TRY(checkPlausibility(context.console, store, tracker, edited, id));
-        const auto baseVersion = entry.server ? std::optional(entry.server->version) : std::nullopt;
-        return store.editEntry({id, entry.fields, baseVersion, fields},
-                               isMove ? std::optional(tracker) : std::nullopt);
+        TRY_ASSIGN(const EntryFields edited, withFieldOptions(tracker, moved, arguments));
+        TRY_ASSIGN(const CheckedEntry checked, checkDraft(store, tracker, edited, arguments, entry));
+        TRY(store.editEntry(entry, checked, isMove ? std::optional(tracker) : std::nullopt));
+        warnAboutQuestion(context.console, checked, id);
+        return {};
     };
     return mutateRecord(context, arguments.entryId, edit);
 }
@@ -409,7 +371,7 @@ Result<ExitCode> runDelete(const CommandContext &context, const QString &entryId
 {
     return mutateRecord(context, entryId, [](EntryStore &store, const RecordId &id) -> Result<void> {
         TRY(checkIsEntry(store, id));
-        return RecurringEntries::remove(store, {id});
+        return store.remove({id});
     });
 }
 
@@ -432,9 +394,8 @@ Result<ExitCode> runDeleted(const CommandContext &context)
 
 Result<ExitCode> runUndelete(const CommandContext &context, const QString &entryId)
 {
-    return mutateRecord(context, entryId, [](EntryStore &store, const RecordId &id) {
-        return RecurringEntries::undoDeletions(store, {id});
-    });
+    return mutateRecord(context, entryId,
+                        [](EntryStore &store, const RecordId &id) { return store.restoreEntries({id}); });
 }
 
 Result<ExitCode> runResend(const CommandContext &context, const QString &entryId)
@@ -508,8 +469,6 @@ Result<ExitCode> runResolve(const CommandContext &context, const ResolutionArgum
         const auto conflict = findConflict(details);
         if (!conflict)
             return Error{ErrorKind::Stale, u"The entry is not in conflict."_s};
-        if (kept == KeptVersion::Both && canSeparate(*conflict))
-            return store.separateTracker(id);
         const auto resolution = makeResolution(*conflict, kept);
         if (!resolution)
             return Error{ErrorKind::InvalidArgument, keepBothHint};
@@ -537,11 +496,9 @@ void addResolveCommand(Command parent)
 
 QStringList sortFieldNames()
 {
-    QStringList names;
-    for (const Field &field : entryCollection().fields) {
-        if (field.type != Field::Json)
-            names += field.name == EntryOrder::timeField ? u"time"_s : field.name;
-    }
+    QStringList names{u"time"_s, u"value"_s, u"tracker"_s, u"note"_s};
+    for (const Field &field : additionalEntryFields())
+        names += field.name;
     return names << EntryOrder::syncStateField;
 }
 
@@ -570,19 +527,19 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
                                Query::noLimit - 1);
     TRY(checkDateRange(arguments.filter));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    if (!trackers.recurrences().isEmpty())
-        context.updateRecurringEntries(*store);
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     EntryFilter filter = arguments.filter;
     filter.dayStartHour = settings.dayStartHour;
     if (arguments.tracker) {
         TRY_ASSIGN(const auto tracker, resolveTracker(trackers, *arguments.tracker));
-        filter.trackerKey = tracker ? tracker->key : *arguments.tracker;
+        if (!tracker)
+            return unknownTrackerError(trackers, *arguments.tracker);
+        filter.trackerId = tracker->id;
     }
     EntryOrder order = arguments.order;
-    filter.trackerNames = trackers.titles();
+    filter.trackers = trackers;
     if (!order.isByTime())
-        order.trackerNames = filter.trackerNames;
+        order.trackers = trackers;
     if (arguments.reverse)
         order.direction = order.direction == Qt::AscendingOrder ? Qt::DescendingOrder : Qt::AscendingOrder;
     // The extra id shows whether the list continues.
@@ -602,8 +559,7 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
         TRY_ASSIGN(const auto page, readEntries(*store, ids.mid(first, listPageSize)));
         QString text;
         for (const Entry &entry : page) {
-            const Record record{entryCollection(), entry.id,     entry.fields,
-                                entry.deleted,     entry.server, entry.sync};
+            const Record record = entry.toRecord();
             if (console.isJson())
                 entries.append(toJson(record, trackers));
             else
@@ -661,7 +617,7 @@ Result<ExitCode> runShow(const CommandContext &context, const QString &entryId)
     QString text = details ? toLine(details->record, trackers) : u"deleted  %1\n"_s.arg(id.toString());
     if (details && details->record.collection.name == entryCollection().name) {
         const EntryFields entry = EntryFields::from(details->record.fields);
-        if (const Tracker tracker = trackers.forKey(entry.trackerKey); tracker.record)
+        if (const Tracker tracker = trackers.forId(entry.trackerId); tracker.record)
             text += toText(tracker, entry);
     }
     if (const auto conflict = details ? findConflict(*details) : std::nullopt) {

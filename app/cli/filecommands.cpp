@@ -27,22 +27,22 @@ struct ExportArguments
 };
 
 /// Returns the trackers that \p names select, or else all trackers that have entries and are not archived.
-Result<QStringList> reportTrackerKeys(const TrackerList &trackers, const QStringList &names)
+Result<QList<RecordId>> reportTrackerIds(const TrackerList &trackers, const QStringList &names)
 {
-    QStringList keys;
+    QList<RecordId> ids;
     for (const QString &name : names) {
         TRY_ASSIGN(const Tracker tracker, findTracker(trackers, name));
-        keys += tracker.key;
+        if (!ids.contains(tracker.id))
+            ids += tracker.id;
     }
     for (const Tracker &tracker : trackers.listed()) {
-        if (names.isEmpty() && tracker.latestEntryAt && !tracker.isArchived)
-            keys += tracker.key;
+        if (names.isEmpty() && tracker.latestEntryAt && !tracker.isArchived())
+            ids += tracker.id;
     }
-    if (keys.isEmpty())
+    if (ids.isEmpty())
         return Error{ErrorKind::NotFound,
                      u"No active tracker has entries. Select a tracker with --tracker."_s};
-    keys.removeDuplicates();
-    return keys;
+    return ids;
 }
 
 /// Runs `daybook --report` and returns the PDF. Drawing needs Qt GUI, which would slow down the start of
@@ -82,11 +82,13 @@ Result<ExitCode> runPdfExport(const CommandContext &context, const ExportArgumen
     TRY_ASSIGN(const auto store, context.openStore(account.id));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const AccountSettings settings, store->settings());
-    TRY_ASSIGN(const QStringList keys, reportTrackerKeys(trackers, arguments.exportedTrackers));
+    TRY_ASSIGN(const QList<RecordId> trackerIds, reportTrackerIds(trackers, arguments.exportedTrackers));
     filter.dayStartHour = settings.dayStartHour;
     qint64 count = 0;
-    for (const QString &key : keys) {
-        filter.trackerKey = key;
+    QJsonArray reported;
+    for (const RecordId &id : trackerIds) {
+        reported += id.toString();
+        filter.trackerId = id;
         TRY_ASSIGN(const auto ids, store->entryIds(filter));
         count += ids.size();
     }
@@ -94,7 +96,7 @@ Result<ExitCode> runPdfExport(const CommandContext &context, const ExportArgumen
     context.console.showProgress(u"Creating the report"_s);
     TRY_ASSIGN(const QByteArray pdf,
                renderPdfReport(context.paths, {{u"account"_s, account.id.key()},
-                                               {u"trackers"_s, QJsonArray::fromStringList(keys)},
+                                               {u"trackers"_s, reported},
                                                {u"from"_s, filter.from.toString(Qt::ISODate)},
                                                {u"to"_s, filter.to.toString(Qt::ISODate)},
                                                {u"notes"_s, !arguments.omitsNotes},
@@ -119,10 +121,9 @@ Result<ExportScope> makeExportScope(const CommandContext &context, const ExportA
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     filter.dayStartHour = settings.dayStartHour;
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    filter.trackerNames = trackers.titles();
     if (!names.isEmpty()) {
         TRY_ASSIGN(const Tracker tracker, findTracker(trackers, names.first()));
-        filter.trackerKey = tracker.key;
+        filter.trackerId = tracker.id;
     }
     return ExportScope{filter, {.direction = Qt::AscendingOrder}};
 }

@@ -1,9 +1,9 @@
 #include "app/cli/formatting.h"
 
-#include "models/entry/entryfilter.h"
 #include "models/entry/fieldtext.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/calculator.h"
+#include "models/tracker/entryfilter.h"
 #include "models/tracker/valuetext.h"
 #include "sync/core/text.h"
 
@@ -32,8 +32,7 @@ QJsonValue toJsonOrNull(const std::optional<Decimal> &number)
     return number ? static_cast<double>(number->thousandths()) / 1000.0 : QJsonValue();
 }
 
-/// Returns the described fields. An absent field is omitted, except that version 0.1 printed an empty
-/// category and note.
+/// Returns the described fields. An absent field is omitted, and the field `tracker` is named `trackerId`.
 QJsonObject toJson(const Collection &collection, const Fields &fields)
 {
     QJsonObject object;
@@ -45,30 +44,26 @@ QJsonObject toJson(const Collection &collection, const Fields &fields)
             object[field.name] = *flag;
         else if (const auto *nested = std::get_if<JsonText>(&value))
             object[field.name] = QJsonDocument::fromJson('[' + nested->json + ']')[0];
-        else if (field.name == u"value" && field.type == Field::Decimal)
-            object[field.name] = QJsonValue();
-        else if (fields.contains(field.name) ||
-                 (collection.flatEndpoint && collection.flatEndpoint->fields.contains(field.name)))
-            object[field.name] = formatFieldValue(value);
+        else if (fields.contains(field.name))
+            object[field.name == u"tracker" ? u"trackerId"_s : field.name] = formatFieldValue(value);
     }
     return object;
 }
 
-/// Names the display unit if it is not the stored one, because a bare number means the stored unit.
+/// Names the unit if the field has had another one, because a bare number is then ambiguous.
 QString formatNumber(const TrackerField &field, const std::optional<Quantity> &value)
 {
     if (!value)
         return {};
-    const bool isConverted = field.displayUnit() != field.storageUnit() && !field.isDuration();
-    return isConverted ? formatQuantity(field, *value, QLocale::c())
-                       : formatValue(field, *value, QLocale::c());
+    return field.hasHadOtherUnit && !field.isDuration() ? formatQuantity(field, *value, QLocale::c())
+                                                        : formatValue(field, *value, QLocale::c());
 }
 
-/// Returns \p value in the stored unit.
+/// Returns \p value in the display unit, or null if it cannot be converted.
 QJsonValue toJsonOrNull(const TrackerField &field, const std::optional<Quantity> &value)
 {
-    const auto stored = value ? field.toStored(*value) : Result<Decimal>(Error());
-    return stored ? toJsonOrNull(*stored) : QJsonValue();
+    const auto number = field.toDisplay(value);
+    return number ? number->toString().toDouble() : QJsonValue();
 }
 
 /// Returns the time, and the visible values in the form that `add` accepts.
@@ -76,11 +71,10 @@ QString formatTimeAndValues(const Tracker &tracker, const EntryFields &entry)
 {
     QStringList numbers;
     for (const TrackerField &field : tracker.visibleFields())
-        numbers += formatNumber(field, tracker.valueOf(entry, field.key));
+        numbers += formatNumber(field, entry.value(field.key));
     while (!numbers.isEmpty() && numbers.last().isEmpty())
         numbers.removeLast();
-    return u"%1  %2"_s.arg(entry.recordedAt.toRfc3339().left(hasTimeOfDay(entry.recordedAt) ? -1 : 10), -29)
-        .arg(numbers.join(u'/'), 12);
+    return u"%1  %2"_s.arg(entry.recordedAt.toString(), -29).arg(numbers.join(u'/'), 12);
 }
 
 /// Returns the tracker's name and the note, followed by `name=value` for additional fields and for values
@@ -88,17 +82,17 @@ QString formatTimeAndValues(const Tracker &tracker, const EntryFields &entry)
 QString formatDescription(const Tracker &tracker, const Fields &fields)
 {
     const EntryFields entry = EntryFields::from(fields);
-    QStringList parts = {tracker.name.isEmpty() ? QString() : tracker.title(), entry.note};
+    QStringList parts = {tracker.title(), entry.note};
     for (const Field &field : additionalEntryFields()) {
         if (fields.contains(field.name))
             parts += field.name + u'=' + formatFieldValue(fields.value(field.name));
     }
     for (const TrackerField &field : tracker.fields) {
-        for (const QString &key : {field.isHidden ? field.key : QString(), field.replacedMeterKey()}) {
-            if (const auto value = tracker.valueOf(entry, key))
-                parts += key + u'=' + value->toString();
-        }
+        if (const auto value = entry.value(field.key); value && field.isHidden)
+            parts += field.key + u'=' + value->toString();
     }
+    for (const Quantity &reading : entry.replacedReadings)
+        parts += "old-meter="_L1 + reading.toString();
     const EntryValues undefined = tracker.undefinedValues(entry);
     for (const auto &[key, value] : undefined.asKeyValueRange())
         parts += key + u'=' + value.toString();
@@ -126,6 +120,11 @@ QStringList reminderTimes(const Reminder &reminder)
 
 QJsonValue toJsonOrNull(QDate day) { return day.isValid() ? day.toString(Qt::ISODate) : QJsonValue(); }
 
+QString formatSettingStart(QDate day)
+{
+    return day.isValid() ? "from "_L1 + day.toString(Qt::ISODate) : u"from the beginning"_s;
+}
+
 /// Describes the tracker itself in the first element, and one visible field in each further element.
 QStringList describeTracker(const Tracker &tracker)
 {
@@ -146,76 +145,44 @@ QStringList describeTracker(const Tracker &tracker)
         heading += u"month-start=%1"_s.arg(tracker.monthStartDay);
     if (!tracker.group.isEmpty())
         heading += "group="_L1 + tracker.group;
-    if (tracker.mergedInto)
-        heading += u"[merged]"_s;
-    if (tracker.isArchived)
-        heading += u"[archived]"_s;
+    if (!tracker.isActive())
+        heading += u"[%1]"_s.arg(trackerStateName(tracker.state));
     QStringList lines = {heading.join("  "_L1)};
     for (const TrackerField &field : tracker.visibleFields()) {
-        QString line = field.title();
+        QString line = TrackerField{field.key, tracker.uniqueNameOf(field), field.unit}.title();
         if (field.type != FieldType::Number || field.decimals)
             line += (field.type == FieldType::Number ? "  decimals="_L1 : "  "_L1) + field.format();
-        if (field.displayUnit() != field.storageUnit())
-            line += "  stored="_L1 + field.storageUnit();
         if (tracker.aggregationOf(field) != tracker.kind || field.canRunBackward)
             line += "  "_L1 +
                     (field.canRunBackward ? u"net-meter"_s : trackerKindName(tracker.aggregationOf(field)));
-        if (!field.disputedUnit.isEmpty())
-            line += u"  [changed to %1 by version 1.0; set the unit with 'tracker edit']"_s.arg(
-                field.disputedUnit);
-        if (field.hasTarget())
+        if (field.minimum || field.maximum)
             line += u"  target=%1..%2"_s.arg(formatNumber(field, field.minimum),
                                              formatNumber(field, field.maximum));
         if (field.hasTarget() && !isAveraged(tracker.aggregationOf(field)))
             line += " per "_L1 + periodUnitName(tracker.targetPeriod);
-        if (field.goal)
-            line += "  goal="_L1 + formatNumber(field, field.goal->value);
+        if (const auto goal = field.goal())
+            line += "  goal="_L1 + formatNumber(field, goal->value);
         if (field.isIncome)
             line += "  income"_L1;
         lines += line;
         for (const Tariff &tariff : field.tariffs)
             lines += u"  price=%1 %2/%3  standing-charge=%4 per %5  %6"_s.arg(
                 tariff.price.toString(6), tariff.currency, tariff.unit, tariff.standingCharge.toString(6),
-                periodUnitName(tariff.period),
-                tariff.from.isValid() ? "from "_L1 + tariff.from.toString(Qt::ISODate)
-                                      : u"from the beginning"_s);
+                periodUnitName(tariff.period), formatSettingStart(tariff.from));
+        for (const SensorUnit &sensor : field.sensors)
+            lines += u"  sensor=%1  unit=%2"_s.arg(sensor.name, sensor.unit);
     }
     for (const CalculatedField &field : tracker.calculatedFields) {
         const QString units = Calculator::unitsText(tracker, field.formula);
-        lines += field.toField().title() + " = "_L1 +
-                 Calculator::formulaText(tracker, field.formula, QLocale::c()) +
+        lines += field.toField().title() + " = "_L1 + Calculator::formulaText(tracker, field, QLocale::c()) +
                  (units.isEmpty() ? units : u"  [%1]"_s.arg(units));
+        if (field.constants.size() > 1) {
+            for (const ConstantValue &constant : field.constants)
+                lines += u"  %1  %2"_s.arg(withUnit(constant.number.toString(6), constant.unit, QLocale::c()),
+                                           formatSettingStart(constant.from));
+        }
     }
     return lines;
-}
-
-/// Describes the content of an entry, a tracker or a setting on one line.
-QString formatFields(const Collection &collection, const Fields &fields, const TrackerList &trackers)
-{
-    if (collection.name == entryCollection().name) {
-        const EntryFields entry = EntryFields::from(fields);
-        const Tracker tracker = trackers.forKey(entry.trackerKey);
-        return formatTimeAndValues(tracker, entry) + formatDescription(tracker, fields);
-    }
-    if (collection.name == settingCollection().name)
-        return toSingleLine(
-            u"setting  %1=%2"_s.arg(fields.get<QString>(u"name"_s), fields.get<QString>(u"value"_s)));
-    if (collection.name == profileCollection().name)
-        return u"import profile"_s;
-    if (collection.name == trackerSettingCollection().name) {
-        QStringList parts{fields.get<QString>(u"kind"_s),
-                          trackers.forKey(fields.get<QString>(u"tracker"_s)).title()};
-        for (const Field &field : collection.fields.sliced(2)) {
-            if (fields.contains(field.name))
-                parts += field.name + u'=' + formatFieldValue(fields.value(field.name));
-        }
-        return toSingleLine(parts.join("  "_L1));
-    }
-    const auto tracker = Tracker::from(fields);
-    if (!tracker)
-        return toSingleLine("tracker  "_L1 + tracker.error().detail);
-    return toSingleLine(u"tracker  %1%2"_s.arg(tracker->isHidden ? "[deleted]  "_L1 : ""_L1,
-                                               describeTracker(*tracker).join("; "_L1)));
 }
 
 QLatin1StringView reasonName(RevisionReason reason)
@@ -244,6 +211,33 @@ QLatin1StringView differenceName(RecordDifference::Kind kind)
 }
 
 } // namespace
+
+QString formatFields(const Collection &collection, const Fields &fields, const TrackerList &trackers)
+{
+    if (collection.name == entryCollection().name) {
+        const EntryFields entry = EntryFields::from(fields);
+        const Tracker tracker = trackers.forId(entry.trackerId);
+        return formatTimeAndValues(tracker, entry) + formatDescription(tracker, fields);
+    }
+    if (collection.name == settingCollection().name)
+        return toSingleLine(
+            u"setting  %1=%2"_s.arg(fields.get<QString>(u"name"_s), fields.get<QString>(u"value"_s)));
+    if (collection.name == profileCollection().name)
+        return u"import profile"_s;
+    if (collection.name == trackerCollection().name) {
+        const Tracker tracker = Tracker::from({collection, {}, fields});
+        return toSingleLine("tracker  "_L1 + describeTracker(tracker).join("; "_L1));
+    }
+    const bool isRule = collection.name == recurrenceCollection().name;
+    const auto trackerId = RecordId::fromString(fields.get<QString>(u"tracker"_s));
+    QStringList parts{isRule ? u"rule"_s : fields.get<QString>(u"kind"_s),
+                      trackers.forId(trackerId.value_or(RecordId())).title()};
+    for (const Field &field : collection.fields) {
+        if (fields.contains(field.name) && field.name != u"tracker" && field.name != u"kind")
+            parts += field.name + u'=' + QString::fromUtf8(encodeFieldValue(fields.value(field.name)));
+    }
+    return toSingleLine(parts.join("  "_L1));
+}
 
 QJsonObject toJson(const Attempt &attempt)
 {
@@ -294,11 +288,9 @@ QJsonObject toJson(const Record &record, const TrackerList &trackers)
 {
     QJsonObject object = toJson(record.collection, record.fields);
     if (record.collection.name == entryCollection().name) {
-        object[u"tracker"_s] = trackers.forKey(record.fields.get<QString>(u"category"_s)).name;
-        if (!hasTimeOfDay(record.fields.get<OffsetDateTime>(EntryOrder::timeField)))
-            object[u"dateOnly"_s] = true;
+        object[u"tracker"_s] = trackers.forId(EntryFields::from(record.fields).trackerId).name;
         object[u"clientEntryId"_s] = record.id.toString();
-        object[u"entryId"_s] = record.server ? QJsonValue(record.server->serverId) : QJsonValue();
+        object[u"entryId"_s] = record.server ? QJsonValue(record.id.toString()) : QJsonValue();
     } else {
         object[u"collection"_s] = record.collection.name;
         object[u"id"_s] = record.id.toString();
@@ -323,27 +315,28 @@ QJsonObject toJson(const Tracker &tracker)
                                       {u"standingCharge"_s, tariff.standingCharge.toDouble()},
                                       {u"per"_s, periodUnitName(tariff.period)},
                                       {u"currency"_s, tariff.currency}});
-        fields.append(
-            QJsonObject{{u"key"_s, field.key},
-                        {u"name"_s, field.name},
-                        {u"unit"_s, field.storedUnit.isEmpty() ? field.unit : field.storedUnit},
-                        {u"displayUnit"_s, field.unit},
-                        {u"format"_s, field.format()},
-                        {u"kind"_s, trackerKindName(tracker.aggregationOf(field))},
-                        {u"decimals"_s, field.decimals ? *field.decimals : QJsonValue()},
-                        {u"duration"_s, field.isDuration()},
-                        {u"min"_s, toJsonOrNull(field, field.minimum)},
-                        {u"max"_s, toJsonOrNull(field, field.maximum)},
-                        {u"goal"_s, field.goal ? toJsonOrNull(field, field.goal->value) : QJsonValue()},
-                        {u"income"_s, field.isIncome},
-                        {u"prices"_s, prices}});
+        QJsonArray sensors;
+        for (const SensorUnit &sensor : field.sensors)
+            sensors.append(QJsonObject{{u"name"_s, sensor.name}, {u"unit"_s, sensor.unit}});
+        fields.append(QJsonObject{{u"key"_s, field.key},
+                                  {u"name"_s, tracker.uniqueNameOf(field)},
+                                  {u"unit"_s, field.displayUnit()},
+                                  {u"format"_s, field.format()},
+                                  {u"kind"_s, trackerKindName(tracker.aggregationOf(field))},
+                                  {u"decimals"_s, field.decimals ? *field.decimals : QJsonValue()},
+                                  {u"duration"_s, field.isDuration()},
+                                  {u"min"_s, toJsonOrNull(field, field.minimum)},
+                                  {u"max"_s, toJsonOrNull(field, field.maximum)},
+                                  {u"goal"_s, toJsonOrNull(field, field.goal().value_or(Goal()).value)},
+                                  {u"income"_s, field.isIncome},
+                                  {u"prices"_s, prices},
+                                  {u"sensors"_s, sensors}});
     }
     QJsonArray formulas;
     for (const CalculatedField &field : tracker.calculatedFields)
-        formulas.append(
-            QJsonObject{{u"name"_s, field.name},
-                        {u"unit"_s, field.unit},
-                        {u"formula"_s, Calculator::formulaText(tracker, field.formula, QLocale::c())}});
+        formulas.append(QJsonObject{{u"name"_s, field.name},
+                                    {u"unit"_s, field.unit},
+                                    {u"formula"_s, Calculator::formulaText(tracker, field, QLocale::c())}});
     QJsonValue reminder;
     if (const auto &stored = tracker.reminder)
         reminder =
@@ -351,8 +344,7 @@ QJsonObject toJson(const Tracker &tracker)
                         {u"times"_s, QJsonArray::fromStringList(reminderTimes(*stored))},
                         {u"days"_s, QJsonArray::fromStringList(reminderDays(*stored))},
                         {u"dayOfMonth"_s, stored->days.isMonthly() ? stored->days.dayOfMonth : QJsonValue()}};
-    return {{u"id"_s, tracker.id().toString()},
-            {u"key"_s, tracker.key},
+    return {{u"id"_s, tracker.id.toString()},
             {u"name"_s, tracker.name},
             {u"color"_s, tracker.color},
             {u"kind"_s, trackerKindName(tracker.kind)},
@@ -364,8 +356,8 @@ QJsonObject toJson(const Tracker &tracker)
             {u"days"_s, tracker.targetDays.toString()},
             {u"monthStart"_s, tracker.monthStartDay},
             {u"group"_s, tracker.group},
-            {u"archived"_s, tracker.isArchived},
-            {u"latestEntryAt"_s, toJsonOrNull(tracker.latestEntryAt)},
+            {u"state"_s, trackerStateName(tracker.state)},
+            {u"latestEntryAt"_s, tracker.latestEntryAt ? tracker.latestEntryAt->toString() : QJsonValue()},
             {u"syncState"_s, tracker.record ? QString(name(tracker.record->sync.state)) : QJsonValue()}};
 }
 
@@ -382,15 +374,34 @@ QString toText(const Tracker &tracker, const EntryFields &entry)
 {
     QString text;
     for (const TrackerField &field : tracker.fields) {
-        const auto addLine = [&](const QString &key, QLatin1StringView remark) {
-            if (const auto value = tracker.valueOf(entry, key))
-                text += toSingleLine(u"  %1%2: %3"_s.arg(field.name, remark,
+        const auto addLine = [&](const std::optional<Quantity> &value, QLatin1StringView remark) {
+            if (value)
+                text += toSingleLine(u"  %1%2: %3"_s.arg(tracker.uniqueNameOf(field), remark,
                                                          formatQuantity(field, *value, QLocale::c()))) +
                         u'\n';
         };
-        addLine(field.key, field.isHidden ? " (removed field)"_L1 : ""_L1);
-        addLine(field.replacedMeterKey(), " (old meter)"_L1);
+        addLine(entry.value(field.key), field.isHidden ? " (removed field)"_L1 : ""_L1);
+        addLine(entry.replacedReading(field.key), " (old meter)"_L1);
     }
+    return text;
+}
+
+QJsonObject toJson(const DueItem &item, const TrackerList &trackers)
+{
+    QJsonObject object = toJson(entryCollection(), Fields(item.entry));
+    object[u"tracker"_s] = trackers.forId(item.entry.trackerId).name;
+    object[u"similar"_s] = item.similar ? toJson(item.similar->toRecord(), trackers) : QJsonValue();
+    return object;
+}
+
+QString toText(const DueItem &item, const TrackerList &trackers)
+{
+    const Occurrence occurrence = item.occurrence();
+    QString text = u"%1  %2  %3\n"_s.arg(occurrence.ruleId.toString(), occurrence.period.leftJustified(10),
+                                         formatFields(entryCollection(), item.entry, trackers));
+    if (item.similar)
+        text +=
+            u"  similar entry: %1\n"_s.arg(formatFields(entryCollection(), item.similar->fields, trackers));
     return text;
 }
 
@@ -461,7 +472,7 @@ QString toLine(const Record &record, const TrackerList &trackers)
     if (record.collection.name != entryCollection().name)
         return u"%1  %2  %3\n"_s.arg(state, id, formatFields(record.collection, record.fields, trackers));
     const EntryFields entry = EntryFields::from(record.fields);
-    const Tracker tracker = trackers.forKey(entry.trackerKey);
+    const Tracker tracker = trackers.forId(entry.trackerId);
     return u"%1  %2  %3%4\n"_s.arg(state, formatTimeAndValues(tracker, entry), id,
                                    formatDescription(tracker, record.fields));
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/entry/signedoutaccount.h"
+#include "models/tracker/dueitem.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Account>
@@ -17,6 +18,7 @@ namespace daybook {
 // JSON output. Scripts depend on the keys.
 QJsonObject toJson(const Record &record, const TrackerList &trackers);
 QJsonObject toJson(const Tracker &tracker);
+QJsonObject toJson(const DueItem &item, const TrackerList &trackers);
 QJsonObject toJson(const AccountSettings &settings);
 QJsonObject toJson(const Collection &collection, const Revision &revision);
 QJsonObject toJson(const RecordConflict &conflict);
@@ -35,6 +37,7 @@ QString toLine(const Collection &collection, const Revision &revision, const Tra
 QString toLine(const FaultHit &hit);
 QString toLine(const Credential &credential);
 QString toText(const Tracker &tracker);
+QString toText(const DueItem &item, const TrackerList &trackers);
 QString toText(const AccountSettings &settings);
 /// Lists the values of \p entry with the names and units of their fields, including hidden fields.
 QString toText(const Tracker &tracker, const EntryFields &entry);
@@ -44,6 +47,8 @@ QString toText(const QList<InvalidRecord> &records); ///< empty if there are no 
 QString toText(const Attempt &attempt);
 QString toText(const Operation &operation, const QList<Attempt> &attempts);
 
+/// Describes the \p fields of any record on one line, without a line feed.
+QString formatFields(const Collection &collection, const Fields &fields, const TrackerList &trackers);
 /// Returns the identifier of \p state in text and JSON output, such as `needs_attention`.
 QLatin1StringView name(SyncState state);
 /// Returns the English name of \p day in lowercase. Monday is 1.

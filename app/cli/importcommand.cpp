@@ -114,10 +114,8 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
 {
     QJsonArray list;
     for (const ImportSeries &series : report.series) {
-        const QString tracker = series.tracker.name.isEmpty()
-                                    ? u"no tracker"_s
-                                    : u"%1tracker '%2'"_s.arg(series.isNewTracker ? u"new "_s : QString(),
-                                                              series.tracker.title());
+        const QString tracker =
+            u"%1tracker '%2'"_s.arg(series.isNewTracker ? u"new "_s : QString(), series.tracker.title());
         text += toSingleLine(u"series '%1': %2 from %3 to %4, %5"_s.arg(
                     series.name, formatEntryCount(series.entryCount), series.days.from.toString(Qt::ISODate),
                     series.days.to.toString(Qt::ISODate), tracker)) +
@@ -133,13 +131,11 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
                                   {u"unit"_s, field.unit},
                                   {u"kind"_s, kind},
                                   {u"effect"_s, field.effect}};
-            text +=
-                toSingleLine(u"  column %1 '%2': %3%4 (%5, %6): %7"_s.arg(
-                    field.column.toString(), field.header,
-                    field.isNew && !series.isNewTracker && !series.tracker.name.isEmpty() ? u"new field "_s
-                                                                                          : QString(),
-                    field.name, kind, field.unit.isEmpty() ? u"no unit"_s : field.unit, field.effect)) +
-                u'\n';
+            text += toSingleLine(u"  column %1 '%2': %3%4 (%5, %6): %7"_s.arg(
+                        field.column.toString(), field.header,
+                        field.isNew && !series.isNewTracker ? u"new field "_s : QString(), field.name, kind,
+                        field.unit.isEmpty() ? u"no unit"_s : field.unit, field.effect)) +
+                    u'\n';
         }
         list += QJsonObject{{u"name"_s, series.name},
                             {u"tracker"_s, series.tracker.name},
@@ -148,6 +144,21 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
                             {u"fields"_s, fields},
                             {u"entries"_s, series.entryCount},
                             {u"values"_s, values}};
+    }
+    return list;
+}
+
+QJsonArray describePairs(const QList<ImportPair> &pairs, QString &text)
+{
+    QJsonArray list;
+    for (const ImportPair &pair : pairs) {
+        list += QJsonObject{{u"number"_s, pair.number}, {u"line"_s, pair.line},
+                            {u"row"_s, pair.rowText},   {u"entry"_s, pair.entryText},
+                            {u"due"_s, pair.isDueItem}, {u"rejected"_s, pair.isRejected}};
+        text += toSingleLine(u"pair %1: row '%2' and %3 '%4'%5"_s.arg(
+                    QString::number(pair.number), pair.rowText, pair.isDueItem ? u"due item"_s : u"entry"_s,
+                    pair.entryText, pair.isRejected ? u"; both are kept"_s : QString())) +
+                u'\n';
     }
     return list;
 }
@@ -205,6 +216,7 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
     if (report.restoredTrackers > 0)
         text += u"restored trackers: %1\n"_s.arg(report.restoredTrackers);
     const QJsonArray series = describeSeries(report, text);
+    const QJsonArray pairs = describePairs(report.pairs, text);
     const QJsonArray skippedRows = describeRows(report.skippedRows, maxPrintedSkippedRows, text);
     for (const QString &notice : std::as_const(notices))
         text += u"notice: %1\n"_s.arg(toSingleLine(notice));
@@ -224,6 +236,7 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
                          {u"badRows"_s, invalidRows},
                          {u"skippedRows"_s, skippedRows},
                          {u"series"_s, series},
+                         {u"pairs"_s, pairs},
                          {u"columns"_s, columns},
                          {u"notices"_s, QJsonArray::fromStringList(notices)},
                          {u"rules"_s, options}},
@@ -249,10 +262,14 @@ Error askQuestion(Console &console, const ImportReport &report)
         options.prepend(u"--role %1=value or --role %1=ignore"_s.arg(column));
     else if (question.topic == ImportQuestion::Topic::Encoding)
         options += u"name another encoding"_s;
+    else if (question.topic == ImportQuestion::Topic::Pairs)
+        options += u"--pairs confirm with --unpair N for each wrong pair"_s;
     QString text = u"Columns:\n"_s;
     const QJsonArray columns = describeColumns(report, text);
+    const QJsonArray pairs = describePairs(report.pairs, text);
     if (console.isJson())
-        console.printResult({{u"added"_s, 0}, {u"columns"_s, columns}, {u"answers"_s, answers}}, {});
+        console.printResult(
+            {{u"added"_s, 0}, {u"columns"_s, columns}, {u"pairs"_s, pairs}, {u"answers"_s, answers}}, {});
     else if (!columns.isEmpty())
         console.printDiagnostic(text);
     return {ErrorKind::InvalidArgument,
@@ -297,15 +314,18 @@ Result<void> checkTrackerNames(const CommandContext &context, const ImportOption
 Result<ExitCode> runUndo(const CommandContext &context, const DatabaseHandle &database,
                          const ImportRequest &request)
 {
-    const auto removed =
+    const auto undone =
         undoImport(database, request, context.console.percentProgress(u"Undoing the import"_s));
     if (request.writeEntries)
         context.notifyDataChanged();
-    TRY(removed);
-    context.console.printResult(
-        {{u"removed"_s, *removed}},
+    TRY(undone);
+    QString text =
         (request.writeEntries ? u"Deleted %1.\n"_s : u"This was a dry run. %1 would be deleted.\n"_s)
-            .arg(formatEntryCount(*removed)));
+            .arg(formatEntryCount(undone->removed));
+    if (undone->unpaired > 0)
+        text += (request.writeEntries ? u"Unpaired %1.\n"_s : u"%1 would be unpaired.\n"_s)
+                    .arg(formatEntryCount(undone->unpaired));
+    context.console.printResult({{u"removed"_s, undone->removed}, {u"unpaired"_s, undone->unpaired}}, text);
     return ExitCode::Success;
 }
 
@@ -357,7 +377,8 @@ void addImportCommand(Command parent)
                           "layout, prints a suggestion, which the options correct and --accept confirms.\n"
                           "N is a column or TABLE.COLUMN. ROLE is time, time-of-day, year, month, day,\n"
                           "minute, am-pm, zone, value, debit, credit, direction, balance, unit, tracker,\n"
-                          "id, account, label, note or ignore.");
+                          "id, account, label, note or ignore. CHECK is mismatches, far-values, copies,\n"
+                          "off-scale or no-unit.");
     ImportArguments &arguments = command.setHandler(runImport, CommandKind::ChangesEntries);
     ImportRequest &request = arguments.request;
     ImportOptions &options = request.options;
@@ -394,7 +415,10 @@ void addImportCommand(Command parent)
         {"refund", "WORDS", "Money received with these words is a refund"},
         {"received", "KIND", "Other money received: income or refund"},
         {"similar", "ACTION", "For changed rows: update, keep-both or skip"},
-        {"allow", "CHECK", "Overrule mismatches, far-values or copies"},
+        {"pairs", "ACTION", "For known payments: confirm or keep-both"},
+        {"unpair", "N", "Keep both payments of the listed pair N"},
+        {"currency", "CODE", "The currency that a symbol such as $ means"},
+        {"allow", "CHECK", "Overrule a check"},
         {"dates", "ORDER", "day-first, month-first or year-first"},
         {"year", "YEAR", "The year of the first row, if dates have none"},
         {"decimal", "NAME", "Decimal separator: point or comma"},

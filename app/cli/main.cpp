@@ -1,8 +1,8 @@
 #include "app/cli/commands.h"
 #include "app/platform/platform.h"
 #include "app/profile/accountregistry.h"
+#include "app/profile/conversion.h"
 #include "models/store/daybookschema.h"
-#include "models/store/recurringentries.h"
 #include "sync/core/outputcheck.h"
 
 #include <DaybookSync/Maintenance>
@@ -37,15 +37,9 @@ void addAllCommands(Command program)
     addImportCommand(program);
     addExportCommand(program);
     addBackupCommands(program);
+    addConvertCommand(program);
     program.beginSection("Diagnostic commands");
     addDiagnosticCommands(program);
-}
-
-Result<bool> recordDeletedOccurrences(const CommandContext &context)
-{
-    TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(RecurringEntries recurring, RecurringEntries::open(*store));
-    return recurring.recordDeletions();
 }
 
 /// Purges expired data and writes the daily snapshot after a command that changes entries, because the CLI
@@ -54,12 +48,8 @@ void runMaintenance(const CommandContext &context, ExitCode code)
 {
     const bool hasCommandCompleted =
         code == ExitCode::Success || code == ExitCode::ChangesPending || code == ExitCode::NeedsAttention;
-    if (!hasCommandCompleted)
-        return;
-    // After a failure, the next command tries again.
-    if (const auto recorded = recordDeletedOccurrences(context); recorded && *recorded)
-        context.notifyDataChanged();
-    runHousekeeping(context);
+    if (hasCommandCompleted)
+        runHousekeeping(context);
 }
 
 /// Completes an interrupted `sign-out --remove-data`.
@@ -99,7 +89,11 @@ Result<ExitCode> runCommandLine(int argc, char **argv, Console &console)
     const CommandContext context{paths, accounts, console, clock};
     if (invocation.kind != CommandKind::ExpectsDamagedDatabase)
         resumeRemovalsBeforeCommand(context);
-    TRY_ASSIGN(const ExitCode code, invocation.run(context));
+    const auto result = invocation.run(context);
+    if (awaitsConversion(paths))
+        console.printWarning(
+            u"The data of Daybook 2.0 is not converted yet. See 'daybook-cli convert --help'."_s);
+    TRY_ASSIGN(const ExitCode code, result);
     if (invocation.kind == CommandKind::ChangesEntries)
         runMaintenance(context, code);
     if (invocation.kind != CommandKind::ExpectsDamagedDatabase)

@@ -35,7 +35,7 @@ double winterFactor(QDate day) { return std::cos(2 * std::numbers::pi * (day.day
 class SampleGenerator
 {
 public:
-    explicit SampleGenerator(Instant now) : m_now(now), m_today(entryDay(withLocalOffset(now), 0)) {}
+    explicit SampleGenerator(Instant now) : m_now(now), m_today(EntryTime(withLocalOffset(now)).date()) {}
 
     SampleData generate()
     {
@@ -47,8 +47,10 @@ public:
         addHabit();
         addMood();
         addCar();
-        m_data.entries.removeIf(
-            [this](const EntryFields &entry) { return entry.recordedAt.instant > m_now; });
+        m_data.entries.removeIf([this](const EntryFields &entry) {
+            const auto &time = entry.recordedAt.time();
+            return time && time->instant > m_now;
+        });
         return m_data;
     }
 
@@ -58,7 +60,8 @@ private:
     {
         const auto templates = trackerTemplates(QLocale(QLocale::English, QLocale::Ireland)); // kg and euros
         Tracker tracker = std::ranges::find(templates, templateId, &TrackerTemplate::id)->tracker;
-        tracker.key = tracker.name = name + " (Sample)"_L1;
+        tracker.name = name + " (Sample)"_L1;
+        tracker.id = RecordId::derived({}, tracker.name.toUtf8());
         return m_data.trackers.emplaceBack(tracker);
     }
 
@@ -70,10 +73,9 @@ private:
         const QDateTime time(day(age), QTime(hour, m_random.bounded(60)));
         EntryFields &entry = m_data.entries.emplaceBack();
         entry.recordedAt = withLocalOffset(Instant(Milliseconds(time.toMSecsSinceEpoch())));
-        entry.trackerKey = tracker.key;
-        entry.value = values.first();
-        for (qsizetype i = 1; i < values.size(); ++i)
-            entry.values.insert(tracker.fields[i].key, values[i]);
+        entry.trackerId = tracker.id;
+        for (qsizetype i = 0; i < values.size(); ++i)
+            entry.setValue(tracker.fields[i].key, tracker.fields[i].displayed(values[i]));
         return entry;
     }
 
@@ -91,10 +93,10 @@ private:
     void addBloodPressure()
     {
         QList<TrackerField> &fields = addTracker(u"blood-pressure"_s, u"Blood Pressure"_s).fields;
-        fields[0].minimum = rounded(100);
-        fields[0].maximum = rounded(135);
-        fields[1].minimum = rounded(60);
-        fields[1].maximum = rounded(85);
+        fields[0].minimum = fields[0].displayed(rounded(100));
+        fields[0].maximum = fields[0].displayed(rounded(135));
+        fields[1].minimum = fields[1].displayed(rounded(60));
+        fields[1].maximum = fields[1].displayed(rounded(85));
         for (int age = sampleDayCount - 1; age >= 0; --age) {
             for (const bool isMorning : {true, false}) {
                 if (!isRecorded(age, isMorning ? 65 : 42))
@@ -114,8 +116,8 @@ private:
     void addWeight()
     {
         Tracker &tracker = addTracker(u"bmi"_s, u"Weight"_s);
-        tracker.fields[0].goal = Goal{rounded(70)};
-        tracker.calculatedFields[0].formula = u"1.76"_s;
+        tracker.fields[0].setGoal(Quantity(rounded(70), u"kg"_s), day(sampleDayCount - 1));
+        tracker.calculatedFields[0].constants = {{{}, Rational(176, 100), u"m"_s}};
         for (int age = sampleDayCount - 1; age >= 0; --age) {
             const double vacationGain = 1.3 * std::exp(-std::pow((age - 140) / 18.0, 2));
             const double trend = 72.6 + 6.5 * std::pow(double(age) / sampleDayCount, 1.2) + vacationGain;
@@ -142,19 +144,20 @@ private:
             {u"Leisure"_s, 9, 28, {u"Movie tickets"_s, u"Books"_s, u"Concert"_s}},
             {u"Household"_s, 7, 42, {{}, u"Hardware store"_s}}};
         Tracker &tracker = addTracker(u"budget"_s, u"Expenses"_s);
-        tracker.fields[0].maximum = rounded(1600);
+        tracker.fields[0].maximum = tracker.fields[0].displayed(rounded(1600));
         // Payday was three weeks ago, so that the running budget has entries on any date.
         tracker.monthStartDay = day(21).day();
-        const EntryFields rent{rounded(780), {}, tracker.key, u"Rent"_s, u"Housing"_s};
-        const EntryFields salary{{}, {}, tracker.key, u"Salary"_s, {}, {{u"income"_s, rounded(2150)}}};
+        const EntryFields rent{
+            tracker.id, {}, {{u"amount"_s, {rounded(780), u"EUR"_s}}}, u"Rent"_s, u"Housing"_s};
+        const EntryFields salary{tracker.id, {}, {{u"income"_s, {rounded(2150), u"EUR"_s}}}, u"Salary"_s};
         for (const auto &[entry, dayOfMonth] :
              {std::pair(rent, day(20).day()), std::pair(salary, tracker.monthStartDay)}) {
             const Schedule monthly{.dayOfMonth = dayOfMonth};
-            tracker.recurrences.append(
-                {entry.note + " (Sample)"_L1, {{entry, monthly, monthly.next(day(-1))}}});
+            tracker.recurrences.append({RecordId(QUuid::createUuidV5(tracker.id.uuid(), entry.note)),
+                                        {{entry, monthly, monthly.next(day(-1))}}});
             for (QDate due = monthly.next(day(sampleDayCount - 1)); due <= m_today;
                  due = monthly.next(due.addDays(1)))
-                m_data.entries.emplaceBack(entry).recordedAt = dateWithoutTime(due);
+                m_data.entries.emplaceBack(entry).recordedAt = due;
         }
         for (int age = sampleDayCount - 1; age >= 0; --age) {
             for (const Purchase &purchase : purchases) {
@@ -173,16 +176,15 @@ private:
         constexpr int replacementAge = 200;
         TrackerField &field = addTracker(u"electricity"_s, u"Electricity"_s).fields[0];
         field.tariffs = {
-            {{}, Rational(31, 100), Rational(11), PeriodUnit::Month, field.unit, u"€"_s},
-            {day(90), Rational(3350, 10'000), Rational(12), PeriodUnit::Month, field.unit, u"€"_s}};
-        const QString replacedKey = field.replacedMeterKey();
+            {{}, Rational(31, 100), Rational(11), PeriodUnit::Month, field.unit, u"EUR"_s},
+            {day(90), Rational(3350, 10'000), Rational(12), PeriodUnit::Month, field.unit, u"EUR"_s}};
         double reading = 48'210;
         int nextAge = sampleDayCount - 1;
         for (int age = nextAge; age >= 0; --age) {
             reading += around(7.6 + 2.1 * winterFactor(day(age)), 2);
             if (age == replacementAge) {
                 EntryFields &entry = addEntry(age, 10, {rounded(2)});
-                entry.values[replacedKey] = rounded(std::exchange(reading, 2), 1);
+                entry.setReplacedReading(field.key, field.displayed(rounded(std::exchange(reading, 2), 1)));
                 entry.note = u"Meter replaced"_s;
             } else if (age == nextAge || age == 1) {
                 addEntry(age, m_random.bounded(8, 21), {rounded(reading, 1)});
@@ -194,14 +196,14 @@ private:
 
     void addSleep()
     {
-        addTracker(u"sleep"_s, u"Sleep"_s).fields[0].minimum = rounded(7);
+        addTracker(u"sleep"_s, u"Sleep"_s).fields[0].minimum = Quantity(rounded(7 * 3600), u"s"_s);
         for (int age = sampleDayCount - 1; age >= 0; --age) {
             if (!isRecorded(age, 80))
                 continue;
             const bool isWeekend = day(age).dayOfWeek() >= Qt::Saturday;
             const double hours = m_sleepHours[age] = around(isWeekend ? 8 : 7.2, 1.3);
-            addEntry(age, isWeekend ? 8 : 6,
-                     {rounded(std::round(hours * 12) / 12, 3)}); // Steps of 5 minutes.
+            const Quantity duration(rounded(std::round(hours * 12) * 300), u"s"_s); // Steps of 5 minutes.
+            addEntry(age, isWeekend ? 8 : 6, {}).setValue(u"duration"_s, duration);
         }
     }
 

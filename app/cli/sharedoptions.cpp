@@ -1,5 +1,6 @@
 #include "app/cli/sharedoptions.h"
 
+#include "app/platform/terminal.h"
 #include "models/tracker/valuetext.h"
 
 #include <DaybookSync/Account>
@@ -15,12 +16,45 @@ Result<QDate> parseDate(const QString &text)
     return expectedError(u"a date such as 2026-05-01"_s, text);
 }
 
-Result<Quantity> parseValueArgument(TrackerField field, const QString &text)
+bool isBareNumber(const QString &text)
 {
-    field.unit = field.storedUnit.isEmpty() ? field.unit : field.storedUnit;
+    return std::ranges::all_of(text,
+                               [](QChar c) { return c.isDigit() || c.isSpace() || u".,:+-−"_s.contains(c); });
+}
+
+bool needsExplicitUnit(const TrackerField &field)
+{
+    return field.hasHadOtherUnit && !field.displayUnit().isEmpty() && !isTerminal(stdin);
+}
+
+Result<Tracker> withInputUnits(Tracker tracker, const QStringList &units)
+{
+    for (const QString &unit : units) {
+        bool isAccepted = false;
+        for (TrackerField &field : tracker.fields) {
+            if (field.isHidden || !field.accepts(unit))
+                continue;
+            field.unit = unit;
+            field.hasHadOtherUnit = false;
+            isAccepted = true;
+        }
+        if (!isAccepted)
+            return Error{ErrorKind::InvalidArgument,
+                         u"No field of '%1' can convert %2. Check --unit."_s.arg(tracker.title(), unit)};
+    }
+    return tracker;
+}
+
+Result<Quantity> parseValueArgument(const TrackerField &field, const QString &text)
+{
     if (text.contains(u','))
         return expectedError(u"a number without commas, such as 1250.5"_s, text);
     const auto value = parseValue(field, text, QLocale::c());
+    if (value && isBareNumber(text) && needsExplicitUnit(field))
+        return Error{ErrorKind::InvalidArgument,
+                     u"The unit of '%1' has changed, so a script must name the unit, as in '%2'."_s.arg(
+                         field.name, value->toString()),
+                     u"UNIT_REQUIRED"_s};
     if (value || field.type == FieldType::CheckMark || field.type == FieldType::Rating)
         return value;
     if (const QStringList units = field.convertibleUnits();
@@ -35,17 +69,7 @@ Result<Quantity> parseValueArgument(TrackerField field, const QString &text)
             text)};
 }
 
-void warnAboutStoredUnit(Console &console, const TrackerField &field, const QString &text)
-{
-    if (!field.storedUnit.isEmpty() && field.unit != field.storedUnit &&
-        Decimal::fromUserText(text, QLocale::c()))
-        console.printWarning(
-            u"%1 means %1 %2, because that is the stored unit. Name the unit to avoid this warning, as in '%1 %2' or '%1 %3'."_s
-                .arg(text, field.storedUnit, field.unit == stonesAndPounds ? u"st"_s : field.unit));
-}
-
-Result<void> assignValues(Console &console, const Tracker &tracker, const QStringList &texts, bool isOldMeter,
-                          EntryFields &entry)
+Result<void> assignValues(const Tracker &tracker, const QStringList &texts, EntryValues &values)
 {
     const QList<TrackerField> fields = tracker.visibleFields();
     if (texts.size() > fields.size())
@@ -55,20 +79,23 @@ Result<void> assignValues(Console &console, const Tracker &tracker, const QStrin
             "fields with 'daybook-cli tracker'."_s.arg(texts.size())
                 .arg(fields.size())};
     for (qsizetype i = 0; i < texts.size(); ++i) {
-        const QString key = isOldMeter ? fields[i].replacedMeterKey() : fields[i].key;
-        if (isOldMeter && !texts[i].isEmpty() && tracker.aggregationOf(fields[i]) != TrackerKind::Meter)
-            return Error{
-                ErrorKind::InvalidArgument,
-                u"'%1' is not a meter. Omit --old-meter, or choose another tracker."_s.arg(fields[i].name)};
         if (texts[i] == "-"_L1) {
-            TRY(tracker.setValue(entry, key, std::nullopt));
+            values.remove(fields[i].key);
         } else if (!texts[i].isEmpty()) {
-            TRY_ASSIGN(const Quantity value, parseValueArgument(fields[i], texts[i]));
-            TRY(tracker.setValue(entry, key, value));
-            warnAboutStoredUnit(console, fields[i], texts[i]);
+            TRY_ASSIGN(values[fields[i].key], parseValueArgument(fields[i], texts[i]));
         }
     }
     return {};
+}
+
+Result<QString> parseUnit(const QString &text)
+{
+    const QString spelling = text.trimmed();
+    if (const QStringList codes = currencyCandidates(spelling); !codes.isEmpty())
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"several currencies have the symbol %1; use one of %2"_s.arg(spelling, codes.join(", "_L1))};
+    return canonicalUnit(spelling);
 }
 
 Result<Schedule> parseSchedule(const QString &text)
@@ -84,6 +111,11 @@ Result<QString> parseServerOrigin(const QString &text)
         return address;
     return Error{ErrorKind::InvalidArgument,
                  u"expected a URL such as https://example.org:8640 or https://example.org/daybook"_s};
+}
+
+void addUnitOption(Command command, QStringList &units)
+{
+    command.addListOption("--unit", "UNIT", "The unit of bare numbers", units, parseUnit);
 }
 
 void addRangeOptions(Command command, EntryFilter &filter)

@@ -3,35 +3,41 @@
 #include "app/cli/commandline.h"
 #include "app/cli/console.h"
 #include "app/profile/accountselector.h"
-#include "models/entry/entryfilter.h"
+#include "models/tracker/entryfilter.h"
 #include "models/tracker/tracker.h"
 
 // Options and value parsers that commands in several files use.
 
 namespace daybook {
 
+/// Returns true if \p text has only digits, signs and separators, and so names no unit.
+bool isBareNumber(const QString &text);
+/// Returns true if a bare number for \p field is ambiguous: the field has had another unit, for which a
+/// script may have been written. Always false if standard input is a terminal.
+bool needsExplicitUnit(const TrackerField &field);
+/// Returns \p tracker for parsing: bare numbers are in that element of \p units which their field accepts.
+/// Fails if no field accepts an element. Never save the result.
+Result<Tracker> withInputUnits(Tracker tracker, const QStringList &units);
+
 /// Parses a value of \p field. Fails with InvalidArgument.
 ///
 /// Ignores the locale and rejects commas, so that a script has the same effect on every system.
-/// A number without a unit is in the stored unit, so that the display unit does not affect scripts.
-Result<Quantity> parseValueArgument(TrackerField field, const QString &text);
-/// Warns if \p text is a bare number, and the display unit of \p field is not its stored unit.
-void warnAboutStoredUnit(Console &console, const TrackerField &field, const QString &text);
-/// Assigns \p texts to the visible fields by position. If \p isOldMeter is true, they are the last readings
-/// of a replaced meter.
-Result<void> assignValues(Console &console, const Tracker &tracker, const QStringList &texts, bool isOldMeter,
-                          EntryFields &entry);
+/// A bare number is in the display unit. It is rejected if the field needsExplicitUnit().
+Result<Quantity> parseValueArgument(const TrackerField &field, const QString &text);
+/// Assigns \p texts to the visible fields by position. Empty text keeps a value, and `-` removes it.
+Result<void> assignValues(const Tracker &tracker, const QStringList &texts, EntryValues &values);
 
+/// Returns the canonicalUnit() of \p text. Fails and lists the codes if several currencies share that symbol.
+Result<QString> parseUnit(const QString &text);
 Result<QDate> parseDate(const QString &text);
 Result<Schedule> parseSchedule(const QString &text); ///< see Schedule::toString()
 Result<QString> parseServerOrigin(const QString &text);
 
-/// Adds `--tracker` and its former name, `--category`.
+/// Adds `--tracker`.
 template<typename Target>
 void addTrackerOption(Command command, const char *help, Target &name)
 {
-    const Option tracker = command.addOption("--tracker", "NAME", help, name);
-    command.addOption("--category", "NAME", "The same as --tracker", name).excludes(tracker);
+    command.addOption("--tracker", "NAME", help, name, parseNonEmpty);
 }
 
 /// Adds `--map`; see confirmMapping().
@@ -41,6 +47,8 @@ inline void addMapOption(Command command, QStringList &assignments)
                           parseText);
 }
 
+/// Adds `--unit`; see withInputUnits().
+void addUnitOption(Command command, QStringList &units);
 /// Adds `--from` and `--to`.
 void addRangeOptions(Command command, EntryFilter &filter);
 /// Fails with InvalidArgument if `--from` is after `--to`.

@@ -85,13 +85,31 @@ QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
     return json;
 }
 
+QJsonArray omissionsJson(const TrackerStatistics &statistics)
+{
+    constexpr std::array kindNames{"values"_L1,   "formula"_L1, "price"_L1,
+                                   "currency"_L1, "income"_L1,  "target"_L1};
+    QJsonArray json;
+    for (const Omission &omission : statistics.omissions)
+        json.append(QJsonObject{{"kind"_L1, kindNames.at(size_t(omission.kind))},
+                                {"field"_L1, omission.fieldKey},
+                                {"unit"_L1, omission.unit},
+                                {"count"_L1, omission.count}});
+    return json;
+}
+
 QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Bucket> &buckets)
 {
     const Tracker &tracker = statistics.tracker;
     QJsonArray periods;
     for (const Bucket &bucket : buckets)
         periods.append(bucketJson(tracker, bucket));
+    QJsonObject units;
+    for (const TrackerField &field : tracker.visibleFields())
+        units[field.name] = field.displayUnit();
     QJsonObject json{{"tracker"_L1, tracker.name},
+                     {"units"_L1, units},
+                     {"omitted"_L1, omissionsJson(statistics)},
                      {"kind"_L1, trackerKindName(tracker.kind)},
                      {"periods"_L1, periods},
                      {"overall"_L1, bucketJson(tracker, statistics.overall)}};
@@ -165,18 +183,14 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
     const bool hasCost = statistics.overall.cost && statistics.overall.fields.size() == 1;
     if (hasCost)
         rows.first().append(u"cost"_s);
+    const CalculatedField *calculated = tracker.calculatedField(field.key);
+    const int decimals = calculated ? calculated->decimals : 3;
     const auto addRow = [&](const QString &title, const Bucket &bucket) {
         QStringList row{bucket.isPartial ? title + " (partial)"_L1 : title,
                         QString::number(bucket.fields[index].count)};
         for (const StatsColumn &column : columns) {
             const std::optional<Rational> &value = bucket.fields[index].*column.member;
-            // A mean has three decimals, unless they would only show the remainder of a conversion.
-            row.append(!value ? u"-"_s
-                       : field.displayUnit() == field.storageUnit()
-                           ? formatNumber(field, *value,
-                                          tracker.calculatedField(field.key) ? *field.decimals : 3,
-                                          QLocale::c())
-                           : formatExact(field, *value, QLocale::c()));
+            row.append(value ? formatNumber(field, *value, decimals, QLocale::c()) : u"-"_s);
         }
         if (hasCost)
             row.append(bucket.cost ? bucket.cost->total.toString(2, 2) : u"-"_s);
@@ -251,7 +265,7 @@ Result<ExitCode> runComparison(const CommandContext &context, const StatsArgumen
                                     const QString &field) -> Result<CorrelationRequest::Side> {
         TRY_ASSIGN(const Tracker tracker, findTracker(trackers, name));
         TRY_ASSIGN(const QString key, field.isEmpty() ? Result(field) : findFieldKey(tracker, field));
-        return CorrelationRequest::Side{tracker.key, key};
+        return CorrelationRequest::Side{tracker.id, key};
     };
     TRY_ASSIGN(const auto first, sideOf(arguments.tracker, arguments.field));
     TRY_ASSIGN(const auto second, sideOf(arguments.comparedTracker, arguments.comparedField));
@@ -268,7 +282,6 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
 {
     TRY(checkDateRange(arguments.filter));
     TRY_ASSIGN(const auto store, context.openStore());
-    context.updateRecurringEntries(*store);
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const AccountSettings settings, store->settings());
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker));
@@ -288,9 +301,10 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
     const bool isSplit = arguments.bucketUnit.has_value();
     QJsonObject json;
     QStringList texts;
+    QStringList omissions;
+    bool isSmall = false;
     for (const QString &fieldKey : viewKeys(tracker)) {
-        const StatisticsRequest request{
-            tracker.key, period, arguments.bucketUnit, fieldKey, context.console.isJson(), arguments.label};
+        const StatisticsRequest request{tracker.id, period, arguments.bucketUnit, fieldKey, arguments.label};
         TRY_ASSIGN(const auto statistics, ReadingQuery(*reader).statistics(request, context.clock.now()));
         for (const auto &[reading, field, verdict] : statistics.irregularReadings) {
             const QString problem =
@@ -299,9 +313,11 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
                     : u"is lower than the previous one, so the consumption between them is unknown"_s;
             context.console.printWarning(
                 u"The reading of %1 %3. Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s
-                    .arg(reading.recordedAt.toRfc3339().left(hasTimeOfDay(reading.recordedAt) ? -1 : 10),
-                         reading.id.toString(), problem));
+                    .arg(reading.recordedAt.toString(), reading.id.toString(), problem));
         }
+        isSmall = statistics.overall.count <= ReadingQuery::maxExaminedEntries;
+        for (const Omission &omission : statistics.omissions)
+            omissions += toSingleLine(omissionText(tracker, omission, QLocale::c()));
         const QJsonObject part =
             statisticsJson(statistics, isSplit ? statistics.buckets : QList{statistics.overall});
         if (json.isEmpty())
@@ -310,11 +326,30 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
             json["otherKinds"_L1] = json["otherKinds"_L1].toArray() + part;
         texts += statisticsText(statistics, isSplit ? statistics.buckets : QList<Bucket>());
     }
+    if (isSmall) // Otherwise the search would cover only a part of the figures.
+        TRY(warnAboutUnlikelyEntries(context, *store, tracker.id));
+    omissions.removeDuplicates();
+    for (const QString &omission : std::as_const(omissions))
+        context.console.printWarning(omission);
     context.console.printResult(json, texts.join(u'\n'));
     return ExitCode::Success;
 }
 
 } // namespace
+
+Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const EntryStore &store,
+                                      const RecordId &trackerId)
+{
+    constexpr qsizetype maxWarnings = 10;
+    TRY_ASSIGN(auto unlikely, ReadingQuery(store).unlikelyEntries(trackerId));
+    // Statistics have their own warning about such meter readings.
+    unlikely.removeIf([](const UnlikelyEntry &other) { return other.value.isOutOfOrder(); });
+    for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size())))
+        context.console.printWarning(toSingleLine(
+            u"Entry of %1: %2 If so, run 'daybook-cli edit %3 --confirm'. Otherwise, edit or delete it."_s
+                .arg(entry.fields.recordedAt.toString(), value.question(QLocale::c()), entry.id.toString())));
+    return {};
+}
 
 void addStatsCommand(Command parent)
 {

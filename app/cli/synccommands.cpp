@@ -56,7 +56,6 @@ struct SyncRun
 {
     ServiceStatus status;
     QJsonArray faultHits;
-    std::optional<Error> serverTooOld; ///< kept here, because a later success clears the error in the status
     QueueSummary queue;
     RecordCounts entries;
     QList<InvalidRecord> invalidRecords;
@@ -91,8 +90,6 @@ Result<SyncRun> runUntilIdle(const CommandContext &context, const SyncArguments 
             u"%1: %2 sent, %3 received"_s.arg(status.isRepairing ? "Repairing"_L1 : "Syncing"_L1)
                 .arg(status.totalSent)
                 .arg(status.totalReceived));
-        if (status.lastErrorCode == clientcode::serverTooOld)
-            run.serverTooOld = Error{ErrorKind::Network, status.lastErrorDetail, status.lastErrorCode};
     });
     QObject::connect(&database, &Database::faultHit, &loop, [&](const FaultHit &hit) {
         run.faultHits.append(toJson(hit));
@@ -138,23 +135,8 @@ Result<SyncRun> syncOnce(const CommandContext &context, const SyncArguments &arg
     TRY_ASSIGN(const Account account, context.signedInAccount());
     TRY_ASSIGN(const auto store, context.openStore(account.id));
     // A failure must not prevent the sync, and the next run tries again.
-    const auto maintain = [&store] {
-        const auto isChanged = store->maintainDefinitions();
-        return isChanged && *isChanged;
-    };
-    maintain();
-    Result<SyncRun> result = runUntilIdle(context, arguments);
-    if (result && result->status.isPullComplete && arguments.faults.isEmpty() &&
-        (int{maintain()} + int{context.updateRecurringEntries(*store)}) > 0) {
-        const ServiceStatus first = result->status;
-        result = runUntilIdle(context, arguments);
-        if (result) {
-            result->status.totalSent += first.totalSent;
-            result->status.totalReceived += first.totalReceived;
-            result->status.repairCount += first.repairCount;
-            result->status.reuploadedCount += first.reuploadedCount;
-        }
-    }
+    std::ignore = store->shareSystemSettings();
+    const Result<SyncRun> result = runUntilIdle(context, arguments);
     context.notifyDataChanged();
     TRY_ASSIGN(SyncRun run, result);
     TRY_ASSIGN(run.queue, store->queueSummary());
@@ -200,8 +182,6 @@ Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
         if (!run.status.lastErrorDetail.isEmpty())
             console.printError({ErrorKind::Network, run.status.lastErrorDetail, run.status.lastErrorCode},
                                ExitCode::ChangesPending);
-        else if (run.serverTooOld)
-            console.printError(*run.serverTooOld, ExitCode::ChangesPending);
         return ExitCode::ChangesPending;
     }
     return run.queue.unfinished() > 0 ? ExitCode::NeedsAttention : ExitCode::Success;

@@ -2,10 +2,10 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sampledata.h"
 #include "app/cli/sharedoptions.h"
-#include "models/exchange/importwriter.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackertemplates.h"
 #include "sync/core/text.h"
+#include "sync/core/textsearch.h"
 
 #include <QRegularExpression>
 
@@ -21,7 +21,7 @@ rating5, or rating=Low,Medium,High. A new UNIT converts the display only.
 KIND is measurement, amount, daily-total or meter, and for a field also
 net-meter, which can run backward, or income.
 RANGE is [NAME=]MIN..MAX. Either limit can be empty, and NAME defaults to the
-first field. GOAL is 75, or 75,2026-01-01 to count the progress from that day.
+first field. GOAL is 75 to start today, or 75,2026-01-01 to start on that day.
 FORMULA is NAME[:UNIT[:DECIMALS]]=TEXT, such as 'BMI::1=Weight/Height^2'.
 TIMES is 07:30, 07:30,20:00,mon,thu for certain days, or 07:30,15 for a day of
 the month. An empty RANGE, GOAL, TEXT, VALUE or TIMES removes the setting.)";
@@ -55,7 +55,7 @@ struct TrackerOptions
     QStringList removedFields;
     QList<std::pair<QString, QString>> fieldKinds; ///< the name of a field, and its kind
     std::optional<int> spendingSign;
-    bool correctsUnits = false;
+    bool keepsEntries = false; ///< in a unit that their field no longer accepts
     QList<Target> targets;
     std::optional<QDate> targetStart; ///< a null date means for all time
     std::optional<PeriodUnit> targetPeriod;
@@ -67,6 +67,8 @@ struct TrackerOptions
     std::optional<int> monthStartDay;
     std::optional<QString> group;
     QStringList formulas;
+    QDate constantStart;
+    bool correctsConstants = false;
 };
 
 Result<Tracker> parseTemplate(const QString &text)
@@ -86,8 +88,9 @@ Result<TrackerOptions::Field> parseField(const QString &text)
     TrackerOptions::Field field{parts[0].trimmed()};
     if (field.name.isEmpty() || parts.size() > 3)
         return expectedError(u"NAME[:UNIT[:FORMAT]], such as Weight:kg:1"_s, text);
-    if (parts.size() > 1)
-        field.unit = parts[1].trimmed();
+    if (parts.size() > 1) {
+        TRY_ASSIGN(field.unit, parseUnit(parts[1]));
+    }
     if (parts.size() > 2)
         field.format = parts[2];
     if (field.format && !TrackerField().setFormat(*field.format))
@@ -193,6 +196,8 @@ void addDefinitionOptions(Command command, TrackerOptions &options)
     command.addChoiceOption("--spending", "SIGN", "The sign of money spent", options.spendingSign,
                             Choices<int>{{"positive", 1}, {"negative", -1}});
     command.addListOption("--target", "RANGE", "Set the target of a field", options.targets, parseTarget);
+    command.addOption("--target-from", "DATE", "The first day of the target, or always", options.targetStart,
+                      parseTargetStart);
     command.addChoiceOption("--per", "PERIOD", "The period of a total's target", options.targetPeriod,
                             Choices<PeriodUnit>{{"day", PeriodUnit::Day},
                                                 {"week", PeriodUnit::Week},
@@ -217,7 +222,7 @@ TrackerField *findField(Tracker &tracker, const QString &name)
 {
     TrackerField *match = nullptr;
     for (TrackerField &field : tracker.fields) {
-        if ((foldTrackerKey(field.name) == foldTrackerKey(name) ||
+        if ((foldCase(tracker.uniqueNameOf(field)) == foldCase(name) ||
              (field.key == name && name.contains(randomKeySeparator))) &&
             (!match || match->isHidden))
             match = &field;
@@ -235,7 +240,7 @@ Result<TrackerField *> findVisibleField(Tracker &tracker, const QString &name)
         return field;
     QStringList names;
     for (const TrackerField &field : tracker.visibleFields())
-        names += field.name;
+        names += tracker.uniqueNameOf(field);
     return invalidDefinition(
         u"The tracker has no field '%1'. Use one of these: %2."_s.arg(name, names.join(", "_L1)));
 }
@@ -259,16 +264,13 @@ Result<void> applyFieldOptions(Tracker &tracker, const TrackerOptions &options)
             tracker.addField({.key = {}, .name = option.name});
         TrackerField *field = findField(tracker, option.name);
         field->isHidden = false;
-        if (option.unit) {
-            field->unit = *option.unit;
-            field->disputedUnit.clear();
-        }
+        const QString oldUnit = field->displayUnit();
+        field->unit = option.unit.value_or(field->unit);
         if (option.format)
             field->setFormat(*option.format);
-        if (!options.correctsUnits && !field->accepts(field->unit))
-            return invalidDefinition(
-                u"'%1' is stored in %2, which cannot be converted to %3. If the numbers were meant as %3, add --correct-unit. Otherwise add another field."_s
-                    .arg(field->name, field->storedUnit, field->unit));
+        // The settings follow the new unit. If entries have the old one, checkEntryUnits() rejects the edit.
+        if (!field->accepts(oldUnit) && !options.keepsEntries)
+            TRY((UnitCorrection{field->key, oldUnit, field->displayUnit()}.applyTo(tracker)));
     }
     for (const auto &[name, kind] : options.fieldKinds) {
         TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, name));
@@ -288,35 +290,41 @@ Result<void> applyFieldOptions(Tracker &tracker, const TrackerOptions &options)
 }
 
 /// Parses \p text as a value of \p field. Empty text yields no value.
-Result<std::optional<Quantity>> parseOptionalValue(Console &console, const TrackerField &field,
-                                                   const QString &text)
+Result<std::optional<Quantity>> parseOptionalValue(const TrackerField &field, const QString &text)
 {
     if (text.isEmpty())
         return std::optional<Quantity>();
     TRY_ASSIGN(const Quantity value, parseValueArgument(field, text));
-    warnAboutStoredUnit(console, field, text);
     return std::optional(value);
 }
 
-Result<void> applyFormulas(Tracker &tracker, const QStringList &formulas)
+Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options)
 {
-    for (const QString &formula : formulas) {
+    for (const QString &formula : options.formulas) {
         TRY_ASSIGN(const TrackerOptions::Field option, parseField(formula.section(u'=', 0, 0)));
         if (const TrackerField *stored = findField(tracker, option.name); stored && !stored->isHidden)
             return invalidDefinition(
                 u"The tracker already has a field '%1'. Choose another name."_s.arg(option.name));
         QList<CalculatedField> &fields = tracker.calculatedFields;
-        auto field = std::ranges::find(fields, foldTrackerKey(option.name), [](const CalculatedField &other) {
-            return foldTrackerKey(other.name);
-        });
+        auto field = std::ranges::find(fields, foldCase(option.name),
+                                       [](const CalculatedField &other) { return foldCase(other.name); });
         if (field == fields.end())
             field = fields.insert(fields.cend(), {uniqueKey(u"formula"_s, systemRandom()), option.name});
         field->unit = option.unit.value_or(field->unit);
         field->decimals = option.format ? option.format->toInt() : field->decimals;
-        TRY_ASSIGN(field->formula,
-                   Calculator::parseFormula(tracker, field->key, formula.section(u'=', 1), QLocale::c()));
-        if (field->formula.isEmpty())
+        const QString text = formula.section(u'=', 1).trimmed();
+        if (text.isEmpty()) {
             fields.removeAt(field - fields.begin());
+            continue;
+        }
+        const CalculatedField before = *field;
+        TRY(Calculator::setFormula(tracker, before.key, text, QLocale::c(), options.constantStart));
+        const bool changesConstant =
+            !before.constants.isEmpty() && tracker.calculatedField(before.key)->constants != before.constants;
+        if (changesConstant && options.constantStart.isNull() && !options.correctsConstants)
+            return invalidDefinition(
+                u"'%1' has a value already. Add --from DATE if it has changed, or --correct if it was wrong."_s
+                    .arg(before.name));
     }
     for (const CalculatedField &field : std::as_const(tracker.calculatedFields)) {
         if (const QString problem = Calculator(tracker, field.key).problem(); !problem.isEmpty())
@@ -325,32 +333,34 @@ Result<void> applyFormulas(Tracker &tracker, const QStringList &formulas)
     return {};
 }
 
-Result<void> applyGoal(Console &console, Tracker &tracker, const QString &text)
+Result<void> applyGoal(Tracker &tracker, const QString &text, QDate today)
 {
     TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, {}));
     if (!isAveraged(tracker.aggregationOf(*field)))
         return invalidDefinition(
             u"Only a measurement has such a goal. For a total, use --target with a minimum."_s);
-    TRY_ASSIGN(const auto value, parseOptionalValue(console, *field, text.section(u',', 0, 0)));
-    TRY_ASSIGN(const QDate since, text.contains(u',') ? parseDate(text.section(u',', 1)) : QDate());
-    field->goal = value ? std::optional(Goal{*value, since}) : std::nullopt;
+    TRY_ASSIGN(const auto value, parseOptionalValue(*field, text.section(u',', 0, 0)));
+    const bool hasStart = text.contains(u',');
+    TRY_ASSIGN(const QDate start, hasStart ? parseDate(text.section(u',', 1)) : today);
+    if (const auto current = field->goal(); hasStart && current && current->value == value)
+        field->goals.removeLast(); // Only the start of the current goal changes.
+    field->setGoal(value, start);
     return {};
 }
 
 /// Returns \p tracker with the members that \p options sets. EntryStore::saveTracker() validates the result.
-Result<Tracker> withTrackerOptions(Console &console, Tracker tracker, const TrackerOptions &options)
+Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &options, QDate today)
 {
     TRY(applyFieldOptions(tracker, options));
     for (const TrackerOptions::Target &target : options.targets) {
         TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, target.field));
         TrackerField total = *field; // The target of a check mark is a number of days.
         total.type = total.type == FieldType::CheckMark ? FieldType::Number : total.type;
-        TRY_ASSIGN(field->minimum, parseOptionalValue(console, total, target.minimum));
-        TRY_ASSIGN(field->maximum, parseOptionalValue(console, total, target.maximum));
+        TRY_ASSIGN(field->minimum, parseOptionalValue(total, target.minimum));
+        TRY_ASSIGN(field->maximum, parseOptionalValue(total, target.maximum));
     }
     if (options.defaultValue) {
-        TRY_ASSIGN(tracker.defaultValue,
-                   parseOptionalValue(console, tracker.fields.first(), *options.defaultValue));
+        TRY_ASSIGN(tracker.defaultValue, parseOptionalValue(tracker.fields.first(), *options.defaultValue));
     }
     tracker.kind = options.kind.value_or(tracker.kind);
     tracker.targetPeriod = options.targetPeriod.value_or(tracker.targetPeriod);
@@ -360,57 +370,89 @@ Result<Tracker> withTrackerOptions(Console &console, Tracker tracker, const Trac
     tracker.monthStartDay = options.monthStartDay.value_or(tracker.monthStartDay);
     tracker.group = options.group.value_or(tracker.group);
     if (options.goal)
-        TRY(applyGoal(console, tracker, *options.goal));
-    TRY(applyFormulas(tracker, options.formulas));
+        TRY(applyGoal(tracker, *options.goal, today));
+    TRY(applyFormulas(tracker, options));
     return tracker;
 }
 
-/// Notifies the desktop application of a change, and prints the tracker \p key as it is stored now.
-Result<ExitCode> reportTracker(const CommandContext &context, const EntryStore &store, const QString &key)
+/// Returns the first day of the targets that differ between \p original and \p changed, or null for all time.
+QDate defaultTargetStart(const Tracker &original, const Tracker &changed, const Calendar &calendar,
+                         QDate today)
+{
+    for (const TrackerField &field : changed.fields) {
+        const TrackerField *old = original.field(field.key);
+        const auto oldMaximum = old ? old->maximum : std::nullopt;
+        const bool isChanged =
+            field.maximum != oldMaximum || (field.maximum && changed.targetPeriod != original.targetPeriod);
+        if (isChanged && !isAveraged(changed.aggregationOf(field))) // A budget covers whole periods.
+            return calendar.withMonthStart(changed.monthStartDay)
+                .period(changed.targetPeriod, today)
+                .range.from;
+    }
+    const bool hasHadTarget = std::ranges::any_of(original.fields, &TrackerField::hasHadTarget);
+    return hasHadTarget && original.latestEntryAt ? today : QDate();
+}
+
+/// Fails if \p changed cannot convert entries that \p original can.
+Result<void> checkEntryUnits(const EntryStore &store, const Tracker &original, const Tracker &changed)
+{
+    for (const TrackerField &field : changed.fields) {
+        const TrackerField *old = original.field(field.key);
+        if (!old || field.accepts(old->displayUnit()))
+            continue;
+        TRY_ASSIGN(const auto counts, store.unitCounts(original.id, field.key));
+        qint64 leftOut = 0;
+        for (const auto &[unit, count] : counts.asKeyValueRange())
+            leftOut += old->accepts(unit) && !field.accepts(unit) ? count : 0;
+        if (leftOut > 0)
+            return Error{
+                ErrorKind::InvalidArgument,
+                u"The values of '%1' in %2 cannot be converted to the new unit. If the numbers were meant in "
+                u"that unit, run "
+                "'daybook-cli tracker correct-unit'. To keep their unit and leave them out of all figures, add --keep-entries."_s
+                    .arg(field.name, formatEntryCount(leftOut)),
+                u"UNIT_QUESTION"_s};
+    }
+    return {};
+}
+
+/// Saves \p tracker, which can be new, with the members that \p options sets.
+Result<void> saveWithOptions(EntryStore &store, const Tracker &tracker, const TrackerOptions &options)
+{
+    TRY_ASSIGN(const AccountSettings settings, store.settings());
+    TRY_ASSIGN(const QDate today, store.today());
+    TRY_ASSIGN(const Tracker changed, withTrackerOptions(tracker, options, today));
+    if (!options.keepsEntries)
+        TRY(checkEntryUnits(store, tracker, changed));
+    return store.saveTracker(changed, options.targetStart.value_or(
+                                          defaultTargetStart(tracker, changed, Calendar(settings), today)));
+}
+
+/// Notifies the desktop application of a change, and prints the tracker \p id as it is stored now.
+Result<ExitCode> reportTracker(const CommandContext &context, const EntryStore &store, const RecordId &id)
 {
     context.notifyDataChanged();
     TRY_ASSIGN(const TrackerList trackers, store.trackers());
-    const Tracker tracker = trackers.forKey(key);
+    const Tracker tracker = trackers.forId(id);
     context.console.printResult(toJson(tracker), toText(tracker));
     return ExitCode::Success;
 }
 
-/// Saves the result of \p change for the tracker \p name.
+/// Calls \p change for the tracker \p name, and prints the result.
 Result<ExitCode> changeTracker(const CommandContext &context, const QString &name,
-                               const std::function<Result<Tracker>(Tracker)> &change)
+                               const std::function<Result<void>(EntryStore &, const Tracker &)> &change)
 {
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, name));
-    TRY_ASSIGN(const Tracker changed, change(tracker));
-    TRY(store->saveTracker(changed));
-    return reportTracker(context, *store, tracker.key);
-}
-
-Result<ExitCode> setArchived(const CommandContext &context, const QString &name, bool isArchived)
-{
-    return changeTracker(context, name, [isArchived](Tracker tracker) {
-        tracker.isArchived = isArchived;
-        return tracker;
-    });
+    TRY(change(*store, tracker));
+    return reportTracker(context, *store, tracker.id);
 }
 
 Result<qint64> countEntries(const EntryStore &store, const Tracker &tracker)
 {
-    TRY_ASSIGN(const auto ids, store.entryIds({.trackerKey = tracker.key}));
+    TRY_ASSIGN(const auto ids, store.entryIds({.trackerId = tracker.id}));
     return ids.size();
-}
-
-/// Adds \p entries in one transaction, so that an interrupted command adds none of them.
-Result<void> addAtomically(const CommandContext &context, AccountId account,
-                           const QList<EntryFields> &entries)
-{
-    QList<ImportedEntry> batch;
-    for (const EntryFields &fields : entries)
-        batch.append({fields});
-    TRY_ASSIGN(const auto writer, ImportWriter::open(context.paths.database(account), false));
-    TRY(writer->add(batch));
-    return writer->flush();
 }
 
 ExitCode reportSampleData(Console &console, qint64 trackerCount, qint64 entryCount)
@@ -435,14 +477,13 @@ Result<ExitCode> runTrackerAdd(const CommandContext &context, const TrackerOptio
                      u"The tracker '%1' already exists. Run 'daybook-cli tracker edit' to change it."_s.arg(
                          existing.first().name),
                      duplicateTrackerName};
-    Tracker definition = options.templateDefinition.value_or(Tracker::forKey(name));
+    Tracker definition = options.templateDefinition.value_or(Tracker{.fields = defaultTracker().fields});
     definition.name = name;
     if (!options.templateDefinition && !options.fields.isEmpty())
         definition.fields.clear();
-    TRY_ASSIGN(definition, withTrackerOptions(context.console, definition, options));
-    const Tracker tracker = newTracker(definition);
-    TRY(store->saveTracker(tracker));
-    return reportTracker(context, *store, tracker.key);
+    const Tracker tracker = newTracker(definition, context.clock.now());
+    TRY(saveWithOptions(*store, tracker, options));
+    return reportTracker(context, *store, tracker.id);
 }
 
 void addTrackerAddCommand(Command parent)
@@ -477,21 +518,9 @@ Result<ExitCode> runTrackerList(const CommandContext &context)
 
 Result<ExitCode> runTrackerEdit(const CommandContext &context, const TrackerOptions &options)
 {
-    TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const TrackerList trackers, store->trackers());
-    TRY_ASSIGN(const AccountSettings settings, store->settings());
-    TRY_ASSIGN(const Tracker tracker, findTracker(trackers, options.name));
-    TRY_ASSIGN(const Tracker changed, withTrackerOptions(context.console, tracker, options));
-    if (options.correctsUnits) {
-        TRY_ASSIGN(const QString key, store->correctUnits(changed));
-        return reportTracker(context, *store, key);
-    }
-    const bool hasHadTarget = std::ranges::any_of(tracker.fields, &TrackerField::hasHadTarget);
-    TRY(store->saveTracker(changed,
-                           options.targetStart.value_or(hasHadTarget && tracker.latestEntryAt
-                                                            ? Calendar(settings).dayAt(context.clock.now())
-                                                            : QDate())));
-    return reportTracker(context, *store, tracker.key);
+    return changeTracker(context, options.name, [&options](EntryStore &store, const Tracker &tracker) {
+        return saveWithOptions(store, tracker, options);
+    });
 }
 
 void addTrackerEditCommand(Command parent)
@@ -505,12 +534,12 @@ void addTrackerEditCommand(Command parent)
     addDefinitionOptions(command, options);
     command.addListOption("--rename-field", "OLD=NEW", "Rename a field", options.renamedFields,
                           parseRenaming);
-    command.addOption(
-        "--target-from", "DATE",
-        "The first day of a changed target, or always\n(default: today; always for the first target)",
-        options.targetStart, parseTargetStart);
-    command.addFlag("--correct-unit", "Keep the numbers in the new unit: 80 kg becomes 80 lb",
-                    options.correctsUnits);
+    const Option from =
+        command.addOption("--from", "DATE", "The first day of a changed constant, such as a height",
+                          options.constantStart, parseDate);
+    command.addFlag("--correct", "Replace the latest value of a constant instead", options.correctsConstants)
+        .excludes(from);
+    command.addFlag("--keep-entries", "Keep values that the new unit cannot convert", options.keepsEntries);
     command.addListOption("--remove-field", "NAME", "Hide a field and keep its values", options.removedFields,
                           parseText);
 }
@@ -521,13 +550,14 @@ struct TrackerNames
     QString otherName; ///< the new name, or the target of a merge
     QStringList fieldAssignments;
     std::optional<bool> removesDuplicates;
+    MergeAnswers answers;
 };
 
 Result<ExitCode> runTrackerRename(const CommandContext &context, const TrackerNames &arguments)
 {
-    return changeTracker(context, arguments.name, [&arguments](Tracker tracker) {
+    return changeTracker(context, arguments.name, [&arguments](EntryStore &store, Tracker tracker) {
         tracker.name = arguments.otherName.trimmed();
-        return tracker;
+        return store.saveTracker(tracker);
     });
 }
 
@@ -541,12 +571,12 @@ void addTrackerRenameCommand(Command parent)
 
 Result<ExitCode> runTrackerArchive(const CommandContext &context, const QString &name)
 {
-    return setArchived(context, name, true);
+    return changeTracker(context, name, &EntryStore::archiveTracker);
 }
 
 Result<ExitCode> runTrackerUnarchive(const CommandContext &context, const QString &name)
 {
-    return setArchived(context, name, false);
+    return changeTracker(context, name, &EntryStore::restoreTracker);
 }
 
 void addTrackerArchiveCommands(Command parent)
@@ -559,6 +589,34 @@ void addTrackerArchiveCommands(Command parent)
     addTrackerName(unarchive, unarchive.setHandler(runTrackerUnarchive));
 }
 
+/// Prints the questions that \p answers leaves open, and fails if there are any.
+Result<void> checkMergeAnswers(Console &console, const TrackerMapping &mapping, const MergeAnswers &answers)
+{
+    const TrackerMerge merge = TrackerMerge::of(mapping, answers, QLocale::c());
+    if (merge.openQuestions.isEmpty())
+        return {};
+    QJsonArray questions;
+    QString text;
+    for (const MergeQuestion &question : merge.openQuestions) {
+        questions.append(QJsonObject{{u"key"_s, question.key},
+                                     {u"subject"_s, question.subject},
+                                     {u"target"_s, question.targetText},
+                                     {u"source"_s, question.sourceText},
+                                     {u"allowsBoth"_s, question.allowsBoth}});
+        const QString key = toSingleLine(question.key);
+        text += u"%1\n  --keep %2=target  %3\n  --keep %2=source  %4\n"_s.arg(
+            toSingleLine(question.subject), key, toSingleLine(question.targetText),
+            toSingleLine(question.sourceText));
+        if (question.allowsBoth)
+            text += u"  --keep %1=both\n"_s.arg(key);
+    }
+    console.printResult({{u"questions"_s, questions}}, text);
+    return Error{
+        ErrorKind::InvalidArgument,
+        u"The settings of the trackers differ. Nothing was merged. Add one --keep option for each listed setting."_s,
+        u"MERGE_QUESTION"_s};
+}
+
 Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNames &arguments)
 {
     TRY_ASSIGN(const auto store, context.openStore());
@@ -568,23 +626,24 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
     TRY_ASSIGN(const qint64 count, countEntries(*store, source));
     TRY_ASSIGN(const TrackerMapping mapping,
                confirmMapping(TrackerMapping::propose(source, target), arguments.fieldAssignments));
-    TRY(mapping.check());
+    TRY(checkMergeAnswers(context.console, mapping, arguments.answers));
     TRY_ASSIGN(const auto duplicates,
-               arguments.removesDuplicates == false ? QList<RecordId>() : store->importedDuplicates(mapping));
+               arguments.removesDuplicates == false ? QList<RecordId>() : store->findDuplicates(mapping));
     if (!duplicates.isEmpty() && !arguments.removesDuplicates) {
         TRY_ASSIGN(const auto examples, readEntries(*store, duplicates.mid(0, 20)));
         for (const Entry &entry : examples)
             context.console.printDiagnostic(toLine(entry.toRecord(), trackers));
         return Error{
             ErrorKind::InvalidArgument,
-            u"Both trackers have imported %1 with the same content. Nothing was merged. Add --duplicates "
+            u"Both trackers have %1 with the same content. Nothing was merged. Add --duplicates "
             u"remove "
             u"to keep one copy of each, or add --duplicates keep."_s.arg(formatEntryCount(duplicates.size())),
             u"MERGE_QUESTION"_s};
     }
-    const auto merged = store->mergeTracker(mapping, duplicates);
+    const auto merged = store->mergeTracker(mapping, arguments.answers, duplicates);
     context.notifyDataChanged(); // A failed merge may have moved some entries.
     TRY(merged);
+    TRY(warnAboutUnlikelyEntries(context, *store, target.id));
     TRY_ASSIGN(const qint64 remaining, countEntries(*store, source));
     if (remaining > 0)
         context.console.printWarning(
@@ -609,15 +668,51 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
 void addTrackerMergeCommand(Command parent)
 {
     const Command command =
-        parent.addCommand("merge", "Move all entries to another tracker", {"Wieght Weight"},
+        parent.addCommand("merge", "Move all entries and settings to another tracker", {"Wieght Weight"},
                           "Fields are matched by name, and units are converted. Later entries for NAME\n"
-                          "go to TARGET.");
+                          "go to TARGET. If both trackers have the same name, give their ids.");
     TrackerNames &arguments = command.setHandler(runTrackerMerge, CommandKind::ChangesEntries);
     addTrackerName(command, arguments.name);
     command.addOption("TARGET", "", "The tracker that remains", arguments.otherName).required();
     addMapOption(command, arguments.fieldAssignments);
-    command.addChoiceOption("--duplicates", "ACTION", "For rows imported into both",
+    command.addHandledOption("--keep", "KEY=SIDE", "Keep a setting of the target, the source or both",
+                             [&arguments](const QString &text) -> Result<void> {
+                                 const Choices<MergeAnswer> sides{{"target", MergeAnswer::Target},
+                                                                  {"source", MergeAnswer::Source},
+                                                                  {"both", MergeAnswer::Both}};
+                                 TRY_ASSIGN(arguments.answers[text.section(u'=', 0, -2)],
+                                            parseChoice(sides, text.section(u'=', -1)));
+                                 return {};
+                             });
+    command.addChoiceOption("--duplicates", "ACTION", "For entries that both have",
                             arguments.removesDuplicates, Choices<bool>{{"remove", true}, {"keep", false}});
+}
+
+struct CombineArguments
+{
+    QString name;
+    QString field;
+    QString targetField;
+};
+
+Result<ExitCode> runCombineFields(const CommandContext &context, const CombineArguments &arguments)
+{
+    const auto combine = [&arguments](EntryStore &store, const Tracker &tracker) -> Result<void> {
+        TRY_ASSIGN(const QString fromKey, findFieldKey(tracker, arguments.field));
+        TRY_ASSIGN(const QString toKey, findFieldKey(tracker, arguments.targetField));
+        return store.combineFields(tracker, fromKey, toKey);
+    };
+    return changeTracker(context, arguments.name, combine);
+}
+
+void addCombineFieldsCommand(Command parent)
+{
+    const Command command = parent.addCommand("combine-fields", "Move the values of a field to another field",
+                                              {"Body \"Fat (2)\" Fat"});
+    CombineArguments &arguments = command.setHandler(runCombineFields, CommandKind::ChangesEntries);
+    addTrackerName(command, arguments.name);
+    command.addOption("FIELD", "", "The field to remove", arguments.field).required();
+    command.addOption("TARGET", "", "The field that remains", arguments.targetField).required();
 }
 
 struct TrackerDeleteArguments
@@ -652,6 +747,87 @@ void addTrackerDeleteCommand(Command parent)
     TrackerDeleteArguments &arguments = command.setHandler(runTrackerDelete, CommandKind::ChangesEntries);
     addTrackerName(command, arguments.name);
     command.addFlag("--yes", "Required if the tracker has entries", arguments.skipConfirmation);
+}
+
+/// Prefers a deleted tracker. A listed tracker is also found, so that an interrupted restore can be repeated.
+Result<Tracker> findTrackerToRestore(const TrackerList &trackers, const QString &name)
+{
+    QList<Tracker> matches;
+    QStringList ids;
+    for (const Tracker &tracker : trackers.all()) {
+        const bool isNamed =
+            foldCase(tracker.name) == foldCase(name) || tracker.id == RecordId::fromString(name);
+        if (isNamed && tracker.state == TrackerState::Deleted) {
+            matches += tracker;
+            ids += tracker.id.toString();
+        }
+    }
+    if (matches.size() > 1)
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"Several deleted trackers are named '%1'. Use one of these ids, of which the last is the newest: %2."_s
+                .arg(name, ids.join(", "_L1)),
+            u"AMBIGUOUS_TRACKER"_s};
+    return matches.isEmpty() ? findTracker(trackers, name) : matches.first();
+}
+
+/// Returns the time at which this device has last seen \p tracker become deleted, if it still knows that.
+Result<std::optional<Instant>> deletionTime(const EntryStore &store, const Tracker &tracker)
+{
+    TRY_ASSIGN(const auto revisions, store.revisions(tracker.id));
+    TrackerState later = tracker.state;
+    for (const Revision &revision : revisions) {
+        const TrackerState state = Tracker::from({trackerCollection(), tracker.id, revision.fields}).state;
+        if (std::exchange(later, state) == TrackerState::Deleted && state != TrackerState::Deleted)
+            return std::optional(revision.replacedAt);
+    }
+    return std::optional<Instant>();
+}
+
+struct TrackerRestoreArguments
+{
+    QString name;
+    bool includesEntries = false;
+};
+
+Result<ExitCode> runTrackerRestore(const CommandContext &context, const TrackerRestoreArguments &arguments)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const Tracker tracker, findTrackerToRestore(trackers, arguments.name));
+    TRY_ASSIGN(const auto deleted, store->deletedRecords(entryCollection().name));
+    TRY_ASSIGN(const auto deletedAt, deletionTime(*store, tracker));
+    QList<RecordId> earlierIds;
+    QList<RecordId> ids;
+    for (const DeletedRecord &record : deleted) {
+        if (EntryFields::from(record.revision.fields).trackerId == tracker.id)
+            (record.revision.replacedAt >= deletedAt ? ids : earlierIds) += record.id;
+    }
+    const qint64 count = arguments.includesEntries ? ids.size() : 0;
+    TRY(store->restoreTracker(tracker));
+    const auto restored = count > 0 ? store->restoreEntries(ids) : Result<void>();
+    context.notifyDataChanged();
+    TRY(restored);
+    QString text = u"Restored %1 and %2.\n"_s.arg(toSingleLine(tracker.title()), formatEntryCount(count));
+    if (!earlierIds.isEmpty())
+        text += u"Deleted before the tracker: %1; see 'daybook-cli undelete'.\n"_s.arg(
+            formatEntryCount(earlierIds.size()));
+    if (count < ids.size())
+        text +=
+            u"Repeat the command with --with-entries to restore %1.\n"_s.arg(formatEntryCount(ids.size()));
+    context.console.printResult({{u"restored"_s, count}, {u"remaining"_s, ids.size() - count}}, text);
+    return ExitCode::Success;
+}
+
+void addTrackerRestoreCommand(Command parent)
+{
+    const Command command = parent.addCommand(
+        "restore", "Restore a deleted tracker with its settings and rules", {"Weight --with-entries"},
+        "--with-entries restores all entries of the tracker that 'deleted' lists,\n"
+        "including those that were deleted before the tracker.");
+    TrackerRestoreArguments &arguments = command.setHandler(runTrackerRestore, CommandKind::ChangesEntries);
+    addTrackerName(command, arguments.name);
+    command.addFlag("--with-entries", "Also restore its recently deleted entries", arguments.includesEntries);
 }
 
 Result<std::optional<Qt::DayOfWeek>> parseWeekStart(const QString &text)
@@ -715,6 +891,19 @@ void addSettingsCommand(Command parent)
                       arguments.timeZone, parseTimeZone);
 }
 
+Result<void> saveSampleData(EntryStore &store, const SampleData &sample)
+{
+    for (const Tracker &tracker : sample.trackers)
+        TRY(store.saveTracker(tracker));
+    TRY_ASSIGN(const TrackerList trackers, store.trackers());
+    QList<CheckedEntry> entries;
+    for (const EntryFields &draft : sample.entries) {
+        TRY_ASSIGN(const CheckedEntry entry, checkEntry(draft, trackers.forId(draft.trackerId)));
+        entries += entry;
+    }
+    return store.addEntries(entries);
+}
+
 Result<ExitCode> runSampleData(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
@@ -725,27 +914,15 @@ Result<ExitCode> runSampleData(const CommandContext &context)
 
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     const SampleData sample = createSampleData(context.clock.now());
-    QList<RecordChange> definitions;
-    qsizetype usedCount = 0;
-    for (const Tracker &definition : sample.trackers) {
-        const Tracker stored = trackers.forKey(definition.key);
-        // The record remains after the user has renamed, merged or deleted the tracker.
-        if (stored.record)
-            return reportSampleData(context.console, 0, 0);
-        usedCount += stored.latestEntryAt ? 1 : 0;
-        definitions += definition.toChanges();
-        definitions += definition.settingChanges();
-    }
-    if (trackers.listed().size() > usedCount)
+    // The record remains after the user has renamed, merged or deleted the tracker.
+    if (trackers.forId(sample.trackers.first().id).record)
+        return reportSampleData(context.console, 0, 0);
+    if (!trackers.listed().isEmpty())
         return Error{ErrorKind::Rejected, u"Sample data can only be added to an empty account. Use --data "
                                           "with a new folder to try it."_s};
-    // The definitions are written last. If only the entries exist, an earlier run was interrupted.
-    if (usedCount == 0)
-        TRY(addAtomically(context, store->account().id, sample.entries));
-    TRY(store->apply(MutationKind::BulkInsert, definitions));
+    TRY(store->transaction([&] { return saveSampleData(*store, sample); }));
     context.notifyDataChanged();
-    return reportSampleData(context.console, sample.trackers.size(),
-                            usedCount == 0 ? sample.entries.size() : 0);
+    return reportSampleData(context.console, sample.trackers.size(), sample.entries.size());
 }
 
 } // namespace
@@ -758,10 +935,13 @@ void addTrackerCommands(Command parent)
     tracker.addCommand("list", "List the trackers and their fields", {"--json"}).setHandler(runTrackerList);
     addTrackerEditCommand(tracker);
     addTrackerSettingCommands(tracker);
+    addTrackerUnitCommand(tracker);
+    addCombineFieldsCommand(tracker);
     addTrackerRenameCommand(tracker);
     addTrackerMergeCommand(tracker);
     addTrackerArchiveCommands(tracker);
     addTrackerDeleteCommand(tracker);
+    addTrackerRestoreCommand(tracker);
 }
 
 void addSetupCommands(Command parent)

@@ -3,6 +3,7 @@
 #include "app/controllers/accountsession.h"
 #include "app/controllers/backupscheduler.h"
 #include "app/profile/automaticbackup.h"
+#include "app/profile/restore.h"
 #include "sync/widgets/support/savefiledialog.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/backup/restoredialog.h"
@@ -115,6 +116,8 @@ void BackupController::openRestoreDialog()
         listCopies(m_paths.databasePath(), AutomaticBackup(m_paths, m_session.account()).ownFolder()),
         &m_window);
     m_restoreDialog.reset(dialog);
+    if (const auto trackers = m_session.store().trackers())
+        dialog->setTrackers(*trackers);
     connect(dialog, &RestoreDialog::restoreRequested, this,
             [this, dialog](const RestoreRequest &request) { restore(request, dialog); });
     connect(dialog, &RestoreDialog::stopRequested, &m_jobs, &JobQueue::cancelAll);
@@ -126,13 +129,19 @@ void BackupController::restore(const RestoreRequest &request, RestoreDialog *dia
     m_jobs.cancelAll(); // Only an outdated preview can be running.
     const QPointer<RestoreDialog> receiver(dialog);
     m_jobs.run([database = m_session.store().handle(),
-                request](const Progress &progress) { return restoreBackup(database, request, progress); },
-               [this, receiver, isPreview = request.isPreview](const Result<RestoreReport> &report,
-                                                               bool isCanceled) {
+                request](const Progress &progress) { return restoreAccount(database, request, progress); },
+               [this, receiver, isPreview = request.isPreview,
+                path = request.path](const Result<RestoreReport> &report, bool isCanceled) {
                    if (!isPreview)
                        reload();
-                   if (receiver && !(isPreview && isCanceled))
+                   if (!receiver || (isPreview && isCanceled))
+                       return;
+                   if (!report && report.error().code == storecode::tooOld) {
+                       m_restoreDialog.reset();
+                       Q_EMIT conversionRequested(path);
+                   } else {
                        receiver->setResult(report);
+                   }
                },
                [receiver](const Progress::Value &progress) {
                    if (receiver)

@@ -30,6 +30,8 @@ public:
 Q_SIGNALS:
     /// Emitted after lost records were restored into the local-only account, which may not be current.
     void localRecordsRestored();
+    /// Emitted if the file at \p path, which the user wants to restore, has the format of an earlier version.
+    void conversionRequested(const QString &path);
 
 private:
     bool isBusy() const;

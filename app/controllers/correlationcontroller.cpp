@@ -25,7 +25,7 @@ CorrelationController::CorrelationController(DatabaseHandle database, MainWindow
 void CorrelationController::openDialog()
 {
     m_dialog.reset(new CorrelationDialog(*m_database.clock, m_window.state(),
-                                         m_window.pages().currentTrackerKey(), &m_window));
+                                         m_window.pages().currentTrackerId(), &m_window));
     connect(m_dialog.get(), &CorrelationDialog::requestChanged, this, &CorrelationController::load);
     connect(m_dialog.get(), &QDialog::finished, &m_jobs, &JobQueue::abandonAll);
     connect(m_dialog.get(), &CorrelationDialog::reportRequested, this, [this] {

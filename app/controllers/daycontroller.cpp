@@ -2,13 +2,15 @@
 
 #include "app/controllers/entrycontroller.h"
 #include "models/items/datetimeformat.h"
-#include "models/store/recurringentries.h"
+#include "models/store/entrystore.h"
+#include "sync/core/textsearch.h"
 #include "ui/chart/habitcalendar.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/entries/daygriddialog.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/trackers/trackerdialog.h"
 
 #include <QAction>
 
@@ -34,14 +36,14 @@ bool DayController::hasUnsavedEdit() const
 
 Tracker DayController::currentTracker() const
 {
-    return m_window.state().trackers().forKey(m_window.pages().currentTrackerKey().value_or(QString()));
+    return m_window.state().trackers().forId(m_window.pages().currentTrackerId().value_or(RecordId()));
 }
 
 /// Returns the newest \p limit entries of \p days, oldest first.
 Result<QList<Entry>> DayController::entriesIn(const Tracker &tracker, const DateRange &days, int limit) const
 {
     TRY_ASSIGN(QList<Entry> entries,
-               m_store.entries({.trackerKey = tracker.key,
+               m_store.entries({.trackerId = tracker.id,
                                 .from = days.from,
                                 .to = days.to,
                                 .dayStartHour = m_window.state().calendar().dayStartHour()},
@@ -60,11 +62,14 @@ void DayController::openGrid()
     };
     m_grid.reset(
         new DayGridDialog(tracker, calendar, calendar.dayAt(m_store.handle().clock->now()), read, &m_window));
-    connect(m_grid.get(), &DayGridDialog::saveRequested, this, [this](const QList<EntryFields> &entries) {
+    connect(m_grid.get(), &DayGridDialog::saveRequested, this, [this](const QList<CheckedEntry> &entries) {
         if (const auto added = m_store.addEntries(entries); !added)
             return m_grid->showError(added.error());
         m_grid->accept();
-        m_window.pages().entryPage().revealEntries(entries);
+        QList<EntryFields> fields;
+        for (const CheckedEntry &entry : entries)
+            fields += entry.fields();
+        m_window.pages().entryPage().revealEntries(fields);
         m_window.showUndoable(tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
     });
     m_grid->open();
@@ -75,18 +80,16 @@ void DayController::check(QDate day)
     const Tracker tracker = currentTracker();
     const TrackerField field = tracker.visibleFields().constFirst();
     const OffsetDateTime now = withLocalOffset(m_store.handle().clock->now());
-    EntryFields entry{.value = {},
-                      .recordedAt =
-                          m_window.state().calendar().dayOf(now) == day ? now : dateWithoutTime(day),
-                      .trackerKey = tracker.key,
-                      .note = {},
+    const bool isToday = m_window.state().calendar().dayOf(now) == day;
+    EntryFields draft{.recordedAt = isToday ? EntryTime(now) : EntryTime(day),
                       .label = m_window.pages().entryPage().labelFilter().value_or(QString())};
-    m_entries.applyEdit(1, [&](EntryStore &store) -> Result<void> {
-        TRY(tracker.setValue(entry, field.key,
-                             field.type == FieldType::CheckMark ? *Decimal::fromThousandths(1000)
-                                                                : tracker.defaultValue));
-        return store.addEntries({entry});
-    });
+    draft.setValue(field.key, field.type == FieldType::CheckMark
+                                  ? field.displayed(*Decimal::fromThousandths(1000))
+                                  : tracker.defaultValue);
+    const auto entry = checkEntry(draft, tracker);
+    if (!entry)
+        return m_window.showWarning(TrackerDialog::describe(entry.error()));
+    m_entries.applyEdit(1, [&entry](EntryStore &store) { return store.addEntries({*entry}); });
 }
 
 /// Deletes the last entry that checks \p day. Asks first if that entry has more than the check.
@@ -100,26 +103,30 @@ void DayController::uncheck(QDate day)
     if (!entries)
         return m_window.showError(entries.error());
     entries->removeIf([&](const Entry &entry) {
-        return tracker.valueOf(entry.fields, field.key).value_or(Quantity()).number <= Decimal() ||
-               (label && foldTrackerKey(entry.fields.label) != foldTrackerKey(*label));
+        return entry.fields.value(field.key).value_or(Quantity()).number <= Decimal() ||
+               (label && foldCase(entry.fields.label) != foldCase(*label));
     });
     if (entries->isEmpty())
         return;
     const Entry last = entries->last();
-    if (!last.fields.note.isEmpty() || last.fields.values.size() + int{last.fields.value.has_value()} > 1)
+    if (!last.fields.note.isEmpty() || last.fields.values.size() > 1)
         return m_entries.confirmDeletion(last);
     m_entries.applyUndoable(
-        1, [&last](EntryStore &store) { return RecurringEntries::remove(store, {last.id}); },
+        1, [&last](EntryStore &store) { return store.remove(QList{last.id}); },
         tr("The entry of %1 was deleted.").arg(QLocale().toString(day, dateFormat(QLocale()))));
 }
 
 void DayController::skip(QDate day, bool isSkipped)
 {
-    Tracker original = currentTracker();
-    Tracker edited = original;
-    (isSkipped ? edited : original).skippedDays = {day};
-    (isSkipped ? original : edited).skippedDays.clear();
-    m_entries.applyEdit(1, [&](EntryStore &store) { return store.saveTrackerSettings(original, edited); });
+    m_entries.applyEdit(1, [&](EntryStore &store) -> Result<void> {
+        TRY_ASSIGN(const TrackerList trackers, store.trackers()); // The window may lack the previous skip.
+        Tracker tracker = trackers.forId(currentTracker().id);
+        if (isSkipped)
+            tracker.skippedDays.insert(day);
+        else
+            tracker.skippedDays.remove(day);
+        return store.saveTracker(tracker);
+    });
 }
 
 } // namespace daybook

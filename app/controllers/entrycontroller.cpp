@@ -1,7 +1,6 @@
 #include "app/controllers/entrycontroller.h"
 
 #include "app/controllers/accountsession.h"
-#include "models/store/recurringentries.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
@@ -43,15 +42,18 @@ QString revertedText(const QList<RecordChange> &changes, const TrackerList &trac
     const auto count = static_cast<int>(std::ranges::count_if(changes, isEntry));
     if (count == 0) {
         const RecordChange &change = changes.first();
-        const auto tracker = Tracker::from(change.before.value_or(Fields()));
-        if (change.collection == trackerSettingCollection().name)
+        if (change.collection == trackerSettingCollection().name ||
+            change.collection == recurrenceCollection().name)
             return EntryController::tr("The settings of the tracker were changed back.");
-        if (change.collection != trackerCollection().name || !tracker)
+        if (change.collection != trackerCollection().name)
             return EntryController::tr("The settings were changed back.");
-        const bool isRemoved = tracker->isHidden && !trackers.forKey(tracker->key).latestEntryAt;
+        const Tracker tracker = Tracker::from(
+            {trackerCollection(), change.id, change.before.value_or(change.after.value_or(Fields()))});
+        const bool isRemoved =
+            (!change.before || tracker.isRemoved()) && !trackers.forId(tracker.id).latestEntryAt;
         return (isRemoved ? EntryController::tr("The tracker “%1” was removed.")
                           : EntryController::tr("The previous state of the tracker “%1” was restored."))
-            .arg(tracker->title());
+            .arg(tracker.title());
     }
     const RecordChange &change = *std::ranges::find_if(changes, isEntry);
     if (count > 1)
@@ -137,10 +139,11 @@ void EntryController::connectForms()
             });
     connect(&pages, &PageArea::quickAddRequested, this, &EntryController::addFromOverview);
     connect(&m_window.browser().detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
-            [this](const RecordEdit &edit) {
-                if (reportIfFailed(store().update(edit)))
+            [this](const Record &current, const Revision &revision) {
+                if (reportIfFailed(store().restoreRevision(current, revision)))
                     m_window.message().clear();
             });
+    connect(&m_window.browser(), &EntryBrowser::keepRequested, this, &EntryController::confirmEntries);
     const FailureSummary *failures = &m_window.browser().failureSummary();
     connect(failures, &FailureSummary::retryCauseRequested, this, &EntryController::retryRejectedChanges);
     connect(failures, &FailureSummary::discardCauseRequested, this, &EntryController::discardRejectedChanges);
@@ -160,14 +163,16 @@ void EntryController::connectEntryActions()
             });
     connect(
         actions, &EntryActions::unitCorrectionRequested, this,
-        [this](const QList<RecordId> &ids, const Tracker &tracker, const QString &key, const QString &unit) {
-            applyEdit(ids.size(),
-                      [=](EntryStore &target) { return target.correctUnit(ids, tracker, key, unit); });
+        [this](const QList<RecordId> &ids, const Tracker &tracker, const QList<UnitCorrection> &corrections) {
+            applyUndoable(
+                ids.size(),
+                [=](EntryStore &target) { return target.correctUnits(tracker, corrections, ids); },
+                tr("The unit was corrected."));
         });
     connect(actions, &EntryActions::retryRequested, this,
             [this](const RecordId &id) { reportIfFailed(m_session.database().retry(id)); });
     connect(actions, &EntryActions::undoDeletionRequested, this,
-            [this](const RecordId &id) { reportIfFailed(RecurringEntries::undoDeletions(store(), {id})); });
+            [this](const RecordId &id) { reportIfFailed(store().restoreEntries({id})); });
     connect(actions, &EntryActions::sendAsNewRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().sendAsNew(id)); });
     connect(actions, &EntryActions::discardRequested, this,
@@ -226,23 +231,23 @@ void EntryController::showStopped()
         m_window.showSuccess(text);
 }
 
-void EntryController::addFromForm(const EntryFields &fields)
+void EntryController::addFromForm(const CheckedEntry &entry)
 {
     EntryPage &page = m_window.pages().entryPage();
-    const auto id = store().addEntry(fields, page.form().trackerToSave());
+    const auto id = store().addEntry(entry, page.form().trackerToSave());
     if (!reportIfFailed(id, page.form()))
         return;
     m_window.message().clear();
     m_window.undoKeys().routeToWindow();
-    page.showPeriodOf({fields});
+    page.showPeriodOf({entry.fields()});
     if (!page.finishAdding(*id))
         m_window.showSuccess(tr("The entry was saved, but the current filter hides it."));
 }
 
-void EntryController::addFromOverview(const EntryFields &fields)
+void EntryController::addFromOverview(const CheckedEntry &entry)
 {
     OverviewPage &page = *m_window.pages().overviewPage();
-    if (!reportIfFailed(store().addEntry(fields), page))
+    if (!reportIfFailed(store().addEntry(entry), page))
         return;
     m_window.message().clear();
     page.entryAdded();
@@ -256,13 +261,12 @@ void EntryController::openEditor(const Entry &entry, bool isMeterReplaced)
     auto *editor =
         new EntryEditDialog(entry, m_window.state().trackers(), this, *store().handle().clock, &m_window);
     m_editor.reset(editor);
-    connect(editor, &EntryEditDialog::saveRequested, this, [this, editor](const RecordEdit &edit) {
-        if (!reportIfFailed(store().editEntry(edit, editor->inputs().trackerToSave()), *editor))
+    connect(editor, &EntryEditDialog::saveRequested, this, [this, editor, entry](const CheckedEntry &edited) {
+        if (!reportIfFailed(store().editEntry(entry, edited, editor->inputs().trackerToSave()), *editor))
             return;
         m_window.message().clear();
-        if (const EntryFields saved = EntryFields::from(edit.fields);
-            saved.recordedAt != EntryFields::from(edit.base).recordedAt)
-            m_window.pages().entryPage().showPeriodOf({saved});
+        if (edited.fields().recordedAt != entry.fields.recordedAt)
+            m_window.pages().entryPage().showPeriodOf({edited.fields()});
         editor->accept();
     });
     editor->open();
@@ -277,10 +281,6 @@ void EntryController::openConflictDialog(const RecordConflict &conflict)
     auto *dialog = new ConflictDialog(conflict, m_window.state().trackers(), &m_window);
     m_conflictDialog.reset(dialog);
     connect(dialog, &ConflictDialog::resolveRequested, this, &EntryController::resolveConflict);
-    connect(dialog, &ConflictDialog::separationRequested, this, [this](const RecordId &id) {
-        applyEdit(BulkEditJob::maxSynchronousEntries + 1,
-                  [id](EntryStore &target) { return target.separateTracker(id); });
-    });
     connect(dialog, &ConflictDialog::resolveAllRequested, this, &EntryController::resolveAllConflicts);
     dialog->open();
     dialog->setConflictCount(m_window.state().status().entryCounts.conflicts);
@@ -311,15 +311,22 @@ void EntryController::resolveAllConflicts(KeptVersion kept)
 void EntryController::deleteEntries(const QList<RecordId> &ids)
 {
     applyUndoable(
-        ids.size(), [ids](EntryStore &target) { return RecurringEntries::remove(target, ids); },
+        ids.size(), [ids](EntryStore &target) { return target.remove(ids); },
         tr("%Ln entry(s) moved to Recently Deleted.", nullptr, static_cast<int>(ids.size())));
+}
+
+void EntryController::confirmEntries(const QList<RecordId> &ids)
+{
+    applyUndoable(
+        ids.size(), [ids](EntryStore &target) { return target.confirmEntries(ids); },
+        tr("%Ln entry(s) kept as correct.", nullptr, static_cast<int>(ids.size())));
 }
 
 void EntryController::setPaymentKind(PaymentKind kind)
 {
     const QList<RecordId> ids = m_window.browser().table().selectedIds();
     const Tracker tracker =
-        m_window.state().trackers().forKey(m_window.pages().currentTrackerKey().value_or(QString()));
+        m_window.state().trackers().forId(m_window.pages().currentTrackerId().value_or(RecordId()));
     const auto count = static_cast<int>(ids.size());
     applyUndoable(
         ids.size(),
@@ -355,10 +362,12 @@ void EntryController::revert(UndoHistory::Direction direction)
     const UndoState state = store().undoState();
     // The edit composes the text, because that reads every change.
     const auto text = std::make_shared<QString>();
-    const auto edit = [direction, isUndo, text, trackers = m_window.state().trackers(),
+    const auto edit = [direction, isUndo, text,
                        locale = m_window.locale()](EntryStore &target) -> Result<void> {
         const QList<RecordChange> changes = target.changesToRevert(direction);
         TRY(isUndo ? target.undo() : target.redo());
+        TRY_ASSIGN(const TrackerList trackers,
+                   target.trackers()); // The window may not have a new tracker yet.
         *text = revertedText(changes, trackers, locale);
         return {};
     };
@@ -415,7 +424,7 @@ void EntryController::loadDeletedEntries()
 void EntryController::restoreEntries(const QList<RecordId> &ids)
 {
     applyEdit(
-        ids.size(), [ids](EntryStore &target) { return RecurringEntries::undoDeletions(target, ids); },
+        ids.size(), [ids](EntryStore &target) { return target.restoreEntries(ids); },
         [this, count = ids.size()](const Result<void> &result) {
             if (!m_deletedDialog) {
                 reportIfFailed(result);
@@ -472,13 +481,13 @@ void EntryController::applyEdit(qsizetype entryCount, const BulkEditJob::Edit &e
     m_session.updateViewState();
 }
 
-QStringList EntryController::labels(const QString &key) const
+QStringList EntryController::labels(const RecordId &trackerId) const
 {
-    const auto found = recentLabels(store(), key, maxLabelSuggestions);
+    const auto found = recentLabels(store(), trackerId, maxLabelSuggestions);
     return found ? *found : QStringList();
 }
 
-AdjacentEntries EntryController::adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+AdjacentEntries EntryController::adjacentEntries(const Tracker &tracker, const EntryTime &time,
                                                  const RecordId &excludedId) const
 {
     const auto found = store().adjacentEntries(tracker, time, excludedId);

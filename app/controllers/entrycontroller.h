@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/jobs/bulkeditjob.h"
-#include "models/statistics/payment.h"
+#include "models/tracker/payment.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/entries/entryactions.h"
 #include "ui/presentation/largelist.h"
@@ -55,11 +55,13 @@ public:
     void confirmDiscard(const RecordId &id);
     /// Asks whether to delete \p entry, and then deletes it.
     void confirmDeletion(const Entry &entry) { m_entryActions.confirmDeletion({entry}); }
+    /// Records that the user keeps the unlikely values of the entries \p ids, and offers to undo that.
+    void confirmEntries(const QList<RecordId> &ids);
     /// Runs \p edit like applyEdit(), and then confirms it with \p text and an Undo button.
     void applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text);
 
-    QStringList labels(const QString &key) const override;
-    AdjacentEntries adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+    QStringList labels(const RecordId &trackerId) const override;
+    AdjacentEntries adjacentEntries(const Tracker &tracker, const EntryTime &time,
                                     const RecordId &excludedId) const override;
 
 Q_SIGNALS:
@@ -72,8 +74,8 @@ private:
     void connectWindowActions();
     void connectBulkEdit();
 
-    void addFromForm(const EntryFields &fields);
-    void addFromOverview(const EntryFields &fields);
+    void addFromForm(const CheckedEntry &entry);
+    void addFromOverview(const CheckedEntry &entry);
     void openEditor(const Entry &entry, bool isMeterReplaced);
     void openConflictDialog(const RecordConflict &conflict);
     void resolveConflict(const ConflictResolution &resolution);

@@ -113,7 +113,7 @@ void ImportExportController::openImportDialog(const QString &path, const QString
         return;
     auto *dialog = new ImportDialog(path, m_window.state().trackers(), &m_window);
     m_importDialog.reset(dialog);
-    dialog->setPreferredTracker(m_window.browser().filter().trackerKey.value_or(QString()));
+    dialog->setPreferredTracker(m_window.browser().filter().trackerId.value_or(RecordId()));
     if (path.isEmpty())
         dialog->setText(text);
     connect(dialog, &ImportDialog::importRequested, this, &ImportExportController::startImport);
@@ -165,8 +165,8 @@ void ImportExportController::finishImport(const ImportReport &report)
         recordUndo(report);
     if (!report.isWritten || report.importedCount() == 0)
         return;
-    if (!report.series.isEmpty() && !report.series.first().tracker.key.isEmpty())
-        Q_EMIT imported(report.series.first().tracker.key);
+    if (!report.series.isEmpty())
+        Q_EMIT imported(report.series.first().tracker.id);
     QList<EntryFields> entries = report.oldestEntries.values();
     entries += report.newestEntries.values();
     m_window.pages().entryPage().revealEntries(entries);
@@ -191,7 +191,8 @@ void ImportExportController::chooseExportScope()
     EntryBrowser &browser = m_window.browser();
     const EntryFilter filter = browser.filter();
     const QList<RecordId> selectedIds = browser.table().selectedIds();
-    const bool isFiltered = filter != EntryFilter{.dayStartHour = filter.dayStartHour};
+    const bool isFiltered =
+        filter != EntryFilter{.dayStartHour = filter.dayStartHour, .trackers = filter.trackers};
     if (!isFiltered && selectedIds.isEmpty() && browser.order() == EntryOrder()) {
         chooseExportFile({});
         return;

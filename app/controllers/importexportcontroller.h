@@ -38,7 +38,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted after an import has changed entries of the tracker \p key, which can be new.
-    void imported(const QString &key);
+    void imported(const daybook::RecordId &key);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

@@ -1,87 +1,99 @@
 #include "app/controllers/recurrencecontroller.h"
 
-#include "app/controllers/accountsession.h"
-#include "models/items/datetimeformat.h"
-#include "ui/mainwindow/bannerarea.h"
+#include "app/controllers/entrycontroller.h"
+#include "models/store/entrystore.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/presentation/errortext.h"
+#include "ui/trackers/dueitemdialog.h"
 #include "ui/trackers/recurrenceeditdialog.h"
 #include "ui/trackers/recurrencelistdialog.h"
-#include "ui/widgets/prompts.h"
 
 #include <QAction>
 
 namespace daybook {
 
-RecurrenceController::RecurrenceController(AccountSession &session, MainWindow &window, QObject *parent)
+RecurrenceController::RecurrenceController(EntryStore &store, MainWindow &window, EntryController &entries,
+                                           QObject *parent)
     : QObject(parent),
-      m_session(session),
+      m_store(store),
       m_window(window),
-      m_schedule({.delay = Milliseconds(500)})
+      m_entries(entries)
 {
-    using enum RecurringEntries::Answer;
     connect(window.windowActions().recurringEntries, &QAction::triggered, this,
             &RecurrenceController::openList);
-    connect(&window.banners(), &BannerArea::recurringAnswered, this, [this](bool creates) {
-        m_window.banners().setRecurringQuestion({});
-        update(creates ? Create : Skip);
-    });
-    connect(&m_schedule, &RefreshScheduler::due, this, [this] {
-        // During a download, an entry may be missing only because it has not arrived yet.
-        if (m_jobs.isBusy() || m_window.state().status().service.receivedCount > 0)
-            m_schedule.schedule();
-        else
-            update(None);
-    });
-    connect(&window.state(), &AccountState::trackersChanged, this, &RecurrenceController::scheduleUpdate);
-    connect(&session, &AccountSession::recordsChanged, this, &RecurrenceController::scheduleUpdate);
-    scheduleUpdate();
+    connect(&window.pages(), &PageArea::dueCommandChosen, this, &RecurrenceController::run);
 }
 
-void RecurrenceController::scheduleUpdate()
+QDate RecurrenceController::today() const
 {
-    if (m_window.state().trackers().recurrences().isEmpty())
-        m_window.banners().setRecurringQuestion({});
-    else
-        m_schedule.schedule();
+    return m_window.state().calendar().dayAt(m_store.handle().clock->now());
 }
 
-void RecurrenceController::update(RecurringEntries::Answer answer)
+void RecurrenceController::run(DueItemList::Command command, const QList<DueItem> &items)
 {
-    m_jobs.run(
-        [database = m_session.store().handle(),
-         answer](const Progress &) -> Result<RecurringEntries::Outcome> {
-            TRY_ASSIGN(const auto store, EntryStore::open(database));
-            TRY_ASSIGN(RecurringEntries recurring, RecurringEntries::open(*store));
-            return recurring.update(answer);
-        },
-        [this](const Result<RecurringEntries::Outcome> &outcome, bool) {
-            if (!outcome)
-                return m_window.showWarning(
-                    tr("The recurring entries could not be created. %1").arg(errorText(outcome.error())));
-            if (outcome->isChanged)
-                m_session.database().reloadRecords();
-            const auto &[count, since, today] = outcome->unconfirmed;
-            const QLocale locale;
-            const QString question = tr("%Ln recurring entry(s) became due since %1. If today is not %2, "
-                                        "correct the clock of this computer first.",
-                                        nullptr, static_cast<int>(count))
-                                         .arg(locale.toString(since, dateFormat(locale)),
-                                              locale.toString(today, dateFormat(locale)));
-            m_window.banners().setRecurringQuestion(count > 0 ? question : QString());
-        });
+    const auto count = static_cast<int>(items.size());
+    switch (command) {
+    case DueItemList::Command::Add: return add(items);
+    case DueItemList::Command::EditAndAdd: return editAndAdd(items.first());
+    case DueItemList::Command::UseSimilar:
+        return m_entries.applyUndoable(
+            count, [items](EntryStore &store) { return store.useSimilarEntries(items); },
+            tr("The existing entry now counts as the recurring entry."));
+    case DueItemList::Command::Skip:
+        return m_entries.applyUndoable(
+            count, [items](EntryStore &store) { return store.skipDueItems(items); },
+            tr("%Ln entry(s) skipped.", nullptr, count));
+    }
+}
+
+void RecurrenceController::add(const QList<DueItem> &items)
+{
+    QList<CheckedEntry> entries;
+    QList<EntryFields> fields;
+    for (const DueItem &item : items) {
+        const Tracker tracker = m_window.state().trackers().forId(item.entry.trackerId);
+        const auto entry = checkEntry(item.entry, tracker);
+        if (!entry)
+            return m_window.showWarning(
+                tr("A due entry no longer fits “%1” (%2). Choose Edit and Add, or skip it.")
+                    .arg(tracker.title(), entry.error().detail));
+        entries += *entry;
+        fields += entry->fields();
+    }
+    m_entries.applyUndoable(
+        entries.size(), [entries](EntryStore &store) { return store.addEntries(entries); },
+        tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
+    m_window.pages().entryPage().revealEntries(fields);
+}
+
+void RecurrenceController::editAndAdd(const DueItem &item)
+{
+    m_itemDialog.reset(new DueItemDialog(item, m_window.state().trackers(), today(), &m_window));
+    connect(m_itemDialog.get(), &DueItemDialog::addRequested, this, [this](const CheckedEntry &entry) {
+        const auto added = m_store.addEntry(entry);
+        if (!added && added.error().kind == ErrorKind::Stale)
+            return m_itemDialog->showMessage(
+                tr("This entry is no longer due. Cancel, and check the list of entries."));
+        if (!added)
+            return m_itemDialog->showError(added.error());
+        m_itemDialog->accept();
+        m_window.pages().entryPage().revealEntries({entry.fields()});
+        m_window.showUndoable(tr("%Ln entry(s) added.", nullptr, 1));
+    });
+    m_itemDialog->open();
 }
 
 void RecurrenceController::openList()
 {
-    m_trackerKey = m_window.pages().currentTrackerKey().value_or(QString());
+    m_tracker = m_window.state().trackers().forId(m_window.pages().currentTrackerId().value_or(RecordId()));
     m_list.reset(new RecurrenceListDialog(&m_window));
     connect(m_list.get(), &RecurrenceListDialog::editRequested, this, &RecurrenceController::openEditor);
     connect(m_list.get(), &RecurrenceListDialog::endRequested, this, [this](const Recurrence &original) {
         Recurrence ended = original;
-        ended.until = m_window.state().calendar().dayAt(m_session.store().handle().clock->now());
-        if (const auto saved = save(ended, original); !saved)
+        ended.until = today();
+        if (const auto saved = save(ended); !saved)
             m_list->message().showError(errorText(saved.error()));
         else
             m_list->message().showSuccess(tr("The recurring entry was stopped. Its past entries are kept."));
@@ -92,54 +104,41 @@ void RecurrenceController::openList()
         openEditor({});
 }
 
-/// Returns false if the tracker has no rules.
+/// Lists the rules that have not ended. Returns false if there are none.
 bool RecurrenceController::showRules()
 {
-    const auto recurring = RecurringEntries::open(m_session.store());
-    if (!recurring) {
-        m_list->message().showError(readErrorText(recurring.error()));
+    const auto trackers = m_store.trackers();
+    if (!trackers) {
+        m_list->message().showError(readErrorText(trackers.error()));
         return true;
     }
-    const QList<Recurrence> rules = recurring->rulesOf(m_trackerKey);
-    m_list->setRules(m_window.state().trackers().forKey(m_trackerKey), rules, recurring->today());
+    m_tracker = trackers->forId(m_tracker.id);
+    const QDate day = today();
+    QList<Recurrence> rules = m_tracker.recurrences;
+    rules.removeIf([day](const Recurrence &rule) { return rule.upcomingTerms(day).isEmpty(); });
+    m_list->setRules(m_tracker, rules, day);
     return !rules.isEmpty();
 }
 
 void RecurrenceController::openEditor(const std::optional<Recurrence> &original)
 {
-    const TrackerList &trackers = m_window.state().trackers();
     m_list->message().clear();
-    m_editor.reset(new RecurrenceEditDialog(
-        trackers.forKey(m_trackerKey), trackers, original,
-        m_window.state().calendar().dayAt(m_session.store().handle().clock->now()), m_list.get()));
-    connect(m_editor.get(), &RecurrenceEditDialog::saveRequested, this,
-            [this, original](const Recurrence &rule) {
-                const auto finish = [this, original, rule] {
-                    if (const auto saved = save(rule, original); !saved)
-                        m_editor->showError(saved.error());
-                    else
-                        m_editor->accept();
-                };
-                const auto recurring = RecurringEntries::open(m_session.store());
-                const auto backlog = recurring ? recurring->backlogOf(rule) : recurring.error();
-                if (!backlog)
-                    m_editor->showError(backlog.error());
-                else if (backlog->isLarge())
-                    openConfirmation(
-                        m_editor.get(),
-                        tr("Create %Ln past entry(s)?", nullptr, static_cast<int>(backlog->count)),
-                        tr("If you have recorded these entries already, cancel and choose a later date."),
-                        tr("C&reate"), finish);
-                else
-                    finish();
-            });
+    m_editor.reset(
+        new RecurrenceEditDialog(m_tracker, m_window.state().trackers(), original, today(), m_list.get()));
+    connect(m_editor.get(), &RecurrenceEditDialog::saveRequested, this, [this](const Recurrence &rule) {
+        if (const auto saved = save(rule); !saved)
+            m_editor->showError(saved.error());
+        else
+            m_editor->accept();
+    });
     m_editor->open();
 }
 
-Result<void> RecurrenceController::save(const Recurrence &rule, const std::optional<Recurrence> &original)
+Result<void> RecurrenceController::save(Recurrence rule)
 {
-    TRY_ASSIGN(RecurringEntries recurring, RecurringEntries::open(m_session.store()));
-    TRY(recurring.save(rule, original ? &*original : nullptr));
+    if (rule.id.isNull())
+        rule.id = m_store.newId();
+    TRY(m_store.saveRecurrence(m_tracker, rule));
     showRules();
     return {};
 }

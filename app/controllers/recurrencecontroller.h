@@ -1,44 +1,47 @@
 #pragma once
 
-#include "models/store/recurringentries.h"
-#include "sync/widgets/support/refreshscheduler.h"
+#include "ui/pages/dueitemlist.h"
 #include "ui/widgets/dialogpointer.h"
 
 namespace daybook {
 
-class AccountSession;
+class DueItemDialog;
+class EntryController;
+class EntryStore;
 class MainWindow;
 class RecurrenceEditDialog;
 class RecurrenceListDialog;
 
-/// Creates the recurring entries of one account in the background, and opens the dialogs for their rules.
+/// Adds and skips the due items of one account as the user chooses, and opens the dialogs for their rules.
 /// Lives on the GUI thread.
 class RecurrenceController final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// \p session and \p window must outlive the controller.
-    RecurrenceController(AccountSession &session, MainWindow &window, QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller.
+    RecurrenceController(EntryStore &store, MainWindow &window, EntryController &entries,
+                         QObject *parent = nullptr);
 
-    /// Checks soon for entries that are due. Call this when the day changes.
-    void scheduleUpdate();
-    bool hasUnsavedEdit() const { return bool(m_editor); }
+    bool hasUnsavedEdit() const { return m_editor || m_itemDialog; }
 
 private:
-    void update(RecurringEntries::Answer answer);
+    QDate today() const;
+    void run(DueItemList::Command command, const QList<DueItem> &items);
+    void add(const QList<DueItem> &items);
+    void editAndAdd(const DueItem &item);
     void openList();
     bool showRules();
     void openEditor(const std::optional<Recurrence> &original);
-    Result<void> save(const Recurrence &rule, const std::optional<Recurrence> &original);
+    Result<void> save(Recurrence rule);
 
-    AccountSession &m_session;
+    EntryStore &m_store;
     MainWindow &m_window;
-    QString m_trackerKey; ///< of m_list
+    EntryController &m_entries;
+    Tracker m_tracker; ///< the state that m_list shows, and the merge base for an edit
     DialogPointer<RecurrenceListDialog> m_list;
     DialogPointer<RecurrenceEditDialog> m_editor;
-    RefreshScheduler m_schedule;
-    JobQueue m_jobs;
+    DialogPointer<DueItemDialog> m_itemDialog;
 };
 
 } // namespace daybook

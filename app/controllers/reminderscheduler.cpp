@@ -1,7 +1,7 @@
 #include "app/controllers/reminderscheduler.h"
 
 #include "app/controllers/preferences.h"
-#include "models/entry/entryfilter.h"
+#include "models/tracker/entryfilter.h"
 
 namespace daybook {
 
@@ -26,7 +26,7 @@ void ReminderScheduler::setTrackers(const TrackerList &trackers, int dayStartHou
     m_dayStartHour = dayStartHour;
     m_trackers.clear();
     for (const Tracker &tracker : trackers.listed()) {
-        if (tracker.reminder && !tracker.isArchived)
+        if (tracker.reminder && !tracker.isArchived() && !tracker.isMerged())
             m_trackers.append(tracker);
     }
 }
@@ -34,9 +34,9 @@ void ReminderScheduler::setTrackers(const TrackerList &trackers, int dayStartHou
 void ReminderScheduler::check()
 {
     const OffsetDateTime now = withLocalOffset(m_clock.now());
-    const QDate today = entryDay(now, m_dayStartHour);
-    QMap<QString, qint64> due;
-    QStringList keys;
+    const QDate today = EntryTime(now).day(m_dayStartHour);
+    QMap<RecordId, qint64> due;
+    QList<RecordId> ids;
     QStringList titles;
     for (const Tracker &tracker : std::as_const(m_trackers)) {
         // A new or changed reminder starts today. A mark in the future is from a wrong clock.
@@ -51,22 +51,22 @@ void ReminderScheduler::check()
         const auto slot = latestSlot(tracker, now);
         if (!slot || slot->number() <= dismissed || isDone(tracker, *slot, today))
             continue;
-        due.insert(tracker.key, slot->number());
-        keys += tracker.key;
+        due.insert(tracker.id, slot->number());
+        ids += tracker.id;
         titles += tracker.title();
     }
     if (std::exchange(m_shown, due) == due)
         return;
     //: %1 is a list of trackers.
     const QString text = tr("Reminder: an entry is due for %1.").arg(titles.join(QStringLiteral(", ")));
-    Q_EMIT reminderChanged(keys.isEmpty() ? QString() : text, keys.value(0));
+    Q_EMIT reminderChanged(ids.isEmpty() ? QString() : text, ids.value(0));
 }
 
 void ReminderScheduler::dismiss()
 {
     for (const Tracker &tracker : std::as_const(m_trackers)) {
-        if (m_shown.contains(tracker.key))
-            setMark(tracker, m_shown.take(tracker.key));
+        if (m_shown.contains(tracker.id))
+            setMark(tracker, m_shown.take(tracker.id));
     }
 }
 
@@ -79,7 +79,7 @@ int ReminderScheduler::minuteOf(QTime time) const
 std::optional<ReminderScheduler::Slot> ReminderScheduler::latestSlot(const Tracker &tracker,
                                                                      const OffsetDateTime &now) const
 {
-    const QDate today = entryDay(now, m_dayStartHour);
+    const QDate today = EntryTime(now).day(m_dayStartHour);
     QList<int> minutes;
     for (const QTime time : tracker.reminder->times)
         minutes += minuteOf(time);
@@ -101,7 +101,7 @@ bool ReminderScheduler::isDone(const Tracker &tracker, const Slot &slot, QDate t
     const Tracker view = tracker.focusedOn();
     if (const auto index = targetFieldIndex(view);
         index && view.kind == TrackerKind::Amount && view.visibleFields().at(*index).hasPositiveMinimum()) {
-        const auto summary = m_summaries.constFind(tracker.key);
+        const auto summary = m_summaries.constFind(tracker.id);
         if (summary == m_summaries.cend())
             return true;
         const double progress = summary->progress.value_or(0);
@@ -117,14 +117,13 @@ bool ReminderScheduler::isDone(const Tracker &tracker, const Slot &slot, QDate t
     const int earliest =
         slot.index == 0 ? 0 : std::max(minute - maxEarlyMinutes, (slot.minutes[slot.index - 1] + minute) / 2);
     const EntryFilter filter{
-        .trackerKey = tracker.key, .from = slot.day, .to = today, .dayStartHour = m_dayStartHour};
+        .trackerId = tracker.id, .from = slot.day, .to = today, .dayStartHour = m_dayStartHour};
     const auto ids = m_entries->ids(filter.toQuery().limit(50));
     const auto entries = ids ? readEntries(*m_entries, *ids) : ids.error();
     return !entries || std::ranges::any_of(*entries, [&](const Entry &entry) {
-        const OffsetDateTime &time = entry.fields.recordedAt;
-        return !untouchedRevision(entry.fields) &&
-               (entryDay(time, m_dayStartHour) > slot.day ||
-                (hasTimeOfDay(time) ? minuteOf(time.wallClock().time()) : 0) >= earliest);
+        const auto &time = entry.fields.recordedAt.time();
+        return entry.fields.recordedAt.day(m_dayStartHour) > slot.day ||
+               (time ? minuteOf(time->wallClock().time()) : 0) >= earliest;
     });
 }
 
@@ -134,7 +133,7 @@ QString ReminderScheduler::markPrefix(const Tracker &tracker) const
     QString definition = tracker.reminder->days.toString();
     for (const QTime time : tracker.reminder->times)
         definition += time.toString(QStringLiteral(" HHmm"));
-    return QStringList{tracker.id().toString(), QString::number(m_account.key()), definition, {}}.join(u'/');
+    return QStringList{tracker.id.toString(), QString::number(m_account.key()), definition, {}}.join(u'/');
 }
 
 void ReminderScheduler::setMark(const Tracker &tracker, qint64 slotNumber)

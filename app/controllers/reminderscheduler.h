@@ -35,9 +35,9 @@ public:
     void dismiss();
 
 Q_SIGNALS:
-    /// Replaces the reminder. \p text is empty if there is none. \p trackerKey is the first tracker that it
+    /// Replaces the reminder. \p text is empty if there is none. \p trackerId is the first tracker that it
     /// names.
-    void reminderChanged(const QString &text, const QString &trackerKey);
+    void reminderChanged(const QString &text, const daybook::RecordId &trackerId);
 
 private:
     /// One of the times of a reminder on one day.
@@ -63,7 +63,7 @@ private:
     QList<Tracker> m_trackers; ///< only the trackers with an active reminder
     int m_dayStartHour = 0;
     TrackerSummaries m_summaries;
-    QMap<QString, qint64> m_shown; ///< the Slot::number() by tracker key
+    QMap<RecordId, qint64> m_shown; ///< the Slot::number() by tracker
 };
 
 } // namespace daybook

@@ -19,11 +19,11 @@ ReportController::ReportController(EntryStore &store, MainWindow &window, QObjec
       m_window(window)
 {
     connect(window.windowActions().report, &QAction::triggered, this, [this] {
-        openDialog(m_window.pages().currentTrackerKey(), m_window.pages().entryPage().period());
+        openDialog(m_window.pages().currentTrackerId(), m_window.pages().entryPage().period());
     });
 }
 
-void ReportController::openDialog(const std::optional<QString> &trackerKey, const Period &period,
+void ReportController::openDialog(const std::optional<RecordId> &trackerId, const Period &period,
                                   const std::optional<CorrelationRequest> &comparison)
 {
     if (m_dialog)
@@ -40,19 +40,19 @@ void ReportController::openDialog(const std::optional<QString> &trackerKey, cons
     const QList<Tracker> listed = trackers->ordered();
     ReportRequest request{.range = period.range,
                           .paperSize = defaultPaperSize(),
-                          .label = trackerKey ? m_window.pages().entryPage().labelFilter() : std::nullopt,
+                          .label = trackerId ? m_window.pages().entryPage().labelFilter() : std::nullopt,
                           .comparison = comparison};
     for (const Tracker &tracker : listed) {
         if (comparison
-                ? tracker.key == comparison->first.trackerKey || tracker.key == comparison->second.trackerKey
-            : trackerKey ? foldTrackerKey(tracker.key) == foldTrackerKey(*trackerKey)
-                         : tracker.latestEntryAt && !tracker.isArchived)
-            request.trackerKeys += tracker.key;
+                ? tracker.id == comparison->first.trackerId || tracker.id == comparison->second.trackerId
+            : trackerId ? tracker.id == *trackerId
+                        : tracker.latestEntryAt && !tracker.isArchived())
+            request.trackerIds += tracker.id;
     }
-    const Tracker current = trackers->forKey(trackerKey.value_or(QString()));
+    const Tracker current = trackers->forId(trackerId.value_or(RecordId()));
     m_dialog.reset(new ReportDialog(listed, calendar.withMonthStart(current.monthStartDay),
                                     calendar.dayAt(m_store.handle().clock->now()), request, &m_window));
-    if (const auto labels = trackerKey ? recentLabels(m_store, current.key, 100) : QStringList())
+    if (const auto labels = trackerId ? recentLabels(m_store, current.id, 100) : QStringList())
         m_dialog->addLabels(*labels);
     connect(m_dialog.get(), &ReportDialog::documentRequested, this,
             [this, calendar](const ReportRequest &changed) { load(changed, calendar); });
@@ -115,8 +115,8 @@ Result<void> ReportController::rememberName(const ReportRequest &request)
 {
     TRY_ASSIGN(const TrackerList trackers, m_store.trackers());
     return m_store.transaction([&]() -> Result<void> {
-        for (const QString &key : request.trackerKeys) {
-            Tracker tracker = trackers.forKey(key);
+        for (const RecordId &id : request.trackerIds) {
+            Tracker tracker = trackers.forId(id);
             if (request.name && std::exchange(tracker.person, *request.name) != *request.name)
                 TRY(m_store.saveTracker(tracker));
         }

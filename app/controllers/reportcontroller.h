@@ -27,9 +27,9 @@ public:
     /// \p store and \p window must outlive the controller.
     ReportController(EntryStore &store, MainWindow &window, QObject *parent = nullptr);
 
-    /// Opens the dialog for \p period. It selects the tracker \p trackerKey, or else all trackers that have
+    /// Opens the dialog for \p period. It selects the tracker \p trackerId, or else all trackers that have
     /// entries and are not archived. With \p comparison, it selects the compared trackers instead.
-    void openDialog(const std::optional<QString> &trackerKey, const Period &period,
+    void openDialog(const std::optional<RecordId> &trackerId, const Period &period,
                     const std::optional<CorrelationRequest> &comparison = {});
 
 Q_SIGNALS:

@@ -7,6 +7,7 @@
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/pages/trackernotice.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/trackers/trackeractions.h"
@@ -44,6 +45,7 @@ TrackerController::TrackerController(AccountSession &session, MainWindow &window
     connect(&session.store(), &EntryStore::recordsChanged, &m_loader, &StatisticsLoader::reload);
     connect(&m_reminders, &ReminderScheduler::reminderChanged, &window, &MainWindow::setReminder);
     connect(&window.banners(), &BannerArea::reminderDismissed, &m_reminders, &ReminderScheduler::dismiss);
+    connect(&page->notice(), &TrackerNotice::keepRequested, &entries, &EntryController::confirmEntries);
     connect(&m_minuteTimer, &QTimer::timeout, this, &TrackerController::checkTime);
     connectCommands();
 
@@ -60,59 +62,86 @@ TrackerController::~TrackerController() { m_window.trackerActions().setEntryCoun
 void TrackerController::connectCommands()
 {
     TrackerActions *actions = &m_window.trackerActions();
-    actions->setEntryCounter([this](const QString &key) {
+    actions->setEntryCounter([this](const RecordId &id) {
         constexpr int limit = 10'000; // Counting a large tracker would stall the window.
-        const auto ids = m_session.store().entryIds({.trackerKey = key}, {}, limit);
+        const auto ids = m_session.store().entryIds({.trackerId = id}, {}, limit);
         return ids && ids->size() < limit ? std::optional<qint64>(ids->size()) : std::nullopt;
     });
-    connect(actions, &TrackerActions::settingsSaveRequested, this,
-            [this](const Tracker &original, const Tracker &edited) {
-                finishRequest(m_session.store().saveTrackerSettings(original, edited));
-            });
     connect(actions, &TrackerActions::saveRequested, this, [this](const Tracker &tracker, QDate targetStart) {
         finishRequest(m_session.store().saveTracker(tracker, targetStart));
     });
-    connect(actions, &TrackerActions::unitCorrectionRequested, this, [this](const Tracker &edited) {
-        const auto key = std::make_shared<std::optional<QString>>();
-        applyToEntries(
-            edited,
-            [edited, key](EntryStore &store) -> Result<void> {
-                TRY_ASSIGN(*key, store.correctUnits(edited));
-                return {};
-            },
-            key);
-    });
+    connect(actions, &TrackerActions::archiveRequested, this,
+            [this](const Tracker &tracker) { finishRequest(m_session.store().archiveTracker(tracker)); });
+    connect(actions, &TrackerActions::restoreRequested, this,
+            [this](const Tracker &tracker) { finishRequest(m_session.store().restoreTracker(tracker)); });
+    connect(actions, &TrackerActions::unitCountsRequested, this, &TrackerController::countUnits);
+    connect(actions, &TrackerActions::unitCorrectionRequested, this,
+            [this](const Tracker &edited, const QList<UnitCorrection> &corrections,
+                   const std::optional<QList<RecordId>> &ids, QDate targetStart) {
+                applyToEntries(edited.id, [=](EntryStore &store) {
+                    return store.correctUnits(edited, corrections, ids, targetStart);
+                });
+            });
+    connect(actions, &TrackerActions::combineRequested, this,
+            [this](const Tracker &tracker, const QString &fromKey, const QString &toKey) {
+                applyToEntries(tracker.id, [=](EntryStore &store) {
+                    return store.combineFields(tracker, fromKey, toKey);
+                });
+            });
     connect(actions, &TrackerActions::mergeRequested, this, &TrackerController::merge);
     connect(actions, &TrackerActions::deleteRequested, this, [this](const Tracker &tracker) {
-        applyToEntries(tracker, [tracker](EntryStore &store) { return store.deleteTracker(tracker); });
+        applyToEntries(tracker.id, [tracker](EntryStore &store) { return store.deleteTracker(tracker); });
     });
 }
 
+void TrackerController::countUnits(const RecordId &trackerId, const QStringList &fieldKeys)
+{
+    using Counts = UnitCorrectionDialog::Counts;
+    m_countJobs.run(
+        [database = m_session.store().handle(), trackerId, fieldKeys](const Progress &) -> Result<Counts> {
+            TRY_ASSIGN(const auto store, EntryStore::open(database));
+            Counts counts;
+            for (const QString &key : fieldKeys) {
+                TRY_ASSIGN(counts[key], store->unitCounts(trackerId, key));
+            }
+            return counts;
+        },
+        [this, request = ++m_countRequests](const Result<Counts> &counts, bool) {
+            if (request != m_countRequests)
+                return;
+            if (counts)
+                m_window.trackerActions().setUnitCounts(*counts);
+            else
+                finishRequest(counts.error());
+        });
+}
+
 /// Asks first if both trackers have imported the same rows.
-void TrackerController::merge(const TrackerMapping &mapping)
+void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers &answers)
 {
     constexpr qsizetype maxListedDuplicates = 1000;
     const auto duplicates = std::make_shared<QList<RecordId>>();
     const auto lines = std::make_shared<QStringList>();
-    const auto mergeUnlessDuplicates = [mapping, duplicates, lines, trackers = m_window.state().trackers()](
-                                           EntryStore &store) -> Result<void> {
-        TRY_ASSIGN(*duplicates, store.importedDuplicates(mapping));
+    const auto mergeUnlessDuplicates = [mapping, answers, duplicates, lines,
+                                        trackers =
+                                            m_window.state().trackers()](EntryStore &store) -> Result<void> {
+        TRY_ASSIGN(*duplicates, store.findDuplicates(mapping));
         TRY_ASSIGN(const auto entries, readEntries(store, duplicates->mid(0, maxListedDuplicates)));
         for (const Entry &entry : entries)
             *lines += QStringList{recordedAtText(entryCollection(), entry.fields, {}),
-                                  formatValues(trackers.forKey(entry.fields.trackerKey), entry.fields),
+                                  formatValues(trackers.forId(entry.fields.trackerId), entry.fields),
                                   entry.fields.note.simplified()}
                           .join(u'\t');
-        return duplicates->isEmpty() ? store.mergeTracker(mapping) : Result<void>();
+        return duplicates->isEmpty() ? store.mergeTracker(mapping, answers) : Result<void>();
     };
-    applyToEntries(mapping.source, mergeUnlessDuplicates, {}, [this, mapping, duplicates, lines] {
+    applyToEntries(mapping.source.id, mergeUnlessDuplicates, [this, mapping, answers, duplicates, lines] {
         if (duplicates->isEmpty())
             return false;
-        auto *box =
-            new QMessageBox(QMessageBox::Question, tr("Merge Tracker"),
-                            tr("Both trackers have imported the same %Ln row(s). Are they duplicates?",
-                               nullptr, int(duplicates->size())),
-                            QMessageBox::Cancel, &m_window);
+        auto *box = new QMessageBox(
+            QMessageBox::Question, tr("Merge Tracker"),
+            tr("Both trackers have the same %Ln imported or recurring entry(s). Are they duplicates?",
+               nullptr, int(duplicates->size())),
+            QMessageBox::Cancel, &m_window);
         m_duplicatesPrompt.reset(box);
         box->setDetailedText(lines->join(u'\n'));
         for (const bool removes : {true, false}) {
@@ -120,9 +149,9 @@ void TrackerController::merge(const TrackerMapping &mapping)
                                                  QMessageBox::AcceptRole);
             button->setObjectName(removes ? "removeDuplicatesButton" : "keepBothButton");
             connect(button, &QPushButton::clicked, this,
-                    [this, mapping, removed = removes ? *duplicates : QList<RecordId>()] {
-                        applyToEntries(mapping.source, [mapping, removed](EntryStore &store) {
-                            return store.mergeTracker(mapping, removed);
+                    [this, mapping, answers, removed = removes ? *duplicates : QList<RecordId>()] {
+                        applyToEntries(mapping.source.id, [mapping, answers, removed](EntryStore &store) {
+                            return store.mergeTracker(mapping, answers, removed);
                         });
                     });
         }
@@ -131,25 +160,25 @@ void TrackerController::merge(const TrackerMapping &mapping)
     });
 }
 
-/// Runs \p edit, which changes all entries of \p tracker, in the background if there are many. It can set
-/// \p keyToShow. The request stays open if \p asksUser, which is called after a success, returns true.
-void TrackerController::applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit,
-                                       const std::shared_ptr<std::optional<QString>> &keyToShow,
+/// Runs \p edit, which changes all entries of \p trackerId, in the background if there are many.  The request
+/// stays open if \p asksUser, which is called after a success, returns true.
+void TrackerController::applyToEntries(const RecordId &trackerId, const BulkEditJob::Edit &edit,
+
                                        const std::function<bool()> &asksUser)
 {
     const auto ids =
-        m_session.store().entryIds({.trackerKey = tracker.key}, {}, BulkEditJob::maxSynchronousEntries + 1);
+        m_session.store().entryIds({.trackerId = trackerId}, {}, BulkEditJob::maxSynchronousEntries + 1);
     if (!ids)
         return finishRequest(ids.error());
-    m_entries.applyEdit(ids->size(), edit, [this, keyToShow, asksUser](const Result<void> &result) {
+    m_entries.applyEdit(ids->size(), edit, [this, asksUser](const Result<void> &result) {
         if (result && asksUser && asksUser())
             return;
         m_loader.reload(); // A load that started during the edit would bring the tracker back.
-        finishRequest(result, keyToShow ? *keyToShow : std::nullopt);
+        finishRequest(result);
     });
 }
 
-void TrackerController::finishRequest(const Result<void> &result, const std::optional<QString> &keyToShow)
+void TrackerController::finishRequest(const Result<void> &result)
 {
     if (!result && result.error().kind != ErrorKind::Canceled) {
         m_window.trackerActions().requestFailed(result.error());
@@ -158,7 +187,7 @@ void TrackerController::finishRequest(const Result<void> &result, const std::opt
     }
     readTrackers();
     if (result)
-        m_window.trackerActions().requestSucceeded(keyToShow);
+        m_window.trackerActions().requestSucceeded();
     else
         m_window.trackerActions().closeDialogs();
 }
@@ -187,32 +216,11 @@ void TrackerController::showOverview(const TrackerOverview &overview)
     showTrackers(overview.trackers, overview.settings);
     m_window.state().setSummaries(overview.summaries);
     m_window.state().setUnsyncedRecords(overview.unsyncedRecords);
-    maintainDefinitions(overview);
-}
-
-/// Tries once for each state of the trackers, because a failure or a conflict for the user would repeat.
-void TrackerController::maintainDefinitions(const TrackerOverview &overview)
-{
-    if (!m_session.store().needsMaintenance(overview.trackers, overview.settings))
-        return;
-    QList<std::optional<Record>> records;
-    bool hasConflict = false;
-    for (const Tracker &tracker : overview.trackers.listed()) {
-        records += tracker.record;
-        hasConflict = hasConflict || (tracker.record && tracker.record->sync.state == SyncState::Conflict);
-    }
-    if (std::exchange(m_maintainedRecords, records) == records)
-        return;
-    // Separating two trackers can change many entries.
-    const auto ids = hasConflict ? m_session.store().entryIds({}, {}, BulkEditJob::maxSynchronousEntries + 1)
-                                 : QList<RecordId>();
-    m_entries.applyEdit(
-        ids ? ids->size() : 0,
-        [](EntryStore &store) -> Result<void> {
-            TRY(store.maintainDefinitions());
-            return {};
-        },
-        [](const Result<void> &) {});
+    m_window.state().setDueItems(overview.dueItems);
+    EntryStore &store = m_session.store();
+    if (store.lacksSystemSettings(overview.trackers, overview.settings) &&
+        !std::exchange(m_hasSharedSettings, true))
+        std::ignore = store.shareSystemSettings(); // Without the record, the system's settings still apply.
 }
 
 void TrackerController::showReadError(const Error &error)
@@ -232,8 +240,7 @@ void TrackerController::checkTime()
     m_areRemindersStarted = true;
     if (std::exchange(m_today, today) == today)
         return m_reminders.check();
-    m_loader.reload(); // The reminders need the summaries of the new day.
-    Q_EMIT dayChanged();
+    m_loader.reload(); // The summaries, the reminders and the due items depend on the day.
 }
 
 } // namespace daybook

@@ -3,6 +3,7 @@
 #include "app/controllers/reminderscheduler.h"
 #include "app/jobs/bulkeditjob.h"
 #include "app/jobs/statisticsloader.h"
+#include "models/tracker/trackermerge.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/DatabaseHandle>
@@ -16,8 +17,8 @@ class AccountSession;
 class EntryController;
 class MainWindow;
 
-/// Keeps the main window's trackers, calendar, statistics and reminders current for one account, and carries
-/// out the requests of TrackerActions. Lives on the GUI thread.
+/// Keeps the main window's trackers, calendar, statistics, due items and reminders current for one account,
+/// and carries out the requests of TrackerActions. Lives on the GUI thread.
 class TrackerController final : public QObject
 {
     Q_OBJECT
@@ -35,16 +36,14 @@ public:
 Q_SIGNALS:
     /// Emitted after the window has shown \p error, so that the application can offer recovery.
     void storeFailed(const daybook::Error &error);
-    void dayChanged();
 
 private:
     void connectCommands();
-    void applyToEntries(const Tracker &tracker, const BulkEditJob::Edit &edit,
-                        const std::shared_ptr<std::optional<QString>> &keyToShow = {},
+    void applyToEntries(const RecordId &trackerId, const BulkEditJob::Edit &edit,
                         const std::function<bool()> &asksUser = {});
-    void merge(const TrackerMapping &mapping);
-    void finishRequest(const Result<void> &result, const std::optional<QString> &keyToShow = {});
-    void maintainDefinitions(const TrackerOverview &overview);
+    void countUnits(const RecordId &trackerId, const QStringList &fieldKeys);
+    void merge(const TrackerMapping &mapping, const MergeAnswers &answers);
+    void finishRequest(const Result<void> &result);
 
     void showTrackers(const TrackerList &trackers, const AccountSettings &settings);
     void showOverview(const TrackerOverview &overview);
@@ -58,10 +57,12 @@ private:
     StatisticsLoader m_loader;
     ReminderScheduler m_reminders;
     QDate m_today; ///< the day for which the statistics were last requested
-    QList<std::optional<Record>> m_maintainedRecords; ///< the trackers at the last maintainDefinitions()
     DialogPointer<QDialog> m_duplicatesPrompt;
+    JobQueue m_countJobs;
+    int m_countRequests = 0; ///< only the latest request gets a response
     QTimer m_minuteTimer;
     bool m_areRemindersStarted = false;
+    bool m_hasSharedSettings = false; ///< also after a failure, which would otherwise repeat
 };
 
 } // namespace daybook

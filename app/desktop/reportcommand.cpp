@@ -19,15 +19,18 @@ Result<void> runReportCommand(const ProfilePaths &paths, const QString &request)
 {
     const QJsonDocument json = QJsonDocument::fromJson(request.toUtf8());
     const QString paper = json["paper"_L1].toString();
-    const QStringList trackerKeys = json["trackers"_L1].toVariant().toStringList();
-    if (trackerKeys.isEmpty() || !json["account"_L1].isDouble())
+    QList<RecordId> trackerIds;
+    for (const QStringList texts = json["trackers"_L1].toVariant().toStringList();
+         const QString &text : texts)
+        trackerIds += RecordId::fromString(text).value_or(RecordId());
+    if (trackerIds.isEmpty() || trackerIds.contains(RecordId()) || !json["account"_L1].isDouble())
         return Error{ErrorKind::InvalidArgument,
                      u"invalid report request; use 'daybook-cli export FILE.pdf'"_s};
     const AccountId account(json["account"_L1].toInteger());
     TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account)));
     TRY_ASSIGN(const AccountSettings settings, store->settings());
 
-    const ReportRequest report{.trackerKeys = trackerKeys,
+    const ReportRequest report{.trackerIds = trackerIds,
                                .range = {QDate::fromString(json["from"_L1].toString(), Qt::ISODate),
                                          QDate::fromString(json["to"_L1].toString(), Qt::ISODate)},
 

@@ -1,6 +1,7 @@
 #include "app/desktop/scenariorun.h"
 
 #include "app/platform/platform.h"
+#include "models/tracker/valuetext.h"
 #include "sync/account/accountmanager_p.h"
 #include "sync/account/changefeedreader.h"
 #include "sync/network/networktransport.h"
@@ -30,6 +31,13 @@ constexpr QLatin1StringView scenarioUsername("tester");
 CredentialScope credentialsOf(const Database &database)
 {
     return AccountManagerPrivate::get(database.accounts()).credentialScope(database.account());
+}
+
+/// Returns \p entry with \p value in the default tracker, which needs no record and therefore no request.
+Result<CheckedEntry> withScenarioValue(EntryFields entry, const QString &value)
+{
+    TRY(parseValues(defaultTracker(), value, entry, QLocale::c()));
+    return checkEntry(entry, defaultTracker());
 }
 
 Error scenarioFailure(const QString &detail) { return {ErrorKind::Internal, detail}; }
@@ -166,22 +174,16 @@ void ScenarioRun::step() { database().step(); }
 
 Result<RecordId> ScenarioRun::addEntry(const QString &value)
 {
-    TRY_ASSIGN(const Decimal number, Decimal::fromUserText(value, QLocale::c()));
-    return session().store().addEntry(
-        {number,
-         OffsetDateTime{m_application->clock().now(),
-                        std::chrono::minutes(QDateTime::currentDateTime().offsetFromUtc() / 60)},
-         tr("Weight"),
-         {}});
+    TRY_ASSIGN(const CheckedEntry entry,
+               withScenarioValue({.recordedAt = withLocalOffset(m_application->clock().now())}, value));
+    return session().store().addEntry(entry);
 }
 
 Result<void> ScenarioRun::editEntry(const RecordId &id, const QString &value)
 {
     TRY_ASSIGN(const Entry entry, session().store().entry(id));
-    EntryFields fields = entry.fields;
-    TRY_ASSIGN(fields.value, Decimal::fromUserText(value, QLocale::c()));
-    return session().store().update(
-        {id, entry.fields, entry.server ? std::optional(entry.server->version) : std::nullopt, fields});
+    TRY_ASSIGN(const CheckedEntry edited, withScenarioValue(entry.fields, value));
+    return session().store().editEntry(entry, edited);
 }
 
 bool ScenarioRun::hasState(const RecordId &id, SyncState state)
@@ -237,7 +239,7 @@ Result<QStringList> ScenarioRun::serverValues()
             values.remove(change.record.id);
         else if (change.collection.name == entryCollection().name)
             values[change.record.id] =
-                EntryFields::from(change.record.fields).value.value_or(Decimal()).toString();
+                formatValues(defaultTracker(), EntryFields::from(change.record.fields), QLocale::c());
         return Result<void>();
     }));
     QStringList sorted = values.values();

@@ -14,12 +14,13 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_entries(m_session, m_window),
       m_trackers(m_session, m_window, m_entries, services.preferences),
       m_days(m_session.store(), m_window, m_entries),
-      m_recurrences(m_session, m_window),
+      m_recurrences(m_session.store(), m_window, m_entries),
       m_settings(m_session.store(), m_window, services.preferences, services.backups),
       m_importExport(services.paths, m_session, m_window),
       m_reports(m_session.store(), m_window),
       m_correlations(m_session.store().handle(), m_window, m_reports),
       m_backups(services.paths, m_session, m_window, services.backups),
+      m_conversion(services.paths, m_window),
       m_comparison(m_session, m_window),
       m_credentials(services.clock, services.database, m_session.store(), m_window, services.accounts),
       m_signOut(m_session, m_window, services.accounts),
@@ -29,13 +30,11 @@ Workspace::Workspace(const Services &services, QObject *parent)
     m_window.setPendingWorkSource([this] { return pendingWork(); });
     connect(&m_session.model(), &EntryTableModel::readFailed, this, &Workspace::storeFailed);
     connect(&m_entries, &EntryController::storeFailed, this, &Workspace::storeFailed);
-    connect(&m_importExport, &ImportExportController::imported, this, [this](const QString &key) {
+    connect(&m_importExport, &ImportExportController::imported, this, [this](const RecordId &trackerId) {
         m_trackers.readTrackers();
-        m_window.showTracker(key);
+        m_window.showTracker(trackerId);
     });
     connect(&m_trackers, &TrackerController::storeFailed, this, &Workspace::storeFailed);
-    connect(&m_trackers, &TrackerController::dayChanged, &m_recurrences,
-            &RecurrenceController::scheduleUpdate);
     connect(&m_settings, &SettingsController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_inspector, &InspectorController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_reports, &ReportController::storeFailed, this, &Workspace::storeFailed);
@@ -45,6 +44,17 @@ Workspace::Workspace(const Services &services, QObject *parent)
         accounts->updateLocalEntryCount();
         accounts->promptAboutLocalData();
     });
+    connect(&m_backups, &BackupController::conversionRequested, &m_conversion,
+            &ConversionController::convertFile);
+    connect(&services.accounts, &AccountController::removalEnded, &m_conversion,
+            &ConversionController::updateOffer);
+    connect(&m_conversion, &ConversionController::converted, this,
+            [this, accounts = &services.accounts](bool isComplete) {
+                m_session.database().reloadRecords();
+                accounts->updateLocalEntryCount();
+                if (isComplete)
+                    accounts->promptAboutLocalData();
+            });
     connect(&m_inspector, &InspectorController::secondDeviceRequested, this, &Workspace::openSecondDevice);
     connect(&m_secondDevice, &SecondDevice::stateChanged, &m_window,
             &MainWindow::dismissOutdatedConfirmation);

@@ -4,6 +4,7 @@
 #include "app/controllers/account/signoutcontroller.h"
 #include "app/controllers/accountsession.h"
 #include "app/controllers/backupcontroller.h"
+#include "app/controllers/conversioncontroller.h"
 #include "app/controllers/correlationcontroller.h"
 #include "app/controllers/daycontroller.h"
 #include "app/controllers/diagnostics/comparisoncontroller.h"
@@ -76,6 +77,7 @@ private:
     ReportController m_reports;
     CorrelationController m_correlations;
     BackupController m_backups;
+    ConversionController m_conversion;
     ComparisonController m_comparison;
     CredentialController m_credentials;
     SignOutController m_signOut;

@@ -1,9 +1,9 @@
 #include "app/jobs/reportloader.h"
 
-#include "models/entry/entryfilter.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
 #include "models/tracker/calculator.h"
+#include "models/tracker/entryfilter.h"
 
 #include <DaybookSync/RecordReader>
 
@@ -26,7 +26,7 @@ Period reportPeriodOf(const DateRange &range, const Calendar &calendar)
 {
     for (const PeriodUnit unit : {PeriodUnit::Week, PeriodUnit::Month, PeriodUnit::Year}) {
         if (range.isBounded() && calendar.period(unit, range.from).range == range)
-            return {range, unit};
+            return calendar.period(unit, range.from);
     }
     return {range};
 }
@@ -36,7 +36,7 @@ Result<QList<EntryFields>> readReportEntries(const RecordReader &reader, const T
                                              int limit, const Progress &progress)
 {
     constexpr qsizetype batchSize = 500;
-    const EntryFilter filter{.trackerKey = statistics.tracker.key,
+    const EntryFilter filter{.trackerId = statistics.tracker.id,
                              .from = statistics.period.range.from,
                              .to = statistics.period.range.to,
                              .dayStartHour = statistics.calendar.dayStartHour(),
@@ -65,16 +65,17 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
     int remaining = maxReportEntries;
     // A tracker gets a section for each kind of its fields.
     TRY_ASSIGN(const auto records, trackerRecords(*reader));
-    const TrackerList trackers(records, {});
+    TRY_ASSIGN(const auto latest, latestEntries(*reader));
+    const TrackerList trackers(records, latest);
     QList<StatisticsRequest> parts;
-    for (const QString &key : request.trackerKeys) {
-        const Tracker tracker = trackers.forKey(key);
+    for (const RecordId &id : request.trackerIds) {
+        const Tracker tracker = trackers.forId(id);
         for (const QString &fieldKey : viewKeys(tracker))
-            parts.append({key,
+            parts.append({id,
                           reportPeriodOf(request.range, calendar.withMonthStart(tracker.monthStartDay)),
                           {},
                           fieldKey,
-                          false,
+
                           request.label});
     }
     for (const StatisticsRequest &part : std::as_const(parts)) {

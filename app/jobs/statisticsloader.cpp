@@ -15,18 +15,26 @@ StatisticsLoader::StatisticsLoader(DatabaseHandle database, QObject *parent)
     : QObject(parent),
       m_database(std::move(database)),
       m_overview{RefreshScheduler(statisticsPolicy)},
-      m_statistics{RefreshScheduler(statisticsPolicy)}
+      m_statistics{RefreshScheduler(statisticsPolicy)},
+      m_unlikelyEntries{RefreshScheduler(statisticsPolicy)}
 {
     connect(&m_overview.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadOverview);
     connect(&m_statistics.scheduler, &RefreshScheduler::due, this, &StatisticsLoader::loadStatistics);
+    connect(&m_unlikelyEntries.scheduler, &RefreshScheduler::due, this,
+            &StatisticsLoader::loadUnlikelyEntries);
     loadOverview();
 }
 
 void StatisticsLoader::setRequest(const std::optional<StatisticsRequest> &request)
 {
+    const bool isSameTracker = request && m_request && request->trackerId == m_request->trackerId;
     m_request = request;
     m_statistics.lastResult = {};
     loadStatistics();
+    if (!isSameTracker) {
+        m_unlikelyEntries.lastResult.emplace(); // An empty result then emits nothing.
+        loadUnlikelyEntries();
+    }
 }
 
 void StatisticsLoader::reload()
@@ -35,19 +43,21 @@ void StatisticsLoader::reload()
     m_statistics.lastResult = {};
     loadOverview();
     loadStatistics();
+    loadUnlikelyEntries();
 }
 
 void StatisticsLoader::scheduleReload()
 {
     m_overview.scheduler.schedule();
     m_statistics.scheduler.schedule();
+    m_unlikelyEntries.scheduler.schedule();
 }
 
 void StatisticsLoader::loadOverview()
 {
     load(
         m_overview, [](const ReadingQuery &query, Instant now) { return query.overview(now); },
-        &StatisticsLoader::overviewLoaded);
+        &StatisticsLoader::emitOverview);
 }
 
 void StatisticsLoader::loadStatistics()
@@ -57,12 +67,37 @@ void StatisticsLoader::loadStatistics()
     const auto read = [request = *m_request](const ReadingQuery &query, Instant now) {
         return query.statistics(request, now);
     };
-    load(m_statistics, read, &StatisticsLoader::statisticsLoaded);
+    load(m_statistics, read, &StatisticsLoader::emitStatistics);
 }
 
-/// Abandons the running load of \p channel. Calls \p read in the background and emits \p loaded.
+void StatisticsLoader::loadUnlikelyEntries()
+{
+    if (!m_request)
+        return m_unlikelyEntries.scheduler.cancel();
+    const auto read = [id = m_request->trackerId](const ReadingQuery &query, Instant) {
+        return query.unlikelyEntries(id);
+    };
+    load(m_unlikelyEntries, read, &StatisticsLoader::emitStatistics);
+}
+
+void StatisticsLoader::emitOverview()
+{
+    Q_EMIT overviewLoaded(m_overview.lastResult.value_or(TrackerOverview()));
+}
+
+void StatisticsLoader::emitStatistics()
+{
+    if (!m_statistics.lastResult)
+        return;
+    TrackerStatistics statistics = *m_statistics.lastResult;
+    statistics.unlikelyEntries = m_unlikelyEntries.lastResult.value_or(QList<UnlikelyEntry>());
+    Q_EMIT statisticsLoaded(statistics);
+}
+
+/// Abandons the running load of \p channel. Calls \p read in the background, and \p changed if the result is
+/// new.
 template<typename Value, typename Read>
-void StatisticsLoader::load(Channel &channel, Read read, void (StatisticsLoader::*loaded)(const Value &))
+void StatisticsLoader::load(Channel<Value> &channel, Read read, void (StatisticsLoader::*changed)())
 {
     channel.scheduler.run(
         [database = m_database, now = m_database.clock->now(),
@@ -70,13 +105,12 @@ void StatisticsLoader::load(Channel &channel, Read read, void (StatisticsLoader:
             TRY_ASSIGN(const auto reader, RecordReader::open(database));
             return read(ReadingQuery(*reader, progress), now);
         },
-        [this, &channel, loaded](const Result<Value> &result) {
-            const Value *previous = std::get_if<Value>(&channel.lastResult);
+        [this, &channel, changed](const Result<Value> &result) {
             if (!result) {
                 Q_EMIT loadFailed(result.error());
-            } else if (!previous || *previous != *result) {
+            } else if (channel.lastResult != *result) {
                 channel.lastResult = *result;
-                Q_EMIT(this->*loaded)(*result);
+                (this->*changed)();
             }
         });
 }

@@ -7,8 +7,6 @@
 
 #include <QObject>
 
-#include <variant>
-
 namespace daybook {
 
 /// Loads the TrackerOverview and the statistics of the open page in the background.
@@ -34,27 +32,33 @@ public:
 
 Q_SIGNALS:
     void overviewLoaded(const daybook::TrackerOverview &overview);
+    /// Emitted a second time if TrackerStatistics::unlikelyEntries, which is loaded separately, changes.
     void statisticsLoaded(const daybook::TrackerStatistics &statistics);
     /// Emitted instead of either signal if a load fails.
     void loadFailed(const daybook::Error &error);
 
 private:
-    /// The state of one kind of load. The kinds run in parallel, so that neither delays the other.
+    /// The state of one kind of load. The kinds run in parallel, so that none delays the others.
+    template<typename Value>
     struct Channel
     {
         RefreshScheduler scheduler;
-        std::variant<std::monostate, TrackerOverview, TrackerStatistics> lastResult = {};
+        std::optional<Value> lastResult = {};
     };
 
     void loadOverview();
     void loadStatistics();
+    void loadUnlikelyEntries();
+    void emitOverview();
+    void emitStatistics();
     template<typename Value, typename Read>
-    void load(Channel &channel, Read read, void (StatisticsLoader::*loaded)(const Value &));
+    void load(Channel<Value> &channel, Read read, void (StatisticsLoader::*changed)());
 
     DatabaseHandle m_database;
     std::optional<StatisticsRequest> m_request;
-    Channel m_overview;
-    Channel m_statistics;
+    Channel<TrackerOverview> m_overview;
+    Channel<TrackerStatistics> m_statistics;
+    Channel<QList<UnlikelyEntry>> m_unlikelyEntries;
 };
 
 } // namespace daybook

@@ -2,6 +2,7 @@
 
 #include "app/profile/accountselector.h"
 #include "app/profile/automaticbackup.h"
+#include "app/profile/conversion.h"
 #include "app/profile/profilepaths.h"
 #include "models/exchange/exporter.h"
 #include "models/exchange/importhistory.h"
@@ -35,11 +36,12 @@ Result<void> moveImportHistory(const ProfilePaths &paths, AccountId target, cons
 Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &account)
 {
     TRY_ASSIGN(const auto sources, AccountManager(paths.database()).transferSources(account.id));
-    TRY(moveImportHistory(paths, account.id, sources)); // Version 1.0 or a crash may have left them behind.
+    TRY(moveImportHistory(paths, account.id, sources)); // A crash may have left them behind.
     TRY(ImportHistory(paths.database(account.id)).removeAll());
     if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
         return Error{ErrorKind::StoreReadOnly, u"cannot remove %1"_s.arg(folder.path())};
     TRY(AutomaticBackup(paths, account).removeSetting());
+    TRY(setErasureOffer(paths, ErasureOffer::Now));
     if (QSettings settings(paths.settingsPath(), QSettings::IniFormat); settings.contains(shownRemindersKey))
         settings.remove(shownRemindersKey);
     return {};

@@ -103,11 +103,11 @@ QString AutomaticBackup::ownFolder() const
     const QString folder = QSettings(settingsPath(), QSettings::IniFormat).value(backupFolderKey).toString();
     if (folder.isEmpty())
         return {};
-    // The name identifies the computer, the data folder and the account. A stored id would be copied with the
+    // The name identifies the computer, the database and the account. A stored id would be copied with the
     // data folder.
     static const QRegularExpression unsafe(u"\\W+"_s, QRegularExpression::UseUnicodePropertiesOption);
-    const QString id =
-        fileNameHash(QString::fromLatin1(QSysInfo::machineUniqueId()) + foldPathCase(settingsPath()));
+    const QString id = fileNameHash(QString::fromLatin1(QSysInfo::machineUniqueId()) +
+                                    foldPathCase(m_paths.databasePath()) + m_account.serverAccountId);
     QString name = u"%1-%2-%3"_s.arg(QSysInfo::machineHostName().left(32), m_account.username.left(32), id);
     return QDir(folder).filePath("Daybook Backups/"_L1 + name.replace(unsafe, u"-"_s));
 }

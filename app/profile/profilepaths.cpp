@@ -29,7 +29,7 @@ ProfilePaths::ProfilePaths(const QString &path)
                              missingPath);
 }
 
-QString ProfilePaths::databasePath() const { return m_path + u"/daybook.sqlite"_s; }
+QString ProfilePaths::databasePath() const { return m_path + u"/daybook3.sqlite"_s; }
 
 DatabaseHandle ProfilePaths::database(AccountId account) const
 {
@@ -42,7 +42,7 @@ QString ProfilePaths::certificatesPath() const { return m_path + u"/certificates
 
 QString ProfilePaths::secondDevicePath(AccountId account) const
 {
-    return m_path + u"/second-device-%1"_s.arg(account.key());
+    return m_path + u"/second-profile-%1"_s.arg(account.key());
 }
 
 QString ProfilePaths::socketName() const

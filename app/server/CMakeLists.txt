@@ -1,6 +1,7 @@
 # The command line is a library so that tests can link it.
 add_library(daybook_server_options STATIC serveroptions.cpp serveroptions.h readingrequest.cpp readingrequest.h
-  daybookendpoints.cpp daybookendpoints.h phonerequests.cpp phonerequests.h
+  daybookendpoints.cpp daybookendpoints.h phonerequests.cpp phonerequests.h entrydraft.cpp entrydraft.h
+  entryrequest.cpp entryrequest.h readingbuilder.cpp readingbuilder.h
   ../platform/compacthelpformatter.h ../platform/manualpage.h)
 target_link_libraries(daybook_server_options
   PUBLIC daybook_tracker daybook_server_http daybook_server_core

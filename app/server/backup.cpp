@@ -1,6 +1,7 @@
 #include "app/server/backup.h"
 
 #include "app/server/readingrequest.h"
+#include "models/entry/entry.h"
 #include "sync/server/auth/accountservice.h"
 #include "sync/server/maintenance/integritycheck.h"
 #include "sync/server/maintenance/sqlitefiles.h"
@@ -177,8 +178,7 @@ Result<void> renameAll(const QList<std::pair<QString, QString>> &renames)
     return {};
 }
 
-/// Describes the changes in the database \p replacedPath that \p restoredPath lacks. The replaced database
-/// may have the schema of Daybook 1.0.
+/// Describes the changes in the database \p replacedPath that \p restoredPath lacks.
 QStringList describeDiscardedChanges(const QString &replacedPath, const QString &restoredPath)
 {
     const QStringList unknown(u"The previous database is missing or unreadable, so the discarded changes are "

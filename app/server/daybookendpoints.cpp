@@ -1,5 +1,6 @@
 #include "app/server/daybookendpoints.h"
 
+#include "app/server/entryrequest.h"
 #include "app/server/phonerequests.h"
 #include "app/server/readingrequest.h"
 
@@ -71,6 +72,7 @@ ServerResponse startPageResponse()
 
 void addDaybookEndpoints(ServiceOptions &options)
 {
+    options.decodeEntry = decodeEntryRequest;
     options.decodeReading = decodeReadingRequest;
     options.decodePhoneEntry = decodePhoneEntry;
     options.listPhoneDefinitions = listPhoneDefinitions;

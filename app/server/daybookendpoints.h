@@ -4,8 +4,8 @@
 
 namespace daybook::server {
 
-/// Adds the handlers for readings and phones, the start page, and the embedded files of app/web, to \p
-/// options.
+/// Adds the handlers for entries, readings and phones, the start page, and the embedded files of app/web, to
+/// \p options.
 void addDaybookEndpoints(ServiceOptions &options);
 
 } // namespace daybook::server

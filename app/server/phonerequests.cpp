@@ -1,7 +1,7 @@
 #include "app/server/phonerequests.h"
 
-#include "app/server/readingrequest.h"
-#include "models/tracker/trackerlist.h"
+#include "app/server/entrydraft.h"
+#include "models/tracker/checkedentry.h"
 #include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/objectreader.h"
 
@@ -16,21 +16,15 @@ class GrantedTrackers
 {
 public:
     GrantedTrackers(const QList<Record> &records, const std::optional<QStringList> &grants)
-        : m_trackers(records, {}),
+        : m_trackers(records),
           m_includesAll(!grants || grants->contains(allTrackersGrant))
     {
-        QMap<QString, Instant> implicitKeys;
         for (const QStringList all = grants.value_or(QStringList()); const QString &grant : all) {
             if (!grant.startsWith(trackerGrantPrefix))
                 continue;
-            const Tracker tracker = m_trackers.forKey(grant.sliced(trackerGrantPrefix.size()));
-            m_targets += mergeTarget(tracker);
-            // A key with a random part has a record, even if the server has not received it yet.
-            if (!tracker.record && tracker.name == tracker.key)
-                implicitKeys.insert(tracker.key, {});
+            if (const auto id = RecordId::fromString(grant.sliced(trackerGrantPrefix.size())))
+                m_targets += mergeTarget(m_trackers.forId(*id));
         }
-        if (!implicitKeys.isEmpty())
-            m_trackers = TrackerList(records, implicitKeys);
     }
 
     const TrackerList &trackers() const { return m_trackers; }
@@ -39,17 +33,16 @@ public:
     /// one.
     bool contains(const Tracker &tracker) const
     {
-        return (tracker.record || tracker.latestEntryAt) &&
-               (m_includesAll || m_targets.contains(mergeTarget(tracker)));
+        return tracker.record && (m_includesAll || m_targets.contains(mergeTarget(tracker)));
     }
 
 private:
     RecordId mergeTarget(Tracker tracker) const
     {
         constexpr int maxMerges = 32; // Merges on two devices can form a cycle.
-        for (int i = 0; i < maxMerges && tracker.mergedInto; ++i)
-            tracker = m_trackers.forKey(*tracker.mergedInto);
-        return tracker.id();
+        for (int i = 0; i < maxMerges && tracker.isMerged(); ++i)
+            tracker = m_trackers.forId(tracker.mergedInto);
+        return tracker.id;
     }
 
     TrackerList m_trackers;
@@ -62,8 +55,14 @@ struct PhoneValue
 {
     QString fieldKey;
     Quantity quantity;
-    qint64 scale = 0; ///< the number of points of a rating
+    qint64 scale = 0; ///< see scaleOf()
 };
+
+/// Returns the highest point of a rating or a check mark, and 0 for another field.
+qint64 scaleOf(const TrackerField &field)
+{
+    return field.type == FieldType::CheckMark ? 1 : field.ratingWords.size();
+}
 
 QByteArray encodePhoneValue(const PhoneValue &value)
 {
@@ -80,8 +79,8 @@ std::pair<QString, QString> inputFor(const TrackerField &field)
 {
     switch (field.type) {
     case FieldType::Duration: return {u"duration"_s, u"s"_s};
-    case FieldType::CheckMark: return {u"check"_s, {}};
-    case FieldType::Rating: return {u"rating"_s, {}};
+    case FieldType::CheckMark: return {u"check"_s, field.unit};
+    case FieldType::Rating: return {u"rating"_s, field.unit};
     case FieldType::Number: break;
     }
     if (field.unit == stonesAndPounds)
@@ -97,19 +96,11 @@ std::optional<PhoneValue> oneTapValue(const Tracker &tracker)
         return std::nullopt;
     const TrackerField field = fields.value(0);
     if (field.type == FieldType::CheckMark)
-        return PhoneValue{field.key, *Decimal::fromThousandths(1000)};
+        return PhoneValue{field.key, field.displayed(*Decimal::fromThousandths(1000)), scaleOf(field)};
     if (!tracker.defaultValue || tracker.fields.first().isHidden)
         return std::nullopt;
-    Quantity value = *tracker.defaultValue;
-    if (field.isDuration()) { // 0:20 is stored as 0.333.
-        const Rational seconds =
-            conversionBetween(field.displayUnit(), u"s"_s).value_or(UnitConversion())(field.toDisplay(value));
-        if (const auto number = Decimal::fromJsonNumber(seconds.toString().toStdString()))
-            value = {*number, u"s"_s};
-    }
-    if (value.unit.isEmpty())
-        value.unit = field.storageUnit();
-    return PhoneValue{field.key, value, field.ratingWords.size()};
+    const Result<Quantity> value = checkValue(field, *tracker.defaultValue);
+    return value ? std::optional(PhoneValue{field.key, *value, scaleOf(field)}) : std::nullopt;
 }
 
 QByteArray encodeDefinition(const Tracker &tracker)
@@ -125,13 +116,14 @@ QByteArray encodeDefinition(const Tracker &tracker)
                       .text("name", field.name)
                       .text("input", input)
                       .text("unit", unit)
+                      .number("scale", scaleOf(field))
                       .number("decimals", qint64(field.decimals.value_or(0)))
                       .rawJson("ratingWords", jsonArray(words))
                       .boolean("spendingIsNegative", field.spendingSign < 0 && !field.isIncome)
                       .object();
     }
     JsonWriter writer;
-    writer.text("key", tracker.key)
+    writer.text("id", tracker.id.toString())
         .text("name", tracker.title())
         .text("color", tracker.color)
         .text("group", tracker.group)
@@ -142,6 +134,28 @@ QByteArray encodeDefinition(const Tracker &tracker)
     return writer.object();
 }
 
+/// Returns the field as the phone's form had it for \p value. \p tracker may have changed since.
+TrackerField shownField(const Tracker &tracker, const PhoneValue &value)
+{
+    const TrackerField *current = tracker.field(value.fieldKey);
+    if (current && scaleOf(*current) == value.scale && current->normalized(value.quantity))
+        return *current;
+    TrackerField former{.key = value.fieldKey, .unit = value.quantity.unit};
+    if (value.scale > 0)
+        former.setFormat(value.scale == 1 ? u"check"_s : u"rating%1"_s.arg(value.scale));
+    return former;
+}
+
+/// Returns true if \p value is a rating, and its field now has a scale of another size.
+bool isOnFormerScale(const TrackerList &trackers, const Tracker &tracker, const PhoneValue &value)
+{
+    const TrackerField *field = tracker.field(value.fieldKey);
+    if (!field || value.scale <= 1)
+        return false;
+    const qint64 scale = scaleOf(fieldAfterMerges(trackers, {tracker, *field}).field);
+    return scale > 0 && scale != value.scale;
+}
+
 Decoded<CompletedDraft> completePhoneEntry(EntryFields entry, const QList<PhoneValue> &values,
                                            const DraftContext &context)
 {
@@ -149,14 +163,20 @@ Decoded<CompletedDraft> completePhoneEntry(EntryFields entry, const QList<PhoneV
     if (!records)
         return tooManyTrackersProblem();
     const GrantedTrackers granted(*records, context.grants);
-    const Tracker tracker = granted.trackers().forKey(entry.trackerKey);
+    const Tracker tracker = granted.trackers().forId(entry.trackerId);
     if (!granted.contains(tracker))
         return validationFailed({{u"/tracker"_s, u"is not available to this phone"_s}});
+    Tracker shown{.id = tracker.id};
+    for (const PhoneValue &value : values)
+        shown.fields += shownField(tracker, value);
+    const Result<CheckedEntry> checked = checkEntry(entry, shown);
+    if (!checked)
+        return validationFailed({{u"/values"_s, checked.error().detail}});
+    entry = checked->fields();
+    // 4 of 5 must not count as 4 of 10. With the unit "/5", it is displayed but left out of the figures.
     for (const PhoneValue &value : values) {
-        const auto field = std::ranges::find(tracker.fields, value.fieldKey, &TrackerField::key);
-        if (field == tracker.fields.end() || field->ratingWords.size() != value.scale ||
-            !assignValue(tracker, *field, value.quantity, entry))
-            return validationFailed({{u"/values"_s, u"do not fit the fields of this tracker"_s}});
+        if (isOnFormerScale(granted.trackers(), tracker, value))
+            entry.values[value.fieldKey].unit = u"/%1"_s.arg(value.scale);
     }
     return CompletedDraft{granted.trackers().followMerges(entry)};
 }
@@ -164,11 +184,10 @@ Decoded<CompletedDraft> completePhoneEntry(EntryFields entry, const QList<PhoneV
 RecordDraft readPhoneEntry(ObjectReader &members)
 {
     const RecordId id = members.recordId("id");
-    const EntryFields entry{.value = {},
-                            .recordedAt = members.time("recordedAt"),
-                            .trackerKey = members.text("tracker", maxTrackerKeyCodePoints),
-                            .note = members.optionalText("note", maximumNoteCodePoints),
-                            .label = members.optionalText("label", maximumLabelCodePoints)};
+    EntryFields entry{.trackerId = members.recordId("tracker"),
+                      .recordedAt = readEntryTime(members),
+                      .note = members.optionalText("note", maximumNoteCodePoints),
+                      .label = members.optionalText("label", maximumLabelCodePoints)};
     QList<PhoneValue> values;
     QList<QByteArray> canonicalValues;
     for (const JsonValue &element : members.array("values")) {
@@ -178,16 +197,18 @@ RecordDraft readPhoneEntry(ObjectReader &members)
                              value.integer("scale", 0, maximumRating)};
         canonicalValues += encodePhoneValue(values.last());
         value.rejectUnknownMembers();
-        if (!value.isValid())
-            members.reject("values", u"has an invalid element"_s);
+        if (!value.isValid() || entry.values.contains(values.last().fieldKey))
+            members.reject("values", u"has an invalid or repeated element"_s);
+        entry.setValue(values.last().fieldKey, values.last().quantity);
     }
-    if (members.isValid() && values.isEmpty() && entry.note.trimmed().isEmpty())
-        members.reject("values", u"must not be empty without a note"_s);
-    if (members.isValid() && id.isNull())
-        members.reject("id", u"must be random"_s);
     Fields requested = entry;
     requested.set(u"id"_s, id.toString()).set(u"values"_s, JsonText{jsonArray(canonicalValues)});
-    return {entryCollection(), requested, std::bind_front(completePhoneEntry, entry, values), id};
+    return {.origin = RecordDraft::Origin::Phone,
+            .id = id,
+            .collection = entryCollection(),
+            .requested = requested,
+            .complete = std::bind_front(completePhoneEntry, entry, values),
+            .encodeResponse = encodeAddedEntry};
 }
 
 } // namespace

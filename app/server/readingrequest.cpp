@@ -1,14 +1,13 @@
 #include "app/server/readingrequest.h"
 
+#include "app/server/readingbuilder.h"
 #include "models/tracker/accountsettings.h"
-#include "models/tracker/trackerlist.h"
-#include "models/tracker/valuetext.h"
+#include "sync/core/textsearch.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/objectreader.h"
 
 #include <QRegularExpression>
 #include <QTimeZone>
-#include <QtEndian>
 
 namespace daybook::server {
 
@@ -21,15 +20,16 @@ constexpr std::chrono::days maxReadingLead(30);
 /// A clock that was never set counts from the start of 1970.
 constexpr std::chrono::sys_days minReadingTime(std::chrono::year(1971) / 1 / 1);
 
-/// An entry as the client sent it. The category is a tracker name, and the keys of the values are field
-/// names.
+/// A reading as the client sent it.
 struct ReadingRequest
 {
-    EntryFields entry;
-    bool hasTime = false;
-    bool hasUtcOffset = false;
-    QString unit = {}; ///< of `value`
-    Fields units = {}; ///< of `values`, by the same names
+    QString trackerName = {};
+    EntryFields entry = {}; ///< has only the label, the note, and the time or date in the form of RFC 3339
+    std::optional<Instant> unixTime = {};
+    std::optional<Decimal> value = {};
+    Fields values = {}; ///< by the names of the fields
+    QString unit = {};  ///< of `value`
+    Fields units = {};  ///< of `values`, by the same names
 };
 
 /// Returns the value of a JSON number, or of a string that contains only such a number.
@@ -58,15 +58,15 @@ Result<Decimal> toRoundedDecimal(const JsonValue *json)
     return Decimal::fromJsonNumber(QByteArray::number(*value, 'f', 3).toStdString());
 }
 
-EntryValues readValues(ObjectReader &members)
+Fields readValues(ObjectReader &members)
 {
-    EntryValues values;
+    Fields values;
     const JsonValue *object = members.any("values") ? members.object("values") : nullptr;
     if (object == nullptr)
         return values;
     for (const JsonMember &member : std::get<JsonObject>(object->content)) {
         if (const Result<Decimal> value = toRoundedDecimal(&member.value))
-            values.insert(member.name.toString(), *value);
+            values.set(member.name.toString(), *value);
         else
             members.reject("values", member.name.toString() + ": "_L1 + value.error().detail);
     }
@@ -77,37 +77,36 @@ void readReadingTime(ObjectReader &members, ReadingRequest &request)
 {
     const JsonValue *json = members.any("recordedAt");
     const std::optional<double> seconds = numericValue(json);
-    request.hasTime = json != nullptr;
-    request.hasUtcOffset = json && !seconds;
     // Other numbers are probably milliseconds, a date such as 20260501, or from a clock that was never set.
     if (seconds && *seconds >= 1e9 && *seconds < 1e10)
-        request.entry.recordedAt = {fromEpochMilliseconds(qRound64(*seconds * 1000))};
+        request.unixTime = fromEpochMilliseconds(qRound64(*seconds * 1000));
     else if (seconds)
         members.reject("recordedAt",
                        u"must be a Unix time in seconds with ten digits, or an RFC 3339 time"_s);
     else if (json)
-        request.entry.recordedAt = members.time("recordedAt");
+        request.entry.recordedAt = readEntryTime(members);
 }
 
 ReadingRequest readReadingRequest(ObjectReader &members)
 {
     ReadingRequest request;
     EntryFields &entry = request.entry;
-    entry.trackerKey = members.text("tracker", maximumTrackerNameCodePoints).trimmed();
+    request.trackerName = members.text("tracker", maximumTrackerNameCodePoints).trimmed();
     const auto isControl = [](QChar c) { return c.category() == QChar::Other_Control; };
-    if (members.isValid() && (entry.trackerKey.isEmpty() || std::ranges::any_of(entry.trackerKey, isControl)))
+    if (members.isValid() &&
+        (request.trackerName.isEmpty() || std::ranges::any_of(request.trackerName, isControl)))
         members.reject("tracker", u"must not be empty or contain control characters"_s);
-    entry.values = readValues(members);
+    request.values = readValues(members);
     entry.note = members.optionalText("note", maximumNoteCodePoints);
     if (const Result<Decimal> value = toRoundedDecimal(members.any("value")))
-        entry.value = *value;
-    else if (members.any("value") || (entry.values.isEmpty() && entry.note.isEmpty()))
+        request.value = *value;
+    else if (members.any("value") || (request.values.isEmpty() && entry.note.isEmpty()))
         members.reject("value", value.error().detail);
     request.unit = members.optionalText("unit", maximumUnitCodePoints);
     if (const JsonValue *units = members.any("units") ? members.object("units") : nullptr)
         request.units = *fieldsFromJson({}, *units);
     for (const auto &[name, unit] : std::as_const(request.units)) {
-        if (!entry.values.contains(name) ||
+        if (!request.values.contains(name) ||
             !Field{.name = name, .maximumCodePoints = maximumUnitCodePoints}.check(unit))
             members.reject("units", u"must have a short text for members of \"values\""_s);
     }
@@ -130,101 +129,119 @@ OffsetDateTime inSenderTimeZone(Instant instant, const DraftContext &context, co
     return {instant};
 }
 
-/// Returns a tracker with the fields and units of \p request.
-Tracker trackerFor(const ReadingRequest &request, Random &random)
+/// Returns the ID of the tracker that the binding \p bindingId creates.
+///
+/// The ID does not depend on the clock, so that the sender gets the same tracker again after a rollback of
+/// the server. Its late time leaves the plain name to a namesake that a user has created.
+RecordId newTrackerId(const RecordId &bindingId)
 {
-    Tracker tracker = Tracker::forKey({});
-    tracker.name = request.entry.trackerKey;
-    tracker.color.clear();
-    tracker.fields.first().unit = request.unit;
-    for (const auto &[name, value] : request.entry.values.asKeyValueRange())
-        tracker.addField({.key = {}, .name = name, .unit = request.units.get<QString>(name)});
-    return newTracker(tracker, random);
+    return RecordId::derived(std::chrono::sys_days(std::chrono::year(9999) / 1 / 1),
+                             bindingId.uuid().toRfc4122());
 }
 
-/// Returns the tracker that the sender means. Adds the records that make it so to \p companions.
-Tracker bindTracker(const ReadingRequest &request, const DraftContext &context, const TrackerList &trackers,
-                    const QList<Record> &bindings, QList<Record> &companions)
+/// Returns a new tracker with the fields and units of \p request.
+Tracker trackerFor(const ReadingRequest &request, const RecordId &id)
 {
-    const QString &name = request.entry.trackerKey;
-    const RecordId id(
-        QUuid::createUuidV5(QUuid(context.accountId), context.sender + u'\n' + foldTrackerKey(name)));
-    if (const auto binding = std::ranges::find(bindings, id, &Record::id); binding != bindings.end())
-        return trackers.forKey(binding->fields.get<QString>(u"tracker"_s));
-    QList<Tracker> candidates = trackers.candidatesFor(name);
-    if (!trackers.forKey(name).record && context.isTextInUse(u"category"_s, name))
-        candidates += Tracker::forKey(name);
-    Tracker tracker = candidates.value(0);
-    if (candidates.size() != 1) {
-        // After a rollback of the server, the same sender must get the same key again.
-        SeededRandom random(qFromBigEndian<quint64>(id.uuid().data4));
-        tracker = trackerFor(request, random);
-        companions.append({trackerCollection(), tracker.id(), tracker.toFields()});
-        if (const Tracker stored = trackers.forKey(tracker.key); stored.record)
-            tracker = stored;
-    }
-    companions.append({bindingCollection(), id, {{u"tracker"_s, tracker.key}}});
+    Tracker tracker = newTracker({.name = request.trackerName, .fields = defaultTracker().fields});
+    tracker.id = id;
+    tracker.fields.first().unit = canonicalUnit(request.unit);
+    for (const QStringList names = request.values.names(); const QString &name : names)
+        tracker.addField({.key = {}, .name = name, .unit = canonicalUnit(request.units.get<QString>(name))});
     return tracker;
 }
 
-/// Returns the entry of \p request with the keys and stored units of \p tracker. The errors do not describe
-/// the tracker, because an add-only token must not read it.
-Decoded<EntryFields> assignValues(const Tracker &tracker, const ReadingRequest &request)
+/// Returns the tracker that \p name means for a new sender, or no value if it is unknown or ambiguous.
+std::optional<RecordId> trackerIdNamed(const TrackerList &trackers, const QString &name)
 {
-    EntryFields entry = request.entry;
-    entry.trackerKey = tracker.key;
-    entry.value.reset();
-    entry.values.clear();
-    if (request.entry.value &&
-        !assignValue(tracker, tracker.fields.first(), {*request.entry.value, request.unit}, entry))
-        return validationFailed({{request.unit.isEmpty() ? u"/value"_s : u"/unit"_s,
-                                  u"does not fit the unit or the scale of this tracker"_s}});
-    for (const auto &[name, value] : request.entry.values.asKeyValueRange()) {
-        QList<TrackerField> fields = tracker.visibleFields();
-        fields.removeIf([folded = foldTrackerKey(name)](const TrackerField &field) {
-            return foldTrackerKey(field.name) != folded;
-        });
-        if (const TrackerField *field = tracker.field(name);
-            fields.size() != 1 && field && field->key == name && !field->isHidden)
-            fields = {*field};
-        if (fields.size() != 1)
-            return validationFailed(
-                {{u"/values/"_s + name, u"is not the name of exactly one field of this tracker"_s}});
-        if (!assignValue(tracker, fields.first(), {value, request.units.get<QString>(name)}, entry))
-            return validationFailed(
-                {{u"/values/"_s + name,
-                  u"is given twice, or does not fit the unit or the scale of this field"_s}});
+    const QList<Tracker> candidates = trackers.candidatesFor(name);
+    if (candidates.size() == 1)
+        return candidates.first().id;
+    // Devices show the default tracker without storing its record.
+    const Tracker builtIn = trackers.forId(defaultTracker().id);
+    if (candidates.isEmpty() && !builtIn.record && foldCase(builtIn.name) == foldCase(name))
+        return builtIn.id;
+    return {};
+}
+
+/// Returns the only visible field with the name \p name, or else the visible field with that key.
+std::optional<TrackerField> fieldNamed(const Tracker &tracker, const QString &name)
+{
+    QList<TrackerField> fields = tracker.visibleFields();
+    fields.removeIf(
+        [folded = foldCase(name)](const TrackerField &field) { return foldCase(field.name) != folded; });
+    const TrackerField *field = fields.size() == 1 ? &fields.constFirst() : tracker.field(name);
+    return field && !field->isHidden ? std::optional(*field) : std::nullopt;
+}
+
+std::optional<ValidationError> addValues(const ReadingRequest &request, const Tracker &tracker,
+                                         ReadingBuilder &builder)
+{
+    if (request.value) {
+        if (const auto added = builder.add(builder.firstField(), *request.value, request.unit); !added)
+            return ValidationError{request.unit.isEmpty() ? u"/value"_s : u"/unit"_s, added.error().detail};
     }
-    return entry;
+    for (const auto &[name, value] : request.values) {
+        const QString pointer = u"/values/"_s + name;
+        const std::optional<TrackerField> field = fieldNamed(tracker, name);
+        if (!field)
+            return ValidationError{pointer, u"is not the name of exactly one field of this tracker"_s};
+        if (const auto added =
+                builder.add(*field, std::get<Decimal>(value), request.units.get<QString>(name));
+            !added)
+            return ValidationError{pointer, added.error().detail};
+    }
+    return {};
+}
+
+Result<void> checkReadingTime(const EntryTime &recordedAt, Instant now)
+{
+    const std::chrono::sys_days midnight(std::chrono::days(QDate(1970, 1, 1).daysTo(recordedAt.date())));
+    const Instant instant = recordedAt.time().value_or(OffsetDateTime{midnight}).instant;
+    if (instant > now + maxReadingLead)
+        return Error{ErrorKind::InvalidTime,
+                     u"is more than %1 days in the future; check the clock of the sender"_s.arg(
+                         maxReadingLead.count())};
+    if (instant < minReadingTime)
+        return Error{ErrorKind::InvalidTime, u"is before 1971; check the clock of the sender"_s};
+    return {};
 }
 
 Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const DraftContext &context)
 {
-    const Instant instant = request.hasTime ? request.entry.recordedAt.instant : context.now;
-    if (instant > context.now + maxReadingLead)
-        return validationFailed(
-            {{u"/recordedAt"_s, u"is more than %1 days in the future; check the clock of the sender"_s.arg(
-                                    maxReadingLead.count())}});
-    if (instant < minReadingTime)
-        return validationFailed({{u"/recordedAt"_s, u"is before 1971; check the clock of the sender"_s}});
     const auto records = context.records(trackerCollection().name);
     const auto settings = context.records(settingCollection().name);
-    const auto bindings = context.records(bindingCollection().name);
-    if (!records || !settings || !bindings)
+    if (!records || !settings)
         return tooManyTrackersProblem();
-    const TrackerList trackers(*records, {});
-    CompletedDraft completed;
-    const Tracker tracker = bindTracker(request, context, trackers, *bindings, completed.companions);
-    const Decoded<EntryFields> assigned = assignValues(tracker, request);
-    if (const auto *problem = std::get_if<Problem>(&assigned))
-        return *problem;
-    if (const auto valid = tracker.record ? Result<void>() : tracker.checkEdit(); !valid)
-        return validationFailed({{u"/values"_s, valid.error().detail}});
-    EntryFields entry = trackers.followMerges(std::get<EntryFields>(assigned));
-    if (!request.hasUtcOffset)
-        entry.recordedAt = inSenderTimeZone(instant, context, AccountSettings::from(*settings));
-    completed.fields = entry;
-    return completed;
+    EntryFields entry = request.entry;
+    if (entry.recordedAt.date().isNull())
+        entry.recordedAt = inSenderTimeZone(request.unixTime.value_or(context.now), context,
+                                            AccountSettings::from(*settings));
+    if (const auto valid = checkReadingTime(entry.recordedAt, context.now); !valid)
+        return validationFailed({{u"/recordedAt"_s, valid.error().detail}});
+
+    // One token can feed two trackers in different units, also after they are merged.
+    const QString sensorId = context.sender + u'\n' + foldCase(request.trackerName);
+    const RecordId bindingId(QUuid::createUuidV5(QUuid(context.accountId), sensorId));
+    const std::optional<Record> binding = context.record(bindingId);
+    const TrackerList trackers(*records);
+    const std::optional<RecordId> knownId =
+        binding ? RecordId::fromString(binding->fields.get<QString>(u"tracker"_s))
+                : trackerIdNamed(trackers, request.trackerName);
+    Tracker tracker = trackers.forId(knownId.value_or(newTrackerId(bindingId)));
+    if (!tracker.record && tracker.id != defaultTracker().id) {
+        tracker = trackerFor(request, tracker.id);
+        if (const auto valid = tracker.checkEdit(); !valid)
+            return validationFailed({{u"/values"_s, valid.error().detail}});
+    }
+
+    ReadingBuilder builder(context, trackers, tracker, context.isApiToken ? sensorId : QString());
+    if (const auto error = addValues(request, tracker, builder))
+        return validationFailed({*error});
+    Decoded<CompletedDraft> result = builder.complete(entry);
+    if (auto *completed = std::get_if<CompletedDraft>(&result); completed && !binding)
+        completed->companions.append(
+            {bindingCollection(), bindingId, {{u"tracker"_s, tracker.id.toString()}}});
+    return result;
 }
 
 } // namespace
@@ -235,22 +252,6 @@ const Collection &bindingCollection()
     return collection;
 }
 
-bool assignValue(const Tracker &tracker, const TrackerField &field, const Quantity &value, EntryFields &entry)
-{
-    const bool isOnScale = (field.type != FieldType::Rating && field.type != FieldType::CheckMark) ||
-                           parseValue(field, value.number.toString(), QLocale::c());
-    return isOnScale && !tracker.valueOf(entry, field.key) && field.accepts(value.unit) &&
-           (value.unit.isEmpty() || !field.storageUnit().isEmpty()) &&
-           tracker.setValue(entry, field.key, value);
-}
-
-Problem tooManyTrackersProblem()
-{
-    return validationFailed(
-        {{u"/tracker"_s, u"cannot be looked up, because the account has too many trackers or "
-                         "settings; add the entry on a signed-in device"_s}});
-}
-
 Decoded<RecordDraft> decodeReadingRequest(const QByteArray &body)
 {
     const Decoded<ReadingRequest> decoded = decodeRequest(body, readReadingRequest);
@@ -258,18 +259,19 @@ Decoded<RecordDraft> decodeReadingRequest(const QByteArray &body)
         return *problem;
     const auto &request = std::get<ReadingRequest>(decoded);
     Fields requested = request.entry;
-    if (!request.hasTime)
-        requested.set(u"recordedAt"_s, {});
-    requested.set(u"unit"_s, request.unit)
-        .set(u"units"_s, request.units.isEmpty() ? FieldValue() : JsonText{encodeFields(request.units)});
-    // The stored entry would reveal the keys, units and merges of the tracker to an add-only token.
-    const auto redact = [requested](const Fields &stored) -> Fields {
-        return Fields(requested).set(u"recordedAt"_s, EntryFields::from(stored).recordedAt);
-    };
-    return RecordDraft{.collection = entryCollection(),
+    if (request.unixTime)
+        requested.set(u"time"_s, OffsetDateTime{*request.unixTime});
+    if (request.value)
+        requested.set(u"value"_s, *request.value);
+    requested.set(u"tracker"_s, request.trackerName)
+        .set(u"values"_s, objectOf(request.values))
+        .set(u"unit"_s, request.unit)
+        .set(u"units"_s, objectOf(request.units));
+    return RecordDraft{.origin = RecordDraft::Origin::Sensor,
+                       .collection = entryCollection(),
                        .requested = requested,
                        .complete = std::bind_front(completeReading, request),
-                       .redact = redact};
+                       .encodeResponse = encodeAddedEntry};
 }
 
 } // namespace daybook::server

@@ -57,7 +57,7 @@ async function save(accountId, entry, tracker, content) {
 
 function edit(entry) {
   const available = state.session.trackers ?? [];
-  const current = available.find(({key}) => key === entry.body.tracker);
+  const current = available.find(({id}) => id === entry.body.tracker);
   const trackers = current ? available : [entry.tracker, ...available];
   openForm({tracker: current ?? entry.tracker, entry, trackers, save: save.bind(null, entry.accountId, entry)});
 }
@@ -67,14 +67,14 @@ function trackerRow(accountId, tracker) {
   const open = element('button', {className: 'tracker'}, tracker.name);
   open.style.borderLeftColor = tracker.color;
   open.onclick = () => {
-    const labels = state.entries.filter(({body}) => body.tracker === tracker.key && body.label).map(({body}) => body.label);
+    const labels = state.entries.filter(({body}) => body.tracker === tracker.id && body.label).map(({body}) => body.label);
     openForm({tracker, labels: [...new Set(labels.reverse())], save: saveNew});
   };
   const row = element('div', {className: 'row'}, open);
   if (tracker.oneTapValue) {
     const text = formatValue(tracker.fields[0], tracker.oneTapValue);
     const onclick = () => isDoubleTap(tracker) || attempt(() =>
-      saveNew(tracker, {tracker: tracker.key, values: [tracker.oneTapValue], recordedAt: toTimestamp(new Date())}));
+      saveNew(tracker, {tracker: tracker.id, values: [tracker.oneTapValue], recordedAt: toTimestamp(new Date())}));
     const caption = tracker.oneTapValue.number < 0 ? text : `+ ${text}`;
     row.append(element('button', {className: 'compact primary', ariaLabel: tr('addValue', text, tracker.name), onclick}, caption));
   }
@@ -92,7 +92,7 @@ function trackerRows({accountId, trackers}) {
 
 function entryRow(entry) {
   const {body} = entry;
-  const {name} = state.session.trackers?.find(({key}) => key === body.tracker) ?? entry.tracker;
+  const {name} = state.session.trackers?.find(({id}) => id === body.tracker) ?? entry.tracker;
   const values = formatValues(entry.tracker, body.values);
   const time = formatTimestamp(body.recordedAt);
   const summary = `${name} ${values}, ${time}`;

@@ -3,7 +3,7 @@
 
 import {byId, element, setText} from './dom.js';
 import {errorText, tr} from './text.js';
-import {formatNumber, formatValues, parseThousandths, partsByInput, splitNumber, toTimestamp} from './values.js';
+import {formatNumber, formatValues, parseThousandths, partsByInput, splitNumber, toTimestamp, unitSymbol} from './values.js';
 
 /** Focuses `input`, and throws a RangeError with `message`. */
 function reject(input, message) {
@@ -61,7 +61,7 @@ function numberEditor(field, number) {
     show(text.startsWith('-') ? text.slice(1) : `-${text}`); // Setting a value moves the cursor to its end.
   };
   const hint = field.spendingIsNegative && element('small', {}, tr('negativeSpending'));
-  const label = element('label', {}, field.unit ? `${field.name} (${field.unit})` : field.name, hint, input);
+  const label = element('label', {}, field.unit ? `${field.name} (${unitSymbol(field.unit)})` : field.name, hint, input);
   return {node: element('div', {className: 'row'}, label, sign), read: () => readThousandths(input) / 1000};
 }
 
@@ -100,7 +100,7 @@ const editorsByInput = {duration: partsEditor, stones: partsEditor, check: check
 /** Shows the fields of `tracker` with the `values` that still fit them. Returns a function that reads the values. */
 function showFields(tracker, values) {
   const editors = tracker.fields.map(field => {
-    const meaning = {field: field.key, unit: field.unit, scale: field.ratingWords.length};
+    const meaning = {field: field.key, unit: field.unit, scale: field.scale};
     const value = values.find(other => Object.keys(meaning).every(name => other?.[name] === meaning[name]));
     return {meaning, ...(editorsByInput[field.input] ?? numberEditor)(field, value?.number)};
   });
@@ -139,7 +139,7 @@ export function openForm({tracker, entry, trackers = [], labels = [], save}) {
   byId('tracker').onchange = ({target}) => {
     tracker = trackers[target.selectedIndex];
     // In another tracker, an equal key and unit can mean something else, such as the opposite sign of spending.
-    readValues = showFields(tracker, tracker.key === entry.body.tracker ? values : []);
+    readValues = showFields(tracker, tracker.id === entry.body.tracker ? values : []);
   };
   byId('labels').replaceChildren(...labels.map(value => element('option', {value})));
   byId('label').value = entry?.body.label ?? '';
@@ -161,7 +161,7 @@ export function openForm({tracker, entry, trackers = [], labels = [], save}) {
     event.preventDefault();
     byId('save').disabled = true;
     try {
-      const content = {tracker: tracker.key, values: readValues(), label: readText('label', 64), note: readText('note', 2000)};
+      const content = {tracker: tracker.id, values: readValues(), label: readText('label', 64), note: readText('note', 2000)};
       if (content.values.length === 0 && !content.note)
         reject(byId('entry').querySelector('input'), tr('empty'));
       if (entry && content.values.length < values.length && !confirm(tr('confirmFewerValues')))

@@ -94,7 +94,7 @@ async function sendCreation(session, entry) {
   const response = await authorized(session, 'POST', 'entries', {'Idempotency-Key': entry.key}, entry.body);
   const {status, header, json} = response;
   // 410 means that the server has the entry or its tombstone, and has left it unchanged.
-  if (json.clientEntryId || status === 410) {
+  if (json.id || status === 410) {
     const contentHash = header('Daybook-Content-Hash') ?? entry.contentHash;
     const error = status === 410 && entry.isCorrected ? 'notCorrected' : '';
     return {...acknowledgment(response), contentHash, state: entry.deletionKey ? 'deleting' : 'synced', error};

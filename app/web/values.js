@@ -1,4 +1,4 @@
-// Converts numbers and times to and from text. The server converts units.
+// Converts numbers and times to and from text. Units are never converted.
 
 import {tr} from './text.js';
 
@@ -37,6 +37,14 @@ export function splitNumber(number, parts) {
   });
 }
 
+/** Returns the text that is displayed for `unit`, such as € for EUR. An unknown code stays as it is. */
+export function unitSymbol(unit) {
+  if (!/^[A-Z]{3}$/.test(unit))
+    return unit;
+  const parts = new Intl.NumberFormat(locale, {style: 'currency', currency: unit}).formatToParts(0);
+  return parts.find(({type}) => type === 'currency').value;
+}
+
 /** Formats one `value` of `field` with its unit. */
 export function formatValue(field, {number, unit}) {
   if (field.input === 'check')
@@ -45,7 +53,7 @@ export function formatValue(field, {number, unit}) {
     return `${number} ${field.ratingWords[number - 1] ?? ''}`.trim();
   const parts = unit === field.unit && number !== 0 && partsByInput[field.input];
   if (!parts)
-    return `${formatNumber(number, field.decimals)}\u00a0${unit}`.trim();
+    return `${formatNumber(number, field.decimals)}\u00a0${unitSymbol(unit)}`.trim();
   return splitNumber(number, parts).filter(([, count]) => count).map(([name, count]) => `${formatNumber(count)}\u00a0${tr(name)}`).join(' ');
 }
 

@@ -1,6 +1,6 @@
 #include "models/entry/entry.h"
 
-#include "sync/core/textsearch.h"
+#include "models/entry/entryscan.h"
 
 #include <DaybookSync/Collection>
 #include <DaybookSync/Query>
@@ -11,117 +11,148 @@ namespace daybook {
 
 namespace {
 
-constexpr int valuesMergeGroup = 1;
-constexpr qint64 epochJulianDay = 2440588;
-constexpr Milliseconds timeOfDateOnly = std::chrono::days(1) - Milliseconds(2);
+enum EntryMergeGroup { ValuesGroup = 1, TimeGroup, OccurrenceGroup };
+
+RecordId idIn(const Fields &fields, const QString &name)
+{
+    return RecordId::fromString(fields.get<QString>(name)).value_or(RecordId());
+}
+
+FieldValue encodeId(const RecordId &id) { return id.isNull() ? FieldValue() : id.toString(); }
+
+/// Works like QDate::toString() with Qt::ISODate, which would be the slowest part of encoding an entry.
+QString encodeDate(QDate date)
+{
+    int year = 0;
+    int month = 0;
+    int day = 0;
+    date.getDate(&year, &month, &day);
+    if (year < 1000 || year > 9999)
+        return date.toString(Qt::ISODate);
+    return QString::number((year * 100 + month) * 100 + day).insert(6, u'-').insert(4, u'-');
+}
+
+EntryValues valuesIn(const Fields &fields, const QString &name)
+{
+    const auto values = decodeEntryValues(fields.get<JsonText>(name).json);
+    return values ? *values : EntryValues();
+}
+
+EntryTime timeIn(const Fields &fields)
+{
+    if (fields.contains(u"time"_s))
+        return fields.get<OffsetDateTime>(u"time"_s);
+    return QDate::fromString(fields.get<QString>(u"date"_s), Qt::ISODate);
+}
+
+std::optional<Quantity> memberOf(const EntryValues &values, const QString &key)
+{
+    const auto found = values.constFind(key);
+    return found == values.cend() ? std::nullopt : std::optional(*found);
+}
+
+void setMember(EntryValues &values, const QString &key, const std::optional<Quantity> &value)
+{
+    if (value)
+        values.insert(key, *value);
+    else
+        values.remove(key);
+}
 
 Result<void> validateEntry(const Fields &fields)
 {
+    const auto tracker = fields.get<QString>(u"tracker"_s);
+    // Queries compare the text, so an id must have only one spelling.
+    if (!RecordId::fromString(tracker) || !tracker.isLower())
+        return Error{ErrorKind::InvalidArgument, u"the tracker must be a UUID in lowercase"_s};
+    if (fields.contains(u"time"_s) && encodeDate(timeIn(fields).date()) != fields.get<QString>(u"date"_s))
+        return Error{ErrorKind::InvalidTime, u"the time must be on the date of the entry"_s};
+    TRY(decodeEntryValues(fields.get<JsonText>(u"replacedReadings"_s).json));
     TRY_ASSIGN(const EntryValues values, decodeEntryValues(fields.get<JsonText>(u"values"_s).json));
-    if (values.isEmpty() && !fields.contains(u"value"_s) && !fields.contains(u"note"_s))
+    if (values.isEmpty() && !fields.contains(u"replacedReadings"_s) && !fields.contains(u"note"_s))
         return Error{ErrorKind::InvalidArgument, u"an entry needs a value or a note"_s};
     return {};
 }
 
-FieldValue encodeEntryValues(const EntryValues &values)
-{
-    Fields members;
-    for (auto value = values.begin(); value != values.end(); ++value)
-        members.set(value.key(), value.value());
-    return members.isEmpty() ? FieldValue() : JsonText{encodeFields(members)};
-}
-
 } // namespace
-
-QString foldTrackerKey(const QString &trackerKey) { return foldCase(trackerKey); }
-
-QDate entryDay(const OffsetDateTime &recordedAt, int dayStartHour)
-{
-    using namespace std::chrono;
-
-    const auto day = floor<days>(recordedAt.instant + recordedAt.utcOffset - hours(dayStartHour));
-    return QDate::fromJulianDay(epochJulianDay + day.time_since_epoch().count());
-}
-
-OffsetDateTime dateWithoutTime(QDate day, std::chrono::minutes utcOffset)
-{
-    return {Instant(std::chrono::days(day.toJulianDay() - epochJulianDay)) + timeOfDateOnly - utcOffset,
-            utcOffset};
-}
-
-OffsetDateTime dateWithoutTime(QDate day)
-{
-    const OffsetDateTime estimate =
-        dateWithoutTime(day, withLocalOffset(dateWithoutTime(day, {}).instant).utcOffset);
-    return dateWithoutTime(day, withLocalOffset(estimate.instant).utcOffset);
-}
-
-bool hasTimeOfDay(const OffsetDateTime &recordedAt)
-{
-    const Instant clockTime = recordedAt.instant + recordedAt.utcOffset;
-    return clockTime - std::chrono::floor<std::chrono::days>(clockTime) != timeOfDateOnly;
-}
-
-Result<EntryValues> decodeEntryValues(const QByteArray &json)
-{
-    if (json.isEmpty())
-        return EntryValues();
-    const Error invalid{ErrorKind::InvalidValue, u"the values must be a JSON object of decimal numbers"_s};
-    const auto members = decodeFields({}, json);
-    if (!members)
-        return invalid;
-    EntryValues values;
-    for (const auto &[key, value] : *members) {
-        if (!std::holds_alternative<Decimal>(value))
-            return invalid;
-        values.insert(key, std::get<Decimal>(value));
-    }
-    return values;
-}
 
 const Collection &entryCollection()
 {
     static const Collection collection{
         .name = u"entries"_s,
-        .fields = {{.name = u"value"_s, .type = Field::Decimal, .mergeGroup = valuesMergeGroup},
-                   {.name = u"recordedAt"_s, .type = Field::DateTime, .isRequired = true},
-                   {.name = u"category"_s,
-                    .maximumCodePoints = maxTrackerKeyCodePoints,
-                    .mergeGroup = valuesMergeGroup},
+        .fields = {{.name = u"tracker"_s, .isRequired = true, .mergeGroup = ValuesGroup},
+                   {.name = u"date"_s, .type = Field::Date, .isRequired = true, .mergeGroup = TimeGroup},
+                   {.name = u"time"_s, .type = Field::DateTime, .mergeGroup = TimeGroup},
+                   {.name = u"values"_s, .type = Field::Json, .mergeGroup = ValuesGroup},
+                   {.name = u"replacedReadings"_s, .type = Field::Json, .mergeGroup = ValuesGroup},
+                   {.name = u"rule"_s, .mergeGroup = OccurrenceGroup},
+                   {.name = u"period"_s, .mergeGroup = OccurrenceGroup},
+                   {.name = u"importedRow"_s},
+                   {.name = u"confirmed"_s, .type = Field::Boolean},
                    {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
-                   {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints},
-                   {.name = u"values"_s, .type = Field::Json, .mergeGroup = valuesMergeGroup}},
-        .indexes = {{u"recordedAt"_s}, {u"category"_s, u"recordedAt"_s}},
+                   {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints}},
+        .indexes = {{sortKeyField}, {u"tracker"_s, sortKeyField}, {u"rule"_s}},
         .validate = validateEntry,
-        // Released clients depend on this list. New fields must not be added to it.
-        .flatEndpoint = FlatEndpoint{"/v1/entries",
-                                     u"clientEntryId"_s,
-                                     u"entryId"_s,
-                                     {u"value"_s, u"recordedAt"_s, u"category"_s, u"note"_s}}};
+        .derivedFields = {{sortKeyField, [](const Fields &fields) { return timeIn(fields).sortKey(); }},
+                          {clockField, [](const Fields &fields) { return encodeClock(timeIn(fields)); }}}};
     return collection;
+}
+
+RecordId Occurrence::entryId() const { return RecordId(QUuid::createUuidV5(ruleId.uuid(), period)); }
+
+std::optional<Quantity> EntryFields::value(const QString &fieldKey) const
+{
+    return memberOf(values, fieldKey);
+}
+
+std::optional<Quantity> EntryFields::replacedReading(const QString &fieldKey) const
+{
+    return memberOf(replacedReadings, fieldKey);
+}
+
+void EntryFields::setValue(const QString &fieldKey, const std::optional<Quantity> &value)
+{
+    setMember(values, fieldKey, value);
+}
+
+void EntryFields::setReplacedReading(const QString &fieldKey, const std::optional<Quantity> &value)
+{
+    setMember(replacedReadings, fieldKey, value);
 }
 
 EntryFields EntryFields::from(const Fields &fields)
 {
-    const auto values = decodeEntryValues(fields.get<JsonText>(u"values"_s).json);
-    return {.value =
-                fields.contains(u"value"_s) ? std::optional(fields.get<Decimal>(u"value"_s)) : std::nullopt,
-            .recordedAt = fields.get<OffsetDateTime>(u"recordedAt"_s),
-            .trackerKey = fields.get<QString>(u"category"_s),
+    const Occurrence occurrence{idIn(fields, u"rule"_s), fields.get<QString>(u"period"_s)};
+    return {.trackerId = idIn(fields, u"tracker"_s),
+            .recordedAt = timeIn(fields),
+            .values = valuesIn(fields, u"values"_s),
             .note = fields.get<QString>(u"note"_s),
             .label = fields.get<QString>(u"label"_s),
-            .values = values ? *values : EntryValues()};
+            .replacedReadings = valuesIn(fields, u"replacedReadings"_s),
+            .occurrence = occurrence.ruleId.isNull() ? std::nullopt : std::optional(occurrence),
+            .importedRow = idIn(fields, u"importedRow"_s),
+            .isConfirmed = fields.get<bool>(u"confirmed"_s)};
 }
 
 EntryFields::operator Fields() const
 {
-    return {{u"value"_s, value ? *value : FieldValue()},
-            {u"recordedAt"_s, recordedAt},
-            {u"category"_s, trackerKey},
-            {u"note"_s, note},
-            {u"label"_s, label},
-            {u"values"_s, encodeEntryValues(values)}};
+    Fields fields{{u"tracker"_s, encodeId(trackerId)},
+                  {u"date"_s, encodeDate(recordedAt.date())},
+                  {u"values"_s, encodeEntryValues(values)},
+                  {u"note"_s, note},
+                  {u"label"_s, label},
+                  {u"replacedReadings"_s, encodeEntryValues(replacedReadings)},
+                  {u"importedRow"_s, encodeId(importedRow)}};
+    if (const auto &time = recordedAt.time())
+        fields.set(u"time"_s, *time);
+    if (occurrence)
+        fields.set(u"rule"_s, encodeId(occurrence->ruleId)).set(u"period"_s, occurrence->period);
+    if (isConfirmed)
+        fields.set(u"confirmed"_s, true);
+    return fields;
 }
+
+bool Entry::hasImportedRow() const { return id.isDerived() || !fields.importedRow.isNull(); }
 
 Entry Entry::from(const Record &record)
 {

@@ -1,5 +1,8 @@
 #pragma once
 
+#include "models/entry/entrytime.h"
+#include "models/entry/quantity.h"
+
 #include <DaybookSync/Record>
 
 #include <QString>
@@ -11,44 +14,42 @@ namespace daybook {
 class RecordSource;
 
 /// Length limits in Unicode code points.
-constexpr int maxTrackerKeyCodePoints = 64;
 constexpr int maximumNoteCodePoints = 2000;
 constexpr int maximumLabelCodePoints = 64;
 
-/// Returns \p trackerKey in NFC and case-folded. Categories with the same result belong to one tracker.
-QString foldTrackerKey(const QString &trackerKey);
-
-/// Returns the day to which an entry belongs: the date on its own clock, less \p dayStartHour (0 to 23)
-/// hours.
-QDate entryDay(const OffsetDateTime &recordedAt, int dayStartHour);
-
-/// Returns the time of an entry that has only the date \p day. \p utcOffset is the local one on that day.
-///
-/// The time is 23:59:59.998, so that entryDay() returns \p day for every day start hour, in version 1.0 too.
-/// The last millisecond is avoided, because other programs use it for the end of a day.
-OffsetDateTime dateWithoutTime(QDate day, std::chrono::minutes utcOffset);
-OffsetDateTime dateWithoutTime(QDate day); ///< uses the offset of the system time zone
-/// Returns false if \p recordedAt is a dateWithoutTime().
-bool hasTimeOfDay(const OffsetDateTime &recordedAt);
-
-/// Returns the descriptor of the collection `entries`.
+/// Returns the descriptor of the collection `entries`. See trackers.md.
 const Collection &entryCollection();
 
-/// The values of an entry other than EntryFields::value, by TrackerField::key.
-using EntryValues = QMap<QString, Decimal>;
+/// One period of a Recurrence.
+struct Occurrence
+{
+    RecordId ruleId;
+    QString period; ///< in ISO 8601: a month such as `2027-01`, a week such as `2027-W01`, or a day
 
-/// Converts the JSON object in the field `values`. Fails with InvalidValue if a member is not a Decimal.
-Result<EntryValues> decodeEntryValues(const QByteArray &json);
+    /// Returns the id of the entry that is added for this period. It is the same on all devices.
+    RecordId entryId() const;
 
-/// The editable fields of an entry. It needs a value or a note. See Tracker::valueOf().
+    bool operator==(const Occurrence &) const = default;
+};
+
+/// The editable fields of an entry. It needs a value or a note.
 struct EntryFields
 {
-    std::optional<Decimal> value; ///< belongs to the primary field of the tracker, and is in its stored unit
-    OffsetDateTime recordedAt;
-    QString trackerKey;      ///< the key of the tracker, in any case
-    QString note;            ///< may contain line breaks
+    RecordId trackerId = {};
+    EntryTime recordedAt = {};
+    EntryValues values = {}; ///< merged as a unit with `trackerId` and `replacedReadings`
+    QString note = {};       ///< may contain line breaks
     QString label = {};      ///< distinguishes entries of one tracker, such as "fasting"
-    EntryValues values = {}; ///< merged as a unit with `value` and `trackerKey`
+    /// The last readings of replaced meters. `values` then has the first readings of the new meters.
+    EntryValues replacedReadings = {};
+    std::optional<Occurrence> occurrence = {}; ///< the period of a rule that this entry settles
+    RecordId importedRow = {}; ///< the imported row that a user has paired with this entry, or null
+    bool isConfirmed = false;  ///< a user has kept the values although they are unlikely
+
+    std::optional<Quantity> value(const QString &fieldKey) const;
+    std::optional<Quantity> replacedReading(const QString &fieldKey) const;
+    void setValue(const QString &fieldKey, const std::optional<Quantity> &value); ///< removes an empty value
+    void setReplacedReading(const QString &fieldKey, const std::optional<Quantity> &value);
 
     /// Converts \p fields, ignoring those that entryCollection() does not describe.
     static EntryFields from(const Fields &fields);
@@ -64,8 +65,11 @@ struct Entry
     RecordId id;
     EntryFields fields;
     bool deleted = false;
-    std::optional<ServerState> server; ///< empty until the server has acknowledged the entry
-    SyncStatus sync;
+    std::optional<ServerState> server = {}; ///< empty until the server has acknowledged the entry
+    SyncStatus sync = {};
+
+    /// Returns true if the entry was created from a row of a file, or has been paired with such a row.
+    bool hasImportedRow() const;
 
     static Entry from(const Record &record);
     Record toRecord() const;

@@ -19,22 +19,21 @@ struct FieldTitle
 const QList<Field> &additionalEntryFields()
 {
     static const QList<Field> additional = [] {
-        QList<Field> fields = entryCollection().fields;
-        fields.removeIf([](const Field &field) {
-            return field.type == Field::Json || entryCollection().flatEndpoint->fields.contains(field.name);
-        });
-        return fields;
+        const QList<Field> &fields = entryCollection().fields;
+        return QList<Field>(std::ranges::find(fields, u"label"_s, &Field::name), fields.end());
     }();
     return additional;
 }
 
 QString fieldTitle(const QString &name)
 {
-    if (name == u"value")
+    if (name == u"values")
         return FieldTitle::tr("Value");
-    if (name == u"recordedAt")
+    if (name == u"date")
+        return FieldTitle::tr("Date");
+    if (name == u"time")
         return FieldTitle::tr("Time");
-    if (name == u"category")
+    if (name == u"tracker")
         return FieldTitle::tr("Tracker");
     if (name == u"note")
         return FieldTitle::tr("Note");

@@ -6,8 +6,8 @@
 
 namespace daybook {
 
-/// Returns the optional fields that were added to entryCollection() after version 0.1, such as `label`. The
-/// list omits `values`, whose members a Tracker describes.
+/// Returns the fields of entryCollection() from `label` on. They are optional, and independent of the
+/// tracker.
 ///
 /// The editors, the command line and the file formats iterate over this list, so they need no code for a new
 /// field of type Text or Decimal.

@@ -1,13 +1,15 @@
 #include "models/entry/importedid.h"
 
-#include "models/entry/entry.h"
+#include "sync/core/textsearch.h"
 
 #include <QCryptographicHash>
 
 namespace daybook {
 
+IdScope::IdScope(const RecordId &trackerId) : m_mask(trackerId.uuid().toRfc4122().last(8)) {}
+
 IdScope::IdScope(const QString &name)
-    : m_mask(QCryptographicHash::hash(foldTrackerKey(name).toUtf8(), QCryptographicHash::Sha256))
+    : m_mask(QCryptographicHash::hash(foldCase(name).toUtf8(), QCryptographicHash::Sha256))
 {
 }
 

@@ -1,7 +1,7 @@
 #include "models/exchange/exporter.h"
 
 #include "models/exchange/exportformatter.h"
-#include "models/exchange/spreadsheetformatter.h"
+#include "models/io/spreadsheetformatter.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
 #include "sync/core/filesystem.h"
@@ -9,6 +9,7 @@
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QSaveFile>
+#include <QSettings>
 
 #include <utility>
 
@@ -25,6 +26,19 @@ struct Exporter
 };
 
 bool isJsonPath(const QString &path) { return path.endsWith(".json"_L1, Qt::CaseInsensitive); }
+
+/// Returns the separator that spreadsheets expect between cells. Excel uses a regional setting of Windows.
+QLatin1Char listSeparator(const QLocale &locale)
+{
+    if (isWindows && locale.name() == QLocale::system().name()) {
+        const QSettings region(uR"(HKEY_CURRENT_USER\Control Panel\International)"_s,
+                               QSettings::NativeFormat);
+        const QString separator = region.value("sList").toString();
+        if (separator == u';' || separator == u'|')
+            return QLatin1Char(separator.front().toLatin1());
+    }
+    return QLatin1Char(locale.decimalPoint() == u',' ? ';' : ',');
+}
 
 Result<TrackerList> loadTrackers(const DatabaseHandle &database)
 {
@@ -55,7 +69,7 @@ Result<PreparedExport> prepareExport(const DatabaseHandle &database, const Expor
         isJson, scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part, trackers);
     std::optional<SpreadsheetFormatter> spreadsheet;
     if (layout == ExportLayout::Spreadsheet && !isJson)
-        spreadsheet.emplace(trackers, QLocale());
+        spreadsheet.emplace(trackers, QLocale(), listSeparator(QLocale()));
     while (!isJson) {
         TRY_ASSIGN(const auto entries, cursor->next());
         TRY(progress.check());

@@ -1,9 +1,6 @@
 #include "models/exchange/exportformatter.h"
 
-#include "models/entry/fieldtext.h"
 #include "models/io/csvformat.h"
-#include "models/io/jsonarraysplitter.h"
-#include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/jsonwriter.h"
 
 #include <utility>
@@ -24,40 +21,51 @@ QString changeType(const Record &entry)
 /// Returns the server version, or 0 for a new entry. An import uses it to detect later changes.
 qint64 exportedVersion(const Record &entry) { return entry.server ? entry.server->version : 0; }
 
-/// Writes nested JSON as a string, because Daybook 0.1 reads every object in an array as an entry.
-QByteArray encodeExportedTracker(const Tracker &tracker)
+/// Appends the keys of \p values that \p keys lacks, in the order of the fields of \p tracker.
+void addValueKeys(const Tracker &tracker, const EntryValues &values, QStringList &keys)
 {
-    Fields fields = tracker.toFields();
-    for (const Field &field : trackerCollection().fields) {
-        if (field.type == Field::Json)
-            fields.set(field.name, QString::fromUtf8(fields.get<JsonText>(field.name).json));
+    const auto add = [&](const QString &key) {
+        if (values.contains(key) && !keys.contains(key))
+            keys += key;
+    };
+    for (const TrackerField &field : tracker.fields)
+        add(field.key);
+    std::for_each(values.keyBegin(), values.keyEnd(), add);
+}
+
+QStringList valueColumnNames(QLatin1StringView prefix, const QStringList &keys)
+{
+    QStringList names;
+    for (const QString &key : keys)
+        names << prefix + key << prefix + key + unitColumnSuffix;
+    return names;
+}
+
+QStringList valueCells(const EntryValues &values, const QStringList &keys)
+{
+    QStringList cells;
+    for (const QString &key : keys) {
+        const Quantity value = values.value(key);
+        cells << (values.contains(key) ? value.number.toString() : QString()) << escapeFormula(value.unit);
     }
-    QByteArrayList targets;
-    for (const RecordChange &change : tracker.settingChanges())
-        targets += encodeFields(change.after.value_or(Fields()));
-    if (!targets.isEmpty())
-        fields.set(trackerSettingCollection().name, QString::fromUtf8('[' + targets.join(',') + ']'));
-    return encodeFields(fields);
+    return cells;
 }
 
 } // namespace
 
-Result<Tracker> decodeExportedTracker(const QByteArray &json)
+Result<Record> decodeExportedDefinition(const QByteArray &json)
 {
-    TRY_ASSIGN(Fields fields, decodeFields(trackerCollection(), json));
-    for (const Field &field : trackerCollection().fields) {
-        if (field.type == Field::Json && std::holds_alternative<QString>(fields.value(field.name)))
-            fields.set(field.name, JsonText{fields.get<QString>(field.name).toUtf8()});
+    TRY_ASSIGN(const Fields members, decodeFields({}, json));
+    const auto id = RecordId::fromString(members.get<QString>(u"id"_s));
+    for (const Collection *collection :
+         {&trackerCollection(), &trackerSettingCollection(), &recurrenceCollection()}) {
+        if (!id || collection->name != members.get<QString>(u"collection"_s))
+            continue;
+        TRY_ASSIGN(Fields fields, decodeFields(*collection, members.get<JsonText>(u"fields"_s).json));
+        TRY_ASSIGN(fields, prepareFields(*collection, fields));
+        return Record{*collection, *id, fields};
     }
-    const QByteArray targetsJson = fields.get<QString>(trackerSettingCollection().name).toUtf8();
-    TRY_ASSIGN(const auto targets,
-               decodeFieldsList(trackerSettingCollection(), targetsJson.isEmpty() ? "[]" : targetsJson));
-    TRY_ASSIGN(fields, prepareFields(trackerCollection(), fields.set(trackerSettingCollection().name, {})));
-    TRY_ASSIGN(Tracker tracker, Tracker::from(fields));
-    tracker.record = Record{trackerCollection(), tracker.id(), fields};
-    for (const Fields &target : targets)
-        tracker.addSetting(target);
-    return tracker;
+    return Error{ErrorKind::InvalidArgument, u"a definition needs an id and a known collection"_s};
 }
 
 ExportFormatter::ExportFormatter(bool isJson, Content content, TrackerList trackers)
@@ -69,46 +77,56 @@ ExportFormatter::ExportFormatter(bool isJson, Content content, TrackerList track
 
 void ExportFormatter::addColumnsFor(const QList<Record> &entries)
 {
-    for (const Record &entry : entries) {
-        addColumnsFor(entry.fields);
-        // An import can tell that an edit has removed a value only if the file has its column.
-        if (m_content == UnsyncedChanges && entry.server)
-            addColumnsFor(entry.server->fields);
+    for (const Record &record : entries) {
+        for (const Field &field : optionalColumnFields()) {
+            if (record.fields.contains(field.name))
+                m_usedFields += field.name;
+        }
+        const EntryFields entry = EntryFields::from(record.fields);
+        const Tracker &tracker = useTracker(entry.trackerId);
+        m_hasDefinitionColumn = m_hasDefinitionColumn || tracker.record;
+        addValueKeys(tracker, entry.values, m_valueKeys);
+        addValueKeys(tracker, entry.replacedReadings, m_replacedReadingKeys);
     }
 }
 
-void ExportFormatter::addColumnsFor(const Fields &fields)
+const Tracker &ExportFormatter::useTracker(const RecordId &trackerId)
 {
-    for (const Field &field : additionalEntryFields()) {
-        if (fields.contains(field.name))
-            m_usedFields += field.name;
-    }
-    const EntryFields entry = EntryFields::from(fields);
-    const Tracker &tracker = useTracker(entry.trackerKey);
-    m_hasTrackerColumn = m_hasTrackerColumn || !entry.values.isEmpty() ||
-                         (tracker.record && foldTrackerKey(tracker.name) != foldTrackerKey(tracker.key));
-    m_hasUnitColumn = m_hasUnitColumn || !tracker.fields.first().storedUnit.isEmpty();
-    m_hasDefinitionColumn = m_hasDefinitionColumn || tracker.record;
-    const auto addKey = [&](const QString &key) {
-        if (entry.values.contains(key) && !m_valueKeys.contains(key))
-            m_valueKeys += key;
-    };
-    for (const TrackerField &field : tracker.fields)
-        addKey(field.key);
-    std::for_each(entry.values.keyBegin(), entry.values.keyEnd(), addKey);
-}
-
-const Tracker &ExportFormatter::useTracker(const QString &trackerKey)
-{
-    const auto used = m_usedTrackers.find(trackerKey);
+    const auto used = m_usedTrackers.find(trackerId);
     return used != m_usedTrackers.end() ? *used
-                                        : *m_usedTrackers.insert(trackerKey, m_trackers.forKey(trackerKey));
+                                        : *m_usedTrackers.insert(trackerId, m_trackers.forId(trackerId));
 }
 
-QStringList ExportFormatter::additionalColumns() const
+/// Returns the records of the tracker \p trackerId, unless it is in \p encodedIds, and adds it there.
+/// Includes the trackers that were merged into it, because the ids of imported rows depend on them.
+QByteArrayList ExportFormatter::encodeDefinitions(const RecordId &trackerId, QSet<RecordId> &encodedIds) const
+{
+    QByteArrayList objects;
+    const auto add = [&objects](const Collection &collection, const QMap<RecordId, Fields> &records) {
+        for (const auto &[id, fields] : records.asKeyValueRange())
+            objects += JsonWriter()
+                           .text("collection"_L1, collection.name)
+                           .text("id"_L1, id.toString())
+                           .rawJson("fields"_L1, encodeFields(fields))
+                           .object();
+    };
+    for (const RecordId &id :
+         encodedIds.contains(trackerId) ? QList<RecordId>() : m_trackers.originsOf(trackerId)) {
+        const Tracker tracker = m_trackers.forId(id);
+        if (tracker.record && !encodedIds.contains(id)) {
+            add(trackerCollection(), {{id, tracker.record->fields}});
+            add(trackerSettingCollection(), tracker.storedSettings);
+            add(recurrenceCollection(), tracker.storedRules);
+        }
+        encodedIds += id;
+    }
+    return objects;
+}
+
+QStringList ExportFormatter::optionalColumns() const
 {
     QStringList names;
-    for (const Field &field : additionalEntryFields()) {
+    for (const Field &field : optionalColumnFields()) {
         if (m_usedFields.contains(field.name))
             names += field.name;
     }
@@ -119,21 +137,16 @@ QByteArray ExportFormatter::header() const
 {
     if (m_isJson)
         return "{\"entries\":[";
-    QStringList names = {u"recordedAt"_s, u"value"_s, u"category"_s, u"note"_s};
+    QStringList names = {u"date"_s, u"time"_s, u"tracker"_s};
+    names << valueColumnNames(valuesColumnPrefix, m_valueKeys)
+          << valueColumnNames(replacedReadingsColumnPrefix, m_replacedReadingKeys) << u"note"_s
+          << optionalColumns();
     if (m_content == UnsyncedChanges)
-        names << u"change"_s << u"problem"_s << entryIdColumnName << u"version"_s;
-    names += additionalColumns();
-    if (m_hasTrackerColumn)
-        names += trackerColumnName;
-    for (const QString &key : m_valueKeys)
-        names += valueColumnPrefix + key;
-    if (m_hasUnitColumn)
-        names += unitColumnName;
+        names << u"change"_s << u"problem"_s << u"version"_s;
+    names += trackerIdColumnName;
     if (m_hasDefinitionColumn)
-        names += definitionColumnName;
-    if (m_content !=
-        UnsyncedChanges) // The id is last, so that scripts find the other columns where they were.
-        names += entryIdColumnName;
+        names += definitionsColumnName;
+    names += entryIdColumnName;
     return toCsvRow(names).toUtf8();
 }
 
@@ -141,10 +154,11 @@ QByteArray ExportFormatter::format(const QList<Record> &entries)
 {
     QByteArray text;
     for (const Record &entry : entries) {
-        const Tracker &tracker = useTracker(entry.fields.get<QString>(u"category"_s));
+        const Tracker &tracker =
+            useTracker(RecordId::fromString(entry.fields.get<QString>(u"tracker"_s)).value_or(RecordId()));
         if (m_isJson)
             text += std::exchange(m_isFirst, false) ? "\n" : ",\n";
-        text += m_isJson ? toJsonText(entry) : toCsvRow(toCells(entry, tracker)).toUtf8();
+        text += m_isJson ? toJsonText(entry, tracker) : toCsvRow(toCells(entry, tracker)).toUtf8();
     }
     return text;
 }
@@ -153,35 +167,28 @@ QByteArray ExportFormatter::footer() const
 {
     if (!m_isJson)
         return {};
-    QMap<RecordId, QByteArray> members;
-    for (const Tracker &tracker : m_content == Everything ? m_trackers.listed() : m_usedTrackers.values()) {
-        if (tracker.record)
-            members[tracker.id()] =
-                jsonString(tracker.id().toString()) + ':' + encodeExportedTracker(tracker);
-    }
-    if (members.isEmpty())
+    QByteArrayList lines;
+    QSet<RecordId> encodedIds;
+    for (const Tracker &tracker : m_content == Everything ? m_trackers.listed() : m_usedTrackers.values())
+        lines += encodeDefinitions(tracker.id, encodedIds);
+    if (lines.isEmpty())
         return "\n]}\n";
-    const QByteArrayList lines = members.values();
-    return "\n],\"" + trackersMemberName.toByteArray() + "\":{\n" + lines.join(",\n") + "\n}}\n";
+    return "\n]," + jsonString(definitionsColumnName) + ":[\n" + lines.join(",\n") + "\n]}\n";
 }
 
-QByteArray ExportFormatter::toJsonText(const Record &entry) const
+QByteArray ExportFormatter::toJsonText(const Record &entry, const Tracker &tracker) const
 {
     JsonWriter writer;
-    const EntryFields fields = EntryFields::from(entry.fields);
-    writer.text("clientEntryId"_L1, entry.id.toString());
-    if (fields.value)
-        writer.number("value"_L1, *fields.value);
-    writer.text("recordedAt"_L1, fields.recordedAt.toRfc3339())
-        .text("category"_L1, fields.trackerKey)
-        .text("note"_L1, fields.note);
-    Fields nested = entry.fields;
-    for (const QString &name : entryCollection().flatEndpoint->fields)
-        nested.set(name, {});
-    // Without this member, an import would keep the values that the edit has removed.
-    if (m_content == UnsyncedChanges && fields.values.isEmpty() && entry.server &&
-        entry.server->fields.contains(valuesFieldName))
-        nested.set(valuesFieldName, JsonText{"{}"});
+    writer.text(entryIdColumnName, entry.id.toString())
+        .text(trackerIdColumnName, tracker.id.toString())
+        .text("tracker"_L1, tracker.name);
+    for (const Field &field : entryCollection().fields) {
+        if (field.name != u"tracker" && entry.fields.contains(field.name))
+            writer.rawJson(QLatin1StringView(field.name.toLatin1()),
+                           encodeFieldValue(entry.fields.value(field.name)));
+    }
+    // The fields of a newer version could have the name of another member.
+    const Fields nested = entryCollection().withUnknownFields({}, entry.fields);
     if (!nested.isEmpty())
         writer.rawJson("fields"_L1, encodeFields(nested));
     if (m_content == UnsyncedChanges)
@@ -194,28 +201,20 @@ QByteArray ExportFormatter::toJsonText(const Record &entry) const
 QStringList ExportFormatter::toCells(const Record &entry, const Tracker &tracker)
 {
     const EntryFields fields = EntryFields::from(entry.fields);
-    QStringList cells = {fields.recordedAt.toRfc3339(), formatFieldValue(entry.fields.value(u"value"_s)),
-                         escapeFormula(fields.trackerKey), escapeFormula(fields.note)};
-    if (m_content == UnsyncedChanges)
-        cells << changeType(entry) << entry.sync.errorCode << entry.id.toString()
-              << QString::number(exportedVersion(entry));
-    for (const QString &name : additionalColumns())
+    QStringList cells = fields.recordedAt.toString().split(u'T');
+    cells.resize(2);
+    cells << escapeFormula(tracker.name) << valueCells(fields.values, m_valueKeys)
+          << valueCells(fields.replacedReadings, m_replacedReadingKeys) << escapeFormula(fields.note);
+    for (const QString &name : optionalColumns())
         cells += toCsvCell(entry.fields.value(name));
-    if (m_hasTrackerColumn)
-        cells += escapeFormula(tracker.name);
-    for (const QString &key : m_valueKeys)
-        cells += fields.values.contains(key) ? fields.values[key].toString() : QString();
-    if (m_hasUnitColumn)
-        cells += toCsvCell(tracker.fields.first().storedUnit);
+    if (m_content == UnsyncedChanges)
+        cells << changeType(entry) << entry.sync.errorCode << QString::number(exportedVersion(entry));
+    cells += tracker.id.toString();
     if (m_hasDefinitionColumn) {
-        const bool isFirstRow = tracker.record && !m_definedTrackers.contains(tracker.record->id);
-        cells += isFirstRow ? QString::fromUtf8(encodeExportedTracker(tracker)) : QString();
-        if (isFirstRow)
-            m_definedTrackers += tracker.record->id;
+        const QByteArrayList objects = encodeDefinitions(tracker.id, m_definedTrackers);
+        cells += objects.isEmpty() ? QString() : QString::fromUtf8('[' + objects.join(',') + ']');
     }
-    if (m_content != UnsyncedChanges)
-        cells += entry.id.toString();
-    return cells;
+    return cells << entry.id.toString();
 }
 
 } // namespace daybook

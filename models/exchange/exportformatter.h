@@ -6,9 +6,6 @@
 
 namespace daybook {
 
-/// The field of entryCollection() that holds EntryFields::values.
-constexpr QLatin1StringView valuesFieldName("values");
-
 /// Formats entries as JSON or CSV. A file consists of header(), the results of format(), and footer().
 ///
 /// A CSV file has only the optional columns that its entries need. Both formats have the definitions of
@@ -31,26 +28,26 @@ public:
     QByteArray footer() const;
 
 private:
-    void addColumnsFor(const Fields &fields);
-    const Tracker &useTracker(const QString &trackerKey);
-    QStringList additionalColumns() const;
-    QByteArray toJsonText(const Record &entry) const;
+    const Tracker &useTracker(const RecordId &trackerId);
+    QByteArrayList encodeDefinitions(const RecordId &trackerId, QSet<RecordId> &encodedIds) const;
+    QStringList optionalColumns() const;
+    QByteArray toJsonText(const Record &entry, const Tracker &tracker) const;
     QStringList toCells(const Record &entry, const Tracker &tracker);
 
     bool m_isJson;
     Content m_content;
     TrackerList m_trackers;
-    QHash<QString, Tracker> m_usedTrackers; ///< by category
-    QSet<QString> m_usedFields;             ///< names from additionalEntryFields()
-    QStringList m_valueKeys;                ///< in the order of the columns
-    bool m_hasTrackerColumn = false;
-    bool m_hasUnitColumn = false;
+    QMap<RecordId, Tracker> m_usedTrackers;
+    QSet<QString> m_usedFields; ///< names from optionalColumnFields()
+    QStringList m_valueKeys;    ///< in the order of the columns
+    QStringList m_replacedReadingKeys;
     bool m_hasDefinitionColumn = false;
     QSet<RecordId> m_definedTrackers; ///< those whose definition is in an earlier row
     bool m_isFirst = true;
 };
 
-/// Parses a tracker definition from ExportFormatter::footer(). Fails if the definition is invalid.
-Result<Tracker> decodeExportedTracker(const QByteArray &json);
+/// Parses one element of the definitions in an export. Fails unless it is a valid record of a tracker, a
+/// setting or a rule.
+Result<Record> decodeExportedDefinition(const QByteArray &json);
 
 } // namespace daybook

@@ -1,16 +1,11 @@
 #include "models/exchange/exportreader.h"
 
-#include "models/entry/fieldtext.h"
 #include "models/exchange/exportformatter.h"
 #include "models/exchange/importwriter.h"
 #include "models/io/csvformat.h"
 #include "models/io/jsonarraysplitter.h"
-#include "models/io/numberparser.h"
-#include "models/io/planning/profilesuggester.h"
-#include "models/io/profile/timereader.h"
 #include "models/io/readers/importsource.h"
 #include "models/store/entrystore.h"
-#include "sync/core/text.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/objectreader.h"
 
@@ -24,6 +19,23 @@ namespace daybook {
 namespace {
 
 constexpr qint64 jsonChunkSize = 65'536;
+
+/// Identifies an export of Daybook 2.0 or earlier, whose values have no units.
+constexpr QLatin1StringView outdatedTimeName("recordedAt");
+
+Error outdatedExportError()
+{
+    return importFileError(
+        ExportReader::tr("Daybook 2.0 or earlier has exported this file, and its format cannot be read. "
+                         "Convert the database or a backup of that version instead."));
+}
+
+bool isOutdatedJsonExport(const QByteArray &head)
+{
+    static const QRegularExpression firstMembers(
+        uR"re(\A\W*"entries"\W*("trackers"|"clientEntryId":[^{}]*"recordedAt":))re"_s);
+    return QString::fromUtf8(head).contains(firstMembers);
+}
 
 SkippedRow invalidJsonRow(qint64 line, const QString &detail = {})
 {
@@ -41,16 +53,10 @@ Result<Fields> readImportedFields(const JsonValue &object, const JsonValue *nest
         if (collection.field(name))
             fields.set(name, value);
     }
-    return prepareFields(collection, fields);
+    return prepareFields(collection, fields.set(u"tracker"_s, topLevel.value(trackerIdColumnName)));
 }
 
-/// Removes the empty object with which an export of unsynced changes marks the removal of all further values.
-Fields withoutEmptyValues(Fields fields)
-{
-    return fields.get<JsonText>(valuesFieldName).json == "{}" ? fields.set(valuesFieldName, {}) : fields;
-}
-
-std::variant<ImportedEntry, SkippedRow> parseJsonEntry(const JsonElement &element)
+ExportedRow parseJsonEntry(const JsonElement &element)
 {
     const Decoded<JsonValue> json = daybook::readJson(element.text);
     const auto *value = std::get_if<JsonValue>(&json);
@@ -60,11 +66,9 @@ std::variant<ImportedEntry, SkippedRow> parseJsonEntry(const JsonElement &elemen
     const auto fields = readImportedFields(*value, members.any("fields"_L1));
     if (!fields)
         return invalidJsonRow(element.line, fields.error().detail);
-    ImportedEntry entry{.fields = withoutEmptyValues(*fields), .line = element.line};
-    if (!fields->contains(valuesFieldName))
-        entry.valueKeys = QStringList();
-    if (members.has("clientEntryId"_L1))
-        entry.id = members.recordId("clientEntryId"_L1);
+    ImportedEntry entry{.fields = *fields, .line = element.line};
+    if (members.has(entryIdColumnName))
+        entry.id = members.recordId(entryIdColumnName);
     const QString change = members.has("change"_L1) ? members.text("change"_L1) : QString();
     const QLatin1StringView version("version");
     if (change == "changed"_L1)
@@ -73,33 +77,11 @@ std::variant<ImportedEntry, SkippedRow> parseJsonEntry(const JsonElement &elemen
         return invalidJsonRow(element.line, members.problem().detail);
     if (change == "deleted"_L1)
         return SkippedRow{element.line, SkippedRow::Reason::ExportedDeletion,
-                          formatFieldValue(fields->value(u"value"_s))};
+                          fields->get<QString>(u"date"_s)};
     return entry;
 }
 
-/// Returns the column that has the name or the translated title of \p field, or -1.
-int findFieldColumn(const Table &table, const QString &field)
-{
-    const qsizetype named = table.header.indexOf(field);
-    return int(named >= 0 ? named : table.header.indexOf(fieldTitle(field)));
-}
-
-bool isFurtherValueColumn(const QString &name)
-{
-    return name.startsWith(valueColumnPrefix) && name.size() > valueColumnPrefix.size();
-}
-
 } // namespace
-
-/// The layout of a CSV export.
-struct ExportReader::Columns
-{
-    int time, value, category, unit;
-    bool hasKeys; ///< `category` has keys instead of names
-    QMap<QString, int> furtherValues = {};
-    ImportProfile profile = {}; ///< for the times and numbers that a spreadsheet has reformatted
-    std::optional<TimeReader> times = {};
-};
 
 ExportReader::ExportReader(EntryStore &store, TrackerList trackers, ImportWriter &writer,
                            const ImportRequest &request, ImportReport &report, const Progress &progress,
@@ -119,260 +101,250 @@ bool ExportReader::isJsonExport(const QByteArray &head)
     static const QRegularExpression start(uR"(\A\x{feff}?\s*(\{|\[\s*\{))"_s);
     static const QRegularExpression noEntries(uR"(\A\x{feff}?\s*(\{\s*"entries"\s*:\s*)?\[\s*\])"_s);
     const QString text = QString::fromUtf8(head);
-    return text.contains(noEntries) || (text.contains(start) && head.contains("\"recordedAt\"") &&
-                                        (head.contains("\"value\"") || head.contains("\"clientEntryId\"")));
+    return text.contains(noEntries) || isOutdatedJsonExport(head) ||
+           (text.contains(start) && head.contains("\"trackerId\"") && head.contains("\"date\""));
 }
 
 bool ExportReader::isCsvExport(const Table &table)
 {
-    const bool isCopied =
-        table.header.mid(0, 4) == QStringList{fieldTitle(exportTimeColumnName), fieldTitle(u"value"_s),
-                                              fieldTitle(u"category"_s), fieldTitle(u"note"_s)};
-    return findFieldColumn(table, u"value"_s) >= 0 &&
-           (isCopied || table.header.contains(exportTimeColumnName) ||
-            std::ranges::any_of(table.header, isFurtherValueColumn));
+    const QStringList &header = table.header;
+    return (header.contains(trackerIdColumnName) && header.contains(u"date")) ||
+           (header.contains(outdatedTimeName) && header.contains(entryIdColumnName));
 }
 
-/// Reads the file twice, because the definitions follow the entries whose meaning they determine.
+/// Reads the file twice, because the definitions follow the entries but must be stored before them.
 Result<void> ExportReader::readJson(QIODevice &device)
 {
+    if (isOutdatedJsonExport(device.peek(jsonChunkSize)))
+        return outdatedExportError();
     if (!m_request.options.tracker.isEmpty())
         return importFileError(
             tr("The entries of a JSON export keep their trackers. Import it without choosing a "
                "tracker, and then merge the trackers."));
-    JsonArraySplitter splitter;
-    for (const bool readsTrackers : {true, false}) {
-        splitter = {};
-        for (bool isPositioned = device.seek(0); !isPositioned || !device.atEnd();) {
-            const QByteArray chunk = isPositioned ? device.read(jsonChunkSize) : QByteArray();
-            if (chunk.isEmpty())
-                return importFileError(
-                    ImportSource::tr("The file cannot be read (%1). Export or download it again.")
-                        .arg(device.errorString()));
-            for (const JsonElement &element : splitter.read(chunk)) {
-                if (element.isTracker == readsTrackers)
-                    TRY(readsTrackers ? restoreTracker(element.text, element.line)
-                                      : append(parseJsonEntry(element)));
-            }
-            TRY(m_progress.report(
-                {.fraction = readsTrackers ? 0 : double(device.pos()) / double(device.size())}));
-        }
-    }
-    if (!splitter.isComplete())
-        m_report.skip(invalidJsonRow(splitter.line()));
+    const auto isDefinition = [](const JsonElement &element) {
+        return QLatin1StringView(element.arrayName) == definitionsColumnName;
+    };
+    TRY(forEachJsonElement(device, true, [&](const JsonElement &element) {
+        if (isDefinition(element))
+            readDefinition(element.text, element.line);
+        return Result<void>();
+    }));
+    TRY(restoreTrackers());
+    TRY(forEachJsonElement(device, false, [&](const JsonElement &element) {
+        return isDefinition(element) ? Result<void>() : append(parseJsonEntry(element));
+    }));
     return flush();
+}
+
+Result<void> ExportReader::forEachJsonElement(QIODevice &device, bool isFirstPass,
+                                              const std::function<Result<void>(const JsonElement &)> &visit)
+{
+    JsonArraySplitter splitter;
+    for (const bool isPositioned = device.seek(0); !isPositioned || !device.atEnd();) {
+        const QByteArray chunk = isPositioned ? device.read(jsonChunkSize) : QByteArray();
+        if (chunk.isEmpty())
+            return importFileError(
+                ImportSource::tr("The file cannot be read (%1). Export or download it again.")
+                    .arg(device.errorString()));
+        for (const JsonElement &element : splitter.read(chunk))
+            TRY(visit(element));
+        TRY(m_progress.report({.fraction = isFirstPass ? 0 : double(device.pos()) / double(device.size())}));
+    }
+    if (isFirstPass && !splitter.isComplete())
+        m_report.skip(invalidJsonRow(splitter.line()));
+    return {};
 }
 
 Result<void> ExportReader::readCsv(const Table &table)
 {
-    const int category = findFieldColumn(table, u"category"_s);
-    Columns columns{findFieldColumn(table, exportTimeColumnName), findFieldColumn(table, u"value"_s),
-                    category >= 0 ? category : findFieldColumn(table, trackerColumnName),
-                    int(table.header.indexOf(unitColumnName)),
-                    table.header.contains(exportTimeColumnName) &&
-                        table.header.value(category) == u"category"};
-    ImportOptions options{.format = m_request.options.format, .undetectedRoles = {ColumnRole::Value}};
-    for (int i = 0; i < table.header.size(); ++i) {
-        if (isFurtherValueColumn(table.header[i]))
-            columns.furtherValues[table.header[i].sliced(valueColumnPrefix.size())] = i;
-        if (i == columns.value || isFurtherValueColumn(table.header[i]))
-            options.roles[{0, i}] = ColumnRole::Value;
-        else if (columns.time >= 0)
-            options.roles[{0, i}] = i == columns.time ? ColumnRole::Time : ColumnRole::Ignored;
-    }
-    const ImportProfile base{.format = {.decimalPoint = table.header.contains(exportTimeColumnName)
-                                                            ? std::optional<QChar>(u'.')
-                                                            : std::nullopt}};
-    const auto suggestion =
-        ProfileSuggester(table, 0, options, m_trackers).suggest(base, false, QDate::currentDate());
-    columns.profile = suggestion.profile;
-    columns.profile.inheritsDate = false;
-    columns.time = columns.times.emplace(columns.profile, QString()).dateColumn();
+    if (table.header.contains(outdatedTimeName))
+        return outdatedExportError();
+    CsvExportParser parser(table, m_request.options.format);
     const ImportSource &source = *m_report.source;
-    m_report.format = suggestion.profile.format;
+    m_report.format = parser.format();
     m_report.format.encoding = source.format.encoding;
     m_report.format.separator = source.format.separator;
     m_report.notices += source.notices;
-    m_report.question = source.question ? source.question : suggestion.question;
-    for (const Field &field : additionalEntryFields()) {
-        if (findFieldColumn(table, field.name) < 0)
-            m_writer.ignoreField(field.name);
-    }
-    if (columns.furtherValues.isEmpty())
-        m_writer.ignoreField(valuesFieldName);
-
-    const qsizetype definition =
-        m_request.options.tracker.isEmpty() ? table.header.indexOf(definitionColumnName) : -1;
-    for (qsizetype i = 0; i < table.rowCount() && definition < 0 && columns.unit >= 0 && !m_report.question;
-         ++i) {
-        const CsvRow row = table.row(i);
-        const Tracker tracker = trackerOf(row, columns);
-        const QString unit = unescapeFormula(row.cell(columns.unit).toString());
-        const QString other = fitTrackerName(tracker.name, u" (%1)"_s.arg(unit));
-        if (!tracker.fields.first().accepts(unit) &&
-            !isSpellingOf(unit, tracker.fields.first().storageUnit()))
-            m_report.ask({ImportQuestion::Topic::Tracker,
-                          tr("The unit %1 in line %2 does not match the tracker “%3”.")
-                              .arg(unit, QString::number(row.line), tracker.title()),
-                          {{tr("Import Into “%1”").arg(other), u"tracker"_s, other}}});
-    }
+    m_report.question = source.question ? source.question : parser.question();
     if (m_report.question)
         return {};
-    for (qsizetype i = 0; i < table.rowCount() && definition >= 0; ++i) {
-        if (const CsvRow row = table.row(i); !row.cell(definition).isEmpty())
-            TRY(restoreTracker(row.cell(definition).toUtf8(), row.line));
+    for (const Field &field : optionalColumnFields()) {
+        if (!table.header.contains(field.name))
+            m_writer.ignoreField(field.name);
     }
+
+    QList<RecordId> trackerIds;
+    for (qsizetype i = 0; i < table.rowCount(); ++i) {
+        const CsvRow row = table.row(i);
+        if (const auto id = RecordId::fromString(row.cell(table.header.indexOf(trackerIdColumnName)));
+            id && !trackerIds.contains(*id))
+            trackerIds += *id;
+        const QByteArray definitions = row.cell(table.header.indexOf(definitionsColumnName)).toUtf8();
+        JsonArraySplitter splitter;
+        for (const JsonElement &element : splitter.read(definitions))
+            readDefinition(element.text, row.line);
+        if (definitions.startsWith('[') && !splitter.isComplete()) // A spreadsheet truncates long cells.
+            m_report.skip(invalidJsonRow(row.line, definitionsColumnName));
+    }
+    TRY(m_request.options.tracker.isEmpty() ? restoreTrackers() : mapToChosenTracker(trackerIds));
+    if (m_report.question)
+        return {};
+    const QList<Tracker> trackers = m_trackers.listed() + TrackerList(m_definitions).listed();
     for (qsizetype i = 0; i < table.rowCount(); ++i) {
         if (i % ImportWriter::batchSize == 0)
             TRY(m_progress.report({.fraction = double(i) / double(table.rowCount())}));
-        TRY(append(parseCsvRow(table, table.row(i), columns)));
+        TRY(append(parser.parse(table.row(i), trackers)));
     }
     TRY(flush());
     std::ignore = m_progress.report({.fraction = 1});
     return {};
 }
 
-/// The key of the result has the spelling of the file, so that the content stays comparable.
-Tracker ExportReader::trackerOf(const CsvRow &row, const Columns &columns) const
+void ExportReader::readDefinition(const QByteArray &json, qint64 line)
 {
-    const QString chosen = fitTrackerName(m_request.options.tracker.trimmed());
-    const QString name =
-        !chosen.isEmpty()
-            ? chosen
-            : removeUnstorableCharacters(unescapeFormula(row.cells.value(columns.category).toString()));
-    const bool isKey = name.isEmpty() || (chosen.isEmpty() && columns.hasKeys);
-    Tracker tracker = isKey ? m_trackers.forKey(m_separatedKeys.value(foldTrackerKey(name), name))
-                            : m_trackers.findByTitle(name).value_or(m_trackers.forKey(name));
-    tracker.key = foldTrackerKey(tracker.key) == foldTrackerKey(name) ? name : tracker.key;
-    return tracker;
+    if (const auto record = decodeExportedDefinition(json))
+        m_definitions += *record;
+    else
+        m_report.skip(invalidJsonRow(line, record.error().detail));
 }
 
-ExportReader::Row ExportReader::parseCsvRow(const Table &table, const CsvRow &row, Columns &columns)
+Result<void> ExportReader::restoreTrackers()
 {
-    using enum SkippedRow::Reason;
-    const auto cell = [&](QLatin1StringView name) { return row.cell(table.header.indexOf(name)); };
-    const auto invalid = [&](SkippedRow::Reason reason, int column) {
-        return SkippedRow{row.line, reason, row.cell(column).toString(), table.header.value(column)};
-    };
-    const auto numberIn = [&](int column) {
-        const auto quantity =
-            parseQuantity(row.cell(column), columns.profile.format.decimalPoint.value_or(u'.'));
-        return quantity && (quantity->unit.isEmpty() || isUnit(quantity->unit))
-                   ? std::optional(quantity->value)
-                   : std::nullopt;
-    };
-    if (row.cells.size() == table.header.size() && row.cell(columns.time) == table.header[columns.time])
-        return SkippedRow{row.line, NotAnEntry, row.excerpt(table.separator)};
-    if (row.isTooWide || (row.cells.size() < table.header.size() && !table.isRagged &&
-                          row.cells.size() <= std::max(columns.value, columns.category)))
-        return SkippedRow{row.line, Malformed, row.excerpt(table.separator)};
-    if (cell("change"_L1) == u"deleted")
-        return invalid(ExportedDeletion, columns.value);
-    const auto exact = OffsetDateTime::fromRfc3339(row.cell(columns.time).toString().toStdString());
-    const auto reformatted = exact ? std::nullopt : columns.times->read(row);
-    if (!exact && !reformatted)
-        return invalid(InvalidTime, columns.time);
-    const Tracker tracker = trackerOf(row, columns);
-    EntryFields values{numberIn(columns.value), exact ? *exact : reformatted->recordedAt, tracker.key, {}};
-    for (const auto &[key, column] : columns.furtherValues.asKeyValueRange()) {
-        if (const auto number = numberIn(column))
-            values.values[key] = *number;
-        else if (!isMissingValue(row.cell(column)))
-            return invalid(InvalidValue, column);
+    m_report.exportedTrackers = TrackerList(m_definitions).all();
+    for (const Tracker &exported : std::as_const(m_report.exportedTrackers)) {
+        TRY_ASSIGN(const auto changes, changesToRestore(exported));
+        TRY(saveDefinitions(changes));
+        m_report.restoredTrackers += !changes.isEmpty() && exported.isListed() ? 1 : 0;
     }
-    const QString unit = unescapeFormula(row.cell(columns.unit).toString());
-    const TrackerField &primary = tracker.fields.first();
-    const bool converts = values.value && !unit.isEmpty() && !primary.storageUnit().isEmpty() &&
-                          !isSpellingOf(unit, primary.storageUnit());
-    if ((!values.value && !isMissingValue(row.cell(columns.value))) ||
-        (converts && !tracker.setValue(values, primary.key, Quantity(*values.value, unit))))
-        return invalid(InvalidValue, columns.value);
-    if (!checkText(values.trackerKey, maxTrackerKeyCodePoints, "category"))
-        return invalid(InvalidText, columns.category);
-
-    ImportedEntry entry{values, RecordId::fromString(cell(entryIdColumnName)),
-                        {},     columns.furtherValues.keys(),
-                        false,  row.line};
-    for (const QList<Field> fields = additionalEntryFields() + QList{*entryCollection().field(u"note"_s)};
-         const Field &field : fields) {
-        const int column = findFieldColumn(table, field.name);
-        const QString text = removeUnstorableCharacters(unescapeFormula(row.cells.value(column).toString()));
-        const auto number = field.type == Field::Decimal ? numberIn(column) : std::nullopt;
-        const auto value = number ? Result<FieldValue>(*number) : parseFieldValue(field, text);
-        if (!value)
-            return invalid(field.type == Field::Text ? InvalidText : InvalidValue, column);
-        entry.fields.set(field.name, *value);
-    }
-    // Only an id shows that the user wanted an entry with nothing but a note.
-    if (!values.value && values.values.isEmpty() && !(entry.id && entry.fields.contains(u"note"_s)))
-        return invalid(InvalidValue, columns.value);
-    // The server would reject a row with too many columns of further values.
-    if (values.values.size() >= maximumTrackerFields && !checkFieldLimits(entryCollection(), entry.fields))
-        return SkippedRow{row.line, Malformed};
-    if (entry.id && cell("change"_L1) == u"changed")
-        entry.baseVersion = cell("version"_L1).toLongLong();
-    if (!entry.id) {
-        const QByteArray content = encodeFields(Fields(entry.fields).set(u"recordedAt"_s, {}));
-        const Instant time = values.recordedAt.instant + values.recordedAt.utcOffset;
-        entry.id = RecordId::derived(
-            time, content + QByteArray::number(m_occurrences[RecordId::derived(time, content)]++));
-        entry.isIdDerived = true;
-    }
-    return entry;
-}
-
-/// Saves the definition in \p json, unless the account has it. If the account has another meaning for
-/// its key, the definition and its entries get another key.
-Result<void> ExportReader::restoreTracker(const QByteArray &json, qint64 line)
-{
-    auto tracker = decodeExportedTracker(json);
-    if (!tracker)
-        return append(invalidJsonRow(line, tracker.error().detail));
-    Tracker existing = m_trackers.forKey(tracker->key);
-    if (existing.record && existing.contradicts(*tracker)) {
-        // A second import must find the same key.
-        SeededRandom random(QUuid::createUuidV5(existing.id().uuid(),
-                                                encodeFieldValue(tracker->toFields().value(u"fields"_s)))
-                                .data1);
-        existing = m_trackers.forKey(uniqueKey(tracker->name, random));
-        tracker->recurrences.clear(); // They still belong to the other tracker.
-        m_separatedKeys.insert(foldTrackerKey(std::exchange(tracker->key, existing.key)), existing.key);
-        m_report.notices += tr("“%1” has other units or fields in the file than in this account. Its new "
-                               "entries get a tracker of their own, which you can merge.")
-                                .arg(tracker->name);
-    }
-    QList<RecordChange> changes;
-    if (existing.record) {
-        const qsizetype count = existing.fields.size();
-        std::ranges::copy_if(tracker->fields.sliced(1), std::back_inserter(existing.fields),
-                             [&](const TrackerField &field) { return !existing.field(field.key); });
-        if (existing.fields.size() > count)
-            changes = {existing.toChanges().constFirst()};
-    } else {
-        tracker->isHidden = false;
-        const Fields fields = tracker->toFields();
-        changes = {{tracker->id(), Fields(fields).set(u"hidden"_s, true), fields, trackerCollection().name}};
-        changes += tracker->settingChanges();
-    }
-    if (changes.isEmpty())
-        return {};
-    if (m_request.writeEntries) {
-        TRY(m_store.apply(MutationKind::BulkInsert, changes));
-        m_onChanged({changes.rbegin(), changes.rend()});
-    }
-    ++m_report.restoredTrackers;
     return {};
 }
 
-Result<void> ExportReader::append(Row row)
+/// Returns the changes that add the parts of \p exported that the account lacks.
+Result<QList<RecordChange>> ExportReader::changesToRestore(const Tracker &exported) const
+{
+    Tracker existing = m_trackers.forId(exported.id);
+    const bool isDefault = exported.id == defaultTracker().id;
+    const bool isRevived = existing.state == TrackerState::Deleted && exported.state != TrackerState::Deleted;
+    QList<RecordChange> changes;
+    if (existing.record || (isDefault && existing.isInUse())) {
+        for (const Tracker definition = Tracker::from(*exported.record);
+             const TrackerField &field : definition.fields) {
+            if (!existing.field(field.key))
+                existing.fields += field;
+        }
+        if (isRevived) {
+            TRY_ASSIGN(const QDate today, m_store.today());
+            existing.setState(exported.state, today);
+            existing.mergedInto = exported.mergedInto;
+            existing.mergedFields = exported.mergedFields;
+        }
+        changes = existing.toChanges();
+        // Settings apply only to a tracker that has a record.
+        if (changes.isEmpty() && !existing.record)
+            changes.append({existing.id, existing.toFields(), existing.toFields(), trackerCollection().name});
+    } else {
+        // Undo returns the record to this state; see Tracker::toChanges().
+        const Fields &fields = exported.record->fields;
+        const Fields before = isDefault
+                                  ? defaultTracker().toFields()
+                                  : Fields(fields).set(u"state"_s, trackerStateName(TrackerState::Deleted));
+        changes.append({exported.id, before, fields, trackerCollection().name});
+    }
+
+    QList<RecordChange> additions;
+    const Collection &settings = trackerSettingCollection();
+    for (const auto &[id, setting] : exported.storedSettings.asKeyValueRange())
+        additions.append({id, settings.implicitState(setting), setting, settings.name});
+    for (const auto &[id, rule] : exported.storedRules.asKeyValueRange())
+        additions.append({id, std::nullopt, rule, recurrenceCollection().name});
+    for (const RecordChange &addition : std::as_const(additions)) {
+        // A setting that the user has removed keeps its record, and stays removed.
+        TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {addition.id}));
+        if (states.first() == IdState::Unused ||
+            (isRevived && !existing.storedSettings.contains(addition.id)))
+            changes += addition;
+    }
+    return changes;
+}
+
+/// Prepares ImportOptions::tracker for the entries of the trackers \p sourceIds, or asks for another tracker.
+Result<void> ExportReader::mapToChosenTracker(const QList<RecordId> &sourceIds)
+{
+    const TrackerList exported(m_definitions);
+    const QString name = fitTrackerName(m_request.options.tracker.trimmed());
+    std::optional<Tracker> target = m_trackers.findByTitle(name);
+    if (const QList<Tracker> candidates = m_trackers.candidatesFor(name); !target && candidates.size() == 1)
+        target = candidates.first();
+    for (const RecordId &id : sourceIds) {
+        const Tracker source = exported.forId(id).record ? exported.forId(id) : m_trackers.forId(id);
+        const TrackerMapping mapping =
+            target ? TrackerMapping::propose(source, *target) : TrackerMapping::toNewTracker(source, name);
+        const bool hasOneField =
+            source.visibleFields().size() == 1 && mapping.target.visibleFields().size() == 1;
+        const bool needsMapping = target && target->id != id;
+        if (needsMapping && (!mapping.check() || (mapping.isAmbiguous && !hasOneField))) {
+            m_report.ask({ImportQuestion::Topic::Tracker,
+                          tr("The fields or units of “%1” do not match the tracker “%2”.")
+                              .arg(source.title(), mapping.target.title()),
+                          {{tr("Use the Trackers in the File"), u"tracker"_s, u""_s}}});
+            return {};
+        }
+        target = m_mappings.insert(id, mapping.completed())->target;
+    }
+    if (!target)
+        return {};
+    m_report.exportedTrackers = {*target};
+    return saveDefinitions(target->toChanges());
+}
+
+Result<void> ExportReader::saveDefinitions(const QList<RecordChange> &changes)
+{
+    if (m_request.writeEntries && !changes.isEmpty()) {
+        TRY_ASSIGN(const auto made, m_writer.saveDefinitions(changes));
+        m_onChanged(made);
+    }
+    return {};
+}
+
+/// Applies checkEntry() to a row that the user has added to the file, or has assigned to another tracker.
+Result<void> ExportReader::checkNewEntry(ImportedEntry &entry)
+{
+    EntryFields draft = EntryFields::from(entry.fields);
+    Tracker tracker = m_trackers.forId(draft.trackerId);
+    const QList<Tracker> &exported = m_report.exportedTrackers;
+    if (const auto mapping = m_mappings.constFind(tracker.id); mapping != m_mappings.cend()) {
+        TRY_ASSIGN(draft, mapping->apply(draft));
+        tracker = mapping->target;
+    } else if (const auto restored = std::ranges::find(exported, tracker.id, &Tracker::id);
+               restored != exported.end() && !tracker.record) {
+        tracker = *restored;
+    }
+    TRY_ASSIGN(const CheckedEntry checked, checkEntry(draft, tracker));
+    entry.fields = entryCollection().withUnknownFields(checked.fields(), entry.fields);
+    if (entry.id)
+        return {};
+    // The clock time counts instead of the instant, which can depend on the device's time zone.
+    const auto &time = draft.recordedAt.time();
+    const Instant clock = time ? time->instant + time->utcOffset : clockTimeOf(draft.recordedAt.date(), {});
+    const QByteArray content = encodeFields(Fields(entry.fields).set(u"time"_s, {}));
+    entry.id = RecordId::derived(
+        clock, content + QByteArray::number(m_occurrences[RecordId::derived(clock, content)]++));
+    entry.isIdDerived = true;
+    return {};
+}
+
+Result<void> ExportReader::append(ExportedRow row)
 {
     auto *entry = std::get_if<ImportedEntry>(&row);
     if (!entry) {
         m_report.skip(std::get<SkippedRow>(row));
         return {};
     }
-    if (const QString key = entry->fields.get<QString>(u"category"_s); !m_separatedKeys.isEmpty())
-        entry->fields.set(u"category"_s, m_separatedKeys.value(foldTrackerKey(key), key));
+    const bool isRestored = entry->id && m_mappings.isEmpty();
+    if (const auto checked = isRestored ? Result<void>() : checkNewEntry(*entry); !checked) {
+        m_report.skip({entry->line, SkippedRow::Reason::InvalidValue, checked.error().detail});
+        return {};
+    }
     m_batch += *entry;
     return m_batch.size() == ImportWriter::batchSize ? flush() : Result<void>();
 }

@@ -1,13 +1,9 @@
 #pragma once
 
-#include "models/io/importedentry.h"
-#include "models/io/importtypes.h"
-#include "models/io/table.h"
-#include "models/tracker/trackerlist.h"
+#include "models/exchange/csvexportparser.h"
+#include "models/tracker/trackermapping.h"
 
 #include <QCoreApplication>
-
-#include <variant>
 
 class QIODevice;
 
@@ -15,12 +11,12 @@ namespace daybook {
 
 class EntryStore;
 class ImportWriter;
+struct JsonElement;
 
-/// Imports a file that Daybook has exported, or copied entries. They need no profile, and keep their ids. See
-/// "Importing an export" in queue.md.
+/// Imports a file that Daybook has exported. Its entries need no profile, keep their ids, and are not checked
+/// again. See "Exports" in import.md.
 ///
-/// A tracker definition is restored unless the account has it. Use the reader once, in the thread that owns
-/// its store.
+/// Use the reader once, in the thread that owns its store.
 class ExportReader
 {
     Q_DECLARE_TR_FUNCTIONS(ExportReader)
@@ -36,17 +32,20 @@ public:
     static bool isJsonExport(const QByteArray &head); ///< \p head is the beginning of a file
     static bool isCsvExport(const Table &table);
 
-    Result<void> readJson(QIODevice &device); ///< streams \p device, which must be seekable
-    Result<void> readCsv(const Table &table);
+    /// Streams \p device, which must be seekable. Fails with an importFileError() if the format is outdated.
+    Result<void> readJson(QIODevice &device);
+    Result<void> readCsv(const Table &table); ///< fails like readJson()
 
 private:
-    using Row = std::variant<ImportedEntry, SkippedRow>;
-    struct Columns;
-
-    Row parseCsvRow(const Table &table, const CsvRow &row, Columns &columns);
-    Tracker trackerOf(const CsvRow &row, const Columns &columns) const;
-    Result<void> restoreTracker(const QByteArray &json, qint64 line);
-    Result<void> append(Row row);
+    Result<void> forEachJsonElement(QIODevice &device, bool isFirstPass,
+                                    const std::function<Result<void>(const JsonElement &)> &visit);
+    void readDefinition(const QByteArray &json, qint64 line);
+    Result<void> restoreTrackers();
+    Result<QList<RecordChange>> changesToRestore(const Tracker &exported) const;
+    Result<void> mapToChosenTracker(const QList<RecordId> &sourceIds);
+    Result<void> saveDefinitions(const QList<RecordChange> &changes);
+    Result<void> checkNewEntry(ImportedEntry &entry);
+    Result<void> append(ExportedRow row);
     Result<void> flush();
 
     EntryStore &m_store;
@@ -56,9 +55,10 @@ private:
     ImportReport &m_report;
     const Progress &m_progress;
     ChangeHandler m_onChanged;
-    QList<ImportedEntry> m_batch;            ///< entries for the next transaction
-    QHash<QString, QString> m_separatedKeys; ///< the keys that replace those of the file, by the folded key
-    QHash<RecordId, int> m_occurrences;      ///< of the rows without an id
+    QList<ImportedEntry> m_batch;               ///< entries for the next transaction
+    QList<Record> m_definitions;                ///< from the file
+    QHash<RecordId, TrackerMapping> m_mappings; ///< to ImportOptions::tracker, by source
+    QHash<RecordId, int> m_occurrences;         ///< of the rows without an id
 };
 
 } // namespace daybook

@@ -4,11 +4,13 @@
 #include "models/exchange/importhistory.h"
 #include "models/exchange/profilestore.h"
 #include "models/exchange/rowmatcher.h"
-#include "models/store/recurringentries.h"
+#include "models/store/entrystore.h"
 
 #include <QBuffer>
 #include <QCryptographicHash>
 #include <QFile>
+
+#include <future>
 
 namespace daybook {
 
@@ -167,37 +169,20 @@ private:
         return {};
     }
 
-    /// Returns the user's options, completed by those of version 1.0 until a profile replaces them.
-    ImportOptions completedOptions()
-    {
-        ImportOptions options = m_request.options;
-        const QString signature = m_report.source->tables.first().signature();
-        if (!m_request.usesSavedProfiles ||
-            std::ranges::count(m_context.confirmedProfiles, signature, &ConfirmedProfile::signature) > 0)
-            return options;
-        ImportOptions old = m_history.version1Options(m_report.source->version1Signature);
-        m_context.fallbackFormat = old.format;
-        if (options.roles.isEmpty()) {
-            options.roles = old.roles;
-            options.undetectedRoles += old.undetectedRoles;
-        }
-        old.directions.insert(options.directions);
-        options.directions = old.directions;
-        options.invertsSigns = options.invertsSigns ? options.invertsSigns : old.invertsSigns;
-        return options;
-    }
-
     /// The analysis accounts for \p share of the progress.
     Result<void> importTables(double share)
     {
-        const ImportOptions options = completedOptions();
         TRY_ASSIGN(m_context.shippedProfiles, shippedProfiles());
         m_context.fingerprint = m_input.fingerprint;
-        m_context.usualSign = [this](const QString &trackerKey) {
-            const auto sign = m_store->usualSign(trackerKey);
+        m_context.usualSign = [this](const Tracker &tracker) {
+            const auto sign = m_store->usualSign(tracker);
             return sign ? *sign : 0;
         };
-        ImportPlan plan(options, m_context, m_report);
+        m_context.storedUnits = [this](const RecordId &trackerId, const QString &fieldKey) {
+            const auto counts = m_store->unitCounts(trackerId, fieldKey);
+            return counts ? counts->keys() : QStringList();
+        };
+        ImportPlan plan(m_request.options, m_context, m_report);
         TRY(plan.build(stage(share * 0.6, share * 0.8)));
         if (m_report.question)
             return {};
@@ -213,18 +198,24 @@ private:
 
         m_report.isWritten = true;
         const qint64 expectedCount = std::exchange(m_report.added, 0) + std::exchange(m_report.changed, 0);
-        m_writer->setTrackerChanges(matcher.trackerChanges());
+        m_writer->setDestinations(matcher.destinations());
+        // Another thread checks and encodes each batch while this thread stores the previous one.
+        const auto prepareBatch = [&matcher](qsizetype first) {
+            return std::async(std::launch::async, &RowMatcher::checkedRows, &matcher, first,
+                              std::min(first + ImportWriter::batchSize, matcher.entryCount()));
+        };
+        auto nextBatch = prepareBatch(0);
         const Progress progress = stage(share, 1);
         for (qsizetype i = 0; i < matcher.entryCount() && expectedCount > 0; i += ImportWriter::batchSize) {
             TRY(progress.report({.fraction = double(i) / double(matcher.entryCount())}));
-            TRY_ASSIGN(const auto changes,
-                       m_writer->write(
-                           matcher.changes(i, std::min(i + ImportWriter::batchSize, matcher.entryCount()))));
+            TRY_ASSIGN(const auto rows, nextBatch.get());
+            nextBatch = prepareBatch(i + ImportWriter::batchSize);
+            TRY_ASSIGN(const auto changes, m_writer->write(rows));
             const qint64 before = m_report.importedCount();
             for (const RecordChange &change : changes)
                 (change.before ? m_report.changed : m_report.added) +=
                     change.after && change.collection == entryCollection().name ? 1 : 0;
-            record(changes, matcher.replacementIds());
+            record(changes);
             // An interrupted import continues with the same profile.
             if (before == 0 && m_report.importedCount() > 0)
                 saveProfiles(plan);
@@ -254,7 +245,7 @@ private:
         }
     }
 
-    void record(const QList<RecordChange> &changes, const QHash<RecordId, RecordId> &replacements = {})
+    void record(const QList<RecordChange> &changes)
     {
         for (const RecordChange &change : m_request.collectsChanges ? changes : QList<RecordChange>()) {
             if (change.collection != entryCollection().name) {
@@ -266,8 +257,7 @@ private:
             if (m_report.changes.size() <= UndoHistory::maxChanges)
                 m_report.changes += change;
         }
-        if (!m_history.record(m_input.fingerprint, changes, replacements) &&
-            !std::exchange(m_isHistoryIncomplete, true))
+        if (!m_history.record(m_input.fingerprint, changes) && !std::exchange(m_isHistoryIncomplete, true))
             m_report.notices +=
                 Importer::tr("The command line cannot undo this import. Check the free space and "
                              "the permissions of the data folder.");
@@ -286,6 +276,21 @@ private:
     bool m_isHistoryIncomplete = false;
 };
 
+/// Returns the change that has paired the entry \p record with its row. If its revisions have been purged,
+/// the change has only the identity of the row.
+Result<RecordChange> pairingOf(const EntryStore &store, const Record &record)
+{
+    const QString member = u"importedRow"_s;
+    TRY_ASSIGN(const auto revisions, store.revisions(record.id));
+    Fields paired = record.fields;
+    for (const Revision &revision : revisions) {
+        if (!revision.fields.contains(member))
+            return RecordChange{record.id, revision.fields, paired, entryCollection().name};
+        paired = revision.fields;
+    }
+    return RecordChange{record.id, Fields(paired).set(member, {}), paired, entryCollection().name};
+}
+
 } // namespace
 
 ImportReport importFile(const DatabaseHandle &database, const ImportRequest &request,
@@ -302,8 +307,8 @@ ImportReport importFile(const DatabaseHandle &database, const ImportRequest &req
     return report;
 }
 
-Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &request,
-                          const Progress &progress)
+Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequest &request,
+                                const Progress &progress)
 {
     TRY_ASSIGN(const ImportInput input, ImportInput::open(request));
     TRY_ASSIGN(const auto digests, ImportHistory(database).addedBy(input.fingerprint));
@@ -316,62 +321,45 @@ Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &r
     const QList<Tracker> named = trackers.candidatesFor(request.options.tracker.trimmed());
     QList<RecordId> ids = digests.keys();
     std::sort(ids.begin(), ids.end()); // Adjacent ids share database pages.
-    const auto undoableAdditions = [&](const QList<RecordId> &page) -> Result<QList<RecordChange>> {
+    const auto undoableChanges = [&](const QList<RecordId> &page) -> Result<QList<RecordChange>> {
         TRY_ASSIGN(const auto records, store->recordsById(entryCollection().name, page));
         QList<RecordChange> changes;
         for (const Record &record : records) {
             const bool isFirstVersion = record.server && record.server->version == 1;
             TRY_ASSIGN(const bool isOwn,
                        isFirstVersion ? store->isCreatedHere(record.id) : Result<bool>(true));
-            const bool isSelected =
-                request.options.tracker.isEmpty() ||
-                std::ranges::count(named, trackers.forKey(EntryFields::from(record.fields).trackerKey).id(),
-                                   &Tracker::id) > 0;
-            if (isOwn && isSelected && !record.deleted &&
-                ImportHistory::digestOf(record.fields) == digests[record.id])
+            const EntryFields entry = EntryFields::from(record.fields);
+            const bool isSelected = request.options.tracker.isEmpty() ||
+                                    std::ranges::count(named, entry.trackerId, &Tracker::id) > 0;
+            if (!isSelected || record.deleted)
+                continue;
+            if (isOwn && ImportHistory::digestOf(record.fields) == digests[record.id]) {
                 changes.append({record.id, std::nullopt, record.fields, entryCollection().name});
+            } else if (ImportHistory::digestOf(entry.importedRow) == digests[record.id]) {
+                TRY_ASSIGN(changes.emplaceBack(), pairingOf(*store, record));
+            }
         }
         return changes;
     };
     // An fsync after every batch would dominate the time.
     TRY(store->setFlushesEachCommit(false));
-    QHash<QByteArray, RecordId> idsByDigest; // Finds the recurring entry that a row has replaced.
-    if (!trackers.recurrences().isEmpty()) {
-        for (const auto &[id, digest] : digests.asKeyValueRange())
-            idsByDigest.insert(digest, id);
-    }
-    qint64 count = 0;
+    UndoneImport result;
     for (qsizetype i = 0; i < ids.size(); i += ImportWriter::batchSize) {
-        TRY(progress.report({count, double(i) / double(ids.size())}));
-        TRY_ASSIGN(const auto changes, undoableAdditions(ids.mid(i, ImportWriter::batchSize)));
-        if (!request.writeEntries || changes.isEmpty()) {
-            count += changes.size();
-            continue;
+        TRY(progress.report({result.removed, double(i) / double(ids.size())}));
+        TRY_ASSIGN(auto changes, undoableChanges(ids.mid(i, ImportWriter::batchSize)));
+        if (request.writeEntries && !changes.isEmpty()) {
+            store->recordUndo(MutationKind::BulkInsert, changes);
+            // Stale means that an entry has been changed since, and is kept.
+            if (const auto undone = store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
+                return undone.error();
+            changes = store->takeUndoHistory().next(UndoHistory::Direction::Redo);
         }
-        store->recordUndo(MutationKind::BulkInsert, changes);
-        // Stale means that an entry has just been changed, and is kept.
-        if (const auto undone = store->undo(); !undone && undone.error().kind != ErrorKind::Stale)
-            return undone.error();
-        const QList<RecordChange> removed = store->takeUndoHistory().next(UndoHistory::Direction::Redo);
-        count += removed.size();
-        for (const RecordChange &change : removed) {
-            const RecordId replaced = idsByDigest.value(ImportHistory::digestOf(change.id));
-            if (replaced.isNull())
-                continue;
-            const auto restored = store->transaction([&]() -> Result<void> {
-                TRY(store->undoDeletion(replaced));
-                TRY_ASSIGN(const Record occurrence, store->record(replaced));
-                const QString key = EntryFields::from(occurrence.fields).trackerKey;
-                return store->apply(MutationKind::Add, {RecurringEntries::causeChange(*store, key, replaced,
-                                                                                      DeletionCause::None)});
-            });
-            if (!restored && restored.error().kind != ErrorKind::Stale)
-                return restored.error();
-        }
+        for (const RecordChange &change : std::as_const(changes))
+            ++(change.before && change.after ? result.unpaired : result.removed);
     }
     if (request.writeEntries)
         TRY(store->flush());
-    return count;
+    return result;
 }
 
 } // namespace daybook

@@ -15,13 +15,20 @@ namespace daybook {
 ImportReport importFile(const DatabaseHandle &database, const ImportRequest &request,
                         const Progress &progress);
 
-/// Deletes the entries that this device has added from the file of \p request, and returns their number. Only
-/// counts them unless ImportRequest::writeEntries is true. ImportOptions::tracker restricts them to a
-/// tracker.
+/// The numbers of entries that undoImport() affects.
+struct UndoneImport
+{
+    qint64 removed = 0;
+    qint64 unpaired = 0;
+};
+
+/// Deletes the entries that this device has added from the file of \p request, and reverts the entries that
+/// it has paired with rows. Only counts them unless ImportRequest::writeEntries is true.
+/// ImportOptions::tracker restricts them to a tracker.
 ///
 /// Keeps an entry that has been edited, or that another device has uploaded first. Fails with an
 /// importFileError() if this device has no record of the import.
-Result<qint64> undoImport(const DatabaseHandle &database, const ImportRequest &request,
-                          const Progress &progress);
+Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequest &request,
+                                const Progress &progress);
 
 } // namespace daybook

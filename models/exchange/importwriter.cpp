@@ -1,9 +1,9 @@
 #include "models/exchange/importwriter.h"
 
-#include "models/entry/entry.h"
+#include "models/entry/entryscan.h"
+#include "models/store/entrystore.h"
 
 #include <DaybookSync/Collection>
-#include <DaybookSync/RecordStore>
 
 #include <algorithm>
 #include <utility>
@@ -21,18 +21,10 @@ bool hasServerVersion(const Record &record, qint64 version)
            record.server->fields == record.fields;
 }
 
-/// Returns the fields of \p entry together with the parts of \p stored that the file cannot express.
+/// Returns the fields of \p entry together with the fields of a newer version in \p stored.
 Fields withStoredParts(const ImportedEntry &entry, const Fields &stored)
 {
-    Fields fields = entryCollection().withUnknownFields(entry.fields, stored);
-    const QString name = u"values"_s;
-    if (!entry.valueKeys || !stored.contains(name))
-        return fields;
-    EntryFields merged = EntryFields::from(stored);
-    for (const QString &key : *entry.valueKeys)
-        merged.values.remove(key);
-    merged.values.insert(EntryFields::from(entry.fields).values);
-    return fields.set(name, Fields(merged).value(name));
+    return entryCollection().withUnknownFields(entry.fields, stored);
 }
 
 constexpr InsertPolicy derivedIdPolicy{.ifDeleted = InsertPolicy::IfDeleted::Restore,
@@ -55,13 +47,13 @@ Result<QList<IdState>> importedIdStates(const RecordStore &store, const QList<Re
 
 Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const DatabaseHandle &database, bool skipDuplicates)
 {
-    TRY_ASSIGN(auto store, RecordStore::open(database));
+    TRY_ASSIGN(auto store, EntryStore::open(database));
     // An fsync after every batch would dominate the import time and delay other writers.
     TRY(store->setFlushesEachCommit(false));
     return std::unique_ptr<ImportWriter>(new ImportWriter(std::move(store), skipDuplicates));
 }
 
-ImportWriter::ImportWriter(std::unique_ptr<RecordStore> store, bool skipDuplicates)
+ImportWriter::ImportWriter(std::unique_ptr<EntryStore> store, bool skipDuplicates)
     : m_store(std::move(store)),
       m_skipDuplicates(skipDuplicates),
       m_comparedFields(entryCollection().fields)
@@ -87,37 +79,46 @@ Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
     return added;
 }
 
-Result<QList<RecordChange>> ImportWriter::write(const QList<RecordChange> &changes)
+Result<QList<RecordChange>> ImportWriter::saveDefinitions(const QList<RecordChange> &changes)
 {
-    if (changes.isEmpty())
-        return changes;
-    // A recurring entry can be replaced before it is due. Creating it is no part of the undo step.
-    QList<NewRecord> replaced;
-    for (const RecordChange &change : changes) {
-        if (!change.after)
-            replaced.append({change.id, *change.before});
-    }
-    if (!replaced.isEmpty()) {
-        TRY(m_store->insert(entryCollection().name, replaced,
-                            {.ifOnServer = InsertPolicy::IfOnServer::Adopt}));
-        takeChanges();
-    }
     TRY(m_store->transaction([&]() -> Result<void> {
-        QList<NewRecord> additions;
         for (const RecordChange &change : changes) {
-            const auto tracker = m_trackerChanges.isEmpty() || !change.after
-                                     ? m_trackerChanges.cend()
-                                     : m_trackerChanges.constFind(change.after->get<QString>(u"category"_s));
-            if (tracker != m_trackerChanges.cend()) {
-                TRY(m_store->apply(MutationKind::BulkInsert, {*tracker}));
-                m_trackerChanges.erase(tracker);
-            }
             if (change.before)
                 TRY(m_store->apply(MutationKind::BulkInsert, {change}));
-            else
-                additions.append({change.id, *change.after});
+            else // The server may have the rule already.
+                TRY(m_store->insert(change.collection, {{change.id, *change.after}}, derivedIdPolicy));
         }
+        return {};
+    }));
+    return takeChanges();
+}
+
+Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
+{
+    if (rows.isEmpty())
+        return QList<RecordChange>();
+    QList<RecordChange> updates;
+    QList<NewRecord> additions;
+    QList<NewRecord> dueEntries;
+    for (const CheckedRow &row : rows) {
+        if (m_destinations.contains(row.trackerId()))
+            updates += m_destinations.take(row.trackerId()).toChanges();
+        if (const RecordChange &change = row.change(); change.before)
+            updates += change;
+        else if (change.after->contains(u"rule"_s))
+            dueEntries.append({change.id, *change.after});
+        else
+            additions.append({change.id, *change.after});
+    }
+    TRY(m_store->transaction([&]() -> Result<void> {
+        if (!updates.isEmpty())
+            TRY(m_store->apply(MutationKind::BulkInsert, updates));
         TRY(m_store->insert(entryCollection().name, additions, derivedIdPolicy));
+        // Adopting the entry of another device would lose the amount of the row.
+        if (!dueEntries.isEmpty())
+            TRY(m_store->insert(entryCollection().name, dueEntries,
+                                {.ifDeleted = InsertPolicy::IfDeleted::Restore,
+                                 .ifOnServer = InsertPolicy::IfOnServer::Share}));
         return {};
     }));
     return takeChanges();
@@ -197,8 +198,11 @@ Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &dec
     // The newest revision of a deleted entry is its last state.
     TRY_ASSIGN(const auto revisions,
                decision.id.isNull() ? QList<Revision>() : m_store->revisions(decision.id));
-    const Fields fields =
-        revisions.isEmpty() ? entry.fields : withStoredParts(entry, revisions.first().fields);
+    Fields fields = revisions.isEmpty() ? entry.fields : withStoredParts(entry, revisions.first().fields);
+    if (decision.id.isNull()) { // A copy settles no period, and belongs to no row.
+        for (const QString &name : {u"rule"_s, u"period"_s, u"importedRow"_s, u"confirmed"_s})
+            fields.set(name, {});
+    }
     TRY(m_store->insert(entryCollection().name, {{decision.id, fields}},
                         {.ifDeleted = InsertPolicy::IfDeleted::RestoreOwn}));
     return {};
@@ -284,22 +288,26 @@ Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
 Result<qint64> ImportWriter::countStoredEntries(const Fields &fields) const
 {
     const Fields content = comparedContent(fields);
-    Query query = Query(entryCollection().name).orderBy(u"recordedAt"_s);
-    QStringList jsonNames; // Compared here, because only Fields has their exact form.
+    const Fields time{{u"date"_s, fields.value(u"date"_s)}, {u"time"_s, fields.value(u"time"_s)}};
+    Query query = Query(entryCollection().name)
+                      .where(sortKeyField, Query::Equal, EntryFields::from(time).recordedAt.sortKey())
+                      .orderBy(sortKeyField);
+    // Only Fields has the exact form of JSON, and a condition on the rule could select a slower index.
+    QStringList loadedNames;
     for (const Field &field : m_comparedFields) {
-        if (field.type == Field::Json)
-            jsonNames += field.name;
-        else
+        if (field.type == Field::Json || field.name == u"rule")
+            loadedNames += field.name;
+        else if (!time.contains(field.name))
             query = query.where(field.name, Query::Equal, field.toVariant(content.value(field.name)));
     }
-    TRY_ASSIGN(RecordCursor cursor, m_store->cursor(query, jsonNames));
+    TRY_ASSIGN(RecordCursor cursor, m_store->cursor(query, loadedNames));
     for (qint64 count = 0;;) {
         TRY_ASSIGN(const bool hasRecord, cursor.next());
         if (!hasRecord)
             return count;
         bool isEqual = true;
-        for (int i = 0; i < jsonNames.size(); ++i)
-            isEqual = isEqual && cursor.value(i) == content.value(jsonNames[i]);
+        for (int i = 0; i < loadedNames.size(); ++i)
+            isEqual = isEqual && cursor.value(i) == content.value(loadedNames[i]);
         count += isEqual ? 1 : 0;
     }
 }

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/io/importedentry.h"
+#include "models/tracker/checkedentry.h"
 
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/RecordDetails>
@@ -13,6 +14,7 @@
 
 namespace daybook {
 
+class EntryStore;
 class RecordStore;
 
 /// The effect of one ImportedEntry.
@@ -23,11 +25,33 @@ enum class ImportOutcome {
     Deleted,  ///< skipped because the user has deleted the entry
 };
 
+/// An entry that a row of another application's file adds or updates.
+class CheckedRow
+{
+public:
+    /// \p id is null if the entry needs a new id. \p stored is the merge base of an update.
+    CheckedRow(const RecordId &id, const CheckedEntry &entry, const std::optional<Fields> &stored = {})
+        : m_trackerId(entry.fields().trackerId),
+          m_change{id, stored,
+                   stored ? entryCollection().withUnknownFields(entry.fields(), *stored)
+                          : Fields(entry.fields()),
+                   entryCollection().name}
+    {
+    }
+
+    const RecordId &trackerId() const { return m_trackerId; }
+    const RecordChange &change() const { return m_change; }
+
+private:
+    RecordId m_trackerId;
+    RecordChange m_change;
+};
+
 /// Returns the states of \p ids like RecordStore::idStates(), but Unused if this device has undone their
 /// import.
 Result<QList<IdState>> importedIdStates(const RecordStore &store, const QList<RecordId> &ids);
 
-/// Decides which exported entries an account lacks, and adds them. Use it only in the thread that
+/// Stores checked rows, and the exported entries that an account lacks. Use it only in the thread that
 /// created it.
 class ImportWriter
 {
@@ -48,12 +72,13 @@ public:
     void ignoreField(const QString &name);
     /// Adds entries with a derived id even if the user has deleted them.
     void restoreDeletedEntries() { m_restoresDeleted = true; }
-    /// Sets the changes, by category, that write() applies together with the first entry of that category.
-    void setTrackerChanges(const QHash<QString, RecordChange> &changes) { m_trackerChanges = changes; }
-    /// Makes \p changes, which add entries with derived ids, or update or delete entries, in one transaction.
-    /// Skips an addition whose id is in use. \returns the changes that were made, including those of
-    /// trackers.
-    Result<QList<RecordChange>> write(const QList<RecordChange> &changes);
+    /// Sets the trackers that write() saves, each together with its first entry.
+    void setDestinations(const QHash<RecordId, Tracker> &trackers) { m_destinations = trackers; }
+    /// Stores \p rows in one transaction. Skips an addition whose id is in use.
+    /// \returns the changes that were made, including those of trackers.
+    Result<QList<RecordChange>> write(const QList<CheckedRow> &rows);
+    /// Makes \p changes to trackers, settings and rules like write().
+    Result<QList<RecordChange>> saveDefinitions(const QList<RecordChange> &changes);
     /// Imports \p entries and returns the number that were not skipped. Uses one transaction, so the list
     /// should be short.
     ///
@@ -87,7 +112,7 @@ private:
         std::optional<Record> edited = {}; ///< set for ImportOutcome::Changed
     };
 
-    ImportWriter(std::unique_ptr<RecordStore> store, bool skipDuplicates);
+    ImportWriter(std::unique_ptr<EntryStore> store, bool skipDuplicates);
     /// Decides on each of \p entries, and applies the decision unless \p isDryRun is true.
     Result<qint64> process(const QList<ImportedEntry> &entries, bool isDryRun);
     Result<Decision> decide(const ImportedEntry &entry);
@@ -109,7 +134,7 @@ private:
     /// Counts a row with \p fields and returns how many such rows have been read.
     qint64 countOccurrence(const Fields &fields);
 
-    std::unique_ptr<RecordStore> m_store;
+    std::unique_ptr<EntryStore> m_store;
     bool m_skipDuplicates;
     QList<Field> m_comparedFields;
     QHash<QByteArray, FormerOwners> m_revisions; ///< by content key
@@ -118,7 +143,7 @@ private:
     /// Unused ids of rows that were skipped because of their content, by content hash.
     QMultiHash<size_t, RecordId> m_skippedIds;
     bool m_restoresDeleted = false;
-    QHash<QString, RecordChange> m_trackerChanges; ///< those that are not applied yet
+    QHash<RecordId, Tracker> m_destinations; ///< the trackers that write() has not saved yet
     QList<ImportOutcome> m_outcomes;
     QList<RecordChange> m_undoableChanges;
 };

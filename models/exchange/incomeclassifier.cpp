@@ -88,7 +88,7 @@ void IncomeClassifier::addTo(ImportReport &report) const
     const QString description = descriptionOf(largest);
     const QLocale locale;
     const QStringList summary{
-        locale.toString(entryDay(largest.recordedAt, 0), QLocale::ShortFormat),
+        locale.toString(largest.recordedAt.date(), QLocale::ShortFormat),
         withUnit(formatNumber(spending, Rational(amountOf(largest).thousandths(), 1000), 3, locale),
                  spending.unit, locale),
         (largest.note.isEmpty() ? largest.label : largest.note).simplified().left(80)};

@@ -39,10 +39,15 @@ Result<QList<ConfirmedProfile>> confirmedProfiles(const RecordStore &store)
     QList<ConfirmedProfile> confirmed;
     for (const Record &record : records) {
         const auto profiles = parseProfiles(record.fields.get<QString>(u"profile"_s).toUtf8());
+        QList<RecordId> trackerIds;
+        for (const QStringList texts = record.fields.get<QString>(u"trackers"_s).split(u'\n');
+             const QString &text : texts) {
+            if (const auto id = RecordId::fromString(text))
+                trackerIds += *id;
+        }
         if (profiles && !profiles->isEmpty())
             confirmed.prepend({record.fields.get<QString>(u"signature"_s),
-                               record.fields.get<QString>(u"variant"_s),
-                               record.fields.get<QString>(u"trackers"_s).split(u'\n'), profiles->first()});
+                               record.fields.get<QString>(u"variant"_s), trackerIds, profiles->first()});
     }
     return confirmed;
 }
@@ -50,7 +55,10 @@ Result<QList<ConfirmedProfile>> confirmedProfiles(const RecordStore &store)
 Result<void> saveProfile(RecordStore &store, const ConfirmedProfile &confirmed)
 {
     const QString &collection = profileCollection().name;
-    const QString trackers = confirmed.trackerKeys.join(u'\n');
+    QStringList ids;
+    for (const RecordId &id : confirmed.trackerIds)
+        ids += id.toString();
+    const QString trackers = ids.join(u'\n');
     TRY_ASSIGN(const auto outdated,
                store.records(Query(collection)
                                  .where(u"signature"_s, Query::Equal, confirmed.signature)

@@ -12,20 +12,4 @@ namespace daybook {
 RecordId rowId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content,
                bool usesSourceId);
 
-/// Computes the ids that version 1.0 has derived from the rows of one table.
-class Version1Ids
-{
-public:
-    explicit Version1Ids(const ProfileReader &reader); ///< \p reader must outlive the object
-
-    /// Call it once for each entry of a series, in the order of the rows.
-    RecordId next(const RowEntry &entry, const RowContent &content);
-
-private:
-    const ProfileReader &m_reader;
-    QStringList m_columnNames;
-    QList<int> m_textColumns;
-    QHash<RecordId, int> m_occurrences;
-};
-
 } // namespace daybook

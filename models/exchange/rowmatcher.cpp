@@ -1,10 +1,12 @@
 #include "models/exchange/rowmatcher.h"
 
+#include "models/entry/entryscan.h"
 #include "models/entry/importedid.h"
 #include "models/exchange/incomeclassifier.h"
+#include "models/exchange/pairfinder.h"
 #include "models/exchange/rowidentity.h"
 #include "models/store/entrystore.h"
-#include "models/store/recurringentries.h"
+#include "models/tracker/paymentmatcher.h"
 #include "models/tracker/valuetext.h"
 
 #include <map>
@@ -21,36 +23,21 @@ constexpr qsizetype lookUpSize = 500;
 /// The number of new entries of each series that the checks examine.
 constexpr qsizetype maxCheckedEntries = 1000;
 
-Instant clockOf(const OffsetDateTime &time) { return time.instant + time.utcOffset; }
-qint64 dayNumberOf(const OffsetDateTime &time)
+/// Returns true if \p a and \p b have the same second, or the same date and no time.
+bool isSameTime(const EntryTime &a, const EntryTime &b)
 {
-    return floor<days>(clockOf(time)).time_since_epoch().count();
+    return a.time() && b.time() ? floor<seconds>(a.time()->instant) == floor<seconds>(b.time()->instant)
+                                : a == b;
 }
 
-/// Version 1.0 stored a date without a time as the start of the day.
-bool isWholeDay(const OffsetDateTime &time)
+/// Returns true if \p a and \p b are equal to three decimal places of the display unit. \p field can be null.
+bool isSameValue(const TrackerField *field, const Quantity &a, const Quantity &b)
 {
-    return !hasTimeOfDay(time) || clockOf(time) == floor<days>(clockOf(time));
-}
-
-/// Returns true if \p a and \p b show the same time, in the given \p Unit.
-template<typename Unit>
-bool isSameTime(const OffsetDateTime &a, const OffsetDateTime &b)
-{
-    if (!hasTimeOfDay(a) || !hasTimeOfDay(b))
-        return isWholeDay(a) && isWholeDay(b) && dayNumberOf(a) == dayNumberOf(b);
-    return floor<Unit>(a.instant) == floor<Unit>(b.instant);
-}
-
-/// The values of an entry by the keys of their fields, without the numbers as typed.
-EntryValues storedValues(const EntryFields &entry)
-{
-    EntryValues values = entry.values;
-    values.removeIf(
-        [](const EntryValues::iterator &member) { return member.key().contains(typedUnitSeparator); });
-    if (entry.value)
-        values.insert({}, *entry.value);
-    return values;
+    if (!field || (a.unit == b.unit && !field->isDuration()))
+        return a == b;
+    const auto first = field->toDisplay(a);
+    const auto second = field->toDisplay(b);
+    return first && second && first->toString() == second->toString();
 }
 
 /// Returns \p row as income if it is money received and \p entry is income. A statement does not show the
@@ -72,43 +59,73 @@ struct ValueComparison
 
     ValueComparison(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
     {
-        const EntryValues stored = storedValues(entry);
-        const EntryValues values = storedValues(countedLike(tracker, row, entry));
+        const EntryValues &stored = entry.values;
+        const EntryValues values = countedLike(tracker, row, entry).values;
         hasEqual = stored.isEmpty() && values.isEmpty() && row.note.simplified() == entry.note.simplified();
         for (const auto &[key, value] : values.asKeyValueRange()) {
-            hasEqual |= stored.contains(key) && stored[key] == value;
-            hasDifferent |= stored.contains(key) && stored[key] != value;
-            hasAdditional |= !stored.contains(key) && value != Decimal();
+            if (!stored.contains(key))
+                hasAdditional |= value.number != Decimal();
+            else if (isSameValue(tracker.field(key), value, stored[key]))
+                hasEqual = true;
+            else
+                hasDifferent = true;
         }
     }
 
     bool agree() const { return hasEqual && !hasDifferent; }
 };
 
-/// Returns \p stored with the time, the values and the texts that \p row has.
-Fields updatedFields(const Tracker &tracker, const Fields &stored, const Fields &row)
+/// Returns \p stored with the values of \p row. Unless it is a typed entry that has been paired with a row,
+/// it also gets the time and the texts that \p row has.
+EntryFields updatedEntry(const Tracker &tracker, const EntryFields &stored, const EntryFields &row)
 {
-    EntryFields entry = EntryFields::from(stored);
-    const EntryFields source = countedLike(tracker, EntryFields::from(row), entry);
-    for (const TrackerField &field : tracker.fields) {
-        if (const auto value = tracker.valueOf(source, field.key))
-            std::ignore = tracker.setValue(entry, field.key, value); // The row has stored the same value.
+    EntryFields entry = stored;
+    if (stored.importedRow.isNull()) {
+        Fields fields = stored;
+        for (const Fields given = row; const auto &[name, value] : given)
+            fields.set(name, value);
+        entry = EntryFields::from(fields);
+        const bool keepsTime = !row.recordedAt.time() && row.recordedAt.date() == stored.recordedAt.date();
+        entry.recordedAt = keepsTime ? stored.recordedAt : row.recordedAt;
     }
-    Fields fields = stored;
-    for (const auto &[name, value] : row)
-        fields.set(name, value);
-    if (!hasTimeOfDay(source.recordedAt) && dayNumberOf(source.recordedAt) == dayNumberOf(entry.recordedAt))
-        fields.set(u"recordedAt"_s, entry.recordedAt);
-    const Fields merged = entry;
-    return fields.set(u"value"_s, merged.value(u"value"_s)).set(u"values"_s, merged.value(u"values"_s));
+    entry.values = stored.values;
+    entry.values.insert(countedLike(tracker, row, stored).values);
+    entry.replacedReadings = stored.replacedReadings;
+    entry.replacedReadings.insert(row.replacedReadings);
+    return entry;
 }
 
 QString entrySummary(const Tracker &tracker, const EntryFields &entry)
 {
-    return QStringList{QLocale().toString(entryDay(entry.recordedAt, 0), QLocale::ShortFormat),
-                       formatValues(tracker, entry), entry.note.simplified().left(40)}
+    return QStringList{QLocale().toString(entry.recordedAt.date(), QLocale::ShortFormat),
+                       formatValues(tracker, entry),
+                       (entry.note.isEmpty() ? entry.label : entry.note).simplified().left(40)}
         .join(u' ')
         .trimmed();
+}
+
+/// Returns some entries of all trackers that have the time of \p row, with any UTC offset.
+Result<QList<Record>> entriesAt(const EntryStore &store, const EntryTime &row)
+{
+    const auto from = [](const EntryTime &start, Milliseconds length) {
+        return Query(entryCollection().name)
+            .where(sortKeyField, Query::GreaterOrEqual, start.sortKey())
+            .where(sortKeyField, Query::Less, start.sortKey() + qint64(length.count()))
+            .orderBy(sortKeyField)
+            .limit(100);
+    };
+    const auto &time = row.time();
+    if (!time)
+        return store.records(from(row, 1ms));
+    // A file may omit the seconds or the milliseconds.
+    const Milliseconds length = time->instant == floor<minutes>(time->instant) ? 60s : 1s;
+    // These offsets yield all dates that the instant can have.
+    QList<Record> records;
+    for (const minutes offset : {minutes(-12h), time->utcOffset, minutes(14h)}) {
+        TRY_ASSIGN(const auto found, store.records(from(OffsetDateTime{time->instant, offset}, length)));
+        records += found;
+    }
+    return records;
 }
 
 /// Returns up to \p count of \p rows at equal distances.
@@ -128,7 +145,8 @@ RowMatcher::RowMatcher(const EntryStore &store, const TrackerList &trackers, con
       m_trackers(trackers),
       m_plan(plan),
       m_request(request),
-      m_report(report)
+      m_report(report),
+      m_destinations(plan.trackers())
 {
     for (const ImportPlan::Part &part : plan.parts())
         m_partEnds += m_partEnds.value(m_partEnds.size() - 1) + part.reader->entries().size();
@@ -139,21 +157,17 @@ Result<void> RowMatcher::match(const Progress &progress)
     TRY(deriveIds(progress));
     numberOccurrences();
     TRY(matchIds(progress));
-    QStringList keys;
-    for (const ImportSeries &series : std::as_const(m_report.series))
-        keys += series.tracker.key;
-    keys.removeDuplicates();
-    const auto hasEntries = [this](const QString &key) {
-        return m_plan.tracker(key).latestEntryAt.has_value();
-    };
-    if (m_request.skipDuplicates) {
-        if (std::ranges::any_of(keys, hasEntries))
-            TRY(matchVersion1Ids());
-        for (const QString &key : std::as_const(keys)) {
-            TRY(matchRecurring(key));
-            if (hasEntries(key))
-                TRY(matchContents(key, progress));
-        }
+    rejectInvalidValues();
+    QList<RecordId> trackerIds;
+    for (const ImportSeries &series : std::as_const(m_report.series)) {
+        if (!trackerIds.contains(series.tracker.id))
+            trackerIds += series.tracker.id;
+    }
+    for (const RecordId &id : m_request.skipDuplicates ? trackerIds : QList<RecordId>()) {
+        if (m_plan.tracker(id).latestEntryAt)
+            TRY(matchContents(id, progress));
+        if (m_plan.tracker(id).record)
+            TRY(matchPairs(id));
     }
 
     std::map<const SeriesDestination *, QList<qsizetype>> newRows;
@@ -180,46 +194,44 @@ Result<void> RowMatcher::match(const Progress &progress)
         m_report.ask(
             {ImportQuestion::Topic::SimilarRows,
              tr("%1 Rows that resemble an existing entry: %L2.").arg(m_similarExample).arg(m_similarCount),
-             {{m_recurringCount == m_similarCount ? tr("Replace Recurring Entries") : tr("Update Entries"),
-               u"similar"_s, u"update"_s},
+             {{tr("Update Entries"), u"similar"_s, u"update"_s},
               {tr("Keep Both"), u"similar"_s, u"keep-both"_s},
               {tr("Skip These Rows"), u"similar"_s, u"skip"_s}}});
-    for (const QString &key : std::as_const(keys))
-        TRY(classifyIncome(key));
+    for (const qint64 number : m_plan.options().rejectedPairs) {
+        if (std::ranges::count(m_report.pairs, number, &ImportPair::number) == 0 &&
+            m_outcomes.value(number - 1, Outcome::New) != Outcome::Existing)
+            return importFileError(
+                tr("The file has no pair %1. Preview the import to see the pairs.").arg(number));
+    }
+    if (!m_report.pairs.isEmpty() && !m_plan.options().confirmsPairs.has_value())
+        m_report.ask({ImportQuestion::Topic::Pairs,
+                      tr("Rows that are probably recorded or due already: %L1. Each pair becomes one entry "
+                         "with the amount of its row.")
+                          .arg(m_report.pairs.size()),
+                      {{tr("Confirm Pairs"), u"pairs"_s, u"confirm"_s},
+                       {tr("Keep Both"), u"pairs"_s, u"keep-both"_s}}});
+    for (const RecordId &id : std::as_const(trackerIds))
+        TRY(classifyIncome(id));
     count();
     return {};
 }
 
-QHash<QString, RecordChange> RowMatcher::trackerChanges() const
+Result<QList<CheckedRow>> RowMatcher::checkedRows(qsizetype first, qsizetype last) const
 {
-    QHash<QString, RecordChange> result = m_plan.trackerChanges();
-    for (const Tracker &tracker : m_incomeTrackers) {
-        if (tracker != m_plan.tracker(tracker.key))
-            result.insert(tracker.key, tracker.toChanges().constFirst());
-    }
-    return result;
-}
-
-QHash<RecordId, RecordId> RowMatcher::replacementIds() const
-{
-    QHash<RecordId, RecordId> ids;
-    for (const QList<RecordChange> &steps : m_replacements)
-        ids.insert(steps.first().id, steps.last().id);
-    return ids;
-}
-
-QList<RecordChange> RowMatcher::changes(qsizetype first, qsizetype last) const
-{
-    QList<RecordChange> result;
+    QList<CheckedRow> rows;
     for (qsizetype i = first; i < last; ++i) {
-        if (m_outcomes[i] == Outcome::Updated)
-            result += m_updates[i];
-        else if (m_replacements.contains(i))
-            result += m_replacements[i];
-        else if (m_outcomes[i] == Outcome::New)
-            result.append({m_ids[i], std::nullopt, *fieldsAt(i), entryCollection().name});
+        if (m_outcomes[i] != Outcome::New && m_outcomes[i] != Outcome::Updated)
+            continue;
+        const Tracker &tracker = *m_destinations.constFind(rowAt(i).destination().trackerId);
+        if (const auto updated = m_updated.constFind(i); updated != m_updated.cend()) {
+            TRY_ASSIGN(const CheckedEntry checked, checkEntry(draftAt(i), tracker, {}, updated->entry));
+            rows.emplaceBack(updated->id, checked, updated->stored);
+        } else {
+            TRY_ASSIGN(const CheckedEntry checked, checkEntry(draftAt(i), tracker));
+            rows.emplaceBack(m_ids[i], checked);
+        }
     }
-    return result;
+    return rows;
 }
 
 RowMatcher::Row RowMatcher::rowAt(qsizetype index) const
@@ -229,14 +241,22 @@ RowMatcher::Row RowMatcher::rowAt(qsizetype index) const
     return {&part, &part.reader->entries()[index - m_partEnds.value(number - 1)]};
 }
 
-Result<Fields> RowMatcher::fieldsAt(qsizetype index) const
+EntryFields RowMatcher::draftAt(qsizetype index) const
 {
+    if (const auto changed = m_drafts.constFind(index); changed != m_drafts.cend())
+        return *changed;
     const Row row = rowAt(index);
-    TRY_ASSIGN(Fields fields, m_plan.fieldsOf(*row.part, *row.entry, row.content()));
-    if (m_incomeRows.contains(index))
-        fields = withPaymentKind(m_incomeTrackers.value(row.destination().trackerKey),
-                                 EntryFields::from(fields), PaymentKind::Income);
-    return fields;
+    return m_plan.draftOf(*row.part, *row.entry, row.content());
+}
+
+QList<qsizetype> RowMatcher::newRowsOf(const RecordId &trackerId) const
+{
+    QList<qsizetype> rows;
+    for (qsizetype i = 0; i < entryCount(); ++i) {
+        if (m_outcomes[i] == Outcome::New && rowAt(i).destination().trackerId == trackerId)
+            rows += i;
+    }
+    return rows;
 }
 
 // --- Ids -------------------------------------------------------------------------------------------------
@@ -249,16 +269,19 @@ Result<void> RowMatcher::deriveIds(const Progress &progress)
     for (const ImportPlan::Part &part : m_plan.parts()) {
         QList<IdScope> scopes;
         for (const SeriesDestination &destination : part.destinations)
-            scopes.emplaceBack(destination.trackerKey);
+            scopes.emplaceBack(destination.trackerId);
         for (const RowEntry &entry : part.reader->entries()) {
             if (m_ids.size() % lookUpSize == 0)
                 TRY(progress.report({.fraction = double(m_ids.size()) / double(total)}));
             const RowContent content = part.reader->contentOf(entry);
-            const bool converts =
-                std::ranges::any_of(part.destinations[entry.series].fields,
-                                    [](const auto &target) { return !target.unit.isEmpty(); });
-            if (converts && !m_plan.fieldsOf(part, entry, content))
-                m_outcomes[m_ids.size()] = Outcome::Invalid;
+            // checkEntry() encodes the entry, so it runs only once, for the rows that are stored.
+            const EntryFields draft = m_plan.draftOf(part, entry, content);
+            for (const TrackerField &field : m_plan.tracker(draft.trackerId).fields) {
+                for (const auto &value : {draft.value(field.key), draft.replacedReading(field.key)}) {
+                    if (value && !checkValue(field, *value))
+                        m_invalidKeys.insert(m_ids.size(), field.key);
+                }
+            }
             m_ids += scopes[entry.series].apply(rowId(*part.reader, entry, content, true));
         }
     }
@@ -292,19 +315,23 @@ void RowMatcher::numberOccurrences()
 /// Looks up the id of each row in its destination, and in the trackers that were merged into it.
 Result<void> RowMatcher::matchIds(const Progress &progress)
 {
-    QHash<QString, QList<IdScope>> origins;
+    QHash<RecordId, QList<IdScope>> origins;
     for (const ImportSeries &series : std::as_const(m_report.series)) {
-        QList<IdScope> &scopes = origins[series.tracker.key] = {};
-        for (const QString &key :
-             series.isNewTracker ? QStringList() : m_trackers.originsOf(series.tracker.key))
-            scopes.emplaceBack(key);
+        QList<IdScope> &scopes = origins[series.tracker.id] = {};
+        for (const RecordId &id :
+             series.isNewTracker ? QList<RecordId>() : m_trackers.originsOf(series.tracker.id))
+            scopes.emplaceBack(id);
+    }
+    QHash<RecordId, RecordId> pairedIds;
+    if (!std::ranges::all_of(m_report.series, &ImportSeries::isNewTracker)) {
+        TRY_ASSIGN(pairedIds, pairedEntryIds(m_store));
     }
     for (qsizetype start = 0; start < entryCount(); start += lookUpSize) {
         TRY(progress.check());
         QList<RecordId> ids;
         QList<qsizetype> rows;
         for (qsizetype i = start; i < std::min(start + lookUpSize, entryCount()); ++i) {
-            const QList<IdScope> &scopes = origins[rowAt(i).destination().trackerKey];
+            const QList<IdScope> &scopes = origins[rowAt(i).destination().trackerId];
             for (const IdScope &scope : m_outcomes[i] == Outcome::New ? scopes : QList<IdScope>()) {
                 ids += scope.apply(scopes.first().apply(m_ids[i]));
                 rows += i;
@@ -313,50 +340,16 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
         TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, ids));
         for (qsizetype k = 0; k < ids.size(); ++k) {
             const qsizetype i = rows[k];
+            const RecordId entryId = states[k] == IdState::Present ? ids[k] : pairedIds.value(ids[k]);
+            const bool isDeleted = states[k] == IdState::Deleted || pairedIds.contains(ids[k]);
             if (!m_request.skipDuplicates) {
-                m_ids[i] = states[k] == IdState::Present ? RecordId() : m_ids[i];
-            } else if (states[k] == IdState::Present) {
+                m_ids[i] = entryId.isNull() ? m_ids[i] : RecordId();
+            } else if (!entryId.isNull()) {
                 m_outcomes[i] = Outcome::Existing;
-                m_matchedIds += ids[k];
-                TRY(matchSourceId(i, ids[k]));
-            } else if (states[k] == IdState::Deleted && m_outcomes[i] == Outcome::New &&
-                       !m_request.restoresDeleted) {
+                m_matchedIds += entryId;
+                TRY(matchSourceId(i, entryId));
+            } else if (isDeleted && m_outcomes[i] == Outcome::New && !m_request.restoresDeleted) {
                 m_outcomes[i] = Outcome::Deleted;
-            }
-        }
-    }
-    return {};
-}
-
-Result<void> RowMatcher::matchVersion1Ids()
-{
-    qsizetype index = 0;
-    for (const ImportPlan::Part &part : m_plan.parts()) {
-        Version1Ids oldIds(*part.reader);
-        QList<bool> isOld; // The keys of version 1.0 have no random part.
-        for (const SeriesDestination &destination : part.destinations)
-            isOld +=
-                std::ranges::any_of(m_trackers.originsOf(destination.trackerKey),
-                                    [](const QString &key) { return !key.contains(randomKeySeparator); });
-        for (const RowEntry &entry : part.reader->entries()) {
-            Outcome &outcome = m_outcomes[index++];
-            const RecordId id =
-                isOld[entry.series] ? oldIds.next(entry, part.reader->contentOf(entry)) : RecordId();
-            if (id.isNull() || outcome != Outcome::New)
-                continue;
-            TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {id}));
-            if (states.first() == IdState::Deleted && !m_request.restoresDeleted)
-                outcome = Outcome::Deleted;
-            if (states.first() != IdState::Present)
-                continue;
-            // The id does not depend on the tracker. An unedited entry in another tracker is from another
-            // file.
-            TRY_ASSIGN(const Entry stored, m_store.entry(id));
-            TRY_ASSIGN(const bool isEdited, m_store.isEdited(id));
-            if (isEdited || foldTrackerKey(stored.fields.trackerKey) ==
-                                foldTrackerKey(part.destinations[entry.series].trackerKey)) {
-                outcome = Outcome::Existing;
-                m_matchedIds += id;
             }
         }
     }
@@ -369,202 +362,175 @@ Result<void> RowMatcher::matchSourceId(qsizetype index, const RecordId &id)
     const Row row = rowAt(index);
     if (!row.part->reader->profile().find(ColumnRole::Id))
         return {};
-    TRY_ASSIGN(const Fields fields, fieldsAt(index));
-    const EntryFields entry = EntryFields::from(fields);
+    const EntryFields entry = m_plan.draftOf(*row.part, *row.entry, row.content());
     TRY_ASSIGN(const Record record, m_store.record(id));
     TRY_ASSIGN(const auto revisions, m_store.revisions(id));
     const auto isSame = [&](const Fields &other) {
         const EntryFields stored = EntryFields::from(other);
-        const ValueComparison values(m_plan.tracker(entry.trackerKey), entry, stored);
-        return foldTrackerKey(stored.trackerKey) != foldTrackerKey(entry.trackerKey) ||
+        const ValueComparison values(m_plan.tracker(entry.trackerId), entry, stored);
+        const bool hasTypedDate = !stored.importedRow.isNull();
+        return stored.trackerId != entry.trackerId ||
                (!values.hasDifferent && !values.hasAdditional &&
-                dayNumberOf(stored.recordedAt) == dayNumberOf(entry.recordedAt));
+                (hasTypedDate || stored.recordedAt.date() == entry.recordedAt.date()));
     };
     if (record.deleted || isSame(record.fields) || std::ranges::any_of(revisions, isSame, &Revision::fields))
         return {};
     // A row that is kept beside the entry is identified by its content.
-    m_ids[index] =
-        IdScope(entry.trackerKey).apply(rowId(*row.part->reader, *row.entry, row.content(), false));
+    m_ids[index] = IdScope(entry.trackerId).apply(rowId(*row.part->reader, *row.entry, row.content(), false));
     TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {m_ids[index]}));
     if (states.first() == IdState::Unused)
-        resolveSimilar(index, fields, {id, record.fields});
+        resolveSimilar(index, entry, {id, record.fields});
     return {};
 }
 
 // --- Contents --------------------------------------------------------------------------------------------
 
-Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const QString &trackerKey,
-                                                                const QSet<qint64> &days) const
+Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const RecordId &trackerId,
+                                                                const QSet<QDate> &days) const
 {
     QList<Candidate> candidates;
-    const auto add = [&](const Candidate &candidate) {
-        const qint64 day = dayNumberOf(candidate.stored.get<OffsetDateTime>(u"recordedAt"_s));
+    const auto add = [&, tracker = trackerId.toString()](const RecordId &id, const Fields &fields,
+                                                         bool isRevision) {
+        const QDate day = QDate::fromString(fields.get<QString>(u"date"_s), Qt::ISODate);
         // An entry can have the same instant in another time zone.
-        if ((days.contains(day) || days.contains(day - 1) || days.contains(day + 1)) &&
-            foldTrackerKey(candidate.stored.get<QString>(u"category"_s)) == foldTrackerKey(trackerKey))
-            candidates += candidate;
+        if ((days.contains(day) || days.contains(day.addDays(-1)) || days.contains(day.addDays(1))) &&
+            fields.get<QString>(u"tracker"_s) == tracker)
+            candidates.append({id, fields, isRevision});
     };
     const auto [first, last] = std::ranges::minmax(days);
-    const QDate epoch(1970, 1, 1);
-    TRY_ASSIGN(RecordCursor cursor,
-               m_store.cursor(Query(entryCollection().name)
-                                  .where(u"category"_s, Query::EqualIgnoringCase, trackerKey)
-                                  .whereLocalTime(u"recordedAt"_s, epoch.addDays(first - 1).startOfDay(),
-                                                  epoch.addDays(last + 2).startOfDay())));
+    const EntryFilter filter{.trackerId = trackerId, .from = first.addDays(-1), .to = last.addDays(1)};
+    TRY_ASSIGN(RecordCursor cursor, m_store.cursor(filter.toQuery({.direction = Qt::AscendingOrder})));
     for (;;) {
         TRY_ASSIGN(const bool hasRecord, cursor.next());
         if (!hasRecord)
             break;
         TRY_ASSIGN(const Record record, cursor.record());
-        add({record.id, record.fields});
+        add(record.id, record.fields, false);
     }
     TRY(m_store.forEachRevision(entryCollection().name, [&](const Record &current, const Revision &revision) {
         if (!m_matchedIds.contains(current.id))
-            add({current.id, revision.fields, true});
+            add(current.id, revision.fields, true);
     }));
     return candidates;
 }
 
-/// Offers to replace each untouched recurring payment with the row that resembles it most.
-Result<void> RowMatcher::matchRecurring(const QString &trackerKey)
+/// Lists the new rows that repeat a typed payment, a recurring entry or a due item, and applies the pairs
+/// that the user has not rejected.
+Result<void> RowMatcher::matchPairs(const RecordId &trackerId)
 {
-    constexpr int maxDistance = 5; // A bank books on working days.
-    const Tracker &tracker = m_plan.tracker(trackerKey);
-    if (!tracker.spendingField() || m_trackers.recurrences().isEmpty())
+    const Tracker &tracker = m_plan.tracker(trackerId);
+    const QList<qsizetype> indexes = newRowsOf(trackerId);
+    if (indexes.isEmpty())
         return {};
-    QMultiMap<QDate, qsizetype> rowsByDay;
-    for (qsizetype i = 0; i < entryCount(); ++i) {
-        if (m_outcomes[i] == Outcome::New && rowAt(i).destination().trackerKey == trackerKey)
-            rowsByDay.insert(entryDay(rowAt(i).entry->recordedAt(), 0), i);
-    }
-    if (rowsByDay.isEmpty())
+    const auto dateAt = [this](qsizetype i) { return rowAt(i).entry->recordedAt().date(); };
+    const auto [first, last] = std::ranges::minmax(indexes, {}, dateAt);
+    TRY_ASSIGN(QList<Entry> expected, expectedPayments(m_store, tracker, {dateAt(first), dateAt(last)}));
+    expected.removeIf([this](const Entry &entry) { return m_matchedIds.contains(entry.id); });
+    if (expected.isEmpty())
         return {};
-    const auto spentIn = [&tracker](const EntryFields &entry) {
-        return paymentOf(tracker, entry).value_or(Payment()).outflow();
-    };
-    const DateRange days{rowsByDay.firstKey().addDays(-maxDistance),
-                         rowsByDay.lastKey().addDays(maxDistance)};
-    TRY_ASSIGN(const auto entries,
-               m_store.entries({.trackerKey = trackerKey, .from = days.from, .to = days.to}));
-    TRY_ASSIGN(const auto upcoming,
-               RecurringEntries::missingOccurrences(m_store, m_trackers, trackerKey, days));
-    for (const Entry &occurrence : entries + upcoming) {
-        if (!untouchedRevision(occurrence.fields) || spentIn(occurrence.fields) == 0)
-            continue;
-        const QDate day = entryDay(occurrence.fields.recordedAt, 0);
-        const qint64 expected = spentIn(occurrence.fields);
-        std::map<std::pair<qint64, qint64>, qsizetype> byDifference;
-        for (auto row = rowsByDay.lowerBound(day.addDays(-maxDistance));
-             row != rowsByDay.end() && day.daysTo(row.key()) <= maxDistance; ++row) {
-            TRY_ASSIGN(const Fields fields, fieldsAt(*row));
-            const EntryFields entry = EntryFields::from(fields);
-            const qint64 difference = std::abs(spentIn(entry) - expected);
-            const auto isNamed = [&entry](const QString &name) {
-                return !name.isEmpty() && entry.note.contains(name, Qt::CaseInsensitive);
-            };
-            // A salary can vary. So can a bill, but then the row must name it.
-            if (difference == 0 ||
-                (difference * 4 <= std::abs(expected) &&
-                 (isNamed(occurrence.fields.note) || isNamed(occurrence.fields.label) || expected < 0)))
-                byDifference.try_emplace({difference, std::abs(day.daysTo(row.key()))}, *row);
+    QList<Entry> rows;
+    for (const qsizetype i : indexes)
+        rows.append({m_ids[i], draftAt(i)});
+    QList<PaymentPair> pairs = matchPayments(tracker, expected, rows);
+    std::ranges::sort(pairs, {}, &PaymentPair::actual);
+
+    const ImportOptions &options = m_plan.options();
+    for (const PaymentPair &pair : std::as_const(pairs)) {
+        const qsizetype index = indexes[pair.actual];
+        const Entry &row = rows.at(pair.actual);
+        const Entry &other = expected.at(pair.expected);
+        const bool isDueItem = other.id.isNull();
+        const bool isRejected = options.confirmsPairs == false || options.rejectedPairs.contains(index + 1);
+        m_report.pairs.append({index + 1, rowAt(index).content().row.line,
+                               entrySummary(tracker, countedLike(tracker, row.fields, other.fields)),
+                               entrySummary(tracker, other.fields), isDueItem, isRejected});
+        if (isRejected) { // The window must not ask about this pair again.
+            m_drafts.insert(index, row.fields)->isConfirmed = true;
+        } else if (isDueItem) {
+            // An offline device that adds the item uses this id too.
+            m_ids[index] = other.fields.occurrence->entryId();
+            m_drafts.insert(index, pairedWithRow(tracker, other.fields, row));
+        } else {
+            TRY_ASSIGN(const Record record, m_store.record(other.id));
+            const Candidate typed{record.id, record.fields};
+            m_outcomes[index] = Outcome::Updated;
+            m_updated.insert(index, typed);
+            m_drafts.insert(index, pairedWithRow(tracker, typed.entry, row));
         }
-        if (byDifference.empty())
-            continue;
-        const qsizetype index = byDifference.begin()->second;
-        EntryFields entry = EntryFields::from(*fieldsAt(index));
-        rowsByDay.remove(entryDay(entry.recordedAt, 0), index);
-        m_matchedIds += occurrence.id;
-        const auto choice = m_plan.options().similarRows;
-        if (choice != SimilarRows::Update) {
-            m_recurringCount += choice ? 0 : 1;
-            m_outcomes[index] = Outcome::Existing;
-            resolveSimilar(index, entry, {occurrence.id, occurrence.fields});
-            continue;
-        }
-        // The row keeps its own id, so that the next import recognizes it.
-        entry.label = entry.label.isEmpty() ? occurrence.fields.label : entry.label;
-        if (paymentOf(tracker, occurrence.fields).value_or(Payment()).kind == PaymentKind::Income) {
-            m_incomeRows += index;
-            m_incomeTrackers.insert(trackerKey, tracker);
-            entry = withPaymentKind(tracker, entry, PaymentKind::Income);
-        }
-        m_replacements[index] = {
-            {occurrence.id, occurrence.fields, std::nullopt, entryCollection().name},
-            RecurringEntries::causeChange(m_store, trackerKey, occurrence.id, DeletionCause::User),
-            {m_ids[index], std::nullopt, entry, entryCollection().name}};
     }
     return {};
 }
 
 /// Matches the remaining rows with entries that the user has typed or that came from another kind of file.
-Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress &progress)
+Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress &progress)
 {
-    const auto minuteOf = [](const OffsetDateTime &time) {
-        return floor<minutes>(time.instant).time_since_epoch().count();
+    const auto slotOf = [](const EntryTime &recordedAt) -> std::pair<bool, qint64> {
+        if (const auto &time = recordedAt.time())
+            return {true, floor<minutes>(time->instant).time_since_epoch().count()};
+        return {false, recordedAt.date().toJulianDay()};
     };
-    const auto slotOf = [&](const OffsetDateTime &time) {
-        return std::pair(hasTimeOfDay(time), hasTimeOfDay(time) ? minuteOf(time) : dayNumberOf(time));
-    };
-    const auto isInTracker = [&](qsizetype i) { return rowAt(i).destination().trackerKey == trackerKey; };
-    QSet<qint64> days;
-    for (qsizetype i = 0; i < entryCount(); ++i) {
-        if (m_outcomes[i] == Outcome::New && isInTracker(i))
-            days += dayNumberOf(rowAt(i).entry->recordedAt());
-    }
+    const auto isInTracker = [&](qsizetype i) { return rowAt(i).destination().trackerId == trackerId; };
+    QSet<QDate> days;
+    for (const qsizetype i : newRowsOf(trackerId))
+        days += rowAt(i).entry->recordedAt().date();
     if (days.isEmpty())
         return {};
-    TRY_ASSIGN(const QList<Candidate> candidates, loadCandidates(trackerKey, days));
+    TRY_ASSIGN(const QList<Candidate> candidates, loadCandidates(trackerId, days));
     // The keys are true and a minute, or false and a day.
     QMultiHash<std::pair<bool, qint64>, const Candidate *> byTime;
-    QMultiHash<qint64, const Candidate *> timedByDay;
+    QMultiHash<QDate, const Candidate *> timedByDay;
     for (const Candidate &candidate : candidates) {
-        const auto time = candidate.stored.get<OffsetDateTime>(u"recordedAt"_s);
+        const EntryTime &time = candidate.entry.recordedAt;
         byTime.insert(slotOf(time), &candidate);
-        if (hasTimeOfDay(time))
-            timedByDay.insert(dayNumberOf(time), &candidate);
+        if (time.time())
+            timedByDay.insert(time.date(), &candidate);
     }
     QMultiHash<std::pair<bool, qint64>, qsizetype> rowsByTime;
     QList<qsizetype> rows;
     for (qsizetype i = 0; i < entryCount() && !candidates.isEmpty(); ++i) {
-        const OffsetDateTime time = rowAt(i).entry->recordedAt();
-        if (!isInTracker(i) ||
-            !(byTime.contains(slotOf(time)) || byTime.contains({false, dayNumberOf(time)}) ||
-              (!hasTimeOfDay(time) && timedByDay.contains(dayNumberOf(time)))))
+        const EntryTime time = rowAt(i).entry->recordedAt();
+        if (!isInTracker(i) || !(byTime.contains(slotOf(time)) || byTime.contains(slotOf(time.date())) ||
+                                 (!time.time() && timedByDay.contains(time.date()))))
             continue;
         rowsByTime.insert(slotOf(time), i);
         if (m_outcomes[i] == Outcome::New)
             rows += i;
     }
 
-    const Tracker &tracker = m_plan.tracker(trackerKey);
+    const Tracker &tracker = m_plan.tracker(trackerId);
     const bool isAmount = tracker.aggregationOf(tracker.fields.first()) == TrackerKind::Amount;
     // An entry goes to the row that resembles it most.
     enum Resemblance { Same, SameValues, SameText, SameTime };
     for (const Resemblance resemblance : {Same, SameValues, SameText, SameTime}) {
         for (const qsizetype i : std::as_const(rows)) {
             TRY(progress.check());
-            if (m_outcomes[i] != Outcome::New || m_replacements.contains(i))
+            if (m_outcomes[i] != Outcome::New)
                 continue;
-            TRY_ASSIGN(const Fields fields, fieldsAt(i));
-            const EntryFields entry = EntryFields::from(fields);
-            const OffsetDateTime &time = entry.recordedAt;
+            const EntryFields entry = draftAt(i);
+            const EntryTime &time = entry.recordedAt;
             const ImportProfile &profile = rowAt(i).part->reader->profile();
             const bool hasSource = profile.find(ColumnRole::Id) || profile.find(ColumnRole::Account) ||
                                    !rowAt(i).part->reader->table().account.isEmpty();
             const QList<const Candidate *> near =
-                byTime.values(slotOf(time)) + (hasTimeOfDay(time) ? byTime.values({false, dayNumberOf(time)})
-                                                                  : timedByDay.values(dayNumberOf(time)));
+                byTime.values(slotOf(time)) +
+                (time.time() ? byTime.values(slotOf(time.date())) : timedByDay.values(time.date()));
+            const bool isNamedByFile = rowAt(i).part->reader->series()[rowAt(i).entry->series].isNamedByFile;
             const auto isAtTime = [&time](const Candidate *other) {
-                return !other->isRevision &&
-                       isSameTime<seconds>(time, other->stored.get<OffsetDateTime>(u"recordedAt"_s));
+                return !other->isRevision && isSameTime(time, other->entry.recordedAt);
             };
             const auto found = std::ranges::find_if(near, [&](const Candidate *other) {
                 if (m_matchedIds.contains(other->id) || (other->isRevision && resemblance != Same))
                     return false;
-                const EntryFields stored = EntryFields::from(other->stored);
+                const EntryFields &stored = other->entry;
                 const ValueComparison values(tracker, entry, stored);
-                const bool isImported = other->id.isDerived();
-                const bool hasSameText = stored.note == entry.note && stored.label == entry.label;
+                const bool isImported = other->id.isDerived() || !stored.importedRow.isNull();
+                const bool hasSameText =
+                    stored.note.simplified() == entry.note.simplified() && stored.label == entry.label;
+                // A typed payment is left to matchPairs(), unless the row is its copy from a spreadsheet
+                // export.
+                if (!isImported && paymentOf(tracker, stored))
+                    return resemblance == Same && isNamedByFile && hasSameText && values.agree() &&
+                           !values.hasAdditional;
                 if (resemblance == SameText)
                     return isAtTime(other) && hasSameText && values.hasDifferent &&
                            !(entry.note + entry.label).isEmpty();
@@ -575,11 +541,11 @@ Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress
                            std::ranges::count_if(near, isAtTime) == 1 &&
                            (stored.label == entry.label || stored.label.isEmpty() || isAmount) &&
                            std::ranges::count_if(rowsByTime.values(slotOf(time)), [&](qsizetype row) {
-                               return isSameTime<seconds>(time, rowAt(row).entry->recordedAt());
+                               return isSameTime(time, rowAt(row).entry->recordedAt());
                            }) == 1;
                 // A typed time is not exact, but a sensor can repeat a value within a minute.
-                if (!values.agree() || (isImported && hasTimeOfDay(time) && hasTimeOfDay(stored.recordedAt) &&
-                                        !isSameTime<seconds>(time, stored.recordedAt)))
+                if (!values.agree() || (isImported && time.time() && stored.recordedAt.time() &&
+                                        !isSameTime(time, stored.recordedAt)))
                     return false;
                 // Equal payments can go to different payees, or come from different accounts.
                 const bool isSameText = isImported
@@ -595,7 +561,7 @@ Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress
             m_matchedIds += (*found)->id;
             m_outcomes[i] = Outcome::Existing;
             if (resemblance != Same)
-                resolveSimilar(i, fields, **found);
+                resolveSimilar(i, entry, **found);
             if (m_outcomes[i] == Outcome::New) // Keep Both: the row needs no other entry.
                 rowsByTime.insert(slotOf(time), i);
         }
@@ -603,46 +569,80 @@ Result<void> RowMatcher::matchContents(const QString &trackerKey, const Progress
     return {};
 }
 
-void RowMatcher::resolveSimilar(qsizetype index, const Fields &fields, const Candidate &candidate)
+void RowMatcher::resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate)
 {
-    const EntryFields entry = EntryFields::from(fields);
-    const Tracker &tracker = m_plan.tracker(entry.trackerKey);
+    const Tracker &tracker = m_plan.tracker(entry.trackerId);
     const auto choice = m_plan.options().similarRows;
-    const Fields updated = updatedFields(tracker, candidate.stored, fields);
+    const EntryFields updated = updatedEntry(tracker, candidate.entry, entry);
     if (choice == SimilarRows::KeepBoth) {
         m_outcomes[index] = Outcome::New;
-    } else if (choice == SimilarRows::Update && updated != candidate.stored) {
+    } else if (choice == SimilarRows::Update && updated != candidate.entry) {
         m_outcomes[index] = Outcome::Updated;
-        m_updates.insert(index, {candidate.id, candidate.stored, updated, entryCollection().name});
+        m_updated.insert(index, candidate);
+        m_drafts.insert(index, updated);
     } else if (!choice && m_similarCount++ == 0) {
         m_similarExample =
             tr("Line %1 has “%2”, and “%3” already has “%4”.")
                 .arg(QString::number(rowAt(index).content().row.line), entrySummary(tracker, entry),
-                     tracker.title(), entrySummary(tracker, EntryFields::from(candidate.stored)));
+                     tracker.title(), entrySummary(tracker, candidate.entry));
     }
 }
 
 // --- Checks ----------------------------------------------------------------------------------------------
 
-/// Finds the income among the new rows, which would otherwise reduce the spending.
-Result<void> RowMatcher::classifyIncome(const QString &trackerKey)
+/// Marks the rows with invalid values. Asks if a rating is outside its scale, because the valid ratings of
+/// the file may then have another meaning too.
+void RowMatcher::rejectInvalidValues()
 {
-    const Tracker &tracker = m_plan.tracker(trackerKey);
+    for (const auto &[index, key] : m_invalidKeys.asKeyValueRange()) {
+        if (m_outcomes[index] != Outcome::New && m_outcomes[index] != Outcome::Updated)
+            continue;
+        m_outcomes[index] = Outcome::Invalid;
+        const Row row = rowAt(index);
+        const Tracker &tracker = m_plan.tracker(row.destination().trackerId);
+        const TrackerField &field = *tracker.field(key);
+        if (field.type != FieldType::Rating || m_report.question ||
+            (m_plan.options().overruledChecks & ImportOptions::Scale) != 0)
+            continue;
+        m_report.ask({ImportQuestion::Topic::Scale,
+                      tr("Line %1 has the rating %2, but the scale of “%3” has whole numbers from 1 to %4. "
+                         "Does the file use another scale?")
+                          .arg(QString::number(row.content().row.line),
+                               draftAt(index).values.value(key).number.toUserText(QLocale()), tracker.title(),
+                               QString::number(field.ratingWords.size())),
+                      {otherTrackerAnswer(row.destination()),
+                       {tr("Skip Ratings Outside the Scale"), u"allow"_s, u"off-scale"_s}}});
+    }
+}
+
+/// Returns the answer that selects a new tracker instead of that of \p destination.
+ImportAnswer RowMatcher::otherTrackerAnswer(const SeriesDestination &destination) const
+{
+    QString name;
+    for (int number = 2; name.isEmpty() || m_trackers.findByTitle(name); ++number)
+        name = fitTrackerName(m_plan.tracker(destination.trackerId).name, u" %1"_s.arg(number));
+    return {tr("Import Into “%1”").arg(name), u"map"_s, destination.name + u'=' + name};
+}
+
+/// Finds the income among the new rows, which would otherwise reduce the spending.
+Result<void> RowMatcher::classifyIncome(const RecordId &trackerId)
+{
+    const Tracker &tracker = m_plan.tracker(trackerId);
     if (!tracker.spendingField() || (tracker.spendingField()->spendingSign == 0 && !tracker.hasIncome()))
         return {};
-    TRY_ASSIGN(const auto recent, m_store.entries({.trackerKey = trackerKey}, {}, maxCheckedEntries));
+    TRY_ASSIGN(const auto recent, m_store.entries({.trackerId = trackerId}, {}, maxCheckedEntries));
     IncomeClassifier classifier(tracker, recent, m_plan.options());
-    for (qsizetype i = 0; i < entryCount(); ++i) {
-        if (m_outcomes[i] == Outcome::New && !m_replacements.contains(i) &&
-            rowAt(i).destination().trackerKey == trackerKey &&
-            classifier.classify(EntryFields::from(*fieldsAt(i)))) {
-            m_incomeRows += i;
-            m_incomeTrackers.insert(trackerKey, withIncomeField(tracker));
+    const Tracker extended = withIncomeField(tracker);
+    for (const qsizetype i : newRowsOf(trackerId)) {
+        // The rule of a due item states the kind of the payment.
+        if (const EntryFields draft = draftAt(i); !draft.occurrence && classifier.classify(draft)) {
+            m_drafts.insert(i, withPaymentKind(extended, draft, PaymentKind::Income));
+            m_destinations.insert(trackerId, extended);
         }
     }
     classifier.addTo(m_report);
     for (ImportSeries &series : m_report.series)
-        series.tracker = m_incomeTrackers.value(series.tracker.key, series.tracker);
+        series.tracker = m_destinations.value(series.tracker.id);
     return {};
 }
 
@@ -654,49 +654,39 @@ Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
         sample.size() < 2)
         return {};
     const SeriesDestination &destination = rowAt(rows.first()).destination();
-    QMap<QString, qsizetype> counts;
+    QMap<RecordId, qsizetype> counts;
     for (const qsizetype i : sample) {
         const Row row = rowAt(i);
         const CellValues values = row.content().values;
         const auto *filled = std::ranges::find_if(values, &std::optional<CellValue>::has_value);
         if (filled == values.end())
             continue;
-        const qint64 first = std::abs((*filled)->number.thousandths());
-        const QDateTime clock = row.entry->recordedAt().wallClock();
-        // A file may omit the seconds or the milliseconds.
-        const int seconds = clock.time().second() == 0 ? 60 : 1;
-        const Query entries = Query(entryCollection().name).limit(100);
-        TRY_ASSIGN(auto records,
-                   m_store.records(entries.whereLocalTime(u"recordedAt"_s, clock, clock.addSecs(seconds))));
-        // An entry with another UTC offset has the same instant, but another local time.
-        const QDateTime instant =
-            QDateTime::fromMSecsSinceEpoch(row.entry->recordedAt().instant.time_since_epoch().count())
-                .toUTC();
-        TRY_ASSIGN(const auto simultaneous,
-                   m_store.records(entries.where(u"recordedAt"_s, Query::GreaterOrEqual, instant)
-                                       .where(u"recordedAt"_s, Query::Less, instant.addSecs(seconds))));
-        records += simultaneous;
-        QSet<QString> keys;
+        const Rational number = Rational((*filled)->number).abs();
+        TRY_ASSIGN(const auto records, entriesAt(m_store, row.entry->recordedAt()));
+        QSet<RecordId> trackerIds;
         for (const Record &record : records) {
             const EntryFields other = EntryFields::from(record.fields);
-            const auto isEqual = [first](Decimal number) { return std::abs(number.thousandths()) == first; };
-            if ((other.value && isEqual(*other.value)) || std::ranges::any_of(other.values, isEqual))
-                keys += foldTrackerKey(other.trackerKey);
+            // The unit of the file may be unknown. A duration is stored in seconds, but read in hours.
+            const auto isEqual = [&number](const Quantity &value) {
+                const Rational stored = Rational(value.number).abs();
+                return stored == number ||
+                       (value.unit == u"s" && (stored / Rational(3600)).toString() == number.toString());
+            };
+            if (other.trackerId != destination.trackerId && std::ranges::any_of(other.values, isEqual))
+                trackerIds += other.trackerId;
         }
-        for (const QString &key : std::as_const(keys))
-            counts[key] += key == foldTrackerKey(destination.trackerKey) ? 0 : 1;
+        for (const RecordId &id : std::as_const(trackerIds))
+            ++counts[id];
     }
     if (const auto most = std::max_element(counts.cbegin(), counts.cend());
         most != counts.cend() && *most * 10 >= sample.size() * 9) {
-        const Tracker other = m_trackers.forKey(most.key());
-        ImportQuestion question{ImportQuestion::Topic::OtherTracker,
-                                tr("The tracker “%1” already has nearly all values of “%2”.")
-                                    .arg(other.title(), destination.name),
-                                {{tr("Import Anyway"), u"allow"_s, u"copies"_s}}};
-        if (!other.key.isEmpty())
-            question.answers.prepend({tr("Import Into “%1”").arg(other.title()), u"map"_s,
-                                      destination.name + u'=' + m_trackers.uniqueNameOf(other)});
-        m_report.ask(question);
+        const Tracker other = m_trackers.forId(most.key());
+        m_report.ask({ImportQuestion::Topic::OtherTracker,
+                      tr("The tracker “%1” already has nearly all values of “%2”.")
+                          .arg(other.title(), destination.name),
+                      {{tr("Import Into “%1”").arg(other.title()), u"map"_s,
+                        destination.name + u'=' + m_trackers.uniqueNameOf(other)},
+                       {tr("Import Anyway"), u"allow"_s, u"copies"_s}}});
     }
     return {};
 }
@@ -705,20 +695,19 @@ Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
 Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
 {
     const Row firstRow = rowAt(rows.first());
-    const Tracker &tracker = m_plan.tracker(firstRow.destination().trackerKey);
+    const Tracker &tracker = m_plan.tracker(firstRow.destination().trackerId);
     if ((m_plan.options().overruledChecks & ImportOptions::FarValues) != 0 || !tracker.latestEntryAt)
         return {};
     const QList<qsizetype> sample = spreadSample(rows, 9);
     qsizetype farCount = 0;
     ImportQuestion question{ImportQuestion::Topic::FarValues, {}};
     for (const qsizetype i : sample) {
-        TRY_ASSIGN(const Fields fields, fieldsAt(i));
-        EntryFields entry = EntryFields::from(fields);
+        EntryFields entry = draftAt(i);
         TRY_ASSIGN(AdjacentEntries adjacent, m_store.adjacentEntries(tracker, entry.recordedAt, {}));
         if (adjacent.earlier.isEmpty() &&
             tracker.aggregationOf(tracker.fields.first()) != TrackerKind::Meter) {
             TRY_ASSIGN(adjacent.earlier,
-                       m_store.entries({.trackerKey = tracker.key}, {.direction = Qt::AscendingOrder}, 10));
+                       m_store.entries({.trackerId = tracker.id}, {.direction = Qt::AscendingOrder}, 10));
         }
         const auto unusual = findUnusualValue(tracker, entry, adjacent);
         if (!unusual || farCount++ > 0)
@@ -735,18 +724,14 @@ Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
             const ColumnIndex column{
                 reader.index(),
                 reader.profile().columns[reader.series()[row.entry->series].fields[field].rule].column};
-            if (tracker.setValue(entry, unusual->field.key,
-                                 Quantity(row.content().values[field].value_or(CellValue()).number, unit)) &&
-                !findUnusualValue(tracker, entry, adjacent))
+            entry.setValue(unusual->field.key,
+                           Quantity(row.content().values[field].value_or(CellValue()).number, unit));
+            if (!findUnusualValue(tracker, entry, adjacent))
                 question.answers.append(
                     {tr("The File Has %1").arg(unit), u"unit"_s, column.toString() + u'=' + unit});
         }
     }
-    QString name;
-    for (int number = 2; name.isEmpty() || m_trackers.findByTitle(name); ++number)
-        name = fitTrackerName(tracker.name, u" %1"_s.arg(number));
-    question.answers.append(
-        {tr("Import Into “%1”").arg(name), u"map"_s, firstRow.destination().name + u'=' + name});
+    question.answers += otherTrackerAnswer(firstRow.destination());
     question.answers.append({tr("Import Anyway"), u"allow"_s, u"far-values"_s});
     if (farCount * 2 > sample.size())
         m_report.ask(question);
@@ -759,11 +744,12 @@ void RowMatcher::addPlausibilityNotices(const QList<qsizetype> &rows)
     constexpr qsizetype maxEarlierEntries = 10;
     constexpr int maxNotices = 5;
     QList<qsizetype> sorted = rows;
-    std::ranges::stable_sort(sorted, {}, [this](qsizetype i) { return rowAt(i).entry->instant; });
+    std::ranges::stable_sort(sorted, {},
+                             [this](qsizetype i) { return rowAt(i).entry->recordedAt().sortKey(); });
     AdjacentEntries adjacent{.earlier = {}, .later = {}, .now = m_store.handle().clock->now()};
     for (const qsizetype i : std::as_const(sorted)) {
-        const EntryFields entry = EntryFields::from(*fieldsAt(i));
-        if (const auto unusual = findUnusualValue(m_plan.tracker(entry.trackerKey), entry, adjacent);
+        const EntryFields entry = draftAt(i);
+        if (const auto unusual = findUnusualValue(m_plan.tracker(entry.trackerId), entry, adjacent);
             unusual && ++m_noticeCount <= maxNotices)
             m_report.notices +=
                 tr("Line %1: %2").arg(rowAt(i).content().row.line).arg(unusual->question(QLocale()));
@@ -781,8 +767,7 @@ void RowMatcher::count()
         // Only the listed entries are converted.
         const bool isListed = isAccepted ? m_report.preview.size() < ImportReport::maxPreviewEntries
                                          : m_report.skippedRows.size() < ImportReport::maxListedRows;
-        const EntryFields entry =
-            isListed && outcome != Outcome::Invalid ? EntryFields::from(*fieldsAt(i)) : EntryFields();
+        const EntryFields entry = isListed ? draftAt(i) : EntryFields();
         if (isAccepted)
             m_report.accept(entry, outcome == Outcome::Updated);
         else if (outcome == Outcome::Invalid)

@@ -22,12 +22,11 @@ public:
     Result<void> match(const Progress &progress);
 
     qsizetype entryCount() const { return m_ids.size(); }
-    /// Returns the changes for the entries from \p first to before \p last. An addition can have a null id.
-    QList<RecordChange> changes(qsizetype first, qsizetype last) const;
-    /// Returns ImportPlan::trackerChanges(), including the fields that income needs.
-    QHash<QString, RecordChange> trackerChanges() const;
-    /// Returns the id of the row that replaces a recurring entry, by the id of that entry.
-    QHash<RecordId, RecordId> replacementIds() const;
+    /// Returns the entries from \p first to before \p last that must be stored. Fails like checkEntry(). Can
+    /// be called in any thread after match().
+    Result<QList<CheckedRow>> checkedRows(qsizetype first, qsizetype last) const;
+    /// Returns ImportPlan::trackers(), including the fields that income needs.
+    const QHash<RecordId, Tracker> &destinations() const { return m_destinations; }
 
 private:
     enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid };
@@ -47,23 +46,26 @@ private:
         RecordId id;
         Fields stored;
         bool isRevision = false;
+        EntryFields entry = EntryFields::from(stored);
     };
 
     Row rowAt(qsizetype index) const;
-    Result<Fields> fieldsAt(qsizetype index) const;
+    EntryFields draftAt(qsizetype index) const;
+    QList<qsizetype> newRowsOf(const RecordId &trackerId) const;
     Result<void> deriveIds(const Progress &progress);
     void numberOccurrences();
     Result<void> matchIds(const Progress &progress);
-    Result<void> matchVersion1Ids();
+    void rejectInvalidValues();
     Result<void> matchSourceId(qsizetype index, const RecordId &id);
-    Result<void> matchRecurring(const QString &trackerKey);
-    Result<void> matchContents(const QString &trackerKey, const Progress &progress);
-    Result<QList<Candidate>> loadCandidates(const QString &trackerKey, const QSet<qint64> &days) const;
-    void resolveSimilar(qsizetype index, const Fields &fields, const Candidate &candidate);
-    Result<void> classifyIncome(const QString &trackerKey);
+    Result<void> matchPairs(const RecordId &trackerId);
+    Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
+    Result<QList<Candidate>> loadCandidates(const RecordId &trackerId, const QSet<QDate> &days) const;
+    void resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate);
+    Result<void> classifyIncome(const RecordId &trackerId);
     Result<void> checkOtherTrackers(const QList<qsizetype> &rows);
     Result<void> checkFarValues(const QList<qsizetype> &rows);
     void addPlausibilityNotices(const QList<qsizetype> &rows);
+    ImportAnswer otherTrackerAnswer(const SeriesDestination &destination) const;
     void count();
 
     const EntryStore &m_store;
@@ -74,14 +76,13 @@ private:
     QList<qsizetype> m_partEnds;
     QList<RecordId> m_ids; ///< for each entry of each part
     QList<Outcome> m_outcomes;
-    QSet<RecordId> m_matchedIds;              ///< the existing entries that belong to a row
-    QHash<qsizetype, RecordChange> m_updates; ///< by the index of the entry
-    /// By the index of the entry: the deletion of the recurring entry that it replaces, the cause of that
-    /// deletion, and its own addition.
-    QHash<qsizetype, QList<RecordChange>> m_replacements;
-    QSet<qsizetype> m_incomeRows;
-    QHash<QString, Tracker> m_incomeTrackers; ///< the destinations of m_incomeRows, by key
-    qint64 m_recurringCount = 0;              ///< the part of m_similarCount that resembles recurring entries
+    QSet<RecordId> m_matchedIds; ///< the existing entries that belong to a row
+    QMap<qsizetype, QString>
+        m_invalidKeys; ///< a field whose value checkValue() rejects, by the index of the entry
+    QHash<qsizetype, EntryFields>
+        m_drafts; ///< the drafts that differ from the plan, by the index of the entry
+    QHash<qsizetype, Candidate> m_updated; ///< the entries that are updated, by the index of the entry
+    QHash<RecordId, Tracker> m_destinations;
     qint64 m_similarCount = 0;
     QString m_similarExample;
     int m_noticeCount = 0;

@@ -27,6 +27,17 @@ bool looksLikeFormula(QStringView text)
 
 } // namespace
 
+const QList<Field> &optionalColumnFields()
+{
+    static const QList<Field> fields = [] {
+        QList<Field> optional = additionalEntryFields();
+        for (const QString &name : {u"rule"_s, u"period"_s, u"importedRow"_s, u"confirmed"_s})
+            optional += *entryCollection().field(name);
+        return optional;
+    }();
+    return fields;
+}
+
 QString toCsvCell(const FieldValue &value, const QLocale &locale)
 {
     const QString text = formatFieldValue(value, locale);

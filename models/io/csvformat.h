@@ -8,22 +8,23 @@
 
 namespace daybook {
 
-/// The column of a Daybook export that holds the time. It identifies such an export.
-constexpr QLatin1StringView exportTimeColumnName("recordedAt");
-/// The column of a Daybook export that holds the RecordId.
+/// The column or JSON member of an export that holds the id of the entry.
 constexpr QLatin1StringView entryIdColumnName("clientEntryId");
-/// The column of a Daybook export that shows the name of the tracker. An import prefers the key in
-/// `category`.
-constexpr QLatin1StringView trackerColumnName("tracker");
-/// The column of a Daybook export that holds the unit of the column `value`.
-constexpr QLatin1StringView unitColumnName("unit");
-/// The column of a Daybook export that holds the definition of the tracker, in the first row of each tracker.
-constexpr QLatin1StringView definitionColumnName("definition");
+/// The column or JSON member that holds the id of the tracker. It identifies an export.
+constexpr QLatin1StringView trackerIdColumnName("trackerId");
+/// The column or JSON member of an export that holds the records of trackers, their settings and their rules.
+constexpr QLatin1StringView definitionsColumnName("definitions");
 /// In the layout for spreadsheets, follows the name of a field in the column for the last reading of a
 /// replaced meter.
 constexpr QLatin1StringView replacedMeterSuffix(", replaced meter");
-/// Followed by a key, names the column of a Daybook export that holds a member of EntryFields::values.
-constexpr QLatin1StringView valueColumnPrefix("values.");
+/// Followed by a key, names the column of an export that holds the numbers of EntryFields::values.
+constexpr QLatin1StringView valuesColumnPrefix("values.");
+constexpr QLatin1StringView replacedReadingsColumnPrefix("replacedReadings."); ///< see valuesColumnPrefix
+/// Follows the name of a column of numbers in the name of the column with their units.
+constexpr QLatin1StringView unitColumnSuffix(".unit");
+
+/// Returns the fields of entryCollection() that have a column in an export only if an entry uses them.
+const QList<Field> &optionalColumnFields();
 
 /// Formats \p value for a cell. Escapes text that a spreadsheet would run as a formula.
 QString toCsvCell(const FieldValue &value, const QLocale &locale = QLocale::c());

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/entry/entryfilter.h"
-#include "models/entry/entryorder.h"
+#include "models/tracker/entryfilter.h"
+#include "models/tracker/entryorder.h"
 
 namespace daybook {
 

@@ -11,9 +11,6 @@ struct ImportedEntry
     std::optional<RecordId> id = {};
     /// For an exported unsynced edit, the server version that it is based on, or 0 if that is unknown.
     std::optional<qint64> baseVersion = {};
-    /// If set, the file can express only these keys of EntryFields::values, and an existing entry keeps its
-    /// other values.
-    std::optional<QStringList> valueKeys = {};
     bool isIdDerived = false; ///< the row has no id, so `id` is derived from its content
     qint64 line = 0;
 };

@@ -163,8 +163,6 @@ QString columnRoleTitle(ColumnRole role)
 
 std::optional<ColumnRole> columnRoleFromName(const QString &name)
 {
-    if (name == "category"_L1) // The name in version 0.1.
-        return ColumnRole::Tracker;
     const auto role = std::ranges::find(allColumnRoles(), name, columnRoleName);
     return role == allColumnRoles().end() ? std::nullopt : std::optional(*role);
 }
@@ -248,11 +246,23 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
         if (year < 1900 || year > 2200)
             return unexpected(u"a year such as 2026"_s, value);
     } else if (name == u"allow") {
-        TRY_ASSIGN(const size_t index, indexOfChoice(u"mismatches far-values copies"_s.split(u' '), value));
+        TRY_ASSIGN(const size_t index,
+                   indexOfChoice(u"mismatches far-values copies off-scale no-unit"_s.split(u' '), value));
         overruledChecks |= int(1U << index);
     } else if (name == u"similar") {
         TRY_ASSIGN(const size_t index, indexOfChoice(u"update keep-both skip"_s.split(u' '), value));
         similarRows = static_cast<SimilarRows>(index);
+    } else if (name == u"pairs") {
+        TRY_ASSIGN(const size_t index, indexOfChoice({u"confirm"_s, u"keep-both"_s}, value));
+        confirmsPairs = index == 0;
+    } else if (name == u"unpair") {
+        if (value.toLongLong() < 1)
+            return unexpected(u"the number of a listed pair"_s, value);
+        rejectedPairs += value.toLongLong();
+    } else if (name == u"currency") {
+        if (!isCurrency(value) || currencyCandidates(value).size() > 1)
+            return unexpected(u"the code of a currency, such as USD"_s, value);
+        currencies += value;
     } else if (isOneOf(u"income refund"_s)) {
         receipts[value] = name == u"income" ? PaymentKind::Income : PaymentKind::Refund;
     } else if (name == u"received") {

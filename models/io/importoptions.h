@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/io/datetimeparser.h"
-#include "models/statistics/payment.h"
+#include "models/tracker/payment.h"
 
 namespace daybook {
 
@@ -100,7 +100,7 @@ enum class SimilarRows { Update, KeepBoth, Skip };
 struct ImportOptions
 {
     /// The checks that the user can overrule.
-    enum Check { Balance = 1, FarValues = 2, OtherTracker = 4 };
+    enum Check { Balance = 1, FarValues = 2, OtherTracker = 4, Scale = 8, NoUnit = 16 };
 
     CsvFormat format = {};
     QMap<ColumnIndex, ColumnRole> roles = {};
@@ -115,7 +115,7 @@ struct ImportOptions
     /// TrackerField::spendingSign of their destination.
     std::optional<bool> invertsSigns = {};
     QString tracker = {};                  ///< the name of the tracker for all entries
-    QString preferredTrackerKey = {};      ///< this tracker receives each series that fits it
+    RecordId preferredTrackerId = {};      ///< this tracker receives each series that fits it
     QMap<QString, QString> trackers = {};  ///< names of trackers, by ImportSeries::name
     QMap<QString, TrackerKind> kinds = {}; ///< kinds of new trackers, by ImportSeries::name
     QStringList tables = {};               ///< names or numbers; if empty, the usual tables are imported
@@ -123,6 +123,10 @@ struct ImportOptions
     int year = 0;            ///< of the first row, if the dates have none
     int overruledChecks = 0; ///< a combination of Check
     std::optional<SimilarRows> similarRows = {};
+    std::optional<bool> confirmsPairs =
+        {};                           ///< if false, all rows of ImportReport::pairs are added separately
+    QList<qint64> rejectedPairs = {}; ///< exceptions to a confirmation, by ImportPair::number
+    QStringList currencies = {};      ///< the codes that ambiguous symbols such as `$` stand for
     /// How money received counts, by words of its description. See "Income" in import.md.
     QMap<QString, PaymentKind> receipts = {};
     std::optional<PaymentKind> otherReceipts = {};

@@ -21,10 +21,13 @@ void ImportReport::skip(SkippedRow row)
 void ImportReport::skip(qint64 line, SkippedRow::Reason reason, const EntryFields &entry)
 {
     QStringList parts;
-    if (skippedRows.size() < maxListedRows)
-        parts = {entry.recordedAt.wallClock().toString(hasTimeOfDay(entry.recordedAt) ? u"yyyy-MM-dd HH:mm"_s
-                                                                                      : u"yyyy-MM-dd"_s),
-                 entry.value ? entry.value->toString() : QString(), entry.note};
+    if (skippedRows.size() < maxListedRows) {
+        const auto &time = entry.recordedAt.time();
+        parts += time ? time->wallClock().toString(u"yyyy-MM-dd HH:mm"_s) : entry.recordedAt.toString();
+        for (const Quantity &value : entry.values)
+            parts += value.toString();
+        parts += entry.note;
+    }
     skip({line, reason, parts.join(u' ').trimmed()});
 }
 
@@ -37,14 +40,11 @@ void ImportReport::accept(const EntryFields &entry, bool isChange)
 
 void ImportReport::extendTimeSpan(const EntryFields &entry)
 {
-    // The day of an entry depends on its own clock.
-    const auto timeOf = [](const EntryFields &other) {
-        return other.recordedAt.instant + other.recordedAt.utcOffset;
-    };
-    if (timeOf(entry) <= timeOf(oldestEntries.value(entry.trackerKey, entry)))
-        oldestEntries.insert(entry.trackerKey, entry);
-    if (timeOf(entry) >= timeOf(newestEntries.value(entry.trackerKey, entry)))
-        newestEntries.insert(entry.trackerKey, entry);
+    const auto timeOf = [](const EntryFields &other) { return other.recordedAt.sortKey(); };
+    if (timeOf(entry) <= timeOf(oldestEntries.value(entry.trackerId, entry)))
+        oldestEntries.insert(entry.trackerId, entry);
+    if (timeOf(entry) >= timeOf(newestEntries.value(entry.trackerId, entry)))
+        newestEntries.insert(entry.trackerId, entry);
 }
 
 void ImportReport::ask(const ImportQuestion &next)

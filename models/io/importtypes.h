@@ -97,6 +97,17 @@ struct ImportSeries
     DateRange days = {};
 };
 
+/// A row, and the entry or due item that probably records the same payment. See matchPayments().
+struct ImportPair
+{
+    qint64 number = 0; ///< the position of the row among the entries of the file, from 1
+    qint64 line = 0;
+    QString rowText; ///< the date, the values and the texts, in the default locale
+    QString entryText;
+    bool isDueItem = false;
+    bool isRejected = false; ///< the user has chosen to keep both
+};
+
 /// One way to answer an ImportQuestion.
 struct ImportAnswer
 {
@@ -126,6 +137,9 @@ struct ImportQuestion
         Income,
         Table,
         Year,
+        Scale,
+        Unit,
+        Pairs,
     };
 
     Topic topic = Topic::Encoding;
@@ -146,6 +160,8 @@ struct ImportReport
     CsvFormat format;              ///< of the first selected table; an ambiguous member is unset
     QList<ImportTable> tables;
     QList<ImportSeries> series;
+    QList<ImportPair> pairs;
+    QList<Tracker> exportedTrackers;        ///< the definitions in an export
     std::optional<ImportQuestion> question; ///< if set, nothing was imported
     /// True if the result rests on a suggestion. Nothing is imported unless ImportRequest::isAccepted is set.
     bool needsConfirmation = false;
@@ -158,20 +174,20 @@ struct ImportReport
     bool isWritten = false; ///< if false, the counts describe what an import would do
 
     qint64 added = 0;
-    qint64 changed = 0;    ///< existing entries that a corrected row or an exported unsynced change updates
+    qint64 changed = 0;    ///< existing entries that a row updates or is paired with
     qint64 duplicates = 0; ///< entries that were skipped because they already exist
     qint64 deleted = 0;    ///< entries that were skipped because the user has deleted them
     qint64 invalid = 0;
-    qint64 restoredTrackers = 0; ///< definitions from an export that the account did not have
+    qint64 restoredTrackers = 0; ///< definitions from an export that the account lacked in whole or in part
     QList<SkippedRow> invalidRows;
     QList<SkippedRow> skippedRows; ///< the skipped rows that are not invalid
     QList<EntryFields> preview;    ///< the first few entries that are added or changed
     QList<RecordChange> changes;   ///< for undo; stops growing once it exceeds UndoHistory::maxChanges
     std::optional<Error> error;    ///< the error that stopped the import; earlier entries remain imported
     std::shared_ptr<const ImportSource> source;
-    /// The oldest and the newest written entry for each tracker key. Requires ImportRequest::collectsChanges.
-    QHash<QString, EntryFields> oldestEntries;
-    QHash<QString, EntryFields> newestEntries;
+    /// The oldest and the newest written entry for each tracker. Requires ImportRequest::collectsChanges.
+    QHash<RecordId, EntryFields> oldestEntries;
+    QHash<RecordId, EntryFields> newestEntries;
 
     qint64 importedCount() const { return added + changed + restoredTrackers; }
     /// Counts and lists \p row.

@@ -8,6 +8,7 @@ namespace {
 
 /// Limits memory use. A longer element is truncated and therefore fails to parse.
 constexpr qsizetype maxJsonElementSize = 1'000'000;
+constexpr qsizetype maxMemberNameSize = 64;
 
 } // namespace
 
@@ -27,7 +28,7 @@ void JsonArraySplitter::consume(char c)
     if (m_isInString) {
         m_isInString = c != '"' || m_isEscaped;
         m_isEscaped = c == '\\' && !m_isEscaped;
-        if (isTopLevel && m_isInString && m_memberName.size() <= trackersMemberName.size())
+        if (isTopLevel && m_isInString && m_memberName.size() < maxMemberNameSize)
             m_memberName += c;
     } else if (c == '"') {
         m_isInString = true;
@@ -42,12 +43,11 @@ void JsonArraySplitter::consume(char c)
 
 void JsonArraySplitter::openBracket(char c)
 {
-    const bool isTracker = m_outerBrackets == "{{" && m_memberName == trackersMemberName;
     if (m_depth > 0) {
         ++m_depth;
-    } else if (c == '{' && (m_outerBrackets.endsWith('[') || isTracker)) {
+    } else if (c == '{' && m_outerBrackets.endsWith('[')) {
         m_depth = 1;
-        m_element = {m_line, "{", isTracker};
+        m_element = {m_line, "{", m_memberName};
     } else {
         m_outerBrackets += c;
         m_hasArray |= c == '[';

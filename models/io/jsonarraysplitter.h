@@ -5,20 +5,16 @@
 
 namespace daybook {
 
-/// The member of a JSON export that maps ids to tracker definitions.
-constexpr QByteArrayView trackersMemberName("trackers");
-
-/// The JSON text of one array element, or of one tracker definition.
+/// The JSON text of one array element.
 struct JsonElement
 {
     qint64 line = 1; ///< the line on which the element starts
     QByteArray text;
-    bool isTracker = false;
+    QByteArray arrayName = {}; ///< the member of the top-level object that contains the element, if any
 };
 
 /// Splits a JSON stream into the objects of its outermost arrays, so that a large file can be parsed one
-/// object at a time. Also returns the objects in the top-level member `trackers`. Does not validate the
-/// objects.
+/// object at a time. Does not validate the objects.
 class JsonArraySplitter
 {
 public:

@@ -3,7 +3,6 @@
 #include "models/tracker/tracker.h"
 
 #include <QHash>
-#include <QLocale>
 
 namespace daybook {
 
@@ -120,13 +119,10 @@ bool isSameUnit(const QString &a, const QString &b)
            std::ranges::any_of(unitIndexes().values(a.toLower()), isSpellingOfB);
 }
 
-bool isSpellingOf(const QString &written, const QString &trackerUnit)
+bool meansUnit(const QString &written, const QString &unit)
 {
-    using namespace Qt::StringLiterals;
-    if (unitIndexes().count(trackerUnit) < 2)
-        return isSameUnit(written, trackerUnit);
-    return isSameUnit(written,
-                      QLocale().currencySymbol(QLocale::CurrencyIsoCode) == u"CNY" ? u"CNY"_s : u"JPY"_s);
+    const bool losesCurrency = currencyCandidates(written).isEmpty() && !currencyCandidates(unit).isEmpty();
+    return isSpellingOf(written, unit) || (isSameUnit(written, unit) && !losesCurrency);
 }
 
 int scoreMaximum(QStringView unit) { return unit.startsWith(u'/') ? unit.sliced(1).toInt() : 0; }
@@ -136,7 +132,7 @@ QString standardUnit(const QString &unit)
     const qsizetype index = unitIndexes().value(unit.toLower(), -1);
     const QString usual =
         dimensionOf(unit) || index < 0 ? unit : unitSpellings[index].toString().section(u' ', 0, 0);
-    return dimensionOf(usual) ? unitSymbol(usual) : unit;
+    return dimensionOf(usual) ? canonicalUnit(usual) : unit;
 }
 
 } // namespace daybook

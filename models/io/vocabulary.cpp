@@ -222,8 +222,10 @@ ColumnName ColumnName::parse(QStringView text)
     if (name.isEmpty())
         name = unit;
     // The spreadsheet export has translated titles, also in a language that the vocabulary lacks.
-    for (const auto &[field, word] :
-         {std::pair(u"category"_s, u"tracker"), {u"recordedAt"_s, u"time"}, {u"note"_s, u"note"}}) {
+    for (const auto &[field, word] : {std::pair(u"tracker"_s, u"tracker"),
+                                      {u"date"_s, u"date"},
+                                      {u"time"_s, u"time"},
+                                      {u"note"_s, u"note"}}) {
         if (name == fieldTitle(field))
             return {name, unit, Phrase(word)};
     }
@@ -247,7 +249,7 @@ QString standardFieldKey(const QString &name)
 bool isGenericFieldName(const QString &name)
 {
     return name.isEmpty() || Phrase(name).hasAny({Term::Value, Term::Money}) ||
-           name.startsWith(fieldTitle(u"value"_s));
+           name.startsWith(fieldTitle(u"values"_s));
 }
 
 bool isMissingValue(QStringView text)

@@ -1,6 +1,5 @@
 #include "models/items/datetimeformat.h"
 
-#include "models/entry/entry.h"
 #include "models/tracker/datepattern.h"
 
 #include <QCoreApplication>
@@ -37,21 +36,20 @@ QString dayFormat(const QLocale &locale, bool withYear)
 
 } // namespace
 
-QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale)
+QString dateTimeText(const EntryTime &recordedAt, const QLocale &locale)
 {
-    const QDateTime wallClock = recordedAt.wallClock();
-    if (!hasTimeOfDay(recordedAt))
-        return locale.toString(wallClock.date(), dateFormat(locale));
-    const QString text =
-        locale.toString(QDateTime(wallClock.date(), wallClock.time(), utcZone), dateTimeFormat(locale));
-    return withOffset(text, recordedAt);
+    const auto &time = recordedAt.time();
+    if (!time)
+        return locale.toString(recordedAt.date(), dateFormat(locale));
+    const QDateTime clock(recordedAt.date(), time->wallClock().time(), utcZone);
+    return withOffset(locale.toString(clock, dateTimeFormat(locale)), *time);
 }
 
-QString timeOfDayText(const OffsetDateTime &recordedAt, const QLocale &locale)
+QString timeOfDayText(const EntryTime &recordedAt, const QLocale &locale)
 {
-    if (!hasTimeOfDay(recordedAt))
-        return {};
-    return withOffset(locale.toString(recordedAt.wallClock().time(), timeFormat(locale)), recordedAt);
+    const auto &time = recordedAt.time();
+    return time ? withOffset(locale.toString(time->wallClock().time(), timeFormat(locale)), *time)
+                : QString();
 }
 
 QString dayText(QDate day, QDate today, const QLocale &locale)

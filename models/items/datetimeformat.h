@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/entrytime.h"
 #include "sync/core/dateformat.h"
 
 #include <DaybookSync/OffsetDateTime>
@@ -10,9 +11,9 @@ namespace daybook {
 
 /// Formats the date and time as recorded. Appends the UTC offset if it differs from the local offset or if
 /// the local time is ambiguous.
-QString dateTimeText(const OffsetDateTime &recordedAt, const QLocale &locale);
-/// Formats the time of day as recorded. Appends the UTC offset like dateTimeText().
-QString timeOfDayText(const OffsetDateTime &recordedAt, const QLocale &locale);
+QString dateTimeText(const EntryTime &recordedAt, const QLocale &locale);
+/// Formats the time of day as recorded, if there is one. Appends the UTC offset like dateTimeText().
+QString timeOfDayText(const EntryTime &recordedAt, const QLocale &locale);
 /// Returns "Today", "Yesterday", or the localized weekday and date. Includes the year if it differs from that
 /// of \p today.
 QString dayText(QDate day, QDate today, const QLocale &locale);

@@ -17,12 +17,8 @@ namespace {
 const QStringList &columnFields()
 {
     static const QStringList fields = [] {
-        QStringList names{EntryOrder::syncStateField,
-                          EntryOrder::timeField,
-                          EntryOrder::timeField,
-                          u"category"_s,
-                          u"value"_s,
-                          u"note"_s};
+        QStringList names{EntryOrder::syncStateField, EntryOrder::timeField,  EntryOrder::timeField,
+                          EntryOrder::trackerField,   EntryOrder::valueField, u"note"_s};
         for (const Field &field : additionalEntryFields())
             names += field.name;
         return names;
@@ -35,7 +31,12 @@ QString fieldText(int column, const EntryFields &entry)
     return formatFieldValue(Fields(entry).value(columnFields().at(column)), QLocale());
 }
 
-QString trackerTitle(const Tracker &tracker) { return tracker.name.isEmpty() ? QString() : tracker.title(); }
+/// Formats \p value without a unit, unless \p field cannot convert it.
+QString cellNumber(const TrackerField &field, const Quantity &value, const QLocale &locale)
+{
+    const std::optional<Rational> number = field.toDisplay(value);
+    return number ? formatGrouped(field, *number, locale) : formatValue(field, value, locale);
+}
 
 /// Replaces line breaks with a return symbol.
 QString withVisibleLineBreaks(const QString &text)
@@ -49,20 +50,22 @@ QString withVisibleLineBreaks(const QString &text)
 QString readingText(const Tracker &tracker, const TrackerField &field, const EntryFields &entry,
                     const QLocale &locale)
 {
-    const auto value = tracker.valueOf(entry, field.key);
-    const QString text = value ? formatGrouped(field, field.toDisplay(*value), locale) : QString();
-    const auto oldReading = tracker.aggregationOf(field) == TrackerKind::Meter
-                                ? tracker.valueOf(entry, field.replacedMeterKey())
-                                : std::nullopt;
-    return oldReading ? formatGrouped(field, field.toDisplay(*oldReading), locale) + u" → "_s + text : text;
+    const auto value = entry.value(field.key);
+    const QString text = value ? cellNumber(field, *value, locale) : QString();
+    const auto oldReading =
+        tracker.aggregationOf(field) == TrackerKind::Meter ? entry.replacedReading(field.key) : std::nullopt;
+    return oldReading ? cellNumber(field, *oldReading, locale) + u" → "_s + text : text;
 }
 
 QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
-    const QList<TrackerField> fields = tracker.visibleFields();
+    QList<TrackerField> fields = tracker.visibleFields();
     QStringList numbers;
-    for (const TrackerField &field : fields)
+    for (TrackerField &field : fields) {
         numbers += readingText(tracker, field, entry, locale);
+        if (const auto value = entry.value(field.key); value && !field.toDisplay(value))
+            field.unit.clear(); // The text has its own unit.
+    }
     return joinValues(fields, numbers, locale);
 }
 
@@ -74,25 +77,28 @@ QStringList otherValueTexts(const Tracker &tracker, const EntryFields &entry, bo
         texts += EntryColumns::tr("%1: %2").arg(name, value);
     };
     for (const TrackerField &field : includesHidden ? tracker.fields : QList<TrackerField>()) {
-        if (const auto value = tracker.valueOf(entry, field.key); value && field.isHidden)
+        if (const auto value = entry.value(field.key); value && field.isHidden)
             add(field.name, formatQuantity(field, *value, locale));
         const bool isShown = !field.isHidden && tracker.aggregationOf(field) == TrackerKind::Meter;
-        if (const auto value = tracker.valueOf(entry, field.replacedMeterKey()); value && !isShown)
+        if (const auto value = entry.replacedReading(field.key); value && !isShown)
             add(EntryColumns::tr("%1 (old meter)").arg(field.name), formatQuantity(field, *value, locale));
     }
     const EntryValues undefined = tracker.undefinedValues(entry);
     for (const auto &[key, value] : undefined.asKeyValueRange())
-        add(key.section(randomKeySeparator, 0, 0), value.toUserText(locale));
+        add(key.section(randomKeySeparator, 0, 0),
+            withUnit(value.number.toUserText(locale), value.unit, locale));
     return texts;
 }
 
-EntryColumns::EntryColumns(TrackerList trackers, const std::optional<QString> &key, Calendar calendar)
+EntryColumns::EntryColumns(TrackerList trackers, const std::optional<RecordId> &trackerId, Calendar calendar)
     : m_trackers(std::move(trackers)),
       m_calendar(std::move(calendar))
 {
-    if (key) {
-        m_tracker = m_trackers.forKey(*key);
+    if (trackerId) {
+        m_tracker = m_trackers.forId(*trackerId);
         m_fields = m_tracker->visibleFields();
+        for (TrackerField &field : m_fields)
+            field.name = m_tracker->uniqueNameOf(field);
         for (const CalculatedField &field : m_tracker->shownCalculatedFields()) {
             m_fields += field.toField();
             m_calculators.insert(field.key, Calculator(*m_tracker, field.key));
@@ -102,8 +108,7 @@ EntryColumns::EntryColumns(TrackerList trackers, const std::optional<QString> &k
 
 bool EntryColumns::appliesTo(const EntryFields &entry) const
 {
-    return !m_tracker || entry.trackerKey == m_tracker->key ||
-           foldTrackerKey(entry.trackerKey) == foldTrackerKey(m_tracker->key);
+    return !m_tracker || entry.trackerId == m_tracker->id;
 }
 
 int EntryColumns::commonCount() { return static_cast<int>(columnFields().size()); }
@@ -119,7 +124,7 @@ const TrackerField *EntryColumns::trackerField(int column) const
 
 Tracker EntryColumns::trackerOf(const EntryFields &entry) const
 {
-    return m_tracker ? *m_tracker : m_trackers.forKey(entry.trackerKey);
+    return m_tracker ? *m_tracker : m_trackers.forId(entry.trackerId);
 }
 
 /// Returns the fields whose values \p column shows for an entry of \p tracker.
@@ -137,6 +142,7 @@ QString EntryColumns::title(int column) const
     switch (column) {
     case EntryTableModel::Badge: return tr("Sync");
     case EntryTableModel::Day: return tr("Date");
+    case EntryTableModel::Value: return fieldTitle(u"values"_s);
     default: return fieldTitle(columnFields().value(column));
     }
 }
@@ -154,15 +160,14 @@ Qt::Alignment EntryColumns::alignment(int column) const
 
 EntryOrder EntryColumns::order(int column, Qt::SortOrder direction) const
 {
-    if (column < 0 || column >= count() || (column == EntryTableModel::Category && m_tracker) ||
+    if (column < 0 || column >= count() || (column == EntryTableModel::TrackerName && m_tracker) ||
         (isNumeric(column) && m_calculators.contains(trackerField(column)->key)))
         return {};
-    if (const TrackerField *field = trackerField(column);
-        field && field->key != m_tracker->fields.first().key)
-        return {EntryOrder::valuesPrefix + field->key, direction};
+    if (const TrackerField *field = trackerField(column); field && column != EntryTableModel::Value)
+        return {EntryOrder::valuesPrefix + field->key, direction, m_trackers};
     EntryOrder order{columnFields().at(column), direction};
-    if (column == EntryTableModel::Category)
-        order.trackerNames = m_trackers.titles();
+    if (column == EntryTableModel::TrackerName || column == EntryTableModel::Value)
+        order.trackers = m_trackers;
     return order;
 }
 
@@ -179,7 +184,7 @@ QString EntryColumns::text(int column, const EntryFields &entry, QDate today) co
     case EntryTableModel::Badge: return {};
     case EntryTableModel::Day: return dayText(m_calendar.dayOf(entry.recordedAt), today, QLocale());
     case EntryTableModel::Time: return timeOfDayText(entry.recordedAt, QLocale());
-    case EntryTableModel::Category: return trackerTitle(trackerOf(entry));
+    case EntryTableModel::TrackerName: return trackerOf(entry).title();
     case EntryTableModel::Value: return readingsText(trackerOf(entry), entry, QLocale());
     case EntryTableModel::Note: return withVisibleLineBreaks(noteText(entry));
     default: return withVisibleLineBreaks(fieldText(column, entry));
@@ -198,7 +203,7 @@ QString EntryColumns::fullText(int column, const EntryFields &entry) const
     case EntryTableModel::Day:
         return QLocale().toString(m_calendar.dayOf(entry.recordedAt), QLocale::LongFormat);
     case EntryTableModel::Time: return dateTimeText(entry.recordedAt, QLocale());
-    case EntryTableModel::Category: return trackerTitle(trackerOf(entry));
+    case EntryTableModel::TrackerName: return trackerOf(entry).title();
     case EntryTableModel::Note: return noteText(entry);
     default: return fieldText(column, entry);
     }
@@ -208,7 +213,8 @@ QString EntryColumns::fullText(int column, const EntryFields &entry) const
 /// shows other values.
 QString EntryColumns::noteText(const EntryFields &entry) const
 {
-    if (entry.values.isEmpty() && entry.value && m_tracker && !m_tracker->fields.first().isHidden)
+    if (entry.values.size() == 1 && entry.replacedReadings.isEmpty() && m_tracker &&
+        entry.values.firstKey() == m_fields.first().key)
         return entry.note;
     const Tracker tracker = trackerOf(entry);
     QStringList parts =
@@ -225,17 +231,17 @@ QString EntryColumns::describeValues(int column, const EntryFields &entry) const
     const QList<TrackerField> fields = fieldsIn(column, tracker);
     QStringList lines;
     for (const TrackerField &field : fields) {
-        const auto value = tracker.valueOf(entry, field.key);
+        const auto value = entry.value(field.key);
         if (!value)
             continue;
-        QString line = withUnit(formatValue(field, *value), field.unit);
-        const auto oldReading = tracker.valueOf(entry, field.replacedMeterKey());
+        QString line = formatQuantity(field, *value);
+        const auto oldReading = entry.replacedReading(field.key);
         if (tracker.aggregationOf(field) == TrackerKind::Meter && oldReading)
             line = tr("Meter replaced. The old meter ended at %1, and the new meter started at %2.")
-                       .arg(withUnit(formatValue(field, *oldReading), field.unit), line);
+                       .arg(formatQuantity(field, *oldReading), line);
         else if (const int comparison = compareWithTarget(tracker, field, entry); comparison != 0)
             line = (comparison < 0 ? tr("%1, below the range") : tr("%1, above the range")).arg(line);
-        lines += fields.size() > 1 ? tr("%1: %2").arg(field.name, line) : line;
+        lines += fields.size() > 1 ? tr("%1: %2").arg(tracker.uniqueNameOf(field), line) : line;
     }
     return lines.join(u'\n');
 }
@@ -255,13 +261,12 @@ int EntryColumns::compareWithTarget(int column, const EntryFields &entry) const
 int EntryColumns::compareWithTarget(const Tracker &tracker, const TrackerField &field,
                                     const EntryFields &entry) const
 {
-    const auto value = tracker.valueOf(entry, field.key);
+    const auto value = field.toDisplay(entry.value(field.key));
     if (!value || tracker.aggregationOf(field) != TrackerKind::Measurement ||
         !(field.hasTarget() || field.hasHadTarget()))
         return 0;
     return field.asOf(m_calendar.dayOf(entry.recordedAt))
-        .compareAsShown(field.toDisplay(*value),
-                        [&field](const Rational &number) { return formatValue(field, number); });
+        .compareAsShown(*value, [&field](const Rational &number) { return formatValue(field, number); });
 }
 
 } // namespace daybook

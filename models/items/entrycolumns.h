@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/entry/entryorder.h"
 #include "models/tracker/calculator.h"
+#include "models/tracker/entryorder.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QCoreApplication>
@@ -9,8 +9,8 @@
 
 namespace daybook {
 
-/// Formats the value of \p field in \p entry without its unit. A meter replacement has both readings, as in
-/// `5550 → 3`. Returns an empty string if the value is absent.
+/// Formats the value of \p field in \p entry without its unit, unless it cannot be converted. A meter
+/// replacement has both readings, as in `5550 → 3`. Returns an empty string if the value is absent.
 QString readingText(const Tracker &tracker, const TrackerField &field, const EntryFields &entry,
                     const QLocale &locale);
 /// Joins the readingText() of all visible fields with their units.
@@ -27,8 +27,8 @@ class EntryColumns
     Q_DECLARE_TR_FUNCTIONS(EntryColumns)
 
 public:
-    /// Describes a table of all trackers, or of the tracker \p key if it is set.
-    explicit EntryColumns(TrackerList trackers = {}, const std::optional<QString> &key = {},
+    /// Describes a table of all trackers, or of the tracker \p trackerId if it is set.
+    explicit EntryColumns(TrackerList trackers = {}, const std::optional<RecordId> &trackerId = {},
                           Calendar calendar = Calendar());
 
     const TrackerList &trackers() const { return m_trackers; }

@@ -19,8 +19,8 @@ EntryTableModel::EntryTableModel(const RecordSource &source, const Clock &clock,
 void EntryTableModel::setFilter(const EntryFilter &filter)
 {
     const EntryFilter previous = std::exchange(m_filter, filter);
-    if (previous.trackerKey != filter.trackerKey)
-        setColumns(EntryColumns(m_columns.trackers(), filter.trackerKey, m_columns.calendar()));
+    if (previous.trackerId != filter.trackerId)
+        setColumns(EntryColumns(m_columns.trackers(), filter.trackerId, m_columns.calendar()));
     if (previous != filter)
         applyQuery(m_filter.toQuery(m_order));
 }
@@ -28,7 +28,7 @@ void EntryTableModel::setFilter(const EntryFilter &filter)
 void EntryTableModel::setTrackers(const TrackerList &trackers)
 {
     if (trackers != m_columns.trackers())
-        setColumns(EntryColumns(trackers, m_filter.trackerKey, m_columns.calendar()));
+        setColumns(EntryColumns(trackers, m_filter.trackerId, m_columns.calendar()));
 }
 
 void EntryTableModel::setCalendar(const Calendar &calendar)
@@ -36,13 +36,33 @@ void EntryTableModel::setCalendar(const Calendar &calendar)
     if (calendar == m_columns.calendar())
         return;
     m_dateWatcher.setCalendar(calendar);
-    setColumns(EntryColumns(m_columns.trackers(), m_filter.trackerKey, calendar));
+    setColumns(EntryColumns(m_columns.trackers(), m_filter.trackerId, calendar));
 }
 
 void EntryTableModel::setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects)
 {
     if (std::exchange(m_suspects, suspects) != suspects)
         emitRowsChanged(0, rowCount() - 1);
+}
+
+void EntryTableModel::setUnlikelyEntries(const QList<UnlikelyEntry> &entries)
+{
+    QHash<RecordId, UnlikelyEntry> byId;
+    for (const UnlikelyEntry &unlikely : entries)
+        byId.insert(unlikely.entry.id, unlikely);
+    if (std::exchange(m_unlikelyEntries, byId) != byId)
+        emitRowsChanged(0, rowCount() - 1);
+}
+
+/// Returns the unlikely value that \p column shows for \p entry, or null.
+const UnusualValue *EntryTableModel::unlikelyValue(const Entry &entry, int column) const
+{
+    const auto found = m_unlikelyEntries.constFind(entry.id);
+    if (found == m_unlikelyEntries.cend() || found->entry.fields != entry.fields)
+        return nullptr;
+    const TrackerField *field = m_columns.trackerField(column);
+    const bool showsValue = field ? field->key == found->value.field.key : column == Value;
+    return showsValue ? &found->value : nullptr;
 }
 
 void EntryTableModel::setColumns(const EntryColumns &columns)
@@ -106,13 +126,20 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
         return {};
     const TrackerField *field = m_columns.trackerField(index.column());
     const bool isSuspect = field && m_suspects.contains({shown->id, field->key});
+    const UnusualValue *unlikely = unlikelyValue(*shown, index.column());
     switch (role) {
     case SuspectRole: return isSuspect;
+    case UnlikelyRole: return unlikely != nullptr;
     case Qt::DisplayRole: return m_columns.text(index.column(), shown->fields, m_dateWatcher.today());
     case Qt::ToolTipRole:
-    case Qt::AccessibleTextRole:
-        return (isSuspect ? tr("%1, suspect and left out of the figures") : QStringLiteral("%1"))
-            .arg(m_columns.fullText(index.column(), shown->fields));
+    case Qt::AccessibleTextRole: {
+        QString text = m_columns.fullText(index.column(), shown->fields);
+        if (isSuspect)
+            text = tr("%1, suspect and left out of the figures").arg(text);
+        if (unlikely)
+            text += u'\n' + unlikely->question(QLocale());
+        return text;
+    }
     case TargetRole: return m_columns.compareWithTarget(index.column(), shown->fields);
     case EntryRole: return QVariant::fromValue(*shown);
     case SyncStatusRole: return QVariant::fromValue(shown->sync);

@@ -1,8 +1,9 @@
 #pragma once
 
-#include "models/entry/entryfilter.h"
 #include "models/items/datewatcher.h"
 #include "models/items/entrycolumns.h"
+#include "models/tracker/entryfilter.h"
+#include "models/tracker/unusualvalue.h"
 
 #include <DaybookSync/AbstractRecordModel>
 
@@ -20,12 +21,13 @@ public:
     ///
     /// If the filter selects a tracker, Value holds only its primary value, and each further visible field
     /// has a column at the end.
-    enum Column : int { Badge, Day, Time, Category, Value, Note, FirstExtraColumn };
+    enum Column : int { Badge, Day, Time, TrackerName, Value, Note, FirstExtraColumn };
     enum Role {
         EntryRole = Qt::UserRole, ///< daybook::Entry
         SyncStatusRole,           ///< daybook::SyncStatus
         TargetRole,               ///< int: see EntryColumns::compareWithTarget()
         SuspectRole,              ///< true if the cell has a suspect meter reading
+        UnlikelyRole,             ///< true if the cell has an unlikely value that no user has confirmed
     };
 
     /// \p source and \p clock must outlive the model.
@@ -38,6 +40,8 @@ public:
     void setCalendar(const Calendar &calendar);
     /// Marks the readings \p suspects, each of which is an entry with the key of a field.
     void setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects);
+    /// Marks the values of \p entries, and adds their questions to the tool tips. An edit removes the mark.
+    void setUnlikelyEntries(const QList<UnlikelyEntry> &entries);
     const EntryColumns &columns() const { return m_columns; }
     /// Returns the order. It reverts to the default if the sorted column disappears or shows another field.
     const EntryOrder &order() const { return m_order; }
@@ -56,11 +60,13 @@ public:
 
 private:
     void setColumns(const EntryColumns &columns);
+    const UnusualValue *unlikelyValue(const Entry &entry, int column) const;
 
     const RecordSource &m_source;
     EntryFilter m_filter;
     EntryColumns m_columns;
     QSet<std::pair<RecordId, QString>> m_suspects;
+    QHash<RecordId, UnlikelyEntry> m_unlikelyEntries;
     int m_sortColumn = -1;
     EntryOrder m_order;
     /// The last result of entry(). A view requests many roles and columns of one row in succession.

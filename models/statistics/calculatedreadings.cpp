@@ -20,10 +20,9 @@ CalculatedReadings::CalculatedReadings(ReadingSource &source, const Tracker &vie
 {
 }
 
-Result<void> CalculatedReadings::scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit)
+Result<void> CalculatedReadings::scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit)
 {
-    return m_source.scan(from, until, order,
-                         [&](const Reading &reading) { return visit(calculate(reading)); });
+    return m_source.scan(dates, order, [&](const Reading &reading) { return visit(calculate(reading)); });
 }
 
 Result<QList<Reading>> CalculatedReadings::readings(const QList<qint64> &keys)
@@ -45,7 +44,7 @@ Reading CalculatedReadings::calculate(Reading reading) const
     }
     if (values.size() < m_inputs.size())
         reading.inputs.clear();
-    const auto result = m_calculator.evaluate(values);
+    const auto result = m_calculator.evaluate(values, reading.recordedAt.date());
     reading.values = {result ? std::optional<qint64>(std::llround(*result * 1e6)) : std::nullopt};
     return reading;
 }

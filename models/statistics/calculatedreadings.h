@@ -15,7 +15,7 @@ public:
     /// \p source provides the readings of inputView(), and must outlive this object.
     CalculatedReadings(ReadingSource &source, const Tracker &view);
 
-    Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) override;
+    Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) override;
     Result<QList<Reading>> readings(const QList<qint64> &keys) override;
 
 private:

@@ -40,7 +40,7 @@ DayValues DayValues::from(const Tracker &tracker, const TrackerStatistics &stati
 QString DayValues::titleOf(const Tracker &tracker, const TrackerField &field)
 {
     const bool isOnlyField = tracker.visibleFields().size() + tracker.shownCalculatedFields().size() == 1;
-    return isOnlyField ? tracker.title() : tracker.title() + u" · "_s + field.name;
+    return isOnlyField ? tracker.title() : tracker.title() + u" · "_s + tracker.uniqueNameOf(field);
 }
 
 QList<std::pair<Rational, Rational>> Correlation::pairs() const

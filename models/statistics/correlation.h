@@ -11,7 +11,7 @@ struct CorrelationRequest
 {
     struct Side
     {
-        QString trackerKey;
+        RecordId trackerId;
         QString fieldKey = {}; ///< see trackerView()
 
         bool operator==(const Side &) const = default;

@@ -5,9 +5,9 @@ namespace daybook {
 Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, const DateRange &observedDays,
                                const Observer &observe)
 {
-    const TimeWindow window = TimeWindow::around(days);
+
     auto current = m_days.end();
-    return source.scan(window.from, window.until, Qt::AscendingOrder, [&](const Reading &reading) {
+    return source.scan(datesFor(days), Qt::AscendingOrder, [&](const Reading &reading) {
         const QDate day = m_calendar.dayOf(reading.recordedAt);
         if (current == m_days.end() || current->first != day)
             current = m_days.try_emplace(m_days.end(), day, m_scales.size());
@@ -15,9 +15,9 @@ Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, con
             const auto &value = reading.values[qsizetype(field)];
             const FieldScale &scale = m_scales[field];
             Tally &tally = current->second[field];
-            if (scale
-                    .isRatio()) // Fuel counts even if its entry has a distance of 0, and therefore no result.
-                tally.addInputs(reading.inputs);
+            // Fuel counts even if its entry has a distance of 0, and therefore no result.
+            if (scale.isRatio())
+                tally.addInputs(reading.inputs, day);
             if (!value)
                 continue;
             if (scale.field().type != FieldType::CheckMark)

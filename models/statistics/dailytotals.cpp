@@ -6,41 +6,40 @@
 
 namespace daybook {
 
-Result<void> DailyTotals::scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit)
+Result<void> DailyTotals::scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit)
 {
-    // With all UTC offsets and day start hours, the entries of one day are less than this apart.
-    constexpr std::chrono::days margin(4);
+
     const bool isAscending = order == Qt::AscendingOrder;
     std::map<QDate, Reading> open;
     bool continues = true;
     bool fits = true;
-    const auto finishDays = [&](std::optional<Instant> position) {
+    const auto finishDays = [&](QDate scannedDate) {
         while (continues && !open.empty()) {
             const auto day = isAscending ? open.begin() : std::prev(open.end());
-            const Instant at = day->second.recordedAt.instant;
-            if (position && std::chrono::abs(*position - at) < margin)
+            if (scannedDate.isValid() && datesFor({day->first, day->first}).contains(scannedDate))
                 return;
-            if (at >= from && at < until)
+            if (dates.contains(day->first))
                 continues = visit(*m_visited.insert(day->second.key, day->second));
             open.erase(day);
         }
     };
-    TRY(m_source.scan(std::max(from, Instant::min() + margin) - margin,
-                      std::min(until, Instant::max() - margin) + margin, order, [&](const Reading &reading) {
-                          finishDays(reading.recordedAt.instant);
-                          const QDate day = entryDay(reading.recordedAt, m_dayStartHour);
-                          const auto [position, isNew] = open.try_emplace(day, reading);
-                          Reading &total = position->second;
-                          total.recordedAt = dateWithoutTime(day, {});
-                          total.key = isAscending ? reading.key : total.key;
-                          for (qsizetype field = 0; field < reading.values.size() && !isNew; ++field) {
-                              if (const auto &value = reading.values[field]) {
-                                  total.values[field] = total.values[field].value_or(0) + *value;
-                                  fits = fits && FieldScale::fits(total.values[field].value_or(0));
-                              }
-                          }
-                          return continues && fits;
-                      }));
+    TRY(m_source.scan(datesFor(dates), order, [&](const Reading &reading) {
+        finishDays(reading.recordedAt.date());
+        const QDate day = reading.recordedAt.day(m_dayStartHour);
+        const auto [position, isNew] = open.try_emplace(day, reading);
+        Reading &total = position->second;
+        total.recordedAt = day;
+        if (!isNew)
+            total.inconvertible += reading.inconvertible;
+        total.key = isAscending ? reading.key : total.key;
+        for (qsizetype field = 0; field < reading.values.size() && !isNew; ++field) {
+            if (const auto &value = reading.values[field]) {
+                total.values[field] = total.values[field].value_or(0) + *value;
+                fits = fits && FieldScale::fits(total.values[field].value_or(0));
+            }
+        }
+        return continues && fits;
+    }));
     if (!fits)
         return valueTooLargeError();
     finishDays({});

@@ -15,7 +15,7 @@ public:
     /// \p source must outlive this object.
     DailyTotals(ReadingSource &source, int dayStartHour) : m_source(source), m_dayStartHour(dayStartHour) {}
 
-    Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) override;
+    Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) override;
     /// \p keys must come from an earlier scan().
     Result<QList<Reading>> readings(const QList<qint64> &keys) override;
 

@@ -1,5 +1,7 @@
 #include "models/statistics/downsampler.h"
 
+#include "models/entry/entryscan.h"
+
 #include <algorithm>
 
 namespace daybook {
@@ -14,7 +16,7 @@ void Downsampler::add(const Reading &reading)
 {
     if (++m_count <= maxUnchangedCount)
         m_allKeys.append(reading.key);
-    if (const Instant at = reading.recordedAt.instant; at >= m_sliceEnd) {
+    if (const Instant at = clockOf(reading.recordedAt); at >= m_sliceEnd) {
         finishSlice();
         m_sliceEnd = m_first + ((at - m_first) / m_sliceLength + 1) * m_sliceLength;
         m_candidates.assign(static_cast<size_t>(2 + 2 * reading.values.size()), {});

@@ -16,7 +16,7 @@ public:
     static constexpr int sliceCount = 256;
     static constexpr int maxUnchangedCount = 4 * sliceCount;
 
-    /// Constructs a downsampler for readings between \p first and \p last, inclusive.
+    /// Constructs a downsampler for readings whose clockOf() is between \p first and \p last, inclusive.
     Downsampler(Instant first, Instant last);
     /// Adds \p reading. Readings must be added in chronological order.
     void add(const Reading &reading);

@@ -5,15 +5,38 @@
 
 namespace daybook {
 
+FieldScale::Converter::Converter(UnitConversion exact)
+    : m_exact(std::move(exact)),
+      m_factor(m_exact.factor.toDouble()),
+      m_offset(m_exact.offset.toDouble()),
+      m_isWholeMultiple(m_exact.offset.sign() == 0 && m_exact.factor == m_exact.factor.rounded())
+{
+}
+
+qint64 FieldScale::Converter::steps(qint64 thousandths) const
+{
+    const double product = double(thousandths) * m_factor;
+    if (std::abs(product) > 2 * double(maxSteps))
+        return product < 0 ? -maxSteps : maxSteps;
+    if (m_isWholeMultiple)
+        return thousandths * qint64(m_factor);
+    // Floating point gives the exact result, unless its error could change the direction of the rounding.
+    constexpr double maxRelativeError = 8 * std::numeric_limits<double>::epsilon();
+    const double error = (std::abs(product) + std::abs(m_offset)) * maxRelativeError;
+    const qint64 nearest = qRound64(product + m_offset);
+    if (std::abs(product + m_offset - double(nearest)) + error < 0.5)
+        return nearest;
+    return m_exact(Rational(thousandths)).toString(0).toLongLong();
+}
+
 FieldScale::FieldScale(const TrackerField &field) : m_field(field)
 {
-    if (const auto conversion = conversionBetween(field.storageUnit(), field.displayUnit());
-        conversion && !conversion->isIdentity())
-        m_conversion = {conversion->factor.toDouble(), conversion->offset.toDouble()};
+
     const qint64 tolerance =
         TrackerField::targetToleranceMillionths * stepsPerUnit() / 1'000'000 / (field.isDuration() ? 2 : 1);
     const auto limit = [&](const std::optional<Quantity> &value, qint64 margin) {
-        return value ? std::optional(steps(*value) + margin) : std::nullopt;
+        const std::optional<qint64> converted = steps(value);
+        return converted ? std::optional(*converted + margin) : std::nullopt;
     };
     const QList<Target> current{{{}, field.minimum, field.maximum}};
     for (const Target &target : field.targetHistory.size() > 1 ? field.targetHistory : current)
@@ -34,36 +57,32 @@ std::vector<FieldScale> FieldScale::forView(const Tracker &view)
     return scales;
 }
 
-std::optional<Rational> FieldScale::ratioOf(const QList<double> &inputSums, qint64 count) const
+std::optional<Rational> FieldScale::ratioOf(const QList<double> &inputSums, qint64 count, QDate day) const
 {
     const QList<TrackerField> inputs = m_ratio->inputs();
     QList<double> means;
     for (qsizetype i = 0; i < inputSums.size(); ++i)
         means += inputSums[i] / double(count) / double(stepsPerUnit(inputs[i]));
-    const auto result = m_ratio->evaluate(means);
+    const auto result = m_ratio->evaluate(means, day);
     return result ? std::optional(Rational(std::llround(*result * double(stepsPerUnit())), stepsPerUnit()))
                   : std::nullopt;
 }
 
-qint64 FieldScale::steps(const Quantity &value) const
+std::optional<FieldScale::Converter> FieldScale::converterFor(const QString &unit) const
 {
-    if (value.unit.isEmpty())
-        return storedSteps(value.number);
-    const Rational exact = m_field.toDisplay(value) * Rational(stepsPerUnit());
-    return std::clamp(exact, Rational(-maxSteps), Rational(maxSteps)).toString(0).toLongLong();
+    const auto conversion = conversionBetween(unit, m_field.displayUnit());
+    if (!conversion || !m_field.accepts(unit))
+        return {};
+    return Converter(
+        {conversion->factor * Rational(stepsPerUnit(), 1000), conversion->offset * Rational(stepsPerUnit())});
 }
 
-qint64 FieldScale::storedSteps(Decimal value) const
+std::optional<qint64> FieldScale::steps(const std::optional<Quantity> &value) const
 {
-    const qint64 thousandths = value.thousandths();
-    const qint64 unconverted = m_field.isDuration()
-                                   ? (thousandths * 60 + (thousandths < 0 ? -500 : 500)) / 1000 * 60
-                                   : thousandths * 1000;
-    if (!m_conversion)
-        return unconverted;
-    const double converted =
-        double(unconverted) * m_conversion->first + double(stepsPerUnit()) * m_conversion->second;
-    return std::llround(std::clamp(converted, -double(maxSteps), double(maxSteps)));
+    if (!value)
+        return {};
+    const auto converter = converterFor(value->unit);
+    return converter ? std::optional(converter->steps(value->number.thousandths())) : std::nullopt;
 }
 
 std::optional<int> FieldScale::compareWithTarget(qint64 steps, QDate day) const

@@ -13,6 +13,23 @@ namespace daybook {
 class FieldScale
 {
 public:
+    /// Converts the numbers of one unit to steps.
+    class Converter
+    {
+    public:
+        /// Returns the exact result, rounded half away from zero. It is meaningful only if it fits().
+        qint64 steps(qint64 thousandths) const;
+
+    private:
+        friend class FieldScale;
+        explicit Converter(UnitConversion exact);
+
+        UnitConversion m_exact; ///< from thousandths to steps
+        double m_factor;
+        double m_offset;
+        bool m_isWholeMultiple;
+    };
+
     explicit FieldScale(const TrackerField &field);
     /// Returns a scale for each visible field of \p view, a result of trackerView().
     static std::vector<FieldScale> forView(const Tracker &view);
@@ -24,12 +41,14 @@ public:
     const TrackerField &field() const { return m_field; }
     /// Returns true for a calculated field whose mean is ratioOf() its inputs.
     bool isRatio() const { return m_ratio.has_value(); }
-    /// Returns the result for \p inputSums, the sums of Reading::inputs of \p count readings.
-    std::optional<Rational> ratioOf(const QList<double> &inputSums, qint64 count) const;
+    /// Returns the result for \p inputSums, the sums of Reading::inputs of \p count readings, with the
+    /// constants of \p day.
+    std::optional<Rational> ratioOf(const QList<double> &inputSums, qint64 count, QDate day) const;
 
-    /// Converts \p value, whose magnitude in the display unit must be below 10^12; see fits().
-    qint64 steps(const Quantity &value) const;
-    qint64 storedSteps(Decimal value) const; ///< a faster form for a number in the stored unit
+    /// Returns no value if the field cannot convert \p unit.
+    std::optional<Converter> converterFor(const QString &unit) const;
+    /// Converts one \p value. Returns no value if it is empty, or like converterFor().
+    std::optional<qint64> steps(const std::optional<Quantity> &value) const;
     static bool fits(qint64 steps) { return std::abs(steps) < maxSteps; }
 
     /// Compares like TrackerField::compareWithTarget() with the target of \p day. Returns no value if there
@@ -48,8 +67,6 @@ private:
 
     TrackerField m_field;
     std::optional<Calculator> m_ratio;
-    std::optional<std::pair<double, double>>
-        m_conversion;             ///< the factor and offset, unless the units are equal
     std::vector<Limits> m_limits; ///< oldest first
 };
 

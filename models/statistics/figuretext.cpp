@@ -1,5 +1,6 @@
 #include "models/statistics/figuretext.h"
 
+#include "models/tracker/calculator.h"
 #include "models/tracker/datepattern.h"
 #include "models/tracker/valuetext.h"
 
@@ -173,7 +174,7 @@ QString targetDistanceText(const TrackerField &field, const Rational &value, con
     if (comparison == 0)
         return FigureText::tr("in range");
     Rational distance =
-        value - field.toDisplay((comparison < 0 ? field.minimum : field.maximum).value_or(Decimal()));
+        value - (comparison < 0 ? field.lowerLimit() : field.upperLimit()).value_or(Rational());
     if (field.isDuration() && distance.abs() >= Rational(1, 60) && value.abs() >= Rational(1))
         distance = (distance * Rational(60)).rounded() / Rational(60);
     const QString text =
@@ -181,32 +182,37 @@ QString targetDistanceText(const TrackerField &field, const Rational &value, con
     return (comparison < 0 ? FigureText::tr("%1 below range") : FigureText::tr("%1 above range")).arg(text);
 }
 
-/// Describes how far \p total is from the target of an amount or meter.
+/// Describes how far \p total is from the target of an amount or meter. A budget also counts \p dueTotal.
 QString targetProgressText(TrackerKind kind, const TrackerField &field, const Rational &total,
-                           const QLocale &locale)
+                           const Rational &dueTotal, const QLocale &locale)
 {
-    const auto distanceTo = [&](const std::optional<Quantity> &limit) {
-        const Rational distance =
-            (total * field.targetFactor() - field.toDisplay(limit.value_or(Decimal()))).abs();
-        return quantityText(field, formatTotal(kind, field, distance, locale), locale);
-    };
-    const int comparison = field.compareWithTarget(total);
+    const std::optional<Rational> minimum = field.lowerLimit();
+    const std::optional<Rational> maximum = field.upperLimit();
+    const Rational expected = total + dueTotal;
+    const int comparison = field.compareWithTarget(expected);
+    const Rational limit = (comparison < 0 ? minimum : maximum).value_or(Rational());
+    const QString distance = quantityText(
+        field, formatTotal(kind, field, (expected * field.targetFactor() - limit).abs(), locale), locale);
     if (comparison < 0)
-        return FigureText::tr("%1 to go").arg(distanceTo(field.minimum));
+        return FigureText::tr("%1 to go").arg(distance);
+    if (dueTotal.sign() != 0)
+        return (comparison > 0 ? FigureText::tr("%1 over after due items")
+                               : FigureText::tr("%1 left after due items"))
+            .arg(distance);
     if (comparison > 0)
-        return (field.minimum ? FigureText::tr("%1 above range") : FigureText::tr("%1 over budget"))
-            .arg(distanceTo(field.maximum));
-    if (!field.maximum || field.hasPositiveMinimum())
-        return field.maximum ? FigureText::tr("in range") : FigureText::tr("goal reached");
-    return FigureText::tr("%1 left of %2")
-        .arg(distanceTo(field.maximum), exactQuantity(field, field.toDisplay(*field.maximum), locale));
+        return (minimum ? FigureText::tr("%1 above range") : FigureText::tr("%1 over budget")).arg(distance);
+    if (!maximum || field.hasPositiveMinimum())
+        return maximum ? FigureText::tr("in range") : FigureText::tr("goal reached");
+    return FigureText::tr("%1 left of %2").arg(distance, exactQuantity(field, *maximum, locale));
 }
 
 /// Returns the first of \p texts for a budget, the second for a goal, and the third for a range.
 QString textForTarget(const Tracker &tracker, const QStringList &texts)
 {
     const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
-    return texts.at(isAveraged(tracker.kind) || (field.minimum && field.maximum) ? 2 : field.maximum ? 0 : 1);
+    if (isAveraged(tracker.kind) || (field.lowerLimit() && field.upperLimit()))
+        return texts.at(2);
+    return texts.at(field.upperLimit() ? 0 : 1);
 }
 
 QString goalDistanceText(const TrackerField &field, const GoalProgress &progress, const QLocale &locale)
@@ -494,8 +500,8 @@ private:
                                                    Rational(-99'999), Rational(99'999));
             figure.value = formatPercentage(static_cast<int>(percentage.rounded().toDouble()), m_locale);
         }
-        figure.detail = targetProgressText(m_tracker.kind, field, *total, m_locale);
-        figure.isWarning = field.compareWithTarget(*total) > 0;
+        figure.detail = targetProgressText(m_tracker.kind, field, *total, m_statistics.dueTotal, m_locale);
+        figure.isWarning = field.compareWithTarget(*total + m_statistics.dueTotal) > 0;
         return figure;
     }
 
@@ -560,21 +566,34 @@ void describeLatest(SummaryText &text, const Tracker &tracker, const Reading &la
     text.line = text.value + u" \u00b7 "_s + text.when;
 }
 
-/// Sets `value`, `when`, `line` and `target` from the \p total of \p period.
-void describeTotal(SummaryText &text, const Tracker &tracker, const Period &period, const Rational &total,
+/// Sets `value`, `when`, `line` and `target` from the total of \p summary.
+void describeTotal(SummaryText &text, const Tracker &tracker, const TrackerSummary &summary,
                    const QLocale &locale)
 {
+    const Rational total = summary.total.value_or(Rational());
     const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
     const QString number = formatTotal(tracker.kind, field, total, locale);
     text.value = field.hasPositiveMinimum()
                      ? FigureText::tr("%1 of %2")
-                           .arg(number, exactQuantity(field, field.toDisplay(*field.minimum), locale))
+                           .arg(number, exactQuantity(field, field.lowerLimit().value_or(Rational()), locale))
                      : quantityText(field, number, locale);
-    text.when = runningPeriodText(period);
+    text.when = runningPeriodText(summary.period);
     //: A total and its period, such as "186 kWh this month".
     text.line = FigureText::tr("%1 %2", "total and period").arg(text.value, text.when);
     if (field.hasTarget())
-        text.target = targetProgressText(tracker.kind, field, total, locale);
+        text.target = targetProgressText(tracker.kind, field, total, summary.dueTotal, locale);
+}
+
+QString limitsText(const TrackerField &field, const QString &unit, const QLocale &locale)
+{
+    const std::optional<Rational> minimum = field.lowerLimit();
+    const std::optional<Rational> maximum = field.upperLimit();
+    const auto number = [&](const Rational &limit) { return formatExact(field, limit, locale); };
+    if (minimum && maximum)
+        return withUnit(number(*minimum) + u'\u2013' + number(*maximum), unit, locale);
+    if (minimum)
+        return FigureText::tr("at least %1").arg(withUnit(number(*minimum), unit, locale));
+    return maximum ? FigureText::tr("at most %1").arg(withUnit(number(*maximum), unit, locale)) : QString();
 }
 
 } // namespace
@@ -585,6 +604,44 @@ QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale 
         return {};
     const FigureBuilder builder(statistics, locale);
     return isAveraged(statistics.tracker.kind) ? builder.measurementFigures() : builder.totalFigures();
+}
+
+QString omissionText(const Tracker &tracker, const Omission &omission, const QLocale &locale)
+{
+    if (const CalculatedField *calculated = tracker.calculatedField(omission.fieldKey))
+        return FigureText::tr("“%1” cannot be calculated. %2")
+            .arg(calculated->name, Calculator(tracker, calculated->key).problem());
+    const TrackerField *field = tracker.field(omission.fieldKey);
+    const QString name = field ? tracker.uniqueNameOf(*field) : omission.fieldKey;
+    const QString unit =
+        omission.unit.isEmpty() ? FigureText::tr("no unit") : unitSymbol(omission.unit, locale);
+    const int count = pluralCount(omission.count);
+    QString text;
+    switch (omission.kind) {
+    case Omission::Kind::Values:
+    case Omission::Kind::Formula:
+        text =
+            FigureText::tr("The figures leave out %Ln value(s) of “%1” whose unit cannot be converted (%2).",
+                           nullptr, count);
+        break;
+    case Omission::Kind::Price:
+        text = FigureText::tr("The cost leaves out %Ln price(s) of “%1” whose unit cannot be converted (%2).",
+                              nullptr, count);
+        break;
+    case Omission::Kind::Currency:
+        text = FigureText::tr("The cost leaves out %Ln price(s) of “%1” in another currency (%2).", nullptr,
+                              count);
+        break;
+    case Omission::Kind::Income:
+        text = FigureText::tr("The balance leaves out %Ln value(s) of “%1” in another currency (%2).",
+                              nullptr, count);
+        break;
+    case Omission::Kind::Target:
+        text = FigureText::tr(
+            "A limit or goal of “%1” has no effect, because its unit cannot be converted (%2).");
+        break;
+    }
+    return text.arg(name, unit);
 }
 
 bool hasMorningAndEvening(const TrackerStatistics &statistics)
@@ -610,7 +667,7 @@ SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary
     }
     text.lastEntry = ageText(summary.latestDay, summary.today, locale);
     if (summary.total)
-        describeTotal(text, tracker, summary.period, *summary.total, locale);
+        describeTotal(text, tracker, summary, locale);
     else
         describeLatest(text, tracker, *summary.latest, locale);
     if (summary.goal)
@@ -642,16 +699,12 @@ QString periodText(const Period &period, const QLocale &locale)
 
 QString targetText(const TrackerField &field, const QLocale &locale)
 {
-    const auto number = [&](const Quantity &limit) {
-        return formatExact(field, field.toDisplay(limit), locale);
-    };
-    if (field.minimum && field.maximum)
-        return quantityText(field, number(*field.minimum) + u'\u2013' + number(*field.maximum), locale);
-    if (field.minimum)
-        return FigureText::tr("at least %1").arg(quantityText(field, number(*field.minimum), locale));
-    return field.maximum
-               ? FigureText::tr("at most %1").arg(quantityText(field, number(*field.maximum), locale))
-               : QString();
+    return limitsText(field, field.unit, locale);
+}
+
+QString targetTextWithoutUnit(const TrackerField &field, const QLocale &locale)
+{
+    return limitsText(field, {}, locale);
 }
 
 QString formatExact(const TrackerField &field, const Rational &value, const QLocale &locale)
@@ -670,23 +723,6 @@ QString formatRounded(const TrackerField &field, const Rational &value, const QL
 QString formatCost(const Cost &cost, const QLocale &locale)
 {
     return withUnit(formatNumber({.key = {}, .decimals = 2}, cost.total, 2, locale), cost.currency, locale);
-}
-
-QString scheduleText(const Schedule &schedule, const QLocale &locale)
-{
-    if (schedule.isMonthly())
-        return (schedule.interval == 1
-                    ? FigureText::tr("Monthly on day %1")
-                    : FigureText::tr("Every %n month(s) on day %1", nullptr, schedule.interval))
-            .arg(locale.toString(schedule.dayOfMonth));
-    QStringList days;
-    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
-        if (schedule.hasWeekday(day))
-            days += locale.standaloneDayName(day, QLocale::ShortFormat);
-    }
-    if (schedule.interval > 1)
-        return FigureText::tr("Every %n week(s) on %1", nullptr, schedule.interval).arg(days.join(u", "_s));
-    return schedule.weekdays == Schedule::everyDay ? FigureText::tr("Every day") : days.join(u", "_s);
 }
 
 QString formatPercentage(int percentage, const QLocale &locale)

@@ -23,6 +23,9 @@ struct Figure
 /// Returns three to six figures that suit the tracker's kind and data, the most important first.
 QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale = {});
 
+/// Returns a sentence that names \p omission, which belongs to \p tracker or to a view of it.
+QString omissionText(const Tracker &tracker, const Omission &omission, const QLocale &locale = {});
+
 /// Returns true if morning and evening averages are meaningful: for paired values such as blood pressure, and
 /// for other measurements that are regularly taken at both times of day.
 bool hasMorningAndEvening(const TrackerStatistics &statistics);
@@ -45,6 +48,7 @@ QString periodText(const Period &period, const QLocale &locale = {});
 
 /// Returns the target range with its unit, such as `90–135 mmHg` or `at most €1,000.00`, or an empty string.
 QString targetText(const TrackerField &field, const QLocale &locale = {});
+QString targetTextWithoutUnit(const TrackerField &field, const QLocale &locale = {}); ///< see targetText()
 
 /// Formats a sum or a recorded value with group separators and without its unit, such as `1,204.50` or
 /// `7:20`. Keeps up to three fraction digits, so that displayed parts add up to their total. See withUnit().
@@ -56,8 +60,6 @@ QString formatRounded(const TrackerField &field, const Rational &value, const QL
 
 /// Formats an amount of money with two fraction digits, such as `€121.00`.
 QString formatCost(const Cost &cost, const QLocale &locale = {});
-/// Returns a text such as `Mon, Wed, Fri` or `Every 3 months on day 31`.
-QString scheduleText(const Schedule &schedule, const QLocale &locale = {});
 
 /// Formats \p percentage, such as `77%`.
 QString formatPercentage(int percentage, const QLocale &locale = {});

@@ -6,21 +6,24 @@ Result<void> MeterSeries::read(ReadingSource &source, const DateRange &, const D
                                const Observer &observe)
 {
     m_curves.resize(m_scales.size());
+    std::vector<Curve> untimed(m_scales.size());
     const TimeWindow observed = observe ? windowOf(observedDays) : TimeWindow();
-    TRY(source.scan(Instant::min(), Instant::max(), Qt::AscendingOrder, [&](const Reading &reading) {
-        const Instant at = hasTimeOfDay(reading.recordedAt)
-                               ? reading.recordedAt.instant
-                               : m_calendar.startOf(m_calendar.dayOf(reading.recordedAt));
+    TRY(source.scan({}, Qt::AscendingOrder, [&](const Reading &reading) {
+        const auto &time = reading.recordedAt.time();
+        const Instant at = time ? time->instant : m_calendar.startOf(reading.recordedAt.date());
+        std::vector<Curve> &curves = time ? m_curves : untimed;
         for (qsizetype field = 0; field < reading.values.size(); ++field) {
             if (const auto &value = reading.values[field])
-                m_curves[size_t(field)].push_back({reading.key, at, *value, reading.replacedValues[field]});
+                curves[size_t(field)].push_back({reading.key, at, *value, reading.replacedValues[field]});
         }
         if (observe && at >= observed.from && at < observed.until)
             observe(reading);
         return true;
     }));
-    for (size_t field = 0; field < m_curves.size(); ++field)
+    for (size_t field = 0; field < m_curves.size(); ++field) {
+        arrange(field, std::move(untimed[field]));
         accumulate(field);
+    }
     std::ranges::stable_sort(m_irregularities, {}, &Irregularity::at);
     return {};
 }
@@ -49,15 +52,50 @@ std::vector<MeterVerdict> MeterSeries::judge(const Curve &curve)
     return verdicts;
 }
 
-/// Orders the readings of \p field, removes the suspect ones, and computes the consumption.
-void MeterSeries::accumulate(size_t field)
+/// Returns the instant for \p point, which has no time and is at the start of its day. It moves directly
+/// after the nearest lower reading of that day in the sorted \p timed, unless it is nearer below the day's
+/// first one.
+Instant MeterSeries::positionByValue(const Point &point, const Curve &timed) const
+{
+    const auto first = firstPointFrom(timed, point.at);
+    if (first == timed.end())
+        return point.at;
+    const Instant dayEnd = m_calendar.startOf(m_calendar.dayAt(point.at).addDays(1));
+    Instant position = point.at;
+    qint64 smallestRise = first->continuedValue() - point.value;
+    for (auto other = first; other != timed.end() && other->at < dayEnd; ++other) {
+        const qint64 rise = point.continuedValue() - other->value;
+        if (rise >= 0 && (smallestRise < 0 || rise <= smallestRise) && smallestRise != 0) {
+            smallestRise = rise;
+            position = std::min(other->at + Milliseconds(1), dayEnd - Milliseconds(1));
+        }
+    }
+    return position;
+}
+
+/// Orders the readings of \p field, and fits the readings \p untimed among them.
+void MeterSeries::arrange(size_t field, Curve untimed)
 {
     Curve &curve = m_curves[field];
     const auto order = [](const Point &point) {
-        return std::tuple(point.at, point.replaced.value_or(point.value), point.value);
+        return std::tuple(point.at, point.continuedValue(), point.value);
     };
     if (!std::ranges::is_sorted(curve, {}, order))
         std::ranges::stable_sort(curve, {}, order);
+    if (untimed.empty())
+        return;
+    if (!m_scales[field].field().canRunBackward) {
+        for (Point &point : untimed)
+            point.at = positionByValue(point, curve);
+    }
+    curve.insert(curve.end(), untimed.begin(), untimed.end());
+    std::ranges::stable_sort(curve, {}, order);
+}
+
+/// Removes the suspect readings of \p field, and computes the consumption.
+void MeterSeries::accumulate(size_t field)
+{
+    Curve &curve = m_curves[field];
     const std::vector<MeterVerdict> verdicts =
         m_scales[field].field().canRunBackward ? std::vector<MeterVerdict>(curve.size()) : judge(curve);
     size_t validCount = 0;
@@ -80,7 +118,7 @@ void MeterSeries::accumulate(size_t field)
             point.covered = previous->covered;
         }
         if (previous && verdicts[index] == MeterVerdict::Valid) {
-            point.increase = point.replaced.value_or(point.value) - previous->value;
+            point.increase = point.continuedValue() - previous->value;
             point.consumption.add(*point.increase);
             point.covered += point.at - previous->at;
         }
@@ -154,17 +192,44 @@ Bucket MeterSeries::bucket(const DateRange &days) const
     return bucket;
 }
 
+/// Returns the currency of the latest tariff of the first field that has one.
+QString MeterSeries::currency() const
+{
+    for (const FieldScale &scale : m_scales) {
+        if (const QList<Tariff> &tariffs = scale.field().tariffs;
+            !tariffs.isEmpty() && !tariffs.last().currency.isEmpty())
+            return tariffs.last().currency;
+    }
+    return {};
+}
+
+QList<Omission> MeterSeries::omittedTariffs(const DateRange &days) const
+{
+    QList<Omission> omissions;
+    for (const FieldScale &scale : m_scales) {
+        const TrackerField &field = scale.field();
+        for (const Tariff &tariff : field.tariffs) {
+            if (!days.contains(tariff.from) && &tariff != settingOn(field.tariffs, days.from))
+                continue;
+            if (!field.accepts(tariff.unit))
+                addOmission(omissions, {Omission::Kind::Price, field.key, tariff.unit});
+            else if (canonicalUnit(tariff.currency) != canonicalUnit(currency()))
+                addOmission(omissions, {Omission::Kind::Currency, field.key, tariff.currency});
+        }
+    }
+    return omissions;
+}
+
 /// Prices \p days in parts that lie in one calendar month and have one tariff.
 std::optional<Cost> MeterSeries::cost(const DateRange &days, const UsageFunction &usageOf) const
 {
-    Cost cost;
+    Cost cost{.currency = currency()};
     bool isKnown = false;
     for (size_t field = 0; field < m_scales.size(); ++field) {
         const TrackerField &definition = m_scales[field].field();
         const QList<Tariff> &tariffs = definition.tariffs;
         if (tariffs.isEmpty())
             continue;
-        cost.currency = cost.currency.isEmpty() ? tariffs.last().currency : cost.currency;
         for (DateRange part{days.from}; part.from <= days.to; part.from = part.to.addDays(1)) {
             const auto next = std::ranges::upper_bound(tariffs, part.from, std::less(), &Tariff::from);
             part.to = std::min({days.to, dayInMonth(part.from, 31),
@@ -175,7 +240,7 @@ std::optional<Cost> MeterSeries::cost(const DateRange &days, const UsageFunction
             const Tariff *tariff = settingOn(tariffs, part.from);
             const auto conversion =
                 tariff ? conversionBetween(definition.displayUnit(), tariff->unit) : std::nullopt;
-            if (!conversion || unitSymbol(tariff->currency) != unitSymbol(cost.currency)) {
+            if (!conversion || canonicalUnit(tariff->currency) != canonicalUnit(cost.currency)) {
                 cost.lacksPrice = true;
                 continue;
             }

@@ -31,6 +31,9 @@ public:
     /// Estimates the cost of the calendar year of \p today. See "Costs" in statistics.md.
     std::optional<Cost> forecast(QDate today) const;
 
+    /// Returns the tariffs of \p days that a Cost leaves out.
+    QList<Omission> omittedTariffs(const DateRange &days) const;
+
     /// Returns up to \p limit irregularities that affect \p days, oldest first.
     QList<Irregularity> irregularities(const DateRange &days, qsizetype limit) const;
 
@@ -44,6 +47,9 @@ private:
         std::optional<qint64> increase = {}; ///< since the preceding point; empty if it is unknown
         WideSum consumption = {};            ///< since the first point
         Milliseconds covered = {}; ///< the time since the first point for which the consumption is known
+
+        /// Returns the reading that continues the series of the preceding points.
+        qint64 continuedValue() const { return replaced.value_or(value); }
     };
     using Curve = std::vector<Point>;
     /// The consumption of one field in a range of days.
@@ -58,8 +64,11 @@ private:
     static Point interpolate(const Curve &curve, Instant at, qint64 roundingSteps);
     static std::vector<MeterVerdict> judge(const Curve &curve);
     TimeWindow windowOf(const DateRange &days) const;
+    Instant positionByValue(const Point &point, const Curve &timed) const;
+    void arrange(size_t field, Curve untimed);
     void accumulate(size_t field);
     Usage usage(size_t field, const DateRange &days) const;
+    QString currency() const;
     std::optional<Cost> cost(const DateRange &days, const UsageFunction &usageOf) const;
 
     std::vector<Curve> m_curves; ///< by field

@@ -9,6 +9,15 @@
 
 namespace daybook {
 
+/// A value of an entry whose unit its field cannot convert.
+struct InconvertibleValue
+{
+    QString fieldKey;
+    QString unit;
+
+    bool operator==(const InconvertibleValue &) const = default;
+};
+
 /// An entry with its values in the order of Tracker::visibleFields().
 struct Reading
 {
@@ -16,13 +25,14 @@ struct Reading
 
     qint64 key = 0; ///< identifies the reading in its ReadingSource
     RecordId id = {};
-    OffsetDateTime recordedAt = {};
+    EntryTime recordedAt = {};
     Values values = {}; ///< one for each visible field
-    /// One for each visible field of a meter, otherwise empty; see TrackerField::replacedMeterKey().
+    /// One for each visible field of a meter, otherwise empty; see EntryFields::replacedReadings.
     Values replacedValues = {};
     QString label = {};
     QString note = {};
     QList<double> inputs = {}; ///< of a calculated value, in steps; see Calculator::inputs()
+    QList<InconvertibleValue> inconvertible = {}; ///< these values are empty in `values`
 
     bool hasValues() const { return std::ranges::any_of(values, &std::optional<qint64>::has_value); }
 
@@ -36,6 +46,9 @@ inline Error valueTooLargeError()
             QStringLiteral("a value is too large for the display unit; choose a larger unit")};
 }
 
+/// Returns the dates that the entries of \p days can have, for every day start hour.
+inline DateRange datesFor(const DateRange &days) { return {days.from, days.to.addDays(1)}; }
+
 /// Provides the readings of one tracker, so that statistics need not hold all of them in memory.
 class ReadingSource
 {
@@ -45,10 +58,11 @@ public:
 
     virtual ~ReadingSource() = default;
 
-    /// Calls \p visit for the readings from \p from to just before \p until, in \p order of their instants.
+    /// Calls \p visit for the readings whose EntryTime::date() is in \p dates, in \p order of
+    /// EntryTime::sortKey().
     ///
     /// For speed, the readings may lack `id` and `note`, and also `label` unless the tracker is an amount.
-    virtual Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) = 0;
+    virtual Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) = 0;
     /// Returns the complete readings for \p keys, in the same order.
     virtual Result<QList<Reading>> readings(const QList<qint64> &keys) = 0;
 };

@@ -11,15 +11,6 @@ struct TimeWindow
 {
     Instant from = Instant::min();
     Instant until = Instant::max();
-
-    /// Returns a window that contains the bounded range \p days for every UTC offset and day start hour.
-    static TimeWindow around(const DateRange &days)
-    {
-        const auto utcStart = [](QDate day) {
-            return Instant(std::chrono::days(QDate(1970, 1, 1).daysTo(day)));
-        };
-        return {utcStart(days.from.addDays(-1)), utcStart(days.to.addDays(3))};
-    }
 };
 
 /// Aggregates the readings of one tracker in a single pass, so that the statistics of any range of days can

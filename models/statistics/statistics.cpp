@@ -1,9 +1,11 @@
 #include "models/statistics/statistics.h"
 
+#include "models/entry/entryscan.h"
 #include "models/statistics/dailyseries.h"
 #include "models/statistics/dailytotals.h"
 #include "models/statistics/downsampler.h"
 #include "models/statistics/meterseries.h"
+#include "sync/core/textsearch.h"
 
 #include <numeric>
 
@@ -34,15 +36,15 @@ DateRange enclosingDays(const DateRange &a, const DateRange &b)
 
 QDate dayOfReading(const Reading &reading, const Tracker &tracker, const Calendar &calendar)
 {
-    return tracker.kind == TrackerKind::Meter && hasTimeOfDay(reading.recordedAt)
-               ? calendar.dayAt(reading.recordedAt.instant)
-               : calendar.dayOf(reading.recordedAt);
+    const auto &time = reading.recordedAt.time();
+    return tracker.kind == TrackerKind::Meter && time ? calendar.dayAt(time->instant)
+                                                      : calendar.dayOf(reading.recordedAt);
 }
 
-/// The instant and the day of the first or last reading.
+/// The time and the day of the first or last reading.
 struct OutermostReading
 {
-    Instant at;
+    EntryTime at;
     QDate day;
 };
 
@@ -51,15 +53,15 @@ Result<std::optional<OutermostReading>> findOutermostReading(ReadingSource &sour
                                                              const Tracker &tracker, const Calendar &calendar)
 {
     std::optional<OutermostReading> outermost;
-    TRY(source.scan(Instant::min(), Instant::max(), order, [&](const Reading &reading) {
+    TRY(source.scan({}, order, [&](const Reading &reading) {
         const QDate day = dayOfReading(reading, tracker, calendar);
         if (!outermost)
-            outermost = {reading.recordedAt.instant, day};
+            outermost = {reading.recordedAt, day};
         outermost->day =
             order == Qt::AscendingOrder ? std::min(outermost->day, day) : std::max(outermost->day, day);
-        // A later reading from another time zone can belong to an earlier day.
-        return tracker.kind != TrackerKind::Meter &&
-               std::chrono::abs(reading.recordedAt.instant - outermost->at) < std::chrono::days(2);
+        // With a day start hour or in the time zone of a meter, a later reading can belong to an earlier day.
+        const bool isDayTheDate = tracker.kind != TrackerKind::Meter && calendar.dayStartHour() == 0;
+        return !isDayTheDate && std::abs(outermost->at.date().daysTo(reading.recordedAt.date())) <= 1;
     }));
     return outermost;
 }
@@ -110,11 +112,13 @@ Bucket bucketOf(const Series &series, const Period &period, const DateRange &day
     return bucket;
 }
 
-/// Returns \p tracker with the targets that applied on \p day.
+/// Returns \p tracker with the targets and goals that applied on \p day.
 Tracker withTargetsOf(QDate day, Tracker tracker)
 {
-    for (TrackerField &field : tracker.fields)
+    for (TrackerField &field : tracker.fields) {
         field = field.asOf(day);
+        field.goals.removeIf([day](const Goal &goal) { return goal.from > day; });
+    }
     const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
     if (field.targetHistory.size() > 1)
         tracker.targetPeriod = field.targetOn(day).period;
@@ -205,6 +209,8 @@ public:
 
     void add(const Reading &reading)
     {
+        for (const InconvertibleValue &value : reading.inconvertible)
+            addOmission(m_omissions, {Omission::Kind::Values, value.fieldKey, value.unit});
         if (isAveraged(m_kind))
             addMeasurement(reading);
         else if (const auto &value = reading.values.front();
@@ -216,6 +222,7 @@ public:
     void writeTo(TrackerStatistics &statistics) const
     {
         statistics.labels = labelTotals();
+        statistics.omissions = m_omissions;
         statistics.readingsInTarget = m_readingsInTarget;
         for (size_t part = 0; part < m_dayParts.size() && isAveraged(m_kind); ++part) {
             Bucket &bucket = statistics.dayParts[part];
@@ -239,17 +246,18 @@ private:
 
     void addMeasurement(const Reading &reading)
     {
-        std::vector<Tally> &tallies = m_dayParts[static_cast<size_t>(dayPartOf(reading.recordedAt))];
-        const QDate day = entryDay(reading.recordedAt, m_dayStartHour);
+        const auto &time = reading.recordedAt.time();
+        const QDate day = reading.recordedAt.day(m_dayStartHour);
         std::optional<int> comparison; // Of the first value that is outside its target.
         for (size_t field = 0; field < m_scales.size(); ++field) {
             const auto &value = reading.values[qsizetype(field)];
             if (!value)
                 continue;
             const std::optional<int> own = m_scales[field].compareWithTarget(*value, day);
-            if (hasTimeOfDay(reading.recordedAt)) {
-                tallies[field].add(*value, own);
-                tallies[field].addInputs(reading.inputs);
+            if (time) {
+                Tally &tally = m_dayParts[static_cast<size_t>(dayPartOf(*time))][field];
+                tally.add(*value, own);
+                tally.addInputs(reading.inputs, day);
             }
             if (own && comparison.value_or(0) == 0)
                 comparison = own;
@@ -265,7 +273,7 @@ private:
                        // seed.
         QMap<QString, std::pair<QString, Tally>> groups;
         for (const QString &label : labels) {
-            auto &[spelling, tally] = groups[foldTrackerKey(label)];
+            auto &[spelling, tally] = groups[foldCase(label)];
             if (spelling.isEmpty())
                 spelling = label;
             tally.add(m_labels.value(label));
@@ -294,6 +302,7 @@ private:
     std::array<std::vector<Tally>, 3> m_dayParts;
     TargetCounts m_readingsInTarget;
     QHash<QString, Tally> m_labels;
+    QList<Omission> m_omissions;
 };
 
 void addPreviousPeriod(TrackerStatistics &statistics, const Series &series)
@@ -362,21 +371,21 @@ Result<std::optional<GoalProgress>> findGoalProgress(ReadingSource &source, cons
 {
     const TrackerField field = tracker.visibleFields().constFirst();
     std::optional<GoalProgress> progress;
-    if (!field.goal || !isAveraged(tracker.kind))
+    const Goal goal = field.goal(lastDay).value_or(Goal());
+    const std::optional<Rational> goalValue = field.toDisplay(goal.value);
+    if (!goalValue || !isAveraged(tracker.kind))
         return progress;
-    const DateRange days{field.goal->since, lastDay};
-    const Instant from = days.from.isValid() ? TimeWindow::around(days).from : Instant::min();
+    const DateRange days{goal.from, lastDay};
     for (const Qt::SortOrder order : {Qt::AscendingOrder, Qt::DescendingOrder}) {
-        TRY(source.scan(
-            from, TimeWindow::around({lastDay, lastDay}).until, order, [&](const Reading &reading) {
-                const QDate day = calendar.dayOf(reading.recordedAt);
-                if (!reading.values.front() || !days.contains(day))
-                    return true;
-                const Rational value = fromSteps(field, *reading.values.front());
-                progress = {progress ? progress->startDay : day, progress ? progress->start : value, day,
-                            value, field.toDisplay(field.goal->value)};
-                return false;
-            }));
+        TRY(source.scan(datesFor(days), order, [&](const Reading &reading) {
+            const QDate day = calendar.dayOf(reading.recordedAt);
+            if (!reading.values.front() || !days.contains(day))
+                return true;
+            const Rational value = fromSteps(field, *reading.values.front());
+            progress = {progress ? progress->startDay : day, progress ? progress->start : value, day, value,
+                        *goalValue};
+            return false;
+        }));
     }
     return progress;
 }
@@ -442,19 +451,62 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
 /// has another date on its own clock, and that date has not ended there, returns that date.
 Result<QDate> findToday(ReadingSource &source, const Tracker &tracker, const Calendar &calendar, Instant now)
 {
-    QDate today = calendar.dayAt(now);
-    TRY(source.scan(
-        now - std::chrono::days(1), now + Milliseconds(1), Qt::DescendingOrder, [&](const Reading &reading) {
-            const QDate day = dayOfReading(reading, tracker, calendar);
-            if (hasTimeOfDay(reading.recordedAt) && day != calendar.dayAt(reading.recordedAt.instant) &&
-                day == calendar.dayOf({now, reading.recordedAt.utcOffset}))
-                today = day;
-            return false;
-        }));
-    return today;
+    const QDate today = calendar.dayAt(now);
+    if (tracker.kind == TrackerKind::Meter)
+        return today;
+    // A UTC offset is less than a day, so these dates contain the last 24 hours.
+    const QDate utcDate = EntryTime(OffsetDateTime{now, {}}).date();
+    std::optional<OffsetDateTime> latest;
+    TRY(source.scan({utcDate.addDays(-2), utcDate.addDays(1)}, Qt::AscendingOrder,
+                    [&](const Reading &reading) {
+                        const auto &time = reading.recordedAt.time();
+                        const Instant earliest = latest ? latest->instant : now - std::chrono::days(1);
+                        if (time && time->instant >= earliest && time->instant <= now)
+                            latest = time;
+                        return true;
+                    }));
+    if (!latest)
+        return today;
+    const QDate day = calendar.dayOf(*latest);
+    const bool isTraveling = day != calendar.dayAt(latest->instant) &&
+                             day == calendar.dayOf(OffsetDateTime{now, latest->utcOffset});
+    return isTraveling ? day : today;
+}
+
+bool isIncomeFor(const TrackerField &field, const TrackerField &spending)
+{
+    return field.isIncome && spending.accepts(field.unit);
+}
+
+/// Adds the limits, the goals and the income that have no effect because of their units.
+void addFieldOmissions(TrackerStatistics &statistics)
+{
+    const QList<TrackerField> fields = statistics.tracker.visibleFields();
+    const bool hasBalance = cashFlowOf(statistics.tracker, statistics.overall).has_value();
+    for (qsizetype index = 0; const TrackerField &field : fields) {
+        const auto goal = field.goals.isEmpty() ? std::nullopt : field.goals.last().value;
+        for (const std::optional<Quantity> &setting : {field.minimum, field.maximum, goal}) {
+            if (setting && !field.toDisplay(setting))
+                addOmission(statistics.omissions, {Omission::Kind::Target, field.key, setting->unit});
+        }
+        const qint64 count = statistics.overall.fields.at(index++).count;
+        if (hasBalance && count > 0 && field.isIncome && !isIncomeFor(field, fields.first()))
+            statistics.omissions.append({Omission::Kind::Income, field.key, field.unit, count});
+    }
 }
 
 } // namespace
+
+void addOmission(QList<Omission> &omissions, const Omission &added)
+{
+    const auto same = std::ranges::find_if(omissions, [&added](const Omission &other) {
+        return other.kind == added.kind && other.fieldKey == added.fieldKey && other.unit == added.unit;
+    });
+    if (same == omissions.end())
+        omissions += added;
+    else
+        same->count += added.count;
+}
 
 QList<int> TargetCounts::percentages() const
 {
@@ -494,7 +546,7 @@ std::optional<CashFlow> cashFlowOf(const Tracker &tracker, const Bucket &bucket)
                       Rational(fields.first().spendingSign < 0 ? -1 : 1),
                   {}};
     for (qsizetype i = 0; i < fields.size(); ++i) {
-        if (fields[i].isIncome && unitSymbol(fields[i].unit) == unitSymbol(fields.first().unit))
+        if (isIncomeFor(fields[i], fields.first()))
             flow.income = flow.income + bucket.fields[i].total.value_or(Rational());
     }
     return flow;
@@ -514,8 +566,7 @@ std::optional<qsizetype> targetFieldIndex(const Tracker &tracker)
 
 std::optional<Rational> targetLimit(const TrackerField &field)
 {
-    const std::optional<Quantity> limit = field.hasPositiveMinimum() ? field.minimum : field.maximum;
-    return limit ? std::optional(field.toDisplay(*limit)) : std::nullopt;
+    return field.hasPositiveMinimum() ? field.lowerLimit() : field.upperLimit();
 }
 
 /// Uses the largest remainder method. Of equal remainders, the first is rounded up.
@@ -554,7 +605,7 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
     ReadingSource &source = tracker.kind == TrackerKind::DailyTotal ? totals : entries;
     TRY_ASSIGN(const auto foundFirst, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
     TRY_ASSIGN(const auto foundLast, findOutermostReading(source, Qt::DescendingOrder, tracker, calendar));
-    const OutermostReading first = foundFirst.value_or(OutermostReading{now, today});
+    const OutermostReading first = foundFirst.value_or(OutermostReading{today, today});
     const OutermostReading last = foundLast.value_or(first);
     const DateRange days = boundedRange(period.range, {first.day, last.day});
     if (days.from > days.to)
@@ -582,8 +633,8 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
         neededDays = wholeTargetPeriods(enclosingDays(neededDays, recentDaysOf(history)), tracker, calendar);
 
     const auto series = createSeries(tracker, calendar, history);
-    const TimeWindow window = TimeWindow::around(days);
-    Downsampler downsampler(std::max(first.at, window.from), std::min(last.at, window.until));
+    Downsampler downsampler(clockOf(std::max(first.at, EntryTime(days.from.addDays(-1)))),
+                            clockOf(std::min(last.at, EntryTime(datesFor(days).to))));
     Breakdown breakdown(tracker.kind, series->scales(), calendar.dayStartHour());
     TRY(series->read(source, neededDays, days, [&](const Reading &reading) {
         if (reading.hasValues())
@@ -602,13 +653,17 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
         addTargetPeriods(statistics, *series, foundFirst ? history : DateRange{today.addDays(1), today});
     if (isAveraged(tracker.kind))
         addMovingAverages(statistics, static_cast<const DailySeries &>(*series), {first.day, last.day});
-    TRY_ASSIGN(statistics.goal, findGoalProgress(source, tracker, calendar, std::min(days.to, today)));
+    TRY_ASSIGN(statistics.goal,
+               findGoalProgress(source, tracker, calendar,
+                                period.range.to.isValid() ? std::min(days.to, today) : today));
+    addFieldOmissions(statistics);
     if (tracker.isHabit() && days.dayCount() <= TrackerStatistics::maxHabitDays)
         addHabitDays(statistics, *series, history);
     if (tracker.kind == TrackerKind::Meter) {
         const auto &meter = static_cast<const MeterSeries &>(*series);
         if (days.from.year() <= today.year() && days.to.year() >= today.year())
             statistics.forecast = meter.forecast(today);
+        statistics.omissions += meter.omittedTariffs(days);
         const auto found = meter.irregularities(days, maxIrregularReadings);
         QList<qint64> keys;
         for (const MeterSeries::Irregularity &irregularity : found)
@@ -633,7 +688,7 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const Tracker &tra
     int remaining = 1000;
     std::optional<qint64> latestKey;
     bool hasValues = false;
-    TRY(source.scan(Instant::min(), Instant::max(), Qt::DescendingOrder, [&](const Reading &reading) {
+    TRY(source.scan({}, Qt::DescendingOrder, [&](const Reading &reading) {
         if (!latestKey || (!hasValues && reading.values.front() && !tracker.isJournal))
             latestKey = reading.key;
         hasValues = hasValues || reading.values.front();

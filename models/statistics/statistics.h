@@ -3,6 +3,7 @@
 #include "models/statistics/reading.h"
 #include "models/statistics/suspects.h"
 #include "models/tracker/rational.h"
+#include "models/tracker/unusualvalue.h"
 
 #include <QHash>
 
@@ -104,12 +105,11 @@ struct Streak
 /// Selects the statistics to compute.
 struct StatisticsRequest
 {
-    QString trackerKey;
+    RecordId trackerId;
     Period period = {};
     /// If empty, the unit follows the length of the period: days for a month, and months for a year.
     std::optional<PeriodUnit> bucketUnit = {};
-    QString fieldKey = {};        ///< see trackerView()
-    bool usesStoredUnits = false; ///< if true, ignores the display units
+    QString fieldKey = {}; ///< see trackerView()
     /// Counts only the entries with this label, ignoring case. A meter ignores it, and an amount then has no
     /// target.
     std::optional<QString> label = {};
@@ -164,11 +164,34 @@ struct HabitDay
 /// The note of an entry, for the chart.
 struct EntryNote
 {
-    OffsetDateTime recordedAt;
+    EntryTime recordedAt;
     QString text;
 
     bool operator==(const EntryNote &) const = default;
 };
+
+/// Data that the figures leave out, because its unit cannot be converted. See omissionText().
+struct Omission
+{
+    enum class Kind {
+        Values,   ///< `count` values of the period are in `unit`
+        Formula,  ///< the calculated field has a Calculator::problem()
+        Price,    ///< `count` tariffs are per `unit`
+        Currency, ///< `count` tariffs are in the currency `unit`, which is not that of the Cost
+        Income,   ///< `count` values of income are in the currency `unit`, which is not that of the spending
+        Target,   ///< a limit or the goal is in `unit`
+    };
+
+    Kind kind = Kind::Values;
+    QString fieldKey = {};
+    QString unit = {};
+    qint64 count = 1;
+
+    bool operator==(const Omission &) const = default;
+};
+
+/// Appends \p added to \p omissions, or adds its count to an element that is otherwise equal.
+void addOmission(QList<Omission> &omissions, const Omission &added);
 
 /// The statistics of one tracker for one period.
 struct TrackerStatistics
@@ -176,7 +199,7 @@ struct TrackerStatistics
     static constexpr int maxBuckets = 10'000;
     static constexpr int maxHabitDays = 372;
 
-    /// The Tracker::focusedOn() view, with the targets that applied at the end of the period.
+    /// The Tracker::focusedOn() view, with the targets and goals that applied at the end of the period.
     Tracker tracker = {};
     Calendar calendar{};
     QDate today = {};
@@ -189,7 +212,11 @@ struct TrackerStatistics
     std::optional<Bucket> previous = {}; ///< the preceding period; empty if `period` is unbounded
     /// The readings to draw, oldest first. More than about 1,000 readings are downsampled.
     QList<Reading> points = {};
+    QList<Omission> omissions = {};
+    /// Set by StatisticsLoader, and independent of the period; see ReadingQuery::unlikelyEntries().
+    QList<UnlikelyEntry> unlikelyEntries = {};
     // Set by ReadingQuery:
+    Rational dueTotal = {}; ///< the sum of the due items of `period`, if it is the period of a budget
     std::optional<QString> label = {}; ///< the StatisticsRequest::label that applies
     QStringList usedLabels = {};       ///< those of the newest entries
     QList<EntryNote> notes = {};       ///< oldest first; see "Notes" in statistics.md
@@ -244,13 +271,14 @@ struct TrackerSummary
     std::optional<Rational> total = {};  ///< of `period`; empty if no meter readings cover it
     std::optional<double> progress = {}; ///< `total` divided by targetLimit(); can exceed 1
     int targetComparison = 0;            ///< compareWithTarget() for `total`
+    Rational dueTotal = {};              ///< the sum of the due items of `period`, for a budget
     int streak = 0;                      ///< Streak::current if the target has a minimum, otherwise 0
 
     bool operator==(const TrackerSummary &) const = default;
 };
 
-/// Summaries by Tracker::key, in its exact spelling.
-using TrackerSummaries = QHash<QString, TrackerSummary>;
+/// Summaries by Tracker::id.
+using TrackerSummaries = QHash<RecordId, TrackerSummary>;
 
 /// Returns \p steps, an element of Reading::values, in the display unit of \p field.
 Rational fromSteps(const TrackerField &field, qint64 steps);

@@ -21,21 +21,22 @@ void Tally::add(const Tally &other)
     target.below += other.target.below;
     target.within += other.target.within;
     target.above += other.target.above;
-    addInputs(other.inputSums, other.inputCount);
+    addInputs(other.inputSums, other.lastInputDay, other.inputCount);
 }
 
-void Tally::addInputs(const QList<double> &inputs, qint64 readingCount)
+void Tally::addInputs(const QList<double> &inputs, QDate day, qint64 readingCount)
 {
     if (inputs.isEmpty())
         return;
     inputCount += readingCount;
+    lastInputDay = std::max(lastInputDay, day);
     inputSums.resize(inputs.size());
     std::ranges::transform(inputSums, inputs, inputSums.begin(), std::plus());
 }
 
 std::optional<Rational> Tally::mean(const FieldScale &scale) const
 {
-    return scale.isRatio() ? scale.ratioOf(inputSums, inputCount)
+    return scale.isRatio() ? scale.ratioOf(inputSums, inputCount, lastInputDay)
                            : sum.dividedBy(count * scale.stepsPerUnit());
 }
 

@@ -51,10 +51,11 @@ struct Tally
     TargetCounts target;     ///< counts the values of the days that had a target
     QList<double> inputSums; ///< of Reading::inputs
     qint64 inputCount = 0;
+    QDate lastInputDay;
 
     void add(qint64 steps, std::optional<int> targetComparison = {});
     void add(const Tally &other);
-    void addInputs(const QList<double> &inputs, qint64 readingCount = 1);
+    void addInputs(const QList<double> &inputs, QDate day, qint64 readingCount = 1);
     std::optional<Rational> mean(const FieldScale &scale) const; ///< `count` must be positive
     /// Returns the count, mean, minimum and maximum, and the members that depend on \p kind.
     FieldStatistics toStatistics(const FieldScale &scale, TrackerKind kind) const;

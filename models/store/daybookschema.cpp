@@ -22,7 +22,7 @@ const Collection &profileCollection()
 const Schema &daybookSchema()
 {
     static const Schema schema{{entryCollection(), trackerCollection(), settingCollection(),
-                                trackerSettingCollection(), profileCollection()}};
+                                trackerSettingCollection(), recurrenceCollection(), profileCollection()}};
     return schema;
 }
 

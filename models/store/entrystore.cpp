@@ -1,6 +1,9 @@
 #include "models/store/entrystore.h"
 
 #include "models/entry/importedid.h"
+#include "models/store/dueitems.h"
+#include "models/tracker/trackersettings.h"
+#include "sync/core/textsearch.h"
 
 #include <QSet>
 
@@ -15,80 +18,134 @@ namespace {
 /// Keeps recentLabels() fast enough for the GUI thread.
 constexpr int maxRecentEntries = 2000;
 
-/// Returns \p value, which is a value of \p field, with the same number in \p unit.
-std::optional<Quantity> relabeled(std::optional<Quantity> value, const TrackerField &field,
-                                  const QString &unit)
-{
-    if (value)
-        value->unit = unitSymbol(unit) == unitSymbol(field.storageUnit()) ? QString() : unitSymbol(unit);
-    return value;
-}
-
-/// Gives the numbers of \p field in \p entry the unit \p unit. The tracker changes from \p before to
-/// \p after.
-Result<void> relabel(EntryFields &entry, const Tracker &before, const Tracker &after,
-                     const TrackerField &field, const QString &unit)
-{
-    for (const QString &key : {field.key, field.replacedMeterKey()})
-        TRY(after.setValue(entry, key, relabeled(before.valueOf(entry, key), field, unit)));
-    return {};
-}
-
-/// Returns true if \p entry belongs to \p tracker. Another device can move an entry during a long edit.
-bool isInTracker(const EntryFields &entry, const Tracker &tracker)
-{
-    return entry.trackerKey == tracker.key || foldTrackerKey(entry.trackerKey) == foldTrackerKey(tracker.key);
-}
-
 /// Rows are usually stored in this order, and SQLite is fastest at appending to an index.
 const EntryOrder oldestFirst{.direction = Qt::AscendingOrder};
 
-Tracker mergedTracker(const TrackerMapping &mapping)
+RecordEdit editOf(const Entry &original, const EntryFields &edited)
+{
+    return {original.id, original.fields,
+            original.server ? std::optional(original.server->version) : std::nullopt, edited};
+}
+
+Error settledPeriodError() { return {ErrorKind::Stale, u"the item has been added already"_s}; }
+
+/// Returns \p tracker as an active tracker. If it was merged, it gets back the settings that it has ignored.
+Result<Tracker> reactivated(const RecordReader &reader, Tracker tracker, QDate today)
+{
+    const bool wasMerged = tracker.isMerged();
+    tracker.setState(TrackerState::Active, today);
+    if (!wasMerged)
+        return tracker;
+    TRY_ASSIGN(
+        const auto settings,
+        reader.records(
+            Query(trackerSettingCollection().name).where(u"tracker"_s, Query::Equal, tracker.id.toString())));
+    for (const Record &setting : settings)
+        tracker.addSetting(setting);
+    return tracker;
+}
+
+/// Returns the ids of the entries of \p trackerId that have an imported row, by the id of that row.
+Result<QMap<RecordId, RecordId>> entriesByRow(const RecordReader &reader, const RecordId &trackerId)
+{
+    const Query own = EntryFilter{.trackerId = trackerId}.toQuery();
+    TRY_ASSIGN(const auto ids, reader.ids(own));
+    TRY_ASSIGN(const auto paired, reader.records(own.where(u"importedRow"_s, Query::NotEqual, QString())));
+    QMap<RecordId, RecordId> entries;
+    for (const RecordId &id : ids) {
+        if (id.isDerived())
+            entries.insert(id, id);
+    }
+    for (const Record &record : paired)
+        entries.insert(EntryFields::from(record.fields).importedRow, record.id);
+    return entries;
+}
+
+/// Returns one of each two equal entries that similar rules of the trackers of \p mapping have for the same
+/// period.
+Result<QList<RecordId>> recurringDuplicates(const RecordReader &reader, const TrackerMapping &mapping)
+{
+    const auto entriesByPeriod = [&reader](const Tracker &tracker,
+                                           const RecordId &ruleId) -> Result<QMap<QString, Entry>> {
+        TRY_ASSIGN(
+            const auto records,
+            reader.records(Query(entryCollection().name).where(u"rule"_s, Query::Equal, ruleId.toString())));
+        QMap<QString, Entry> entries;
+        for (const Record &record : records) {
+            if (const Entry entry = Entry::from(record); entry.fields.trackerId == tracker.id)
+                entries.insert(entry.fields.occurrence->period, entry);
+        }
+        return entries;
+    };
+    // The kept entry is the one with a bank row, or else with more text.
+    const auto rank = [](const Entry &entry) {
+        return std::tuple(entry.hasImportedRow(), entry.fields.note.size() + entry.fields.label.size(),
+                          entry.id);
+    };
+    QList<RecordId> duplicates;
+    for (const auto rules = TrackerMerge::of(mapping).droppedRules;
+         const auto &[inTarget, inSource] : rules.asKeyValueRange()) {
+        TRY_ASSIGN(const auto sources, entriesByPeriod(mapping.source, inSource));
+        TRY_ASSIGN(const auto targets, entriesByPeriod(mapping.target, inTarget));
+        for (const auto &[period, entry] : sources.asKeyValueRange()) {
+            const auto moved = mapping.apply(entry.fields);
+            if (const auto twin = targets.constFind(period);
+                twin != targets.cend() && moved && moved->values == twin->fields.values)
+                duplicates += rank(entry) < rank(*twin) ? entry.id : twin->id;
+        }
+    }
+    return duplicates;
+}
+
+/// Returns the changes that record in the source of \p mapping that its target has taken over.
+QList<RecordChange> mergedSourceChanges(const TrackerMapping &mapping)
 {
     Tracker source = mapping.source;
-    source.isHidden = true;
-    source.mergedInto = mapping.target.key;
+    source.recurrences.clear();
+    source.storedRules.clear();
+    if (source.id ==
+        defaultTracker().id) { // A later entry without a tracker has nothing to do with the target.
+        source.setState(TrackerState::Deleted, {});
+        return source.record ? source.toChanges() : QList<RecordChange>();
+    }
+    source.setState(TrackerState::Merged, {});
+    source.mergedInto = mapping.target.id;
     source.mergedFields = mapping.keys;
-    return source;
+    return source.toChanges() + copiedSettingChanges(source);
 }
 
-/// Returns \p fields with the stored units that a record of version 1.0 lacks.
-Fields withStoredUnits(const Fields &fields)
+/// Returns the whole period of \p item, so that it stays skipped if the rule gets another day. Returns only
+/// its day if a change of the schedule has put other items into that period.
+DateRange daysToSkip(const Recurrence &rule, const DueItem &item)
 {
-    auto tracker = Tracker::from(fields);
-    if (!tracker)
-        return fields;
-    tracker->record = Record{trackerCollection(), tracker->id(), fields};
-    return Fields(fields).set(u"storedUnits"_s, tracker->toFields().value(u"storedUnits"_s));
+    const DateRange period = daysOf(item.occurrence());
+    const QDate following = rule.next(item.day().addDays(1));
+    const bool isAlone = rule.next(period.from) == item.day() && !period.contains(following);
+    return isAlone ? period : DateRange{item.day(), item.day()};
 }
 
-bool lacksStoredUnits(const Tracker &tracker)
+/// Lets \p rule skip its new periods in the time that entries have settled under its \p previous schedule.
+void keepPeriodsSettled(Recurrence &rule, const Recurrence &previous, const QSet<QString> &settled,
+                        QDate today)
 {
-    const QByteArray stored =
-        tracker.record ? tracker.record->fields.get<JsonText>(u"storedUnits"_s).json : QByteArray();
-    const auto isMissing = [&stored](const TrackerField &field) {
-        return !field.storedUnit.isEmpty() && !field.key.contains(randomKeySeparator) &&
-               !stored.contains(encodeFieldValue(field.key) + ':');
-    };
-    return tracker.record && std::ranges::any_of(tracker.fields, isMissing);
-}
-
-bool isInConflict(const Tracker &tracker)
-{
-    return tracker.record && tracker.record->sync.state == SyncState::Conflict;
-}
-
-/// Returns true if both sides of \p conflict have given a field its first unit, and the units differ. Keeping
-/// either side would relabel the entries of the other.
-bool haveChosenOtherUnits(const RecordConflict &conflict, const Tracker &local, const Tracker &remote)
-{
-    return !conflict.isRaisedByRepair && conflict.base &&
-           std::ranges::any_of(local.fields, [&remote](const TrackerField &own) {
-               const TrackerField *other = remote.field(own.key);
-               const auto conversion =
-                   conversionBetween(own.storedUnit, other ? other->storedUnit : QString());
-               return !conversion || !conversion->isIdentity();
-           });
+    const auto isOpenNow = [&](QDate day) { return !settled.contains(rule.occurrenceOn(day).period); };
+    for (const QString &period : settled) {
+        // The entry covers the days until the next scheduled one.
+        const DateRange days = daysOf({rule.id, period});
+        if (!days.isBounded())
+            continue;
+        const QDate scheduled = previous.next(days.from);
+        const QDate end = std::max(days.to, previous.next(days.to.addDays(1)).addDays(-1));
+        const QDate last = std::min(end, std::max(scheduled, today.addDays(-1)));
+        for (QDate day = rule.next(days.from); day.isValid() && day <= last;
+             day = rule.next(day.addDays(1))) {
+            const Occurrence occurrence = rule.occurrenceOn(day);
+            const QDate earlier = previous.next(daysOf(occurrence).from);
+            const bool wasScheduled = earlier.isValid() && previous.occurrenceOn(earlier) == occurrence;
+            if (isOpenNow(day) && !wasScheduled)
+                rule.skip({day, day});
+        }
+    }
 }
 
 } // namespace
@@ -100,37 +157,120 @@ Result<std::unique_ptr<EntryStore>> EntryStore::open(const DatabaseHandle &datab
     return store;
 }
 
-Result<RecordId> EntryStore::addEntry(const EntryFields &fields, const std::optional<Tracker> &tracker)
+RecordId EntryStore::newId() const { return RecordId::timeOrdered(*handle().random, handle().clock->now()); }
+
+Result<QDate> EntryStore::today() const
 {
-    if (!tracker)
+    TRY_ASSIGN(const AccountSettings stored, settings());
+    return Calendar(stored).dayAt(handle().clock->now());
+}
+
+/// Must run in a transaction if the entry settles a period.
+Result<RecordId> EntryStore::insertEntry(const EntryFields &fields)
+{
+    if (!fields.occurrence)
         return create(entryCollection().name, fields);
+    const Occurrence &occurrence = *fields.occurrence;
+    TRY_ASSIGN(const qint64 settling, count(Query(entryCollection().name)
+                                                .where(u"rule"_s, Query::Equal, occurrence.ruleId.toString())
+                                                .where(u"period"_s, Query::Equal, occurrence.period)));
+    if (settling > 0)
+        return settledPeriodError();
+    TRY_ASSIGN(const auto results, insert(entryCollection().name, {{occurrence.entryId(), fields}},
+                                          {.ifDeleted = InsertPolicy::IfDeleted::Restore,
+                                           .ifOnServer = InsertPolicy::IfOnServer::Share}));
+    if (results.first().outcome == InsertOutcome::Kept)
+        return settledPeriodError();
+    return occurrence.entryId();
+}
+
+Result<RecordId> EntryStore::addEntry(const CheckedEntry &entry, const std::optional<Tracker> &tracker)
+{
+    if (!tracker && !entry.fields().occurrence)
+        return insertEntry(entry.fields());
     RecordId id;
     TRY(transaction([&]() -> Result<void> {
-        TRY_ASSIGN(const auto changes, changesToSave(*tracker));
-        TRY(apply(MutationKind::Add, changes));
-        TRY_ASSIGN(id, create(entryCollection().name, fields));
+        if (tracker) {
+            TRY_ASSIGN(const auto changes, changesToSave(*tracker));
+            TRY(apply(MutationKind::Add, changes));
+        }
+        TRY_ASSIGN(id, insertEntry(entry.fields()));
         return {};
     }));
     return id;
 }
 
-Result<void> EntryStore::addEntries(const QList<EntryFields> &entries)
+Result<void> EntryStore::addEntries(const QList<CheckedEntry> &entries)
 {
     return transaction([&]() -> Result<void> {
-        for (const EntryFields &entry : entries)
-            TRY(create(entryCollection().name, entry));
+        for (const CheckedEntry &entry : entries)
+            TRY(insertEntry(entry.fields()));
         return {};
     });
 }
 
-Result<void> EntryStore::editEntry(const RecordEdit &edit, const std::optional<Tracker> &tracker)
+Result<void> EntryStore::editEntry(const Entry &original, const CheckedEntry &edited,
+                                   const std::optional<Tracker> &tracker)
 {
+    const RecordEdit edit = editOf(original, edited.fields());
     if (!tracker)
         return update(edit);
     return transaction([&]() -> Result<void> {
         TRY_ASSIGN(const auto changes, changesToSave(*tracker));
         TRY(apply(MutationKind::Edit, changes));
         return update(edit);
+    });
+}
+
+Result<void> EntryStore::restoreRevision(const Record &current, const Revision &revision)
+{
+    Fields earlier = revision.fields;
+    if (current.collection.name == entryCollection().name) {
+        // The entry is still the same payment, so it keeps its period and its row.
+        for (const QString &name : {u"rule"_s, u"period"_s, u"importedRow"_s})
+            earlier.set(name, current.fields.value(name));
+    }
+    const auto version = current.server ? std::optional(current.server->version) : std::nullopt;
+    return update({current.id, current.fields, version, earlier});
+}
+
+Result<void> EntryStore::restoreEntries(const QList<RecordId> &ids)
+{
+    TRY_ASSIGN(const QDate day, today());
+    TRY_ASSIGN(const auto stored, trackerRecords(*this));
+    QList<Tracker> deleted = TrackerList(stored).all();
+    deleted.removeIf([](const Tracker &tracker) { return tracker.state != TrackerState::Deleted; });
+    if (deleted.isEmpty())
+        return undoDeletions(ids);
+    const auto restoreTrackers = [&]() -> Result<void> {
+        const QSet<RecordId> selected(ids.begin(), ids.end());
+        QList<RecordChange> changes;
+        for (Tracker &tracker : deleted) {
+            TRY_ASSIGN(const auto own, entryIds({.trackerId = tracker.id}));
+            if (!selected.intersects({own.begin(), own.end()}))
+                continue;
+            tracker.setState(TrackerState::Active, day);
+            changes += tracker.toChanges();
+        }
+        return apply(MutationKind::Add, changes);
+    };
+    // Join both writes into one undo step. A transaction would block other writers for too long.
+    const UndoHistory earlier = takeUndoHistory();
+    const Result<void> entryResult = undoDeletions(ids); // It restores as many entries as possible.
+    QList<RecordChange> step = takeUndoHistory().next(UndoHistory::Direction::Undo);
+    const Result<void> trackerResult = restoreTrackers();
+    step += takeUndoHistory().next(UndoHistory::Direction::Undo);
+    restoreUndoHistory(earlier);
+    if (!step.isEmpty())
+        recordUndo(MutationKind::Add, step);
+    return trackerResult ? entryResult : trackerResult;
+}
+
+Result<void> EntryStore::confirmEntries(const QList<RecordId> &ids)
+{
+    return editEntries({}, ids, [](EntryFields &fields) {
+        fields.isConfirmed = true;
+        return Result<void>();
     });
 }
 
@@ -157,171 +297,216 @@ Result<QList<Entry>> EntryStore::entries(const EntryFilter &filter, const EntryO
 Result<TrackerList> EntryStore::trackers() const
 {
     TRY_ASSIGN(const auto stored, trackerRecords(*this));
-    TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(*this));
-    return TrackerList(stored, trackerKeys);
+    TRY_ASSIGN(const auto latest, latestEntries(*this));
+    return TrackerList(stored, latest);
 }
 
-/// Returns no changes for a tracker that is as it was read, so that a category without a record stays so.
+/// Returns the changes for a tracker that a user has changed only by the way, if at all.
 Result<QList<RecordChange>> EntryStore::changesToSave(const Tracker &tracker) const
 {
-    const bool isNew = !tracker.record && !tracker.latestEntryAt && !tracker.key.isEmpty();
-    Tracker original = Tracker::forKey(tracker.key);
-    original.latestEntryAt = tracker.latestEntryAt;
-    if (!isNew && tracker.toFields() ==
-                      (tracker.record ? withStoredUnits(tracker.record->fields) : original.toFields()))
-        return QList<RecordChange>();
-    TRY(tracker.checkEdit());
-    return tracker.toChanges();
+    // A stored placeholder would conflict with the record that is still to arrive.
+    const bool isPlaceholder = !tracker.record && tracker.id != defaultTracker().id &&
+                               tracker.name == Tracker::placeholder(tracker.id).name;
+    const auto changes = isPlaceholder ? QList<RecordChange>() : tracker.toChanges();
+    if (!changes.isEmpty())
+        TRY(tracker.checkEdit());
+    return changes;
+}
+
+Result<void> EntryStore::checkName(const Tracker &tracker) const
+{
+    // Reading all trackers is unnecessary for most changes.
+    const Tracker stored = tracker.record ? Tracker::from(*tracker.record) : Tracker::placeholder(tracker.id);
+    if (foldCase(stored.name) == foldCase(tracker.name))
+        return {};
+    TRY_ASSIGN(const auto all, trackers());
+    if (std::ranges::any_of(all.named(tracker.name),
+                            [&tracker](const Tracker &other) { return other.id != tracker.id; }))
+        return Error{ErrorKind::InvalidArgument, u"another tracker has this name"_s, duplicateTrackerName};
+    return {};
 }
 
 Result<void> EntryStore::saveTracker(const Tracker &tracker, QDate targetStart)
 {
-    // Reading all trackers is unnecessary for most changes.
-    const QString storedName =
-        tracker.record ? tracker.record->fields.get<QString>(u"name"_s) : Tracker::forKey(tracker.key).name;
-    if (!tracker.isInUse() || foldTrackerKey(storedName) != foldTrackerKey(tracker.name)) {
-        TRY_ASSIGN(const auto all, trackers());
-        if (std::ranges::any_of(all.named(tracker.name),
-                                [&tracker](const Tracker &other) { return other.id() != tracker.id(); }))
-            return Error{ErrorKind::InvalidArgument, u"another tracker has this name"_s,
-                         duplicateTrackerName};
-    }
+    TRY(checkName(tracker));
     TRY(tracker.checkEdit());
-    Tracker listed = tracker;
-    listed.isHidden = tracker.isHidden && tracker.mergedInto; // Only the user's answer ends a merge.
-    return apply(tracker.isInUse() ? MutationKind::Edit : MutationKind::Add, listed.toChanges(targetStart));
+    return apply(tracker.isInUse() ? MutationKind::Edit : MutationKind::Add, tracker.toChanges(targetStart));
 }
 
-Result<void> EntryStore::saveTrackerSettings(const Tracker &original, const Tracker &edited)
+Result<void> EntryStore::archiveTracker(Tracker tracker)
 {
-    return apply(MutationKind::Edit, edited.settingChanges(&original));
+    TRY_ASSIGN(const QDate day, today());
+    tracker.setState(TrackerState::Archived, day);
+    return apply(MutationKind::Edit, tracker.toChanges());
 }
 
-Result<QString> EntryStore::correctUnits(const Tracker &edited)
+Result<void> EntryStore::restoreTracker(Tracker tracker)
 {
-    TRY_ASSIGN(const auto all, trackers());
-    const Tracker stored = all.forKey(edited.key);
-    Tracker corrected = edited;
-    QList<TrackerField> relabeledFields;
-    bool isReplaced = false;
-    for (TrackerField &field : corrected.fields) {
-        const TrackerField *old = stored.field(field.key);
-        if (!old || old->unit == field.unit || old->storedUnit.isEmpty())
+    TRY_ASSIGN(const QDate day, today());
+    tracker.setState(TrackerState::Active, day);
+    return apply(MutationKind::Edit, tracker.toChanges());
+}
+
+// --- Recurring entries -------------------------------------------------------------------------------------
+
+Result<void> EntryStore::saveRecurrence(Tracker tracker, Recurrence rule)
+{
+    TRY_ASSIGN(const QDate day, today());
+    const auto previous = std::ranges::find(tracker.recurrences, rule.id, &Recurrence::id);
+    const bool isNew = previous == tracker.recurrences.end();
+    // A rule can be ended even if its values no longer fit the tracker.
+    if (EntryFields &entry = rule.terms.last().entry; isNew || entry != previous->terms.constLast().entry) {
+        entry.recordedAt = day;
+        TRY_ASSIGN(const CheckedEntry checked, checkEntry(entry, tracker));
+        entry = checked.fields();
+    }
+    if (isNew) {
+        tracker.recurrences += rule;
+    } else {
+        TRY_ASSIGN(const auto settled, settledPeriods(*this, rule.id));
+        keepPeriodsSettled(rule, *previous, settled, day);
+        *previous = rule;
+    }
+    if (!tracker.isActive() && tracker.inactiveSince.isNull())
+        tracker.inactiveSince = day;
+    return apply(MutationKind::Edit, tracker.toChanges());
+}
+
+Result<void> EntryStore::skipDueItems(const QList<DueItem> &items)
+{
+    TRY_ASSIGN(const auto stored, trackerRecords(*this));
+    QList<RecordChange> changes;
+    for (QList<Tracker> all = TrackerList(stored).all(); Tracker & tracker : all) {
+        if (tracker.recurrences.isEmpty())
             continue;
-        if (field.unit.isEmpty() || !field.accepts(field.unit)) {
-            field.storedUnit = field.unit;
-            isReplaced = true;
+        for (const DueItem &item : items) {
+            const auto rule =
+                std::ranges::find(tracker.recurrences, item.occurrence().ruleId, &Recurrence::id);
+            if (rule != tracker.recurrences.end())
+                rule->skip(daysToSkip(*rule, item));
         }
-        const auto correct = [&](std::optional<Quantity> &value, const std::optional<Quantity> &before) {
-            if (value == before || field.storedUnit == field.unit)
-                value = relabeled(value, field, field.unit);
-        };
-        correct(field.minimum, old->minimum);
-        correct(field.maximum, old->maximum);
-        if (field.goal && (field.goal == old->goal || field.storedUnit == field.unit))
-            field.goal->value = *relabeled(field.goal->value, field, field.unit);
-        for (Tariff &tariff : field.tariffs)
-            tariff.unit = field.unit;
-        if (field.key == stored.fields.first().key)
-            correct(corrected.defaultValue, stored.defaultValue);
-        for (Target &target : field.targetHistory)
-            target = {target.from, relabeled(target.minimum, field, field.unit),
-                      relabeled(target.maximum, field, field.unit), target.period, target.days};
-        relabeledFields += field;
+        changes += settingChanges(tracker, {});
     }
-    for (TrackerField &field : corrected.fields) { // The user may have edited the current target too.
-        const Target current{field.targetHistory.isEmpty() ? QDate() : field.targetHistory.takeLast().from,
-                             field.minimum, field.maximum, corrected.targetPeriod, corrected.targetDays};
-        field.targetHistory += current;
-    }
+    return apply(MutationKind::Edit, changes);
+}
 
-    const Tracker target = isReplaced ? newTracker(corrected, *handle().random) : corrected;
-    TRY(target.checkEdit());
-    Tracker withHistory = target;
-    withHistory.fields = corrected.fields;
-    withHistory.recurrences = stored.recurrences;
-    for (Recurrence &rule : withHistory.recurrences) {
-        for (Recurrence::Term &term : rule.terms) {
-            term.entry.trackerKey = target.key;
-            for (const TrackerField &field : std::as_const(relabeledFields))
-                TRY(relabel(term.entry, stored, target, field, field.unit));
-        }
+Result<void> EntryStore::useSimilarEntries(const QList<DueItem> &items)
+{
+    QList<RecordChange> changes;
+    for (const DueItem &item : items) {
+        if (!item.similar)
+            continue;
+        EntryFields settling = item.similar->fields;
+        settling.occurrence = item.entry.occurrence;
+        changes.append({item.similar->id, item.similar->fields, settling, entryCollection().name});
     }
-    Tracker previous = isReplaced ? Tracker{.key = target.key} : stored;
-    previous.recurrences = stored.recurrences;
-    QList<RecordChange> changes{target.toChanges().constFirst()};
-    changes += withHistory.settingChanges(&previous);
-    if (isReplaced)
-        changes += mergedTracker(TrackerMapping::identity(stored, target)).toChanges();
-    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = edited.key}, oldestFirst));
+    return apply(MutationKind::Edit, changes);
+}
+
+// --- Actions on many entries -------------------------------------------------------------------------------
+// Each edit tests the tracker of its entry, because another device can move the entry meanwhile.
+
+Result<void> EntryStore::correctUnits(Tracker edited, const QList<UnitCorrection> &corrections,
+                                      const std::optional<QList<RecordId>> &ids, QDate targetStart)
+{
+    for (const UnitCorrection &correction : corrections)
+        TRY(correction.applyTo(edited));
+    TRY(checkName(edited));
+    TRY_ASSIGN(auto lastChanges, changesToSave(edited));
+    if (!lastChanges.isEmpty())
+        lastChanges = edited.toChanges(targetStart);
+    TRY_ASSIGN(const auto listed,
+               ids ? Result<QList<RecordId>>(*ids) : entryIds({.trackerId = edited.id}, oldestFirst));
     const auto correct = [&](EntryFields &entry) -> Result<void> {
-        if (!isInTracker(entry, stored))
+        if (entry.trackerId != edited.id)
             return {};
-        entry.trackerKey = isReplaced ? target.key : entry.trackerKey;
-        for (const TrackerField &field : std::as_const(relabeledFields))
-            TRY(relabel(entry, stored, target, field, field.unit));
+        for (const UnitCorrection &correction : corrections)
+            TRY(correction.applyTo(entry, *edited.field(correction.fieldKey)));
         return {};
     };
-    // A tracker keeps its unit until its last entry is corrected, so that an interrupted correction can be
-    // repeated. A new tracker must exist before its entries.
-    TRY(isReplaced ? checkAndEditEntries(changes, ids, correct)
-                   : checkAndEditEntries({}, ids, correct, changes));
-    return target.key;
+    // A field keeps its unit until its last entry is corrected, so that the same steps finish an interrupted
+    // correction.
+    return checkAndEditEntries({}, listed, correct, lastChanges);
 }
 
-Result<void> EntryStore::correctUnit(const QList<RecordId> &ids, const Tracker &tracker,
-                                     const QString &fieldKey, const QString &unit)
+Result<QMap<QString, qint64>> EntryStore::unitCounts(const RecordId &trackerId, const QString &fieldKey) const
 {
-    const TrackerField *field = tracker.field(fieldKey);
-    if (!field || field->storageUnit().isEmpty() || !field->accepts(unit))
-        return Error{ErrorKind::InvalidValue, u"the field cannot convert %1"_s.arg(unit)};
-    return checkAndEditEntries({}, ids, [&](EntryFields &entry) {
-        return isInTracker(entry, tracker) ? relabel(entry, tracker, tracker, *field, unit) : Result<void>();
-    });
+    TRY_ASSIGN(auto rows, cursor(EntryFilter{.trackerId = trackerId}.toQuery(), {u"values"_s}));
+    for (QMap<QString, qint64> counts;;) {
+        TRY(progress().check());
+        TRY_ASSIGN(const bool hasRow, rows.next());
+        if (!hasRow)
+            return counts;
+        if (const auto value = decodeQuantity(membersOf(rows.value(0)).value(fieldKey)))
+            ++counts[canonicalUnit(value->unit)];
+    }
 }
 
-Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping, const QList<RecordId> &duplicates)
+Result<void> EntryStore::combineFields(const Tracker &tracker, const QString &fromKey, const QString &toKey)
+{
+    TRY_ASSIGN(const Tracker combined, withCombinedFields(tracker, fromKey, toKey));
+    TRY_ASSIGN(const auto ids, entryIds({.trackerId = tracker.id}, oldestFirst));
+    const auto combine = [&](EntryFields &entry) {
+        return entry.trackerId == tracker.id ? combineValues(entry, fromKey, toKey) : Result<void>();
+    };
+    return checkAndEditEntries({}, ids, combine, combined.toChanges());
+}
+
+Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping, const MergeAnswers &answers,
+                                      const QList<RecordId> &duplicates)
 {
     TRY(mapping.check());
     TrackerMapping complete = mapping.completed(*handle().random);
+    if (const auto open = TrackerMerge::of(complete, answers).openQuestions; !open.isEmpty())
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"the trackers differ in \"%1\"; choose the setting to keep"_s.arg(open.first().subject)};
+    TRY_ASSIGN(const QDate day, today());
     // Another device may have merged the trackers in the opposite direction.
-    complete.target.isHidden = false;
-    TRY_ASSIGN(auto changes, changesToSave(complete.target));
-    if (!mapping.source.key.isEmpty() || mapping.source.record) {
-        Tracker source = mergedTracker(complete);
-        if (source.key.isEmpty()) // A later entry without a tracker has nothing to do with the target.
-            source.mergedInto.reset();
-        changes += source.toChanges();
+    if (complete.target.isRemoved() || complete.source.isActive()) {
+        TRY_ASSIGN(complete.target, reactivated(*this, complete.target, day));
     }
-    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = mapping.source.key}, oldestFirst));
+    if (!complete.source.isMerged()) // Its rules skip the time in which it was not active.
+        complete.source.setState(TrackerState::Active, day);
+    TrackerMerge merge = TrackerMerge::of(complete, answers);
+    for (const auto &[kept, dropped] : merge.droppedRules.asKeyValueRange()) {
+        TRY_ASSIGN(const auto settled, settledPeriods(*this, dropped));
+        for (const QString &period : settled)
+            std::ranges::find(merge.target.recurrences, kept, &Recurrence::id)
+                ->skip(daysOf({dropped, period}));
+    }
+    TRY_ASSIGN(auto changes, changesToSave(merge.target));
+    changes += mergedSourceChanges(complete);
+    TRY_ASSIGN(const auto ids, entryIds({.trackerId = mapping.source.id}, oldestFirst));
     for (const RecordId &id : duplicates)
         changes.append({id, Fields(), std::nullopt, entryCollection().name});
     return editEntries(changes, ids, [&complete](EntryFields &entry) -> Result<void> {
-        if (const auto moved = complete.apply(entry); moved && isInTracker(entry, complete.source))
+        if (const auto moved = complete.apply(entry); moved && entry.trackerId == complete.source.id)
             entry = *moved;
         return {};
     });
 }
 
-Result<QList<RecordId>> EntryStore::importedDuplicates(const TrackerMapping &mapping) const
+Result<QList<RecordId>> EntryStore::findDuplicates(const TrackerMapping &mapping) const
 {
     TRY_ASSIGN(const TrackerList all, trackers());
-    TRY_ASSIGN(auto sourceIds, entryIds({.trackerKey = mapping.source.key}));
-    TRY_ASSIGN(const auto targetIds, entryIds({.trackerKey = mapping.target.key}));
-    sourceIds.removeIf([](const RecordId &id) { return !id.isDerived(); });
-    QSet<RecordId> unpaired(targetIds.begin(), targetIds.end());
+    TRY_ASSIGN(const auto sourceRows, entriesByRow(*this, mapping.source.id));
+    TRY_ASSIGN(auto targetRows, entriesByRow(*this, mapping.target.id));
     const TrackerMapping complete = mapping.completed();
-    QList<RecordId> duplicates;
-    for (const QStringList sources = all.originsOf(mapping.source.key); const QString &from : sources) {
-        for (const QStringList targets = all.originsOf(mapping.target.key); const QString &to : targets) {
+    TRY_ASSIGN(QList<RecordId> duplicates, recurringDuplicates(*this, complete));
+    for (const auto sources = all.originsOf(mapping.source.id); const RecordId &from : sources) {
+        for (const auto targets = all.originsOf(mapping.target.id); const RecordId &to : targets) {
             const IdScope fromScope(from);
             const IdScope toScope(to);
-            for (const RecordId &id : std::as_const(sourceIds)) {
-                const RecordId twin = toScope.apply(fromScope.apply(id));
-                if (!unpaired.remove(twin))
+            for (const auto &[row, id] : sourceRows.asKeyValueRange()) {
+                const RecordId twinRow = toScope.apply(fromScope.apply(row));
+                const RecordId twin = targetRows.take(twinRow);
+                // A typed entry that is paired with its row is never the copy.
+                const RecordId copy =
+                    std::max(id == row ? id : RecordId(), twin == twinRow ? twin : RecordId());
+                if (twin.isNull() || copy.isNull())
                     continue;
                 TRY(progress().check());
-                const RecordId copy = std::max(id, twin);
                 TRY_ASSIGN(bool losesEdit, isEdited(copy));
                 if (losesEdit) { // An earlier merge may only have moved the copy.
                     TRY_ASSIGN(const auto pair, readEntries(*this, {id, twin}));
@@ -345,14 +530,15 @@ Result<bool> EntryStore::isEdited(const RecordId &id) const
 
 Result<void> EntryStore::deleteTracker(const Tracker &tracker)
 {
-    TRY_ASSIGN(const auto ids, entryIds({.trackerKey = tracker.key}, oldestFirst));
-    Tracker hidden = tracker;
-    hidden.isHidden = true;
+    TRY_ASSIGN(const auto ids, entryIds({.trackerId = tracker.id}, oldestFirst));
+    TRY_ASSIGN(const QDate day, today());
+    Tracker deleted = tracker;
+    deleted.setState(TrackerState::Deleted, day);
     // A tracker without a record disappears with its entries.
-    const auto changes = tracker.record ? hidden.toChanges() : QList<RecordChange>();
+    const auto changes = tracker.record ? deleted.toChanges() : QList<RecordChange>();
     return applyInBatches(MutationKind::Delete, changes, ids, [&tracker](const Record &record) {
-        return isInTracker(EntryFields::from(record.fields), tracker) ? std::nullopt
-                                                                      : std::optional(record.fields);
+        return EntryFields::from(record.fields).trackerId == tracker.id ? std::nullopt
+                                                                        : std::optional(record.fields);
     });
 }
 
@@ -361,7 +547,7 @@ Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const QList<Tra
     if (mappings.isEmpty())
         return {};
     Tracker target = mappings.first().target;
-    QHash<QString, TrackerMapping> bySource;
+    QHash<RecordId, TrackerMapping> bySource;
     QList<RecordChange> changes;
     for (const TrackerMapping &answeredMapping : mappings) {
         TrackerMapping mapping = answeredMapping;
@@ -372,102 +558,43 @@ Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const QList<Tra
                 field.spendingSign = answered->spendingSign;
         }
         mapping.target = target;
-        target =
-            bySource.insert(foldTrackerKey(mapping.source.key), mapping.completed(*handle().random))->target;
+        target = bySource.insert(mapping.source.id, mapping.completed(*handle().random))->target;
         TRY_ASSIGN(const auto answers, changesToSave(mapping.source));
         changes += answers;
     }
     TRY_ASSIGN(const auto targetChanges, changesToSave(target));
     return checkAndEditEntries(targetChanges + changes, ids, [&bySource](EntryFields &entry) -> Result<void> {
-        if (const auto mapping = bySource.constFind(foldTrackerKey(entry.trackerKey));
-            mapping != bySource.cend()) {
+        if (const auto mapping = bySource.constFind(entry.trackerId); mapping != bySource.cend()) {
             TRY_ASSIGN(entry, mapping->apply(entry));
         }
         return {};
     });
 }
 
-Result<void> EntryStore::separateTracker(const RecordId &id)
+bool EntryStore::lacksSystemSettings(const TrackerList &trackers, const AccountSettings &settings) const
 {
-    return transaction([&]() -> Result<void> {
-        TRY_ASSIGN(const Record conflicting, record(id));
-        TRY_ASSIGN(const Tracker local, Tracker::from(conflicting.fields));
-        const Tracker separate = newTracker(local, *handle().random);
-        TRY_ASSIGN(const auto all, entries({.trackerKey = local.key}));
-        QList<RecordChange> changes = separate.toChanges();
-        for (const Entry &entry : all) {
-            TRY(progress().check());
-            TRY_ASSIGN(const bool isOwn, entry.server ? isCreatedHere(entry.id) : Result<bool>(true));
-            if (isOwn)
-                changes.append({entry.id, entry.fields, Fields(entry.fields).set(u"category"_s, separate.key),
-                                entryCollection().name});
-        }
-        TRY(apply(MutationKind::Edit, changes));
-        return resolve(conflicting, KeptVersion::Remote);
-    });
+    const auto hasRecord = [](const Tracker &tracker) { return tracker.record.has_value(); };
+    return !account().isLocalOnly() && !settings.automaticWeekStart &&
+           std::ranges::any_of(trackers.listed(), hasRecord);
 }
 
-bool EntryStore::needsMaintenance(const TrackerList &trackers, const AccountSettings &settings) const
+Result<bool> EntryStore::shareSystemSettings()
 {
-    return !account().isLocalOnly() &&
-           std::ranges::any_of(trackers.listed(), [&settings](const Tracker &tracker) {
-               return (tracker.record && !settings.automaticWeekStart) || isInConflict(tracker) ||
-                      lacksStoredUnits(tracker);
-           });
-}
-
-/// Resolves a conflict between two independent creations of the record \p id if the user need not decide.
-Result<bool> EntryStore::settleConflict(const RecordId &id)
-{
-    TRY_ASSIGN(const RecordDetails stored, details(id));
-    const auto conflict = findConflict(stored);
-    if (!conflict || !conflict->local || !conflict->remote)
-        return false;
-    const auto local = Tracker::from(*conflict->local);
-    const auto remote = Tracker::from(*conflict->remote);
-    if (!local || !remote)
-        TRY(resolve(stored.record, KeptVersion::Remote));
-    else if (withStoredUnits(*conflict->local) == withStoredUnits(*conflict->remote))
-        TRY(resolveConflict({id, conflict->serverVersion, withStoredUnits(*conflict->local), {}}));
-    else if (canSeparate(*conflict) ? local->contradicts(*remote)
-                                    : haveChosenOtherUnits(*conflict, *local, *remote))
-        TRY(separateTracker(id));
-    else
-        return false;
-    return true;
-}
-
-Result<bool> EntryStore::maintainDefinitions()
-{
+    const RecordChange automatic = AccountSettings::automaticChange();
+    if (const auto setting = record(automatic.id); setting && setting->sync.state == SyncState::Conflict) {
+        TRY(resolve(*setting, KeptVersion::Remote)); // No user has chosen either side.
+        return true;
+    }
     TRY_ASSIGN(const TrackerList all, trackers());
     TRY_ASSIGN(const AccountSettings stored, settings());
-    const RecordChange automatic = AccountSettings::automaticChange();
-    QList<RecordId> conflicts;
-    if (const auto setting = record(automatic.id); setting && setting->sync.state == SyncState::Conflict)
-        conflicts += automatic.id;
-    QList<RecordChange> changes;
-    for (const Tracker &tracker : needsMaintenance(all, stored) ? all.listed() : QList<Tracker>()) {
-        if (isInConflict(tracker))
-            conflicts += tracker.id();
-        else if (tracker.record && lacksStoredUnits(tracker))
-            changes.append({tracker.id(), tracker.record->fields, withStoredUnits(tracker.record->fields),
-                            trackerCollection().name});
-    }
-    if (needsMaintenance(all, stored) && !stored.automaticWeekStart)
-        changes += automatic;
-    bool isChanged = !changes.isEmpty();
-    if (isChanged) {
-        UndoHistory history = takeUndoHistory();
-        const Result<void> applied = apply(MutationKind::Edit, changes);
-        takeUndoHistory();
-        restoreUndoHistory(std::move(history));
-        TRY(applied);
-    }
-    for (const RecordId &id : std::as_const(conflicts)) {
-        TRY_ASSIGN(const bool isSettled, settleConflict(id));
-        isChanged = isChanged || isSettled;
-    }
-    return isChanged;
+    if (!lacksSystemSettings(all, stored))
+        return false;
+    UndoHistory history = takeUndoHistory();
+    const Result<void> applied = apply(MutationKind::Edit, {automatic});
+    takeUndoHistory();
+    restoreUndoHistory(std::move(history));
+    TRY(applied);
+    return true;
 }
 
 Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &label)
@@ -484,26 +611,27 @@ Result<void> EntryStore::setPaymentKind(const QList<RecordId> &ids, Tracker trac
     if (!spending)
         return Error{ErrorKind::InvalidArgument, u"the tracker has no field for money"_s};
     if (spending->spendingSign == 0 && spending == tracker.fields.constData()) {
-        TRY_ASSIGN(tracker.fields.first().spendingSign, usualSign(tracker.key, ids));
+        TRY_ASSIGN(tracker.fields.first().spendingSign, usualSign(tracker, ids));
     }
     if (kind == PaymentKind::Income)
         tracker = withIncomeField(tracker);
     TRY_ASSIGN(const auto changes, changesToSave(tracker));
     return editEntries(changes, ids, [&](EntryFields &entry) {
-        if (isInTracker(entry, tracker))
+        if (entry.trackerId == tracker.id)
             entry = withPaymentKind(tracker, entry, kind);
         return Result<void>();
     });
 }
 
-Result<int> EntryStore::usualSign(const QString &trackerKey, const QList<RecordId> &excludedIds) const
+Result<int> EntryStore::usualSign(const Tracker &tracker, const QList<RecordId> &excludedIds) const
 {
     constexpr int sampleSize = 200;
-    TRY_ASSIGN(const auto recent, entries({.trackerKey = trackerKey}, {}, sampleSize));
+    TRY_ASSIGN(const auto recent, entries({.trackerId = tracker.id}, {}, sampleSize));
     int balance = 0;
     for (const Entry &entry : recent) {
-        if (entry.fields.value && !excludedIds.contains(entry.id))
-            balance += int(entry.fields.value > Decimal()) - int(entry.fields.value < Decimal());
+        const Decimal number = entry.fields.values.value(tracker.fields.first().key).number;
+        if (!excludedIds.contains(entry.id))
+            balance += int(number > Decimal()) - int(number < Decimal());
     }
     return std::clamp(balance, -1, 1);
 }
@@ -536,12 +664,9 @@ Result<void> EntryStore::checkAndEditEntries(const QList<RecordChange> &changes,
     return editEntries(changes, ids, edit, lastChanges);
 }
 
-/// Ignores other spellings of \p key, because it runs in the GUI thread and finding them reads all
-/// categories.
-Result<QStringList> recentLabels(const RecordReader &reader, const QString &key, int limit)
+Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &trackerId, int limit)
 {
-    const Query recent =
-        EntryFilter().toQuery().where(u"category"_s, Query::Equal, key).limit(maxRecentEntries);
+    const Query recent = EntryFilter{.trackerId = trackerId}.toQuery().limit(maxRecentEntries);
     TRY_ASSIGN(auto rows, reader.cursor(recent, {u"label"_s}));
     QMap<QString, int> counts;
     for (;;) {
@@ -558,21 +683,19 @@ Result<QStringList> recentLabels(const RecordReader &reader, const QString &key,
     return used.mid(0, limit);
 }
 
-Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, const EntryTime &time,
                                                     const RecordId &excludedId) const
 {
     constexpr int pageSize = 64;
     const auto nearest = [&](Qt::SortOrder direction) -> Result<QList<Entry>> {
         const bool isEarlier = direction == Qt::DescendingOrder;
-        // The filter compares dates, which depend on the UTC offset of each entry.
-        EntryFilter filter{.trackerKey = tracker.key};
-        (isEarlier ? filter.to : filter.from) = entryDay(time, 0).addDays(isEarlier ? 2 : -2);
+        EntryFilter filter{.trackerId = tracker.id};
+        (isEarlier ? filter.to : filter.from) = time.date();
         for (int limit = pageSize;; limit *= 2) {
             TRY_ASSIGN(auto found, entries(filter, {.direction = direction}, limit));
             const bool isComplete = found.size() < limit;
             found.removeIf([&](const Entry &other) {
-                return other.id == excludedId ||
-                       (other.fields.recordedAt.instant <= time.instant) != isEarlier;
+                return other.id == excludedId || (time < other.fields.recordedAt) == isEarlier;
             });
             if (isComplete || found.size() >= pageSize / 2)
                 return found;
@@ -580,7 +703,8 @@ Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, cons
     };
     TRY_ASSIGN(const auto earlier, nearest(Qt::DescendingOrder));
     const Instant now = handle().clock->now();
-    if (std::ranges::none_of(tracker.fields, [&tracker](const TrackerField &field) {
+    if (!tracker.spendingField() &&
+        std::ranges::none_of(tracker.fields, [&tracker](const TrackerField &field) {
             return tracker.aggregationOf(field) == TrackerKind::Meter;
         }))
         return AdjacentEntries{earlier, {}, now};
@@ -603,13 +727,19 @@ Result<void> EntryStore::saveSettings(const AccountSettings &settings)
 Result<QList<Record>> trackerRecords(const RecordReader &reader)
 {
     TRY_ASSIGN(const auto trackers, reader.records(trackerCollection().name));
-    TRY_ASSIGN(const auto targets, reader.records(trackerSettingCollection().name));
-    return trackers + targets;
+    TRY_ASSIGN(const auto settings, reader.records(trackerSettingCollection().name));
+    TRY_ASSIGN(const auto rules, reader.records(recurrenceCollection().name));
+    return trackers + settings + rules;
 }
 
-Result<QMap<QString, Instant>> trackerKeysInUse(const RecordReader &reader)
+Result<QList<EntryFields>> latestEntries(const RecordReader &reader)
 {
-    return reader.latestTimes(entryCollection().name, u"category"_s, EntryOrder::timeField);
+    TRY_ASSIGN(const auto records,
+               reader.lastOfEachGroup(entryCollection().name, u"tracker"_s, sortKeyField));
+    QList<EntryFields> entries;
+    for (const Record &record : records)
+        entries += EntryFields::from(record.fields);
+    return entries;
 }
 
 } // namespace daybook

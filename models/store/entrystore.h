@@ -1,12 +1,14 @@
 #pragma once
 
-#include "models/entry/entryfilter.h"
-#include "models/statistics/payment.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/calendar.h"
+#include "models/tracker/checkedentry.h"
+#include "models/tracker/dueitem.h"
+#include "models/tracker/entryfilter.h"
+#include "models/tracker/payment.h"
 #include "models/tracker/trackerlist.h"
-#include "models/tracker/trackermapping.h"
-#include "models/tracker/unusualvalue.h"
+#include "models/tracker/trackermerge.h"
+#include "models/tracker/unitcorrection.h"
 
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/RecordStore>
@@ -18,6 +20,8 @@
 namespace daybook {
 
 /// A RecordStore for daybookSchema() that adds typed access to entries, and their queries.
+///
+/// It hides the functions that write arbitrary fields, so that a user's input must pass checkEntry().
 class EntryStore final : public RecordStore
 {
     Q_OBJECT
@@ -26,14 +30,27 @@ public:
     /// Opens the database like RecordStore::open(). Its schema must contain the collection `entries`.
     static Result<std::unique_ptr<EntryStore>> open(const DatabaseHandle &database);
 
-    /// Adds an entry and returns its id. See RecordStore::create(). If \p tracker is new or edited, it is
-    /// saved in the same transaction.
-    Result<RecordId> addEntry(const EntryFields &fields, const std::optional<Tracker> &tracker = {});
-    /// Adds all \p entries or none, as one undo step.
-    Result<void> addEntries(const QList<EntryFields> &entries);
+    RecordId newId() const;      ///< for a Recurrence; uses the clock and the random numbers of the store
+    Result<QDate> today() const; ///< according to the clock of the store and the settings of the account
 
-    /// Applies \p edit, and saves \p tracker like addEntry().
-    Result<void> editEntry(const RecordEdit &edit, const std::optional<Tracker> &tracker);
+    /// Adds \p entry and returns its id. See RecordStore::create(). If \p tracker is new or edited, it is
+    /// saved in the same transaction.
+    ///
+    /// The entry of a DueItem gets its Occurrence::entryId(). Fails with Stale if the period is settled
+    /// already.
+    Result<RecordId> addEntry(const CheckedEntry &entry, const std::optional<Tracker> &tracker = {});
+    /// Adds all \p entries or none, as one undo step.
+    Result<void> addEntries(const QList<CheckedEntry> &entries);
+    /// Changes \p original, the state that the user has edited, to \p edited; see RecordStore::update().
+    /// Saves \p tracker like addEntry().
+    Result<void> editEntry(const Entry &original, const CheckedEntry &edited,
+                           const std::optional<Tracker> &tracker = {});
+    /// Changes \p current to the earlier \p revision, which is not checked again.
+    Result<void> restoreRevision(const Record &current, const Revision &revision);
+    /// Works like RecordStore::undoDeletions(), and also restores the deleted trackers of the entries.
+    Result<void> restoreEntries(const QList<RecordId> &ids);
+    /// Records that the user keeps the unlikely values of the entries \p ids, as one undo step.
+    Result<void> confirmEntries(const QList<RecordId> &ids);
     Result<Entry> entry(const RecordId &id) const; ///< includes entries whose deletion is pending
 
     /// Returns the ids of the first \p limit entries that match \p filter.
@@ -45,66 +62,78 @@ public:
 
     /// Returns the trackers that have a record or entries. The cost is proportional to their number.
     Result<TrackerList> trackers() const;
-    /// Saves \p tracker, which must come from trackers() or newTracker(). Changes that another device made to
-    /// other members meanwhile are kept. A changed target applies from \p targetStart, or for all time if
-    /// that is null.
+    /// Saves \p tracker with its settings and rules, as one undo step. It must come from trackers() or
+    /// newTracker(). Changes that another device made to other members meanwhile are kept. A changed target
+    /// applies from \p targetStart, or for all time if that is null.
     ///
     /// Fails with InvalidArgument if the definition is invalid. The code is duplicateTrackerName if the
     /// tracker takes the name of another listed tracker.
     Result<void> saveTracker(const Tracker &tracker, QDate targetStart = {});
-    /// Saves the tariffs, skipped days and recurrences in which \p edited differs from \p original, which
-    /// must come from trackers(), as one undo step.
-    Result<void> saveTrackerSettings(const Tracker &original, const Tracker &edited);
+    /// Archives \p tracker, or makes an archived, deleted or merged tracker active again; see
+    /// Tracker::setState().
+    Result<void> archiveTracker(Tracker tracker);
+    Result<void> restoreTracker(Tracker tracker); ///< see archiveTracker()
 
-    /// Saves \p edited, and declares that the numbers in its entries, targets and default value were meant in
-    /// the display units that it changes: 80 kg becomes 80 lb. It is one undo step.
+    /// Adds \p rule to \p tracker, or replaces the rule with its id. Another schedule reopens no settled
+    /// period. Fails like checkEntry() for the last term.
+    Result<void> saveRecurrence(Tracker tracker, Recurrence rule);
+    /// Settles \p items without entries, as one undo step.
+    Result<void> skipDueItems(const QList<DueItem> &items);
+    /// Settles each of \p items with its DueItem::similar entry, as one undo step. Ignores the items without
+    /// one.
+    Result<void> useSimilarEntries(const QList<DueItem> &items);
+
+    /// Applies \p corrections to the entries of \p edited, or only to \p ids, and to its settings. Then saves
+    /// \p edited like saveTracker(). It is one undo step, and repeating it after an interruption finishes it.
     ///
-    /// If such a unit cannot be converted, a new tracker replaces \p edited, because entries that arrive
-    /// later must keep their unit. \returns the key of the tracker that has the entries.
-    Result<QString> correctUnits(const Tracker &edited);
-    /// Declares that the entries \p ids of \p tracker have their numbers for \p fieldKey in \p unit, as one
-    /// undo step. Fails with InvalidValue if the field cannot convert \p unit.
-    Result<void> correctUnit(const QList<RecordId> &ids, const Tracker &tracker, const QString &fieldKey,
-                             const QString &unit);
-    /// Moves the entries of the source of \p mapping to its target, and records that in the source, as one
-    /// undo step. Entries that TrackerMapping::apply() rejects stay in the source. Fails like
-    /// TrackerMapping::check(). The entries \p duplicates, from importedDuplicates(), are deleted instead.
-    Result<void> mergeTracker(const TrackerMapping &mapping, const QList<RecordId> &duplicates = {});
-    /// Returns one copy of each row that was imported into both trackers of \p mapping, unless deleting it
-    /// would lose an edit. The choice does not depend on the direction, so opposite merges cannot delete both
-    /// copies.
-    Result<QList<RecordId>> importedDuplicates(const TrackerMapping &mapping) const;
+    /// The caller sets TrackerField::unit. Fails with InvalidValue unless that unit accepts
+    /// UnitCorrection::to.
+    Result<void> correctUnits(Tracker edited, const QList<UnitCorrection> &corrections,
+                              const std::optional<QList<RecordId>> &ids = {}, QDate targetStart = {});
+    /// Counts the entries of the tracker \p trackerId by the unit of their value for \p fieldKey. Reads all
+    /// of them.
+    Result<QMap<QString, qint64>> unitCounts(const RecordId &trackerId, const QString &fieldKey) const;
+    /// Applies withCombinedFields() to \p tracker and combineValues() to its entries, as one undo step.
+    /// Changes nothing if one of them fails.
+    Result<void> combineFields(const Tracker &tracker, const QString &fromKey, const QString &toKey);
+    /// Moves the entries, settings and rules of the source of \p mapping to its target, and records that in
+    /// the source, as one undo step. Entries that TrackerMapping::apply() rejects stay in the source. The
+    /// entries \p duplicates, from findDuplicates(), are deleted instead.
+    ///
+    /// Fails like TrackerMapping::check(), and with InvalidArgument if \p answers leaves
+    /// TrackerMerge::openQuestions.
+    Result<void> mergeTracker(const TrackerMapping &mapping, const MergeAnswers &answers = {},
+                              const QList<RecordId> &duplicates = {});
+    /// Returns one copy of each imported row and recurring entry that both trackers of \p mapping have,
+    /// unless deleting it would lose an edit. The choice does not depend on the direction, so opposite merges
+    /// cannot delete both copies.
+    Result<QList<RecordId>> findDuplicates(const TrackerMapping &mapping) const;
     /// Returns true if the record \p id has changed since its creation, on any device.
     Result<bool> isEdited(const RecordId &id) const;
-    /// Deletes the entries of \p tracker and hides it, as one undo step.
+    /// Deletes the entries of \p tracker and marks it as deleted, as one undo step.
     Result<void> deleteTracker(const Tracker &tracker);
     /// Moves those of the entries \p ids that belong to a source of \p mappings to their common target, as
     /// one undo step. Fails like TrackerMapping::check() and TrackerMapping::apply(), and then changes
     /// nothing.
     Result<void> moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
-    /// Resolves the conflict of the tracker record \p id, which two devices have created independently, by
-    /// keeping both. A new tracker gets the local definition and the entries that originate from this device.
-    Result<void> separateTracker(const RecordId &id);
 
-    /// Returns true if maintainDefinitions() may have work to do in an account with \p trackers and
-    /// \p settings.
-    bool needsMaintenance(const TrackerList &trackers, const AccountSettings &settings) const;
-    /// Makes the changes that keep values unambiguous among the devices of an account, without an undo step.
-    /// See "Maintenance" in trackers.md. Call it before a sync, and after trackers have changed.
-    /// \returns true if it has changed a record.
-    Result<bool> maintainDefinitions();
+    /// Returns true if an account with \p trackers and \p settings needs shareSystemSettings().
+    bool lacksSystemSettings(const TrackerList &trackers, const AccountSettings &settings) const;
+    /// Stores the week start and time zone of this system for all devices, unless the account has them. It is
+    /// no undo step. Call it before a sync. \returns true if it has changed a record.
+    Result<bool> shareSystemSettings();
 
     /// Sets the label of the entries \p ids as one undo step. An empty \p label removes it.
     Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
     /// Applies withPaymentKind() to those entries \p ids that belong to \p tracker, as one undo step. Adds
     /// the field for income if it is needed, and sets an unknown sign of spending to the usualSign().
     Result<void> setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind);
-    /// Returns the sign of most recent values in the first field of the tracker \p trackerKey, or 0. Ignores
+    /// Returns the sign of most recent values in the first field of \p tracker, or 0. Ignores
     /// the entries \p excludedIds.
-    Result<int> usualSign(const QString &trackerKey, const QList<RecordId> &excludedIds = {}) const;
-    /// Returns the entries of \p tracker that findUnusualValue() needs for an entry at \p time. Omits the
+    Result<int> usualSign(const Tracker &tracker, const QList<RecordId> &excludedIds = {}) const;
+    /// Returns the entries of \p tracker that checkEntry() needs for an entry at \p time. Omits the
     /// entry \p excludedId, which may be null.
-    Result<AdjacentEntries> adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+    Result<AdjacentEntries> adjacentEntries(const Tracker &tracker, const EntryTime &time,
                                             const RecordId &excludedId) const;
 
     Result<AccountSettings> settings() const;
@@ -112,7 +141,18 @@ public:
     Result<void> saveSettings(const AccountSettings &settings);
 
 private:
+    friend class ImportWriter; // Takes checked entries, and stores them under the ids of their rows.
+
     EntryStore() = default;
+
+    using RecordStore::apply;
+    using RecordStore::applyInBatches;
+    using RecordStore::create;
+    using RecordStore::insert;
+    using RecordStore::replayEdit;
+    using RecordStore::undoDeletion;
+    using RecordStore::undoDeletions;
+    using RecordStore::update;
 
     using EntryEdit = std::function<Result<void>(EntryFields &)>;
     Result<void> editEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
@@ -120,15 +160,15 @@ private:
     Result<void> checkAndEditEntries(const QList<RecordChange> &changes, const QList<RecordId> &ids,
                                      const EntryEdit &edit, const QList<RecordChange> &lastChanges = {});
     Result<QList<RecordChange>> changesToSave(const Tracker &tracker) const;
-    Result<bool> settleConflict(const RecordId &id);
+    Result<void> checkName(const Tracker &tracker) const;
+    Result<RecordId> insertEntry(const EntryFields &fields);
 };
 
-/// Returns the records of trackerCollection() and trackerSettingCollection(), as TrackerList needs them.
+/// Returns the records that TrackerList needs: those of trackers, their settings and their rules.
 Result<QList<Record>> trackerRecords(const RecordReader &reader);
-/// Returns up to \p limit labels of the newest entries of the tracker \p key, most frequent first.
-Result<QStringList> recentLabels(const RecordReader &reader, const QString &key, int limit);
-
-/// Returns every category that an entry has, including the empty one, with the time of its newest entry.
-Result<QMap<QString, Instant>> trackerKeysInUse(const RecordReader &reader);
+/// Returns the newest entry of each tracker. The cost is proportional to the number of trackers.
+Result<QList<EntryFields>> latestEntries(const RecordReader &reader);
+/// Returns up to \p limit labels of the newest entries of the tracker \p trackerId, most frequent first.
+Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &trackerId, int limit);
 
 } // namespace daybook

@@ -1,8 +1,10 @@
 #include "models/store/readingquery.h"
 
 #include "models/statistics/calculatedreadings.h"
+#include "models/store/dueitems.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
+#include "sync/core/textsearch.h"
 
 #include <algorithm>
 
@@ -12,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the trackers that get a summary. Trackers that the user has set up precede imported categories.
+/// Returns the trackers that get a summary.
 QList<Tracker> trackersToSummarize(const TrackerList &list)
 {
     const QList<Tracker> listed = list.listed();
@@ -20,10 +22,10 @@ QList<Tracker> trackersToSummarize(const TrackerList &list)
     for (const Tracker &tracker : listed)
         ranking.push_back(&tracker);
     const auto rank = [](const Tracker *tracker) {
-        return std::tuple(!tracker->isArchived, tracker->record.has_value(), tracker->latestEntryAt);
+        return std::tuple(!tracker->isArchived(), tracker->record.has_value(), tracker->latestEntryAt);
     };
     std::stable_sort(ranking.begin(), ranking.end(),
-                     [&rank](const Tracker *a, const Tracker *b) { return rank(a) > rank(b); });
+                     [&rank](const Tracker *a, const Tracker *b) { return rank(b) < rank(a); });
     QList<Tracker> selected;
     for (const Tracker *tracker : ranking) {
         if (selected.size() < TrackerOverview::maxSummaries || tracker->reminder)
@@ -32,13 +34,39 @@ QList<Tracker> trackersToSummarize(const TrackerList &list)
     return selected;
 }
 
-/// Groups \p trackerKeys by the result of foldTrackerKey().
-QHash<QString, QStringList> spellingsByTracker(const QMap<QString, Instant> &trackerKeys)
+Result<TrackerList> readTrackerList(const RecordReader &reader)
 {
-    QHash<QString, QStringList> spellings;
-    for (auto trackerKey = trackerKeys.keyBegin(); trackerKey != trackerKeys.keyEnd(); ++trackerKey)
-        spellings[foldTrackerKey(*trackerKey)].append(*trackerKey);
-    return spellings;
+    TRY_ASSIGN(const auto definitions, trackerRecords(reader));
+    TRY_ASSIGN(const auto latest, latestEntries(reader));
+    return TrackerList(definitions, latest);
+}
+
+/// A view hides fields, so it could not tell which of them are namesakes.
+Tracker withUniqueFieldNames(const Tracker &tracker)
+{
+    Tracker renamed = tracker;
+    for (TrackerField &field : renamed.fields)
+        field.name = tracker.uniqueNameOf(field);
+    return renamed;
+}
+
+/// Returns the sum of the due items of \p tracker in \p period, or 0 unless its \p view has a budget for that
+/// period.
+Result<Rational> readDueTotal(const RecordReader &reader, const Tracker &tracker, const Tracker &view,
+                              const Period &period)
+{
+    const TrackerField field = view.visibleFields().at(targetFieldIndex(view).value_or(0));
+    const bool hasBudget =
+        view.kind == TrackerKind::Amount && field.upperLimit() && !field.hasPositiveMinimum();
+    Rational total;
+    if (!hasBudget || period.unit != view.targetPeriod)
+        return total;
+    TRY_ASSIGN(const QList<DueItem> items, dueItems(reader, tracker, period.range.to));
+    for (const DueItem &item : items) {
+        if (!item.similar && period.range.contains(item.day()))
+            total = total + field.toDisplay(item.entry.value(field.key)).value_or(Rational());
+    }
+    return total;
 }
 
 /// Returns the notes to mark in the chart of \p statistics. See "Notes" in statistics.md.
@@ -49,20 +77,19 @@ Result<QList<EntryNote>> readNotes(const RecordReader &reader, const TrackerStat
     QList<EntryNote> notes;
     if (statistics.overall.count > maxEntries)
         return notes;
-    const EntryFilter filter{.trackerKey = statistics.tracker.key,
+    const EntryFilter filter{.trackerId = statistics.tracker.id,
                              .from = statistics.overall.range.from,
                              .to = statistics.overall.range.to,
                              .dayStartHour = statistics.calendar.dayStartHour()};
     Query query =
         filter.toQuery({.direction = Qt::AscendingOrder}).where(u"note"_s, Query::NotEqual, QString());
     if (statistics.tracker.spendingField()) // The note of a payment only describes that payment.
-        query = query.where(u"value"_s, Query::Equal, {});
+        query = query.where(u"values"_s, Query::Equal, {});
     TRY_ASSIGN(const QList<Record> records, reader.records(query.limit(maxNotes + 1)));
     for (const Record &record : records.size() > maxNotes ? QList<Record>() : records) {
         const EntryFields entry = EntryFields::from(record.fields);
-        const bool hasValues = entry.value || !entry.values.isEmpty();
-        const bool isFiltered =
-            statistics.label && foldTrackerKey(entry.label) != foldTrackerKey(*statistics.label);
+        const bool hasValues = !entry.values.isEmpty();
+        const bool isFiltered = statistics.label && foldCase(entry.label) != foldCase(*statistics.label);
         if (!hasValues || !(statistics.tracker.spendingField() || isFiltered))
             notes.append({entry.recordedAt, entry.note.simplified()});
     }
@@ -79,13 +106,9 @@ ReadingQuery::ReadingQuery(const RecordReader &reader, Progress progress)
 
 Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &request, Instant now) const
 {
-    TRY_ASSIGN(const auto definitions, trackerRecords(m_reader));
+    TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
-    TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(m_reader));
-    const QStringList spellings = spellingsByTracker(trackerKeys).value(foldTrackerKey(request.trackerKey));
-    Tracker tracker = TrackerList(definitions, trackerKeys).forKey(request.trackerKey);
-    for (TrackerField &field : tracker.fields)
-        field.unit = request.usesStoredUnits ? field.storedUnit : field.unit;
+    const Tracker tracker = withUniqueFieldNames(trackers.forId(request.trackerId));
     const auto compute = [&](const QString &fieldKey) -> Result<TrackerStatistics> {
         Tracker view = trackerView(tracker, fieldKey);
         const auto label = view.kind == TrackerKind::Meter ? std::nullopt : request.label;
@@ -96,7 +119,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
             }
         }
         const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
-        ReadingScanner scanner(m_reader, isCalculated ? CalculatedReadings::inputView(view) : view, spellings,
+        ReadingScanner scanner(m_reader, isCalculated ? CalculatedReadings::inputView(view) : view,
                                m_progress, label);
         std::optional<CalculatedReadings> results;
         ReadingSource *source = &scanner;
@@ -107,6 +130,8 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
                                      Calendar(AccountSettings::from(settingRecords)), now,
                                      request.bucketUnit));
         computed.label = label;
+        if (isCalculated && !Calculator(tracker, fieldKey).problem().isEmpty())
+            computed.omissions.append({Omission::Kind::Formula, fieldKey});
         return computed;
     };
     TRY_ASSIGN(TrackerStatistics statistics, compute(request.fieldKey));
@@ -115,30 +140,32 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
         TRY_ASSIGN(const TrackerStatistics other, compute(calculated.first().key));
         const FieldStatistics &values = other.overall.fields.first();
         statistics.calculated = isAveraged(other.tracker.kind) ? values.mean : values.total;
+        for (const Omission &omission : other.omissions) {
+            if (!statistics.omissions.contains(omission))
+                statistics.omissions += omission;
+        }
     }
-    for (const QString &spelling :
-         statistics.tracker.kind == TrackerKind::Meter ? QStringList() : spellings) {
+    if (statistics.tracker.kind != TrackerKind::Meter) {
         constexpr int maxLabels = 100;
-        TRY_ASSIGN(const QStringList labels, recentLabels(m_reader, spelling, maxLabels));
-        statistics.usedLabels += labels;
+        TRY_ASSIGN(statistics.usedLabels, recentLabels(m_reader, tracker.id, maxLabels));
     }
-    statistics.usedLabels.removeDuplicates();
+    TRY_ASSIGN(statistics.dueTotal, readDueTotal(m_reader, tracker, statistics.tracker, request.period));
     TRY_ASSIGN(statistics.notes, readNotes(m_reader, statistics));
     return statistics;
 }
 
 Result<Correlation> ReadingQuery::correlation(const CorrelationRequest &request, Instant now) const
 {
-    TRY_ASSIGN(const auto definitions, trackerRecords(m_reader));
-    const TrackerList trackers(definitions, {});
+    TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
     // Tomorrow in UTC is today or later in every time zone.
-    const QDate last = request.range.to.isValid() ? request.range.to : entryDay({now, {}}, 0).addDays(1);
+    const QDate last =
+        request.range.to.isValid() ? request.range.to : EntryTime(OffsetDateTime{now, {}}).date().addDays(1);
     const DateRange range{std::max(request.range.from, last.addDays(1 - Correlation::maxDays)), last};
     const auto valuesOf = [&](const CorrelationRequest::Side &side, int offset) -> Result<DayValues> {
         const Period period{{range.from.addDays(offset), range.to.addDays(offset)}};
         TRY_ASSIGN(const auto days,
-                   statistics({side.trackerKey, period, PeriodUnit::Day, side.fieldKey}, now));
-        return DayValues::from(trackers.forKey(side.trackerKey), days);
+                   statistics({side.trackerId, period, PeriodUnit::Day, side.fieldKey}, now));
+        return DayValues::from(trackers.forId(side.trackerId), days);
     };
     TRY_ASSIGN(const DayValues first, valuesOf(request.first, 0));
     TRY_ASSIGN(const DayValues second, valuesOf(request.second, request.isNextDay ? 1 : 0));
@@ -149,26 +176,44 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 {
     TRY_ASSIGN(const auto definitions, trackerRecords(m_reader));
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
-    TRY_ASSIGN(const auto trackerKeys, trackerKeysInUse(m_reader));
-    TrackerOverview overview{TrackerList(definitions, trackerKeys), AccountSettings::from(settingRecords)};
+    TRY_ASSIGN(const auto latest, latestEntries(m_reader));
+    TrackerOverview overview{TrackerList(definitions, latest), AccountSettings::from(settingRecords)};
     for (const Record &record : definitions + settingRecords) {
         if (isUnsynced(record.sync.state))
             overview.unsyncedRecords.append(record);
     }
 
-    const QHash<QString, QStringList> spellings = spellingsByTracker(trackerKeys);
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
         const Tracker view = tracker.focusedOn();
-        ReadingScanner source(m_reader, view, spellings.value(foldTrackerKey(tracker.key)), m_progress);
-        const auto summary = computeSummary(source, view, calendar, now);
-        if (summary)
-            overview.summaries[tracker.key] = *summary;
-        else if (summary.error().kind !=
-                 ErrorKind::InvalidValue) // The tracker's own page explains that error.
+        ReadingScanner source(m_reader, view, m_progress);
+        auto summary = computeSummary(source, view, calendar, now);
+        if (!summary && summary.error().kind == ErrorKind::InvalidValue)
+            continue; // The tracker's own page explains that error.
+        if (!summary)
             return summary.error();
+        TRY_ASSIGN(summary->dueTotal, readDueTotal(m_reader, tracker, view, summary->period));
+        overview.summaries[tracker.id] = *summary;
     }
+    const QDate today = calendar.dayAt(now);
+    for (const Tracker &tracker : overview.trackers.listed()) {
+        TRY(m_progress.check());
+        TRY_ASSIGN(const QList<DueItem> items, dueItems(m_reader, tracker, today));
+        overview.dueItems += items;
+    }
+    std::ranges::stable_sort(overview.dueItems, {}, &DueItem::day);
     return overview;
+}
+
+Result<QList<UnlikelyEntry>> ReadingQuery::unlikelyEntries(const RecordId &trackerId) const
+{
+    TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
+    const Query newest = EntryFilter{.trackerId = trackerId}.toQuery().limit(maxExaminedEntries);
+    TRY_ASSIGN(const QList<Record> records, m_reader.records(newest, m_progress));
+    QList<Entry> entries;
+    for (const Record &record : records)
+        entries.prepend(Entry::from(record));
+    return findUnlikelyEntries(trackers.forId(trackerId), entries);
 }
 
 } // namespace daybook

@@ -2,6 +2,7 @@
 
 #include "models/statistics/correlation.h"
 #include "models/statistics/statistics.h"
+#include "models/tracker/dueitem.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Result>
@@ -13,7 +14,7 @@ class RecordReader;
 /// The trackers and settings of an account at one point in time.
 struct TrackerOverview
 {
-    /// Limits the cost for accounts with thousands of imported categories.
+    /// Limits the cost for accounts with thousands of trackers.
     static constexpr int maxSummaries = 100;
 
     TrackerList trackers = {};
@@ -22,6 +23,7 @@ struct TrackerOverview
     /// Covers up to maxSummaries trackers, preferring those with a record and then the most recently used.
     /// Also covers all trackers that have a reminder.
     TrackerSummaries summaries = {};
+    QList<DueItem> dueItems = {}; ///< of all trackers up to today, oldest first
 
     bool operator==(const TrackerOverview &) const = default;
 };
@@ -40,6 +42,10 @@ public:
     Result<TrackerStatistics> statistics(const StatisticsRequest &request, Instant now) const;
     Result<TrackerOverview> overview(Instant now) const;
     Result<Correlation> correlation(const CorrelationRequest &request, Instant now) const;
+
+    /// Applies findUnlikelyEntries() to the newest maxExaminedEntries of the tracker \p trackerId.
+    Result<QList<UnlikelyEntry>> unlikelyEntries(const RecordId &trackerId) const;
+    static constexpr int maxExaminedEntries = 2000;
 
 private:
     const RecordReader &m_reader;

@@ -49,6 +49,13 @@ std::optional<TrackerField> namedField(const Tracker &tracker, const QString &ke
     return found == fields.end() ? std::nullopt : std::optional(*found);
 }
 
+/// Returns \p value in the unit of the constant \p field, or no value if it cannot be converted.
+std::optional<Rational> inCurrentUnit(const CalculatedField &field, const ConstantValue &value)
+{
+    const auto conversion = conversionBetween(value.unit, field.unit);
+    return conversion ? std::optional((*conversion)(value.number)) : std::nullopt;
+}
+
 mu::string_type toParserText(const QString &text)
 {
     const QByteArray ascii = text.toLatin1();
@@ -67,12 +74,19 @@ struct Calculator::Private
         double offset;
         double value = 0;
     };
+    /// The value of a constant from a certain day.
+    struct DatedNumber
+    {
+        QDate from;
+        double number;
+    };
     /// Computes one calculated field.
     struct Step
     {
         double *result = nullptr; ///< in `values`
         std::deque<Variable> variables;
         mu::Parser parser;
+        QList<DatedNumber> constants; ///< replace the parser; the first has no date
     };
 
     Tracker tracker;
@@ -92,13 +106,22 @@ void Calculator::Private::addStep(const CalculatedField &field, QStringList depe
 {
     dependents += field.key;
     auto step = std::make_unique<Step>();
+    if (field.isConstant() && !field.constants.isEmpty()) {
+        for (const ConstantValue &constant : field.constants) {
+            const auto number = inCurrentUnit(field, constant);
+            step->constants.append({constant.from, number ? number->toDouble() : qQNaN()});
+        }
+        step->constants.first().from = {};
+        step->result = &values[field.key];
+        return steps.push_back(std::move(step));
+    }
     QString expression = field.formula;
     for (const Reference &reference : referencesIn(field.formula)) {
         const auto source = namedField(tracker, reference.key);
         const CalculatedField *calculated = tracker.calculatedField(reference.key);
         const auto conversion =
             source ? conversionBetween(source->displayUnit(),
-                                       reference.unit.isEmpty() ? source->storageUnit() : reference.unit)
+                                       reference.unit.isEmpty() ? source->displayUnit() : reference.unit)
                    : std::nullopt;
         if (!source)
             problem =
@@ -159,8 +182,8 @@ Calculator::Calculator(const Tracker &tracker, const QString &fieldKey) : d(std:
         sample += std::sqrt(double(sample.size()) * 10 + 7);
         doubled += sample.last() * (isAmount ? 2 : 1);
     }
-    const auto result = evaluate(sample);
-    const auto doubledResult = evaluate(doubled);
+    const auto result = evaluate(sample, {});
+    const auto doubledResult = evaluate(doubled, {});
     d->isRatio = d->hasAmounts && result && doubledResult && qFuzzyCompare(*result, *doubledResult);
 }
 
@@ -175,7 +198,7 @@ TrackerKind Calculator::kind() const
     return d->hasAmounts && !d->isRatio ? TrackerKind::Amount : TrackerKind::Measurement;
 }
 
-std::optional<double> Calculator::evaluate(const QList<double> &values) const
+std::optional<double> Calculator::evaluate(const QList<double> &values, QDate day) const
 {
     if (!d->problem.isEmpty() || values.size() != d->inputs.size())
         return {};
@@ -184,7 +207,9 @@ std::optional<double> Calculator::evaluate(const QList<double> &values) const
     for (const auto &step : d->steps) {
         for (Private::Variable &variable : step->variables)
             variable.value = *variable.source * variable.factor + variable.offset;
-        *step->result = step->parser.Eval(); // The first evaluation has found all syntax errors.
+        // The first evaluation has found all syntax errors.
+        *step->result =
+            step->constants.isEmpty() ? step->parser.Eval() : settingOn(step->constants, day)->number;
         if (!std::isfinite(*step->result) || std::abs(*step->result) >= 1e12)
             return {};
     }
@@ -195,10 +220,10 @@ std::optional<Rational> Calculator::valueOf(const EntryFields &entry) const
 {
     QList<double> values;
     for (const TrackerField &field : std::as_const(d->inputs)) {
-        if (const auto value = d->tracker.valueOf(entry, field.key))
-            values += field.toDisplay(*value).toDouble();
+        if (const auto value = field.toDisplay(entry.value(field.key)))
+            values += value->toDouble();
     }
-    const auto result = evaluate(values);
+    const auto result = evaluate(values, entry.recordedAt.date());
     if (!result)
         return {};
     // Millionths remove the binary error, which could round 1.005 down.
@@ -260,8 +285,41 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
     return formula;
 }
 
-QString Calculator::formulaText(const Tracker &tracker, const QString &formula, const QLocale &locale)
+Result<void> Calculator::setFormula(Tracker &tracker, const QString &fieldKey, const QString &text,
+                                    const QLocale &locale, QDate from)
 {
+    TRY_ASSIGN(const QString formula, parseFormula(tracker, fieldKey, text, locale));
+    CalculatedField &field = *std::ranges::find(tracker.calculatedFields, fieldKey, &CalculatedField::key);
+    if (formula.isEmpty() || !referencesIn(formula).isEmpty()) {
+        field.formula = formula;
+        field.constants.clear();
+        return {};
+    }
+    if (field.isConstant() && from.isNull() && text.simplified() == formulaText(tracker, field, locale))
+        return {}; // The text can be the rounded result of a conversion.
+    const Calculator calculator(
+        {.calculatedFields = {{.key = fieldKey, .name = field.name, .formula = formula}}}, fieldKey);
+    if (!calculator.problem().isEmpty())
+        return Error{ErrorKind::InvalidValue, calculator.problem()};
+    const auto number = calculator.evaluate({}, {});
+    if (!number || std::abs(*number) >= 1e9) // See Rational::fromUserText().
+        return Error{ErrorKind::InvalidValue, tr("Enter a number or a formula for “%1”.").arg(field.name)};
+    if (field.constants.isEmpty())
+        from = {};
+    else if (from.isNull())
+        from = field.constants.last().from;
+    field.formula.clear();
+    insertSetting(field.constants, {from, Rational(std::llround(*number * 1e6), 1'000'000), field.unit});
+    return {};
+}
+
+QString Calculator::formulaText(const Tracker &tracker, const CalculatedField &field, const QLocale &locale)
+{
+    QString formula = field.formula;
+    if (field.isConstant() && !field.constants.isEmpty()) {
+        if (const auto number = inCurrentUnit(field, field.constants.last()))
+            formula = number->toString(6);
+    }
     static const QRegularExpression partPattern(uR"(\{([^{}@]*)@[^{}]*\}|.)"_s);
     QString text;
     for (const QRegularExpressionMatch &part : partPattern.globalMatch(formula)) {

@@ -31,25 +31,34 @@ public:
     TrackerKind kind() const;
 
     /// Returns the result for \p values, which are those of inputs() in their display units. Returns no value
-    /// after a division by zero, or if the magnitude of the result is 10^12 or more.
-    std::optional<double> evaluate(const QList<double> &values) const;
+    /// after a division by zero, or if the magnitude of the result is 10^12 or more. Uses the constants of \p
+    /// day.
+    std::optional<double> evaluate(const QList<double> &values, QDate day) const;
     /// Returns the result for \p entry, rounded to CalculatedField::decimals. Returns no value if an input is
-    /// empty.
+    /// empty or cannot be converted.
     std::optional<Rational> valueOf(const EntryFields &entry) const;
 
-    /// Converts the typed \p text to a CalculatedField::formula for the field \p fieldKey of \p tracker.
+    /// Gives the calculated field \p fieldKey of \p tracker the typed formula \p text.
     ///
-    /// The result refers to each field by its key and a unit. That is the unit in the field's current formula
-    /// if it can be converted, and otherwise the display unit. Fails with InvalidValue and a translated
-    /// sentence if \p text has an unknown word. For other errors, see problem().
-    static Result<QString> parseFormula(const Tracker &tracker, const QString &fieldKey, const QString &text,
-                                        const QLocale &locale);
-    /// Returns \p formula in the form that parseFormula() accepts.
-    static QString formulaText(const Tracker &tracker, const QString &formula, const QLocale &locale);
+    /// The formula refers to each field by its key and a unit. That is the unit in the field's current
+    /// formula if it can be converted, and otherwise the display unit.
+    ///
+    /// A text without a field is a constant in CalculatedField::unit. It applies from \p from, or corrects
+    /// the latest value if that is null. The first value of a constant applies to all days.
+    ///
+    /// Fails with InvalidValue and a translated sentence if \p text has an unknown word or is an invalid
+    /// constant. For other errors, see problem().
+    static Result<void> setFormula(Tracker &tracker, const QString &fieldKey, const QString &text,
+                                   const QLocale &locale, QDate from = {});
+    /// Returns the formula or the latest constant of \p field in the form that setFormula() accepts.
+    static QString formulaText(const Tracker &tracker, const CalculatedField &field, const QLocale &locale);
     /// Lists the units in which \p formula reads its fields, such as `Weight in kg, Height in m`.
     static QString unitsText(const Tracker &tracker, const QString &formula);
 
 private:
+    static Result<QString> parseFormula(const Tracker &tracker, const QString &fieldKey, const QString &text,
+                                        const QLocale &locale);
+
     struct Private;
     std::shared_ptr<Private> d;
 };

@@ -1,6 +1,5 @@
 #include "models/tracker/calendar.h"
 
-#include "models/entry/entry.h"
 #include "models/tracker/schedule.h"
 
 using namespace Qt::StringLiterals;
@@ -84,14 +83,20 @@ QTimeZone Calendar::timeZone() const
     return m_timeZone.isValid() ? m_timeZone : QTimeZone::systemTimeZone();
 }
 
-QDate Calendar::dayOf(const OffsetDateTime &recordedAt) const { return entryDay(recordedAt, dayStartHour()); }
+QDate Calendar::dayOf(const EntryTime &recordedAt) const { return recordedAt.day(dayStartHour()); }
+
+Instant Calendar::instantOf(const EntryTime &recordedAt) const
+{
+    const auto &time = recordedAt.time();
+    return time ? time->instant : startOf(recordedAt.date().addDays(1)) - Milliseconds(1);
+}
 
 QDate Calendar::dayAt(Instant instant) const
 {
     if (!m_timeZone.isValid())
         return dayOf(withLocalOffset(instant));
     const std::chrono::seconds offset(m_timeZone.offsetFromUtc(toUtcDateTime(instant)));
-    return dayOf({instant + offset, {}});
+    return dayOf(OffsetDateTime{instant + offset, {}});
 }
 
 Instant Calendar::startOf(QDate day) const

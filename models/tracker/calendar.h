@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/entry/entrytime.h"
 #include "models/tracker/accountsettings.h"
 
 #include <QDate>
@@ -63,7 +64,9 @@ public:
     Calendar withMonthStart(int dayOfMonth) const;
 
     /// Returns the day of an entry, which depends on the entry's own clock and not on timeZone().
-    QDate dayOf(const OffsetDateTime &recordedAt) const;
+    QDate dayOf(const EntryTime &recordedAt) const;
+    /// Returns the position of an entry on a time axis. Without a time, that is the last instant of its day.
+    Instant instantOf(const EntryTime &recordedAt) const;
     /// Returns the day that contains \p instant in timeZone(). Use it for meters and for "today".
     QDate dayAt(Instant instant) const;
     /// Returns the first instant of \p day in timeZone().

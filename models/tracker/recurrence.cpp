@@ -1,21 +1,25 @@
 #include "models/tracker/recurrence.h"
 
-#include <QCryptographicHash>
-#include <QtEndian>
-
 #include <bit>
+
+using namespace Qt::StringLiterals;
 
 namespace daybook {
 
 namespace {
 
-/// The mark of an occurrence is the revision times this number, plus a checksum of the entry.
-constexpr qint64 checksumRange = 1'000'000'000;
-constexpr int maxMarkedRevision = 999'998;
+QDate isoDate(const QString &text) { return QDate::fromString(text, Qt::ISODate); }
 
-/// The UUIDv5 namespace of the ids of recurrences. It must never change.
-constexpr QUuid recurrenceNamespace(0x5c2f9b7d, 0x31e4, 0x4a86, 0xb3, 0x0d, 0x72, 0xe9, 0x48, 0x1a, 0xc6,
-                                    0x5f);
+/// Returns the part of \p entry that a rule repeats.
+EntryFields repeatedPart(EntryFields entry)
+{
+    entry.trackerId = entry.importedRow = {};
+    entry.recordedAt = {};
+    entry.replacedReadings.clear();
+    entry.occurrence.reset();
+    entry.isConfirmed = false;
+    return entry;
+}
 
 QDate occurrencePeriodStart(PeriodUnit unit, QDate day)
 {
@@ -25,7 +29,60 @@ QDate occurrencePeriodStart(PeriodUnit unit, QDate day)
 
 } // namespace
 
-RecordId Recurrence::id() const { return RecordId(QUuid::createUuidV5(recurrenceNamespace, key)); }
+const Collection &recurrenceCollection()
+{
+    static const Collection collection{
+        .name = u"recurrences"_s,
+        .fields = {{.name = u"tracker"_s, .isRequired = true, .mergeGroup = 1},
+                   {.name = u"terms"_s, .type = Field::Json, .isRequired = true, .mergeGroup = 1},
+                   {.name = u"until"_s, .type = Field::Date},
+                   {.name = u"skipped"_s, .type = Field::TextSet}},
+        // Entries name the id of their rule, so the resolution of a conflict must not copy it.
+        .implicitState = [](const Fields &) { return Fields(); }};
+    return collection;
+}
+
+std::optional<Recurrence> Recurrence::from(const Record &record)
+{
+    Recurrence rule{.id = record.id, .until = isoDate(record.fields.get<QString>(u"until"_s))};
+    const auto stored = decodeFieldsList({}, record.fields.get<JsonText>(u"terms"_s).json);
+    if (!stored || stored->isEmpty())
+        return {};
+    QDate previous;
+    for (const Fields &term : *stored) {
+        const QDate from = isoDate(term.get<QString>(u"from"_s));
+        const auto days = Schedule::fromString(term.get<QString>(u"days"_s));
+        const EntryFields entry = repeatedPart(EntryFields::from(term));
+        if (from <= std::exchange(previous, from) || !days ||
+            (entry.values.isEmpty() && entry.note.isEmpty()))
+            return {};
+        rule.terms.append({entry, *days, from});
+    }
+    const QStringList ranges =
+        Field{{}, Field::TextSet}.toVariant(record.fields.value(u"skipped"_s)).toStringList();
+    for (const QString &text : ranges) {
+        if (const DateRange days{isoDate(text.section(u'/', 0, 0)), isoDate(text.section(u'/', 1))};
+            days.isBounded())
+            rule.skipped += days;
+    }
+    return rule;
+}
+
+Fields Recurrence::toFields(const RecordId &trackerId) const
+{
+    QByteArrayList objects;
+    for (const Term &term : terms)
+        objects += encodeFields(Fields(repeatedPart(term.entry))
+                                    .set(u"from"_s, term.from.toString(Qt::ISODate))
+                                    .set(u"days"_s, term.schedule.toString()));
+    QStringList ranges;
+    for (const DateRange &days : skipped)
+        ranges += days.from.toString(Qt::ISODate) + u'/' + days.to.toString(Qt::ISODate);
+    return {{u"tracker"_s, trackerId.toString()},
+            {u"terms"_s, JsonText{'[' + objects.join(',') + ']'}},
+            {u"until"_s, until.toString(Qt::ISODate)},
+            {u"skipped"_s, *Field{{}, Field::TextSet}.fromVariant(ranges)}};
+}
 
 const Recurrence::Term &Recurrence::termOn(QDate day) const
 {
@@ -59,6 +116,7 @@ Recurrence::Term Recurrence::editableTerm(QDate today) const
 
 void Recurrence::setTerm(Term term, QDate today)
 {
+    term.entry = repeatedPart(term.entry);
     const auto repeatsLastTerm = [&] {
         return !terms.isEmpty() && terms.last().entry == term.entry && terms.last().schedule == term.schedule;
     };
@@ -81,37 +139,61 @@ void Recurrence::setTerm(Term term, QDate today)
 
 PeriodUnit Recurrence::Term::periodUnit() const
 {
-    return schedule.isMonthly()                               ? PeriodUnit::Month
-           : std::has_single_bit(unsigned(schedule.weekdays)) ? PeriodUnit::Week
-                                                              : PeriodUnit::Day;
+    if (schedule.isMonthly())
+        return PeriodUnit::Month;
+    return std::has_single_bit(unsigned(schedule.weekdays)) ? PeriodUnit::Week : PeriodUnit::Day;
 }
 
-RecordId Recurrence::occurrenceId(PeriodUnit unit, QDate day) const
+Occurrence Recurrence::occurrenceOn(QDate day) const
 {
-    const QDate first = occurrencePeriodStart(unit, day);
-    return RecordId::derived(
-        dateWithoutTime(first, {}).instant,
-        QStringList{key, periodUnitName(unit), first.toString(Qt::ISODate)}.join(u' ').toUtf8());
+    const PeriodUnit unit = termOn(day).periodUnit();
+    if (unit == PeriodUnit::Day)
+        return {id, day.toString(Qt::ISODate)};
+    if (unit == PeriodUnit::Month)
+        return {id, day.toString(u"yyyy-MM")};
+    int year = 0;
+    const int week = day.weekNumber(&year);
+    return {id, QString::asprintf("%04d-W%02d", year, week)};
 }
 
-EntryFields asUntouched(EntryFields entry, int revision)
+DateRange daysOf(const Occurrence &occurrence)
 {
-    entry.values.remove(occurrenceMember);
-    const QByteArray hash = QCryptographicHash::hash(encodeFields(entry), QCryptographicHash::Sha256);
-    const qint64 checksum = qFromBigEndian<quint32>(hash.constData()) % checksumRange;
-    entry.values.insert(
-        occurrenceMember,
-        *Decimal::fromThousandths(std::clamp(revision, 0, maxMarkedRevision) * checksumRange + checksum));
-    return entry;
+    const QString &period = occurrence.period;
+    if (period.contains(u'W')) {
+        const QDate inFirstWeek(period.left(4).toInt(), 1, 4); // ISO 8601
+        const QDate monday = occurrencePeriodStart(PeriodUnit::Week, inFirstWeek)
+                                 .addDays(7 * (period.right(2).toLongLong() - 1));
+        return {monday, monday.addDays(6)};
+    }
+    if (const QDate day = isoDate(period); day.isValid())
+        return {day, day};
+    const QDate first = isoDate(period + "-01"_L1);
+    return {first, first.addMonths(1).addDays(-1)};
 }
 
-std::optional<int> untouchedRevision(const EntryFields &entry)
+void Recurrence::skip(DateRange days)
 {
-    const auto mark = entry.values.constFind(occurrenceMember);
-    if (mark == entry.values.cend())
-        return {};
-    const auto revision = static_cast<int>(mark->thousandths() / checksumRange);
-    return asUntouched(entry, revision) == entry ? std::optional(revision) : std::nullopt;
+    if (!days.isBounded() || days.from > days.to)
+        return;
+    const auto reaches = [this](const DateRange &earlier, const DateRange &later) {
+        const QDate following = earlier.to.addDays(1);
+        return later.from <= std::max(following, next(following));
+    };
+    skipped += days;
+    std::ranges::sort(skipped, {}, &DateRange::from);
+    QList<DateRange> joined;
+    for (const DateRange &range : std::as_const(skipped)) {
+        if (!joined.isEmpty() && reaches(joined.last(), range))
+            joined.last().to = std::max(joined.last().to, range.to);
+        else
+            joined += range;
+    }
+    skipped = joined;
+}
+
+bool Recurrence::isSkipped(QDate day) const
+{
+    return std::ranges::any_of(skipped, [day](const DateRange &days) { return days.contains(day); });
 }
 
 } // namespace daybook

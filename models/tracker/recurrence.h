@@ -6,15 +6,16 @@
 
 namespace daybook {
 
-/// A rule that creates an entry on each scheduled day. See "Recurring entries" in trackers.md.
-///
-/// An entry that the rule creates is an *occurrence*. It is *untouched* until a user changes it.
+/// Returns the descriptor of the collection `recurrences`. See trackers.md.
+const Collection &recurrenceCollection();
+
+/// A rule that makes an entry due on each scheduled day. It never writes an entry; see dueItems().
 struct Recurrence
 {
     /// The content and the days of the occurrences, until the next term starts.
     struct Term
     {
-        EntryFields entry = {}; ///< its time is ignored
+        EntryFields entry = {}; ///< only its values, label and note are used
         Schedule schedule = {};
         QDate from = {};
 
@@ -26,19 +27,15 @@ struct Recurrence
         bool operator==(const Term &) const = default;
     };
 
-    QString key;            ///< unique; it never changes
-    QList<Term> terms = {}; ///< at least one, oldest first; their entries belong to one tracker
-    QDate until = {};       ///< the last day, or null
-    int revision = 0;       ///< increases with each change
-    /// No occurrence before this day is created. It has no effect on earlier days, so that skipping with a
-    /// wrong clock does no harm.
-    QDate skippedBefore = {};
-    /// The occurrences that a user has deleted, because exports and backups have no tombstones. Each has its
-    /// day in ISO 8601 and the unit of its period, as in `2026-02-01 month`.
-    QStringList deletedDays = {};
+    RecordId id;                   ///< see EntryStore::newId()
+    QList<Term> terms = {};        ///< at least one, oldest first
+    QDate until = {};              ///< the last day, or null
+    QList<DateRange> skipped = {}; ///< bounded ranges in which nothing is due; see skip()
 
-    RecordId id() const; ///< of its record in trackerSettingCollection()
-    const QString &trackerKey() const { return terms.last().entry.trackerKey; }
+    /// Converts \p record of recurrenceCollection(). Returns no value if it is invalid.
+    static std::optional<Recurrence> from(const Record &record);
+    Fields toFields(const RecordId &trackerId) const;
+
     QDate start() const { return terms.first().from; }
     /// Returns the term that applies on \p day, or the first term for an earlier day.
     const Term &termOn(QDate day) const;
@@ -46,9 +43,12 @@ struct Recurrence
     QDate next(QDate day) const;
     /// Returns the terms that have an occurrence after \p today, each starting with its first such day.
     QList<Term> upcomingTerms(QDate today) const;
-    /// Returns the id for the \p unit that contains \p day. Weeks start on Monday, and months on the first.
-    RecordId occurrenceId(PeriodUnit unit, QDate day) const;
-    RecordId occurrenceId(QDate day) const { return occurrenceId(termOn(day).periodUnit(), day); }
+    /// Returns the period that contains \p day. Weeks start on Monday, and months on the first.
+    Occurrence occurrenceOn(QDate day) const;
+
+    /// Adds \p days to `skipped`, and joins it with the ranges that no scheduled day separates from it.
+    void skip(DateRange days);
+    bool isSkipped(QDate day) const;
 
     /// Returns the last term from its first day after \p today, as the default for an edit.
     Term editableTerm(QDate today) const;
@@ -62,13 +62,7 @@ struct Recurrence
     bool operator==(const Recurrence &) const = default;
 };
 
-/// The member of EntryFields::values that marks an occurrence.
-inline constexpr QLatin1StringView occurrenceMember("@recurring");
-
-/// Returns \p entry as an untouched occurrence of the revision \p revision of a rule.
-EntryFields asUntouched(EntryFields entry, int revision);
-
-/// Returns the revision of the rule that has created \p entry, or no value unless the entry is untouched.
-std::optional<int> untouchedRevision(const EntryFields &entry);
+/// Returns the days of the period of \p occurrence, or an unbounded range if the period is invalid.
+DateRange daysOf(const Occurrence &occurrence);
 
 } // namespace daybook

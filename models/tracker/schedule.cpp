@@ -1,11 +1,21 @@
 #include "models/tracker/schedule.h"
 
-#include <QLocale>
+#include <QCoreApplication>
 #include <QStringList>
 
 using namespace Qt::StringLiterals;
 
 namespace daybook {
+
+namespace {
+
+/// Provides the translation context.
+struct ScheduleText
+{
+    Q_DECLARE_TR_FUNCTIONS(ScheduleText)
+};
+
+} // namespace
 
 QDate dayInMonth(QDate month, int dayOfMonth)
 {
@@ -63,6 +73,23 @@ std::optional<Schedule> Schedule::fromString(const QString &text)
         schedule.weekdays |= 1 << (day - Qt::Monday);
     }
     return schedule;
+}
+
+QString scheduleText(const Schedule &schedule, const QLocale &locale)
+{
+    if (schedule.isMonthly())
+        return (schedule.interval == 1
+                    ? ScheduleText::tr("Monthly on day %1")
+                    : ScheduleText::tr("Every %n month(s) on day %1", nullptr, schedule.interval))
+            .arg(locale.toString(schedule.dayOfMonth));
+    QStringList days;
+    for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
+        if (schedule.hasWeekday(day))
+            days += locale.standaloneDayName(day, QLocale::ShortFormat);
+    }
+    if (schedule.interval > 1)
+        return ScheduleText::tr("Every %n week(s) on %1", nullptr, schedule.interval).arg(days.join(u", "_s));
+    return schedule.weekdays == Schedule::everyDay ? ScheduleText::tr("Every day") : days.join(u", "_s);
 }
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <QDate>
+#include <QLocale>
 
 #include <optional>
 
@@ -37,5 +38,8 @@ struct Schedule
 
 /// Returns the day \p dayOfMonth in the month of \p month, or the last day if the month is shorter.
 QDate dayInMonth(QDate month, int dayOfMonth);
+
+/// Returns a text such as `Mon, Wed, Fri` or `Every 3 months on day 31`.
+QString scheduleText(const Schedule &schedule, const QLocale &locale = {});
 
 } // namespace daybook

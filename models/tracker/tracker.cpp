@@ -1,6 +1,7 @@
 #include "models/tracker/tracker.h"
 
 #include "models/entry/fieldtext.h"
+#include "sync/core/textsearch.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -8,13 +9,6 @@
 using namespace Qt::StringLiterals;
 
 namespace daybook {
-
-namespace {
-
-/// The UUIDv5 namespace of tracker ids. It must never change.
-constexpr QUuid trackerNamespace(0x3e8d7a41, 0xc25b, 0x4b19, 0x9f, 0x60, 0xa4, 0x0b, 0x6e, 0x27, 0xd8, 0x53);
-
-} // namespace
 
 QString uniqueKey(const QString &readablePart, Random &random)
 {
@@ -35,24 +29,92 @@ const QStringList &trackerColors()
     return colors;
 }
 
-Tracker Tracker::forKey(const QString &trackerKey)
+const Tracker &defaultTracker()
 {
-    // The record of a unique key can arrive after its entries.
-    static const QRegularExpression randomPart(uR"((?<=.)~[0-9a-v]{8}\z)"_s);
-    Tracker tracker{.key = trackerKey, .name = trackerKey, .fields = {{u"value"_s, fieldTitle(u"value"_s)}}};
-    if (trackerKey.contains(randomKeySeparator))
-        tracker.name.remove(randomPart);
-    tracker.color = trackerColors().at(tracker.id().uuid().data1 % trackerColors().size());
+    // The names are not translated, because all devices and the server must have the same definition.
+    static const Tracker tracker{.id = RecordId(QUuid::fromString(u"00000000-0000-8000-a3b0-c44298fc1c14")),
+                                 .name = u"General"_s,
+                                 .color = trackerColors().last(),
+                                 .fields = {{u"value"_s, u"Value"_s}}};
     return tracker;
 }
 
-RecordId Tracker::id() const { return RecordId(QUuid::createUuidV5(trackerNamespace, foldTrackerKey(key))); }
+Tracker Tracker::placeholder(const RecordId &id, const EntryValues &values)
+{
+    if (id == defaultTracker().id)
+        return defaultTracker();
+    Tracker tracker{.id = id,
+                    .name = QCoreApplication::translate("Tracker", "Unknown Tracker"),
+                    .color = trackerColors().last()};
+    for (const auto &[key, value] : values.asKeyValueRange())
+        tracker.fields.append({key, key.section(randomKeySeparator, 0, 0), value.unit});
+    if (tracker.fields.isEmpty())
+        tracker.fields.append({u"value"_s, fieldTitle(u"values"_s)});
+    return tracker;
+}
+
+void Tracker::setState(TrackerState newState, QDate today)
+{
+    if (newState == state)
+        return;
+    // Only rules need the day. Without it, two devices can archive a tracker without a conflict.
+    if (isActive() && !recurrences.isEmpty())
+        inactiveSince = today;
+    state = newState;
+    mergedInto = {};
+    mergedFields.clear();
+    if (!isActive())
+        return;
+    for (Recurrence &rule : recurrences)
+        rule.skip({inactiveSince.addDays(1), today.addDays(-1)});
+    inactiveSince = {};
+}
 
 QString Tracker::title() const
 {
-    if (name.isEmpty())
-        return QCoreApplication::translate("Tracker", "No Tracker");
     return namesakeNumber > 0 ? u"%1 (%2)"_s.arg(name, QString::number(namesakeNumber)) : name;
+}
+
+bool Tracker::isListed() const
+{
+    const bool hasLateSettings = isMerged() && (!storedSettings.isEmpty() || !storedRules.isEmpty());
+    return !isRemoved() || latestEntryAt || hasLateSettings;
+}
+
+QString Tracker::uniqueNameOf(const TrackerField &field) const
+{
+    const auto position = std::ranges::find(fields, field.key, &TrackerField::key);
+    const auto count = std::count_if(fields.begin(), position, [&field](const TrackerField &other) {
+        return !other.isHidden && foldCase(other.name) == foldCase(field.name);
+    });
+    return count == 0 ? field.name : u"%1 (%2)"_s.arg(field.name, QString::number(count + 1));
+}
+
+std::optional<std::pair<TrackerField, TrackerField>> Tracker::namesakeFields() const
+{
+    QMap<QString, TrackerField> byName;
+    for (const TrackerField &field : visibleFields()) {
+        if (const auto first = byName.constFind(foldCase(field.name)); first != byName.cend())
+            return std::pair(*first, field);
+        byName.insert(foldCase(field.name), field);
+    }
+    return {};
+}
+
+void Tracker::applyTargetHistories()
+{
+    for (TrackerField &field : fields) {
+        if (field.targetHistory.isEmpty() || field.targetHistory.first().from.isValid())
+            field.targetHistory.prepend({.period = targetPeriod});
+        field.minimum = field.targetHistory.last().minimum;
+        field.maximum = field.targetHistory.last().maximum;
+    }
+    // Statistics use the first field that has a target. Scheduled days can exist without one.
+    const auto leading = std::ranges::find_if(
+        fields, [](const TrackerField &field) { return field.hasTarget() && !field.isHidden; });
+    if (leading != fields.end())
+        targetPeriod = leading->targetHistory.last().period;
+    targetDays = (leading == fields.end() ? fields.first() : *leading).targetHistory.last().days;
 }
 
 QList<TrackerField> Tracker::visibleFields() const
@@ -64,10 +126,13 @@ QList<TrackerField> Tracker::visibleFields() const
 
 const TrackerField *Tracker::field(const QString &fieldKey) const
 {
-    const auto found = std::ranges::find_if(fields, [&fieldKey](const TrackerField &candidate) {
-        return fieldKey.startsWith(candidate.key) &&
-               (fieldKey == candidate.key || fieldKey == candidate.replacedMeterKey());
-    });
+    const auto found = std::ranges::find(fields, fieldKey, &TrackerField::key);
+    return found == fields.end() ? nullptr : &*found;
+}
+
+TrackerField *Tracker::field(const QString &fieldKey)
+{
+    const auto found = std::ranges::find(fields, fieldKey, &TrackerField::key);
     return found == fields.end() ? nullptr : &*found;
 }
 
@@ -116,43 +181,15 @@ bool Tracker::isExcused(QDate day) const
 
 void Tracker::addField(TrackerField field, Random &random)
 {
-    // The readable part has no punctuation, so the key cannot equal that of a replaced meter or a typed
-    // number.
+    // The readable part has no punctuation, so a formula can contain the key.
     static const QRegularExpression separators(uR"([^\p{L}\p{N}\p{M}]+)"_s);
-    QString words = foldTrackerKey(field.name).split(separators, Qt::SkipEmptyParts).join(u'_');
+    QString words = foldCase(field.name).split(separators, Qt::SkipEmptyParts).join(u'_');
     if (words.isEmpty())
         words = u"value"_s;
     field.key = record || latestEntryAt ? uniqueKey(words, random) : words;
     for (int counter = 2; this->field(field.key); ++counter)
         field.key = words + u'_' + QString::number(counter);
-    field.targetHistory.clear();
-    field.tariffs.clear();
     fields += field;
-}
-
-bool Tracker::contradicts(const Tracker &other) const
-{
-    const auto isSameUnit = [](const TrackerField &a, const TrackerField &b) {
-        const auto conversion = conversionBetween(a.storageUnit(), b.storageUnit());
-        return conversion && conversion->isIdentity();
-    };
-    // The implicit definition says nothing about its values.
-    const auto isImplicit = [](const Tracker &tracker) { return tracker.fields.first().key == u"value"; };
-    const bool hasSamePrimary =
-        fields.first().key == other.fields.first().key || isImplicit(*this) || isImplicit(other);
-    return !hasSamePrimary || !isSameUnit(fields.first(), other.fields.first()) ||
-           std::ranges::any_of(fields, [&](const TrackerField &own) {
-               const TrackerField *theirs = other.field(own.key);
-               return theirs && (!isSameUnit(own, *theirs) || own.spendingSign * theirs->spendingSign < 0 ||
-                                 own.isIncome != theirs->isIncome);
-           });
-}
-
-bool canSeparate(const RecordConflict &conflict)
-{
-    return conflict.collection.name == trackerCollection().name && !conflict.base &&
-           !conflict.isRaisedByRepair && conflict.local && conflict.remote &&
-           !conflict.local->get<QString>(u"key"_s).contains(randomKeySeparator);
 }
 
 TrackerKind Tracker::aggregationOf(const TrackerField &field) const
@@ -191,57 +228,18 @@ QStringList Tracker::leadingFieldKeys() const
     return keys;
 }
 
-std::optional<Quantity> Tracker::valueOf(const EntryFields &entry, const QString &fieldKey) const
+std::optional<Occurrence> Tracker::ownOccurrence(const EntryFields &entry) const
 {
-    const auto member = entry.values.constFind(fieldKey);
-    const std::optional<Decimal> stored = fieldKey == fields.first().key  ? entry.value
-                                          : member == entry.values.cend() ? std::nullopt
-                                                                          : std::optional(*member);
-    if (!stored || entry.values.isEmpty())
-        return stored;
-    const QString prefix = fieldKey + typedUnitSeparator;
-    for (auto typed = entry.values.lowerBound(prefix);
-         typed != entry.values.cend() && typed.key().startsWith(prefix); ++typed) {
-        // A client that does not know typed numbers may have changed the stored number since.
-        const Quantity value(*typed, typed.key().sliced(prefix.size()));
-        const TrackerField *definition = field(fieldKey);
-        if (const auto converted = definition ? definition->toStored(value) : Result<Decimal>(Error());
-            converted && *converted == *stored)
-            return value;
-    }
-    return stored;
-}
-
-Result<void> Tracker::setValue(EntryFields &entry, const QString &fieldKey,
-                               const std::optional<Quantity> &value) const
-{
-    const TrackerField definition = field(fieldKey) ? *field(fieldKey) : TrackerField{fieldKey};
-    std::optional<Decimal> stored;
-    if (value) {
-        TRY_ASSIGN(stored, definition.toStored(*value));
-    }
-    const QString prefix = fieldKey + typedUnitSeparator;
-    entry.values.removeIf([&prefix](const EntryValues::iterator &member) {
-        return member.key().startsWith(prefix) || member.key() == occurrenceMember;
-    });
-    if (fieldKey == fields.first().key)
-        entry.value = stored;
-    else if (stored)
-        entry.values.insert(fieldKey, *stored);
-    else
-        entry.values.remove(fieldKey);
-    if (stored && !value->unit.isEmpty() && *stored != value->number)
-        entry.values.insert(prefix + unitSymbol(value->unit), value->number);
-    return {};
+    const bool isOwn =
+        entry.occurrence && std::ranges::count(recurrences, entry.occurrence->ruleId, &Recurrence::id) > 0;
+    return isOwn ? entry.occurrence : std::nullopt;
 }
 
 EntryValues Tracker::undefinedValues(const EntryFields &entry) const
 {
     EntryValues values = entry.values;
-    values.removeIf([this](const EntryValues::iterator &member) {
-        return member.key().contains(typedUnitSeparator) ||
-               (field(member.key()) && member.key() != fields.first().key);
-    });
+    for (const TrackerField &field : fields)
+        values.remove(field.key);
     return values;
 }
 

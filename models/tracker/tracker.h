@@ -33,38 +33,50 @@ struct Reminder
     bool operator==(const Reminder &) const = default;
 };
 
+/// The value of a constant, such as a height, from a certain day.
+struct ConstantValue
+{
+    QDate from = {};      ///< null for the value that applies from the beginning
+    Rational number = {}; ///< with up to six fraction digits
+    QString unit = {};
+
+    bool operator==(const ConstantValue &) const = default;
+};
+
 /// A value that is computed from other fields of an entry, and is never stored. See Calculator.
 struct CalculatedField
 {
     QString key; ///< unique among all fields of the tracker
     QString name = {};
     QString unit = {};
-    int decimals = 2;     ///< from 0 to 3
-    QString formula = {}; ///< the result of parseFormula()
+    int decimals = 2;                    ///< from 0 to 3
+    QString formula = {};                ///< see Calculator::setFormula(); empty for a constant
+    QList<ConstantValue> constants = {}; ///< oldest first; the first also applies to earlier days
 
-    /// Returns true if the formula refers to no field. Such a field is an input for other formulas, and is
-    /// not displayed.
-    bool isConstant() const { return !formula.contains(u'{'); }
+    /// Returns true for a field that is only an input for formulas, and is not displayed.
+    bool isConstant() const { return formula.isEmpty(); }
     TrackerField toField() const { return {.key = key, .name = name, .unit = unit, .decimals = decimals}; }
 
     bool operator==(const CalculatedField &) const = default;
 };
 
-/// Describes the entries of one category.
-///
-/// A category without a record is a measurement with one field; see Tracker::forKey(). Tracker records
-/// are hidden instead of deleted.
+/// The stage in the life of a tracker. Its record is never deleted, because entries can still arrive.
+enum class TrackerState { Active, Archived, Deleted, Merged };
+
+/// Returns `active`, `archived`, `deleted` or `merged`, as used in records and on the command line.
+QString trackerStateName(TrackerState state);
+
+/// Describes the entries that name its id, and has their settings and rules.
 struct Tracker
 {
-    /// The category of the entries. It never changes, and is empty for entries without a category.
-    QString key = {};
+    RecordId id = {}; ///< an older tracker has a lower id; see newTracker()
     QString name = {};
     QString color = {};                          ///< `#rrggbb`
     TrackerKind kind = TrackerKind::Measurement; ///< the default for the fields; see aggregationOf()
-    /// Includes hidden fields. The first field is the primary field, which owns EntryFields::value.
+    /// Includes hidden fields. Never empty in a stored tracker.
     QList<TrackerField> fields = {};
     PeriodUnit targetPeriod = PeriodUnit::Day; ///< Day, Week or Month
-    std::optional<Quantity> defaultValue = {}; ///< the primary value of a one-click entry
+    std::optional<Quantity> defaultValue = {}; ///< of the first field, for a one-click entry
     std::optional<Reminder> reminder = {};
     Schedule targetDays = {}; ///< the current Target::days
     int monthStartDay = 1;    ///< see Calendar::withMonthStart()
@@ -75,39 +87,38 @@ struct Tracker
     QString position = {};  ///< see TrackerList::ordered()
     QString person = {};    ///< the name on reports
     bool isJournal = false; ///< an entry is mainly its note
-    bool isArchived = false;
-    bool isHidden = false; ///< merged or deleted; see isListed()
-    /// The key of the tracker into which this hidden tracker was merged. See TrackerMapping::recorded().
-    std::optional<QString> mergedInto = {};
+    TrackerState state = TrackerState::Active; ///< see setState()
+    QDate inactiveSince = {}; ///< the day on which the tracker stopped being active, if it is known
+    RecordId mergedInto = {}; ///< null unless the state is Merged; see TrackerMapping::recorded()
     QMap<QString, QString> mergedFields = {}; ///< the keys of the fields in `mergedInto`, by their keys here
-    QStringList distinctFrom = {};            ///< the keys of namesakes that the user does not want to merge
+    QList<RecordId> distinctFrom = {};        ///< the namesakes that the user does not want to merge
 
     std::optional<Record> record = {}; ///< the stored state with its sync status; the merge base for an edit
-    std::optional<Instant> latestEntryAt = {}; ///< empty if the tracker has no entries
+    QMap<RecordId, Fields> storedSettings = {};  ///< the merge bases for edits of the settings
+    QMap<RecordId, Fields> storedRules = {};     ///< the merge bases for edits of `recurrences`
+    std::optional<EntryTime> latestEntryAt = {}; ///< empty if the tracker has no entries
     /// Distinguishes listed trackers with the same name in title(). It is never stored, and is 0 for the
-    /// first.
+    /// oldest.
     int namesakeNumber = 0;
 
-    /// Returns the tracker that applies to \p trackerKey while it has no record.
-    static Tracker forKey(const QString &trackerKey);
-    /// Converts \p fields of trackerCollection(). Fails with InvalidArgument and names the problem if they
-    /// are invalid. Ignores the options of fields that it does not understand.
-    static Result<Tracker> from(const Fields &fields);
-    /// Adds the target, tariff, skipped day or recurrence in \p stored, a record of
-    /// trackerSettingCollection().
-    /// Ignores invalid records.
-    void addSetting(const Fields &stored);
-    /// Returns the fields of `record` with the changes of this tracker, except for its settings.
+    /// Returns the tracker for the entries of \p id while its record has not arrived. It has a field for each
+    /// of \p values.
+    static Tracker placeholder(const RecordId &id, const EntryValues &values = {});
+    /// Converts \p record of trackerCollection(). A malformed property gets its default, so that it hides no
+    /// entry.
+    static Tracker from(const Record &record);
+    /// Adds \p stored, a record of trackerSettingCollection() or recurrenceCollection(). Ignores it if it is
+    /// invalid.
+    void addSetting(const Record &stored);
+    /// Returns the fields of `record` with the changes of this tracker, except for its settings and rules.
     Fields toFields() const;
-    /// Returns the changes for RecordStore::apply() that store this tracker. The first is for its own record.
+    /// Returns the changes for RecordStore::apply() that store this tracker with its settings and rules. The
+    /// list is empty if nothing has changed since the tracker was read.
     ///
-    /// A changed target applies from \p targetStart, or for all time if that is null. For the other settings,
-    /// see settingChanges().
+    /// A changed target applies from \p targetStart, or for all time if that is null.
     QList<RecordChange> toChanges(QDate targetStart = {}) const;
-    /// Returns the changes that store the target histories, tariffs, skipped days and recurrences. \p stored
-    /// is this tracker with the settings that are stored now, or null if it has none beyond those of
-    /// toFields().
-    QList<RecordChange> settingChanges(const Tracker *stored = nullptr) const;
+    /// Returns all records that describe this tracker, starting with its own. They have no sync status.
+    QList<Record> toRecords() const;
     /// Checks the rules that only a local edit must satisfy. A merge with another device's edit may break
     /// them.
     Result<void> checkEdit() const;
@@ -115,17 +126,29 @@ struct Tracker
     /// Returns true if \p edited is a rating whose entries belong to a scale of another size.
     bool rescalesRating(const TrackerField &edited) const;
 
-    /// Returns the UUIDv5 of the folded key, which is the same on all devices.
-    RecordId id() const;
-    /// Returns `name` with its `namesakeNumber`, or a translated placeholder for entries without a category.
-    QString title() const;
-    /// Returns false for a hidden tracker, unless it has entries. Archived trackers are listed.
-    bool isListed() const { return !isHidden || latestEntryAt; }
-    /// Returns true if the tracker has entries, or a record that is not hidden.
-    bool isInUse() const { return latestEntryAt || (record && !isHidden); }
+    /// Sets `state`. The rules of a tracker that becomes active skip the days on which it was not.
+    void setState(TrackerState newState, QDate today);
+    bool isActive() const { return state == TrackerState::Active; }
+    bool isArchived() const { return state == TrackerState::Archived; }
+    bool isMerged() const { return state == TrackerState::Merged; }
+    bool isRemoved() const { return state == TrackerState::Deleted || isMerged(); }
+
+    QString title() const; ///< `name` with its `namesakeNumber`
+    /// Returns false for a removed tracker, unless it has entries, or settings that arrived after its merge.
+    bool isListed() const;
+    /// Returns true if the tracker has entries, or a record and is not removed.
+    bool isInUse() const { return latestEntryAt || (record && !isRemoved()); }
+    /// Returns the name of \p field, with a number as in `Fat (2)` if an earlier visible field has that name.
+    QString uniqueNameOf(const TrackerField &field) const;
+    /// Returns two visible fields with the same name, as two devices can add them; see
+    /// EntryStore::combineFields().
+    std::optional<std::pair<TrackerField, TrackerField>> namesakeFields() const;
+    /// Makes each TrackerField::targetHistory the source of the current targets. Call it after changing one.
+    void applyTargetHistories();
     QList<TrackerField> visibleFields() const;
-    /// Returns the field \p fieldKey, or null. The key can be a TrackerField::replacedMeterKey().
+    /// Returns the field \p fieldKey, or null.
     const TrackerField *field(const QString &fieldKey) const;
+    TrackerField *field(const QString &fieldKey);
     const CalculatedField *calculatedField(const QString &fieldKey) const; ///< null if there is none
     /// Returns the calculated fields that are not constant.
     QList<CalculatedField> shownCalculatedFields() const;
@@ -143,10 +166,6 @@ struct Tracker
     /// because another device may add a field at the same time.
     void addField(TrackerField field, Random &random = systemRandom());
 
-    /// Returns true if the values of an entry mean something else in \p other: they have another unit or
-    /// field.
-    bool contradicts(const Tracker &other) const;
-
     /// Returns how the values of \p field are combined. Unless the field specifies that, check marks are
     /// summed, ratings are averaged, and other fields follow `kind`.
     TrackerKind aggregationOf(const TrackerField &field) const;
@@ -158,27 +177,21 @@ struct Tracker
     /// Returns the key of the first visible field of each aggregation. Their views cover all visible fields.
     QStringList leadingFieldKeys() const;
 
-    /// Returns the value of the field \p fieldKey in \p entry as it was typed; see field().
-    std::optional<Quantity> valueOf(const EntryFields &entry, const QString &fieldKey) const;
-    /// Sets or removes the value of the field \p fieldKey in \p entry. Fails like TrackerField::toStored().
-    ///
-    /// The entry gets the number in the stored unit, and also the typed number if its unit differs.
-    Result<void> setValue(EntryFields &entry, const QString &fieldKey,
-                          const std::optional<Quantity> &value) const;
+    /// Returns the occurrence of \p entry if its rule is one of `recurrences`. Otherwise the entry is like a
+    /// typed one, because it was moved here or a merge has dropped its rule.
+    std::optional<Occurrence> ownOccurrence(const EntryFields &entry) const;
     /// Returns the values of \p entry that belong to no field, such as to a field that has not arrived yet.
     EntryValues undefinedValues(const EntryFields &entry) const;
 
     bool operator==(const Tracker &) const = default;
 };
 
-/// Returns true if \p conflict is between two trackers that devices have created independently under one key,
-/// as version 1.0 does for equal names.
-bool canSeparate(const RecordConflict &conflict);
+/// Returns the built-in definition of the tracker for entries whose request names none. It has the same id in
+/// all accounts, and the field `value` without a unit. It applies until a user edits it.
+const Tracker &defaultTracker();
 
-/// Separates the random part of the key of a tracker or a field from its readable part.
+/// Separates the random part of the key of a field from its readable part.
 inline constexpr QChar randomKeySeparator = u'~';
-/// In a key of EntryFields::values, separates the key of a field from the unit of a typed number.
-inline constexpr QChar typedUnitSeparator = u'@';
 
 /// Returns \p readablePart, shortened as necessary, followed by 40 random bits.
 QString uniqueKey(const QString &readablePart, Random &random);

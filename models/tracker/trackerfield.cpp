@@ -16,11 +16,6 @@ const QStringList &trackerKindNames()
     return names;
 }
 
-QString unitForType(FieldType type, const QString &unit)
-{
-    return type == FieldType::Duration && dimensionOf(unit) != Dimension::Time ? u"h"_s : unit;
-}
-
 } // namespace
 
 QString trackerKindName(TrackerKind kind) { return trackerKindNames().at(static_cast<int>(kind)); }
@@ -31,7 +26,10 @@ std::optional<TrackerKind> trackerKindFromName(const QString &name)
     return index < 0 ? std::nullopt : std::optional(static_cast<TrackerKind>(index));
 }
 
-QString TrackerField::title() const { return unit.isEmpty() ? name : u"%1 (%2)"_s.arg(name, unit); }
+QString TrackerField::title() const
+{
+    return unit.isEmpty() ? name : u"%1 (%2)"_s.arg(name, unitSymbol(unit));
+}
 
 QString TrackerField::format() const
 {
@@ -67,54 +65,77 @@ bool TrackerField::setFormat(const QString &text)
     return true;
 }
 
-QString TrackerField::storageUnit() const
+QString TrackerField::displayUnit() const
 {
-    return unitForType(type, storedUnit.isEmpty() ? unit : storedUnit);
+    return isDuration() && dimensionOf(unit) != Dimension::Time ? u"h"_s : unit;
 }
-
-QString TrackerField::displayUnit() const { return unit.isEmpty() ? storageUnit() : unitForType(type, unit); }
 
 bool TrackerField::accepts(const QString &other) const
 {
     static const QRegularExpression glucose(u"gl[uyi][ck]|sugar|zucker|혈당"_s,
                                             QRegularExpression::CaseInsensitiveOption);
-    const auto conversion = conversionBetween(other, storageUnit());
+    const auto conversion = conversionBetween(other, displayUnit());
     return conversion && (dimensionOf(other) != Dimension::Glucose || conversion->isIdentity() ||
                           (key + name).contains(glucose));
 }
 
 QStringList TrackerField::convertibleUnits() const
 {
-    const auto dimension = dimensionOf(storageUnit());
+    const auto dimension = dimensionOf(displayUnit());
     QStringList units = dimension ? unitsOf(*dimension) : QStringList();
     units.removeIf([this](const QString &other) { return !accepts(other); });
     return units.size() > 1 ? units : QStringList();
 }
 
-Rational TrackerField::toDisplay(const Quantity &value) const
+std::optional<Rational> TrackerField::toDisplay(const std::optional<Quantity> &value) const
 {
-    Rational number(value.number);
-    if (isDuration() && value.unit.isEmpty())
-        number = (number * Rational(60)).rounded() / Rational(60);
-    const QString from = value.unit.isEmpty() ? storageUnit() : value.unit;
-    const auto conversion = from == displayUnit() ? std::nullopt : conversionBetween(from, displayUnit());
-    return conversion ? (*conversion)(number) : number;
+    if (!value)
+        return {};
+    if (value->unit == displayUnit())
+        return Rational(value->number);
+    const auto conversion = conversionBetween(value->unit, displayUnit());
+    if (!conversion || !accepts(value->unit))
+        return {};
+    return (*conversion)(Rational(value->number));
 }
 
-Result<Decimal> TrackerField::toStored(const Quantity &value) const
+Result<Quantity> TrackerField::normalized(Quantity value) const
 {
-    if (value.unit.isEmpty())
-        return value.number;
-    const auto conversion = conversionBetween(value.unit, storageUnit());
-    if (!conversion)
-        return Error{ErrorKind::InvalidValue,
-                     u"%1 cannot be converted to %2"_s.arg(value.unit, storageUnit())};
-    return Decimal::fromJsonNumber((*conversion)(Rational(value.number)).toString().toStdString());
+    const QString current = displayUnit();
+    if (value.unit != current && isSpellingOf(value.unit, current))
+        value.unit = current;
+    if (value.unit != current && !accepts(value.unit)) {
+        if (current.isEmpty())
+            return Error{ErrorKind::InvalidValue,
+                         u"%1 has no unit, so the value cannot be in %2"_s.arg(name, value.unit)};
+        if (value.unit.isEmpty())
+            return Error{ErrorKind::InvalidValue, u"%1 needs a unit, such as %2"_s.arg(name, current)};
+        return Error{ErrorKind::InvalidValue, u"%1 cannot be converted to %2"_s.arg(value.unit, current)};
+    }
+    value.unit = canonicalUnit(value.unit);
+    if (!isDuration() && value.unit != stonesAndPounds)
+        return value;
+    // The factors are whole numbers, so the result is exact.
+    const QString smaller = isDuration() ? u"s"_s : u"lb"_s;
+    const Rational number =
+        conversionBetween(value.unit, smaller).value_or(UnitConversion())(Rational(value.number));
+    TRY_ASSIGN(const Decimal exact, Decimal::fromJsonNumber(number.toString().toStdString()));
+    return Quantity(exact, smaller);
 }
 
-Quantity TrackerField::displayed(Decimal number) const
+std::optional<Goal> TrackerField::goal(QDate day) const
 {
-    return {number, displayUnit() == storageUnit() ? QString() : unitSymbol(displayUnit())};
+    const Goal *found = day.isNull() && !goals.isEmpty() ? &goals.last() : settingOn(goals, day);
+    return found && toDisplay(found->value) ? std::optional(*found) : std::nullopt;
+}
+
+void TrackerField::setGoal(const std::optional<Quantity> &value, QDate day)
+{
+    if (value == goal().value_or(Goal()).value)
+        return;
+    goals.removeIf([day](const Goal &other) { return other.from >= day; });
+    if (value || !goals.isEmpty())
+        goals.append({day, value});
 }
 
 bool TrackerField::hasHadTarget() const
@@ -148,19 +169,19 @@ Rational TrackerField::targetFactor() const
 int TrackerField::compareWithTarget(const Rational &value) const
 {
     static const Rational tolerance(targetToleranceMillionths, 1'000'000);
-    if (minimum && value + tolerance < toDisplay(*minimum))
+    if (const auto lower = lowerLimit(); lower && value + tolerance < *lower)
         return -1;
-    return maximum && value * targetFactor() - tolerance > toDisplay(*maximum) ? 1 : 0;
+    const auto upper = upperLimit();
+    return upper && value * targetFactor() - tolerance > *upper ? 1 : 0;
 }
 
 int TrackerField::compareAsShown(const Rational &value,
                                  const std::function<QString(const Rational &)> &format) const
 {
     const int comparison = compareWithTarget(value);
-    return comparison != 0 &&
-                   format(value * targetFactor()) == format(toDisplay(comparison < 0 ? *minimum : *maximum))
-               ? 0
-               : comparison;
+    const auto limit = comparison < 0 ? lowerLimit() : upperLimit();
+    const bool looksEqual = comparison != 0 && limit && format(value * targetFactor()) == format(*limit);
+    return looksEqual ? 0 : comparison;
 }
 
 } // namespace daybook

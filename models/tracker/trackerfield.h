@@ -29,7 +29,7 @@ std::optional<TrackerKind> trackerKindFromName(const QString &name);
 /// Determines how a value is typed and displayed. Every value is stored as a number.
 enum class FieldType {
     Number,
-    Duration,  ///< displayed as `7:30` or `0:32:15`; in hours unless the field has another unit of time
+    Duration,  ///< displayed as `7:30` or `0:32:15`; stored in seconds, and typed in displayUnit()
     CheckMark, ///< 1 if checked and 0 otherwise; counts once per day
     Rating,    ///< a whole number from 1 to the size of TrackerField::ratingWords
 };
@@ -56,7 +56,7 @@ struct Tariff
     Rational standingCharge = {};          ///< per `period`
     PeriodUnit period = PeriodUnit::Month; ///< Day or Month
     QString unit = {};                     ///< the display unit of the field when the price was typed
-    QString currency = {};
+    QString currency = {};                 ///< see canonicalUnit()
 
     bool operator==(const Tariff &) const = default;
 };
@@ -82,10 +82,19 @@ void insertSetting(QList<Setting> &settings, const Setting &setting)
 /// The value toward which the user works. Unlike a limit, it marks no value as wrong.
 struct Goal
 {
-    Quantity value;
-    QDate since = {}; ///< progress counts from the first reading on or after this day, which can be null
+    QDate from = {}; ///< progress counts from the first reading on or after this day, which can be null
+    std::optional<Quantity> value = {}; ///< empty if the user has had no goal since that day
 
     bool operator==(const Goal &) const = default;
+};
+
+/// The unit of the bare numbers that one sensor sends for a field.
+struct SensorUnit
+{
+    QString name; ///< of the sensor's API token
+    QString unit = {};
+
+    bool operator==(const SensorUnit &) const = default;
 };
 
 /// Describes one value of a tracker's entries.
@@ -93,7 +102,7 @@ struct TrackerField
 {
     QString key; ///< never changes and is never reused; see Tracker::addField()
     QString name = {};
-    QString unit = {}; ///< the display unit; must be compatible with `storedUnit`
+    QString unit = {}; ///< the current unit, to which values are converted; see canonicalUnit()
     /// The minimum number of fraction digits to display, from 0 to 3. If empty, trailing zeros are omitted.
     std::optional<int> decimals = {};
     FieldType type = FieldType::Number;
@@ -103,21 +112,20 @@ struct TrackerField
     std::optional<Quantity> maximum = {};
     bool isHidden = false; ///< the user has removed the field; entries keep their values
 
-    /// The unit of the numbers in the entries. It never changes once it is set. While it is empty, `unit`
-    /// applies, and saving the tracker sets it.
-    QString storedUnit = {};
-    /// The unit with which a device of version 1.0 has relabeled the field, until the user confirms or
-    /// rejects that change. Clear it to restore the label.
-    QString disputedUnit = {};
+    /// True if the unit has changed while the field was in use, so that the bare number of a script or a new
+    /// sensor is ambiguous. Saving the tracker sets it.
+    bool hasHadOtherUnit = false;
     std::optional<TrackerKind> aggregation = {}; ///< see Tracker::aggregationOf()
     bool canRunBackward = false;                 ///< no fall of this meter is suspect
     int spendingSign = 0; ///< of money: 1 if spending is positive, -1 if it is negative, 0 if that is unknown
     QStringList ratingWords = {}; ///< one for each point of a rating; they can be empty
-    /// The stored targets, oldest first; the last is the current one. Empty if the field is not stored yet.
+    /// The stored targets, oldest first; the last is the current one. The first has no date. Empty if the
+    /// field is not stored yet.
     QList<Target> targetHistory = {};
-    std::optional<Goal> goal = {}; ///< of a measurement
-    QList<Tariff> tariffs = {};    ///< of a meter, oldest first
-    bool isIncome = false;         ///< the values are money received, and never count as spending
+    QList<Goal> goals = {};                 ///< of a measurement, oldest first
+    QList<Tariff> tariffs = {};             ///< of a meter, oldest first
+    bool isIncome = false;                  ///< the values are money received, and never count as spending
+    QMap<QString, SensorUnit> sensors = {}; ///< by a key that the server derives from the token
 
     /// Returns the name with the display unit, such as `Weight (kg)`.
     QString title() const;
@@ -128,9 +136,7 @@ struct TrackerField
     /// Sets `type`, `decimals` and `ratingWords`. Returns false and changes nothing if \p text is invalid.
     bool setFormat(const QString &text);
 
-    /// Return the units in which numbers are stored and displayed. Unlike the members, they are never empty
-    /// for a duration.
-    QString storageUnit() const;
+    /// Returns `unit`, or hours for a duration that has no unit of time.
     QString displayUnit() const;
     /// Returns true if a number in \p other can be converted for this field. Only a field for glucose
     /// converts between mmol/L and mg/dL, because the factor depends on the substance.
@@ -138,17 +144,27 @@ struct TrackerField
     /// Returns the units that accepts() allows, or an empty list if the field's unit is not convertible.
     QStringList convertibleUnits() const;
 
-    /// Returns \p value in the display unit. A duration in the stored unit is rounded to sixtieths, because
-    /// 0:20 is stored as 0.333.
-    Rational toDisplay(const Quantity &value) const;
-    /// Returns \p value in the stored unit, rounded to thousandths. Fails with InvalidValue if its unit is
-    /// incompatible or the result is out of range.
-    Result<Decimal> toStored(const Quantity &value) const;
+    /// Returns \p value in the display unit. Returns no value if \p value is empty, or unless the field
+    /// accepts() its unit. Such a value must be displayed with its own unit, and is left out of all figures.
+    std::optional<Rational> toDisplay(const std::optional<Quantity> &value) const;
     /// Returns \p number as a quantity in the display unit.
-    Quantity displayed(Decimal number) const;
+    Quantity displayed(Decimal number) const { return {number, displayUnit()}; }
+    /// Returns \p value as it is stored: with the id of its unit, a duration in seconds, and stones and
+    /// pounds in pounds. Fails with InvalidValue if the field cannot convert the unit, or the result is out
+    /// of range.
+    Result<Quantity> normalized(Quantity value) const;
 
-    bool hasTarget() const { return minimum || maximum; }
-    bool hasPositiveMinimum() const { return minimum && toDisplay(*minimum).sign() > 0; }
+    /// Returns the goal that applies on \p day, or the current goal if \p day is null. Its value is
+    /// convertible.
+    std::optional<Goal> goal(QDate day = {}) const;
+    /// Sets or removes the goal from \p day on. Does nothing if \p value is the current goal.
+    void setGoal(const std::optional<Quantity> &value, QDate day);
+
+    /// Return the limits in the display unit. A limit whose unit cannot be converted has no effect.
+    std::optional<Rational> lowerLimit() const { return toDisplay(minimum); }
+    std::optional<Rational> upperLimit() const { return toDisplay(maximum); }
+    bool hasTarget() const { return lowerLimit() || upperLimit(); }
+    bool hasPositiveMinimum() const { return lowerLimit().value_or(Rational()).sign() > 0; }
     /// Returns true if the field has a stored target, or has ever had one.
     bool hasHadTarget() const;
     Target targetOn(QDate day) const; ///< `targetHistory` must not be empty
@@ -165,10 +181,6 @@ struct TrackerField
     /// Works like compareWithTarget(), but returns 0 if \p format gives the same text for \p value and for
     /// the limit that it exceeds.
     int compareAsShown(const Rational &value, const std::function<QString(const Rational &)> &format) const;
-
-    /// Returns the key in EntryFields::values for the last reading of a replaced meter. The field's ordinary
-    /// value in that entry is the first reading of the new meter.
-    QString replacedMeterKey() const { return key + QLatin1StringView(":replaced"); }
 
     bool operator==(const TrackerField &) const = default;
 };

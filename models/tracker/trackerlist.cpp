@@ -12,16 +12,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Makes the titles of the listed \p trackers unique. The order of the keys is the same on all devices.
-void numberNamesakes(QMap<QString, Tracker> &trackers)
+/// Makes the titles of the listed \p trackers unique. The oldest keeps the plain name.
+void numberNamesakes(QMap<RecordId, Tracker> &trackers)
 {
     QSet<QString> titles;
     QList<Tracker *> namesakes;
-    for (const bool isHidden : {false, true}) { // A merged or deleted tracker never takes the plain name.
+    for (const bool isRemoved : {false, true}) { // A merged or deleted tracker never takes the plain name.
         for (Tracker &tracker : trackers) {
-            if (!tracker.isListed() || tracker.isHidden != isHidden)
+            if (!tracker.isListed() || tracker.isRemoved() != isRemoved)
                 continue;
-            const QString name = foldTrackerKey(tracker.name);
+            const QString name = foldCase(tracker.name);
             if (titles.contains(name))
                 namesakes += &tracker;
             titles += name;
@@ -29,10 +29,10 @@ void numberNamesakes(QMap<QString, Tracker> &trackers)
     }
     QHash<QString, int> lastNumbers;
     for (Tracker *tracker : std::as_const(namesakes)) {
-        int &number = lastNumbers[foldTrackerKey(tracker->name)];
+        int &number = lastNumbers[foldCase(tracker->name)];
         do
             tracker->namesakeNumber = number = std::max(number, 1) + 1;
-        while (titles.contains(foldTrackerKey(tracker->title())) && !tracker->name.isEmpty());
+        while (titles.contains(foldCase(tracker->title())));
     }
 }
 
@@ -61,34 +61,47 @@ QByteArray positionBetween(const QByteArray &lower, const QByteArray &upper)
     }
 }
 
+/// Returns the number of insertions, deletions, replacements and swaps of neighbors that turn \p a into \p b.
+qsizetype editDistance(const QString &a, const QString &b)
+{
+    QList<QList<qsizetype>> costs(a.size() + 1, QList<qsizetype>(b.size() + 1));
+    for (qsizetype i = 0; i <= a.size(); ++i) {
+        for (qsizetype j = 0; j <= b.size(); ++j) {
+            qsizetype cost = i + j;
+            if (i > 0 && j > 0)
+                cost = std::min({costs[i - 1][j] + 1, costs[i][j - 1] + 1,
+                                 costs[i - 1][j - 1] + int(a[i - 1] != b[j - 1])});
+            if (i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1])
+                cost = std::min(cost, costs[i - 2][j - 2] + 1);
+            costs[i][j] = cost;
+        }
+    }
+    return costs.last().last();
+}
+
 } // namespace
 
-TrackerList::TrackerList(const QList<Record> &records, const QMap<QString, Instant> &trackerKeys)
+TrackerList::TrackerList(const QList<Record> &records, const QList<EntryFields> &latestEntries)
 {
-    QList<Fields> targets;
+    QList<Record> settings;
     for (const Record &record : records) {
-        if (!record.deleted && record.collection.name == trackerSettingCollection().name) {
-            targets += record.fields;
+        if (record.deleted)
             continue;
-        }
-        // A record whose id does not match its key was not written by Daybook, and would shadow the real
-        // record.
-        auto tracker = Tracker::from(record.fields);
-        if (!tracker || record.deleted || tracker->id() != record.id)
-            continue;
-        tracker->record = record;
-        m_trackers.insert(foldTrackerKey(tracker->key), *tracker);
+        if (record.collection.name == trackerCollection().name)
+            m_trackers.insert(record.id, Tracker::from(record));
+        else
+            settings += record;
     }
-    for (const auto &[trackerKey, latestEntryAt] : trackerKeys.asKeyValueRange()) {
-        Tracker &tracker = m_trackers[foldTrackerKey(trackerKey)];
-        if (tracker.fields.isEmpty())
-            tracker = Tracker::forKey(trackerKey);
-        tracker.latestEntryAt = std::max(tracker.latestEntryAt.value_or(latestEntryAt), latestEntryAt);
+    for (const EntryFields &entry : latestEntries) {
+        if (!m_trackers.contains(entry.trackerId))
+            m_trackers.insert(entry.trackerId, Tracker::placeholder(entry.trackerId, entry.values));
+        m_trackers[entry.trackerId].latestEntryAt = entry.recordedAt;
     }
-    for (const Fields &target : std::as_const(targets)) {
-        if (const auto tracker = m_trackers.find(target.get<QString>(u"tracker"_s));
-            tracker != m_trackers.end())
-            tracker->addSetting(target);
+    for (const Record &setting : std::as_const(settings)) {
+        const auto id = RecordId::fromString(setting.fields.get<QString>(u"tracker"_s));
+        if (const auto tracker = m_trackers.find(id.value_or(RecordId()));
+            tracker != m_trackers.end() && tracker->record)
+            tracker->addSetting(setting);
     }
     numberNamesakes(m_trackers);
     QMultiMap<std::pair<QString, int>, Tracker> byName;
@@ -106,9 +119,9 @@ QList<Tracker> TrackerList::ordered() const
     };
     if (std::ranges::none_of(m_listed, isArranged))
         return m_listed;
-    QMap<std::tuple<QString, QByteArray, QString>, Tracker> sorted;
+    QMap<std::tuple<QString, QByteArray, RecordId>, Tracker> sorted;
     for (const Tracker &tracker : m_listed)
-        sorted.insert({foldTrackerKey(tracker.group), positionOf(tracker), tracker.key}, tracker);
+        sorted.insert({foldCase(tracker.group), positionOf(tracker), tracker.id}, tracker);
     return sorted.values();
 }
 
@@ -116,10 +129,9 @@ std::optional<Tracker> TrackerList::moved(Tracker tracker, int step) const
 {
     QList<Tracker> group = ordered();
     group.removeIf([&tracker](const Tracker &other) {
-        return other.isArchived != tracker.isArchived ||
-               foldTrackerKey(other.group) != foldTrackerKey(tracker.group);
+        return other.isArchived() != tracker.isArchived() || foldCase(other.group) != foldCase(tracker.group);
     });
-    const qsizetype index = std::ranges::find(group, tracker.key, &Tracker::key) - group.begin();
+    const qsizetype index = std::ranges::find(group, tracker.id, &Tracker::id) - group.begin();
     if (index == group.size() || index + step < 0 || index + step == group.size())
         return {};
     group.remove(index);
@@ -130,34 +142,24 @@ std::optional<Tracker> TrackerList::moved(Tracker tracker, int step) const
     return tracker;
 }
 
-QMap<QString, QString> TrackerList::titles() const
+QMap<RecordId, QString> TrackerList::titles() const
 {
-    QMap<QString, QString> result;
-    for (const auto &[key, tracker] : m_trackers.asKeyValueRange()) {
-        if (!tracker.name.isEmpty())
-            result.insert(key, tracker.title());
-    }
+    QMap<RecordId, QString> result;
+    for (const Tracker &tracker : m_trackers)
+        result.insert(tracker.id, tracker.title());
     return result;
 }
 
-QList<Recurrence> TrackerList::recurrences() const
+Tracker TrackerList::forId(const RecordId &id) const
 {
-    QList<Recurrence> rules;
-    for (const Tracker &tracker : m_trackers)
-        rules += tracker.recurrences;
-    return rules;
-}
-
-Tracker TrackerList::forKey(const QString &trackerKey) const
-{
-    const auto tracker = m_trackers.constFind(foldTrackerKey(trackerKey));
-    return tracker == m_trackers.cend() ? Tracker::forKey(trackerKey) : *tracker;
+    const auto tracker = m_trackers.constFind(id);
+    return tracker == m_trackers.cend() ? Tracker::placeholder(id) : *tracker;
 }
 
 QList<Tracker> TrackerList::named(const QString &name) const
 {
-    const QString folded = foldTrackerKey(name);
-    // The sort key ignores more differences than foldTrackerKey(), so a range of trackers can have the same
+    const QString folded = foldCase(name);
+    // The sort key ignores more differences than foldCase(), so a range of trackers can have the same
     // key.
     const QString sortKey = foldText(name);
     const auto first =
@@ -165,7 +167,7 @@ QList<Tracker> TrackerList::named(const QString &name) const
                              [&sortKey](const Tracker &listed) { return foldText(listed.name) < sortKey; });
     QList<Tracker> found;
     for (auto tracker = first; tracker != m_listed.end() && foldText(tracker->name) == sortKey; ++tracker) {
-        if (foldTrackerKey(tracker->name) == folded)
+        if (foldCase(tracker->name) == folded)
             found += *tracker;
     }
     return found;
@@ -175,7 +177,7 @@ std::optional<Tracker> TrackerList::findByTitle(const QString &title) const
 {
     for (const QString &name : {title, title.left(title.lastIndexOf(" ("_L1))}) {
         for (const Tracker &tracker : named(name)) {
-            if (name.isEmpty() || foldTrackerKey(tracker.title()) == foldTrackerKey(title))
+            if (foldCase(tracker.title()) == foldCase(title))
                 return tracker;
         }
     }
@@ -184,9 +186,9 @@ std::optional<Tracker> TrackerList::findByTitle(const QString &title) const
 
 QList<Tracker> TrackerList::candidatesFor(const QString &name) const
 {
-    const QString folded = foldTrackerKey(name);
+    const QString folded = foldCase(name);
     QList<Tracker> found = named(name);
-    found.removeIf([](const Tracker &tracker) { return tracker.mergedInto.has_value(); });
+    found.removeIf([](const Tracker &tracker) { return tracker.isMerged(); });
     if (!found.isEmpty())
         return found;
     // The number in a title is not stable, so a title means all trackers with its name.
@@ -194,36 +196,51 @@ QList<Tracker> TrackerList::candidatesFor(const QString &name) const
         return named(titled->name);
     const auto id = RecordId::fromString(name);
     for (const Tracker &tracker : m_trackers) {
-        if ((tracker.mergedInto && foldTrackerKey(tracker.name) == folded) || (id && tracker.id() == id))
+        if ((tracker.isMerged() && foldCase(tracker.name) == folded) || tracker.id == id)
             found += tracker;
     }
-    if (found.isEmpty() && (m_trackers.contains(folded) || name.isEmpty()))
-        found += forKey(name);
+    if (found.isEmpty() && (name.isEmpty() || id == defaultTracker().id))
+        found += forId(defaultTracker().id);
     return found;
 }
 
-QStringList TrackerList::originsOf(const QString &trackerKey) const
+QString TrackerList::similarName(const QString &name) const
 {
-    QStringList keys = {trackerKey};
-    for (qsizetype i = 0; i < keys.size(); ++i) {
-        for (const Tracker &tracker : m_trackers) {
-            if (tracker.mergedInto && foldTrackerKey(*tracker.mergedInto) == foldTrackerKey(keys[i]) &&
-                !keys.contains(tracker.key, Qt::CaseInsensitive))
-                keys += tracker.key;
+    const QString typed = foldText(fitTrackerName(name));
+    QString nearest;
+    qsizetype limit = typed.size() / 3 + 1; // More differences are another word.
+    for (const Tracker &tracker : m_listed) {
+        const QString known = foldText(tracker.name);
+        const qsizetype distance = known.startsWith(typed) ? 1 : editDistance(typed, known);
+        if (distance < limit) {
+            limit = distance;
+            nearest = tracker.name;
         }
     }
-    return keys;
+    return nearest;
+}
+
+QList<RecordId> TrackerList::originsOf(const RecordId &trackerId) const
+{
+    QList<RecordId> ids{trackerId};
+    for (qsizetype i = 0; i < ids.size(); ++i) {
+        for (const Tracker &tracker : m_trackers) {
+            if (tracker.isMerged() && tracker.mergedInto == ids[i] && !ids.contains(tracker.id))
+                ids += tracker.id;
+        }
+    }
+    return ids;
 }
 
 EntryFields TrackerList::followMerges(EntryFields entry) const
 {
     const EntryFields original = entry;
     QList<RecordId> visited;
-    for (Tracker source = forKey(entry.trackerKey); source.mergedInto; source = forKey(entry.trackerKey)) {
-        if (visited.contains(source.id()))
+    for (Tracker source = forId(entry.trackerId); source.isMerged(); source = forId(entry.trackerId)) {
+        if (visited.contains(source.id))
             return original;
-        visited += source.id();
-        const auto moved = TrackerMapping::recorded(source, forKey(*source.mergedInto)).apply(entry);
+        visited += source.id;
+        const auto moved = TrackerMapping::recorded(source, forId(source.mergedInto)).apply(entry);
         if (!moved)
             break;
         entry = *moved;
@@ -231,47 +248,39 @@ EntryFields TrackerList::followMerges(EntryFields entry) const
     return entry;
 }
 
-Tracker newTracker(Tracker definition, Random &random)
+Tracker newTracker(Tracker definition, Instant now, Random &random)
 {
-    Tracker tracker{.key = uniqueKey(definition.name, random),
-                    .name = definition.name,
-                    .color = definition.color.isEmpty() ? Tracker::forKey(definition.name).color
-                                                        : definition.color,
-                    .kind = definition.kind,
-                    .fields = std::move(definition.fields),
-                    .targetPeriod = definition.targetPeriod,
-                    .defaultValue = definition.defaultValue,
-                    .reminder = definition.reminder,
-                    .targetDays = definition.targetDays,
-                    .monthStartDay = definition.monthStartDay,
-                    .calculatedFields = definition.calculatedFields,
-                    .skippedDays = definition.skippedDays,
-                    .group = definition.group,
-                    .person = definition.person,
-                    .isJournal = definition.isJournal,
-                    .isArchived = definition.isArchived};
+    Tracker tracker = std::move(definition);
+    tracker.id = RecordId::timeOrdered(random, now);
+    if (tracker.color.isEmpty())
+        tracker.color =
+            trackerColors().at(qChecksum(foldCase(tracker.name).toUtf8()) % trackerColors().size());
+    if (tracker.isRemoved())
+        tracker.setState(TrackerState::Active, {});
     for (TrackerField &field : tracker.fields) {
-        field.targetHistory.clear();
-        field.disputedUnit.clear();
+        field.hasHadOtherUnit = false;
+        field.sensors.clear();
     }
+    tracker.recurrences.clear();
+    tracker.position.clear();
+    tracker.distinctFrom.clear();
+    tracker.record.reset();
+    tracker.storedSettings.clear();
+    tracker.storedRules.clear();
+    tracker.latestEntryAt.reset();
+    tracker.namesakeNumber = 0;
     return tracker;
 }
 
-bool isAvailableOnPhone(const Tracker &tracker)
-{
-    return !tracker.key.isEmpty() && !tracker.isArchived && !tracker.isHidden;
-}
+bool isAvailableOnPhone(const Tracker &tracker) { return tracker.record && tracker.isActive(); }
 
 QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll)
 {
-    QStringList grants;
     if (includesAll)
-        grants += allTrackersGrant;
-    for (const Tracker &tracker : trackers) {
-        // The server knows a tracker without a record only from its grant.
-        if (!includesAll || !tracker.record)
-            grants += trackerGrantPrefix + tracker.key;
-    }
+        return {allTrackersGrant};
+    QStringList grants;
+    for (const Tracker &tracker : trackers)
+        grants += trackerGrantPrefix + tracker.id.toString();
     return grants;
 }
 

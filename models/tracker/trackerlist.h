@@ -9,9 +9,9 @@ class TrackerList
 {
 public:
     TrackerList() = default;
-    /// Combines \p records of trackerCollection() and trackerSettingCollection() with \p trackerKeys, which
-    /// maps each category in use to the time of its newest entry.
-    TrackerList(const QList<Record> &records, const QMap<QString, Instant> &trackerKeys);
+    /// Combines \p records of trackerCollection(), trackerSettingCollection() and recurrenceCollection() with
+    /// \p latestEntries, which has the newest entry of each tracker.
+    explicit TrackerList(const QList<Record> &records, const QList<EntryFields> &latestEntries = {});
 
     /// Returns the trackers for which Tracker::isListed() is true, including archived ones, sorted by name.
     QList<Tracker> listed() const { return m_listed; }
@@ -21,12 +21,11 @@ public:
     /// or 1. Returns no value at the end of the group.
     std::optional<Tracker> moved(Tracker tracker, int step) const;
 
-    /// Returns the Tracker::title() of each tracker that has a name, by its key after foldTrackerKey().
-    QMap<QString, QString> titles() const;
-    QList<Recurrence> recurrences() const; ///< of all trackers, including hidden ones
+    QMap<RecordId, QString> titles() const;                    ///< see Tracker::title()
+    QList<Tracker> all() const { return m_trackers.values(); } ///< includes removed trackers; oldest first
 
-    /// Returns the tracker of entries with \p trackerKey. It is Tracker::forKey() if the list has none.
-    Tracker forKey(const QString &trackerKey) const;
+    /// Returns the tracker \p id, or its Tracker::placeholder() if the list lacks it.
+    Tracker forId(const RecordId &id) const;
     /// Returns the listed trackers whose name is \p name, ignoring case.
     QList<Tracker> named(const QString &name) const;
     /// Returns the listed tracker whose Tracker::title() is \p title, ignoring case.
@@ -34,15 +33,18 @@ public:
     /// Returns the trackers that a script can mean by \p name. More than one means that it is ambiguous.
     ///
     /// These are the listed trackers with that name, or else the merged trackers with that name, or else the
-    /// tracker with that key or id.
+    /// tracker with that id.
     QList<Tracker> candidatesFor(const QString &name) const;
-    /// Returns the name of \p tracker, or its key if candidatesFor() finds several trackers with that name.
+    /// Returns the name of the listed tracker that is nearest to the mistyped \p name, or empty text if none
+    /// is near.
+    QString similarName(const QString &name) const;
+    /// Returns the name of \p tracker, or its id if candidatesFor() finds several trackers with that name.
     QString uniqueNameOf(const Tracker &tracker) const
     {
-        return named(tracker.name).size() > 1 ? tracker.key : tracker.name;
+        return named(tracker.name).size() > 1 ? tracker.id.toString() : tracker.name;
     }
-    /// Returns \p trackerKey, followed by the keys of the trackers that were merged into it, also indirectly.
-    QStringList originsOf(const QString &trackerKey) const;
+    /// Returns \p trackerId, followed by the ids of the trackers that were merged into it, also indirectly.
+    QList<RecordId> originsOf(const RecordId &trackerId) const;
     /// Moves \p entry along the recorded merges of its tracker. It stays where it is if they form a cycle,
     /// and stops at a merge that has no place for one of its values.
     EntryFields followMerges(EntryFields entry) const;
@@ -50,20 +52,21 @@ public:
     bool operator==(const TrackerList &other) const { return m_trackers == other.m_trackers; }
 
 private:
-    QMap<QString, Tracker> m_trackers; ///< by folded key
+    QMap<RecordId, Tracker> m_trackers;
     QList<Tracker> m_listed;
 };
 
-/// Returns \p definition as a new tracker with a unique key, and with a color if it has none.
-Tracker newTracker(Tracker definition, Random &random = systemRandom());
+/// Returns \p definition as a new tracker with an id that starts with the time \p now, and with a color if it
+/// has none. It has the settings of \p definition, except for sensors and rules.
+Tracker newTracker(Tracker definition, Instant now = systemClock().now(), Random &random = systemRandom());
 
 /// The grants of a paired phone. See "Phones" in protocol.md.
 inline constexpr QLatin1StringView allTrackersGrant("trackers");   ///< includes future trackers
-inline constexpr QLatin1StringView trackerGrantPrefix("tracker:"); ///< followed by a Tracker::key
+inline constexpr QLatin1StringView trackerGrantPrefix("tracker:"); ///< followed by a Tracker::id
 
 /// Returns true if a phone can show \p tracker.
 bool isAvailableOnPhone(const Tracker &tracker);
-/// Returns the grants for \p trackers. If \p includesAll is true, they also cover all other trackers.
+/// Returns the grants for \p trackers. If \p includesAll is true, they cover all trackers.
 QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll);
 
 } // namespace daybook

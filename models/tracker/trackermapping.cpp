@@ -1,7 +1,7 @@
 #include "models/tracker/trackermapping.h"
 
-#include "models/entry/fieldtext.h"
 #include "models/tracker/trackerlist.h"
+#include "sync/core/textsearch.h"
 
 #include <QSet>
 
@@ -19,17 +19,15 @@ Error mappingError(const QString &sentence)
 /// Returns true if \p field is that of a tracker for which the user has only typed a name.
 bool isUndescribed(const Tracker &tracker, const TrackerField &field)
 {
-    return tracker.fields.size() == 1 && field.name == fieldTitle(u"value"_s) &&
-           field.storageUnit().isEmpty() && field.type == FieldType::Number &&
-           tracker.aggregationOf(field) == TrackerKind::Measurement;
+    return tracker.fields.size() == 1 && field.key == u"value" && field.displayUnit().isEmpty() &&
+           field.type == FieldType::Number && tracker.aggregationOf(field) == TrackerKind::Measurement;
 }
 
 } // namespace
 
 TrackerMapping TrackerMapping::propose(const Tracker &source, const Tracker &target)
 {
-    const bool isRecorded =
-        source.mergedInto && foldTrackerKey(*source.mergedInto) == foldTrackerKey(target.key);
+    const bool isRecorded = source.isMerged() && source.mergedInto == target.id;
     TrackerMapping mapping = isRecorded ? recorded(source, target) : TrackerMapping{source, target};
     const auto unassigned = [&mapping](const auto &isCandidate) {
         QList<TrackerField> fields = mapping.target.fields;
@@ -43,7 +41,7 @@ TrackerMapping TrackerMapping::propose(const Tracker &source, const Tracker &tar
     for (const TrackerField &from : std::as_const(sources)) {
         // Only two visible fields can prevent the move by being incompatible.
         const QList<TrackerField> namesakes = unassigned([&](const TrackerField &to) {
-            return foldTrackerKey(to.name) == foldTrackerKey(from.name) &&
+            return foldCase(to.name) == foldCase(from.name) &&
                    (mapping.isCompatible(from, to) || (!from.isHidden && !to.isHidden));
         });
         if (mapping.keys.contains(from.key) || namesakes.isEmpty())
@@ -67,9 +65,10 @@ TrackerMapping TrackerMapping::propose(const Tracker &source, const Tracker &tar
                 });
         }
     }
-    for (const auto &[from, to] : mapping.keys.asKeyValueRange()) // The values would lose their unit.
-        mapping.isAmbiguous |=
-            !source.field(from)->storageUnit().isEmpty() && target.field(to)->storageUnit().isEmpty();
+    for (const auto &[from, to] : mapping.keys.asKeyValueRange()) // The values would get a unit.
+        mapping.isAmbiguous |= source.field(from)->displayUnit().isEmpty() &&
+                               !target.field(to)->displayUnit().isEmpty() &&
+                               !isUndescribed(source, *source.field(from));
     return mapping;
 }
 
@@ -77,8 +76,7 @@ TrackerMapping TrackerMapping::recorded(const Tracker &source, const Tracker &ta
 {
     TrackerMapping mapping{source, target};
     for (const auto &[from, to] : source.mergedFields.asKeyValueRange()) {
-        if (source.field(from) && target.field(to) &&
-            target.field(to)->accepts(source.field(from)->storageUnit()))
+        if (source.field(from) && target.field(to))
             mapping.keys.insert(from, to);
     }
     return mapping;
@@ -93,7 +91,7 @@ bool TrackerMapping::isCompatible(const TrackerField &from, const TrackerField &
                           field.ratingWords.size(), field.isIncome);
     };
     return isUndescribed(source, from) ||
-           (to.accepts(from.storageUnit()) &&
+           ((from.displayUnit().isEmpty() || to.accepts(from.displayUnit())) &&
             (isUndescribed(target, to) || category(source, from) == category(target, to)));
 }
 
@@ -107,7 +105,7 @@ bool TrackerMapping::needsSpendingSigns(const TrackerField &from) const
 
 Result<void> TrackerMapping::check() const
 {
-    if (source.id() == target.id())
+    if (source.id == target.id)
         return mappingError(
             tr("The entries are already in “%1”. Choose another tracker.").arg(target.title()));
     QSet<QString> used;
@@ -145,7 +143,8 @@ bool TrackerMapping::isPossible() const
     return bool(answered.check());
 }
 
-TrackerMapping TrackerMapping::toNewTracker(const Tracker &source, const QString &name, Random &random)
+TrackerMapping TrackerMapping::toNewTracker(const Tracker &source, const QString &name, Instant now,
+                                            Random &random)
 {
     return identity(source, newTracker({.name = name,
                                         .kind = source.kind,
@@ -153,7 +152,7 @@ TrackerMapping TrackerMapping::toNewTracker(const Tracker &source, const QString
                                         .targetPeriod = source.targetPeriod,
                                         .defaultValue = source.defaultValue,
                                         .calculatedFields = source.calculatedFields},
-                                       random));
+                                       now, random));
 }
 
 TrackerMapping TrackerMapping::identity(const Tracker &source, const Tracker &target)
@@ -182,7 +181,11 @@ TrackerMapping TrackerMapping::completed(Random &random) const
             continue;
         }
         TrackerField added = from;
-        added.disputedUnit.clear();
+        added.minimum = added.maximum = std::nullopt; // Only a merge copies settings.
+        added.targetHistory.clear();
+        added.goals.clear();
+        added.tariffs.clear();
+        added.sensors.clear();
         if (source.aggregationOf(from) != target.aggregationOf(from))
             added.aggregation = source.aggregationOf(from);
         mapping.target.addField(added, random);
@@ -196,12 +199,10 @@ Quantity TrackerMapping::convert(const TrackerField &from, Quantity value) const
     const TrackerField *to = target.field(keys.value(from.key));
     if (!to)
         return value;
-    if (from.storageUnit().isEmpty()) // The user has probably read the number from the same display.
-        value = to->displayed(value.number);
-    else if (to->storageUnit().isEmpty())
-        value = *from.toStored(value);
-    else if (value.unit.isEmpty() && from.storageUnit() != to->storageUnit())
-        value.unit = from.storageUnit();
+    if (value.unit.isEmpty() && from.displayUnit().isEmpty()) { // The user has read it from the same display.
+        const auto stored = to->normalized(to->displayed(value.number));
+        value = stored ? *stored : to->displayed(value.number);
+    }
     if (from.spendingSign * to->spendingSign < 0 && !from.isIncome)
         value.number = *Decimal::fromThousandths(-value.number.thousandths());
     return value;
@@ -210,26 +211,16 @@ Quantity TrackerMapping::convert(const TrackerField &from, Quantity value) const
 Result<EntryFields> TrackerMapping::apply(const EntryFields &entry) const
 {
     EntryFields moved = entry;
-    moved.trackerKey = target.key;
-    moved.value.reset();
-    moved.values = source.undefinedValues(entry);
-    const auto missingFieldError = [this] {
-        return mappingError(tr("An entry has a value for which “%1” has no field. Sync, then try again.")
-                                .arg(target.title()));
-    };
-    if (std::any_of(moved.values.keyBegin(), moved.values.keyEnd(), [this](const QString &key) {
-            return key.contains(randomKeySeparator) || target.field(key);
-        }))
-        return missingFieldError();
-    for (const TrackerField &from : source.fields) {
-        const TrackerField *to = target.field(keys.value(from.key));
-        for (const bool isOldMeter : {false, true}) {
-            const auto value = source.valueOf(entry, isOldMeter ? from.replacedMeterKey() : from.key);
-            if (value && !to)
-                return missingFieldError();
-            if (value)
-                TRY(target.setValue(moved, isOldMeter ? to->replacedMeterKey() : to->key,
-                                    convert(from, *value)));
+    moved.trackerId = target.id;
+    for (EntryValues *values : {&moved.values, &moved.replacedReadings}) {
+        for (const EntryValues given = std::exchange(*values, {});
+             const auto &[key, value] : given.asKeyValueRange()) {
+            const TrackerField *from = source.field(key);
+            if (!from || !target.field(keys.value(key)))
+                return mappingError(
+                    tr("An entry has a value for which “%1” has no field. Sync, then try again.")
+                        .arg(target.title()));
+            values->insert(keys.value(key), convert(*from, value));
         }
     }
     return moved;

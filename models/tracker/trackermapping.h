@@ -7,7 +7,7 @@
 namespace daybook {
 
 /// Assigns the fields of one tracker to those of another, so that entries can move without changing their
-/// meaning. Units are converted, and so is the sign of spending.
+/// meaning. Values keep their units, but take the target's sign of spending.
 struct TrackerMapping
 {
     Q_DECLARE_TR_FUNCTIONS(TrackerMapping)
@@ -27,7 +27,7 @@ public:
     static TrackerMapping identity(const Tracker &source, const Tracker &target);
     /// Returns the mapping to a new tracker \p name that has the fields of \p source.
     static TrackerMapping toNewTracker(const Tracker &source, const QString &name,
-                                       Random &random = systemRandom());
+                                       Instant now = systemClock().now(), Random &random = systemRandom());
     /// Returns the mapping with which \p source was merged into \p target.
     static TrackerMapping recorded(const Tracker &source, const Tracker &target);
 
@@ -50,7 +50,8 @@ public:
     ///
     /// Fails if a value has no place in the target, which includes a value whose field has not arrived yet.
     Result<EntryFields> apply(const EntryFields &entry) const;
-    /// Returns \p value of the source's field \p from as a value of its field in the target.
+    /// Returns \p value of the source's field \p from as a value of its field in the target. If \p from has
+    /// no unit, the value gets the unit of that field.
     Quantity convert(const TrackerField &from, Quantity value) const;
 };
 

@@ -1,6 +1,5 @@
-// Converts a Tracker from and to its records. trackers.md describes them.
+// Converts a Tracker from and to its record. trackers.md describes it.
 
-#include "models/entry/fieldtext.h"
 #include "models/tracker/tracker.h"
 #include "models/tracker/trackersettings.h"
 
@@ -14,495 +13,347 @@ namespace daybook {
 
 namespace {
 
-enum TrackerMergeGroup { KindGroup = 1, ReminderGroup, DefaultValueGroup, HiddenGroup };
+constexpr int stateMergeGroup = 1;
 
-constexpr QLatin1StringView netMeter("net-meter");
-constexpr QLatin1StringView implicitFieldName("Value");
+const QStringList &trackerStateNames()
+{
+    static const QStringList names{u"active"_s, u"archived"_s, u"deleted"_s, u"merged"_s};
+    return names;
+}
 
 Error trackerError(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
+
+bool isValidColor(const QString &color)
+{
+    static const QRegularExpression pattern(uR"(\A#[0-9a-fA-F]{6}\z)"_s);
+    return color.contains(pattern);
+}
 
 FieldValue trueOrAbsent(bool flag) { return flag ? FieldValue(true) : FieldValue(); }
 
 FieldValue wholeNumber(int number) { return *Decimal::fromThousandths(qint64(number) * 1000); }
 
-std::optional<Decimal> optionalDecimal(const Fields &fields, const QString &name)
+int boundedNumber(const Fields &object, const QString &name, int minimum, int maximum)
 {
-    return fields.contains(name) ? std::optional(fields.get<Decimal>(name)) : std::nullopt;
+    return int(std::clamp<qint64>(object.get<Decimal>(name).thousandths() / 1000, minimum, maximum));
 }
 
-/// Returns the field \p name, or fails unless it is a whole number from \p minimum to \p maximum.
-Result<int> numberInRange(const Fields &fields, const QString &name, int minimum, int maximum)
+QStringList textsOf(const FieldValue &set) { return Field{{}, Field::TextSet}.toVariant(set).toStringList(); }
+
+FieldValue textSet(const QStringList &texts) { return *Field{{}, Field::TextSet}.fromVariant(texts); }
+
+/// Returns \p stored with the changes from \p before to \p after. A member that this version does not
+/// understand therefore stays until the user changes it.
+Fields withChanges(Fields stored, const Fields &before, const Fields &after)
 {
-    const qint64 thousandths = fields.get<Decimal>(name).thousandths();
-    if (thousandths % 1000 != 0 || thousandths / 1000 < minimum || thousandths / 1000 > maximum)
-        return trackerError(u"%1 must be a whole number from %2 to %3"_s.arg(name).arg(minimum).arg(maximum));
-    return static_cast<int>(thousandths / 1000);
+    for (const QStringList names = differingFields(before, after); const QString &name : names)
+        stored.set(name, after.value(name));
+    return stored;
 }
 
-/// Returns the members of the JSON object in the field \p name.
-Fields membersOf(const Fields &fields, const QString &name)
+// --- Fields and formulas -----------------------------------------------------------------------------------
+
+QString fieldNameIn(const QString &key, const Fields &object)
 {
-    const auto members = fields.contains(name) ? decodeFields({}, fields.get<JsonText>(name).json) : Fields();
-    return members ? *members : Fields();
+    const auto name = object.get<QString>(u"name"_s);
+    return name.isEmpty() ? key.section(randomKeySeparator, 0, 0) : name;
 }
 
-FieldValue objectOrAbsent(const Fields &members)
+TrackerField decodeField(const QString &key, const Fields &object)
 {
-    return members.isEmpty() ? FieldValue() : JsonText{encodeFields(members)};
-}
-
-// --- The initial definitions of fields, in the form of version 1.0 -----------------------------------------
-
-Result<TrackerField> decodeTrackerField(const Fields &values)
-{
-    static const Collection members{
-        .name = {},
-        .fields = {
-            {.name = u"key"_s, .isRequired = true, .maximumCodePoints = 2 * maximumTrackerNameCodePoints},
-            {.name = u"name"_s, .isRequired = true, .maximumCodePoints = maximumTrackerNameCodePoints},
-            {.name = u"unit"_s, .maximumCodePoints = maximumUnitCodePoints},
-            {.name = u"decimals"_s, .type = Field::Decimal},
-            {.name = u"duration"_s, .type = Field::Boolean},
-            {.name = u"minimum"_s, .type = Field::Decimal},
-            {.name = u"maximum"_s, .type = Field::Decimal},
-            {.name = u"hidden"_s, .type = Field::Boolean}}};
-    TRY(members.check(values));
-    TrackerField field{.key = values.get<QString>(u"key"_s),
-                       .name = values.get<QString>(u"name"_s),
-                       .unit = values.get<QString>(u"unit"_s),
-                       .type = values.get<bool>(u"duration"_s) ? FieldType::Duration : FieldType::Number,
-                       .minimum = optionalDecimal(values, u"minimum"_s),
-                       .maximum = optionalDecimal(values, u"maximum"_s),
-                       .isHidden = values.get<bool>(u"hidden"_s),
-                       .storedUnit = values.get<QString>(u"unit"_s)};
-    if (values.contains(u"decimals"_s)) {
-        TRY_ASSIGN(field.decimals, numberInRange(values, u"decimals"_s, 0, 3));
-    }
-    if (field.minimum && field.maximum && field.minimum->number > field.maximum->number)
-        return trackerError(u"the minimum of a target must not exceed its maximum"_s);
+    TrackerField field{.key = key,
+                       .name = fieldNameIn(key, object),
+                       .unit = canonicalUnit(object.get<QString>(u"unit"_s)),
+                       .isHidden = object.get<bool>(u"removed"_s),
+                       .hasHadOtherUnit = object.get<bool>(u"hadOtherUnit"_s),
+                       .aggregation = trackerKindFromName(object.get<QString>(u"kind"_s)),
+                       .canRunBackward = object.get<bool>(u"netMeter"_s),
+                       .spendingSign = boundedNumber(object, u"spendingSign"_s, -1, 1),
+                       .isIncome = object.get<bool>(u"income"_s)};
+    field.setFormat(object.get<QString>(u"format"_s));
     return field;
 }
 
-Fields encodeTrackerField(const TrackerField &field)
+Fields encodeDefinition(const TrackerField &field)
 {
-    const auto limit = [](const std::optional<Quantity> &value) {
-        return value && value->unit.isEmpty() ? value->number : FieldValue();
-    };
-    return {{u"key"_s, field.key},
-            {u"name"_s, field.name},
-            {u"unit"_s, field.storedUnit.isEmpty() ? field.unit : field.storedUnit},
-            {u"decimals"_s, field.decimals ? wholeNumber(*field.decimals) : FieldValue()},
-            {u"duration"_s, trueOrAbsent(field.isDuration())},
-            {u"minimum"_s, limit(field.minimum)},
-            {u"maximum"_s, limit(field.maximum)},
-            {u"hidden"_s, trueOrAbsent(field.isHidden)}};
+    return {{u"name"_s, field.name},
+            {u"unit"_s, canonicalUnit(field.unit)},
+            {u"format"_s, field.format()},
+            {u"removed"_s, trueOrAbsent(field.isHidden)},
+            {u"hadOtherUnit"_s, trueOrAbsent(field.hasHadOtherUnit)},
+            {u"kind"_s, field.aggregation ? trackerKindName(*field.aggregation) : QString()},
+            {u"netMeter"_s, trueOrAbsent(field.canRunBackward)},
+            {u"spendingSign"_s, field.spendingSign == 0 ? FieldValue() : wholeNumber(field.spendingSign)},
+            {u"income"_s, trueOrAbsent(field.isIncome)}};
 }
 
-JsonText arrayOf(const QList<Fields> &objects)
+CalculatedField decodeFormula(const QString &key, const Fields &object)
 {
-    QByteArrayList elements;
-    for (const Fields &object : objects)
-        elements += encodeFields(object);
-    return {'[' + elements.join(',') + ']'};
+    return {key, fieldNameIn(key, object), object.get<QString>(u"unit"_s),
+            boundedNumber(object, u"decimals"_s, 0, 3), object.get<QString>(u"formula"_s)};
 }
 
-/// Returns the definitions in `fields`, followed by those in `addedFields`.
-Result<QList<TrackerField>> decodeInitialFields(const Fields &stored)
+Fields encodeDefinition(const CalculatedField &field)
 {
-    const auto objects = decodeFieldsList({}, stored.get<JsonText>(u"fields"_s).json);
-    if (!objects || objects->isEmpty())
-        return trackerError(u"a tracker needs at least one field"_s);
-    QList<TrackerField> fields;
-    const auto isKeyTaken = [&fields](const QString &key) {
-        return std::ranges::find(fields, key, &TrackerField::key) != fields.end();
-    };
-    for (const Fields &object : *objects) {
-        TRY_ASSIGN(const TrackerField field, decodeTrackerField(object));
-        if (isKeyTaken(field.key))
-            return trackerError(u"two fields have the same key"_s);
-        fields += field;
-    }
-    const Fields added = membersOf(stored, u"addedFields"_s);
-    QMap<std::pair<Decimal, QString>, TrackerField> byPosition;
-    for (const QString &key : added.names()) {
-        const Fields object = membersOf(added, key).set(u"key"_s, key);
-        if (const auto field = decodeTrackerField(object); field && !isKeyTaken(key))
-            byPosition.insert({object.get<Decimal>(u"position"_s), key}, *field);
-    }
-    return fields + byPosition.values();
+    return {{u"name"_s, field.name},
+            {u"unit"_s, canonicalUnit(field.unit)},
+            {u"decimals"_s, wholeNumber(field.decimals)},
+            {u"formula"_s, field.formula}};
 }
 
-// --- The options of fields ---------------------------------------------------------------------------------
+template<typename Definition>
+using DefinitionDecoder = Definition (*)(const QString &key, const Fields &object);
 
-/// A map by field key whose texts override one option of the initial definitions.
-struct FieldOption
+template<typename Definition>
+QList<Definition> decodeDefinitions(const FieldValue &map, DefinitionDecoder<Definition> decode)
 {
-    QLatin1StringView map;
-    QString (*read)(const TrackerField &);
-    void (*write)(TrackerField &, const QString &);
-};
-
-QString aggregationText(const TrackerField &field)
-{
-    return field.aggregation ? trackerKindName(*field.aggregation) : u"default"_s;
-}
-
-/// In the order in which they are applied.
-const FieldOption fieldOptions[] = {
-    {"fieldNames"_L1, [](const TrackerField &field) { return field.name; },
-     [](TrackerField &field, const QString &text) { field.name = text; }},
-    {"fieldFormats"_L1, [](const TrackerField &field) { return field.format(); },
-     [](TrackerField &field, const QString &text) { field.setFormat(text); }},
-    {"storedUnits"_L1,
-     [](const TrackerField &field) { return field.storedUnit.isEmpty() ? field.unit : field.storedUnit; },
-     [](TrackerField &field, const QString &text) {
-         if (field.storedUnit != text)
-             field.disputedUnit = field.storedUnit;
-         field.unit = field.storedUnit = text;
-     }},
-    {"displayUnits"_L1,
-     [](const TrackerField &field) { return field.unit.isEmpty() ? field.storedUnit : field.unit; },
-     [](TrackerField &field, const QString &text) {
-         if (!field.storageUnit().isEmpty() && conversionBetween(field.storageUnit(), text)) {
-             field.storedUnit = field.storedUnit.isEmpty() ? field.storageUnit() : field.storedUnit;
-             field.unit = text;
-         }
-     }},
-    {"aggregations"_L1, aggregationText,
-     [](TrackerField &field, const QString &text) { field.aggregation = trackerKindFromName(text); }},
-    {"meterTypes"_L1,
-     [](const TrackerField &field) { return field.canRunBackward ? QString(netMeter) : u"rising"_s; },
-     [](TrackerField &field, const QString &text) { field.canRunBackward = text == netMeter; }},
-    {"spendingSigns"_L1, [](const TrackerField &field) { return QString::number(field.spendingSign); },
-     [](TrackerField &field, const QString &text) { field.spendingSign = std::clamp(text.toInt(), -1, 1); }},
-    {"incomes"_L1, [](const TrackerField &field) { return field.isIncome ? u"income"_s : QString(); },
-     [](TrackerField &field, const QString &text) { field.isIncome = text == "income"_L1; }},
-    {"goals"_L1,
-     [](const TrackerField &field) {
-         return field.goal ? field.goal->since.toString(Qt::ISODate) + u';' + field.goal->value.toString()
-                           : QString();
-     },
-     [](TrackerField &field, const QString &text) {
-         if (const auto value = Quantity::fromString(text.section(u';', 1)))
-             field.goal = Goal{*value, QDate::fromString(text.section(u';', 0, 0), Qt::ISODate)};
-     }},
-    {"fieldStates"_L1, [](const TrackerField &field) { return field.isHidden ? u"hidden"_s : u"shown"_s; },
-     [](TrackerField &field, const QString &text) { field.isHidden = text == "hidden"_L1; }}};
-
-Result<QList<TrackerField>> decodeTrackerFields(const Fields &stored)
-{
-    TRY_ASSIGN(QList<TrackerField> fields, decodeInitialFields(stored));
-    if (TrackerField &primary = fields.first(); primary.key == u"value" && primary.name == implicitFieldName)
-        primary.name = fieldTitle(primary.key);
-    for (const FieldOption &option : fieldOptions) {
-        const Fields texts = membersOf(stored, option.map);
-        for (TrackerField &field : fields) {
-            if (const auto text = texts.get<QString>(field.key); !text.isEmpty())
-                option.write(field, text);
-        }
-    }
-    // Two devices can each hide one of the last two fields.
-    if (std::ranges::all_of(fields, &TrackerField::isHidden))
-        fields.first().isHidden = false;
-    return fields;
-}
-
-/// Changes the definitions in \p stored to \p fields. Touches only the members that differ, so that the edits
-/// of two devices merge, and members of a newer version remain.
-void encodeTrackerFields(const QList<TrackerField> &fields, Fields &stored)
-{
-    const auto decoded = [&stored] {
-        const auto current = decodeTrackerFields(stored);
-        return Tracker{.fields = current ? *current : QList<TrackerField>()};
-    };
-    Tracker current = decoded();
-    Fields added = membersOf(stored, u"addedFields"_s);
-    for (int position = 0; const TrackerField &field : fields) {
-        ++position;
-        const TrackerField *known = current.field(field.key);
-        if (!known) { // An undo keeps the definition, and hides the field by removing its state.
-            Fields object = encodeTrackerField(field).set(u"key"_s, {}).set(u"hidden"_s, true);
-            added.set(field.key, objectOrAbsent(object.set(u"position"_s, wholeNumber(position))));
-        } else if (!known->disputedUnit.isEmpty() && field.disputedUnit.isEmpty()) {
-            QList<Fields> objects = *decodeFieldsList({}, stored.get<JsonText>(u"fields"_s).json);
-            for (Fields &object : objects) {
-                if (object.get<QString>(u"key"_s) == field.key)
-                    object.set(u"unit"_s, known->storedUnit);
-            }
-            stored.set(u"fields"_s, arrayOf(objects));
-        }
-    }
-    stored.set(u"addedFields"_s, objectOrAbsent(added));
-    for (const FieldOption &option : fieldOptions) {
-        current = decoded();
-        Fields texts = membersOf(stored, option.map);
-        for (const TrackerField &field : fields) {
-            const TrackerField *known = current.field(field.key);
-            // Version 1.0 can change the unit in `fields`, so this map always has a copy.
-            const bool isPinned = option.map == "storedUnits"_L1 && !added.contains(field.key);
-            if (known && (isPinned || option.read(*known) != option.read(field)))
-                texts.set(field.key, option.read(field));
-        }
-        stored.set(option.map, objectOrAbsent(texts));
-    }
-}
-
-/// Returns the members that a new record of \p tracker gets, and that this version never changes.
-Fields initialMembers(const Tracker &tracker)
-{
-    QList<Fields> objects;
-    for (const TrackerField &field : tracker.fields) // Version 1.0 requires a visible first field.
-        objects +=
-            objects.isEmpty() ? encodeTrackerField(field).set(u"hidden"_s, {}) : encodeTrackerField(field);
-    return {{u"fields"_s, arrayOf(objects)}, {u"targetPeriod"_s, periodUnitName(tracker.targetPeriod)}};
-}
-
-/// Returns the record that is equivalent to the absence of a record. It is the same in all languages.
-Fields implicitTrackerFields(const QString &key)
-{
-    Tracker tracker = Tracker::forKey(key);
-    tracker.fields.first().name = implicitFieldName;
-    return initialMembers(tracker)
-        .set(u"key"_s, key)
-        .set(u"name"_s, tracker.name)
-        .set(u"color"_s, tracker.color)
-        .set(u"kind"_s, trackerKindName(tracker.kind));
-}
-
-/// Returns true if \p tracker changes the implicit definition of existing entries, as other devices can too.
-bool isImplicit(const Tracker &tracker)
-{
-    return !tracker.record && tracker.latestEntryAt && tracker.fields.value(0).key == u"value";
-}
-
-Result<void> validateTracker(const Fields &fields)
-{
-    TRY(Tracker::from(fields));
-    return {};
-}
-
-// --- Reminders and calculated fields -----------------------------------------------------------------------
-
-Result<std::optional<Reminder>> decodeReminder(const Fields &fields)
-{
-    if (!fields.contains(u"reminderTime"_s))
-        return std::optional<Reminder>();
-    Reminder reminder;
-    const QString times =
-        fields.get<QString>(u"reminderTime"_s) + u',' + fields.get<QString>(u"laterReminderTimes"_s);
-    for (const QStringList texts = times.split(u',', Qt::SkipEmptyParts); const QString &text : texts)
-        reminder.times += QTime::fromString(text, Qt::ISODate);
-    if (reminder.times.isEmpty() ||
-        !std::ranges::all_of(reminder.times, [](QTime time) { return time.isValid(); }))
-        return trackerError(u"the time of the reminder must have the form HH:MM"_s);
-    std::ranges::sort(reminder.times);
-    TRY_ASSIGN(reminder.days.weekdays, numberInRange(fields, u"reminderDays"_s, 1, Schedule::everyDay));
-    TRY_ASSIGN(reminder.days.dayOfMonth, numberInRange(fields, u"reminderDayOfMonth"_s, 0, 31));
-    return std::optional(reminder);
-}
-
-void encodeReminder(const std::optional<Reminder> &reminder, Fields &stored)
-{
-    QStringList times;
-    for (const QTime time : reminder ? reminder->times : QList<QTime>())
-        times += time.toString(u"HH:mm"_s);
-    stored.set(u"reminderTime"_s, times.value(0))
-        .set(u"laterReminderTimes"_s, times.mid(1).join(u','))
-        .set(u"reminderDays"_s, reminder ? wholeNumber(reminder->days.weekdays) : FieldValue())
-        .set(u"reminderDayOfMonth"_s,
-             reminder && reminder->days.isMonthly() ? wholeNumber(reminder->days.dayOfMonth) : FieldValue());
-}
-
-QList<CalculatedField> decodeCalculatedFields(const Fields &stored)
-{
-    const Fields formulas = membersOf(stored, u"formulas"_s);
-    QMap<std::pair<Decimal, QString>, CalculatedField> byPosition;
-    for (const QString &key : formulas.names()) {
-        const Fields object = membersOf(formulas, key);
-        const auto decimals = numberInRange(object, u"decimals"_s, 0, 3);
-        byPosition.insert({object.get<Decimal>(u"position"_s), key},
-                          {key, object.get<QString>(u"name"_s), object.get<QString>(u"unit"_s),
-                           decimals ? *decimals : 3, object.get<QString>(u"formula"_s)});
+    QMap<std::pair<Decimal, QString>, Definition> byPosition;
+    for (const auto &[key, member] : membersOf(map)) {
+        const Fields object = membersOf(member);
+        byPosition.insert({object.get<Decimal>(u"position"_s), key}, decode(key, object));
     }
     return byPosition.values();
 }
 
-FieldValue encodeCalculatedFields(const QList<CalculatedField> &fields, const Fields &stored)
+/// Returns the stored \p map, changed to have \p definitions. A stored definition keeps its position.
+template<typename Definition>
+FieldValue encodeDefinitions(const QList<Definition> &definitions, const FieldValue &map,
+                             DefinitionDecoder<Definition> decode)
 {
-    const Fields known = membersOf(stored, u"formulas"_s);
-    Fields formulas;
-    for (int position = 0; const CalculatedField &field : fields) {
-        Fields object = membersOf(known, field.key);
-        position = object.isEmpty() ? position + 1
-                                    : int(object.get<Decimal>(u"position"_s).thousandths() / 1000 % 1000);
-        object.set(u"name"_s, field.name).set(u"unit"_s, field.unit).set(u"formula"_s, field.formula);
-        formulas.set(field.key, objectOrAbsent(object.set(u"decimals"_s, wholeNumber(field.decimals))
-                                                   .set(u"position"_s, wholeNumber(position))));
+    constexpr int maxPosition = 1'000'000;
+    const Fields known = membersOf(map);
+    Fields members;
+    for (int position = 0; const Definition &definition : definitions) {
+        const Fields stored = membersOf(known.value(definition.key));
+        Fields object = encodeDefinition(definition);
+        if (stored.isEmpty())
+            object.set(u"position"_s, wholeNumber(position + 1));
+        else
+            object = withChanges(stored, encodeDefinition(decode(definition.key, stored)), object);
+        position = boundedNumber(object, u"position"_s, 0, maxPosition);
+        members.set(definition.key, objectOf(object));
     }
-    return objectOrAbsent(formulas);
+    return objectOf(members);
+}
+
+/// Returns the fields of \p edited, and marks those whose unit differs from that in \p stored.
+QList<TrackerField> withUnitChangesMarked(const Tracker &edited, const Tracker &stored)
+{
+    QList<TrackerField> fields = edited.fields;
+    for (TrackerField &field : fields) {
+        const TrackerField *old = stored.field(field.key);
+        if (edited.latestEntryAt && old && !old->displayUnit().isEmpty() &&
+            !isSpellingOf(old->displayUnit(), field.displayUnit()))
+            field.hasHadOtherUnit = true;
+    }
+    return fields;
+}
+
+// --- Other properties --------------------------------------------------------------------------------------
+
+std::optional<Reminder> decodeReminder(const Fields &object)
+{
+    Reminder reminder{{}, Schedule::fromString(object.get<QString>(u"days"_s)).value_or(Schedule())};
+    for (const QStringList texts = textsOf(object.value(u"times"_s)); const QString &text : texts) {
+        if (const QTime time = QTime::fromString(text, Qt::ISODate); time.isValid())
+            reminder.times += time;
+    }
+    return reminder.times.isEmpty() ? std::nullopt : std::optional(reminder);
+}
+
+FieldValue encodeReminder(const std::optional<Reminder> &reminder)
+{
+    if (!reminder)
+        return {};
+    QStringList times;
+    for (const QTime time : reminder->times)
+        times += time.toString(u"HH:mm"_s);
+    return objectOf({{u"times"_s, textSet(times)}, {u"days"_s, reminder->days.toString()}});
+}
+
+void decodeState(const Fields &stored, Tracker &tracker)
+{
+    const qsizetype index = trackerStateNames().indexOf(stored.get<QString>(u"state"_s));
+    tracker.state = index < 0 ? TrackerState::Active : static_cast<TrackerState>(index);
+    tracker.inactiveSince = QDate::fromString(stored.get<QString>(u"inactiveSince"_s), Qt::ISODate);
+    if (!tracker.isMerged())
+        return;
+    tracker.mergedInto = RecordId::fromString(stored.get<QString>(u"mergedInto"_s)).value_or(RecordId());
+    if (tracker.mergedInto.isNull())
+        tracker.state = TrackerState::Deleted;
+    const Fields merged = membersOf(stored.value(u"mergedFields"_s));
+    for (const QString &key : merged.names())
+        tracker.mergedFields.insert(key, merged.get<QString>(key));
+}
+
+/// Returns the members of the record other than `fields` and `formulas`.
+Fields encodeProperties(const Tracker &tracker)
+{
+    Fields merged;
+    for (const auto &[from, to] : tracker.mergedFields.asKeyValueRange())
+        merged.set(from, to);
+    QStringList distinct;
+    for (const RecordId &id : tracker.distinctFrom)
+        distinct += id.toString();
+    return {
+        {u"name"_s, tracker.name},
+        {u"color"_s, tracker.color},
+        {u"kind"_s, trackerKindName(tracker.kind)},
+        {u"period"_s, periodUnitName(tracker.targetPeriod)},
+        {u"monthStartDay"_s, tracker.monthStartDay == 1 ? FieldValue() : wholeNumber(tracker.monthStartDay)},
+        {u"defaultValue"_s,
+         tracker.fields.value(0).isHidden ? FieldValue() : encodeQuantity(tracker.defaultValue)},
+        {u"reminder"_s, encodeReminder(tracker.reminder)},
+        {u"groupName"_s, tracker.group},
+        {u"position"_s, tracker.position},
+        {u"person"_s, tracker.person},
+        {u"journal"_s, trueOrAbsent(tracker.isJournal)},
+        {u"state"_s, trackerStateName(tracker.state)},
+        {u"inactiveSince"_s, tracker.inactiveSince.toString(Qt::ISODate)},
+        {u"mergedInto"_s, tracker.isMerged() ? tracker.mergedInto.toString() : QString()},
+        {u"mergedFields"_s, objectOf(merged)},
+        {u"distinctFrom"_s, textSet(distinct)}};
+}
+
+Result<void> checkNameAndUnit(const QString &name, const QString &unit)
+{
+    TRY((
+        Field{.name = u"name"_s, .isRequired = true, .maximumCodePoints = maximumTrackerNameCodePoints}.check(
+            name.isEmpty() ? FieldValue() : name)));
+    return Field{.name = u"unit"_s, .maximumCodePoints = maximumUnitCodePoints}.check(
+        unit.isEmpty() ? FieldValue() : unit);
 }
 
 } // namespace
 
+QString trackerStateName(TrackerState state) { return trackerStateNames().at(static_cast<int>(state)); }
+
 const Collection &trackerCollection()
 {
-    static const Collection collection = [] {
-        Collection trackers{
-            .name = u"trackers"_s,
-            .fields =
-                {{.name = u"key"_s, .maximumCodePoints = maxTrackerKeyCodePoints},
-                 {.name = u"name"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
-                 {.name = u"color"_s, .isRequired = true, .maximumCodePoints = 7},
-                 {.name = u"kind"_s, .isRequired = true, .maximumCodePoints = 32, .mergeGroup = KindGroup},
-                 {.name = u"fields"_s, .type = Field::Json, .isRequired = true},
-                 {.name = u"targetPeriod"_s, .isRequired = true, .maximumCodePoints = 32},
-                 {.name = u"defaultValue"_s, .type = Field::Decimal, .mergeGroup = DefaultValueGroup},
-                 {.name = u"reminderTime"_s, .maximumCodePoints = 5, .mergeGroup = ReminderGroup},
-                 {.name = u"reminderDays"_s, .type = Field::Decimal, .mergeGroup = ReminderGroup},
-                 {.name = u"archived"_s, .type = Field::Boolean},
-                 {.name = u"hidden"_s, .type = Field::Boolean, .mergeGroup = HiddenGroup},
-                 {.name = u"dailyTotal"_s, .type = Field::Boolean, .mergeGroup = KindGroup},
-                 {.name = u"typedDefaultValue"_s, .mergeGroup = DefaultValueGroup},
-                 {.name = u"mergedInto"_s, .mergeGroup = HiddenGroup},
-                 {.name = u"mergedFields"_s, .type = Field::Map, .mergeGroup = HiddenGroup},
-                 {.name = u"distinctFrom"_s, .type = Field::TextSet},
-                 {.name = u"laterReminderTimes"_s, .mergeGroup = ReminderGroup},
-                 {.name = u"reminderDayOfMonth"_s, .type = Field::Decimal, .mergeGroup = ReminderGroup},
-                 {.name = u"monthStartDay"_s, .type = Field::Decimal},
-                 {.name = u"formulas"_s, .type = Field::Map},
-                 {.name = u"groupName"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
-                 {.name = u"position"_s},
-                 {.name = u"person"_s, .maximumCodePoints = 100},
-                 {.name = u"journal"_s, .type = Field::Boolean},
-                 {.name = u"addedFields"_s, .type = Field::Map, .keepsKeys = true}},
-            .validate = validateTracker,
-            .implicitState = [](const Fields &fields) {
-                return implicitTrackerFields(fields.get<QString>(u"key"_s));
-            }};
-        for (const FieldOption &option : fieldOptions)
-            trackers.fields.append({.name = option.map, .type = Field::Map});
-        return trackers;
-    }();
+    static const Collection collection{
+        .name = u"trackers"_s,
+        .fields = {{.name = u"name"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
+                   {.name = u"color"_s},
+                   {.name = u"kind"_s},
+                   {.name = u"fields"_s, .type = Field::Map, .mergeDepth = 2, .removalMark = u"removed"_s},
+                   {.name = u"formulas"_s, .type = Field::Map, .mergeDepth = 2},
+                   {.name = u"period"_s},
+                   {.name = u"monthStartDay"_s, .type = Field::Integer},
+                   {.name = u"defaultValue"_s, .type = Field::Json},
+                   {.name = u"reminder"_s, .type = Field::Json},
+                   {.name = u"groupName"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
+                   {.name = u"position"_s},
+                   {.name = u"person"_s, .maximumCodePoints = 100},
+                   {.name = u"journal"_s, .type = Field::Boolean},
+                   {.name = u"state"_s, .mergeGroup = stateMergeGroup},
+                   {.name = u"inactiveSince"_s, .type = Field::Date, .mergeGroup = stateMergeGroup},
+                   {.name = u"mergedInto"_s, .mergeGroup = stateMergeGroup},
+                   {.name = u"mergedFields"_s, .type = Field::Json, .mergeGroup = stateMergeGroup},
+                   {.name = u"distinctFrom"_s, .type = Field::TextSet}},
+        .implicitState = [](const Fields &) { return defaultTracker().toFields(); }};
     return collection;
 }
 
-Result<Tracker> Tracker::from(const Fields &fields)
+Tracker Tracker::from(const Record &record)
 {
-    static const QRegularExpression colorPattern(uR"(\A#[0-9a-fA-F]{6}\z)"_s);
-    Tracker tracker{.key = fields.get<QString>(u"key"_s),
-                    .name = fields.get<QString>(u"name"_s),
-                    .color = fields.get<QString>(u"color"_s),
-                    .defaultValue = optionalDecimal(fields, u"defaultValue"_s),
-                    .calculatedFields = decodeCalculatedFields(fields),
-                    .group = fields.get<QString>(u"groupName"_s),
-                    .position = fields.get<QString>(u"position"_s),
-                    .person = fields.get<QString>(u"person"_s),
-                    .isJournal = fields.get<bool>(u"journal"_s),
-                    .isArchived = fields.get<bool>(u"archived"_s),
-                    .isHidden = fields.get<bool>(u"hidden"_s)};
-    if (tracker.name.isEmpty() && !tracker.key.isEmpty())
-        return trackerError(u"the name is required"_s);
-    if (!colorPattern.match(tracker.color).hasMatch())
-        return trackerError(u"the color must have the form #rrggbb"_s);
-    const auto kind = trackerKindFromName(fields.get<QString>(u"kind"_s));
-    if (!kind)
-        return trackerError(u"the kind must be measurement, amount or meter"_s);
-    const bool isDailyTotal = kind == TrackerKind::Measurement && fields.get<bool>(u"dailyTotal"_s);
-    tracker.kind = isDailyTotal ? TrackerKind::DailyTotal : *kind;
-    const auto targetPeriod = periodUnitFromName(fields.get<QString>(u"targetPeriod"_s));
-    if (!targetPeriod || targetPeriod == PeriodUnit::Year)
-        return trackerError(u"the target period must be day, week or month"_s);
-    tracker.targetPeriod = *targetPeriod;
-    TRY_ASSIGN(tracker.fields, decodeTrackerFields(fields));
-    for (TrackerField &field : tracker.fields)
-        field.targetHistory = {{{}, field.minimum, field.maximum, tracker.targetPeriod}};
-    if (const auto typed = Quantity::fromString(fields.get<QString>(u"typedDefaultValue"_s))) {
-        // Version 1.0 changes only the stored number.
-        if (const auto stored = tracker.fields.first().toStored(*typed);
-            stored && tracker.defaultValue == Quantity(*stored))
-            tracker.defaultValue = typed;
+    const Fields &stored = record.fields;
+    Tracker tracker{
+        .id = record.id,
+        .name = stored.get<QString>(u"name"_s),
+        .color = stored.get<QString>(u"color"_s),
+        .kind = trackerKindFromName(stored.get<QString>(u"kind"_s)).value_or(TrackerKind::Measurement),
+        .fields = decodeDefinitions(stored.value(u"fields"_s), decodeField),
+        .targetPeriod =
+            std::min(periodUnitFromName(stored.get<QString>(u"period"_s)).value_or(PeriodUnit::Day),
+                     PeriodUnit::Month),
+        .defaultValue = decodeQuantity(stored.value(u"defaultValue"_s)),
+        .reminder = decodeReminder(membersOf(stored.value(u"reminder"_s))),
+        .monthStartDay = boundedNumber(stored, u"monthStartDay"_s, 1, 31),
+        .calculatedFields = decodeDefinitions(stored.value(u"formulas"_s), decodeFormula),
+        .group = stored.get<QString>(u"groupName"_s),
+        .position = stored.get<QString>(u"position"_s),
+        .person = stored.get<QString>(u"person"_s),
+        .isJournal = stored.get<bool>(u"journal"_s),
+        .record = record};
+    if (tracker.name.isEmpty())
+        tracker.name = placeholder(record.id).name;
+    if (!isValidColor(tracker.color))
+        tracker.color = defaultTracker().color;
+    if (tracker.fields.isEmpty())
+        tracker.fields = placeholder(record.id).fields;
+    // Two devices can each remove one of the last two fields.
+    if (std::ranges::all_of(tracker.fields, &TrackerField::isHidden))
+        tracker.fields.first().isHidden = false;
+    decodeState(stored, tracker);
+    for (const QStringList texts = textsOf(stored.value(u"distinctFrom"_s)); const QString &text : texts) {
+        if (const auto other = RecordId::fromString(text))
+            tracker.distinctFrom += *other;
     }
-    TRY_ASSIGN(tracker.reminder, decodeReminder(fields));
-    if (fields.contains(u"monthStartDay"_s)) {
-        TRY_ASSIGN(tracker.monthStartDay, numberInRange(fields, u"monthStartDay"_s, 1, 31));
-    }
-    if (const Fields merged = membersOf(fields, u"mergedFields"_s); tracker.isHidden && !merged.isEmpty()) {
-        tracker.mergedInto = fields.get<QString>(u"mergedInto"_s);
-        for (const QString &key : merged.names())
-            tracker.mergedFields.insert(key, merged.get<QString>(key));
-    }
-    const QString distinct = u"distinctFrom"_s;
-    tracker.distinctFrom = Field{distinct, Field::TextSet}.toVariant(fields.value(distinct)).toStringList();
+    tracker.applyTargetHistories();
     return tracker;
 }
 
 Fields Tracker::toFields() const
 {
-    Fields stored = record              ? record->fields
-                    : isImplicit(*this) ? implicitTrackerFields(key)
-                                        : initialMembers(*this);
-    encodeTrackerFields(fields, stored);
-    encodeReminder(reminder, stored);
-    stored.set(u"formulas"_s, encodeCalculatedFields(calculatedFields, stored));
-    const auto defaultNumber = defaultValue && !fields.isEmpty() && !fields.first().isHidden
-                                   ? fields.first().toStored(*defaultValue)
-                                   : Result<Decimal>(Error());
-    const bool isMerged = isHidden && mergedInto;
-    Fields merged;
-    for (const auto &[from, to] : mergedFields.asKeyValueRange())
-        merged.set(from, to);
-    const auto distinct = Field{{}, Field::TextSet}.fromVariant(distinctFrom);
-    return stored.set(u"key"_s, key)
-        .set(u"name"_s, name)
-        .set(u"color"_s, color)
-        .set(u"kind"_s, trackerKindName(kind == TrackerKind::DailyTotal ? TrackerKind::Measurement : kind))
-        .set(u"dailyTotal"_s, trueOrAbsent(kind == TrackerKind::DailyTotal))
-        .set(u"defaultValue"_s, defaultNumber ? *defaultNumber : FieldValue())
-        .set(u"typedDefaultValue"_s,
-             defaultNumber && !defaultValue->unit.isEmpty() ? defaultValue->toString() : QString())
-        .set(u"monthStartDay"_s, monthStartDay == 1 ? FieldValue() : wholeNumber(monthStartDay))
-        .set(u"groupName"_s, group)
-        .set(u"position"_s, position)
-        .set(u"person"_s, person)
-        .set(u"journal"_s, trueOrAbsent(isJournal))
-        .set(u"archived"_s, trueOrAbsent(isArchived))
-        .set(u"hidden"_s, trueOrAbsent(isHidden))
-        .set(u"mergedInto"_s, isMerged ? *mergedInto : QString())
-        .set(u"mergedFields"_s, isMerged ? objectOrAbsent(merged) : FieldValue())
-        .set(u"distinctFrom"_s, distinct ? *distinct : FieldValue());
+    const Tracker original = record ? from(*record) : Tracker();
+    Fields stored = encodeProperties(*this);
+    if (record)
+        stored = withChanges(record->fields, encodeProperties(original), stored);
+    stored.set(u"fields"_s, encodeDefinitions(withUnitChangesMarked(*this, original),
+                                              stored.value(u"fields"_s), decodeField));
+    return stored.set(u"formulas"_s,
+                      encodeDefinitions(calculatedFields, stored.value(u"formulas"_s), decodeFormula));
 }
 
 QList<RecordChange> Tracker::toChanges(QDate targetStart) const
 {
     const Fields after = toFields();
-    // Undoing the first change hides the record instead of deleting it, because another device may have
-    // added entries.
-    const Fields before =
-        record ? record->fields
-               : (isImplicit(*this) ? implicitTrackerFields(key) : Fields(after)).set(u"hidden"_s, true);
-    QList<RecordChange> changes{{id(), before, after, trackerCollection().name}};
-    const auto saved = from(after);
-    for (const TrackerField &field : saved ? fields : QList<TrackerField>()) {
-        const TrackerField *initial = saved->field(field.key);
-        if (initial)
-            changes += targetChanges(
-                *this, field, field.targetHistory.isEmpty() ? initial->targetHistory : field.targetHistory,
-                targetStart);
-    }
+    // Undoing the creation keeps the record, because another device may have added entries.
+    Fields before = Fields(after).set(u"state"_s, trackerStateName(TrackerState::Deleted));
+    if (record)
+        before = record->fields;
+    else if (id == defaultTracker().id)
+        before = defaultTracker().toFields();
+    QList<RecordChange> changes = settingChanges(*this, targetStart);
+    const bool isBuiltIn = id == defaultTracker().id && changes.isEmpty();
+    if (before != after || (!record && !isBuiltIn))
+        changes.prepend({id, before, after, trackerCollection().name});
     return changes;
+}
+
+QList<Record> Tracker::toRecords() const
+{
+    QList<Record> records{Record{trackerCollection(), id, toFields()}};
+    for (const auto settings = encodeSettings(*this);
+         const auto &[settingId, setting] : settings.asKeyValueRange())
+        records += Record{trackerSettingCollection(), settingId, setting};
+    for (const Recurrence &rule : recurrences)
+        records += Record{recurrenceCollection(), rule.id, rule.toFields(id)};
+    return records;
 }
 
 bool Tracker::rescalesRating(const TrackerField &edited) const
 {
-    const auto stored = record && latestEntryAt && edited.type == FieldType::Rating
-                            ? from(record->fields)
-                            : Result<Tracker>(Error());
-    const TrackerField *old = stored ? stored->field(edited.key) : nullptr;
+    if (!record || !latestEntryAt || edited.type != FieldType::Rating)
+        return false;
+    const Tracker stored = from(*record);
+    const TrackerField *old = stored.field(edited.key);
     return old && old->type == FieldType::Rating && old->ratingWords.size() != edited.ratingWords.size();
 }
 
 Result<void> Tracker::checkEdit() const
 {
+    TRY(checkNameAndUnit(name, {}));
+    if (!isValidColor(color))
+        return trackerError(u"the color must have the form #rrggbb"_s);
+    if (targetPeriod == PeriodUnit::Year)
+        return trackerError(u"the target period must be day, week or month"_s);
+    if (monthStartDay < 1 || monthStartDay > 31)
+        return trackerError(u"a month must start on a day from 1 to 31"_s);
+    if (reminder && !decodeReminder(membersOf(encodeReminder(reminder))))
+        return trackerError(u"the time of the reminder must have the form HH:MM"_s);
+    if (reminder && !Schedule::fromString(reminder->days.toString()))
+        return trackerError(u"a reminder needs at least one day"_s);
     const qsizetype count = visibleFields().size();
     if (count == 0 || count > maximumTrackerFields)
         return trackerError(u"a tracker must have 1 to %1 fields"_s.arg(maximumTrackerFields));
@@ -510,16 +361,17 @@ Result<void> Tracker::checkEdit() const
         return trackerError(
             u"a tracker can have at most %1 calculated fields"_s.arg(maximumCalculatedFields));
     for (const TrackerField &field : fields) {
-        TRY(decodeTrackerField(encodeTrackerField(field)));
-        if (field.minimum && field.maximum &&
-            field.toDisplay(*field.minimum) > field.toDisplay(*field.maximum))
+        TRY(checkNameAndUnit(field.name, field.unit));
+        if (field.key.isEmpty() || this->field(field.key) != &field)
+            return trackerError(u"each field needs a key of its own"_s);
+        if (!TrackerField().setFormat(field.format()))
+            return trackerError(u"%1 has an invalid format"_s.arg(field.name));
+        if (field.upperLimit() && field.lowerLimit() > field.upperLimit())
             return trackerError(u"the minimum of a target must not exceed its maximum"_s);
         if (rescalesRating(field))
             return trackerError(
                 u"another scale would change the meaning of the ratings in %1; add a new field instead"_s.arg(
                     field.name));
-        if (!field.accepts(field.unit) && !field.isDuration())
-            return trackerError(u"%1 cannot be converted to %2"_s.arg(field.storedUnit, field.unit));
     }
     return {};
 }

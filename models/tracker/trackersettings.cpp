@@ -1,4 +1,4 @@
-// Converts the dated settings of a Tracker from and to their records. trackers.md describes them.
+// Converts the settings of a Tracker from and to their records. trackers.md describes them.
 
 #include "models/tracker/trackersettings.h"
 
@@ -10,219 +10,214 @@ namespace daybook {
 
 namespace {
 
-constexpr int maxPriceDecimals = 6;
+constexpr int maxSettingDecimals = 6;
 
 /// Returns the part of \p setting that identifies it. Such a record has no effect.
 Fields inactiveSetting(const Fields &setting)
 {
-    Fields inactive;
-    for (const QString &name : {u"tracker"_s, u"kind"_s, u"field"_s, u"from"_s})
-        inactive.set(name, setting.value(name));
-    return inactive;
+    return Fields(setting).set(u"value"_s, {}).set(u"copied"_s, {});
 }
 
-Fields encodeSetting(const Tracker &tracker, QLatin1StringView kind, const QString &field, QDate from,
-                     PeriodUnit period)
+RecordId settingIdOf(const RecordId &trackerId, const Fields &setting)
 {
-    return {{u"tracker"_s, foldTrackerKey(tracker.key)},
-            {u"kind"_s, QString(kind)},
-            {u"field"_s, field},
-            {u"from"_s, from.toString(Qt::ISODate)},
-            {u"period"_s, periodUnitName(period)}};
+    QStringList parts;
+    for (const QString &name : {u"kind"_s, u"field"_s, u"from"_s, u"sensor"_s})
+        parts += setting.get<QString>(name);
+    return RecordId(QUuid::createUuidV5(trackerId.uuid(), parts.join(u' ')));
 }
 
-RecordId settingIdOf(const Tracker &tracker, const Fields &setting)
+Fields datedSetting(QLatin1StringView kind, const QString &fieldKey, QDate from)
 {
-    const auto text = [&setting](const QString &name) { return setting.get<QString>(name); };
-    if (text(u"kind"_s) == settingkind::recurrence)
-        return Recurrence{text(u"field"_s)}.id();
-    return RecordId(QUuid::createUuidV5(
-        tracker.id().uuid(), QStringList{text(u"kind"_s), text(u"field"_s), text(u"from"_s)}.join(u' ')));
+    return {{u"kind"_s, QString(kind)}, {u"field"_s, fieldKey}, {u"from"_s, from.toString(Qt::ISODate)}};
 }
 
-RecordChange settingChange(const Tracker &tracker, const Fields &before, const Fields &after)
+Fields sensorSetting(const QString &fieldKey, const QString &sensorKey)
 {
-    return {settingIdOf(tracker, after), before, after, trackerSettingCollection().name};
+    return datedSetting(settingkind::sensor, fieldKey, {}).set(u"sensor"_s, sensorKey);
 }
 
-Fields encodeTarget(const Tracker &tracker, const TrackerField &field, const Target &target)
+/// Returns the history of \p field. If the user has changed the current target, it applies from \p start.
+QList<Target> editedTargets(const Tracker &tracker, const TrackerField &field, QDate start)
 {
-    return encodeSetting(tracker, settingkind::target, field.key, target.from, target.period)
-        .set(u"minimum"_s, target.minimum ? target.minimum->toString() : QString())
-        .set(u"maximum"_s, target.maximum ? target.maximum->toString() : QString())
-        .set(u"days"_s, target.days == Schedule() ? QString() : target.days.toString());
-}
-
-Fields encodeRecurrence(const Tracker &tracker, const Recurrence &rule)
-{
-    QByteArrayList terms;
-    for (const Recurrence::Term &term : rule.terms) {
-        const Fields entry = Fields(term.entry).set(u"recordedAt"_s, {}).set(u"category"_s, {});
-        terms += encodeFields({{u"from"_s, term.from.toString(Qt::ISODate)},
-                               {u"days"_s, term.schedule.toString()},
-                               {u"entry"_s, JsonText{encodeFields(entry)}}});
+    QList<Target> history = field.targetHistory;
+    const Target current = history.isEmpty() ? Target() : history.constLast();
+    const bool hasLimit = field.minimum || field.maximum;
+    const bool hasDays = hasLimit || field.key == tracker.fields.first().key;
+    Tracker unedited = tracker;
+    unedited.applyTargetHistories();
+    if (current.minimum != field.minimum || current.maximum != field.maximum ||
+        (hasLimit && unedited.targetPeriod != tracker.targetPeriod) ||
+        (hasDays && unedited.targetDays != tracker.targetDays)) {
+        history.removeIf([start](const Target &target) { return target.from >= start; });
+        history.append({start, field.minimum, field.maximum, tracker.targetPeriod, tracker.targetDays});
     }
-    const auto deletedDays = Field{{}, Field::TextSet}.fromVariant(rule.deletedDays);
-    return encodeSetting(tracker, settingkind::recurrence, rule.key, {}, rule.terms.last().periodUnit())
-        .set(u"tracker"_s, foldTrackerKey(rule.trackerKey()))
-        .set(u"until"_s, rule.until.toString(Qt::ISODate))
-        .set(u"skippedBefore"_s, rule.skippedBefore.toString(Qt::ISODate))
-        .set(u"deletedDays"_s, deletedDays ? *deletedDays : FieldValue())
-        .set(u"revision"_s, QString::number(rule.revision))
-        .set(u"terms"_s, JsonText{'[' + terms.join(',') + ']'});
+    history.removeIf([](const Target &target) { return target == Target{.period = target.period}; });
+    return history;
 }
 
-/// Returns an empty list if a term is invalid.
-QList<Recurrence::Term> decodeTerms(const Tracker &tracker, const QByteArray &json)
+std::optional<Rational> exactNumber(const Fields &value, const QString &name)
 {
-    QList<Recurrence::Term> terms;
-    const auto stored = decodeFieldsList(trackerSettingCollection(), json);
-    for (const Fields &term : stored ? *stored : QList<Fields>()) {
-        const QDate from = QDate::fromString(term.get<QString>(u"from"_s), Qt::ISODate);
-        const auto days = Schedule::fromString(term.get<QString>(u"days"_s));
-        auto entry = decodeFields(entryCollection(), term.get<JsonText>(u"entry"_s).json);
-        if (from <= terms.value(terms.size() - 1).from || !days || !entry ||
-            !entryCollection().check(
-                entry->set(u"category"_s, tracker.key).set(u"recordedAt"_s, OffsetDateTime())))
-            return {};
-        terms.append({EntryFields::from(*entry), *days, from});
-    }
-    return terms;
+    return Rational::fromUserText(value.get<QString>(name), QLocale::c());
 }
 
-QMap<RecordId, Fields> encodeSettings(const Tracker &tracker)
+/// Returns false if \p setting is invalid, or belongs to a field that \p tracker lacks.
+bool decodeSetting(const Fields &setting, Tracker &tracker)
 {
-    QMap<RecordId, Fields> settings;
-    const auto add = [&](const Fields &setting) { settings.insert(settingIdOf(tracker, setting), setting); };
-    for (const TrackerField &field : tracker.fields) {
-        for (const Target &target : field.targetHistory)
-            add(encodeTarget(tracker, field, target));
-        for (const Tariff &tariff : field.tariffs)
-            add(encodeSetting(tracker, settingkind::tariff, field.key, tariff.from, tariff.period)
-                    .set(u"price"_s, tariff.price.toString(maxPriceDecimals))
-                    .set(u"standingCharge"_s, tariff.standingCharge.toString(maxPriceDecimals))
-                    .set(u"unit"_s, tariff.unit)
-                    .set(u"currency"_s, tariff.currency));
-    }
-    for (const QDate day : tracker.skippedDays)
-        add(encodeSetting(tracker, settingkind::skippedDay, {}, day, PeriodUnit::Day));
-    for (const Recurrence &rule : tracker.recurrences)
-        add(encodeRecurrence(tracker, rule));
-    return settings;
-}
+    const auto kind = setting.get<QString>(u"kind"_s);
+    const auto fieldKey = setting.get<QString>(u"field"_s);
+    const QDate from = QDate::fromString(setting.get<QString>(u"from"_s), Qt::ISODate);
+    const Fields value = membersOf(setting.value(u"value"_s));
+    const auto unit = value.get<QString>(u"unit"_s);
+    const auto period = periodUnitFromName(value.get<QString>(u"period"_s));
+    const bool hasPeriod = period && period != PeriodUnit::Year;
+    TrackerField *field = tracker.field(fieldKey);
 
-void addTarget(Tracker &tracker, TrackerField &field, const Target &target)
-{
-    if (field.targetHistory.isEmpty())
-        field.targetHistory.append({.period = tracker.targetPeriod});
-    insertSetting(field.targetHistory, target);
-    field.minimum = field.targetHistory.last().minimum;
-    field.maximum = field.targetHistory.last().maximum;
-    // Statistics use the first field that has a target.
-    const auto leading = std::ranges::find_if(
-        tracker.fields, [](const TrackerField &other) { return other.hasTarget() && !other.isHidden; });
-    if (const TrackerField &source = leading == tracker.fields.end() ? tracker.fields.first() : *leading;
-        !source.targetHistory.isEmpty()) {
-        tracker.targetPeriod = source.targetHistory.last().period;
-        tracker.targetDays = source.targetHistory.last().days;
+    if (kind == settingkind::skippedDay && from.isValid()) {
+        tracker.skippedDays += from;
+    } else if (kind == settingkind::target && field && hasPeriod) {
+        insertSetting(field->targetHistory,
+                      {from, decodeQuantity(value.value(u"minimum"_s)),
+                       decodeQuantity(value.value(u"maximum"_s)), *period,
+                       Schedule::fromString(value.get<QString>(u"days"_s)).value_or(Schedule())});
+    } else if (kind == settingkind::goal && field) {
+        insertSetting(field->goals, {from, decodeQuantity(setting.value(u"value"_s))});
+    } else if (kind == settingkind::sensor && field) {
+        field->sensors.insert(setting.get<QString>(u"sensor"_s), {value.get<QString>(u"name"_s), unit});
+    } else if (kind == settingkind::tariff && field && hasPeriod) {
+        const auto price = exactNumber(value, u"price"_s);
+        const auto charge = exactNumber(value, u"standingCharge"_s);
+        if (!price || !charge)
+            return false;
+        insertSetting(field->tariffs,
+                      {from, *price, *charge, *period, unit, value.get<QString>(u"currency"_s)});
+    } else if (kind == settingkind::constant) {
+        const auto constant = std::ranges::find(tracker.calculatedFields, fieldKey, &CalculatedField::key);
+        const auto number = exactNumber(value, u"number"_s);
+        if (constant == tracker.calculatedFields.end() || !number)
+            return false;
+        insertSetting(constant->constants, {from, *number, unit});
+    } else {
+        return false;
     }
+    return true;
 }
 
 } // namespace
 
 const Collection &trackerSettingCollection()
 {
-    static const Collection collection = [] {
-        Collection settings{.name = u"tracker_settings"_s,
-                            .fields = {{.name = u"tracker"_s, .mergeGroup = 1},
-                                       {.name = u"kind"_s, .isRequired = true},
-                                       {.name = u"field"_s},
-                                       {.name = u"from"_s, .type = Field::Date, .mergeGroup = 1},
-                                       {.name = u"until"_s, .type = Field::Date, .mergeGroup = 1},
-                                       {.name = u"skippedBefore"_s, .type = Field::Date},
-                                       {.name = u"deletedDays"_s, .type = Field::TextSet},
-                                       {.name = u"causes"_s, .type = Field::TextSet},
-                                       {.name = u"terms"_s, .type = Field::Json, .mergeGroup = 1}},
-                            .implicitState = inactiveSetting};
-        for (const char *name : {"period", "minimum", "maximum", "days", "price", "standingCharge", "unit",
-                                 "currency", "revision"})
-            settings.fields.append({.name = QLatin1StringView(name), .mergeGroup = 1});
-        return settings;
-    }();
+    static const Collection collection{
+        .name = u"tracker_settings"_s,
+        .fields = {{.name = u"tracker"_s, .isRequired = true},
+                   {.name = u"kind"_s, .isRequired = true},
+                   {.name = u"field"_s},
+                   {.name = u"from"_s, .type = Field::Date},
+                   {.name = u"sensor"_s},
+                   {.name = u"value"_s, .type = Field::Json, .mergeGroup = 1},
+                   {.name = u"copied"_s, .type = Field::Boolean, .mergeGroup = 1}},
+        .implicitState = inactiveSetting};
     return collection;
 }
 
-QList<RecordChange> targetChanges(const Tracker &tracker, const TrackerField &field,
-                                  const QList<Target> &history, QDate start)
+RecordId sensorSettingId(const RecordId &trackerId, const QString &fieldKey, const QString &sensorKey)
 {
-    const Target &current = history.last();
-    if (current.minimum == field.minimum && current.maximum == field.maximum &&
-        ((current.period == tracker.targetPeriod && current.days == tracker.targetDays) ||
-         (!field.hasTarget() && field.key != tracker.fields.first().key)))
-        return {};
-    const Fields after = encodeTarget(
-        tracker, field, {start, field.minimum, field.maximum, tracker.targetPeriod, tracker.targetDays});
-    QList<RecordChange> changes{settingChange(tracker, inactiveSetting(after), after)};
-    for (const Target &target : history) {
-        const Fields stored = encodeTarget(tracker, field, target);
-        if (target.from == start)
-            changes.first().before = stored;
-        else if (target.from > start)
-            changes += settingChange(tracker, stored, inactiveSetting(stored));
+    return settingIdOf(trackerId, sensorSetting(fieldKey, sensorKey));
+}
+
+QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart)
+{
+    QMap<RecordId, Fields> settings;
+    const auto add = [&](Fields setting, const Fields &value) {
+        setting.set(u"tracker"_s, tracker.id.toString()).set(u"value"_s, JsonText{encodeFields(value)});
+        settings.insert(settingIdOf(tracker.id, setting), setting);
+    };
+    for (const TrackerField &field : tracker.fields) {
+        for (const Target &target : editedTargets(tracker, field, targetStart))
+            add(datedSetting(settingkind::target, field.key, target.from),
+                {{u"minimum"_s, encodeQuantity(target.minimum)},
+                 {u"maximum"_s, encodeQuantity(target.maximum)},
+                 {u"period"_s, periodUnitName(target.period)},
+                 {u"days"_s, target.days.toString()}});
+        for (const Goal &goal : field.goals)
+            add(datedSetting(settingkind::goal, field.key, goal.from), membersOf(encodeQuantity(goal.value)));
+        for (const Tariff &tariff : field.tariffs)
+            add(datedSetting(settingkind::tariff, field.key, tariff.from),
+                {{u"price"_s, tariff.price.toString(maxSettingDecimals)},
+                 {u"unit"_s, canonicalUnit(tariff.unit)},
+                 {u"standingCharge"_s, tariff.standingCharge.toString(maxSettingDecimals)},
+                 {u"period"_s, periodUnitName(tariff.period)},
+                 {u"currency"_s, canonicalUnit(tariff.currency)}});
+        for (const auto &[sensorKey, sensor] : field.sensors.asKeyValueRange())
+            add(sensorSetting(field.key, sensorKey),
+                {{u"name"_s, sensor.name}, {u"unit"_s, canonicalUnit(sensor.unit)}});
     }
+    for (const CalculatedField &field : tracker.calculatedFields) {
+        for (const ConstantValue &constant : field.constants)
+            add(datedSetting(settingkind::constant, field.key, constant.from),
+                {{u"number"_s, constant.number.toString(maxSettingDecimals)},
+                 {u"unit"_s, canonicalUnit(constant.unit)}});
+    }
+    for (const QDate day : tracker.skippedDays)
+        add(datedSetting(settingkind::skippedDay, {}, day), {});
+    return settings;
+}
+
+void Tracker::addSetting(const Record &stored)
+{
+    if (stored.collection.name == recurrenceCollection().name) {
+        if (const auto rule = Recurrence::from(stored)) {
+            recurrences += *rule;
+            storedRules.insert(rule->id, rule->toFields(id));
+        }
+        return;
+    }
+    const bool isInEffect =
+        stored.fields.contains(u"value"_s) && !(isMerged() && stored.fields.get<bool>(u"copied"_s));
+    if (!isInEffect || !decodeSetting(stored.fields, *this))
+        return;
+    storedSettings.insert(stored.id, stored.fields);
+    if (stored.fields.get<QString>(u"kind"_s) == settingkind::target)
+        applyTargetHistories();
+}
+
+QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart)
+{
+    // Comparing with the decoded records, instead of the records themselves, finds only the user's changes.
+    Tracker original = tracker.record ? Tracker::from(*tracker.record) : Tracker::placeholder(tracker.id);
+    for (const auto &[id, setting] : tracker.storedSettings.asKeyValueRange())
+        decodeSetting(setting, original);
+    original.applyTargetHistories();
+    QMap<RecordId, Fields> previous = encodeSettings(original);
+
+    QList<RecordChange> changes;
+    const QString &settingsName = trackerSettingCollection().name;
+    for (const auto settings = encodeSettings(tracker, targetStart);
+         const auto &[id, after] : settings.asKeyValueRange()) {
+        if (previous.take(id) != after)
+            changes.append(
+                {id, tracker.storedSettings.value(id, inactiveSetting(after)), after, settingsName});
+    }
+    for (const auto &[id, stored] : tracker.storedSettings.asKeyValueRange()) {
+        if (previous.contains(id))
+            changes.append({id, stored, inactiveSetting(stored), settingsName});
+    }
+
+    QMap<RecordId, Fields> rules = tracker.storedRules;
+    for (const Recurrence &rule : tracker.recurrences) {
+        const auto before = rules.contains(rule.id) ? std::optional(rules.take(rule.id)) : std::nullopt;
+        if (const Fields after = rule.toFields(tracker.id); before != after)
+            changes.append({rule.id, before, after, recurrenceCollection().name});
+    }
+    for (const auto &[id, removed] : rules.asKeyValueRange())
+        changes.append({id, removed, std::nullopt, recurrenceCollection().name});
     return changes;
 }
 
-void Tracker::addSetting(const Fields &stored)
+QList<RecordChange> copiedSettingChanges(const Tracker &source)
 {
-    const auto text = [&stored](const char *member) {
-        return stored.get<QString>(QLatin1StringView(member));
-    };
-    const QDate from = QDate::fromString(text("from"), Qt::ISODate);
-    const auto period = periodUnitFromName(text("period"));
-    const auto days = Schedule::fromString(text("days"));
-    const auto field = std::ranges::find(fields, text("field"), &TrackerField::key);
-    if (!period || period == PeriodUnit::Year)
-        return;
-    if (text("kind") == settingkind::target && field != fields.end()) {
-        addTarget(*this, *field,
-                  {from, Quantity::fromString(text("minimum")), Quantity::fromString(text("maximum")),
-                   *period, days.value_or(Schedule())});
-    } else if (text("kind") == settingkind::tariff && field != fields.end()) {
-        const auto price = Rational::fromUserText(text("price"), QLocale::c());
-        const auto charge = Rational::fromUserText(text("standingCharge"), QLocale::c());
-        if (price && charge)
-            insertSetting(field->tariffs, {from, *price, *charge, *period, text("unit"), text("currency")});
-    } else if (text("kind") == settingkind::skippedDay && from.isValid()) {
-        skippedDays += from;
-    } else if (text("kind") == settingkind::recurrence) {
-        if (const auto terms = decodeTerms(*this, stored.get<JsonText>(u"terms"_s).json); !terms.isEmpty())
-            recurrences.append(
-                {text("field"), terms, QDate::fromString(text("until"), Qt::ISODate),
-                 text("revision").toInt(), QDate::fromString(text("skippedBefore"), Qt::ISODate),
-                 Field{{}, Field::TextSet}.toVariant(stored.value(u"deletedDays"_s)).toStringList()});
-    }
-}
-
-QList<RecordChange> Tracker::settingChanges(const Tracker *stored) const
-{
-    auto initial = from(toFields());
-    if (!initial)
-        return {};
-    QMap<RecordId, Fields> before = encodeSettings(*initial);
-    if (stored)
-        before.insert(encodeSettings(*stored));
     QList<RecordChange> changes;
-    for (const QMap<RecordId, Fields> settings = encodeSettings(*this);
-         const auto &[id, after] : settings.asKeyValueRange()) {
-        if (const Fields old = before.take(id); old != after)
-            changes += settingChange(*this, old.isEmpty() ? inactiveSetting(after) : old, after);
-    }
-    for (const Fields &removed : std::as_const(before)) {
-        if (removed.get<QString>(u"kind"_s) !=
-            settingkind::target) // A target is replaced, but never removed.
-            changes += settingChange(*this, removed, inactiveSetting(removed));
-    }
+    for (const auto &[id, stored] : source.storedSettings.asKeyValueRange())
+        changes.append({id, stored, Fields(stored).set(u"copied"_s, true), trackerSettingCollection().name});
     return changes;
 }
 

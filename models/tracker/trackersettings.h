@@ -9,12 +9,21 @@ namespace settingkind {
 inline constexpr QLatin1StringView target("target");
 inline constexpr QLatin1StringView tariff("tariff");
 inline constexpr QLatin1StringView skippedDay("skip");
-inline constexpr QLatin1StringView recurrence("recurrence");
-inline constexpr QLatin1StringView deletion("deletion");
+inline constexpr QLatin1StringView goal("goal");
+inline constexpr QLatin1StringView constant("constant");
+inline constexpr QLatin1StringView sensor("sensor");
 } // namespace settingkind
 
-/// Returns the changes that turn the stored targets \p history into the target of \p field from \p start.
-QList<RecordChange> targetChanges(const Tracker &tracker, const TrackerField &field,
-                                  const QList<Target> &history, QDate start);
+/// Returns the id of the record for TrackerField::sensors, so that the server need not read other settings.
+RecordId sensorSettingId(const RecordId &trackerId, const QString &fieldKey, const QString &sensorKey);
+
+/// Returns the records of trackerSettingCollection() for \p tracker by id. A changed target applies from
+/// \p targetStart, or for all time if that is null.
+QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart = {});
+/// Returns the part of Tracker::toChanges() that stores settings and rules.
+QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart);
+/// Returns the changes that mark the settings of \p source as copied by a merge. A merged tracker ignores
+/// such settings, so its other settings have arrived after the merge.
+QList<RecordChange> copiedSettingChanges(const Tracker &source);
 
 } // namespace daybook

@@ -19,7 +19,7 @@ public:
 /// The keys of \p fields are the same in every language, so that scripts and other devices can rely on them.
 Tracker templateTracker(const QString &name, int colorIndex, TrackerKind kind,
                         const QList<TrackerField> &fields, PeriodUnit targetPeriod = PeriodUnit::Day,
-                        std::optional<Decimal> defaultValue = {})
+                        const std::optional<Quantity> &defaultValue = {})
 {
     return {.name = name,
             .color = trackerColors().at(colorIndex),
@@ -32,7 +32,7 @@ Tracker templateTracker(const QString &name, int colorIndex, TrackerKind kind,
 QList<TrackerTemplate> TrackerTemplates::create(const QLocale &locale)
 {
     using enum TrackerKind;
-    const Decimal one = *Decimal::fromThousandths(1000);
+    const Quantity one(*Decimal::fromThousandths(1000), {});
 
     static const QStringList currenciesWithoutFraction{u"CLP"_s, u"ISK"_s, u"JPY"_s, u"KRW"_s, u"VND"_s};
     const int currencyDecimals =
@@ -49,7 +49,7 @@ QList<TrackerTemplate> TrackerTemplates::create(const QLocale &locale)
     const TrackerField weight{u"weight"_s, tr("Weight"), isImperial ? u"lb"_s : u"kg"_s, 1};
     const TrackerField amount{.key = u"amount"_s,
                               .name = tr("Amount"),
-                              .unit = locale.currencySymbol(),
+                              .unit = locale.currencySymbol(QLocale::CurrencyIsoCode),
                               .decimals = currencyDecimals,
                               .spendingSign = 1};
     const auto money = [&amount](const QString &key, const QString &name, bool isIncome) {

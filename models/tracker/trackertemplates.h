@@ -13,7 +13,7 @@ struct TrackerTemplate
     /// `custom`.
     QString id;
     QString description; ///< one translated line
-    Tracker tracker;     ///< has translated names and no key; see newTracker()
+    Tracker tracker;     ///< has translated names and no id; see newTracker()
 };
 
 /// Returns the templates in the order of their ids above. The currency and the unit of weight follow

@@ -14,12 +14,12 @@ namespace {
 struct KnownUnit
 {
     std::optional<Dimension> dimension; ///< empty for a currency, which only has several spellings
-    QStringView spellings;              ///< separated by commas; the first is the usual symbol
+    QStringView spellings;              ///< separated by commas; the id, and then the symbol of a currency
     qint64 numerator = 1;               ///< with `denominator`, the size in the dimension's first unit
     qint64 denominator = 1;
     qint64 zero = 0; ///< the number that equals 0 in the dimension's first unit
 
-    QString symbol() const { return spellings.toString().section(u',', 0, 0); }
+    QString id() const { return spellings.left(spellings.indexOf(u',')).toString(); }
 };
 
 // "gal" and "fl oz" are absent, because they differ between the United States and the United Kingdom.
@@ -58,8 +58,47 @@ constexpr KnownUnit knownUnits[] = {
     {Dimension::Time, u"s,sec"},
     {Dimension::Time, u"min", 60},
     {Dimension::Time, u"h,hours", 3600},
-    {{}, u"€,EUR"},
-    {{}, u"₩,KRW,원"}};
+    {{}, u"EUR,€,Euro,Euros"},
+    {{}, u"GBP,£"},
+    {{}, u"KRW,₩,원"},
+    {{}, u"INR,₹"},
+    {{}, u"RUB,₽,руб"},
+    {{}, u"UAH,₴"},
+    {{}, u"ILS,₪"},
+    {{}, u"TRY,₺"},
+    {{}, u"THB,฿"},
+    {{}, u"VND,₫"},
+    {{}, u"PHP,₱"},
+    {{}, u"NGN,₦"},
+    {{}, u"KZT,₸"},
+    {{}, u"PLN,zł"},
+    {{}, u"CZK,Kč"},
+    {{}, u"BRL,R$"},
+    {{}, u"USD,US$"},
+    {{}, u"CAD,CA$"},
+    {{}, u"AUD,A$,AU$"},
+    {{}, u"NZD,NZ$"},
+    {{}, u"HKD,HK$"},
+    {{}, u"JPY,JP¥,円"},
+    {{}, u"CNY,CN¥,RMB"},
+    {{}, u"CHF"}};
+
+/// Returns the currencies that a symbol can mean, most common first. Unlike QLocale, the table is the same on
+/// all devices. `Ft` and `TL` are also abbreviations of other units.
+const QHash<QString, QString> &ambiguousSymbols()
+{
+    static const QString dollars = u"USD CAD AUD NZD MXN SGD HKD TWD ARS CLP COP"_s;
+    static const QString crowns = u"SEK NOK DKK ISK"_s;
+    static const QString rupees = u"INR PKR LKR NPR"_s;
+    static const QHash<QString, QString> symbols{
+        {u"$"_s, dollars},        {u"Dollars"_s, dollars}, {u"dollars"_s, dollars},
+        {u"kr"_s, crowns},        {u"kr."_s, crowns},      {u"Kr"_s, crowns},
+        {u"Rs"_s, rupees},        {u"Rs."_s, rupees},      {u"¥"_s, u"JPY CNY"_s},
+        {u"￥"_s, u"JPY CNY"_s},  {u"元"_s, u"CNY TWD"_s}, {u"Fr."_s, u"CHF XOF XAF"_s},
+        {u"lei"_s, u"RON MDL"_s}, {u"Ft"_s, u"HUF"_s},     {u"TL"_s, u"TRY"_s},
+        {u"Rp"_s, u"IDR"_s},      {u"RM"_s, u"MYR"_s}};
+    return symbols;
+}
 
 const KnownUnit *findKnownUnit(const QString &unit)
 {
@@ -74,21 +113,10 @@ const KnownUnit *findKnownUnit(const QString &unit)
         return units;
     }();
     const KnownUnit *exact = bySpelling.value(unit);
-    return exact ? exact : bySpelling.value(unit.toLower());
+    return exact || ambiguousSymbols().contains(unit) ? exact : bySpelling.value(unit.toLower());
 }
 
 } // namespace
-
-QString Quantity::toString() const
-{
-    return unit.isEmpty() ? number.toString() : number.toString() + u' ' + unit;
-}
-
-std::optional<Quantity> Quantity::fromString(const QString &text)
-{
-    const auto value = Decimal::fromJsonNumber(text.section(u' ', 0, 0).toStdString());
-    return value ? std::optional(Quantity(*value, text.section(u' ', 1))) : std::nullopt;
-}
 
 std::optional<Dimension> dimensionOf(const QString &unit)
 {
@@ -98,24 +126,49 @@ std::optional<Dimension> dimensionOf(const QString &unit)
 
 QStringList unitsOf(Dimension dimension)
 {
-    QStringList symbols;
+    QStringList ids;
     for (const KnownUnit &known : knownUnits) {
         if (known.dimension == dimension)
-            symbols += known.symbol();
+            ids += known.id();
     }
-    return symbols;
+    return ids;
 }
 
-QString unitSymbol(const QString &unit)
+QString canonicalUnit(const QString &spelling)
 {
+    const KnownUnit *known = findKnownUnit(spelling);
+    return known ? known->id() : spelling;
+}
+
+QString unitSymbol(const QString &unit, const QLocale &locale)
+{
+    if (!isCurrency(unit))
+        return unit;
+    if (unit == locale.currencySymbol(QLocale::CurrencyIsoCode) &&
+        isSpellingOf(locale.currencySymbol(), unit))
+        return locale.currencySymbol();
     const KnownUnit *known = findKnownUnit(unit);
-    return known ? known->symbol() : unit;
+    const QString symbol = known ? known->spellings.toString().section(u',', 1, 1) : QString();
+    return symbol.size() == 1 ? symbol : unit;
+}
+
+QStringList currencyCandidates(const QString &symbol, const QLocale &locale)
+{
+    QStringList codes = ambiguousSymbols().value(symbol).split(u' ', Qt::SkipEmptyParts);
+    if (const qsizetype index = codes.indexOf(locale.currencySymbol(QLocale::CurrencyIsoCode)); index > 0)
+        codes.move(index, 0);
+    return codes;
+}
+
+bool isSpellingOf(const QString &spelling, const QString &unit)
+{
+    return canonicalUnit(spelling) == canonicalUnit(unit) || currencyCandidates(spelling).contains(unit);
 }
 
 std::optional<UnitConversion> conversionBetween(const QString &from, const QString &to)
 {
     static const UnitConversion identity;
-    if (from == to || from.isEmpty() || to.isEmpty())
+    if (from == to)
         return identity;
     const KnownUnit *source = findKnownUnit(from);
     const KnownUnit *target = findKnownUnit(to);
@@ -131,18 +184,18 @@ std::optional<UnitConversion> conversionBetween(const QString &from, const QStri
 bool isCurrency(QStringView text)
 {
     static const QSet<QString> codes = [] {
-        const QStringList list =
-            u"AED ARS AUD BGN BRL CAD CHF CLP CNY COP CZK DKK EGP EUR GBP HKD HUF IDR ILS INR ISK JPY KES "
-            u"KRW KZT MXN "
-            u"MYR NGN NOK NZD PEN PHP PKR PLN RON RSD RUB SAR SEK SGD THB TRY TWD UAH USD VND ZAR Eur eur "
-            u"usd gbp chf Euro euro EURO Euros euros Dollars dollars "
-            u"kr kr. Kr Fr. Ft Kč zł lei TL Rp Rs Rs. RM руб 원 円 元"_s.split(u' ');
-        return QSet(list.begin(), list.end());
+        QSet<QString> all(ambiguousSymbols().keyBegin(), ambiguousSymbols().keyEnd());
+        const auto locales =
+            QLocale::matchingLocales(QLocale::AnyLanguage, QLocale::AnyScript, QLocale::AnyTerritory);
+        for (const QLocale &locale : locales)
+            all += locale.currencySymbol(QLocale::CurrencyIsoCode);
+        all.remove({});
+        return all;
     }();
     const auto isSymbol = [](QChar c) { return c.category() == QChar::Symbol_Currency; };
     if (text.size() <= 4 && std::ranges::any_of(text, isSymbol))
         return std::ranges::all_of(text, [&](QChar c) { return isSymbol(c) || c.isUpper(); });
-    return codes.contains(text.toString());
+    return codes.contains(canonicalUnit(text.toString()));
 }
 
 } // namespace daybook

@@ -1,26 +1,11 @@
 #pragma once
 
+#include "models/entry/quantity.h"
 #include "models/tracker/rational.h"
 
 #include <QStringList>
 
 namespace daybook {
-
-/// A number as the user has typed it, with its unit.
-struct Quantity
-{
-    Quantity(Decimal value = {}, QString symbol = {}) : number(value), unit(std::move(symbol)) {}
-
-    Decimal number;
-    QString unit; ///< empty if the number is in the stored unit of its field
-
-    /// Returns the number followed by the unit, if any, such as `176.4 lb`. Independent of the locale.
-    QString toString() const;
-    /// Parses the result of toString().
-    static std::optional<Quantity> fromString(const QString &text);
-
-    bool operator==(const Quantity &) const = default;
-};
 
 /// Converts a number with `number * factor + offset`.
 struct UnitConversion
@@ -40,16 +25,25 @@ inline constexpr QLatin1StringView stonesAndPounds("st lb");
 
 /// Returns no value if Daybook cannot convert \p unit. Accepts common spellings, such as `lbs` and `m3`.
 std::optional<Dimension> dimensionOf(const QString &unit);
-/// Returns the usual symbols of the units of \p dimension.
+/// Returns the ids of the units of \p dimension.
 QStringList unitsOf(Dimension dimension);
-/// Returns the usual symbol for \p unit, or \p unit itself if it is unknown.
-QString unitSymbol(const QString &unit);
+/// Returns the id under which the unit \p spelling is stored, such as `lb` for `lbs`. The id of a currency is
+/// its code in ISO 4217. An unknown unit is its own id, and so is a symbol with currencyCandidates().
+QString canonicalUnit(const QString &spelling);
+/// Returns the text that is displayed for \p unit, such as `€` for `EUR`. A symbol that several currencies
+/// share is used only for the currency of \p locale.
+QString unitSymbol(const QString &unit, const QLocale &locale = {});
+/// Returns the codes of the currencies that share \p symbol, such as `$`, or an empty list if it is not
+/// ambiguous. The currency of \p locale comes first.
+QStringList currencyCandidates(const QString &symbol, const QLocale &locale = {});
+/// Returns true if a user can mean \p unit by \p spelling, such as `USD` by `$`.
+bool isSpellingOf(const QString &spelling, const QString &unit);
 
-/// Returns no value if the units are incompatible. The conversion is the identity if they are spellings of
-/// one unit, or if one of them is empty. The factors are exact; see NIST Special Publication 811.
+/// Returns no value if the units are incompatible. The empty unit is compatible only with itself. The factors
+/// are exact; see NIST Special Publication 811.
 std::optional<UnitConversion> conversionBetween(const QString &from, const QString &to);
 
-/// Returns true for a currency symbol or one of the common ISO 4217 codes.
+/// Returns true for a currency symbol or a code of ISO 4217.
 bool isCurrency(QStringView text);
 
 } // namespace daybook

@@ -1,5 +1,7 @@
 #include "models/tracker/unusualvalue.h"
 
+#include "models/tracker/payment.h"
+#include "models/tracker/paymentmatcher.h"
 #include "models/tracker/valuetext.h"
 
 #include <QCoreApplication>
@@ -19,37 +21,57 @@ struct Plausibility
 /// The number of earlier values with which a value is compared.
 constexpr qsizetype maxComparedValues = 10;
 
-/// A value in thousandths of the stored unit.
+/// A value that its field can convert.
 struct Sample
 {
     Quantity typed;
-    qint64 number = 0;
-    Instant at = {};
+    double number = 0; ///< in the display unit
+    EntryTime recordedAt = {};
 };
 
-std::optional<Sample> sampleOf(const Tracker &tracker, const EntryFields &entry, const QString &key)
+Instant approximateInstant(const EntryTime &recordedAt)
 {
-    const auto value = tracker.valueOf(entry, key);
-    if (!value)
+    const auto &time = recordedAt.time();
+    return time ? time->instant : Instant(std::chrono::days(QDate(1970, 1, 1).daysTo(recordedAt.date())));
+}
+
+std::optional<Sample> sampleOf(const TrackerField &field, const std::optional<Quantity> &value,
+                               const EntryTime &time)
+{
+    if (value && value->unit == field.displayUnit()) // Rational is too slow for the rows of an import.
+        return Sample{*value, double(value->number.thousandths()) / 1000, time};
+    const auto number = field.toDisplay(value);
+    if (!value || !number)
         return {};
-    const Decimal stored =
-        key == tracker.fields.first().key ? entry.value.value_or(Decimal()) : entry.values.value(key);
-    return Sample{*value, stored.thousandths(), entry.recordedAt.instant};
+    return Sample{*value, number->toDouble(), time};
+}
+
+std::optional<Sample> sampleOf(const TrackerField &field, const EntryFields &entry)
+{
+    return sampleOf(field, entry.value(field.key), entry.recordedAt);
+}
+
+/// Returns true if \p value is a body weight that is too high even without other values to compare.
+bool isImplausibleWeight(const TrackerField &field, const Quantity &value)
+{
+    constexpr int maxKilograms = 400;
+    const auto conversion =
+        field.key == u"weight" ? conversionBetween(value.unit, QStringLiteral("kg")) : std::nullopt;
+    return conversion && (*conversion)(Rational(value.number)) > Rational(maxKilograms);
 }
 
 /// Returns true if the measurement \p value is probably a typing error. \p earlier is not empty.
-bool isFarFrom(const TrackerField &field, qint64 value, const QList<Sample> &earlier)
+bool isFarFrom(const TrackerField &field, double value, const QList<Sample> &earlier)
 {
     const auto [lowest, highest] = std::ranges::minmax(earlier, {}, &Sample::number);
     // Ratios mean nothing near zero, or on a rating scale up to 10.
-    if (lowest.number <= 0 || std::max(value, highest.number) <= 10'000)
+    if (lowest.number <= 0 || std::max(value, highest.number) <= 10)
         return false;
     // A misplaced decimal point changes a value by a factor of 10, and pounds are 2.2 times kilograms. Half
     // of the difference leaves room for real changes.
     const double factor =
-        dimensionOf(field.storageUnit()) == Dimension::Mass || field.key == u"weight" ? 1.6 : 5;
-    return double(value) >= double(highest.number) * factor ||
-           double(value) * factor <= double(lowest.number);
+        dimensionOf(field.displayUnit()) == Dimension::Mass || field.key == u"weight" ? 1.6 : 5;
+    return value >= highest.number * factor || value * factor <= lowest.number;
 }
 
 /// Returns true if a meter has advanced to \p reading much faster than in \p earlier, which starts with the
@@ -60,11 +82,16 @@ bool isTooFast(const Sample &reading, const QList<Sample> &earlier)
     constexpr double factor = 20;
     // Consumption within a day is too uneven to be judged.
     const auto rate = [](const Sample &from, const Sample &to) {
-        return double(to.number - from.number) /
-               double(std::max<Milliseconds>(to.at - from.at, std::chrono::days(1)).count());
+        return (to.number - from.number) /
+               double(std::max<Milliseconds>(approximateInstant(to.recordedAt) -
+                                                 approximateInstant(from.recordedAt),
+                                             std::chrono::days(1))
+                          .count());
     };
     const double usual = rate(earlier.last(), earlier.first());
-    return usual > 0 && earlier.first().at - earlier.last().at >= std::chrono::hours(20) &&
+    return usual > 0 &&
+           approximateInstant(earlier.first().recordedAt) - approximateInstant(earlier.last().recordedAt) >=
+               std::chrono::hours(20) &&
            rate(earlier.first(), reading) >= usual * factor;
 }
 
@@ -72,24 +99,23 @@ bool isTooFast(const Sample &reading, const QList<Sample> &earlier)
 std::optional<UnusualValue> findSwappedPair(const Tracker &tracker, const QList<TrackerField> &fields,
                                             const EntryFields &entry, const QList<Entry> &earlier)
 {
-    if (fields.size() < 2 || fields[0].storageUnit().isEmpty() ||
-        fields[0].storageUnit() != fields[1].storageUnit() ||
+    if (fields.size() < 2 || fields[0].displayUnit().isEmpty() ||
+        fields[0].displayUnit() != fields[1].displayUnit() ||
         tracker.aggregationOf(fields[0]) != TrackerKind::Measurement ||
         tracker.aggregationOf(fields[1]) != TrackerKind::Measurement)
         return {};
     const auto order = [&](const EntryFields &values) {
-        const auto first = sampleOf(tracker, values, fields[0].key);
-        const auto second = sampleOf(tracker, values, fields[1].key);
-        return first && second ? first->number <=> second->number : std::strong_ordering::equal;
+        const auto first = sampleOf(fields[0], values);
+        const auto second = sampleOf(fields[1], values);
+        return first && second ? first->number <=> second->number : std::partial_ordering::equivalent;
     };
     const auto isDescending = [&](const Entry &other) { return std::is_gt(order(other.fields)); };
     const bool isPressure = fields[0].key == u"systolic" && fields[1].key == u"diastolic";
     if (!std::is_lt(order(entry)) ||
         !(isPressure || (earlier.size() >= 3 && std::ranges::all_of(earlier, isDescending))))
         return {};
-    return UnusualValue{UnusualValue::Reason::Swapped, fields[0], false,
-                        tracker.valueOf(entry, fields[0].key).value_or(Quantity()),
-                        tracker.valueOf(entry, fields[1].key).value_or(Quantity())};
+    return UnusualValue{UnusualValue::Reason::Swapped, fields[0], false, entry.values.value(fields[0].key),
+                        entry.values.value(fields[1].key)};
 }
 
 std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const TrackerField &field,
@@ -101,25 +127,37 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
     if (kind == TrackerKind::Amount) // Amounts vary too much to be judged.
         return {};
     const auto isReplacement = [&](const EntryFields &fields) {
-        return isMeter && fields.values.contains(field.replacedMeterKey());
+        return isMeter && fields.replacedReadings.contains(field.key);
     };
     // In a replacement, the old meter continues the series.
     const auto continuation = [&](const EntryFields &fields) {
-        return sampleOf(tracker, fields, isReplacement(fields) ? field.replacedMeterKey() : field.key);
+        return sampleOf(field,
+                        isReplacement(fields) ? fields.replacedReading(field.key) : fields.value(field.key),
+                        fields.recordedAt);
+    };
+    // A meter reading without a time fits among the readings of its date by its value.
+    const auto hasKnownOrder = [&](const EntryFields &other) {
+        return !isMeter || other.recordedAt.date() != entry.recordedAt.date() ||
+               (other.recordedAt.time() && entry.recordedAt.time());
     };
     QList<Sample> earlier;
     for (const Entry &other : adjacent.earlier) {
-        if (const auto sample = sampleOf(tracker, other.fields, field.key))
+        if (const auto sample = sampleOf(field, other.fields); sample && hasKnownOrder(other.fields))
             earlier += *sample;
         if (earlier.size() == maxComparedValues || isReplacement(other.fields))
             break;
     }
+    if (isMeter && earlier.size() > 1 && !earlier[0].recordedAt.time() &&
+        earlier[0].recordedAt.date() == earlier[1].recordedAt.date() && earlier[0].number < earlier[1].number)
+        earlier.removeFirst(); // It was not the last reading of its date.
     const auto value = continuation(entry);
     const auto compared = [&](UnusualValue::Reason reason) {
         return UnusualValue{reason, field, isReplacement(entry), value.value_or(Sample()).typed,
                             earlier.first().typed};
     };
     const bool hasEarlier = value && !earlier.isEmpty();
+    if (value && !hasEarlier && isImplausibleWeight(field, value->typed))
+        return UnusualValue{Implausible, field, false, value->typed, {}};
     if (!isMeter) { // A nap is much shorter than a night.
         const bool isPart =
             kind == TrackerKind::DailyTotal && hasEarlier && value->number < earlier.first().number;
@@ -132,14 +170,81 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
     if (hasEarlier && value->number < earlier.first().number)
         return compared(BelowPreviousReading);
     std::optional<Sample> next;
-    for (qsizetype i = 0; !next && i < adjacent.later.size(); ++i)
-        next = continuation(adjacent.later[i].fields);
-    if (const auto own = sampleOf(tracker, entry, field.key); own && next && own->number > next->number)
+    for (const Entry &other : adjacent.later) {
+        if (hasKnownOrder(other.fields))
+            next = continuation(other.fields);
+        if (next || isReplacement(other.fields))
+            break;
+    }
+    if (const auto own = sampleOf(field, entry); own && next && own->number > next->number)
         return UnusualValue{AboveNextReading, field, false, own->typed, next->typed};
     // The readings of a new meter multiply quickly.
-    if (hasEarlier && earlier.first().number >= 1'000'000 && value->number >= earlier.first().number * 5)
+    if (hasEarlier && earlier.first().number >= 1000 && value->number >= earlier.first().number * 5)
         return compared(FarFromPreviousValues);
     return hasEarlier && isTooFast(*value, earlier) ? std::optional(compared(HighConsumption)) : std::nullopt;
+}
+
+bool isCatchAll(const Tracker &tracker)
+{
+    return tracker.id == defaultTracker().id && tracker.name == defaultTracker().name;
+}
+
+/// Judges the first of \p entries, which has no earlier entry. It is the unlikely one if the next two
+/// contradict it, agree with each other, and are plausible.
+std::optional<UnusualValue> findUnusualStart(const Tracker &tracker, const QList<Entry> &entries)
+{
+    const auto compare = [&](qsizetype index, qsizetype earlier) {
+        return findUnusualValue(tracker, entries[index].fields, {{entries[earlier]}});
+    };
+    auto unusual = entries.size() >= 3 && !entries[1].fields.isConfirmed ? compare(1, 0) : std::nullopt;
+    if (!unusual || !compare(2, 0) || compare(2, 1) || findUnusualValue(tracker, entries[1].fields, {}))
+        return findUnusualValue(tracker, entries.first().fields, {});
+    unusual->reason = UnusualValue::Reason::Implausible;
+    unusual->value = std::exchange(unusual->adjacentValue, {});
+    return unusual;
+}
+
+/// Finds the payments that two offline devices have recorded in different ways, so that neither could ask.
+QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const QList<Entry> &entries)
+{
+    QHash<RecordId, UnusualValue> repeated;
+    const auto mark = [&](const Entry &copy, const Entry &kept) {
+        const auto payment = paymentOf(tracker, kept.fields);
+        if (payment && !kept.fields.isConfirmed)
+            repeated.insert(copy.id, {UnusualValue::Reason::SamePayment,
+                                      *tracker.spendingField(),
+                                      false,
+                                      {},
+                                      {payment->amount, payment->currency},
+                                      kept.fields.recordedAt.date()});
+    };
+    QList<Entry> rows;
+    QList<Entry> recurring;
+    QList<Entry> typed;
+    for (Entry entry : entries) {
+        if (!paymentOf(tracker, entry.fields))
+            continue;
+        entry.fields.occurrence = tracker.ownOccurrence(entry.fields);
+        if (entry.id.isDerived())
+            rows += entry;
+        else
+            (entry.fields.occurrence ? recurring : typed) += entry;
+    }
+    for (const QList<Entry> expected = recurring + typed;
+         const PaymentPair &pair : matchPayments(tracker, expected, rows))
+        mark(expected[pair.expected], rows[pair.actual]);
+    for (const PaymentPair &pair : matchPayments(tracker, recurring, typed))
+        mark(typed[pair.actual], recurring[pair.expected]);
+    QHash<RecordId, Entry> byPeriod;
+    for (const QList<Entry> settling = rows + recurring; const Entry &entry : settling) {
+        if (!entry.fields.occurrence)
+            continue;
+        if (const RecordId period = entry.fields.occurrence->entryId(); byPeriod.contains(period))
+            mark(entry, byPeriod[period]);
+        else
+            byPeriod.insert(period, entry);
+    }
+    return repeated;
 }
 
 } // namespace
@@ -165,6 +270,13 @@ QString UnusualValue::question(const QLocale &locale) const
     case Reason::Swapped:
         text = Plausibility::tr("The first value, %1, is below the second, %2. Are they in the right order?");
         break;
+    case Reason::Implausible:
+        return Plausibility::tr("%1 is an unlikely value. Is it correct?")
+            .arg(formatQuantity(field, value, locale));
+    case Reason::SamePayment:
+        return Plausibility::tr("A payment of %1 is already recorded for %2. Is this another one?")
+            .arg(formatQuantity(field, adjacentValue, locale),
+                 locale.toString(adjacentDate, QLocale::ShortFormat));
     case Reason::InFuture:
         return Plausibility::tr("The date is more than a month in the future. Is it correct?");
     }
@@ -176,18 +288,42 @@ std::optional<UnusualValue> findUnusualValue(const Tracker &tracker, const Entry
 {
     const QList<TrackerField> fields = tracker.visibleFields();
     std::optional<UnusualValue> first;
-    // Entries without a tracker are unrelated to each other.
-    for (const TrackerField &field :
-         tracker.key.isEmpty() && !tracker.record ? QList<TrackerField>() : fields) {
+    // The entries of the default tracker are unrelated to each other.
+    for (const TrackerField &field : isCatchAll(tracker) ? QList<TrackerField>() : fields) {
         const auto unusual = findUnusualFieldValue(tracker, field, entry, adjacent);
         if (unusual && (!first || (unusual->isOutOfOrder() && !first->isOutOfOrder())))
             first = unusual;
     }
     if (!first)
         first = findSwappedPair(tracker, fields, entry, adjacent.earlier.mid(0, maxComparedValues));
-    if (!first && adjacent.now && entry.recordedAt.instant > *adjacent.now + std::chrono::days(32))
+    if (!first && adjacent.now &&
+        approximateInstant(entry.recordedAt) > *adjacent.now + std::chrono::days(32))
         first = UnusualValue{UnusualValue::Reason::InFuture, fields.first(), false, {}, {}};
     return first;
+}
+
+QList<UnlikelyEntry> findUnlikelyEntries(const Tracker &tracker, const QList<Entry> &entries)
+{
+    QList<UnlikelyEntry> unlikely;
+    AdjacentEntries adjacent;
+    const QHash<RecordId, UnusualValue> repeated = findRepeatedPayments(tracker, entries);
+    for (qsizetype i = 0; i < entries.size(); ++i) {
+        const Entry &entry = entries[i];
+        if (entry.fields.values.isEmpty())
+            continue;
+        auto unusual = adjacent.earlier.isEmpty() ? findUnusualStart(tracker, entries.mid(i, 3))
+                                                  : findUnusualValue(tracker, entry.fields, adjacent);
+        if (repeated.contains(entry.id))
+            unusual = repeated.value(entry.id);
+        if (unusual && !entry.fields.isConfirmed) {
+            unlikely.append({entry, *unusual});
+            continue;
+        }
+        adjacent.earlier.prepend(entry);
+        if (adjacent.earlier.size() > 2 * maxComparedValues) // Not every entry has every field.
+            adjacent.earlier.removeLast();
+    }
+    return unlikely;
 }
 
 } // namespace daybook

@@ -7,8 +7,8 @@ namespace daybook {
 /// Some entries of one tracker around a point in time. Both lists start with the nearest entry.
 struct AdjacentEntries
 {
-    QList<Entry> earlier;            ///< includes entries with the same time
-    QList<Entry> later;              ///< needed only for a meter
+    QList<Entry> earlier = {};       ///< includes entries with the same time
+    QList<Entry> later = {};         ///< needed only for a meter and for money
     std::optional<Instant> now = {}; ///< if set, a time in the distant future is unusual
 };
 
@@ -22,7 +22,9 @@ struct UnusualValue
         FarFromPreviousValues,
         HighConsumption,
         Swapped,
-        InFuture
+        Implausible, ///< no person has this weight
+        InFuture,
+        SamePayment ///< a bank row or a recurring entry has this payment already
     };
 
     Reason reason;
@@ -31,15 +33,31 @@ struct UnusualValue
     Quantity value;
     /// The next reading for AboveNextReading, the second value for Swapped, and otherwise the previous value.
     Quantity adjacentValue;
+    QDate adjacentDate = {}; ///< of the other entry, for SamePayment
 
     bool isOutOfOrder() const { return reason <= Reason::AboveNextReading; }
     /// Returns the translated question with which the window, the command line and the import ask the user.
     QString question(const QLocale &locale) const;
+
+    bool operator==(const UnusualValue &) const = default;
 };
 
 /// Returns the first meter reading of \p entry that is out of order, or else its first value that is probably
-/// a typing error. \p adjacent must not contain \p entry itself.
+/// a typing error. \p adjacent must not contain \p entry itself. See checkEntry().
 std::optional<UnusualValue> findUnusualValue(const Tracker &tracker, const EntryFields &entry,
                                              const AdjacentEntries &adjacent);
+
+/// A stored entry whose unusual value no user has confirmed.
+struct UnlikelyEntry
+{
+    Entry entry;
+    UnusualValue value;
+
+    bool operator==(const UnlikelyEntry &) const = default;
+};
+
+/// Compares each of \p entries, which are the consecutive entries of \p tracker from the oldest on, with the
+/// earlier ones that are not unlikely.
+QList<UnlikelyEntry> findUnlikelyEntries(const Tracker &tracker, const QList<Entry> &entries);
 
 } // namespace daybook

@@ -1,5 +1,7 @@
 #include "models/tracker/valuetext.h"
 
+#include "models/tracker/checkedentry.h"
+
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -70,13 +72,9 @@ QString formatStones(const Rational &magnitude, int maxDecimals, const QLocale &
 /// Converts \p value, a duration in the display unit of \p field.
 Result<Quantity> durationQuantity(const TrackerField &field, const Rational &value)
 {
-    // Three fraction digits identify each minute of an hour, but not each second.
-    const bool isPlain =
-        field.displayed({}).unit.isEmpty() && (value * Rational(60)).rounded() == value * Rational(60);
-    const Rational number =
-        isPlain ? value : conversionBetween(field.displayUnit(), u"s"_s).value_or(UnitConversion())(value);
-    TRY_ASSIGN(const Decimal rounded, Decimal::fromJsonNumber(number.toString().toStdString()));
-    return Quantity(rounded, isPlain ? QString() : u"s"_s);
+    const Rational seconds = conversionBetween(field.displayUnit(), u"s"_s).value_or(UnitConversion())(value);
+    TRY_ASSIGN(const Decimal rounded, Decimal::fromJsonNumber(seconds.toString().toStdString()));
+    return Quantity(rounded, u"s"_s);
 }
 
 /// Returns the seconds of a text such as `7h 30m`, `7h30` or `45m`.
@@ -125,8 +123,7 @@ std::optional<Decimal> parseSum(const TrackerField &field, const QString &text, 
         static const QRegularExpression money(
             uR"(\A\s*([-−]?)\s*([^\d\s.,\-−]*)\s*(.*[\d])\s*(\D*?)\s*\z)"_s);
         const QRegularExpressionMatch match = money.match(term);
-        if (isCurrency(field.unit) &&
-            unitSymbol(match.captured(2) + match.captured(4)) == unitSymbol(field.unit))
+        if (isCurrency(field.unit) && isSpellingOf(match.captured(2) + match.captured(4), field.unit))
             term = match.captured(1) + match.captured(3);
         const auto number = Decimal::fromUserText(term, locale);
         if (!number || terms.size() > 1000)
@@ -165,35 +162,35 @@ Result<Quantity> parseSymbol(const TrackerField &field, const QString &text, con
     for (int point = isRating ? 1 : 0; point <= (isRating ? field.ratingWords.size() : 1); ++point) {
         const Decimal number = *Decimal::fromThousandths(qint64(point) * 1000);
         const QStringList spellings{number.toString(), number.toUserText(locale),
-                                    formatValue(field, number, locale),
+                                    formatValue(field, Rational(number), locale),
                                     isRating     ? field.ratingWords.at(point - 1)
                                     : point == 1 ? u"x"_s
                                                  : QString()};
         if (!text.isEmpty() && spellings.contains(text, Qt::CaseInsensitive))
-            return Quantity(number);
+            return field.displayed(number);
     }
-    return valueError(isRating
-                          ? u"a rating must be a whole number from 1 to %1"_s.arg(field.ratingWords.size())
-                          : u"a check mark must be x, 1 or 0"_s);
+    // Text that is no number gets the same error as a number that is on no scale.
+    const auto number = Decimal::fromUserText(text, locale);
+    return checkValue(field, field.displayed(number ? *number : *Decimal::fromThousandths(-1)));
 }
 
 /// Returns no value unless \p text is a number followed by a unit that \p field accepts.
 std::optional<Quantity> parseWithUnit(const TrackerField &field, const QString &text, const QLocale &locale)
 {
     static const QRegularExpression stones(uR"(\A(\d{1,9}) ?st ?(\d[\d.,]*)(?: ?lbs?)?\z)"_s);
-    static const QRegularExpression numberAndUnit(uR"(\A([^\p{L}°℃℉]*\d) ?([\p{L}°℃℉].*)\z)"_s);
+    static const QRegularExpression numberAndUnit(uR"(\A([^\p{L}°℃℉]*\d) ?([\p{L}°℃℉%].*)\z)"_s);
     const QRegularExpressionMatch compound = stones.match(text);
     const QRegularExpressionMatch match = compound.hasMatch() ? compound : numberAndUnit.match(text);
-    const QString unit = compound.hasMatch() ? u"lb"_s : unitSymbol(match.captured(2));
+    const QString unit = compound.hasMatch() ? u"lb"_s : canonicalUnit(match.captured(2));
     auto number = Decimal::fromUserText(match.captured(compound.hasMatch() ? 2 : 1), locale);
     if (number && compound.hasMatch())
         number = number->thousandths() < poundsPerStone * 1000
                      ? Decimal::fromThousandths(number->thousandths() +
                                                 match.captured(1).toLongLong() * poundsPerStone * 1000)
                      : Error();
-    if (!number || !dimensionOf(field.storageUnit()) || !field.accepts(unit))
+    if (!number || !field.accepts(unit))
         return {};
-    return Quantity(*number, unit == unitSymbol(field.storageUnit()) ? QString() : unit);
+    return Quantity(*number, dimensionOf(unit) ? unit : field.unit);
 }
 
 } // namespace
@@ -243,12 +240,16 @@ QString formatGrouped(const TrackerField &field, const Rational &value, const QL
 
 QString formatValue(const TrackerField &field, const Quantity &value, const QLocale &locale)
 {
-    return formatValue(field, field.toDisplay(value), locale);
+    if (const auto number = field.toDisplay(value))
+        return formatValue(field, *number, locale);
+    return withUnit(formatValue({.key = {}, .decimals = field.decimals}, Rational(value.number), locale),
+                    value.unit, locale);
 }
 
 QString formatQuantity(const TrackerField &field, const Quantity &value, const QLocale &locale)
 {
-    return withUnit(formatValue(field, value, locale), field.unit, locale);
+    const QString text = formatValue(field, value, locale);
+    return field.accepts(value.unit) ? withUnit(text, field.unit, locale) : text;
 }
 
 QString withUnit(const QString &number, const QString &unit, const QLocale &locale)
@@ -257,12 +258,13 @@ QString withUnit(const QString &number, const QString &unit, const QLocale &loca
         return number;
     if (unit == stonesAndPounds)
         return number + " lb"_L1;
+    const QString symbol = unitSymbol(unit, locale);
     const bool isSymbol =
-        std::ranges::any_of(unit, [](QChar c) { return c.category() == QChar::Symbol_Currency; });
-    if (!isSymbol || !locale.toCurrencyString(1, unit).startsWith(unit))
-        return number + u' ' + unit;
+        std::ranges::any_of(symbol, [](QChar c) { return c.category() == QChar::Symbol_Currency; });
+    if (!isSymbol || !locale.toCurrencyString(1, symbol).startsWith(symbol))
+        return number + u' ' + symbol;
     const qsizetype signLength = !number.isEmpty() && u"+-−"_s.contains(number.front()) ? 1 : 0;
-    return QString(number).insert(signLength, unit);
+    return QString(number).insert(signLength, symbol);
 }
 
 QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers, const QLocale &locale)
@@ -283,10 +285,16 @@ QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers
 
 QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
-    const QList<TrackerField> fields = tracker.visibleFields();
+    QList<TrackerField> fields = tracker.visibleFields();
+    for (const QStringList keys = tracker.undefinedValues(entry).keys(); const QString &key : keys)
+        fields.append({key});
     QStringList numbers;
-    for (const TrackerField &field : fields) {
-        const auto value = tracker.valueOf(entry, field.key);
+    for (TrackerField &field : fields) {
+        const auto value = entry.value(field.key);
+        if (value && !field.accepts(value->unit)) {
+            field.unit = value->unit;
+            field.type = FieldType::Number;
+        }
         numbers += value ? formatValue(field, *value, locale) : QString();
     }
     return joinValues(fields, numbers, locale);
@@ -320,15 +328,13 @@ Result<Quantity> parseValue(const TrackerField &field, const QString &text, cons
             conversionBetween(u"s"_s, field.displayUnit()).value_or(UnitConversion())(Rational(*seconds)));
     else if (field.isDuration() && text.contains(u':'))
         value = parseDuration(field, trimmed, locale);
-    if (value)
-        TRY(field.toStored(*value));
-    return value;
+    return value ? field.normalized(*value) : value;
 }
 
 QStringList splitValues(const QString &text)
 {
     static const QRegularExpression separator(
-        uR"(\s*;\s*|\s*(?:(?<!\p{L})/|/(?![dD]?[lL]\b))\s*|(?<!st)\s+(?![\s\p{L}°℃℉]))"_s);
+        uR"(\s*;\s*|\s*(?:(?<!\p{L})/|/(?![dD]?[lL]\b))\s*|(?<!st)\s+(?![\s\p{L}°℃℉%]))"_s);
     // The spaces within a sum, a time span or "7h 30m", and after a currency symbol, separate nothing.
     static const QRegularExpression innerSpace(
         uR"((?<=\S) +(?=\+ )|(?<=[+\p{Sc}]) +(?=\p{Sc}?\d)(?<!\d\p{Sc} )|(?<=:\d\d) +(?=[-–] )|(?<=:\d\d[-–]|:\d\d [-–]) +|(?<=[hm]) +(?=\d+ ?(?:m|min|s)\b)(?<![ck]m )| +(?=\p{Sc}(?!\d)))"_s);
@@ -373,7 +379,7 @@ Result<void> parseValues(const Tracker &tracker, const QString &text, EntryField
         if (!texts.value(i).isEmpty() || (i == 0 && texts.join(QString()).isEmpty())) {
             TRY_ASSIGN(value, parseValue(fields.at(i), texts.at(i), locale));
         }
-        TRY(tracker.setValue(parsed, fields.at(i).key, value));
+        parsed.setValue(fields.at(i).key, value);
     }
     entry = parsed;
     return {};

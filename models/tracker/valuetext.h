@@ -13,7 +13,7 @@ QString formatNumber(const TrackerField &field, const Rational &value, int maxDe
 int shownDecimals(const TrackerField &field, const Rational &value);
 
 /// Formats \p value in the display unit but without it, such as `12.50`, `7:20` or `✓`. Uses no group
-/// separators, so parseValue() accepts the result.
+/// separators, so parseValue() accepts the result. A value that cannot be converted has its own unit.
 QString formatValue(const TrackerField &field, const Quantity &value, const QLocale &locale = {});
 QString formatValue(const TrackerField &field, const Rational &value, const QLocale &locale = {});
 /// Formats \p value like formatValue(), but with the group separators of \p locale.
@@ -30,7 +30,7 @@ QString withUnit(const QString &number, const QString &unit, const QLocale &loca
 /// unit share it. Both lists have the same length, and empty numbers are skipped.
 QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers, const QLocale &locale = {});
 
-/// Formats the visible values of \p entry with joinValues().
+/// Formats the visible and the Tracker::undefinedValues() of \p entry with joinValues().
 QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale = {});
 
 /// Returns true for a text such as `7.30`, which can mean 7:30 or 7.3 hours if \p locale has a decimal comma.
@@ -40,7 +40,7 @@ bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale);
 /// and `12 st 8`. A duration can be `1:30`, `0:32:15`, `7h 30m` or `23:15-6:45`. A rating can be one of its
 /// words. Money can have the currency of the field, as in `$8`. A number can be a sum, such as `12.50+3.20`.
 ///
-/// Fails with InvalidValue, also if a duration is ambiguous.
+/// The result is TrackerField::normalized(). Fails with InvalidValue, also if a duration is ambiguous.
 Result<Quantity> parseValue(const TrackerField &field, const QString &text, const QLocale &locale = {});
 
 /// Splits \p text, such as `120/80 64`, into the texts of consecutive fields. The separators are slashes,

@@ -46,16 +46,6 @@
     </message>
 </context>
 <context>
-    <name>EntryText</name>
-    <message numerus="yes">
-        <source>%n decimal place(s)</source>
-        <translation>
-            <numerusform>%n decimal place</numerusform>
-            <numerusform>%n decimal places</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>EntryValidation</name>
     <message numerus="yes">
         <source>The field “%1” has %n character(s). Shorten it to %2 or fewer.</source>
@@ -120,6 +110,44 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>last %Ln day(s)</source>
+        <translation>
+            <numerusform>last %Ln day</numerusform>
+            <numerusform>last %Ln days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The figures leave out %Ln value(s) of “%1” whose unit cannot be converted (%2).</source>
+        <translation>
+            <numerusform>The figures leave out %Ln value of “%1” whose unit cannot be converted (%2).</numerusform>
+            <numerusform>The figures leave out %Ln values of “%1” whose unit cannot be converted (%2).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cost leaves out %Ln price(s) of “%1” whose unit cannot be converted (%2).</source>
+        <translation>
+            <numerusform>The cost leaves out %Ln price of “%1” whose unit cannot be converted (%2).</numerusform>
+            <numerusform>The cost leaves out %Ln prices of “%1” whose unit cannot be converted (%2).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cost leaves out %Ln price(s) of “%1” in another currency (%2).</source>
+        <translation>
+            <numerusform>The cost leaves out %Ln price of “%1” in another currency (%2).</numerusform>
+            <numerusform>The cost leaves out %Ln prices of “%1” in another currency (%2).</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The balance leaves out %Ln value(s) of “%1” in another currency (%2).</source>
+        <translation>
+            <numerusform>The balance leaves out %Ln value of “%1” in another currency (%2).</numerusform>
+            <numerusform>The balance leaves out %Ln values of “%1” in another currency (%2).</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>ScheduleText</name>
+    <message numerus="yes">
         <source>Every %n month(s) on day %1</source>
         <translation>
             <numerusform>Every %n month on day %1</numerusform>
@@ -133,11 +161,14 @@
             <numerusform>Every %n weeks on %1</numerusform>
         </translation>
     </message>
+</context>
+<context>
+    <name>TrackerRecord</name>
     <message numerus="yes">
-        <source>last %Ln day(s)</source>
+        <source>%n decimal place(s)</source>
         <translation>
-            <numerusform>last %Ln day</numerusform>
-            <numerusform>last %Ln days</numerusform>
+            <numerusform>%n decimal place</numerusform>
+            <numerusform>%n decimal places</numerusform>
         </translation>
     </message>
 </context>
@@ -148,13 +179,6 @@
         <translation>
             <numerusform>If that server lost its database, you can upload the %Ln entry on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
             <numerusform>If that server lost its database, you can upload the %Ln entries on this device to %1. Otherwise, cancel to keep the accounts separate.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
-        <translation>
-            <numerusform>This device has %Ln unsynced entry for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
-            <numerusform>This device has %Ln unsynced entries for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</numerusform>
         </translation>
     </message>
 </context>
@@ -325,6 +349,16 @@
     </message>
 </context>
 <context>
+    <name>daybook::DueItemList</name>
+    <message numerus="yes">
+        <source>%Ln recurring entry(s) due</source>
+        <translation>
+            <numerusform>%Ln recurring entry due</numerusform>
+            <numerusform>%Ln recurring entries due</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>daybook::EntryActions</name>
     <message numerus="yes">
         <source>Cannot delete %Ln entry(s) at once. Select at most %1.</source>
@@ -361,13 +395,6 @@
             <numerusform>&amp;Label for %Ln entries:</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) selected:</source>
-        <translation>
-            <numerusform>%Ln entry selected:</numerusform>
-            <numerusform>%Ln entries selected:</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>daybook::EntryBrowser</name>
@@ -383,6 +410,13 @@
         <translation>
             <numerusform>%Ln in Other Periods</numerusform>
             <numerusform>%Ln in Other Periods</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Keep %Ln Value(s)</source>
+        <translation>
+            <numerusform>Keep %Ln Value</numerusform>
+            <numerusform>Keep %Ln Values</numerusform>
         </translation>
     </message>
 </context>
@@ -442,6 +476,13 @@
         <translation>
             <numerusform>The task was stopped, but it had already changed or deleted %Ln record.</numerusform>
             <numerusform>The task was stopped, but it had already changed or deleted %Ln records.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) kept as correct.</source>
+        <translation>
+            <numerusform>%Ln entry kept as correct.</numerusform>
+            <numerusform>%Ln entries kept as correct.</numerusform>
         </translation>
     </message>
 </context>
@@ -636,17 +677,17 @@
 <context>
     <name>daybook::RecurrenceController</name>
     <message numerus="yes">
-        <source>%Ln recurring entry(s) became due since %1. If today is not %2, correct the clock of this computer first.</source>
+        <source>%Ln entry(s) skipped.</source>
         <translation>
-            <numerusform>%Ln recurring entry became due since %1. If today is not %2, correct the clock of this computer first.</numerusform>
-            <numerusform>%Ln recurring entries became due since %1. If today is not %2, correct the clock of this computer first.</numerusform>
+            <numerusform>%Ln entry skipped.</numerusform>
+            <numerusform>%Ln entries skipped.</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>Create %Ln past entry(s)?</source>
+        <source>%Ln entry(s) added.</source>
         <translation>
-            <numerusform>Create %Ln past entry?</numerusform>
-            <numerusform>Create %Ln past entries?</numerusform>
+            <numerusform>%Ln entry added.</numerusform>
+            <numerusform>%Ln entries added.</numerusform>
         </translation>
     </message>
 </context>
@@ -718,6 +759,16 @@
         <translation>
             <numerusform>Every %n month</numerusform>
             <numerusform>Every %n months</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SelectionSummary</name>
+    <message numerus="yes">
+        <source>%Ln value(s) in other units left out</source>
+        <translation>
+            <numerusform>%Ln value in other units left out</numerusform>
+            <numerusform>%Ln values in other units left out</numerusform>
         </translation>
     </message>
 </context>
@@ -891,10 +942,10 @@ Select a single entry to see its sync details.</numerusform>
 <context>
     <name>daybook::TrackerController</name>
     <message numerus="yes">
-        <source>Both trackers have imported the same %Ln row(s). Are they duplicates?</source>
+        <source>Both trackers have the same %Ln imported or recurring entry(s). Are they duplicates?</source>
         <translation>
-            <numerusform>Both trackers have imported the same %Ln row. Are they duplicates?</numerusform>
-            <numerusform>Both trackers have imported the same %Ln rows. Are they duplicates?</numerusform>
+            <numerusform>Both trackers have %Ln equal imported or recurring entry. Is it a duplicate?</numerusform>
+            <numerusform>Both trackers have the same %Ln imported or recurring entries. Are they duplicates?</numerusform>
         </translation>
     </message>
 </context>
@@ -922,6 +973,23 @@ Select a single entry to see its sync details.</numerusform>
         <translation>
             <numerusform>The server returned its stored response for %Ln operation.</numerusform>
             <numerusform>The server returned its stored response for %Ln operations.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::UnitCorrectionDialog</name>
+    <message numerus="yes">
+        <source>%1: %Ln entry(s) will change from %2 to %3. For example, %4 becomes %5.</source>
+        <translation>
+            <numerusform>%1: %Ln entry will change from %2 to %3. For example, %4 becomes %5.</numerusform>
+            <numerusform>%1: %Ln entries will change from %2 to %3. For example, %4 becomes %5.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: Daybook cannot convert these units, so %Ln entry(s) will be left out of the figures. Targets in the old unit have no effect.</source>
+        <translation>
+            <numerusform>%1: Daybook cannot convert these units, so %Ln entry will be left out of the figures. Targets in the old unit have no effect.</numerusform>
+            <numerusform>%1: Daybook cannot convert these units, so %Ln entries will be left out of the figures. Targets in the old unit have no effect.</numerusform>
         </translation>
     </message>
 </context>

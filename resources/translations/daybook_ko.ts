@@ -528,6 +528,22 @@
         <source>Several trackers fit “%1”.</source>
         <translation>“%1”에 맞는 트래커가 여러 개입니다.</translation>
     </message>
+    <message>
+        <source>Which currency does “%1” stand for?</source>
+        <translation>“%1”은(는) 어느 통화입니까?</translation>
+    </message>
+    <message>
+        <source>Keep “%1”</source>
+        <translation>“%1” 유지</translation>
+    </message>
+    <message>
+        <source>The file has values in %1, but the field “%2” of the tracker “%3” has no unit.</source>
+        <translation>파일의 값은 %1 단위이지만 트래커 “%3”의 필드 “%2”에는 단위가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Import Without Unit</source>
+        <translation>단위 없이 가져오기</translation>
+    </message>
 </context>
 <context>
     <name>DiagnosticRows</name>
@@ -626,130 +642,8 @@
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>duration</source>
-        <translation>시간 형식</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n decimal place(s)</source>
-        <translation>
-            <numerusform>소수점 이하 %n자리</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>target %1</source>
-        <translation>목표 %1</translation>
-    </message>
-    <message>
-        <source>removed</source>
-        <translation>제거됨</translation>
-    </message>
-    <message>
-        <source>Measurement (averaged)</source>
-        <translation>측정값(평균)</translation>
-    </message>
-    <message>
-        <source>Amount (added up)</source>
-        <translation>수량(합계)</translation>
-    </message>
-    <message>
-        <source>Meter (consumption)</source>
-        <translation>계량기(사용량)</translation>
-    </message>
-    <message>
-        <source>Daily target</source>
-        <translation>일간 목표</translation>
-    </message>
-    <message>
-        <source>Weekly target</source>
-        <translation>주간 목표</translation>
-    </message>
-    <message>
-        <source>Monthly target</source>
-        <translation>월간 목표</translation>
-    </message>
-    <message>
-        <source>Yes</source>
-        <translation>예</translation>
-    </message>
-    <message>
-        <source>No</source>
-        <translation>아니요</translation>
-    </message>
-    <message>
         <source>System default</source>
         <translation>시스템 기본값</translation>
-    </message>
-    <message>
-        <source>Gray</source>
-        <translation>회색</translation>
-    </message>
-    <message>
-        <source>Red</source>
-        <translation>빨강</translation>
-    </message>
-    <message>
-        <source>Orange</source>
-        <translation>주황</translation>
-    </message>
-    <message>
-        <source>Yellow</source>
-        <translation>노랑</translation>
-    </message>
-    <message>
-        <source>Green</source>
-        <translation>초록</translation>
-    </message>
-    <message>
-        <source>Teal</source>
-        <translation>청록</translation>
-    </message>
-    <message>
-        <source>Cyan</source>
-        <translation>하늘색</translation>
-    </message>
-    <message>
-        <source>Blue</source>
-        <translation>파랑</translation>
-    </message>
-    <message>
-        <source>Purple</source>
-        <translation>보라</translation>
-    </message>
-    <message>
-        <source>Pink</source>
-        <translation>분홍</translation>
-    </message>
-    <message>
-        <source>Original name</source>
-        <translation>원래 이름</translation>
-    </message>
-    <message>
-        <source>Name</source>
-        <translation>이름</translation>
-    </message>
-    <message>
-        <source>Color</source>
-        <translation>색상</translation>
-    </message>
-    <message>
-        <source>Kind and fields</source>
-        <translation>종류와 필드</translation>
-    </message>
-    <message>
-        <source>Default value</source>
-        <translation>기본값</translation>
-    </message>
-    <message>
-        <source>Reminder</source>
-        <translation>알림</translation>
-    </message>
-    <message>
-        <source>Archived</source>
-        <translation>보관됨</translation>
-    </message>
-    <message>
-        <source>Deleted or merged</source>
-        <translation>삭제 또는 병합됨</translation>
     </message>
     <message>
         <source>Tracker “%1”</source>
@@ -776,54 +670,6 @@
         <translation>“%1”의 레코드</translation>
     </message>
     <message>
-        <source>stored in %1</source>
-        <translation>%1 단위로 저장</translation>
-    </message>
-    <message>
-        <source>can run backward</source>
-        <translation>역회전 가능</translation>
-    </message>
-    <message>
-        <source>spending is positive</source>
-        <translation>지출은 양수</translation>
-    </message>
-    <message>
-        <source>spending is negative</source>
-        <translation>지출은 음수</translation>
-    </message>
-    <message>
-        <source>check mark</source>
-        <translation>체크 표시</translation>
-    </message>
-    <message>
-        <source>rating from 1 to %1</source>
-        <translation>1~%1 평점</translation>
-    </message>
-    <message>
-        <source>Daily total (averaged)</source>
-        <translation>일일 합계(평균)</translation>
-    </message>
-    <message>
-        <source>Measurement</source>
-        <translation>측정값</translation>
-    </message>
-    <message>
-        <source>Amount</source>
-        <translation>수량</translation>
-    </message>
-    <message>
-        <source>Meter</source>
-        <translation>계량기</translation>
-    </message>
-    <message>
-        <source>Daily total</source>
-        <translation>일일 합계</translation>
-    </message>
-    <message>
-        <source>Target</source>
-        <translation>목표</translation>
-    </message>
-    <message>
         <source>Automatic week start and time zone</source>
         <translation>자동 주 시작 요일 및 시간대</translation>
     </message>
@@ -832,72 +678,48 @@
         <translation>가져오기 프로필</translation>
     </message>
     <message>
-        <source>income</source>
-        <translation>수입</translation>
-    </message>
-    <message>
-        <source>goal %1</source>
-        <translation>목표 %1</translation>
-    </message>
-    <message>
-        <source>Price</source>
-        <translation>단가</translation>
-    </message>
-    <message>
-        <source>Skipped day</source>
-        <translation>건너뛴 날</translation>
-    </message>
-    <message>
         <source>Recurring entry</source>
         <translation>반복 기록</translation>
-    </message>
-    <message>
-        <source>%1 per %2</source>
-        <translation>%2당 %1</translation>
-    </message>
-    <message>
-        <source>%1 per day</source>
-        <translation>하루 %1</translation>
-    </message>
-    <message>
-        <source>%1 per month</source>
-        <translation>월 %1</translation>
     </message>
     <message>
         <source>Setting</source>
         <translation>설정</translation>
     </message>
     <message>
-        <source>First day of a month</source>
-        <translation>월 시작일</translation>
-    </message>
-    <message>
-        <source>Group</source>
-        <translation>그룹</translation>
-    </message>
-    <message>
-        <source>Position in the sidebar</source>
-        <translation>사이드바 내 위치</translation>
-    </message>
-    <message>
-        <source>Name on reports</source>
-        <translation>보고서에 표시할 이름</translation>
-    </message>
-    <message>
-        <source>Journal</source>
-        <translation>일기</translation>
-    </message>
-    <message>
-        <source>%1 of a tracker</source>
-        <translation>트래커의 %1</translation>
-    </message>
-    <message>
         <source>%1 of “%2”</source>
         <translation>“%2”의 %1</translation>
     </message>
     <message>
-        <source>Deleted recurring entry</source>
-        <translation>삭제된 반복 기록</translation>
+        <source>Recurring entry for</source>
+        <translation>반복 기록의 기간</translation>
+    </message>
+    <message>
+        <source>Paired with an imported row</source>
+        <translation>가져온 행과 연결됨</translation>
+    </message>
+    <message>
+        <source>Confirmed as correct</source>
+        <translation>올바른 값으로 확인됨</translation>
+    </message>
+    <message>
+        <source>Entry and schedule</source>
+        <translation>기록과 일정</translation>
+    </message>
+    <message>
+        <source>Until</source>
+        <translation>종료일</translation>
+    </message>
+    <message>
+        <source>Skipped</source>
+        <translation>건너뜀</translation>
+    </message>
+    <message>
+        <source>Trackers</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>Conversion from Daybook 2.0</source>
+        <translation>Daybook 2.0에서 변환</translation>
     </message>
 </context>
 <context>
@@ -955,6 +777,10 @@
     <message>
         <source>“%1” is not a duration. Enter hours and minutes, for example 1:30, 1h 30m or 23:15-6:45.</source>
         <translation>“%1” 값은 시간 형식이 아닙니다. 시간과 분을 입력하세요(예: 1:30, 1h 30m, 23:15-6:45).</translation>
+    </message>
+    <message>
+        <source>The entry does not fit its tracker: %1. Correct the entry.</source>
+        <translation>기록이 트래커에 맞지 않습니다: %1. 기록을 수정하세요.</translation>
     </message>
 </context>
 <context>
@@ -1096,10 +922,6 @@
         <translation>%1 파일의 스키마 버전은 %2이지만 이 버전의 애플리케이션은 %3까지만 지원합니다</translation>
     </message>
     <message>
-        <source>the file %1 is from a version before 1.0; open it with version 1.0 first</source>
-        <translation>%1 파일은 1.0 이전 버전에서 만들어졌습니다. 먼저 버전 1.0으로 여세요</translation>
-    </message>
-    <message>
         <source>%1 or its folder is not writable</source>
         <translation>%1 파일 또는 그 폴더에 쓸 수 없습니다</translation>
     </message>
@@ -1170,6 +992,14 @@
     <message>
         <source>%1 is in a network folder, where a database can be damaged; choose a folder on this computer</source>
         <translation>%1 파일이 네트워크 폴더에 있어 데이터베이스가 손상될 수 있습니다. 이 컴퓨터의 폴더를 선택하세요</translation>
+    </message>
+    <message>
+        <source>The server has another major version. Update the application and the server to the same major version. Unsent changes stay on this device.</source>
+        <translation>서버의 주 버전이 다릅니다. 앱과 서버를 같은 주 버전으로 업데이트하세요. 보내지 않은 변경 사항은 이 기기에 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>the file %1 is from an earlier major version and was not changed; convert its data, or open it with that version</source>
+        <translation>%1 파일은 이전 주 버전의 파일이며 변경되지 않았습니다. 데이터를 변환하거나 해당 버전으로 여세요</translation>
     </message>
 </context>
 <context>
@@ -1355,12 +1185,12 @@
         <translation>Daybook을 시작할 때 디스크가 가득 차 있어 변경 사항을 저장할 수 없습니다. 기록을 다른 디스크로 내보내거나 백업할 수 있습니다. 공간을 확보한 후 Daybook을 다시 시작하세요.</translation>
     </message>
     <message>
-        <source>The data is from a version of Daybook before 1.0, and was not modified. To upgrade it, open it with Daybook 1.0 first.</source>
-        <translation>Daybook 1.0 이전 버전의 데이터이며 변경하지 않았습니다. 업그레이드하려면 먼저 Daybook 1.0으로 여세요.</translation>
-    </message>
-    <message>
         <source>The task was canceled.</source>
         <translation>작업이 취소되었습니다.</translation>
+    </message>
+    <message>
+        <source>The data is from an earlier major version of Daybook, and was not modified. Convert it, or open it with that version.</source>
+        <translation>이전 주 버전의 Daybook 데이터이며 변경되지 않았습니다. 데이터를 변환하거나 해당 버전으로 여세요.</translation>
     </message>
 </context>
 <context>
@@ -1370,16 +1200,16 @@
         <translation>JSON으로 내보낸 기록은 원래 트래커를 유지합니다. 트래커를 선택하지 않고 가져온 다음 트래커를 병합하세요.</translation>
     </message>
     <message>
-        <source>The unit %1 in line %2 does not match the tracker “%3”.</source>
-        <translation>%2행의 단위(%1)가 트래커 “%3”과(와) 맞지 않습니다.</translation>
+        <source>The fields or units of “%1” do not match the tracker “%2”.</source>
+        <translation>“%1”의 필드 또는 단위가 “%2” 트래커와 맞지 않습니다.</translation>
     </message>
     <message>
-        <source>Import Into “%1”</source>
-        <translation>“%1”(으)로 가져오기</translation>
+        <source>Use the Trackers in the File</source>
+        <translation>파일의 트래커 사용</translation>
     </message>
     <message>
-        <source>“%1” has other units or fields in the file than in this account. Its new entries get a tracker of their own, which you can merge.</source>
-        <translation>파일의 “%1”은(는) 이 계정과 단위나 필드가 다릅니다. 새 기록은 별도의 트래커에 저장되며, 나중에 병합할 수 있습니다.</translation>
+        <source>Daybook 2.0 or earlier has exported this file, and its format cannot be read. Convert the database or a backup of that version instead.</source>
+        <translation>Daybook 2.0 이하에서 내보낸 파일이므로 형식을 읽을 수 없습니다. 대신 해당 버전의 데이터베이스나 백업을 변환하세요.</translation>
     </message>
 </context>
 <context>
@@ -1555,6 +1385,10 @@
     <message>
         <source>Tracker</source>
         <translation>트래커</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>날짜</translation>
     </message>
 </context>
 <context>
@@ -1872,26 +1706,6 @@
         <translation>쉬는 날</translation>
     </message>
     <message numerus="yes">
-        <source>Every %n month(s) on day %1</source>
-        <translation>
-            <numerusform>%n개월마다 %1일</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Every %n week(s) on %1</source>
-        <translation>
-            <numerusform>%n주마다 %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Every day</source>
-        <translation>매일</translation>
-    </message>
-    <message>
-        <source>Monthly on day %1</source>
-        <translation>매월 %1일</translation>
-    </message>
-    <message numerus="yes">
         <source>last %Ln day(s)</source>
         <translation>
             <numerusform>최근 %Ln일</numerusform>
@@ -1904,6 +1718,50 @@
     <message>
         <source>on average</source>
         <translation>평균</translation>
+    </message>
+    <message>
+        <source>%1 over after due items</source>
+        <translation>예정 항목 반영 시 %1 초과</translation>
+    </message>
+    <message>
+        <source>%1 left after due items</source>
+        <translation>예정 항목 반영 시 %1 남음</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be calculated. %2</source>
+        <translation>“%1” 값을 계산할 수 없습니다. %2</translation>
+    </message>
+    <message>
+        <source>no unit</source>
+        <translation>단위 없음</translation>
+    </message>
+    <message numerus="yes">
+        <source>The figures leave out %Ln value(s) of “%1” whose unit cannot be converted (%2).</source>
+        <translation>
+            <numerusform>단위(%2)를 변환할 수 없는 “%1” 값 %Ln개는 통계에서 제외됩니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cost leaves out %Ln price(s) of “%1” whose unit cannot be converted (%2).</source>
+        <translation>
+            <numerusform>단위(%2)를 변환할 수 없는 “%1” 단가 %Ln개는 비용에서 제외됩니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The cost leaves out %Ln price(s) of “%1” in another currency (%2).</source>
+        <translation>
+            <numerusform>통화(%2)가 다른 “%1” 단가 %Ln개는 비용에서 제외됩니다.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The balance leaves out %Ln value(s) of “%1” in another currency (%2).</source>
+        <translation>
+            <numerusform>통화(%2)가 다른 “%1” 값 %Ln개는 수지에서 제외됩니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A limit or goal of “%1” has no effect, because its unit cannot be converted (%2).</source>
+        <translation>단위(%2)를 변환할 수 없어 “%1”의 한계값 또는 목표가 적용되지 않습니다.</translation>
     </message>
 </context>
 <context>
@@ -1987,6 +1845,14 @@
     <message>
         <source>Keep the Signs</source>
         <translation>부호 유지</translation>
+    </message>
+    <message>
+        <source>The column “%1” was last imported in %2, but no entry has that unit now.</source>
+        <translation>“%1” 열을 지난번에는 %2 단위로 가져왔지만 지금은 그 단위의 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The File Has %1</source>
+        <translation>파일의 단위는 %1</translation>
     </message>
 </context>
 <context>
@@ -2620,10 +2486,6 @@
         <translation>반복 기록(&amp;I)…</translation>
     </message>
     <message>
-        <source>Create entries on a schedule, such as the rent</source>
-        <translation>월세처럼 반복되는 기록을 일정에 따라 만듭니다</translation>
-    </message>
-    <message>
         <source>&amp;Prices…</source>
         <translation>요금(&amp;P)…</translation>
     </message>
@@ -2687,6 +2549,10 @@
         <source>Permanently delete this account and its entries from the server</source>
         <translation>이 계정과 기록을 서버에서 영구적으로 삭제합니다</translation>
     </message>
+    <message>
+        <source>List entries as due on a schedule, such as the rent</source>
+        <translation>월세처럼 일정에 따라 추가할 기록을 표시합니다</translation>
+    </message>
 </context>
 <context>
     <name>PasswordError</name>
@@ -2728,6 +2594,14 @@
     <message>
         <source>The date is more than a month in the future. Is it correct?</source>
         <translation>날짜가 한 달 넘게 미래입니다. 올바른 날짜입니까?</translation>
+    </message>
+    <message>
+        <source>%1 is an unlikely value. Is it correct?</source>
+        <translation>%1은(는) 흔하지 않은 값입니다. 맞습니까?</translation>
+    </message>
+    <message>
+        <source>A payment of %1 is already recorded for %2. Is this another one?</source>
+        <translation>%2에 %1 결제가 이미 기록되어 있습니다. 별개의 결제입니까?</translation>
     </message>
 </context>
 <context>
@@ -2945,14 +2819,6 @@
         <translation>이 기기에서 시도가 중단되었습니다</translation>
     </message>
     <message>
-        <source>the server must be updated before this change can be sent</source>
-        <translation>이 변경 사항을 보내려면 먼저 서버를 업데이트해야 합니다</translation>
-    </message>
-    <message>
-        <source>Contact the server administrator, or edit or discard the change.</source>
-        <translation>서버 관리자에게 문의하거나 변경 사항을 편집 또는 폐기하세요.</translation>
-    </message>
-    <message>
         <source>the server does not accept this kind of data</source>
         <translation>서버가 이 종류의 데이터를 받지 않습니다</translation>
     </message>
@@ -3039,6 +2905,10 @@
     <message>
         <source>Delete entries that you no longer need, or ask the server administrator for more space.</source>
         <translation>필요 없는 기록을 삭제하거나 서버 관리자에게 추가 공간을 요청하세요.</translation>
+    </message>
+    <message>
+        <source>Update %1 and the server to the same major version. Unsent changes stay on this device.</source>
+        <translation>%1 앱과 서버를 같은 주 버전으로 업데이트하세요. 보내지 않은 변경 사항은 이 기기에 남아 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -3504,8 +3374,24 @@
         <translation>%1행: %2</translation>
     </message>
     <message>
-        <source>Replace Recurring Entries</source>
-        <translation>반복 기록 대체</translation>
+        <source>The file has no pair %1. Preview the import to see the pairs.</source>
+        <translation>파일에 %1번 짝이 없습니다. 가져오기 미리 보기에서 짝을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>Rows that are probably recorded or due already: %L1. Each pair becomes one entry with the amount of its row.</source>
+        <translation>이미 기록되었거나 예정된 것으로 보이는 행: %L1개. 각 짝은 행의 금액을 가진 기록 하나가 됩니다.</translation>
+    </message>
+    <message>
+        <source>Confirm Pairs</source>
+        <translation>짝 확정</translation>
+    </message>
+    <message>
+        <source>Line %1 has the rating %2, but the scale of “%3” has whole numbers from 1 to %4. Does the file use another scale?</source>
+        <translation>%1번째 줄의 평점은 %2이지만 “%3”의 척도는 1부터 %4까지의 정수입니다. 파일이 다른 척도를 사용합니까?</translation>
+    </message>
+    <message>
+        <source>Skip Ratings Outside the Scale</source>
+        <translation>척도를 벗어난 평점 건너뛰기</translation>
     </message>
 </context>
 <context>
@@ -3791,10 +3677,26 @@
     </message>
 </context>
 <context>
-    <name>SpreadsheetFormatter</name>
+    <name>ScheduleText</name>
     <message>
-        <source>Date</source>
-        <translation>날짜</translation>
+        <source>Monthly on day %1</source>
+        <translation>매월 %1일</translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n month(s) on day %1</source>
+        <translation>
+            <numerusform>%n개월마다 %1일</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Every %n week(s) on %1</source>
+        <translation>
+            <numerusform>%n주마다 %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Every day</source>
+        <translation>매일</translation>
     </message>
 </context>
 <context>
@@ -3986,8 +3888,8 @@
 <context>
     <name>Tracker</name>
     <message>
-        <source>No Tracker</source>
-        <translation>트래커 없음</translation>
+        <source>Unknown Tracker</source>
+        <translation>알 수 없는 트래커</translation>
     </message>
 </context>
 <context>
@@ -4015,6 +3917,383 @@
     <message>
         <source>An entry has a value for which “%1” has no field. Sync, then try again.</source>
         <translation>“%1”에 해당 필드가 없는 값이 기록에 있습니다. 동기화한 후 다시 시도하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>TrackerMerge</name>
+    <message>
+        <source>%1 from %2</source>
+        <extracomment>A setting and its first day</extracomment>
+        <translation>%2부터 %1</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>%1 이상</translation>
+    </message>
+    <message>
+        <source>at most %1</source>
+        <translation>%1 이하</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>per day</source>
+        <translation>하루 기준</translation>
+    </message>
+    <message>
+        <source>per week</source>
+        <translation>매주</translation>
+    </message>
+    <message>
+        <source>per month</source>
+        <translation>월 기준</translation>
+    </message>
+    <message>
+        <source>Target for %1</source>
+        <translation>%1 목표 범위</translation>
+    </message>
+    <message>
+        <source>Goal for %1</source>
+        <translation>%1 목표</translation>
+    </message>
+    <message>
+        <source>Prices for %1</source>
+        <translation>%1 요금</translation>
+    </message>
+    <message>
+        <source>%1 and %2 per day</source>
+        <translation>%1, 하루 %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 per month</source>
+        <translation>%1, 매월 %2</translation>
+    </message>
+    <message>
+        <source>Unit of the sensor “%1”</source>
+        <translation>“%1” 센서의 단위</translation>
+    </message>
+    <message>
+        <source>Reminder</source>
+        <translation>알림</translation>
+    </message>
+    <message>
+        <source>First day of the month</source>
+        <translation>한 달의 시작일</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>그룹</translation>
+    </message>
+    <message>
+        <source>Name on reports</source>
+        <translation>보고서에 표시할 이름</translation>
+    </message>
+    <message>
+        <source>Default value</source>
+        <translation>기본값</translation>
+    </message>
+    <message>
+        <source>Recurring entry</source>
+        <translation>반복 기록</translation>
+    </message>
+</context>
+<context>
+    <name>TrackerRecord</name>
+    <message>
+        <source>duration</source>
+        <translation>시간 형식</translation>
+    </message>
+    <message>
+        <source>check mark</source>
+        <translation>체크 표시</translation>
+    </message>
+    <message>
+        <source>rating from 1 to %1</source>
+        <translation>1~%1 평점</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n decimal place(s)</source>
+        <translation>
+            <numerusform>소수점 이하 %n자리</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>spending is positive</source>
+        <translation>지출은 양수</translation>
+    </message>
+    <message>
+        <source>spending is negative</source>
+        <translation>지출은 음수</translation>
+    </message>
+    <message>
+        <source>can run backward</source>
+        <translation>역회전 가능</translation>
+    </message>
+    <message>
+        <source>income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>removed</source>
+        <translation>제거됨</translation>
+    </message>
+    <message>
+        <source>Daily target</source>
+        <translation>일간 목표</translation>
+    </message>
+    <message>
+        <source>Weekly target</source>
+        <translation>주간 목표</translation>
+    </message>
+    <message>
+        <source>Monthly target</source>
+        <translation>월간 목표</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>사용 중</translation>
+    </message>
+    <message>
+        <source>Archived</source>
+        <translation>보관됨</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>삭제됨</translation>
+    </message>
+    <message>
+        <source>Merged into “%1”</source>
+        <translation>“%1”에 병합됨</translation>
+    </message>
+    <message>
+        <source>%1 per day</source>
+        <translation>하루 %1</translation>
+    </message>
+    <message>
+        <source>%1 per month</source>
+        <translation>월 %1</translation>
+    </message>
+    <message>
+        <source>%1 per %2</source>
+        <translation>%2당 %1</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>Measurement</source>
+        <translation>측정값</translation>
+    </message>
+    <message>
+        <source>Amount</source>
+        <translation>금액</translation>
+    </message>
+    <message>
+        <source>Meter</source>
+        <translation>계량기</translation>
+    </message>
+    <message>
+        <source>Daily total</source>
+        <translation>일일 합계</translation>
+    </message>
+    <message>
+        <source>Gray</source>
+        <translation>회색</translation>
+    </message>
+    <message>
+        <source>Red</source>
+        <translation>빨강</translation>
+    </message>
+    <message>
+        <source>Orange</source>
+        <translation>주황</translation>
+    </message>
+    <message>
+        <source>Yellow</source>
+        <translation>노랑</translation>
+    </message>
+    <message>
+        <source>Green</source>
+        <translation>초록</translation>
+    </message>
+    <message>
+        <source>Teal</source>
+        <translation>청록</translation>
+    </message>
+    <message>
+        <source>Cyan</source>
+        <translation>하늘색</translation>
+    </message>
+    <message>
+        <source>Blue</source>
+        <translation>파랑</translation>
+    </message>
+    <message>
+        <source>Purple</source>
+        <translation>보라</translation>
+    </message>
+    <message>
+        <source>Pink</source>
+        <translation>분홍</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>예</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>아니요</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Color</source>
+        <translation>색상</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>종류</translation>
+    </message>
+    <message>
+        <source>Fields</source>
+        <translation>필드</translation>
+    </message>
+    <message>
+        <source>Calculated fields</source>
+        <translation>계산 필드</translation>
+    </message>
+    <message>
+        <source>Period</source>
+        <translation>기간</translation>
+    </message>
+    <message>
+        <source>First day of a month</source>
+        <translation>월 시작일</translation>
+    </message>
+    <message>
+        <source>Default value</source>
+        <translation>기본값</translation>
+    </message>
+    <message>
+        <source>Reminder</source>
+        <translation>알림</translation>
+    </message>
+    <message>
+        <source>Group</source>
+        <translation>그룹</translation>
+    </message>
+    <message>
+        <source>Position in the sidebar</source>
+        <translation>사이드바 내 위치</translation>
+    </message>
+    <message>
+        <source>Name on reports</source>
+        <translation>보고서에 표시할 이름</translation>
+    </message>
+    <message>
+        <source>Journal</source>
+        <translation>일기</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>상태</translation>
+    </message>
+    <message>
+        <source>Kept apart from</source>
+        <translation>병합하지 않을 트래커</translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>일</translation>
+    </message>
+    <message>
+        <source>Week</source>
+        <translation>주</translation>
+    </message>
+    <message>
+        <source>Month</source>
+        <translation>월</translation>
+    </message>
+    <message>
+        <source>By name</source>
+        <translation>이름순</translation>
+    </message>
+    <message>
+        <source>Moved by hand</source>
+        <translation>직접 이동함</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>단위</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>형식</translation>
+    </message>
+    <message>
+        <source>Removed</source>
+        <translation>제거됨</translation>
+    </message>
+    <message>
+        <source>Can run backward</source>
+        <translation>역회전 가능</translation>
+    </message>
+    <message>
+        <source>Sign of spending</source>
+        <translation>지출의 부호</translation>
+    </message>
+    <message>
+        <source>Income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>Formula</source>
+        <translation>수식</translation>
+    </message>
+    <message>
+        <source>Position</source>
+        <translation>위치</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>단가</translation>
+    </message>
+    <message>
+        <source>Skipped day</source>
+        <translation>건너뛴 날</translation>
+    </message>
+    <message>
+        <source>Goal</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>Constant</source>
+        <translation>상수</translation>
+    </message>
+    <message>
+        <source>Sensor unit</source>
+        <translation>센서 단위</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>설정</translation>
+    </message>
+    <message>
+        <source>copied by a merge</source>
+        <translation>병합으로 복사됨</translation>
     </message>
 </context>
 <context>
@@ -4233,6 +4512,29 @@
     </message>
 </context>
 <context>
+    <name>Version2File</name>
+    <message>
+        <source>The file %1 is not from Daybook 2.0, and was not modified. Open a file of version 1.0 with version 2.0 first, and restore a later backup instead.</source>
+        <translation>%1 파일은 Daybook 2.0의 파일이 아니며 변경되지 않았습니다. 1.0 버전의 파일은 먼저 2.0 버전으로 열고, 이후 버전의 백업은 복원하세요.</translation>
+    </message>
+    <message>
+        <source>The file %1 cannot be read. Check its name and its permissions.</source>
+        <translation>%1 파일을 읽을 수 없습니다. 이름과 권한을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>The file %1 cannot be copied to the data folder. Free up space and try again.</source>
+        <translation>%1 파일을 데이터 폴더로 복사할 수 없습니다. 공간을 확보한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The file %1 is in use. Quit Daybook 2.0 and try again.</source>
+        <translation>%1 파일이 사용 중입니다. Daybook 2.0을 종료한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The file %1 is damaged or is not a Daybook database, and was not modified. Recover it with Daybook 2.0, or convert a backup or snapshot instead.</source>
+        <translation>%1 파일은 손상되었거나 Daybook 데이터베이스가 아니며 변경되지 않았습니다. Daybook 2.0으로 복구하거나 백업 또는 스냅샷을 변환하세요.</translation>
+    </message>
+</context>
+<context>
     <name>XmlReader</name>
     <message>
         <source>Entities are not allowed.</source>
@@ -4424,12 +4726,6 @@
     <message>
         <source>Upload Entries</source>
         <translation>기록 업로드</translation>
-    </message>
-    <message numerus="yes">
-        <source>This device has %Ln unsynced entry(s) for the address %1. If the server has moved from there, choose Account &gt; Change Server Address and confirm the current address.</source>
-        <translation>
-            <numerusform>이 기기에 %1 주소의 동기화되지 않은 기록 %Ln개가 있습니다. 서버가 그 주소에서 이전되었다면 계정 &gt; 서버 주소 변경을 선택하고 현재 주소를 확인하세요.</numerusform>
-        </translation>
     </message>
     <message>
         <source>Another program changed the account, so the unsaved input was discarded.</source>
@@ -4719,16 +5015,27 @@ Last error: %2</source>
         <translation>다시 확인</translation>
     </message>
     <message>
-        <source>Create</source>
-        <translation>만들기</translation>
-    </message>
-    <message>
-        <source>Skip</source>
-        <translation>건너뛰기</translation>
-    </message>
-    <message>
         <source>Your storage on the server is full. Changes are kept on this device and will be sent when there is space. Delete entries that you no longer need, or ask the server administrator for more space.</source>
         <translation>서버의 저장 공간이 가득 찼습니다. 변경 사항은 이 기기에 보관되며 공간이 생기면 전송됩니다. 필요 없는 기록을 삭제하거나 서버 관리자에게 추가 공간을 요청하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ChangeDateEdit</name>
+    <message>
+        <source>The old value was wrong</source>
+        <translation>이전 값이 잘못됨</translation>
+    </message>
+    <message>
+        <source>The value changes on:</source>
+        <translation>값이 바뀌는 날:</translation>
+    </message>
+    <message>
+        <source>Choose whether the old value was wrong, or stays valid for earlier days.</source>
+        <translation>이전 값이 잘못되었는지, 지난 날짜에는 계속 유효한지 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The old value starts on %1. Choose a later date.</source>
+        <translation>이전 값은 %1부터 적용됩니다. 더 늦은 날짜를 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -5004,10 +5311,6 @@ Last error: %2</source>
         <source>To resolve all conflicts, select the same version in each row.</source>
         <translation>모든 충돌을 해결하려면 각 행에서 같은 버전을 선택하세요.</translation>
     </message>
-    <message>
-        <source>Your version will become a separate tracker, with the entries that were added on this device.</source>
-        <translation>내 버전은 이 기기에서 추가한 기록과 함께 별도의 트래커가 됩니다.</translation>
-    </message>
 </context>
 <context>
     <name>daybook::ConflictGrid</name>
@@ -5043,9 +5346,92 @@ Last error: %2</source>
         <source>On the server: %1</source>
         <translation>서버: %1</translation>
     </message>
+</context>
+<context>
+    <name>daybook::ConversionController</name>
     <message>
-        <source>(differences only)</source>
-        <translation>(다른 부분만)</translation>
+        <source>The entries without an account (%1) stay on this device.</source>
+        <translation>계정이 없는 기록(%1개)은 이 기기에 남습니다.</translation>
+    </message>
+    <message>
+        <source>The entries of %1 (%2) will belong to no account. If you still use a server, cancel and sign in first.</source>
+        <translation>%1의 기록(%2개)은 어느 계정에도 속하지 않게 됩니다. 서버를 계속 사용한다면 취소하고 먼저 로그인하세요.</translation>
+    </message>
+    <message>
+        <source>The entries of %1 (%2) are added to the account %3 at %4.</source>
+        <translation>%1의 기록(%2개)이 %4의 %3 계정에 추가됩니다.</translation>
+    </message>
+    <message>
+        <source>The files of Daybook 2.0 may still contain data of the removed account.</source>
+        <translation>Daybook 2.0의 파일에 제거한 계정의 데이터가 남아 있을 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Erase Old Files…</source>
+        <translation>이전 파일 지우기…</translation>
+    </message>
+    <message>
+        <source>This device has data from Daybook 2.0 that is not converted yet.</source>
+        <translation>이 기기에 아직 변환하지 않은 Daybook 2.0 데이터가 있습니다.</translation>
+    </message>
+    <message>
+        <source>Convert…</source>
+        <translation>변환…</translation>
+    </message>
+    <message>
+        <source>The files of Daybook 2.0 are still on this device. You can erase them after you have checked your entries.</source>
+        <translation>Daybook 2.0의 파일이 아직 이 기기에 있습니다. 기록을 확인한 후 지울 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Trackers and settings are converted too. The old files are not changed.</source>
+        <translation>트래커와 설정도 변환됩니다. 이전 파일은 변경되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Convert the data from Daybook 2.0?</source>
+        <translation>Daybook 2.0의 데이터를 변환할까요?</translation>
+    </message>
+    <message>
+        <source>C&amp;onvert</source>
+        <translation>변환(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Convert Data</source>
+        <translation>데이터 변환</translation>
+    </message>
+    <message>
+        <source>Converting the data from Daybook 2.0…</source>
+        <translation>Daybook 2.0의 데이터를 변환하는 중…</translation>
+    </message>
+    <message>
+        <source>Convert again to add the remaining entries.</source>
+        <translation>나머지 기록을 추가하려면 다시 변환하세요.</translation>
+    </message>
+    <message>
+        <source>The data was converted. The other version of each conflicting entry is under Earlier Versions.</source>
+        <translation>데이터를 변환했습니다. 충돌한 기록의 다른 버전은 이전 버전에 있습니다.</translation>
+    </message>
+    <message>
+        <source>The data was converted.</source>
+        <translation>데이터를 변환했습니다.</translation>
+    </message>
+    <message>
+        <source>This deletes the old database and its snapshots, including earlier versions of entries. Backups are kept.</source>
+        <translation>기록의 이전 버전을 포함하여 이전 데이터베이스와 스냅샷을 삭제합니다. 백업은 유지됩니다.</translation>
+    </message>
+    <message>
+        <source>The files have data that is not converted, for example of another account. It will be lost permanently.</source>
+        <translation>파일에 다른 계정의 데이터 등 변환하지 않은 데이터가 있습니다. 이 데이터는 영구적으로 사라집니다.</translation>
+    </message>
+    <message>
+        <source>Erase the files of Daybook 2.0?</source>
+        <translation>Daybook 2.0의 파일을 지울까요?</translation>
+    </message>
+    <message>
+        <source>&amp;Erase</source>
+        <translation>지우기(&amp;E)</translation>
+    </message>
+    <message>
+        <source>The files of Daybook 2.0 were erased.</source>
+        <translation>Daybook 2.0의 파일을 지웠습니다.</translation>
     </message>
 </context>
 <context>
@@ -5406,6 +5792,25 @@ Last error: %2</source>
     <message>
         <source>&amp;Advanced</source>
         <translation>고급(&amp;A)</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::CurrencyDialog</name>
+    <message>
+        <source>Choose Currency</source>
+        <translation>통화 선택</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>저장(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Which currency is “%1”? The answer applies to all entries and settings of “%2”. No amount changes.</source>
+        <translation>“%1” 기호는 어느 통화입니까? “%2”의 모든 기록과 설정에 적용되며 금액은 바뀌지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>통화</translation>
     </message>
 </context>
 <context>
@@ -5777,6 +6182,107 @@ If you have moved the database, quit and put it back in this folder:
     </message>
 </context>
 <context>
+    <name>daybook::DueItemDialog</name>
+    <message>
+        <source>Add Due Entry</source>
+        <translation>예정된 기록 추가</translation>
+    </message>
+    <message>
+        <source>&amp;Add</source>
+        <translation>추가(&amp;A)</translation>
+    </message>
+    <message>
+        <source>&amp;Note</source>
+        <translation>메모(&amp;N)</translation>
+    </message>
+    <message>
+        <source>&amp;Date</source>
+        <translation>날짜(&amp;D)</translation>
+    </message>
+    <message>
+        <source>Your changes apply only to this entry.</source>
+        <translation>변경 내용은 이 기록에만 적용됩니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DueItemList</name>
+    <message>
+        <source>Due entries</source>
+        <translation>추가할 때가 된 기록</translation>
+    </message>
+    <message>
+        <source>Tracker</source>
+        <translation>트래커</translation>
+    </message>
+    <message>
+        <source>Date</source>
+        <translation>날짜</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>값</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>설명</translation>
+    </message>
+    <message>
+        <source>Use Existing Entry</source>
+        <translation>기존 기록 사용</translation>
+    </message>
+    <message>
+        <source>Count the similar entry instead of adding another one</source>
+        <translation>새로 추가하지 않고 비슷한 기록을 사용합니다</translation>
+    </message>
+    <message>
+        <source>Add</source>
+        <translation>추가</translation>
+    </message>
+    <message>
+        <source>Add the selected entries</source>
+        <translation>선택한 기록을 추가합니다</translation>
+    </message>
+    <message>
+        <source>Edit and Add…</source>
+        <translation>편집 후 추가…</translation>
+    </message>
+    <message>
+        <source>Add the entry with another value or date</source>
+        <translation>값이나 날짜를 바꿔서 기록을 추가합니다</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>건너뛰기</translation>
+    </message>
+    <message>
+        <source>Do not add the selected entries. To select several, hold Shift or Ctrl.</source>
+        <translation>선택한 기록을 추가하지 않습니다. 여러 개를 선택하려면 Shift 또는 Ctrl 키를 누르세요.</translation>
+    </message>
+    <message>
+        <source>Add All</source>
+        <translation>모두 추가</translation>
+    </message>
+    <message>
+        <source>Add all due entries that have no similar entry</source>
+        <translation>비슷한 기록이 없는 항목을 모두 추가합니다</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln recurring entry(s) due</source>
+        <translation>
+            <numerusform>추가할 반복 기록 %Ln개</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Similar entry: %1 (%2)</source>
+        <extracomment>A value and a day</extracomment>
+        <translation>비슷한 기록: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Add Anyway</source>
+        <translation>그래도 추가</translation>
+    </message>
+</context>
+<context>
     <name>daybook::EntryActions</name>
     <message>
         <source>The list has changed. Select the entries again.</source>
@@ -5876,32 +6382,6 @@ If you have moved the database, quit and put it back in this folder:
         <source>Select up to %L1 entries of one tracker whose unit can be converted. To correct another unit, edit the tracker.</source>
         <translation>단위를 환산할 수 있는 트래커 하나에서 기록을 %L1개까지 선택하세요. 다른 단위를 정정하려면 트래커를 편집하세요.</translation>
     </message>
-    <message>
-        <source>Correct the Unit</source>
-        <translation>단위 정정</translation>
-    </message>
-    <message>
-        <source>C&amp;orrect</source>
-        <translation>정정(&amp;O)</translation>
-    </message>
-    <message>
-        <source>&amp;Field:</source>
-        <translation>필드(&amp;F):</translation>
-    </message>
-    <message>
-        <source>The &amp;numbers were meant as:</source>
-        <translation>숫자의 실제 단위(&amp;N):</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln entry(s) selected:</source>
-        <translation>
-            <numerusform>기록 %Ln개 선택됨:</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>%1 becomes %2</source>
-        <translation>%1 → %2</translation>
-    </message>
 </context>
 <context>
     <name>daybook::EntryBrowser</name>
@@ -5987,6 +6467,24 @@ Sign in to sync your entries with other devices.</source>
         <source>%Ln in Other Periods</source>
         <translation>
             <numerusform>다른 기간에 %Ln개</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Correct…</source>
+        <translation>정정…</translation>
+    </message>
+    <message>
+        <source>Edit the selected entry</source>
+        <translation>선택한 기록을 수정합니다</translation>
+    </message>
+    <message>
+        <source>Confirm that the selected unlikely values are correct</source>
+        <translation>선택한 의심스러운 값이 올바르다고 확인합니다</translation>
+    </message>
+    <message numerus="yes">
+        <source>Keep %Ln Value(s)</source>
+        <translation>
+            <numerusform>값 %Ln개 유지</numerusform>
         </translation>
     </message>
 </context>
@@ -6082,6 +6580,16 @@ Sign in to sync your entries with other devices.</source>
         <source>The task was stopped, but it had already changed or deleted %Ln record(s).</source>
         <translation>
             <numerusform>작업을 중지했지만 레코드 %Ln개는 이미 변경되거나 삭제되었습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The unit was corrected.</source>
+        <translation>단위를 정정했습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) kept as correct.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 올바른 값으로 유지했습니다.</numerusform>
         </translation>
     </message>
 </context>
@@ -6539,10 +7047,6 @@ Sign in to sync your entries with other devices.</source>
         <source>Another field has this name. Choose a different name.</source>
         <translation>같은 이름의 필드가 있습니다. 다른 이름을 입력하세요.</translation>
     </message>
-    <message>
-        <source>The unit is too long. Shorten it to %1 characters.</source>
-        <translation>단위가 너무 깁니다. %1자 이하로 줄이세요.</translation>
-    </message>
 </context>
 <context>
     <name>daybook::HabitCalendar</name>
@@ -6804,6 +7308,10 @@ Sign in to sync your entries with other devices.</source>
         <source>Choose the role of each column above its name.</source>
         <translation>각 열의 이름 위에서 역할을 선택하세요.</translation>
     </message>
+    <message>
+        <source>Uncheck the pairs that are different payments.</source>
+        <translation>서로 다른 결제인 짝은 선택을 해제하세요.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::ImportEffectView</name>
@@ -7045,6 +7553,26 @@ Sign in to sync your entries with other devices.</source>
         <source>Failed, canceled or pending payment</source>
         <translation>실패했거나 취소되었거나 대기 중인 결제</translation>
     </message>
+    <message>
+        <source>Pairs</source>
+        <translation>짝</translation>
+    </message>
+    <message>
+        <source>In the File</source>
+        <translation>파일</translation>
+    </message>
+    <message>
+        <source>In Daybook</source>
+        <translation>Daybook</translation>
+    </message>
+    <message>
+        <source>Due: %1</source>
+        <translation>예정: %1</translation>
+    </message>
+    <message>
+        <source>Pairs (%L1 of %L2)</source>
+        <translation>짝(%L2개 중 %L1개)</translation>
+    </message>
 </context>
 <context>
     <name>daybook::InlineMessage</name>
@@ -7205,6 +7733,23 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
+    <name>daybook::MergeQuestionList</name>
+    <message>
+        <source>%1: Which do you want to keep?</source>
+        <extracomment>%1 is a setting, such as &quot;Reminder&quot;.</extracomment>
+        <translation>%1: 어느 쪽을 유지하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>From “%1”: %2</source>
+        <extracomment>A tracker and its setting</extracomment>
+        <translation>“%1”의 설정: %2</translation>
+    </message>
+    <message>
+        <source>Both</source>
+        <translation>둘 다</translation>
+    </message>
+</context>
+<context>
     <name>daybook::NewTokenDialog</name>
     <message>
         <source>&amp;Add-only: can add readings, but cannot read them</source>
@@ -7267,6 +7812,13 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Open Daybook</source>
         <translation>Daybook 열기</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::OmissionNotice</name>
+    <message>
+        <source>Correct the Unit…</source>
+        <translation>단위 정정…</translation>
     </message>
 </context>
 <context>
@@ -7557,32 +8109,32 @@ Last error: %2 %3</source>
 <context>
     <name>daybook::RecurrenceController</name>
     <message>
-        <source>The recurring entries could not be created. %1</source>
-        <translation>반복 기록을 만들지 못했습니다. %1</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln recurring entry(s) became due since %1. If today is not %2, correct the clock of this computer first.</source>
-        <translation>
-            <numerusform>%1부터 예정일이 된 반복 기록이 %Ln개 있습니다. 오늘이 %2이(가) 아니라면 먼저 이 컴퓨터의 시계를 맞추세요.</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>The recurring entry was stopped. Its past entries are kept.</source>
         <translation>반복 기록을 중지했습니다. 지난 기록은 그대로 유지됩니다.</translation>
     </message>
+    <message>
+        <source>The existing entry now counts as the recurring entry.</source>
+        <translation>기존 기록을 반복 기록으로 사용합니다.</translation>
+    </message>
     <message numerus="yes">
-        <source>Create %Ln past entry(s)?</source>
+        <source>%Ln entry(s) skipped.</source>
         <translation>
-            <numerusform>지난 기록 %Ln개를 만드시겠습니까?</numerusform>
+            <numerusform>기록 %Ln개를 건너뛰었습니다.</numerusform>
         </translation>
     </message>
     <message>
-        <source>If you have recorded these entries already, cancel and choose a later date.</source>
-        <translation>이미 입력한 기록이라면 취소하고 더 늦은 날짜를 선택하세요.</translation>
+        <source>A due entry no longer fits “%1” (%2). Choose Edit and Add, or skip it.</source>
+        <translation>예정된 기록이 더 이상 “%1”에 맞지 않습니다(%2). 편집 후 추가를 선택하거나 건너뛰세요.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) added.</source>
+        <translation>
+            <numerusform>기록 %Ln개를 추가했습니다.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>C&amp;reate</source>
-        <translation>만들기(&amp;R)</translation>
+        <source>This entry is no longer due. Cancel, and check the list of entries.</source>
+        <translation>이 기록은 더 이상 추가할 대상이 아닙니다. 취소하고 기록 목록을 확인하세요.</translation>
     </message>
 </context>
 <context>
@@ -7624,16 +8176,16 @@ Last error: %2 %3</source>
         <translation>종료(&amp;U):</translation>
     </message>
     <message>
-        <source>Entries on %1</source>
-        <translation>기록 예정일: %1</translation>
-    </message>
-    <message>
         <source>Select at least one day.</source>
         <translation>요일을 하나 이상 선택하세요.</translation>
     </message>
     <message>
         <source>The schedule has no day before this end. Choose a later end.</source>
         <translation>종료일까지 일정에 해당하는 날이 없습니다. 더 늦은 종료일을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Due on %1</source>
+        <translation>예정일: %1</translation>
     </message>
 </context>
 <context>
@@ -7651,16 +8203,8 @@ Last error: %2 %3</source>
         <translation>중지(&amp;T)</translation>
     </message>
     <message>
-        <source>Create no further entries, and keep the existing ones</source>
-        <translation>기록을 더 만들지 않고 기존 기록은 유지합니다</translation>
-    </message>
-    <message>
         <source>Recurring Entries</source>
         <translation>반복 기록</translation>
-    </message>
-    <message>
-        <source>Daybook adds these entries when they are due. You can edit or delete each one afterward.</source>
-        <translation>예정일이 되면 Daybook이 이 기록을 추가합니다. 추가된 기록은 각각 수정하거나 삭제할 수 있습니다.</translation>
     </message>
     <message>
         <source>&amp;Add…</source>
@@ -7689,6 +8233,14 @@ Last error: %2 %3</source>
     <message>
         <source>From %1: %2</source>
         <translation>%1부터: %2</translation>
+    </message>
+    <message>
+        <source>End the schedule, and keep the existing entries</source>
+        <translation>반복을 끝내고 기존 기록은 유지합니다</translation>
+    </message>
+    <message>
+        <source>When one of these entries is due, the tracker and the Overview offer to add it.</source>
+        <translation>예정일이 되면 트래커와 개요에서 기록 추가를 제안합니다.</translation>
     </message>
 </context>
 <context>
@@ -7959,10 +8511,6 @@ Last error: %2 %3</source>
         <translation>이 백업에는 %2 서버의 %1 계정 기록이 들어 있습니다.</translation>
     </message>
     <message>
-        <source>The current values of changed entries remain under Earlier Versions.</source>
-        <translation>변경되는 기록의 현재 값은 이전 버전에 남습니다.</translation>
-    </message>
-    <message>
         <source>Choose &amp;File…</source>
         <translation>파일 선택(&amp;F)…</translation>
     </message>
@@ -8039,10 +8587,6 @@ Last error: %2 %3</source>
         <translation>추가할 레코드: %1</translation>
     </message>
     <message>
-        <source>Records to change: %1</source>
-        <translation>변경할 레코드: %1</translation>
-    </message>
-    <message>
         <source>Unchanged records: %1</source>
         <translation>변경되지 않는 레코드: %1</translation>
     </message>
@@ -8063,6 +8607,41 @@ Last error: %2 %3</source>
     <message>
         <source>Records that are skipped because they were moved to another account: %1</source>
         <translation>다른 계정으로 이동되어 건너뛰는 레코드: %1</translation>
+    </message>
+    <message>
+        <source>Records that were changed or deleted since, and are restored only if you select them: %1</source>
+        <translation>이후에 변경되거나 삭제되어 선택한 경우에만 복원되는 레코드: %1</translation>
+    </message>
+    <message>
+        <source>S&amp;elect all</source>
+        <translation>모두 선택(&amp;E)</translation>
+    </message>
+    <message>
+        <source>Changed and deleted records</source>
+        <translation>변경되거나 삭제된 레코드</translation>
+    </message>
+    <message>
+        <source>The replaced values of changed entries remain under Earlier Versions.</source>
+        <translation>변경된 기록의 기존 값은 이전 버전에 남아 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RestoreModel</name>
+    <message>
+        <source>Record</source>
+        <translation>레코드</translation>
+    </message>
+    <message>
+        <source>In the Backup</source>
+        <translation>백업</translation>
+    </message>
+    <message>
+        <source>Now</source>
+        <translation>지금</translation>
+    </message>
+    <message>
+        <source>Deleted</source>
+        <translation>삭제됨</translation>
     </message>
 </context>
 <context>
@@ -8115,10 +8694,6 @@ Last error: %2 %3</source>
     <message>
         <source>Syncing is paused.</source>
         <translation>동기화가 일시 중지되었습니다.</translation>
-    </message>
-    <message>
-        <source>Weight</source>
-        <translation>체중</translation>
     </message>
     <message>
         <source>All changes are synced.</source>
@@ -8275,6 +8850,12 @@ Last error: %2 %3</source>
     <message>
         <source>Calculating… %L1%</source>
         <translation>계산 중… %L1%</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln value(s) in other units left out</source>
+        <translation>
+            <numerusform>단위가 다른 값 %Ln개 제외됨</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9436,10 +10017,6 @@ Select a single entry to see its sync details.</source>
         <translation>이름(&amp;N):</translation>
     </message>
     <message>
-        <source>Choose the tracker that receives all entries of “%1”. You can undo the merge.</source>
-        <translation>“%1”의 모든 기록을 받을 트래커를 선택하세요. 병합은 실행 취소할 수 있습니다.</translation>
-    </message>
-    <message>
         <source>Merge Tracker</source>
         <translation>트래커 병합</translation>
     </message>
@@ -9476,42 +10053,6 @@ Select a single entry to see its sync details.</source>
         <translation>30일 동안은 편집 &gt; 최근 삭제한 기록에서 복원할 수 있습니다. 기록을 유지하려면 트래커를 보관하세요.</translation>
     </message>
     <message>
-        <source>%1 is shown as %2</source>
-        <translation>%1을(를) %2(으)로 표시</translation>
-    </message>
-    <message>
-        <source>%1 becomes %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>Change Unit</source>
-        <translation>단위 변경</translation>
-    </message>
-    <message>
-        <source>What does the new unit mean for the existing entries?</source>
-        <translation>새 단위를 기존 기록에 어떻게 적용할까요?</translation>
-    </message>
-    <message>
-        <source>Correct the Unit keeps the numbers of all existing entries: %1.</source>
-        <translation>단위 정정은 모든 기존 기록의 숫자를 유지합니다: %1.</translation>
-    </message>
-    <message>
-        <source>Convert keeps the quantities: %1.</source>
-        <translation>환산은 실제 양을 유지합니다: %1.</translation>
-    </message>
-    <message>
-        <source>Daybook cannot convert these units. To record both, cancel and add a field or a tracker.</source>
-        <translation>Daybook은 이 단위들을 환산할 수 없습니다. 둘 다 기록하려면 취소하고 필드나 트래커를 추가하세요.</translation>
-    </message>
-    <message>
-        <source>Con&amp;vert</source>
-        <translation>환산(&amp;V)</translation>
-    </message>
-    <message>
-        <source>C&amp;orrect the Unit</source>
-        <translation>단위 정정(&amp;O)</translation>
-    </message>
-    <message>
         <source>No other tracker has fields and units that suit “%1”.</source>
         <translation>“%1”에 맞는 필드와 단위를 가진 다른 트래커가 없습니다.</translation>
     </message>
@@ -9540,6 +10081,26 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>“%1” was deleted.</source>
         <translation>“%1” 트래커를 삭제했습니다.</translation>
+    </message>
+    <message>
+        <source>The unit was corrected.</source>
+        <translation>단위를 정정했습니다.</translation>
+    </message>
+    <message>
+        <source>The fields were combined.</source>
+        <translation>필드를 합쳤습니다.</translation>
+    </message>
+    <message>
+        <source>Choose the tracker that receives all entries and settings of “%1”. You can undo the merge.</source>
+        <translation>“%1”의 모든 기록과 설정을 받을 트래커를 선택하세요. 병합은 실행 취소할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The trackers have different settings. Choose which to keep.</source>
+        <translation>두 트래커의 설정이 다릅니다. 유지할 설정을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” was restored.</source>
+        <translation>“%1” 트래커를 복원했습니다.</translation>
     </message>
 </context>
 <context>
@@ -9595,12 +10156,6 @@ Select a single entry to see its sync details.</source>
         <source>Merge Tracker</source>
         <translation>트래커 병합</translation>
     </message>
-    <message numerus="yes">
-        <source>Both trackers have imported the same %Ln row(s). Are they duplicates?</source>
-        <translation>
-            <numerusform>두 트래커가 같은 행 %Ln개를 가져왔습니다. 중복입니까?</numerusform>
-        </translation>
-    </message>
     <message>
         <source>&amp;Remove Duplicates</source>
         <translation>중복 제거(&amp;R)</translation>
@@ -9608,6 +10163,12 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>&amp;Keep Both</source>
         <translation>둘 다 유지(&amp;K)</translation>
+    </message>
+    <message numerus="yes">
+        <source>Both trackers have the same %Ln imported or recurring entry(s). Are they duplicates?</source>
+        <translation>
+            <numerusform>두 트래커에 같은 가져온 기록 또는 반복 기록이 %Ln개 있습니다. 중복입니까?</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -9627,6 +10188,18 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>The name is too long. Shorten it to %1 characters.</source>
         <translation>이름이 너무 깁니다. %1자 이하로 줄이세요.</translation>
+    </message>
+    <message>
+        <source>A value does not fit the tracker (%1). Correct it and try again.</source>
+        <translation>트래커에 맞지 않는 값이 있습니다(%1). 정정한 후 다시 시도하세요.</translation>
+    </message>
+    <message>
+        <source>The unit is too long. Shorten it to %1 characters.</source>
+        <translation>단위가 너무 깁니다. %1자 이하로 줄이세요.</translation>
+    </message>
+    <message>
+        <source>Which currency is “%1”? Choose one, or type its three-letter code.</source>
+        <translation>“%1” 기호는 어느 통화입니까? 하나를 선택하거나 세 글자 코드를 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -9861,10 +10434,6 @@ Select a single entry to see its sync details.</source>
         <translation>같은 이름의 필드가 있습니다. 다른 이름을 입력하세요.</translation>
     </message>
     <message>
-        <source>The unit is too long. Shorten it to %1 characters.</source>
-        <translation>단위가 너무 깁니다. %1자 이하로 줄이세요.</translation>
-    </message>
-    <message>
         <source>The minimum is above the maximum. Correct or clear one of them.</source>
         <translation>최솟값이 최댓값보다 큽니다. 둘 중 하나를 고치거나 지우세요.</translation>
     </message>
@@ -9936,14 +10505,6 @@ Select a single entry to see its sync details.</source>
 <context>
     <name>daybook::TrackerNotice</name>
     <message>
-        <source>A device with Daybook 1.0 has changed the unit of “%1” from %2 to %3. All numbers still count as %2. If that device has added numbers in %3, select those entries and choose Edit &gt; Correct the Unit.</source>
-        <translation>Daybook 1.0을 쓰는 기기가 “%1”의 단위를 %2에서 %3(으)로 바꿨습니다. 모든 숫자는 여전히 %2(으)로 계산됩니다. 그 기기에서 %3 단위로 숫자를 추가했다면 해당 기록을 선택하고 편집 &gt; 단위 정정을 선택하세요.</translation>
-    </message>
-    <message>
-        <source>Change to %1…</source>
-        <translation>%1(으)로 변경…</translation>
-    </message>
-    <message>
         <source>This tracker was merged into “%1”, but it still has these entries.</source>
         <translation>이 트래커는 “%1”에 병합되었지만, 아직 이 기록들이 남아 있습니다.</translation>
     </message>
@@ -9984,8 +10545,61 @@ Select a single entry to see its sync details.</source>
         <translation>병합…</translation>
     </message>
     <message>
-        <source>Keep Counting as %1</source>
-        <translation>계속 %1(으)로 계산</translation>
+        <source>Move Settings…</source>
+        <translation>설정 이동…</translation>
+    </message>
+    <message>
+        <source>Restore Tracker</source>
+        <translation>트래커 복원</translation>
+    </message>
+    <message>
+        <source>This tracker was deleted, but it still has these entries.</source>
+        <translation>이 트래커는 삭제되었지만 이 기록이 남아 있습니다.</translation>
+    </message>
+    <message>
+        <source>This tracker was merged into “%1”, but another device has changed its settings.</source>
+        <translation>이 트래커는 “%1”에 병합되었지만 다른 기기에서 설정을 변경했습니다.</translation>
+    </message>
+    <message>
+        <source>Keep</source>
+        <translation>유지</translation>
+    </message>
+    <message>
+        <source>Review All %L1…</source>
+        <translation>%L1개 모두 검토…</translation>
+    </message>
+    <message>
+        <source>Entry of %1: %2</source>
+        <extracomment>A date and a question</extracomment>
+        <translation>%1 기록: %2</translation>
+    </message>
+    <message>
+        <source>Rename…</source>
+        <translation>이름 바꾸기…</translation>
+    </message>
+    <message>
+        <source>Two fields are named “%1”, but their units or kinds differ. Rename one of them.</source>
+        <translation>이름이 “%1”인 필드가 두 개 있지만 단위나 종류가 다릅니다. 하나의 이름을 바꾸세요.</translation>
+    </message>
+    <message>
+        <source>Two fields are named “%1”. Combine them if they record the same thing, or rename one of them.</source>
+        <translation>이름이 “%1”인 필드가 두 개 있습니다. 같은 것을 기록한다면 합치고, 아니면 하나의 이름을 바꾸세요.</translation>
+    </message>
+    <message>
+        <source>Combine</source>
+        <translation>합치기</translation>
+    </message>
+    <message>
+        <source>Which currency does “%1” mean in this tracker?</source>
+        <translation>이 트래커의 “%1” 기호는 어느 통화입니까?</translation>
+    </message>
+    <message>
+        <source>Choose Currency…</source>
+        <translation>통화 선택…</translation>
+    </message>
+    <message>
+        <source>Delete</source>
+        <translation>삭제</translation>
     </message>
 </context>
 <context>
@@ -10142,6 +10756,118 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Daybook</source>
         <translation>Daybook</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::UnitCorrectionDialog</name>
+    <message>
+        <source>no unit</source>
+        <translation>단위 없음</translation>
+    </message>
+    <message>
+        <source>Correct the Unit</source>
+        <translation>단위 정정</translation>
+    </message>
+    <message>
+        <source>C&amp;orrect</source>
+        <translation>정정(&amp;O)</translation>
+    </message>
+    <message>
+        <source>Also correct &amp;targets, goals and recurring entries</source>
+        <translation>범위, 목표, 반복 기록도 정정(&amp;T)</translation>
+    </message>
+    <message>
+        <source>%1 (unchanged)</source>
+        <translation>%1 (변경 없음)</translation>
+    </message>
+    <message>
+        <source>%1 (%2) was meant as:</source>
+        <extracomment>A field and a unit</extracomment>
+        <translation>%1 (%2)의 실제 단위:</translation>
+    </message>
+    <message>
+        <source>Change Unit</source>
+        <translation>단위 변경</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>저장(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Con&amp;vert: the entries are right</source>
+        <translation>환산(&amp;V): 기록이 올바름</translation>
+    </message>
+    <message>
+        <source>&amp;Leave the entries as they are</source>
+        <translation>기록을 그대로 두기(&amp;L)</translation>
+    </message>
+    <message>
+        <source>C&amp;orrect: the numbers were meant in the new unit</source>
+        <translation>정정(&amp;O): 숫자를 새 단위로 입력했음</translation>
+    </message>
+    <message>
+        <source>What does the new unit mean for the existing entries?</source>
+        <translation>새 단위를 기존 기록에 어떻게 적용할까요?</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: %Ln entry(s) will change from %2 to %3. For example, %4 becomes %5.</source>
+        <translation>
+            <numerusform>%1: 기록 %Ln개의 단위가 바뀝니다(%2 → %3). 예: %4 → %5.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1: No entry changes. For example, %2 is shown as %3.</source>
+        <translation>%1: 기록은 바뀌지 않습니다. 표시 예: %2 → %3.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1: Daybook cannot convert these units, so %Ln entry(s) will be left out of the figures. Targets in the old unit have no effect.</source>
+        <translation>
+            <numerusform>%1: 환산할 수 없는 단위이므로 기록 %Ln개가 통계에서 제외됩니다. 이전 단위의 목표는 적용되지 않습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Choose the unit that was meant. The numbers stay the same.</source>
+        <translation>실제 단위를 선택하세요. 숫자는 바뀌지 않습니다.</translation>
+    </message>
+    <message>
+        <source>Also correct &amp;future readings from %1</source>
+        <extracomment>%1 is a list of sensors.</extracomment>
+        <translation>%1에서 앞으로 보내는 값도 정정(&amp;F)</translation>
+    </message>
+    <message>
+        <source>These choices would change some entries twice. Correct one unit at a time.</source>
+        <translation>이렇게 선택하면 일부 기록이 두 번 바뀝니다. 한 번에 한 단위씩 정정하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::UnlikelyEntriesDialog</name>
+    <message>
+        <source>Unlikely Entries</source>
+        <translation>확인이 필요한 기록</translation>
+    </message>
+    <message>
+        <source>&amp;Keep</source>
+        <translation>유지(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Select entries, and correct them or keep them as they are.</source>
+        <translation>기록을 선택한 다음 정정하거나 그대로 유지하세요.</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>Description</source>
+        <translation>설명</translation>
+    </message>
+    <message>
+        <source>C&amp;orrect…</source>
+        <translation>정정(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Correct the &amp;Unit…</source>
+        <translation>단위 정정(&amp;U)…</translation>
     </message>
 </context>
 <context>

@@ -158,7 +158,7 @@ private:
             } else if (moved && isMoveConfirmed) {
                 const bool usedFile = CredentialStore(m_manager.credentialScope(*moved)).usesFile();
                 storeTokens(usedFile, [this, previous = *moved] { changeServer(previous); });
-            } else if (moved && !isKnown) {
+            } else if (moved) {
                 revoke({Outcome::ServerMoved, remote, *moved});
             } else {
                 storeTokens(false, [this, current, isKnown] { finish(commit(current, !isKnown)); });
@@ -228,15 +228,13 @@ private:
         credentials->clear([this, previous](const Result<void> &cleared) {
             if (isCanceled())
                 return;
-            const auto changed = m_manager.writeAccountChange(
-                [&](AccountRepository &accounts, Transaction &transaction) -> Result<SignInResult> {
-                    TRY_ASSIGN(const auto duplicate,
-                               accounts.changeServer(transaction, m_manager.database.schema, previous.id,
-                                                     m_session.account.serverOrigin));
-                    TRY_ASSIGN(const Account account, accounts.signIn(transaction, m_session.account));
-                    return SignInResult{Outcome::ServerChanged, account, previous, false, duplicate,
-                                        cleared.has_value()};
-                });
+            const auto changed = m_manager.writeAccountChange([&](AccountRepository &accounts,
+                                                                  Transaction &transaction)
+                                                                  -> Result<SignInResult> {
+                TRY(accounts.changeServer(transaction, previous.id, m_session.account.serverOrigin));
+                TRY_ASSIGN(const Account account, accounts.signIn(transaction, m_session.account));
+                return SignInResult{Outcome::ServerChanged, account, previous, false, cleared.has_value()};
+            });
             finish(changed ? activate(*changed) : changed);
         });
     }

@@ -69,12 +69,9 @@ struct SignInResult
     };
 
     Outcome outcome = Outcome::SignedIn;
-    Account account;    ///< has no local id unless isSignedIn() is true
-    Account previous;   ///< the account that was current, unless Outcome describes another
-    bool isNew = false; ///< the account has not signed in to this database before
-    /// For ServerChanged: a second account that version 1.0 of the library created for the new address. Pass
-    /// it to AccountManager::transferRecords().
-    std::optional<AccountId> duplicate = {};
+    Account account;                      ///< has no local id unless isSignedIn() is true
+    Account previous;                     ///< the account that was current, unless Outcome describes another
+    bool isNew = false;                   ///< the account has not signed in to this database before
     bool arePreviousTokensRemoved = true; ///< for ServerChanged
 
     bool isSignedIn() const
@@ -237,7 +234,7 @@ public:
     /// Revokes the API token \p id. Fails with NotFound if the account has no such token.
     AccountFuture<void> revokeApiToken(const QString &id);
     /// Requests a code for the phone \p name. \p grants select the data that the phone may add; see "Phones"
-    /// in protocol.md. Fails with the Error::code `NOT_FOUND` if the server has version 1.0.
+    /// in protocol.md.
     AccountFuture<Pairing> createPairing(const QString &name, const QStringList &grants);
 
     /// Downloads all records of account \p id and compares them with its synced records. Changes no local

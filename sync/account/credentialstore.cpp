@@ -31,7 +31,7 @@ QByteArray serializeTokens(const TokenPair &tokens, const QString &accountId)
 std::optional<TokenPair> deserializeTokens(const QByteArray &bytes, const QString &accountId)
 {
     const QJsonObject object = QJsonDocument::fromJson(bytes).object();
-    if (object.value("account"_L1).toString(accountId) != accountId)
+    if (object.value("account"_L1).toString() != accountId)
         return std::nullopt;
     const TokenPair tokens{object.value("accessToken"_L1).toString(),
                            object.value("refreshToken"_L1).toString()};
@@ -193,17 +193,11 @@ void CredentialStore::clear(std::function<void(Result<void>)> callback)
 
 bool CredentialStore::usesFile() const { return QFileInfo::exists(location().filePath); }
 
-/// A session that version 1.0 of the library has stored stays in its place until it is removed. Moving it
-/// would race with the token refresh of another process.
 CredentialStore::Location CredentialStore::location() const
 {
-    const auto locationFor = [key = sessionKey(m_scope)](const QString &applicationName) {
-        const QString path = sessionFolder(applicationName) + u'/' + key;
-        return Location{{applicationName, key}, path + u".json"_s, path + u".keychain"_s, path + u".lock"_s};
-    };
-    const Location version1 = locationFor(version1ApplicationName);
-    const bool isInUse = QFileInfo::exists(version1.filePath) || QFileInfo::exists(version1.markerPath);
-    return isInUse ? version1 : locationFor(m_scope.applicationName);
+    const QString key = sessionKey(m_scope);
+    const QString path = sessionFolder(m_scope.applicationName) + u'/' + key;
+    return {{m_scope.applicationName, key}, path + u".json"_s, path + u".keychain"_s, path + u".lock"_s};
 }
 
 QString CredentialStore::refreshLockPath() const

@@ -14,9 +14,6 @@ namespace daybook {
 /// never uses the keychain. This isolates tests from the user's sessions.
 inline constexpr const char *sessionFolderVariable = "DAYBOOK_SESSION_FOLDER";
 
-/// Version 1.0 of the library stored the sessions of all applications under this name.
-inline constexpr QLatin1StringView version1ApplicationName("daybook");
-
 /// Holds tokens that cannot be stored persistently. Thread-safe.
 class TokenMemory
 {
@@ -38,7 +35,7 @@ struct CredentialScope
     bool isFileAllowed = false; ///< the user allows a token file if no keychain is available
     std::shared_ptr<TokenMemory> memory = std::make_shared<TokenMemory>();
     Keychain keychain = {};
-    QString applicationName = version1ApplicationName; ///< see AccountOptions::applicationName
+    QString applicationName = QStringLiteral("daybook"); ///< see AccountOptions::applicationName
 };
 
 /// Stores the tokens of one account in the system keychain.

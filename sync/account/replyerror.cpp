@@ -43,6 +43,8 @@ AccountError errorFromReply(const QString &origin, const TransportReply &reply)
             hasCode(ProblemCode::InvalidCredentials) ? Reason::WrongPassword : Reason::SessionEnded;
     } else if (hasCode(ProblemCode::AccountDisabled)) {
         error.reason = Reason::AccountDisabled;
+    } else if (error.code == clientcode::incompatibleServer) {
+        error.serverReason = error.detail;
     } else if (reply.status == 429) { // The limit may be that of a proxy.
         error.reason = Reason::RateLimited;
         error.code = problemInfo(ProblemCode::RateLimited).name;

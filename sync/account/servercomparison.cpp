@@ -25,9 +25,7 @@ bool isConfirmedBy(const std::optional<Record> &record, const RemoteChange &remo
         return remote.deleted;
     if (isUnsynced(record->sync.state) || remote.deleted || record->collection.name != remote.collection.name)
         return false;
-    const RecordResource &resource = remote.record;
-    return differingFields(record->fields, resource.fields).isEmpty() ||
-           completesServerState(*record, {resource.serverId, resource.version, resource.fields});
+    return differingFields(record->fields, remote.record.fields).isEmpty();
 }
 
 /// Compares the records of one account with the change feed.

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Precedes the id in the name of an owner that holds a lock file. Older clients do not write it.
+/// Precedes the id in the name of an owner that holds a lock file.
 constexpr QLatin1StringView lockedOwnerMarker("/locked/");
 
 /// Removes the lock file at \p path if its process has ended. Returns true if the lock is free afterward.

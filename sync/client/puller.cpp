@@ -23,11 +23,8 @@ QList<RemoteRecord> toRemoteRecords(const ChangePage &page)
     QList<RemoteRecord> records;
     records.reserve(static_cast<qsizetype>(page.changes.size()));
     for (const auto &[collection, record, deleted, error, changeNumber] : page.changes)
-        records.append({collection,
-                        record.id,
-                        {record.serverId, record.version, record.fields, deleted},
-                        error,
-                        changeNumber});
+        records.append(
+            {collection, record.id, {record.version, record.fields, deleted}, error, changeNumber});
     return records;
 }
 

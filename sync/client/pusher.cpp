@@ -246,7 +246,6 @@ Result<ChangedRecords> Pusher::recordFailure(const Lease &lease, ClassifiedRespo
             return m_store.recordRetry(lease, outcome, {});
         break;
     case Kind::ServerError:
-    case Kind::ServerTooOld:
     case Kind::Unknown: break;
     case Kind::Acknowledged:
     case Kind::AlreadyDeleted:

@@ -64,7 +64,6 @@ void SyncStateMachine::handleResponse(const ClassifiedResponse &response, Instan
     case ClassifiedResponse::Kind::AlreadyDeleted:
     case ClassifiedResponse::Kind::Conflict:
     case ClassifiedResponse::Kind::Rejected:
-    case ClassifiedResponse::Kind::ServerTooOld:
     case ClassifiedResponse::Kind::OverQuota:
         if (isPush)
             m_failingRecords.clear();

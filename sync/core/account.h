@@ -137,7 +137,7 @@ struct Credential
     std::optional<Instant> lastUsedAt = {}; ///< accurate to five minutes; empty for an unused API token
     bool isCurrent = false;                 ///< true for the session that requested the list
     /// The device that created this API token or paired this phone. It may have signed out since. Empty for a
-    /// device, and for a token that a version 1.0 server created.
+    /// device.
     QString deviceId = {};
     QString deviceName = {}; ///< the name of the device `deviceId`
 
@@ -145,8 +145,7 @@ struct Credential
     bool operator==(const Credential &) const = default;
 };
 
-/// Returns the API tokens in \p credentials that the device \p deviceId has created, or whose device is
-/// unknown.
+/// Returns the API tokens in \p credentials that the device \p deviceId has created.
 ///
 /// When that device is signed out remotely, the server revokes the read-only tokens in the result. Ask the
 /// user about the add-only tokens, because a sensor with a revoked token loses its readings.

@@ -29,8 +29,7 @@ std::optional<AccessScope> accessScopeFromName(QStringView name)
 QList<Credential> tokensAffectedBySignOut(QList<Credential> credentials, const QString &deviceId)
 {
     credentials.removeIf([&deviceId](const Credential &credential) {
-        return !credential.isApiToken() ||
-               (!credential.deviceId.isEmpty() && credential.deviceId != deviceId);
+        return !credential.isApiToken() || credential.deviceId != deviceId;
     });
     return credentials;
 }

@@ -147,7 +147,7 @@ namespace storecode {
 constexpr QLatin1StringView ioError("IO_ERROR");
 /// The database was opened only for reading. See Connection::checkWritable(). The kind is DiskFull.
 constexpr QLatin1StringView openedOnFullDisk("OPENED_ON_FULL_DISK");
-/// The file has a schema from before version 1.0, and was not modified.
+/// The file has the schema of an earlier major version, and was not modified.
 constexpr QLatin1StringView tooOld("DATABASE_TOO_OLD");
 
 } // namespace storecode

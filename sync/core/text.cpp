@@ -51,6 +51,9 @@ Result<void> checkText(const QString &text, int maximumCodePoints, QAnyStringVie
 
 QString removeUnstorableCharacters(const QString &text)
 {
+    const auto isPlain = [](QChar unit) { return !unit.isNull() && unit.unicode() < 0xD800; };
+    if (std::ranges::all_of(text, isPlain))
+        return text;
     QString result;
     result.reserve(text.size());
     for (qsizetype i = 0; i < text.size(); ++i) {

@@ -20,7 +20,7 @@ QJsonValue withoutUserData(const QJsonValue &value)
 {
     static const QStringList protocolMembers =
         u"baseVersion body changeNumber changes clientEntryId code collection current deleted detail "
-        "differingFields entryId errors expiresIn hasMore id ifMatch method nextCursor operationId "
+        "differingFields errors expiresIn hasMore id ifMatch method nextCursor operationId "
         "operationType operations path pointer results retryable schemaVersion state status version"_s.split(
             u' ');
     if (value.isArray()) {

@@ -45,9 +45,8 @@ Error invalidBackupError(const QString &path, const QString &problem)
 Error toBackupError(const Error &error, const QString &path)
 {
     if (error.code == storecode::tooOld)
-        return backupError(
-            storecode::tooOld,
-            u"The file %1 is from a version before 1.0. Open it with version 1.0 first"_s.arg(path));
+        return backupError(storecode::tooOld,
+                           u"The file %1 has the format of an earlier version"_s.arg(path));
     switch (error.kind) {
     case ErrorKind::StoreTooNew:
         return backupError(
@@ -274,8 +273,8 @@ private:
                 if (batch->isEmpty())
                     break;
                 lastId = batch->last().id;
-                const qint64 doneCount =
-                    report.added + report.changed + report.unchanged + report.skipped + report.ofOtherAccount;
+                const qint64 doneCount = report.added + report.changed + report.unchanged + report.skipped +
+                                         report.ofOtherAccount + report.differences.size();
                 // Validation takes only a small part of the time of a restore.
                 TRY(m_progress.report({.fraction = shouldWrite || m_request.isPreview
                                                        ? double(doneCount) / double(m_recordCount)
@@ -324,29 +323,55 @@ private:
                 ++report.ofOtherAccount;
                 continue;
             }
-            const Collection &collection = record.collection;
-            TRY_ASSIGN(const auto stored, m_target.records.find(record.id));
-            const bool exists = stored && !stored->deleted;
-            m_matchedCount += exists ? 1 : 0;
-            // The user cannot see undescribed fields, so an existing record keeps them.
-            const Fields fields =
-                exists ? collection.withUnknownFields(record.fields, stored->fields) : record.fields;
-            if (exists && stored->fields == fields) {
-                ++report.unchanged;
-            } else if (stored && (stored->sync.state == SyncState::Conflict ||
-                                  stored->collection.name != collection.name)) {
-                ++report.skipped;
-            } else if (exists) {
-                ++report.changed;
-                if (transaction)
-                    TRY(editRecord(*transaction, record, *stored, fields));
-            } else {
-                ++report.added;
-                if (transaction)
-                    TRY(addRecord(*transaction, record, stored));
-            }
+            TRY(processRecord(transaction, record, report));
         }
         return {};
+    }
+
+    Result<void> processRecord(Transaction *transaction, const Record &record, RestoreReport &report)
+    {
+        const Collection &collection = record.collection;
+        TRY_ASSIGN(const auto stored, m_target.records.find(record.id));
+        const bool exists = stored && !stored->deleted;
+        m_matchedCount += exists ? 1 : 0;
+        const Fields fields = exists ? restoredFields(record, *stored) : record.fields;
+        if (exists && stored->fields == fields) {
+            ++report.unchanged;
+            return {};
+        }
+        if (stored &&
+            (stored->sync.state == SyncState::Conflict || stored->collection.name != collection.name)) {
+            ++report.skipped;
+            return {};
+        }
+        TRY_ASSIGN(const bool isDifference, stored ? Result<bool>(true) : wasDeleted(record.id));
+        if (isDifference && !m_request.isSelected(record.id) && m_request.lostIds.isEmpty()) {
+            report.differences.append(
+                {{collection, record.id, fields}, exists ? std::optional(stored->fields) : std::nullopt});
+            return {};
+        }
+        ++(isDifference ? report.changed : report.added);
+        if (!transaction)
+            return {};
+        return exists ? editRecord(*transaction, record, *stored, fields)
+                      : addRecord(*transaction, record, stored);
+    }
+
+    Fields restoredFields(const Record &record, const Record &stored) const
+    {
+        // The user cannot see undescribed fields, so an existing record keeps them.
+        const Fields fields = record.collection.withUnknownFields(record.fields, stored.fields);
+        return m_request.restoredFields && fields != stored.fields ? m_request.restoredFields(fields, stored)
+                                                                   : fields;
+    }
+
+    /// Returns true if the account has had the missing record \p id. In the local-only account, most
+    /// deletions leave only a revision.
+    Result<bool> wasDeleted(const RecordId &id) const
+    {
+        TRY_ASSIGN(const auto tombstone, m_target.records.tombstone(id));
+        TRY_ASSIGN(const auto revisions, m_target.revisions.revisionsOf(id, 1));
+        return tombstone || !revisions.isEmpty();
     }
 
     /// Changes \p stored to \p fields, the fields of \p record.

@@ -123,7 +123,7 @@ AND NOT EXISTS (
     WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5))"},
     {7, "record", "belongs to the local-only account but has sync data",
      R"(SELECT account_id, local_id FROM records JOIN accounts USING (account_id)
-WHERE server_origin = '' AND (sync_state <> 7 OR deleted <> 0 OR server_id IS NOT NULL
+WHERE server_origin = '' AND (sync_state <> 7 OR deleted <> 0
      OR version IS NOT NULL OR sync_error <> '' OR next_attempt_at IS NOT NULL))"},
     {7, "operation", "belongs to another collection than its record",
      R"(SELECT account_id, operation_id FROM offline_operations o WHERE state <= 5
@@ -186,7 +186,7 @@ QString withRecordsSql(const Schema &schema)
     // A materialized table would lack the indexes of the collections.
     return u"WITH records AS NOT MATERIALIZED %1 "_s.arg(
         allRecordsSql(schema, u"account_id, local_id, deleted, sync_state, sync_error, "
-                              "next_attempt_at, server_id, version, server_deleted, "
+                              "next_attempt_at, version, server_deleted, "
                               "server_fields, extra_fields"_s));
 }
 

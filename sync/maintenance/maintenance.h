@@ -43,6 +43,7 @@ DAYBOOKSYNC_EXPORT Result<qint64> writeBackup(const DatabaseHandle &database, co
 /// Local-only records that have since been moved to another account are left out of a snapshot. In a backup,
 /// they require RestoreRequest::allowsOtherAccount.
 ///
+/// Adds the missing records. A record that was changed or deleted since is restored only if it is selected.
 /// Each record keeps its id and is written as an ordinary mutation, so overwritten values become revisions.
 /// No record is deleted. The records are written in batches; after a failure, restoring again writes the
 /// rest.
@@ -56,6 +57,40 @@ restoreBackup(const DatabaseHandle &database, const RestoreRequest &request, con
 /// \returns a text that identifies the state of the records, or nothing if no backup was written.
 DAYBOOKSYNC_EXPORT Result<std::optional<QString>>
 writeRotatingBackup(const DatabaseHandle &database, const QString &folder, const QString &stamp, Instant now);
+
+/// The state of a record in a database that was synced with another server, or with none.
+struct CarriedRecord
+{
+    /// Describes how `local` relates to `server`.
+    enum class Relation {
+        Original,   ///< the record was never changed, so any other state of it is newer
+        Descendant, ///< `local` equals `server`, or is an unsent change of it
+        Conflict,   ///< the user must choose one of them
+    };
+
+    QString collection; ///< can be empty if both states are empty
+    RecordId id;
+    std::optional<Fields> local = {};  ///< empty if the record is deleted
+    std::optional<Fields> server = {}; ///< empty if that server lacked the record, or had deleted it
+    Relation relation = Relation::Descendant;
+};
+
+/// Counts the records of carryRecords().
+struct CarryReport
+{
+    qint64 written = 0;     ///< added, changed or deleted
+    qint64 known = 0;       ///< the account has this state or a later one
+    qint64 conflicting = 0; ///< the user must choose between two states
+};
+
+/// Writes \p records to the account of \p database under their ids. Other devices may carry the same records.
+///
+/// An unsent change is applied if the account has the state on which it is based. Two other states become a
+/// conflict during the next sync; the local-only account keeps the second one as a revision.
+///
+/// Validates all records first, and then writes batches. After a failure, calling it again writes the rest.
+DAYBOOKSYNC_EXPORT Result<CarryReport> carryRecords(const DatabaseHandle &database,
+                                                    QList<CarriedRecord> records, const Progress &progress);
 
 // Verification
 

@@ -1,7 +1,5 @@
 #include "sync/maintenance/queuecheck.h"
 
-#include "sync/protocol/flatformat.h"
-#include "sync/protocol/messages.h"
 #include "sync/queue/attemptlog.h"
 #include "sync/queue/operationqueue.h"
 #include "sync/queue/payload.h"
@@ -43,16 +41,6 @@ bool checkPayload(const Operation &operation, AccountId account, IntegrityReport
     return true;
 }
 
-/// Returns true if \p record has the fields that the readable create or update \p last sends.
-bool hasFieldsOf(const Record &record, const Operation &last)
-{
-    if (record.fields == last.fields)
-        return true;
-    // A version 1 request leaves the nested fields of the server state unchanged.
-    return last.payloadVersion == flatSchemaVersion && record.server && last.fields &&
-           record.fields == afterFlatRequest(record.collection, *last.fields, record.server->fields);
-}
-
 /// Returns true if the local state of \p record is its server state.
 bool showsServerState(const Record &record)
 {
@@ -75,7 +63,7 @@ void checkQueuedRecord(const Record &record, AccountId account, const SyncStatus
             add("differs from the server state although its last operation is canceled");
     } else if (record.deleted != (last.type == OperationType::Delete)) {
         add("has a deleted flag that does not match its last unfinished operation");
-    } else if (last.fields && !hasFieldsOf(record, last)) {
+    } else if (last.fields && record.fields != last.fields) {
         add("has a local state that does not match its last unfinished operation");
     }
     // An SQL check reports records that are wrongly marked as synced.

@@ -268,7 +268,7 @@ Result<void> reassignOrphans(Connection &connection, const Schema &schema)
         TRY(execute(
             connection,
             u"UPDATE OR IGNORE %1 SET account_id = 1, sync_state = ?, sync_error = '', "
-            "next_attempt_at = NULL, server_id = NULL, version = NULL, server_deleted = server_deleted & 2, "
+            "next_attempt_at = NULL, version = NULL, server_deleted = server_deleted & 2, "
             "server_fields = NULL WHERE sync_state <> ? AND deleted = 0 AND %2"_s.arg(table, isOrphan),
             SyncState::LocalOnly, SyncState::Synced));
         TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
@@ -290,11 +290,25 @@ Schema storedSchema(Connection &connection, Schema schema)
     return schema;
 }
 
+/// Fails if the file \p damaged has an unsupported schema version. Attaches it read-only, because detaching a
+/// writable file would move its WAL into it.
+Result<void> checkVersionReadOnly(Connection &connection, const QString &damaged)
+{
+    TRY(execute(connection, u"ATTACH ? AS damaged"_s, QString(Connection::fileUri(damaged) + "?mode=ro"_L1)));
+    const auto version = selectOne(connection, u"PRAGMA damaged.user_version"_s, readNumber);
+    const auto applicationId = selectOne(connection, u"PRAGMA damaged.application_id"_s, readNumber);
+    TRY(execute(connection, u"DETACH damaged"_s));
+    const bool isHeaderIntact = version && applicationId && *applicationId == storeApplicationId;
+    return isHeaderIntact ? checkSchemaVersion(damaged, *version, latestSchemaVersion) : Result<void>();
+}
+
 /// Attaches the damaged file with an exclusive lock that lasts until the connection closes.
 Result<void> attachDamagedDatabase(Connection &connection, const QString &damaged)
 {
     if (QFileInfo(damaged).size() < databasePageSize) // SQLite would initialize the file and discard its WAL.
         return corruptRowError(u"%1 is truncated"_s.arg(damaged));
+    if (QFileInfo(damaged + "-wal"_L1).size() > 0)
+        TRY(ignoreDamage(checkVersionReadOnly(connection, damaged)));
     TRY(execute(connection, u"ATTACH ? AS damaged"_s, damaged));
     // Fails if another connection has the file open.
     TRY(selectFirst(connection, u"PRAGMA damaged.locking_mode = EXCLUSIVE"_s, readText));

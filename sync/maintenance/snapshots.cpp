@@ -63,8 +63,7 @@ Result<void> eraseFromSnapshots(const DatabaseHandle &database,
     for (const Snapshot &snapshot : listSnapshots(database.path)) {
         auto erased = eraseFrom(snapshot);
         // A readable snapshot may have the last copy of another account's records.
-        if (!erased &&
-            (erased.error().kind == ErrorKind::StoreCorrupt || erased.error().code == storecode::tooOld))
+        if (!erased && erased.error().kind == ErrorKind::StoreCorrupt)
             erased = removeSnapshot(snapshot);
         if (!erased)
             result = erased;

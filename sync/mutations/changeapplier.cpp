@@ -155,8 +155,7 @@ Result<bool> ChangeApplier::applyRecord(Transaction &transaction, const RemoteRe
 Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record &record,
                                           const RemoteRecord &remote, const PageContext &page)
 {
-    const bool isCompletion = completesServerState(record, remote.server);
-    const bool isKnown = record.server && record.server->version >= remote.server.version && !isCompletion;
+    const bool isKnown = record.server && record.server->version >= remote.server.version;
     // Most changes that the feed reports after a push are this device's own. A repair skips the records whose
     // change is invalid, so those are compared when a valid change arrives.
     if (isKnown && !page.history.isRepairing && !page.hasInvalidRecords)
@@ -164,9 +163,7 @@ Result<bool> ChangeApplier::applyToStored(Transaction &transaction, const Record
     TRY_ASSIGN(const qint64 serial, m_context.records.serverSerial(record));
     if (record.server && serial < page.history.repairSerial) {
         RollbackRepair repair(m_context);
-        // Additional nested fields are no difference, unless a rollback has reused the version.
-        TRY_ASSIGN(const auto relation,
-                   repair.compare(isCompletion ? remote.server : *record.server, serial, remote));
+        TRY_ASSIGN(const auto relation, repair.compare(*record.server, serial, remote));
         if (relation != RollbackRepair::Relation::Descendant) {
             TRY(repair.repair(transaction, record, remote.server, relation));
             return true;

@@ -85,16 +85,15 @@ std::span<const Operation> keptOperations(const PendingOperations &pending, cons
 Result<void> MutationWriter::add(Transaction &transaction, const Collection &collection, const RecordId &id,
                                  const Fields &fields, RecordOrigin origin)
 {
-    const bool localOnly = m_context.account.isLocalOnly();
+    Record record{collection, id, fields, false, {}, deriveSyncStatus({}, true)};
+    if (m_context.account.isLocalOnly())
+        return m_context.records.insert(transaction, record, origin == RecordOrigin::New);
     Operation operation = makeOperation(collection, OperationType::Create, id, fields, std::nullopt,
                                         std::nullopt, m_context.random, m_context.clock.now());
     operation.mayExistOnServer = origin != RecordOrigin::New;
     operation.yieldsToServer = origin == RecordOrigin::Derived;
-    const auto operations = localOnly ? std::span<const Operation>() : std::span(&operation, 1);
-    const Record record{collection, id, fields, false, {}, deriveSyncStatus(operations, localOnly)};
+    record.sync = deriveSyncStatus(std::span(&operation, 1), false);
     TRY(m_context.records.insert(transaction, record, origin == RecordOrigin::New));
-    if (localOnly)
-        return {};
     failpoint(Failpoint::RecordInserted);
     const auto appended = m_context.queue.append(transaction, operation, true);
     failpoint(Failpoint::OperationInserted);
@@ -139,8 +138,9 @@ Result<MutationWriter::Insertion> MutationWriter::insert(Transaction &transactio
     const bool adopts = policy.ifOnServer == InsertPolicy::IfOnServer::Adopt;
     TRY(add(transaction, collection, record.id, fields,
             adopts ? RecordOrigin::Derived : RecordOrigin::Copied));
-    return Insertion{InsertOutcome::Created,
-                     adopts || m_context.account.isLocalOnly() ? UndoableChange(addition) : std::nullopt};
+    const bool canUndo =
+        policy.ifOnServer != InsertPolicy::IfOnServer::Conflict || m_context.account.isLocalOnly();
+    return Insertion{InsertOutcome::Created, canUndo ? UndoableChange(addition) : std::nullopt};
 }
 
 /// Restores \p record from its row \p deleted or from its tombstone. Returns false if it has neither, or if
@@ -380,6 +380,9 @@ Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &bef
         operation->mayExistOnServer = true;
     // A tombstone has no fields, so it is no merge base if another device restores the record first.
     if (operation && mutation.resolvesConflict && before.server && before.server->deleted)
+        operation->mayExistOnServer = true;
+    // A merge would adopt the rejected state if another device uploads it first.
+    if (operation && confirmsServerState(mutation, before.server, pending))
         operation->mayExistOnServer = true;
     if (plan.supersedes == CoalescingPlan::Supersedes::AllOperations)
         return m_context.replaceOperations(transaction, before.id, operation ? &*operation : nullptr);

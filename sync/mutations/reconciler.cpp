@@ -2,7 +2,6 @@
 
 #include "sync/mutations/operationleases.h"
 #include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/protocol/problem.h"
 #include "sync/queue/coalescing.h"
 #include "sync/queue/lease.h"
@@ -73,16 +72,6 @@ bool isContainedIn(const Operation &update, const Fields &remote)
 {
     const MergeResult merged = mergeFields(update.collection, *update.base, *update.fields, remote);
     return merged.isConflictFree() && merged.fields == remote;
-}
-
-/// Returns \p fields plus the nested fields of \p server that \p operation did not send. A request of the
-/// flat schema version leaves them unchanged, so its compensation must keep them too.
-Fields withUnsentFields(Fields fields, const Operation &operation, const ServerState &server)
-{
-    for (const auto &[name, value] : nestedFields(operation.collection, server.fields))
-        if (operation.fields && !operation.fields->contains(name) && !fields.contains(name))
-            fields.set(name, value);
-    return fields;
 }
 
 } // namespace
@@ -188,20 +177,14 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
                                   needsCompensation(operation, stored, server);
     // If the row has been removed locally, insert it as deleted, so that a compensating deletion can be
     // queued.
-    Record local = stored.value_or(Record{lease.operation.collection, id, server.fields, true});
+    const Record local = stored.value_or(Record{lease.operation.collection, id, server.fields, true});
     if (!stored && shouldCompensate && !server.deleted)
         TRY(m_context.records.insert(transaction, local));
     TRY(updateServerState(transaction, id, versionedState(server)));
     if (operation)
         TRY(markDone(transaction, *operation, server.version));
-    if (shouldCompensate) {
-        if (const Fields completed = withUnsentFields(local.fields, lease.operation, server);
-            completed != local.fields) {
-            local.fields = completed;
-            TRY(m_context.records.updateLocalState(transaction, id, completed, local.deleted));
-        }
+    if (shouldCompensate)
         TRY(compensate(transaction, local, server));
-    }
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
 }
 

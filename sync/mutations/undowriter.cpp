@@ -98,7 +98,9 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
     // Later changes to other fields are kept. Later changes to the same fields conflict with the undo.
     const MergeResult merged =
         mergeFields(record.collection, *change.after, change.before.value_or(*change.after), record.fields);
-    const std::optional<Fields> restored = change.before ? std::optional(merged.fields) : std::nullopt;
+    const std::optional<Fields> restored =
+        change.before ? std::optional(withKeptKeys(record.collection, merged.fields, record.fields))
+                      : std::nullopt;
     const bool isChangedSince = !merged.isConflictFree() || (!restored && record.fields != change.after);
     const bool isSynced = record.server && pending.operations.isEmpty();
     if (restored == record.fields || (restored && !record.collection.check(*restored)) ||
@@ -107,6 +109,10 @@ Result<void> UndoWriter::revert(Transaction &transaction, MutationKind kind, con
     Mutation mutation =
         isChangedSince ? conflictingUndoMutation(restored, change, record) : undoMutation(restored, record);
     mutation.revertsBulkInsert = kind == MutationKind::BulkInsert && !restored && !isChangedSince;
+    if ((kind == MutationKind::Add || mutation.revertsBulkInsert) && !restored && !record.server) {
+        TRY_ASSIGN(const auto isCreatedHere, m_context.records.isCreatedHere(record.id));
+        mutation.revertsSharedInsert = isCreatedHere == false;
+    }
     TRY(m_writer.write(transaction, record, mutation, pending));
     result.changes.append({change.id, record.fields, restored, change.collection});
     return {};

@@ -35,7 +35,7 @@ void corruptIfMatch(TransportRequest &request, const Fault &fault, QSet<QUuid> &
     }
     if (request.purpose.kind != RequestPurpose::Kind::Batch)
         return;
-    const auto decoded = decodeBatch({}, request.body);
+    const auto decoded = decodeBatch(request.body);
     const auto *elements = std::get_if<std::vector<BatchElement>>(&decoded);
     if (!elements)
         return;

@@ -1,10 +1,10 @@
 #include "sync/network/responseclassifier.h"
 
+#include "sync/core/errordetail.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/retryafter.h"
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/endpoints.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
 #include "sync/record/merge.h"
 
@@ -97,6 +97,16 @@ ClassifiedResponse unexpectedResponse(const TransportReply &reply)
                         detail);
 }
 
+/// Treats the server as unreachable whatever it has responded, so that the session and the queue stay.
+ClassifiedResponse incompatibleServerResponse(const TransportReply &reply)
+{
+    const QString detail = errorDetail(
+        QT_TRANSLATE_NOOP("Error", "The server has another major version. Update the application and the "
+                                   "server to the same major version. Unsent changes stay on this device."));
+    return withoutBackoff(makeResponse(Kind::NotReachable, AttemptResult::Unexpected, reply,
+                                       clientcode::incompatibleServer, detail));
+}
+
 QString formatProblemDetail(const QString &detail, const QList<ValidationError> &members)
 {
     QStringList parts{detail};
@@ -154,6 +164,9 @@ ClassifiedResponse classifyError(const TransportReply &reply, const std::optiona
                                            clientcode::proxyFailed,
                                            u"HTTP 407, the proxy requires authentication"_s));
 
+    if (reply.header(header::protocol) && !hasProtocolHeader(reply))
+        return incompatibleServerResponse(reply);
+
     const std::optional<Milliseconds> delay = retryAfter(reply, now);
     const std::optional<ClassifiedResponse> rejection = classifyServerError(reply, problem);
     const bool inProgress = problem && problem->code == ProblemCode::OperationInProgress;
@@ -190,17 +203,6 @@ bool isPossibleSuccess(const Operation &operation, int status, qint64 version)
     return status == 200 || (status == 201 && operation.type == OperationType::Create);
 }
 
-/// Returns true if \p received can be a stored response to \p sent whose content the server erased after the
-/// record was deleted. The server keeps only the top-level times, and sets the top-level numbers to zero.
-bool isErased(const Fields &received, const Fields &sent)
-{
-    return std::all_of(received.begin(), received.end(), [&sent](const auto &field) {
-        const auto *time = std::get_if<OffsetDateTime>(&field.second);
-        return time ? time->instant == sent.get<OffsetDateTime>(field.first).instant
-                    : field.second == FieldValue(Decimal());
-    });
-}
-
 std::optional<ServerState> recordState(const Operation &operation, const TransportReply &reply)
 {
     const Collection &collection = operation.collection;
@@ -208,16 +210,13 @@ std::optional<ServerState> recordState(const Operation &operation, const Transpo
     if (!record || !operation.fields || record->id != operation.recordId ||
         entityTag(reply) != versionTag(record->version))
         return std::nullopt;
-    ServerState state{record->serverId, record->version, *operation.fields, false};
+    ServerState state{record->version, *operation.fields, false};
     if (record->fields == state.fields)
         return state;
-    // A request of version 1 leaves the nested fields unchanged, so they can have any value.
-    if (operation.payloadVersion == flatSchemaVersion)
-        state.fields = afterFlatRequest(collection, state.fields, record->fields);
-    // UTC offsets may differ, because the server's fingerprint ignores them.
+    // UTC offsets may differ, because the server ignores them when a create finds an existing record.
     const bool isSameContent = differingFields(record->fields, state.fields).isEmpty();
-    if (isReplayed(reply))
-        return isSameContent || isErased(record->fields, state.fields) ? std::optional(state) : std::nullopt;
+    if (isReplayed(reply)) // The server erases the fields in the stored responses of a deleted record.
+        return isSameContent || record->fields.isEmpty() ? std::optional(state) : std::nullopt;
     state.fields = record->fields;
     return isSameContent ? std::optional(state) : std::nullopt;
 }
@@ -230,13 +229,13 @@ std::optional<ServerState> deletedState(const TransportReply &reply)
     const bool hasReplayHeader = isReplayed(reply) || reply.header(header::idempotentReplayed) == "false";
     if (!hasReplayHeader || tag != versionTag(version))
         return std::nullopt;
-    return ServerState{{}, version, {}, true};
+    return ServerState{version, {}, true};
 }
 
 /// Returns the server state that \p operation produced as \p version.
 ServerState stateAfterOperation(const Operation &operation, qint64 version)
 {
-    return {{}, version, operation.fields.value_or(Fields()), operation.type == OperationType::Delete};
+    return {version, operation.fields.value_or(Fields()), operation.type == OperationType::Delete};
 }
 
 /// Returns the server state in a success response, or no value if the response does not match \p operation.
@@ -249,7 +248,7 @@ std::optional<ServerState> acknowledgedState(const Operation &operation, const T
 
 ServerState toServerState(const CurrentRecord &current)
 {
-    return {current.serverId, current.version, current.fields, current.deleted};
+    return {current.version, current.fields, current.deleted};
 }
 
 /// Returns the tombstone in \p problem. If there is none, assumes the version after the operation's base
@@ -258,7 +257,7 @@ ServerState tombstone(const Operation &operation, const Problem &problem)
 {
     if (problem.current && problem.current->deleted)
         return toServerState(*problem.current);
-    return {{}, operation.baseVersion.value_or(0) + 1, {}, true};
+    return {operation.baseVersion.value_or(0) + 1, {}, true};
 }
 
 /// Returns true if \p problem can be the server's response to \p operation. Versions are not compared,
@@ -286,13 +285,6 @@ ClassifiedResponse asConflict(ClassifiedResponse rejected, std::optional<ServerS
     return rejected;
 }
 
-ClassifiedResponse serverTooOldResponse(const TransportReply &reply)
-{
-    return makeResponse(Kind::ServerTooOld, AttemptResult::Deferred, reply, clientcode::serverTooOld,
-                        u"The server must be updated before this change can be sent. Contact the "
-                        "server administrator, or edit or discard the change."_s);
-}
-
 /// Refines \p rejected for the error codes that depend on the operation.
 ClassifiedResponse classifyRecordRejection(const Operation &operation, const TransportReply &reply,
                                            const Problem &problem, ClassifiedResponse rejected)
@@ -304,7 +296,7 @@ ClassifiedResponse classifyRecordRejection(const Operation &operation, const Tra
     case ProblemCode::EntryNotFound:
         // Assume no version for a record that was never on this server. A later upload would reuse it.
         if (isDelete && operation.baseVersion == 0)
-            return acknowledgedResponse(Kind::AlreadyDeleted, reply, ServerState{{}, 0, {}, true});
+            return acknowledgedResponse(Kind::AlreadyDeleted, reply, ServerState{0, {}, true});
         if (isDelete)
             return acknowledgedResponse(Kind::AlreadyDeleted, reply, tombstone(operation, problem));
         return operation.type == OperationType::Update ? asConflict(rejected, std::nullopt) : rejected;
@@ -317,10 +309,6 @@ ClassifiedResponse classifyRecordRejection(const Operation &operation, const Tra
         // Merging and resolving both require the current server state.
         return problem.current ? asConflict(rejected, toServerState(*problem.current))
                                : unexpectedResponse(reply);
-    case ProblemCode::SchemaVersionUnsupported:
-        return operation.payloadVersion > flatSchemaVersion ? serverTooOldResponse(reply) : rejected;
-    case ProblemCode::NotFound: // A current server accepts every collection.
-        return operation.collection.flatEndpoint ? rejected : serverTooOldResponse(reply);
     default: return rejected;
     }
 }
@@ -342,13 +330,13 @@ ClassifiedResponse classifyResult(const Operation &operation, const BatchResult 
     if (!result || !result->confirmation)
         return classifyResponse(operation, result ? toTransportReply(*result, batchReply) : TransportReply(),
                                 now);
-    const auto &[version, changeNumber, fingerprint, serverId] = *result->confirmation;
+    const auto &[version, changeNumber, fingerprint] = *result->confirmation;
     if (!operation.fields || fingerprint != operation.fingerprint.left(shortFingerprintBytes) ||
         !isPossibleSuccess(operation, result->status, version))
         return unexpectedResponse(toTransportReply(*result, batchReply));
     ClassifiedResponse response =
         acknowledgedResponse(Kind::Acknowledged, {Completion::Complete, result->status, {}, {}, {}},
-                             ServerState{serverId, version, *operation.fields, false});
+                             ServerState{version, *operation.fields, false});
     response.changeNumber = changeNumber;
     return response;
 }
@@ -373,7 +361,10 @@ std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportR
     return makesNoProgress ? std::nullopt : std::move(page);
 }
 
-bool hasProtocolHeader(const TransportReply &reply) { return reply.header(header::protocol).has_value(); }
+bool hasProtocolHeader(const TransportReply &reply)
+{
+    return reply.header(header::protocol) == protocolVersion;
+}
 
 bool isServerSuccess(const TransportReply &reply)
 {

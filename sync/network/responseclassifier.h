@@ -24,7 +24,6 @@ struct ClassifiedResponse
         InProgress,       ///< an earlier attempt is still running; retry after retryAfter
         Throttled,        ///< pause the account for retryAfter or the probe backoff
         ServerError,      ///< retry after the operation's backoff
-        ServerTooOld,     ///< not executed, because the server must be updated; retry after the backoff
         OverQuota,        ///< not executed, because the account's storage is full; hold the operation
         SessionExpired,   ///< refresh the access token and retry
         AccountMismatch,  ///< the token belongs to another account; pause syncing
@@ -74,7 +73,8 @@ QList<Checkpoint> lostCheckpoints(const HistoryPosition &sent, const TransportRe
 /// not advance the cursor.
 std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply);
 
-/// Returns true if \p reply has the Daybook-Protocol header, which distinguishes it from a proxy's response.
+/// Returns true if \p reply has the Daybook-Protocol header of this major version. The header distinguishes
+/// it from a proxy's response.
 bool hasProtocolHeader(const TransportReply &reply);
 /// Returns true if \p reply is a complete 2xx response from a Daybook server.
 bool isServerSuccess(const TransportReply &reply);

@@ -1,10 +1,8 @@
 #include "sync/protocol/batchmessages.h"
 
-#include "sync/protocol/flatformat.h"
 #include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/membernames.h"
 #include "sync/protocol/objectreader.h"
-#include "sync/protocol/recordcodec.h"
 
 namespace daybook {
 
@@ -21,7 +19,6 @@ constexpr QLatin1StringView ifMatch("ifMatch");
 constexpr QLatin1StringView headers("headers");
 constexpr QLatin1StringView content("body");
 constexpr QLatin1StringView fingerprintMember("fingerprint");
-constexpr QLatin1StringView serverIdMember("serverId");
 
 /// Returns a null string if the member is absent or null, and a non-null string otherwise.
 QString readNullableText(ObjectReader &members, QLatin1StringView name)
@@ -38,16 +35,7 @@ QByteArray readBody(ObjectReader &members)
     return value ? serializeJson(*value) : QByteArray();
 }
 
-/// Returns the record id in \p body, even if other members are invalid. The server needs the id to fail later
-/// operations on a record whose create is rejected.
-RecordId recordIdInBody(const Schema &schema, const QByteArray &target, const JsonValue &body)
-{
-    const Collection *flat = flatCollection(schema);
-    const bool isFlat = flat && target.startsWith(flat->flatEndpoint->path);
-    return ObjectReader(body).recordId(isFlat ? idMember(*flat) : idMember({}));
-}
-
-BatchElement readBatchElement(const Schema &schema, const JsonValue &value)
+BatchElement readBatchElement(const JsonValue &value)
 {
     ObjectReader members(value);
     BatchElement element;
@@ -56,8 +44,9 @@ BatchElement readBatchElement(const Schema &schema, const JsonValue &value)
     element.operation.path = members.text(path).toUtf8();
     element.operation.ifMatch = readNullableText(members, ifMatch).toUtf8();
     element.operation.body = readBody(members);
+    // The server needs the id to fail later operations on a record whose create is invalid.
     if (const JsonValue *body = members.any(content))
-        element.recordId = recordIdInBody(schema, element.operation.path, *body);
+        element.recordId = ObjectReader(*body).recordId(member::id);
     members.rejectUnknownMembers();
     if (!members.isValid())
         element.problem = members.problem();
@@ -83,11 +72,9 @@ QByteArray encodeResult(const BatchResult &result)
         return writer.rawJson(headers, encodeBatchHeaders(result))
             .rawJson(content, result.body.isEmpty() ? jsonNull : result.body)
             .object();
-    const auto &[version, changeNumber, fingerprint, serverId] = *result.confirmation;
+    const auto &[version, changeNumber, fingerprint] = *result.confirmation;
     writer.number(member::version, version).number(member::changeNumber, changeNumber);
     writer.text(fingerprintMember, QString::fromLatin1(fingerprint.toHex()));
-    if (!serverId.isEmpty())
-        writer.text(serverIdMember, serverId);
     return writer.object();
 }
 
@@ -98,8 +85,7 @@ BatchResult readResult(ObjectReader &members)
     result.status = static_cast<int>(members.integer(member::status, 100, 599));
     if (members.has(fingerprintMember)) {
         result.confirmation = {members.integer(member::version, 1), members.integer(member::changeNumber, 1),
-                               QByteArray::fromHex(members.text(fingerprintMember).toLatin1()),
-                               members.optionalText(serverIdMember)};
+                               QByteArray::fromHex(members.text(fingerprintMember).toLatin1())};
         return result;
     }
     if (const JsonValue *object = members.object(headers)) {
@@ -131,9 +117,9 @@ QByteArray encodeBatch(const std::vector<BatchOperation> &batch)
     return JsonWriter().rawJson(operations, jsonArray(elements)).object();
 }
 
-Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByteArray &text)
+Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &text)
 {
-    return decodeRequest(text, [&schema](ObjectReader &members) {
+    return decodeRequest(text, [](ObjectReader &members) {
         std::vector<BatchElement> elements;
         const JsonArray &array = members.array(operations);
         if (array.size() > maximumBatchOperations) {
@@ -141,7 +127,7 @@ Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByte
             return elements;
         }
         for (const JsonValue &value : array)
-            elements.push_back(readBatchElement(schema, value));
+            elements.push_back(readBatchElement(value));
         return elements;
     });
 }

@@ -32,8 +32,7 @@ struct BatchElement
 
 QByteArray encodeBatch(const std::vector<BatchOperation> &operations);
 /// Decodes a batch request. Returns a Problem only if the request as a whole is invalid.
-/// \p schema provides the name of the id member of its FlatEndpoint.
-Decoded<std::vector<BatchElement>> decodeBatch(const Schema &schema, const QByteArray &body);
+Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &body);
 
 /// The size of BatchConfirmation::fingerprint in bytes.
 constexpr qsizetype shortFingerprintBytes = 8;
@@ -45,7 +44,6 @@ struct BatchConfirmation
     qint64 version = 0;
     qint64 changeNumber = 0; ///< the position of the write in the change feed
     QByteArray fingerprint;  ///< the start of the fingerprint of the request that the server received
-    QString serverId;        ///< only for a FlatEndpoint
 
     bool operator==(const BatchConfirmation &) const = default;
 };

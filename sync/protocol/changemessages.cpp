@@ -2,7 +2,6 @@
 
 #include "sync/core/errordetail.h"
 #include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/membernames.h"
 #include "sync/protocol/objectreader.h"
@@ -22,12 +21,12 @@ constexpr QLatin1StringView collectionMember("collection");
 RemoteChange readChange(const Schema &schema, const JsonValue &element)
 {
     ObjectReader members(element);
-    const QString name = members.optionalText(collectionMember);
+    const QString name = members.text(collectionMember);
     const UntranslatedErrors untranslated; // RemoteChange::error is stored, and appears in support reports.
-    const Collection *known = name.isEmpty() ? flatCollection(schema) : schema.find(name);
+    const Collection *known = schema.find(name);
     RemoteChange change{known ? *known : Collection{name}, {}, members.boolean(member::deleted)};
     if (change.deleted) {
-        change.record.id = members.recordId(idMember(change.collection));
+        change.record.id = members.recordId(member::id);
         change.record.version = members.integer(member::version, 1);
     } else {
         change.record = readResource(members, change.collection);
@@ -35,11 +34,11 @@ RemoteChange readChange(const Schema &schema, const JsonValue &element)
     if (members.has(member::changeNumber))
         change.changeNumber = members.integer(member::changeNumber, 1);
 
-    if (!known) {
-        change.error = u"the collection is unknown"_s;
-    } else if (!members.isValid()) {
+    if (!members.isValid()) {
         const ValidationError first = members.problem().errors.first();
         change.error = (first.pointer + u' ' + first.detail).trimmed();
+    } else if (!known) {
+        change.error = u"the collection is unknown"_s;
     } else if (!change.deleted) {
         if (const auto checked = known->check(change.record.fields); !checked)
             change.error = checked.error().detail;
@@ -63,13 +62,11 @@ std::optional<ChangeRange> ChangeRange::fromString(const QString &text)
 QByteArray encodeChange(const RemoteChange &change)
 {
     JsonWriter writer;
-    if (!change.collection.flatEndpoint)
-        writer.text(collectionMember, change.collection.name);
+    writer.text(collectionMember, change.collection.name);
     if (change.deleted)
-        writer.text(idMember(change.collection), change.record.id.toString())
-            .number(member::version, change.record.version);
+        writer.text(member::id, change.record.id.toString()).number(member::version, change.record.version);
     else
-        writeResource(writer, change.collection, change.record);
+        writeResource(writer, change.record);
     if (change.changeNumber > 0)
         writer.number(member::changeNumber, change.changeNumber);
     return writer.boolean(member::deleted, change.deleted).object();

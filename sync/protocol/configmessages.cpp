@@ -27,8 +27,6 @@ QByteArray encodeConfig(const ServerConfig &config)
         .number("tombstoneRetentionSeconds", config.tombstoneRetention.count())
         .number("maximumBodyBytes", config.maximumBodyBytes)
         .number("maximumBatchOperations", config.maximumBatch);
-    for (const auto &[name, limit] : config.maximumCodePoints.asKeyValueRange())
-        writer.number(u"maximum%1%2CodePoints"_s.arg(name.first(1).toUpper(), name.sliced(1)), limit);
     return writer.number("maximumCollections", config.collectionLimit).object();
 }
 

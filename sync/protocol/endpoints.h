@@ -7,7 +7,7 @@
 
 namespace daybook {
 
-// Paths and header names of protocol version 1. See resources/docs/protocol.md.
+// Paths and header names of the protocol. See resources/docs/protocol.md.
 namespace path {
 inline constexpr const char *collections = "/v1/collections";
 inline constexpr const char *batch = "/v1/batch";
@@ -21,6 +21,7 @@ inline constexpr const char *sessions = "/v1/sessions";
 inline constexpr const char *sessionRefresh = "/v1/sessions/refresh";
 inline constexpr const char *currentSession = "/v1/sessions/current";
 inline constexpr const char *tokens = "/v1/tokens";
+inline constexpr const char *entries = "/v1/entries";
 inline constexpr const char *readings = "/v1/readings";
 inline constexpr const char *pairings = "/v1/pairings";
 inline constexpr const char *phoneSession = "/v1/phone/session";
@@ -36,8 +37,7 @@ inline constexpr const char *openApi = "/openapi.json";
 /// Returns the path to which new records of \p collection are posted.
 inline QByteArray records(const Collection &collection)
 {
-    return collection.flatEndpoint ? collection.flatEndpoint->path
-                                   : QByteArray(collections) + '/' + collection.name.toLatin1() + "/records";
+    return QByteArray(collections) + '/' + collection.name.toLatin1() + "/records";
 }
 
 inline QByteArray record(const Collection &collection, const RecordId &id)
@@ -59,7 +59,8 @@ inline constexpr const char *retryAfter = "Retry-After";
 inline constexpr const char *prefer = "Prefer"; ///< RFC 7240
 } // namespace header
 
-inline constexpr const char *protocolVersion = "1";
+/// The major version. A client and a server with different values refuse each other.
+inline constexpr const char *protocolVersion = "3";
 inline constexpr const char *minimalPreference = "return=minimal";
 inline constexpr const char *jsonMediaType = "application/json";
 inline constexpr const char *problemMediaType = "application/problem+json";

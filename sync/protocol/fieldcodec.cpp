@@ -1,7 +1,6 @@
 #include "sync/protocol/fieldcodec.h"
 
 #include "sync/core/errordetail.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/protocol/jsonreader.h"
 #include "sync/protocol/jsonwriter.h"
 
@@ -100,6 +99,30 @@ Result<JsonValue> parseFieldJson(const QByteArray &json)
     return std::get<JsonValue>(std::move(parsed));
 }
 
+/// Returns true if upper bounds show that \p fields are within the limits. Most records then need not be
+/// encoded and parsed to measure them.
+bool isFarBelowLimits(const Fields &fields)
+{
+    constexpr qsizetype maxBytesPerCodeUnit = 6; // An escape sequence.
+    constexpr qsizetype maxOtherBytes = 64;      // Punctuation, and a number or a time.
+    qsizetype bytes = 0;
+    qsizetype containers = 1;
+    qsizetype separators = 0;
+    for (const auto &[name, value] : fields) {
+        bytes += name.size() * maxBytesPerCodeUnit + maxOtherBytes;
+        ++separators;
+        if (const auto *text = std::get_if<QString>(&value)) {
+            bytes += text->size() * maxBytesPerCodeUnit;
+        } else if (const auto *nested = std::get_if<JsonText>(&value)) {
+            bytes += nested->json.size();
+            containers += nested->json.count('{') + nested->json.count('[');
+            separators += nested->json.count(',');
+        }
+    }
+    return bytes <= maximumFieldsBytes && containers <= maximumFieldsDepth &&
+           containers + separators <= maximumFieldsValues;
+}
+
 } // namespace
 
 QByteArray encodeFieldValue(const FieldValue &value) { return std::visit(FieldSerializer(), value); }
@@ -107,8 +130,12 @@ QByteArray encodeFieldValue(const FieldValue &value) { return std::visit(FieldSe
 QByteArray encodeFields(const Fields &fields)
 {
     JsonWriter writer;
-    for (const auto &[name, value] : fields)
-        writer.rawJson(name, encodeFieldValue(value));
+    for (const auto &[name, value] : fields) {
+        if (const auto *text = std::get_if<QString>(&value)) // Saves two copies.
+            writer.text(name, *text);
+        else
+            writer.rawJson(name, encodeFieldValue(value));
+    }
     return writer.object();
 }
 
@@ -146,24 +173,21 @@ Result<QList<Fields>> decodeFieldsList(const Collection &collection, const QByte
 
 Result<void> checkFieldLimits(const Collection &collection, const Fields &fields)
 {
-    if (!hasNestedFields(collection, fields))
-        return {};
-    const Fields nested = nestedFields(collection, fields);
     const auto limitError = [](const QString &message, qsizetype limit) {
         return Error{ErrorKind::InvalidArgument, message.arg(limit)};
     };
-    // Absent top-level fields count too, because an update of schema version 1 can add them.
-    const qsizetype flatCount = flatFieldNames(collection).size();
-    if (nested.names().size() + flatCount > maximumFieldCount)
+    if (std::distance(fields.begin(), fields.end()) > maximumFieldCount)
         return limitError(u"a record can have at most %1 fields"_s, maximumFieldCount);
-    if (!std::ranges::all_of(nested.names(), [&collection](const QString &name) {
-            return collection.field(name) || isValidFieldName(name);
+    if (!std::all_of(fields.begin(), fields.end(), [&collection](const auto &field) {
+            return collection.field(field.first) || isValidFieldName(field.first);
         }))
         return Error{ErrorKind::InvalidArgument, u"a field name must start with a letter and have at most 64 "
                                                  "ASCII letters, digits and underscores"_s};
+    if (isFarBelowLimits(fields))
+        return {};
     // The limits apply to all fields together. An error names the field that contributes most.
-    const auto largest = [&nested](const auto &measure) {
-        return std::max_element(nested.begin(), nested.end(),
+    const auto largest = [&fields](const auto &measure) {
+        return std::max_element(fields.begin(), fields.end(),
                                 [&measure](const auto &a, const auto &b) {
                                     return measure(encodeFieldValue(a.second)) <
                                            measure(encodeFieldValue(b.second));
@@ -173,7 +197,7 @@ Result<void> checkFieldLimits(const Collection &collection, const Fields &fields
     const auto sizeError = [&](const QString &message, qsizetype limit, const auto &measure) {
         return limitError(message.arg(largest(measure)), limit);
     };
-    const QByteArray json = encodeFields(nested);
+    const QByteArray json = encodeFields(fields);
     if (json.size() > maximumFieldsBytes)
         return sizeError(errorDetail(QT_TRANSLATE_NOOP(
                              "Error", "the %1 is too large; the fields can have at most %2 bytes of JSON")),
@@ -216,7 +240,8 @@ Result<Fields> prepareFields(const Collection &collection, const Fields &fields)
         if (!parsed)
             return Error{ErrorKind::InvalidArgument,
                          u"the %1 is not valid JSON: %2"_s.arg(name, parsed.error().detail)};
-        prepared.set(name, toFieldValue(*parsed, nullptr));
+        if (const FieldValue canonical = toFieldValue(*parsed, nullptr); canonical != value)
+            prepared.set(name, canonical);
     }
     TRY(collection.check(prepared));
     TRY(checkFieldLimits(collection, prepared));

@@ -6,7 +6,7 @@ namespace daybook {
 
 struct JsonValue;
 
-// Limits for the nested fields of one record (see flatformat.h), which the server enforces.
+// Limits for the fields of one record, which the server enforces.
 constexpr qsizetype maximumFieldsBytes = 16 * 1024; ///< length of the canonical JSON
 constexpr int maximumFieldsDepth = 8;               ///< the object `fields` is level 1
 constexpr int maximumFieldsValues = 300;            ///< JSON values on all levels
@@ -14,7 +14,7 @@ constexpr int maximumFieldsValues = 300;            ///< JSON values on all leve
 /// Converts the parsed JSON object \p object like decodeFields().
 Result<Fields> fieldsFromJson(const Collection &collection, const JsonValue &object);
 
-/// Checks the names of the nested fields in \p fields, maximumFieldCount and the limits above. Fails with
+/// Checks the names of \p fields, maximumFieldCount and the limits above. Fails with
 /// InvalidArgument.
 Result<void> checkFieldLimits(const Collection &collection, const Fields &fields);
 

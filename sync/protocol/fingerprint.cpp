@@ -1,12 +1,9 @@
 #include "sync/protocol/fingerprint.h"
 
 #include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/flatformat.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>
-
-#include <limits>
 
 namespace daybook {
 
@@ -25,35 +22,17 @@ void appendWithLength(QByteArray &bytes, const QByteArray &part)
     bytes += part;
 }
 
-void appendTopLevelField(QByteArray &bytes, const Field &spec, const Fields &fields)
-{
-    if (omitsDecimal(spec, fields)) // No Decimal has this value.
-        appendBigEndian(bytes, std::numeric_limits<qint64>::min());
-    else if (spec.type == Field::Decimal)
-        appendBigEndian(bytes, fields.get<Decimal>(spec.name).thousandths());
-    else if (spec.type == Field::DateTime)
-        appendBigEndian(bytes, toEpochMilliseconds(fields.get<OffsetDateTime>(spec.name).instant));
-    else
-        appendWithLength(bytes, fields.get<QString>(spec.name).toUtf8());
-}
-
 } // namespace
 
 QByteArray canonicalForm(const Collection &collection, const RecordRequest &request)
 {
-    const bool isNested = request.schemaVersion != flatSchemaVersion;
     QByteArray bytes = QByteArrayLiteral("daybook-fingerprint");
-    appendBigEndian(bytes, static_cast<quint8>(request.schemaVersion));
+    appendBigEndian(bytes, static_cast<quint8>(recordSchemaVersion));
     appendBigEndian(bytes, static_cast<quint8>(request.type));
     bytes += request.id.uuid().toRfc4122();
-    if (isNested)
-        appendWithLength(bytes, collection.name.toUtf8());
-    if (request.type == OperationType::Delete)
-        return bytes;
-    for (const QString &name : flatFieldNames(collection))
-        appendTopLevelField(bytes, *collection.field(name), request.fields);
-    if (isNested)
-        appendWithLength(bytes, encodeFields(nestedFields(collection, request.fields)));
+    appendWithLength(bytes, collection.name.toUtf8());
+    if (request.type != OperationType::Delete)
+        appendWithLength(bytes, encodeFields(request.fields));
     return bytes;
 }
 

@@ -6,10 +6,10 @@ namespace daybook {
 
 /// Returns a binary encoding of \p request that is independent of its JSON formatting.
 ///
-/// For example, 1.50 equals 1.5e0, and a null member equals an absent member. Preconditions, request headers
-/// and the UTC offsets of top-level times are excluded. Integers are big-endian, and text is UTF-8 without
-/// normalization. The encoding of a schema version must never change, because the server compares a retry
-/// with the fingerprint of the first attempt.
+/// For example, 1.50 equals 1.5e0, and a null member equals an absent member. Preconditions and request
+/// headers are excluded. Integers are big-endian, and text is UTF-8 without normalization. The encoding of a
+/// schema version must never change, because the server compares a retry with the fingerprint of the first
+/// attempt.
 ///
 /// | Bytes | Content |
 /// | --- | --- |
@@ -17,12 +17,8 @@ namespace daybook {
 /// | 1 | the schema version of the request |
 /// | 1 | operation type: 1 create, 2 update, 3 delete |
 /// | 16 | the record id in RFC 9562 byte order |
-/// | 4 + n | from version 2: the collection name |
-/// | | a deletion ends here; otherwise each top-level field of a FlatEndpoint follows in one of three forms |
-/// | 8 | a decimal in thousandths, signed; the minimum value if the decimal is absent |
-/// | 8 | a time in milliseconds since the Unix epoch, signed |
-/// | 4 + n | the length of a text in bytes, then the text |
-/// | 4 + n | from version 2: the nested fields as encodeFields() returns them |
+/// | 4 + n | the length of the collection name in bytes, then the name |
+/// | 4 + n | likewise the result of encodeFields(); omitted for a deletion |
 ///
 /// The encoding is unambiguous, because each part has a fixed width or a length prefix.
 QByteArray canonicalForm(const Collection &collection, const RecordRequest &request);

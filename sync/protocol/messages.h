@@ -12,12 +12,8 @@
 
 namespace daybook {
 
-/// The `schemaVersion` of a request body that has only the top-level fields of a FlatEndpoint.
-constexpr int flatSchemaVersion = 1;
-/// The `schemaVersion` of a request body with the member `fields`.
-constexpr int nestedSchemaVersion = 2;
-/// Extends nestedSchemaVersion for a FlatEndpoint: the body can omit a top-level decimal that is optional.
-constexpr int sparseSchemaVersion = 3;
+/// The `schemaVersion` in the body of a RecordRequest.
+constexpr int recordSchemaVersion = 2;
 /// Length limits in Unicode code points.
 constexpr int maximumUsernameCodePoints = 64;
 constexpr int maximumDisplayNameCodePoints = 64;
@@ -29,34 +25,24 @@ struct RecordRequest
     OperationType type = OperationType::Create;
     RecordId id;        ///< in the body only for a create; otherwise in the path
     Fields fields = {}; ///< empty for a deletion, which has no body
-    /// An update of flatSchemaVersion leaves the nested fields on the server unchanged.
-    int schemaVersion = nestedSchemaVersion;
-    /// A precondition for an update of a FlatEndpoint: the server responds with 412 if the record has nested
-    /// fields. It protects fields that a client from before nestedSchemaVersion has not stored.
-    bool ifNoFields = false;
 
     bool operator==(const RecordRequest &) const = default;
 };
 
-/// Returns a request of the oldest schema version that can change the state \p base into \p fields.
-RecordRequest makeRecordRequest(const Collection &collection, OperationType type, const RecordId &id,
-                                const Fields &fields = {}, const Fields &base = {});
-
 /// Returns the request body, which is empty for a deletion. Equal requests have identical bodies.
-QByteArray encodeRecordRequest(const Collection &collection, const RecordRequest &request);
+QByteArray encodeRecordRequest(const RecordRequest &request);
 
-/// Decodes the body of a create or an update strictly: duplicate or unknown members and invalid top-level
-/// fields are errors. RecordRequest::id is null for an update. See also checkRecordRequest().
+/// Decodes the body of a create or an update strictly: duplicate or unknown members are errors.
+/// RecordRequest::id is null for an update. See also checkRecordRequest().
 Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
                                            const QByteArray &body);
-/// Returns a VALIDATION_FAILED problem if the nested fields of \p request exceed the limits in fieldcodec.h
+/// Returns a VALIDATION_FAILED problem if the fields of \p request exceed the limits in fieldcodec.h
 /// or violate the descriptor.
 std::optional<Problem> checkRecordRequest(const Collection &collection, const RecordRequest &request);
 
 /// A record in a response.
 struct RecordResource
 {
-    QString serverId; ///< only for a FlatEndpoint
     RecordId id;
     qint64 version = 0;
     Fields fields;
@@ -66,8 +52,8 @@ struct RecordResource
     bool operator==(const RecordResource &) const = default;
 };
 
-QByteArray encodeRecord(const Collection &collection, const RecordResource &record);
-/// Returns no value if \p body is malformed. Does not validate nested fields. Like all response decoders, it
+QByteArray encodeRecord(const RecordResource &record);
+/// Returns no value if \p body is malformed. Does not validate the fields. Like all response decoders, it
 /// ignores unknown members.
 std::optional<RecordResource> decodeRecord(const Collection &collection, const QByteArray &body);
 
@@ -109,7 +95,7 @@ struct SignUpRequest
 };
 
 /// The body of `POST /v1/sessions`. The decoder checks only the maximum lengths, so an invalid username or
-/// password gets the same response as a wrong password.
+/// password gets the same response as a wrong password. It refuses a client of another major version.
 struct SignInRequest
 {
     QString username;
@@ -165,13 +151,11 @@ struct ServerConfig
     std::chrono::seconds responseRetention{};
     std::chrono::seconds tombstoneRetention{};
     qint64 maximumBodyBytes = 0;
-    /// The limits of the top-level text fields, by field name.
-    QMap<QString, int> maximumCodePoints;
     QList<int> schemaVersions;
     Instant serverTime;
     bool registrationOpen = false;
-    int maximumBatch = 0;    ///< operations per batch; 0 if the server does not support batches
-    int collectionLimit = 0; ///< collections per account; 0 if the server lacks `/v1/collections`
+    int maximumBatch = 0;    ///< operations per batch
+    int collectionLimit = 0; ///< collections per account
 };
 
 QByteArray encodeConfig(const ServerConfig &config);

@@ -180,12 +180,10 @@ QStringList ObjectReader::texts(QAnyStringView name)
     return texts;
 }
 
-int ObjectReader::schemaVersion(int oldest, int newest)
+void ObjectReader::requireSchemaVersion(int version)
 {
     const auto *number = required<JsonNumber>("schemaVersion"_L1, "a number"_L1);
-    const qint64 version = number ? toInteger(*number).value_or(0) : oldest;
-    m_isSchemaUnsupported = version < oldest || version > newest;
-    return m_isSchemaUnsupported ? oldest : int(version);
+    m_isSchemaUnsupported = number != nullptr && toInteger(*number) != version;
 }
 
 void ObjectReader::reject(QAnyStringView name, const QString &detail)

@@ -45,9 +45,8 @@ public:
     /// Returns true if the member is present and not null.
     bool has(QAnyStringView name) const;
 
-    /// Reads `schemaVersion`. If it is not in the range from \p oldest to \p newest, problem() reports only
-    /// that error.
-    int schemaVersion(int oldest, int newest);
+    /// Reads `schemaVersion`. If it differs from \p version, problem() reports only that error.
+    void requireSchemaVersion(int version);
     /// Records an error for the member \p name.
     void reject(QAnyStringView name, const QString &detail);
     /// Records an error for each member that has not been read.

@@ -90,20 +90,17 @@ QByteArray encodeCurrentRecord(const CurrentRecord &current)
     JsonWriter writer;
     if (current.deleted)
         return writer.number("version"_L1, current.version).boolean("deleted"_L1, true).object();
-    writeResource(writer, current.collection,
-                  {current.serverId, current.id, current.version, current.fields, current.createdAt,
-                   current.updatedAt});
+    writeResource(writer,
+                  {current.id, current.version, current.fields, current.createdAt, current.updatedAt});
     return writer.boolean("deleted"_L1, false).object();
 }
 
 CurrentRecord readCurrentRecord(ObjectReader &members, const Collection &collection)
 {
     if (members.has("deleted"_L1) && members.boolean("deleted"_L1))
-        return {.version = members.integer("version"_L1, 1), .deleted = true, .collection = collection};
-    // A server that was upgraded from version 0.1 can replay stored responses without the timestamps.
-    const auto [serverId, id, version, fields, createdAt, updatedAt] =
-        readResource(members, collection, true);
-    return {serverId, id, version, false, fields, createdAt, updatedAt, collection};
+        return {.version = members.integer("version"_L1, 1), .deleted = true};
+    const auto [id, version, fields, createdAt, updatedAt] = readResource(members, collection);
+    return {id, version, false, fields, createdAt, updatedAt};
 }
 
 QList<ValidationError> readErrors(ObjectReader &members, QLatin1StringView name)

@@ -76,7 +76,7 @@ std::optional<ProblemCode> problemCodeFromName(QStringView name);
 /// An invalid member of a request body.
 struct ValidationError
 {
-    QString pointer; ///< JSON Pointer (RFC 6901), such as `/value`
+    QString pointer; ///< JSON Pointer (RFC 6901), such as `/fields/title`
     QString detail;
 
     bool operator==(const ValidationError &) const = default;
@@ -85,14 +85,12 @@ struct ValidationError
 /// The current server state of a record, sent as `current` in 409, 410 and 412 responses.
 struct CurrentRecord
 {
-    QString serverId = {};
     RecordId id = {};
     qint64 version = 0;
     bool deleted = false;
     Fields fields = {}; ///< the fields and timestamps are unset for a tombstone
     Instant createdAt = {};
     Instant updatedAt = {};
-    Collection collection = {}; ///< determines the JSON form
 
     bool operator==(const CurrentRecord &) const = default;
 };

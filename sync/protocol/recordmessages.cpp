@@ -1,5 +1,4 @@
 #include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/membernames.h"
 #include "sync/protocol/messages.h"
@@ -15,7 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr QLatin1StringView ifNoFieldsMember("ifNoFields");
 constexpr QLatin1StringView receiptIdMember("clientEntryId"); // Receipts use this name for every collection.
 constexpr QLatin1StringView state("state");
 constexpr QLatin1StringView completed("completed");
@@ -37,37 +35,15 @@ OperationType readOperationType(ObjectReader &members)
 
 } // namespace
 
-RecordRequest makeRecordRequest(const Collection &collection, OperationType type, const RecordId &id,
-                                const Fields &fields, const Fields &base)
-{
-    RecordRequest request{type, id, type == OperationType::Delete ? Fields() : fields};
-    const bool isSparse = type != OperationType::Delete &&
-                          std::ranges::any_of(flatFieldNames(collection), [&](const QString &name) {
-                              return omitsDecimal(*collection.field(name), fields);
-                          });
-    if (isSparse)
-        request.schemaVersion = sparseSchemaVersion;
-    if (!collection.flatEndpoint || (type == OperationType::Update && hasNestedFields(collection, base)))
-        return request;
-    if (isSparse || hasNestedFields(collection, request.fields))
-        request.ifNoFields = type == OperationType::Update;
-    else
-        request.schemaVersion = flatSchemaVersion;
-    return request;
-}
-
-QByteArray encodeRecordRequest(const Collection &collection, const RecordRequest &request)
+QByteArray encodeRecordRequest(const RecordRequest &request)
 {
     if (request.type == OperationType::Delete)
         return {};
     JsonWriter writer;
-    writer.number("schemaVersion"_L1, request.schemaVersion);
+    writer.number("schemaVersion"_L1, recordSchemaVersion);
     if (request.type == OperationType::Create)
-        writer.text(idMember(collection), request.id.toString());
-    writeFields(writer, collection, request.fields);
-    if (request.ifNoFields)
-        writer.boolean(ifNoFieldsMember, true);
-    return writer.object();
+        writer.text(member::id, request.id.toString());
+    return writer.rawJson(member::fields, encodeFields(request.fields)).object();
 }
 
 Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
@@ -75,15 +51,10 @@ Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, Operati
 {
     return decodeRequest(body, [&](ObjectReader &members) {
         RecordRequest request{type, {}};
-        request.schemaVersion = collection.flatEndpoint
-                                    ? members.schemaVersion(flatSchemaVersion, sparseSchemaVersion)
-                                    : members.schemaVersion(nestedSchemaVersion, nestedSchemaVersion);
-        const bool isNested = request.schemaVersion >= nestedSchemaVersion;
+        members.requireSchemaVersion(recordSchemaVersion);
         if (type == OperationType::Create)
-            request.id = members.recordId(idMember(collection));
-        else if (collection.flatEndpoint && isNested && members.any(ifNoFieldsMember))
-            request.ifNoFields = members.boolean(ifNoFieldsMember);
-        request.fields = readFields(members, collection, request.schemaVersion);
+            request.id = members.recordId(member::id);
+        request.fields = readFields(members, collection);
         return request;
     });
 }
@@ -104,10 +75,10 @@ std::optional<Problem> checkRecordRequest(const Collection &collection, const Re
     return {};
 }
 
-QByteArray encodeRecord(const Collection &collection, const RecordResource &record)
+QByteArray encodeRecord(const RecordResource &record)
 {
     JsonWriter writer;
-    writeResource(writer, collection, record);
+    writeResource(writer, record);
     return writer.object();
 }
 

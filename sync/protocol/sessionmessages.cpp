@@ -1,5 +1,6 @@
 #include "sync/core/account.h"
 #include "sync/core/text.h"
+#include "sync/protocol/endpoints.h"
 #include "sync/protocol/jsonwriter.h"
 #include "sync/protocol/messages.h"
 #include "sync/protocol/objectreader.h"
@@ -25,6 +26,7 @@ constexpr QLatin1StringView bearer("Bearer");
 constexpr QLatin1StringView expiresIn("expiresIn");
 constexpr QLatin1StringView refreshToken("refreshToken");
 constexpr QLatin1StringView account("account");
+constexpr QLatin1StringView protocolVersionMember("protocolVersion");
 
 /// Far longer than any valid token. Limits the amount of data that the server hashes.
 constexpr int maximumTokenCodePoints = 512;
@@ -49,6 +51,25 @@ SessionResource readSession(ObjectReader &members)
             members.reject(account, u"is not an account"_s);
     }
     return session;
+}
+
+/// Works like decodeRequest(), but refuses a client of another major version. A script may omit the version.
+/// A request that names a device must state it, because the clients before version 3 send only the name.
+template<typename Request, typename Read>
+Decoded<Request> decodeVersionedRequest(const QByteArray &body, Read read)
+{
+    bool isCompatible = true;
+    Decoded<Request> decoded = decodeRequest(body, [&](ObjectReader &members) {
+        if (members.any(protocolVersionMember) || members.has(deviceName))
+            isCompatible = QByteArray::number(members.integer(protocolVersionMember)) == protocolVersion;
+        return read(members);
+    });
+    if (isCompatible)
+        return decoded;
+    return Problem{
+        ProblemCode::SchemaVersionUnsupported,
+        u"This server requires protocolVersion %1. Update the application and the server to the "
+        "same major version. Unsent changes stay on the device."_s.arg(QLatin1StringView(protocolVersion))};
 }
 
 } // namespace
@@ -88,18 +109,18 @@ std::optional<AccountResource> decodeAccount(const QByteArray &body)
 
 QByteArray encodeSignUp(const SignUpRequest &request)
 {
-    JsonWriter writer;
-    writer.text(username, request.username)
+    return JsonWriter()
+        .rawJson(protocolVersionMember, protocolVersion)
+        .text(username, request.username)
         .text(password, request.password)
-        .text(displayName, request.displayName);
-    if (!request.invitation.isEmpty()) // A version 1.0 server rejects this member.
-        writer.text("invitation"_L1, request.invitation);
-    return writer.object();
+        .text(displayName, request.displayName)
+        .text("invitation"_L1, request.invitation)
+        .object();
 }
 
 Decoded<SignUpRequest> decodeSignUp(const QByteArray &body)
 {
-    return decodeRequest(body, [](ObjectReader &members) {
+    return decodeVersionedRequest<SignUpRequest>(body, [](ObjectReader &members) {
         return SignUpRequest{members.text(username, checkUsername), members.text(password, checkNewPassword),
                              members.optionalText(displayName, maximumDisplayNameCodePoints),
                              members.optionalText("invitation"_L1, maximumTokenCodePoints)};
@@ -109,6 +130,7 @@ Decoded<SignUpRequest> decodeSignUp(const QByteArray &body)
 QByteArray encodeSignIn(const SignInRequest &request)
 {
     return JsonWriter()
+        .rawJson(protocolVersionMember, protocolVersion)
         .text(username, request.username)
         .text(password, request.password)
         .text(deviceName, request.deviceName)
@@ -117,7 +139,7 @@ QByteArray encodeSignIn(const SignInRequest &request)
 
 Decoded<SignInRequest> decodeSignIn(const QByteArray &body)
 {
-    return decodeRequest(body, [](ObjectReader &members) {
+    return decodeVersionedRequest<SignInRequest>(body, [](ObjectReader &members) {
         return SignInRequest{members.text(username, maximumUsernameCodePoints),
                              members.text(password, maximumPasswordCodePoints),
                              members.optionalText(deviceName, maximumDeviceNameCodePoints)};

@@ -176,10 +176,16 @@ bool isQuotaError(const QString &errorCode)
     return errorCode == problemInfo(ProblemCode::QuotaExceeded).name;
 }
 
+bool confirmsServerState(const Mutation &mutation, const std::optional<ServerState> &server,
+                         const PendingOperations &pending)
+{
+    return pending.hasRepairConflict() && existsOnServer(server) && mutation.fields == server->fields;
+}
+
 bool isBlockedByHead(const Mutation &mutation, const PendingOperations &pending)
 {
-    return pending.isServerTooOld() || (pending.isOverQuota() && mutation.isDeletion() &&
-                                        !conflictsWithUpload(pending.operations, *pending.head()));
+    return pending.isOverQuota() && mutation.isDeletion() &&
+           !conflictsWithUpload(pending.operations, *pending.head());
 }
 
 bool canSupersedeHead(const Mutation &mutation, const PendingOperations &pending)
@@ -218,9 +224,12 @@ CoalescingPlan coalesce(const Mutation &mutation, const std::optional<ServerStat
         return changePlan(mutation, Supersedes::Nothing, baseVersionOf(mutation, *server), mutation.base);
     }
     // If the server has the record, another device has inserted it, so the undo must not delete it.
-    if (mutation.revertsBulkInsert && operations.last().yieldsToServer && !pending.mayHaveArrived &&
-        operations.last().state != OperationState::Sending)
+    const bool revertsInsertion = (mutation.revertsBulkInsert && operations.last().yieldsToServer) ||
+                                  (mutation.revertsSharedInsert && std::ranges::all_of(operations, isUnsent));
+    if (revertsInsertion && !pending.mayHaveArrived && operations.last().state != OperationState::Sending)
         return noOperationPlan(Supersedes::AllOperations);
+    if (confirmsServerState(mutation, server, pending))
+        return changePlan(mutation, Supersedes::AllOperations, server->version, server->fields);
     // If both sides of a conflict become equal, the user has nothing to choose.
     const bool matchesServer = server ? isSatisfiedBy(mutation, *server) : mutation.isDeletion();
     if (pending.hasConflict() && (mutation.resolvesConflict || matchesServer))

@@ -22,6 +22,7 @@ struct Mutation
     bool resolvesConflict = false;     ///< the user has chosen this state to end a conflict
     QStringList unseenFields = {};     ///< would overwrite remote values that the user has not seen
     bool revertsBulkInsert = false;    ///< a deletion that undoes the bulk insertion of the record
+    bool revertsSharedInsert = false; ///< a deletion that undoes an unacknowledged insertion under a given id
 
     bool isDeletion() const { return !fields; }
 };
@@ -40,11 +41,10 @@ struct PendingOperations
     bool isRejected() const { return head() != nullptr && head()->state == OperationState::PermanentFailed; }
     bool hasConflict() const { return head() != nullptr && head()->state == OperationState::Conflict; }
     bool isQuarantined() const { return head() != nullptr && head()->state == OperationState::Quarantined; }
-    /// Returns true if the first operation waits for an update of the server.
-    bool isServerTooOld() const
+    /// Returns true if the repair after a server rollback has raised a conflict.
+    bool hasRepairConflict() const
     {
-        return head() != nullptr && head()->state != OperationState::Sending &&
-               head()->lastErrorCode == clientcode::serverTooOld;
+        return hasConflict() && head()->lastErrorCode == clientcode::lostByServer;
     }
     /// Returns true if the first operation waits for free space in the account.
     bool isOverQuota() const
@@ -53,6 +53,12 @@ struct PendingOperations
                isQuotaError(head()->lastErrorCode);
     }
 };
+
+/// Returns true if \p mutation ends a conflict from a rollback in favor of the \p server state. That state
+/// must be written again, or a device that has not been repaired yet would replace it with the rejected
+/// state.
+bool confirmsServerState(const Mutation &mutation, const std::optional<ServerState> &server,
+                         const PendingOperations &pending);
 
 /// Returns true if the server defers the first operation indefinitely, but may accept \p mutation.
 bool isBlockedByHead(const Mutation &mutation, const PendingOperations &pending);

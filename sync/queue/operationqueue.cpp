@@ -180,7 +180,7 @@ Result<void> OperationQueue::append(Transaction &transaction, const Operation &o
     }
     std::optional<QByteArray> base;
     if (operation.base)
-        base = encodeBase(operation.collection, *operation.base);
+        base = encodeBase(*operation.base);
     if (operation.yieldsToServer)
         base = yieldsMarker;
     else if (operation.mayExistOnServer)

@@ -1,13 +1,13 @@
 #include "sync/queue/payload.h"
 
 #include "sync/protocol/fingerprint.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
-#include "sync/protocol/recordcodec.h"
 
 namespace daybook {
 
 namespace {
+
+constexpr QByteArrayView idMemberStart(R"(,"id":")");
 
 std::optional<Fields> requestFields(const Collection &collection, OperationType type, const QByteArray &body)
 {
@@ -16,16 +16,10 @@ std::optional<Fields> requestFields(const Collection &collection, OperationType 
     return request ? std::optional(request->fields) : std::nullopt;
 }
 
-QByteArray quotedIdMember(const Operation &operation)
-{
-    return '"' + idMember(operation.collection).toString().toLatin1() + '"';
-}
-
 /// Returns the text that follows the schema version in the body of a create.
 QByteArray idMemberText(const Operation &operation)
 {
-    return ',' + quotedIdMember(operation) + ":\"" +
-           operation.recordId.uuid().toByteArray(QUuid::WithoutBraces) + '"';
+    return idMemberStart.toByteArray() + operation.recordId.uuid().toByteArray(QUuid::WithoutBraces) + '"';
 }
 
 } // namespace
@@ -34,15 +28,14 @@ Operation makeOperation(const Collection &collection, OperationType type, const 
                         const std::optional<Fields> &fields, const std::optional<qint64> &baseVersion,
                         const std::optional<Fields> &base, Random &random, Instant now)
 {
-    const RecordRequest request =
-        makeRecordRequest(collection, type, recordId, fields.value_or(Fields()), base.value_or(Fields()));
+    const RecordRequest request{type, recordId, fields.value_or(Fields())};
     Operation operation;
     operation.id = OperationId::timeOrdered(random, now); // The server has an index of these ids.
     operation.type = type;
     operation.collection = collection;
     operation.recordId = recordId;
-    operation.payloadVersion = request.schemaVersion;
-    operation.payload = encodeRecordRequest(collection, request);
+    operation.payloadVersion = recordSchemaVersion;
+    operation.payload = encodeRecordRequest(request);
     operation.fields = type == OperationType::Delete ? std::nullopt : fields;
     operation.fingerprint = fingerprint(collection, request);
     operation.baseVersion = baseVersion;
@@ -62,10 +55,7 @@ Operation makeOperation(const Record &record, Random &random, Instant now)
                          server ? std::optional(server->fields) : std::nullopt, random, now);
 }
 
-bool isKnownPayload(const Operation &operation)
-{
-    return operation.payloadVersion >= flatSchemaVersion && operation.payloadVersion <= sparseSchemaVersion;
-}
+bool isKnownPayload(const Operation &operation) { return operation.payloadVersion == recordSchemaVersion; }
 
 bool isReadable(const Operation &operation)
 {
@@ -75,8 +65,8 @@ bool isReadable(const Operation &operation)
 
 QByteArray expectedFingerprint(const Operation &operation)
 {
-    return fingerprint(operation.collection, {operation.type, operation.recordId,
-                                              operation.fields.value_or(Fields()), operation.payloadVersion});
+    return fingerprint(operation.collection,
+                       {operation.type, operation.recordId, operation.fields.value_or(Fields())});
 }
 
 std::optional<Fields> decodePayload(const Operation &operation)
@@ -91,7 +81,7 @@ QByteArray storedPayload(const Operation &operation)
     if (operation.type != OperationType::Create)
         return operation.payload;
     const QByteArray shortened = QByteArray(operation.payload).replace(idMemberText(operation), "");
-    // The body is kept whole if its content also contains the name of the id member.
+    // The body is kept whole if its content also contains the id member.
     return completePayload(operation, shortened) == operation.payload ? shortened : operation.payload;
 }
 
@@ -99,17 +89,13 @@ QByteArray completePayload(const Operation &operation, QByteArray stored)
 {
     const qsizetype versionEnd = stored.indexOf(',');
     if (operation.type == OperationType::Create && isKnownPayload(operation) && versionEnd > 0 &&
-        !stored.contains(quotedIdMember(operation)))
+        !QByteArrayView(stored).sliced(versionEnd).startsWith(idMemberStart))
         stored.insert(versionEnd, idMemberText(operation));
     return stored;
 }
 
 /// A merge base has the form of the body of an update.
-QByteArray encodeBase(const Collection &collection, const Fields &base)
-{
-    return encodeRecordRequest(collection,
-                               makeRecordRequest(collection, OperationType::Update, {}, base, base));
-}
+QByteArray encodeBase(const Fields &base) { return encodeRecordRequest({OperationType::Update, {}, base}); }
 
 std::optional<Fields> decodeBase(const Collection &collection, const QByteArray &json)
 {

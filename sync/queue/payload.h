@@ -34,7 +34,7 @@ QByteArray storedPayload(const Operation &operation);
 QByteArray completePayload(const Operation &operation, QByteArray stored);
 
 // Convert a merge base to and from the `base_json` column.
-QByteArray encodeBase(const Collection &collection, const Fields &base);
+QByteArray encodeBase(const Fields &base);
 std::optional<Fields> decodeBase(const Collection &collection, const QByteArray &json);
 
 } // namespace daybook

@@ -45,23 +45,16 @@ Result<void> checkDescriptor(const Collection &collection)
         if (&field - collection.fields.constData() >= maximumFieldCount)
             return descriptorError(collection, field.name, "a collection can have at most 64 fields");
     }
+    for (const DerivedField &derived : collection.derivedFields) {
+        if (!isValidFieldName(derived.name) || collection.field(derived.name))
+            return descriptorError(collection, derived.name, "a derived field needs a valid name of its own");
+    }
     for (const QStringList &index : collection.indexes) {
         if (index.isEmpty())
             return descriptorError(collection, {}, "an index must list at least one field");
         for (const QString &name : index)
-            if (!collection.field(name))
+            if (!collection.field(name) && !collection.derivedField(name))
                 return descriptorError(collection, name, "an index lists the field, but it is not described");
-    }
-    if (!collection.flatEndpoint)
-        return {};
-    for (const QString &name : collection.flatEndpoint->fields) {
-        const Field *field = collection.field(name);
-        const bool isScalar =
-            field && field->scale == Field::defaultScale &&
-            (field->type == Field::Decimal || (field->type == Field::DateTime && field->isRequired));
-        if (!isScalar && !(field && field->type == Field::Text && !field->isRequired))
-            return descriptorError(collection, name,
-                                   "a top-level field must be optional text, a decimal, or a required time");
     }
     return {};
 }
@@ -81,6 +74,11 @@ bool isValidFieldName(QStringView name)
 }
 
 const Field *Collection::field(const QString &fieldName) const { return findByName(fields, fieldName); }
+
+const DerivedField *Collection::derivedField(const QString &fieldName) const
+{
+    return findByName(derivedFields, fieldName);
+}
 
 QStringList Collection::mergeUnit(const QString &fieldName) const
 {
@@ -147,7 +145,7 @@ Result<void> Schema::check() const
     if (collections.isEmpty() || collections.size() > maximumCollections)
         return Error{ErrorKind::InvalidArgument,
                      u"a schema must have 1 to %1 collections"_s.arg(maximumCollections)};
-    for (int flatCount = 0; const Collection &collection : collections) {
+    for (const Collection &collection : collections) {
         const auto error = [&collection](QLatin1StringView problem) {
             return Error{ErrorKind::InvalidArgument,
                          u"collection \"%1\": %2"_s.arg(collection.name, problem)};
@@ -158,8 +156,6 @@ Result<void> Schema::check() const
                 "and underscores"_L1);
         if (find(collection.name) != &collection)
             return error("the collection is described twice"_L1);
-        if (collection.flatEndpoint && ++flatCount > 1)
-            return error("only one collection can have a flat endpoint"_L1);
         TRY(checkDescriptor(collection));
     }
     return {};

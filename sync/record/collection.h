@@ -118,9 +118,12 @@ struct DAYBOOKSYNC_EXPORT Field
     int maximumCodePoints = 2000; ///< applies to a Text, and to each element of a TextSet
     int mergeGroup = 0;           ///< fields with the same nonzero group are merged as a unit
     int scale = defaultScale;     ///< the number of fraction digits of a Decimal
-    /// If true, a Map never loses a key: an edit, an undo and the resolution of a conflict keep the members
-    /// that they would remove.
-    bool keepsKeys = false;
+    /// The number of levels of nested objects that a Map merges by key. With 2, changes to different
+    /// properties of one member do not conflict.
+    int mergeDepth = 1;
+    /// If set, a Map of objects never loses a key. A member that an edit, an undo or the resolution of a
+    /// conflict would remove stays, and gets a property of this name with the value `true`.
+    QString removalMark = {};
 
     /// Returns true if \p value is present and is a value of this type.
     bool accepts(const FieldValue &value) const;
@@ -151,18 +154,19 @@ DAYBOOKSYNC_EXPORT bool isValidCollectionName(QStringView name);
 /// Returns true if \p name matches `[A-Za-z][A-Za-z0-9_]{0,63}`.
 DAYBOOKSYNC_EXPORT bool isValidFieldName(QStringView name);
 
-/// Describes an HTTP endpoint of `schemaVersion` 1, whose bodies have a fixed list of fields as top-level
-/// members. All other fields of the collection are *nested* in the member `fields`. See protocol.md.
+/// An integer that the local database computes from each record when it stores the record. It is never
+/// synced.
 ///
-/// This type exists for collections that are older than `/v1/collections`. New collections do not need it.
-struct FlatEndpoint
+/// Use its name like that of a Field::Integer in a Query and in Collection::indexes.
+struct DerivedField
 {
-    QByteArray path;        ///< such as `/v1/entries`
-    QString idMember;       ///< the JSON member for the RecordId
-    QString serverIdMember; ///< the JSON member for the id that the server assigns
-    QStringList fields;     ///< top-level fields of type Text, Decimal or DateTime, in fingerprint order
+    QString name; ///< choose another name when the results of `compute` change, so that stored values follow
+    /// Must depend only on \p fields, which can be incomplete. It can be called in any thread.
+    qint64 (*compute)(const Fields &fields) = nullptr;
 
-    bool operator==(const FlatEndpoint &) const = default;
+    Field toField() const { return {name, Field::Integer}; }
+
+    bool operator==(const DerivedField &) const = default;
 };
 
 /// Describes a record type. Storage, JSON encoding, merging and validation are derived from it.
@@ -172,24 +176,25 @@ struct DAYBOOKSYNC_EXPORT Collection
 {
     /// The name in URLs and of the SQLite table; see isValidCollectionName().
     ///
-    /// These names are reserved: `accounts`, `collections`, `entries`, `history_of_record`,
+    /// These names are reserved: `accounts`, `collections`, `history_of_record`,
     /// `invalid_records`, `meta`, `offline_operations`, `operation_attempts`, `record_history`,
     /// `record_tombstones`, `server_checkpoints`, and all that start with `operations_` or `sqlite_`.
     QString name;
     QList<Field> fields = {};
     /// Lists of field names for which the local database keeps an index. An index starts with the account and
-    /// omits deleted records.
+    /// omits deleted records. An index on a single optional text also omits the records without that text.
     QList<QStringList> indexes = {};
     /// An optional check for rules that involve several fields. It can be called in any thread.
     Result<void> (*validate)(const Fields &) = nullptr;
-    std::optional<FlatEndpoint> flatEndpoint = {};
     /// Set this function if the ids are derived from a natural key, so that two devices can create the same
     /// record with RecordStore::apply(). It returns the state that applies while the record with \p fields
     /// does not exist, which is the merge base of such creations. It can be called in any thread.
     Fields (*implicitState)(const Fields &fields) = nullptr;
+    QList<DerivedField> derivedFields = {};
 
     /// Returns the description of the field \p fieldName, or null if there is none.
     const Field *field(const QString &fieldName) const;
+    const DerivedField *derivedField(const QString &fieldName) const; ///< null if there is none
     /// Returns the names in the merge group of the field \p fieldName, or only that name if it has no group.
     QStringList mergeUnit(const QString &fieldName) const;
     /// Merges the changes that \p preferred and \p other made to \p base. If they conflict, \p preferred

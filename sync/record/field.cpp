@@ -12,6 +12,8 @@
 #include <cmath>
 #include <limits>
 
+#include <numeric>
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {
@@ -151,8 +153,16 @@ QVariant withoutRoundingError(const QVariant &value, int scale)
 QDate dateOfValue(const FieldValue &value)
 {
     const auto *text = std::get_if<QString>(&value);
-    const QDate date = text ? QDate::fromString(*text, Qt::ISODate) : QDate();
-    return date.isValid() && date.toString(Qt::ISODate) == *text ? date : QDate();
+    // QDate::fromString() is slow, and also accepts other separators and trailing text.
+    const auto fits = [](QChar c, QChar pattern) {
+        return pattern == u'0' ? c >= u'0' && c <= u'9' : c == pattern;
+    };
+    const bool isFullDate = text && std::ranges::equal(*text, QStringView(u"0000-00-00"), fits);
+    const auto number = [text](qsizetype from, qsizetype to) {
+        return std::accumulate(text->begin() + from, text->begin() + to, 0,
+                               [](int sum, QChar digit) { return sum * 10 + (digit.unicode() - u'0'); });
+    };
+    return isFullDate ? QDate(number(0, 4), number(5, 7), number(8, 10)) : QDate();
 }
 
 /// Returns an undefined value if \p value is not JSON.

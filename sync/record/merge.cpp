@@ -58,29 +58,63 @@ bool isMergedByMember(const Field *field, std::initializer_list<Fields> states)
            });
 }
 
+/// Returns the position of the value in \p member, which is an element of Members for an object.
+qsizetype valueStart(const QByteArray &member)
+{
+    qsizetype i = member.indexOf('"') + 1;
+    while (i < member.size() && member[i] != '"')
+        i += member[i] == '\\' ? 2 : 1;
+    return member.indexOf(':', i) + 1;
+}
+
+bool hasObject(const QByteArray &member) { return member.trimmed().endsWith('}'); }
+
+Members propertiesOf(const QByteArray &member)
+{
+    return hasObject(member) ? splitMembers(JsonText{member.sliced(valueStart(member))}) : Members();
+}
+
+QByteArray withProperties(const QByteArray &member, const Members &properties)
+{
+    return member.first(valueStart(member)) + '{' + properties.values().join(',') + '}';
+}
+
+/// Applies the changes from \p base to \p remote to \p members, and to \p depth levels of objects. Returns
+/// false if there is a conflict.
+bool mergeMembers(const Members &base, const Members &remote, Members &members, int depth)
+{
+    bool isConflictFree = true;
+    Members all = base;
+    all.insert(remote);
+    for (const QStringList keys = all.keys(); const QString &key : keys) {
+        const QByteArray ours = members.value(key);
+        const QByteArray theirs = remote.value(key);
+        if (theirs == base.value(key) || theirs == ours)
+            continue;
+        if (ours == base.value(key) && theirs.isEmpty()) {
+            members.remove(key);
+        } else if (ours == base.value(key)) {
+            members.insert(key, theirs);
+        } else if (depth > 1 && hasObject(ours) && hasObject(theirs)) {
+            Members properties = propertiesOf(ours);
+            if (!mergeMembers(propertiesOf(base.value(key)), propertiesOf(theirs), properties, depth - 1))
+                isConflictFree = false;
+            members.insert(key, withProperties(ours, properties));
+        } else {
+            isConflictFree = false;
+        }
+    }
+    return isConflictFree;
+}
+
 /// Applies the changes from \p base to \p remote to the members of \p field in \p result.
 void mergeMembers(const Field &field, const Fields &base, const Fields &remote, MergeResult &result)
 {
-    const Members baseMembers = splitMembers(base.value(field.name));
-    const Members remoteMembers = splitMembers(remote.value(field.name));
     Members members = splitMembers(result.fields.value(field.name));
-    bool hasConflict = false;
-    QStringList keys = baseMembers.keys();
-    keys += remoteMembers.keys();
-    for (const QString &key : std::as_const(keys)) {
-        const QByteArray theirs = remoteMembers.value(key);
-        if (theirs == baseMembers.value(key) || theirs == members.value(key))
-            continue;
-        if (members.value(key) != baseMembers.value(key))
-            hasConflict = true;
-        else if (theirs.isEmpty())
-            members.remove(key);
-        else
-            members.insert(key, theirs);
-    }
-    result.fields.set(field.name, joinMembers(field, members));
-    if (hasConflict)
+    if (!mergeMembers(splitMembers(base.value(field.name)), splitMembers(remote.value(field.name)), members,
+                      field.mergeDepth))
         result.conflicts.append(field.name);
+    result.fields.set(field.name, joinMembers(field, members));
 }
 
 } // namespace
@@ -113,9 +147,14 @@ MergeResult mergeFields(const Collection &collection, const Fields &base, const 
 Fields withKeptKeys(const Collection &collection, Fields fields, const Fields &other)
 {
     for (const Field &field : collection.fields) {
-        if (!field.keepsKeys || !isMergedByMember(&field, {fields, other}))
+        if (field.removalMark.isEmpty() || !isMergedByMember(&field, {fields, other}))
             continue;
         Members members = splitMembers(other.value(field.name));
+        for (QByteArray &member : members) {
+            Members properties = propertiesOf(member);
+            properties.insert(field.removalMark, '"' + field.removalMark.toUtf8() + "\":true");
+            member = withProperties(member, properties);
+        }
         members.insert(splitMembers(fields.value(field.name)));
         fields.set(field.name, joinMembers(field, members));
     }

@@ -23,7 +23,8 @@ struct MergeResult
 MergeResult mergeFields(const Collection &collection, const Fields &base, const Fields &local,
                         const Fields &remote);
 
-/// Returns \p fields with the members of \p other that it lacks, in each map that has Field::keepsKeys.
+/// Returns \p fields with the members of \p other that it lacks, in each map that has a Field::removalMark.
+/// These members get the mark.
 Fields withKeptKeys(const Collection &collection, Fields fields, const Fields &other);
 
 } // namespace daybook

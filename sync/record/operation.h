@@ -59,8 +59,8 @@ inline constexpr QLatin1StringView lostByServer{
     "LOST_BY_SERVER"}; ///< a deletion that a server rollback has undone, or a conflict that it has caused
 inline constexpr QLatin1StringView outdated{
     "OUTDATED"}; ///< the newer server state is invalid, so it can be neither applied nor merged
-inline constexpr QLatin1StringView serverTooOld{
-    "SERVER_TOO_OLD"}; ///< the server does not support the collection or the schema version yet
+inline constexpr QLatin1StringView incompatibleServer{
+    "INCOMPATIBLE_SERVER"}; ///< the server has another major version
 } // namespace clientcode
 
 /// One attempt to send an operation.

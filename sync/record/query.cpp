@@ -14,6 +14,8 @@ FieldValue comparedValue(const Field &field, const Record &record)
 {
     if (field.name == Query::syncStateField)
         return *Decimal::fromThousandths(int(record.sync.state));
+    if (const DerivedField *derived = record.collection.derivedField(field.name))
+        return *field.fromVariant(derived->compute(record.fields));
     const FieldValue value = record.fields.value(field.name);
     return field.accepts(value) ? value : FieldValue();
 }
@@ -23,18 +25,32 @@ int compareFieldValues(const Field &field, const FieldValue &a, const FieldValue
 {
     if (field.type == Field::Text)
         return field.toVariant(a).toString().toUtf8().compare(field.toVariant(b).toString().toUtf8());
-    const QueryData::Order order{};
-    return order.sortValue(field.type, a).compare(order.sortValue(field.type, b));
+    return SortValue::of(field.type, a).compare(SortValue::of(field.type, b));
+}
+
+std::vector<FieldValue> comparedValues(const QStringList &names, const Record &record)
+{
+    std::vector<FieldValue> values;
+    for (const QString &name : names) {
+        const auto field = QueryData::findField(record.collection, name);
+        values.push_back(field ? comparedValue(*field, record) : FieldValue());
+    }
+    return values;
 }
 
 bool meetsCondition(const Record &record, const QueryData::CheckedCondition &condition)
 {
-    const Field &field = condition.field;
-    const FieldValue value = comparedValue(field, record);
+    return condition.isMetBy(comparedValue(condition.field, record));
+}
+
+} // namespace
+
+bool QueryData::CheckedCondition::isMetBy(const FieldValue &value) const
+{
     const bool isOrdered = field.type == Field::Text || value != FieldValue();
-    const auto compare = [&] { return compareFieldValues(field, value, condition.values.first()); };
-    const auto operandText = [&] { return Field().toVariant(condition.values.first()).toString(); };
-    switch (condition.op) {
+    const auto compare = [&] { return compareFieldValues(field, value, values.first()); };
+    const auto operandText = [&] { return Field().toVariant(values.first()).toString(); };
+    switch (op) {
     case Query::Equal: return compare() == 0;
     case Query::NotEqual: return compare() != 0;
     case Query::Less: return isOrdered && compare() < 0;
@@ -42,7 +58,7 @@ bool meetsCondition(const Record &record, const QueryData::CheckedCondition &con
     case Query::Greater: return isOrdered && compare() > 0;
     case Query::GreaterOrEqual: return isOrdered && compare() >= 0;
     case Query::In:
-        return std::ranges::any_of(condition.values, [&](const FieldValue &operand) {
+        return std::ranges::any_of(values, [&](const FieldValue &operand) {
             return compareFieldValues(field, value, operand) == 0;
         });
     case Query::EqualIgnoringCase:
@@ -51,29 +67,6 @@ bool meetsCondition(const Record &record, const QueryData::CheckedCondition &con
     }
     return false;
 }
-
-bool isInLocalTimeRange(const Record &record, const QueryData::LocalTimeRange &range)
-{
-    const FieldValue value = record.fields.value(range.field);
-    const auto *time = std::get_if<OffsetDateTime>(&value);
-    return (!range.from || (time && time->instant + time->utcOffset >= *range.from)) &&
-           (!range.until || (time && time->instant + time->utcOffset < *range.until));
-}
-
-QString searchedTextOf(const Record &record, const QueryData &query)
-{
-    QString text;
-    for (const Field &field : record.collection.fields) {
-        if (!query.isSearched(field))
-            continue;
-        const Query::SearchedText map = query.searchedTexts.value(field.name);
-        const QString stored = QueryData::searchedForm(field, record.fields.value(field.name));
-        text += (map ? map(stored) : stored) + u' ';
-    }
-    return text;
-}
-
-} // namespace
 
 Query::Query(const QString &collection) : d(new QueryData) { d->collection = collection; }
 
@@ -89,18 +82,6 @@ Query Query::where(const QString &field, Operator op, const QVariant &value) con
 {
     Query query = *this;
     query.d->conditions.append({field, op, value});
-    return query;
-}
-
-Query Query::whereLocalTime(const QString &field, const QDateTime &from, const QDateTime &until) const
-{
-    const auto readAsUtc = [](const QDateTime &time) -> std::optional<Instant> {
-        if (!time.isValid())
-            return {};
-        return fromEpochMilliseconds(QDateTime(time.date(), time.time(), utcZone).toMSecsSinceEpoch());
-    };
-    Query query = *this;
-    query.d->localTimeRanges.append({field, readAsUtc(from), readAsUtc(until)});
     return query;
 }
 
@@ -125,32 +106,27 @@ Query Query::including(Deletions deletions) const
     return query;
 }
 
-Query Query::search(const QString &words, const QHash<QString, SearchedText> &texts) const
+Query Query::search(const QString &words) const { return search(words, {}, {}); }
+
+Query Query::search(const QString &words, const QStringList &fields, const SearchedText &text) const
 {
     Query query = *this;
     query.d->search = words;
-    query.d->searchedTexts = texts;
+    query.d->customSearchFields = fields;
+    query.d->customSearchText = text;
     return query;
 }
 
-Query Query::orderBy(const QString &field, Qt::SortOrder direction, const SortKey &key) const
+Query Query::orderBy(const QString &field, Qt::SortOrder direction) const
+{
+    return orderBy({field}, direction, {});
+}
+
+Query Query::orderBy(const QStringList &fields, Qt::SortOrder direction, const SortKey &key) const
 {
     Query query = *this;
-    query.d->orders.append({field, direction, key});
+    query.d->orders.append({fields, direction, key});
     return query;
-}
-
-bool QueryData::isSearched(const Field &field) const
-{
-    return field.type == Field::Text ||
-           ((field.type == Field::Decimal || field.type == Field::Json) && searchedTexts.value(field.name));
-}
-
-QString QueryData::searchedForm(const Field &field, const FieldValue &value)
-{
-    if (const auto *text = std::get_if<QString>(&value); text && field.type == Field::Text)
-        return *text;
-    return field.accepts(value) ? QString::fromUtf8(encodeFieldValue(value)) : QString();
 }
 
 Query Query::unordered() const
@@ -173,23 +149,24 @@ bool Query::matches(const Record &record) const
     const bool isUnresolved = state == SyncState::Conflict || state == SyncState::NeedsAttention;
     const bool isIncluded = !record.deleted || d->deletions == AllDeletions ||
                             (d->deletions == UnresolvedDeletions && isUnresolved);
+    const TextSearch search(d->search);
     const auto conditions = d->check(record.collection);
     return record.collection.name == d->collection && conditions && isIncluded &&
            (!d->syncStates || d->syncStates->contains(state)) &&
            (!d->errorCode || *d->errorCode == record.sync.errorCode) &&
            std::ranges::all_of(*conditions, std::bind_front(meetsCondition, std::cref(record))) &&
-           std::ranges::all_of(d->localTimeRanges, std::bind_front(isInLocalTimeRange, std::cref(record))) &&
-           (d->search.isEmpty() || TextSearch(d->search).matches(searchedTextOf(record, *d)));
+           (search.isEmpty() ||
+            search.matches(d->searchedText(comparedValues(d->searchedFields(record.collection), record))));
 }
 
 bool Query::precedes(const Record &a, const Record &b) const
 {
     for (const QueryData::Order &order : d->orders) {
-        const auto field = QueryData::findField(a.collection, order.field);
+        const auto field = QueryData::findField(a.collection, order.fields.value(0));
         if (!field)
             return false;
-        const int difference = order.sortValue(field->type, comparedValue(*field, a))
-                                   .compare(order.sortValue(field->type, comparedValue(*field, b)));
+        const int difference = order.sortValue(field->type, comparedValues(order.fields, a))
+                                   .compare(order.sortValue(field->type, comparedValues(order.fields, b)));
         if (difference != 0)
             return order.direction == Qt::AscendingOrder ? difference < 0 : difference > 0;
     }

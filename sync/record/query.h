@@ -9,6 +9,7 @@
 
 #include <functional>
 #include <limits>
+#include <span>
 
 namespace daybook {
 
@@ -50,11 +51,12 @@ public:
         AllDeletions,
     };
 
-    /// Maps the value of a field to the value by which its record is ordered. It can be called in any thread.
-    using SortKey = std::function<FieldValue(const FieldValue &)>;
-    /// Maps the stored text of a field, such as a key, to the text that a search examines. It can be called
-    /// in any thread.
-    using SearchedText = std::function<QString(const QString &)>;
+    /// The values that one record has for a list of fields, in the order of that list.
+    using Values = std::span<const FieldValue>;
+    /// Returns the value by which a record is ordered. It can be called in any thread.
+    using SortKey = std::function<FieldValue(Values)>;
+    /// Returns the text of a record that a search examines. It can be called in any thread.
+    using SearchedText = std::function<QString(Values)>;
 
     /// Selects all records of \p collection in ascending order of their ids. For generated ids, this is the
     /// order of creation.
@@ -66,10 +68,6 @@ public:
     QString collection() const;
 
     [[nodiscard]] Query where(const QString &field, Operator op, const QVariant &value) const;
-    /// Selects records by the date and time that the clock showed in the UTC offset of their \p field. The
-    /// range excludes \p until, and is unbounded at an invalid end. The time zones of both ends are ignored.
-    [[nodiscard]] Query whereLocalTime(const QString &field, const QDateTime &from,
-                                       const QDateTime &until) const;
     /// Selects the records that are in one of \p states.
     [[nodiscard]] Query whereSyncState(const QList<SyncState> &states) const;
     /// Selects the records whose SyncStatus::errorCode is \p code.
@@ -77,21 +75,21 @@ public:
     [[nodiscard]] Query including(Deletions deletions) const;
     /// Selects the records in which each of \p words occurs in a text field, ignoring case and accents.
     /// Replaces an earlier search. A search reads all records that meet the other conditions.
-    ///
-    /// \p texts has the mappings by the names of their fields. A search caches their results, so use them for
-    /// fields with few distinct values. A Field::Decimal or Field::Json is searched only if it has a mapping,
-    /// which receives the result of encodeFieldValue(), or empty text if the value is absent.
-    [[nodiscard]] Query search(const QString &words, const QHash<QString, SearchedText> &texts = {}) const;
+    [[nodiscard]] Query search(const QString &words) const;
+    /// Searches only the \p text that results from \p fields, for example to find a name instead of an id.
+    [[nodiscard]] Query search(const QString &words, const QStringList &fields,
+                               const SearchedText &text) const;
 
-    /// Orders the records that are equal in all earlier orderBy() calls by \p field, or by its \p key.
+    /// Orders the records that are equal in all earlier orderBy() calls by \p field.
     ///
     /// Absent values come first in ascending order. Text is compared ignoring case and accents.
     ///
-    /// SQLite provides the last order if it has no \p key and is by a number, date, time or Boolean. Equal
+    /// SQLite provides the last order if it is by a number, date, time or Boolean. Equal
     /// records then follow the order in which this device stored them, in the same direction. With an index,
     /// the first records are found without reading the others. Any other order reads all selected records.
-    [[nodiscard]] Query orderBy(const QString &field, Qt::SortOrder direction = Qt::AscendingOrder,
-                                const SortKey &key = {}) const;
+    [[nodiscard]] Query orderBy(const QString &field, Qt::SortOrder direction = Qt::AscendingOrder) const;
+    /// Orders by the \p key that results from \p fields. Reads all selected records.
+    [[nodiscard]] Query orderBy(const QStringList &fields, Qt::SortOrder direction, const SortKey &key) const;
     /// Removes the effect of all orderBy() calls.
     [[nodiscard]] Query unordered() const;
     /// Selects only the first \p count records. If several limits are set, the lowest applies.

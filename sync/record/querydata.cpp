@@ -60,10 +60,13 @@ Result<QueryData::CheckedCondition> checkCondition(const Field &field, Query::Op
 
 } // namespace
 
-SortValue QueryData::Order::sortValue(Field::Type type, const FieldValue &value) const
+SortValue QueryData::Order::sortValue(Field::Type type, Query::Values values) const
 {
-    if (key)
-        return Order{}.sortValue(Field::Json, key(value));
+    return key ? SortValue::of(Field::Json, key(values)) : SortValue::of(type, values.front());
+}
+
+SortValue SortValue::of(Field::Type type, const FieldValue &value)
+{
     if (const auto *text = std::get_if<QString>(&value))
         return {.text = foldText(*text)};
     if (const auto *time = std::get_if<OffsetDateTime>(&value))
@@ -87,6 +90,8 @@ Result<Field> QueryData::findField(const Collection &descriptor, const QString &
 {
     if (const Field *field = descriptor.field(name))
         return *field;
+    if (const DerivedField *derived = descriptor.derivedField(name))
+        return derived->toField();
     if (name == Query::syncStateField)
         return Field{name, Field::Decimal};
     return Error{ErrorKind::InvalidArgument,
@@ -95,13 +100,14 @@ Result<Field> QueryData::findField(const Collection &descriptor, const QString &
 
 Result<QList<QueryData::CheckedCondition>> QueryData::check(const Collection &descriptor) const
 {
-    for (const Order &order : orders)
-        TRY(findField(descriptor, order.field));
-    for (const LocalTimeRange &range : localTimeRanges) {
-        TRY_ASSIGN(const Field field, findField(descriptor, range.field));
-        if (field.type != Field::DateTime)
-            return conditionError(field, u"applies only to a date with a time"_s);
+    QStringList names = customSearchFields;
+    for (const Order &order : orders) {
+        if (order.fields.isEmpty())
+            return Error{ErrorKind::InvalidArgument, u"an order needs at least one field"_s};
+        names += order.fields;
     }
+    for (const QString &name : std::as_const(names))
+        TRY(findField(descriptor, name));
     QList<CheckedCondition> checked;
     for (const Condition &condition : conditions) {
         TRY_ASSIGN(const Field field, findField(descriptor, condition.field));
@@ -114,9 +120,38 @@ Result<QList<QueryData::CheckedCondition>> QueryData::check(const Collection &de
 
 bool QueryData::isLastOrderInSql(const Collection &descriptor) const
 {
-    const Field *field =
-        orders.isEmpty() || orders.last().key ? nullptr : descriptor.field(orders.last().field);
-    return field && field->type != Field::Text && supportsOperator(field->type, Query::Equal);
+    if (orders.isEmpty() || orders.last().key)
+        return false;
+    const QString name = orders.last().fields.value(0);
+    const Field *field = descriptor.field(name);
+    return field ? field->type != Field::Text && supportsOperator(field->type, Query::Equal)
+                 : descriptor.derivedField(name) != nullptr;
+}
+
+QStringList QueryData::searchedFields(const Collection &descriptor) const
+{
+    if (TextSearch(search).isEmpty())
+        return {};
+    if (customSearchText)
+        return customSearchFields;
+    QStringList names;
+    for (const Field &field : descriptor.fields) {
+        if (field.type == Field::Text)
+            names += field.name;
+    }
+    return names;
+}
+
+QString QueryData::searchedText(Query::Values values) const
+{
+    if (customSearchText)
+        return customSearchText(values);
+    QString joined;
+    for (const FieldValue &value : values) {
+        if (const auto *text = std::get_if<QString>(&value))
+            joined.append(*text).append(u' '); // A search word cannot contain a space.
+    }
+    return joined;
 }
 
 } // namespace daybook

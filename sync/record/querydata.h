@@ -2,8 +2,6 @@
 
 #include "sync/record/query.h"
 
-#include <QDateTime>
-
 namespace daybook {
 
 /// Orders the values of one field in memory.
@@ -12,6 +10,7 @@ struct SortValue
     qint64 number = std::numeric_limits<qint64>::min();
     QString text = {};
 
+    static SortValue of(Field::Type type, const FieldValue &value);
     /// Returns a number that is less than, equal to or greater than zero, like QString::compare().
     int compare(const SortValue &other) const
     {
@@ -37,46 +36,42 @@ struct QueryData : QSharedData
         Field field;
         Query::Operator op;
         QList<FieldValue> values; ///< one value, except for Query::In
-    };
 
-    struct LocalTimeRange
-    {
-        QString field;
-        std::optional<Instant> from; ///< the local time, read as UTC
-        std::optional<Instant> until;
+        bool isMetBy(const FieldValue &value) const;
     };
 
     struct Order
     {
-        QString field;
+        QStringList fields; ///< one field, unless there is a `key`
         Qt::SortOrder direction;
         Query::SortKey key;
 
-        SortValue sortValue(Field::Type type, const FieldValue &value) const;
+        /// \p type is that of the first field.
+        SortValue sortValue(Field::Type type, Query::Values values) const;
     };
 
     static const QueryData &of(const Query &query) { return *query.d; }
 
-    /// Returns the field \p name of \p descriptor, or an error that names it. Query::syncStateField is
-    /// described as a Decimal whose thousandths are the SyncState.
+    /// Returns the field or derived field \p name of \p descriptor, or an error that names it.
+    /// Query::syncStateField is described as a Decimal whose thousandths are the SyncState.
     static Result<Field> findField(const Collection &descriptor, const QString &name);
     /// Checks all fields and values against \p descriptor, and returns the converted conditions.
     Result<QList<CheckedCondition>> check(const Collection &descriptor) const;
     /// Returns true if SQLite provides the last order. See Query::orderBy().
     bool isLastOrderInSql(const Collection &descriptor) const;
 
-    bool isSearched(const Field &field) const;
-    /// Returns the argument of a Query::SearchedText for \p value.
-    static QString searchedForm(const Field &field, const FieldValue &value);
+    QStringList searchedFields(const Collection &descriptor) const; ///< empty without a search
+    /// Returns the text to search for \p values of the searchedFields().
+    QString searchedText(Query::Values values) const;
 
     QString collection;
     QList<Condition> conditions;
-    QList<LocalTimeRange> localTimeRanges;
     std::optional<QList<SyncState>> syncStates;
     std::optional<QString> errorCode;
     Query::Deletions deletions = Query::NoDeletions;
     QString search;
-    QHash<QString, Query::SearchedText> searchedTexts;
+    QStringList customSearchFields;
+    Query::SearchedText customSearchText; ///< if null, all text fields are searched
     QList<Order> orders;
     int limit = Query::noLimit;
 };

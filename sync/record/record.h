@@ -57,7 +57,6 @@ constexpr bool isUnsynced(SyncState state)
 /// The last known state of a record on the server.
 struct ServerState
 {
-    QString serverId; ///< assigned by a FlatEndpoint; empty if only a tombstone or receipt was received
     qint64 version = 0;
     Fields fields;
     bool deleted = false;
@@ -144,6 +143,9 @@ struct InsertPolicy
         /// The user decides. The creation cannot be undone, because that could delete the record of
         /// another device.
         Conflict,
+        /// Like Conflict, for a record that means the same on all devices. Undo deletes it for all of them,
+        /// unless the creation is unsent.
+        Share,
         /// The record takes the server state, unless that is a deletion or the record has been changed since
         /// its creation. Undo keeps a record that another device has created.
         Adopt,

@@ -1,7 +1,6 @@
 #include "sync/schema/collectionlayout.h"
 
 #include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/schema/collectiontable.h"
 #include "sync/sql/sqlerror.h"
 #include "sync/sql/statement.h"
@@ -32,7 +31,10 @@ QString encodeLayout(const Collection &layout)
     QJsonArray indexes;
     for (const QStringList &index : layout.indexes)
         indexes.append(QJsonArray::fromStringList(index));
-    const QJsonObject object{{u"fields"_s, fields}, {u"indexes"_s, indexes}};
+    QJsonArray derivedNames;
+    for (const DerivedField &derived : layout.derivedFields)
+        derivedNames.append(derived.name);
+    const QJsonObject object{{u"fields"_s, fields}, {u"derived"_s, derivedNames}, {u"indexes"_s, indexes}};
     return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
 
@@ -46,6 +48,8 @@ Result<Collection> readLayout(const Statement &row)
                               field["scale"_L1].toInt(Field::defaultScale)});
     for (const QJsonArray indexes = json["indexes"_L1].toArray(); const QJsonValueConstRef index : indexes)
         layout.indexes.append(index.toVariant().toStringList());
+    for (const QJsonArray names = json["derived"_L1].toArray(); const QJsonValueConstRef name : names)
+        layout.derivedFields.append({name.toString()});
     if (!json.isObject() || !Schema{{layout}}.check())
         return corruptRowError(u"the layout of the collection %1 is unreadable"_s.arg(layout.name));
     return layout;
@@ -85,7 +89,7 @@ Result<void> checkChangedTypes(Connection &connection, const Collection &stored,
 }
 
 /// Returns the stored layouts after checking that \p schema has all of their collections and can represent
-/// their values, and that its other collections can be created.
+/// their values.
 Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
 {
     Schema stored;
@@ -98,8 +102,8 @@ Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
                 "collection, keep it in the schema without fields, so that its unsent changes are still sent"_s
                     .arg(layout.name)};
     for (const Collection &descriptor : schema.collections) {
-        const Collection *layout = stored.find(descriptor.name);
-        TRY(layout ? checkChangedTypes(connection, *layout, descriptor) : checkNewCollection(descriptor));
+        if (const Collection *layout = stored.find(descriptor.name))
+            TRY(checkChangedTypes(connection, *layout, descriptor));
     }
     return stored;
 }
@@ -107,7 +111,8 @@ Result<Schema> readKnownLayouts(Connection &connection, const Schema &schema)
 /// Returns the layout that a table with the layout \p stored has after it is adapted to \p descriptor.
 Collection adaptedLayout(const Collection &stored, const Collection &descriptor)
 {
-    Collection layout{descriptor.name, {}, descriptor.indexes};
+    Collection layout{
+        .name = descriptor.name, .indexes = descriptor.indexes, .derivedFields = descriptor.derivedFields};
     for (const Field &field : stored.fields)
         if (hasColumnsOf(descriptor, field))
             layout.fields.append(*descriptor.field(field.name));
@@ -125,6 +130,8 @@ bool isCurrentLayout(const Collection &stored, const Collection &descriptor)
     };
     const Collection adapted = adaptedLayout(stored, descriptor);
     return stored.indexes == adapted.indexes &&
+           std::ranges::equal(stored.derivedFields, adapted.derivedFields, {}, &DerivedField::name,
+                              &DerivedField::name) &&
            std::ranges::equal(stored.fields, adapted.fields, {}, members, members);
 }
 
@@ -144,7 +151,7 @@ Result<void> rewriteRows(Connection &connection, const CollectionTable &from, co
         u"SELECT record_key, %1 FROM %2 WHERE record_key > ? AND %3 ORDER BY record_key LIMIT 1000"_s.arg(
             from.fieldColumns().join(u','), from.name(), condition);
     const QString update =
-        u"UPDATE %1 SET %2 = ? WHERE record_key = ?"_s.arg(to.name(), to.fieldColumns().join(" = ?, "_L1));
+        u"UPDATE %1 SET %2 = ? WHERE record_key = ?"_s.arg(to.name(), to.writtenColumns().join(" = ?, "_L1));
     for (qint64 lastKey = std::numeric_limits<qint64>::min();;) {
         TRY_ASSIGN(const auto rows, selectAll(connection, select, read, lastKey, value));
         if (rows.isEmpty())
@@ -181,14 +188,26 @@ Result<void> addField(Connection &connection, Collection &layout, const Field &f
                        u"\"%1\":"_s.arg(field.name));
 }
 
+/// Adds the columns of the derived fields of \p descriptor, and fills them.
+Result<void> addDerivedFields(Connection &connection, const Collection &descriptor)
+{
+    if (descriptor.derivedFields.isEmpty())
+        return {};
+    const CollectionTable table(descriptor);
+    for (const QString &column : table.derivedColumns())
+        TRY(execute(connection, u"ALTER TABLE %1 ADD COLUMN %2 INTEGER"_s.arg(table.name(), column)));
+    return rewriteRows(connection, table, table, table.derivedColumns().first() + " IS ?"_L1, QVariant());
+}
+
 Result<void> adaptTable(Connection &connection, Transaction &transaction, const Collection &stored,
                         const Collection &descriptor)
 {
     // An index survives if the descriptor still has it and none of its columns is dropped.
     Collection surviving = stored;
     surviving.indexes.removeIf([&](const QStringList &index) {
-        return std::ranges::any_of(
-            index, [&](const QString &name) { return !hasColumnsOf(descriptor, *stored.field(name)); });
+        return std::ranges::any_of(index, [&](const QString &name) {
+            return stored.derivedField(name) || !hasColumnsOf(descriptor, *stored.field(name));
+        });
     });
     const auto oldIndexes = CollectionTable(stored).createIndexSql();
     const auto survivingIndexes = CollectionTable(surviving).createIndexSql();
@@ -200,6 +219,10 @@ Result<void> adaptTable(Connection &connection, Transaction &transaction, const 
             TRY(execute(connection, u"DROP INDEX \"%1\""_s.arg(name)));
     }
 
+    // The derived columns must stay last, and can depend on any changed field.
+    const CollectionTable storedTable(stored);
+    for (const QString &column : storedTable.derivedColumns())
+        TRY(execute(connection, u"ALTER TABLE %1 DROP COLUMN %2"_s.arg(storedTable.name(), column)));
     Collection layout{stored.name, stored.fields};
     for (const Field &field : stored.fields)
         if (!hasColumnsOf(descriptor, field))
@@ -207,6 +230,7 @@ Result<void> adaptTable(Connection &connection, Transaction &transaction, const 
     for (const Field &field : descriptor.fields)
         if (!hasColumnsOf(stored, field))
             TRY(addField(connection, layout, field));
+    TRY(addDerivedFields(connection, descriptor));
     for (const QString &statement : std::as_const(newIndexes))
         TRY(execute(connection, statement));
 
@@ -219,15 +243,6 @@ Result<void> adaptTable(Connection &connection, Transaction &transaction, const 
 }
 
 } // namespace
-
-Result<void> checkNewCollection(const Collection &descriptor)
-{
-    if (descriptor.flatEndpoint || descriptor.name != reservedCollectionName)
-        return {};
-    return Error{ErrorKind::InvalidArgument,
-                 u"collection \"%1\": the sync protocol reserves this name, so the server would reject the "
-                 "records; choose another name"_s.arg(descriptor.name)};
-}
 
 Result<QList<Collection>> readLayouts(Connection &connection, const QString &database)
 {

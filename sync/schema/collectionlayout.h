@@ -5,17 +5,13 @@
 /// \file
 /// Keeps the table of each collection in step with its descriptor.
 ///
-/// A *layout* is the part of a descriptor that the table `collections` stores: the indexes, and the fields
-/// with their types and limits, in the order of their columns.
+/// A *layout* is the part of a descriptor that the table `collections` stores: the indexes, the names of the
+/// derived fields, and the fields with their types and limits, in the order of their columns.
 
 namespace daybook {
 
 class Connection;
 class Transaction;
-
-/// Fails with InvalidArgument if the server cannot sync a collection with the name of \p descriptor. Existing
-/// tables are exempt, so that their records stay accessible.
-Result<void> checkNewCollection(const Collection &descriptor);
 
 /// Returns the layouts in the attached \p database, oldest table first.
 Result<QList<Collection>> readLayouts(Connection &connection,
@@ -24,8 +20,8 @@ Result<QList<Collection>> readLayouts(Connection &connection,
 Result<void> storeLayout(Connection &connection, Transaction &, const Collection &layout);
 
 /// Returns true if adaptLayouts() has nothing to change. Fails with StoreTooNew if the database has a
-/// collection that \p schema lacks, with InvalidArgument if a stored value does not fit the new type or scale
-/// of its field, and like checkNewCollection().
+/// collection that \p schema lacks, and with InvalidArgument if a stored value does not fit the new type or
+/// scale of its field.
 Result<bool> hasCurrentLayouts(Connection &connection, const Schema &schema);
 
 /// Creates the missing tables of \p schema, and adapts the columns and indexes of the other tables.

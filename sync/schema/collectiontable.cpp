@@ -20,13 +20,13 @@ constexpr QLatin1StringView commonColumnDefinitions(
     "NULL, "
     "deleted INTEGER NOT NULL, sync_state INTEGER NOT NULL, sync_error TEXT NOT NULL, next_attempt_at "
     "INTEGER, "
-    "server_id TEXT, version INTEGER, server_serial INTEGER NOT NULL DEFAULT 0, "
+    "version INTEGER, server_serial INTEGER NOT NULL DEFAULT 0, "
     "server_deleted INTEGER NOT NULL DEFAULT 0, server_fields TEXT, extra_fields TEXT");
 
 /// `%1` is the sync state.
 constexpr QLatin1StringView stateColumns(
-    "local_id, deleted, %1, sync_error, next_attempt_at, server_id, version, server_deleted, server_fields");
-constexpr int stateColumnCount = 9;
+    "local_id, deleted, %1, sync_error, next_attempt_at, version, server_deleted, server_fields");
+constexpr int stateColumnCount = 8;
 
 QString quotedIdentifier(const QString &name) { return u'"' + name + u'"'; }
 
@@ -62,6 +62,14 @@ bool fitsColumn(const Field &field, const FieldValue &value)
     return restored && *restored == value;
 }
 
+QList<Field> fieldsWithColumns(const Collection &collection)
+{
+    QList<Field> fields = collection.fields;
+    for (const DerivedField &derived : collection.derivedFields)
+        fields += derived.toField();
+    return fields;
+}
+
 } // namespace
 
 CollectionTable::CollectionTable(const Collection &collection)
@@ -72,6 +80,8 @@ CollectionTable::CollectionTable(const Collection &collection)
         for (const Column &column : columnsOf(field))
             m_fieldColumns.append(quotedIdentifier(column.name));
     m_fieldColumns.append(quotedIdentifier(u"extra_fields"_s));
+    for (const DerivedField &derived : collection.derivedFields)
+        m_derivedColumns += quotedIdentifier(columnsOf(derived.toField()).constFirst().name);
     m_recordColumns = stateColumns.arg(syncStateSql) + ", "_L1 + m_fieldColumns.join(", "_L1);
 }
 
@@ -160,7 +170,7 @@ Result<void> CollectionTable::check() const
                 m_collection.name, reservedNames)};
 
     QStringList usedNames;
-    for (const Field &field : m_collection.fields) {
+    for (const Field &field : fieldsWithColumns(m_collection)) {
         for (const Column &column : columnsOf(field)) {
             if (usedNames.contains(column.name))
                 return Error{ErrorKind::InvalidArgument,
@@ -176,7 +186,7 @@ Result<void> CollectionTable::check() const
 QString CollectionTable::createTableSql() const
 {
     QString definitions = commonColumnDefinitions;
-    for (const Field &field : m_collection.fields)
+    for (const Field &field : fieldsWithColumns(m_collection))
         for (const Column &column : columnsOf(field))
             definitions += u", %1 %2"_s.arg(quotedIdentifier(column.name), column.definition);
     return u"CREATE TABLE %1 (%2) STRICT"_s.arg(m_name, definitions);
@@ -196,17 +206,29 @@ QMap<QString, QString> CollectionTable::createIndexSql() const
     for (const QStringList &index : m_collection.indexes) {
         QStringList columns;
         for (const QString &fieldName : index)
-            columns.append(quotedIdentifier(columnsOf(*m_collection.field(fieldName)).constFirst().name));
+            columns.append(quotedIdentifier(columnsOf({fieldName}).constFirst().name));
+        const bool isSparse = index.size() == 1 && hasSparseIndex(index.first());
+        // Otherwise, SQLite would prefer the index of all ids, which has the default order of a query.
+        if (isSparse)
+            columns.append(u"local_id"_s);
         add("INDEX"_L1, "by:"_L1 + index.join(u':'),
-            u"(account_id, %1) WHERE deleted = 0"_s.arg(columns.join(", "_L1)));
+            u"(account_id, %1) WHERE deleted = 0%2"_s.arg(
+                columns.join(", "_L1), isSparse ? u" AND %1 <> ''"_s.arg(columns.first()) : QString()));
     }
     return statements;
+}
+
+bool CollectionTable::hasSparseIndex(const QString &fieldName) const
+{
+    const Field *field = m_collection.field(fieldName);
+    return field && field->type == Field::Text && !field->isRequired &&
+           m_collection.indexes.contains(QStringList{fieldName});
 }
 
 QVariantList CollectionTable::fieldValues(const Fields &fields) const
 {
     QVariantList values;
-    values.reserve(m_fieldColumns.size());
+    values.reserve(m_fieldColumns.size() + m_derivedColumns.size());
     for (const Field &field : m_collection.fields) {
         const FieldValue value = fields.value(field.name);
         values << columnValue(field, value);
@@ -220,6 +242,8 @@ QVariantList CollectionTable::fieldValues(const Fields &fields) const
         if (const Field *field = m_collection.field(name); !field || !fitsColumn(*field, value))
             extra.set(name, value);
     values.append(extra.isEmpty() ? QVariant() : QString::fromUtf8(encodeFields(extra)));
+    for (const DerivedField &derived : m_collection.derivedFields)
+        values.append(derived.compute(fields));
     return values;
 }
 
@@ -249,11 +273,10 @@ Result<Record> CollectionTable::readRecord(const Statement &row) const
     TRY_ASSIGN(const Fields fields, readFields(row, stateColumnCount));
     Record record{m_collection, row.id<RecordId>(0), fields, row.flag(1)};
     record.sync = {static_cast<SyncState>(row.number(2)), row.text(3), row.optionalInstant(4)};
-    if (row.isNull(6))
+    if (row.isNull(5))
         return record;
-    TRY_ASSIGN(const Fields serverFields, row.isNull(8) ? fields : readJsonFields(m_collection, row, 8));
-    record.server =
-        ServerState{row.text(5), row.number(6), serverFields, (row.number(7) & tombstoneFlag) != 0};
+    TRY_ASSIGN(const Fields serverFields, row.isNull(7) ? fields : readJsonFields(m_collection, row, 7));
+    record.server = ServerState{row.number(5), serverFields, (row.number(6) & tombstoneFlag) != 0};
     return record;
 }
 

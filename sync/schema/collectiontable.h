@@ -12,7 +12,7 @@ class Statement;
 ///
 /// The table has the name of the collection, the columns that schema.sql lists, and a typed column for each
 /// described field. A field `recordedAt` has the column `recorded_at`; a time has a second column with the
-/// suffix `_offset`.
+/// suffix `_offset`. The columns of the derived fields are always the last ones.
 class CollectionTable
 {
 public:
@@ -44,10 +44,14 @@ public:
     QString createTableSql() const;
     /// Returns the CREATE INDEX statements by index name.
     QMap<QString, QString> createIndexSql() const;
+    /// Returns true if the field \p fieldName has an index that omits the records in which it is absent.
+    bool hasSparseIndex(const QString &fieldName) const;
 
     /// Returns the quoted columns that store the local fields: the typed columns and `extra_fields`.
     const QStringList &fieldColumns() const { return m_fieldColumns; }
-    /// Returns the values of fieldColumns() for \p fields.
+    const QStringList &derivedColumns() const { return m_derivedColumns; } ///< quoted
+    QStringList writtenColumns() const { return m_fieldColumns + m_derivedColumns; }
+    /// Returns the values of writtenColumns() for \p fields.
     QVariantList fieldValues(const Fields &fields) const;
     /// Reads fieldColumns(), starting at \p column. Fails with StoreCorrupt if a value is invalid.
     Result<Fields> readFields(const Statement &row, int column) const;
@@ -64,6 +68,7 @@ private:
     Collection m_collection;
     QString m_name;
     QStringList m_fieldColumns;
+    QStringList m_derivedColumns;
     QString m_recordColumns;
 };
 

@@ -2,7 +2,6 @@
 
 #include "schemasql.h"
 #include "sync/core/logging.h"
-#include "sync/record/operation.h"
 #include "sync/schema/collectionlayout.h"
 #include "sync/schema/collectiontable.h"
 #include "sync/sql/connection.h"
@@ -31,39 +30,6 @@ Result<void> executeSchemaSql(Connection &connection, SchemaPart part)
     return {};
 }
 
-/// Upgrades the schema of version 1.0.
-Result<void> upgradeToRelease2(Connection &connection, Transaction &)
-{
-    TRY(execute(connection, u"ALTER TABLE invalid_records ADD fields TEXT"_s));
-    // An unfinished create without a marker in base_json has a generated id; see Operation::mayExistOnServer.
-    TRY_ASSIGN(const auto layouts, readLayouts(connection, u"main"_s));
-    for (const Collection &layout : layouts)
-        TRY(execute(connection,
-                    u"UPDATE %1 SET server_deleted = server_deleted | ? WHERE (account_id, local_id) IN "
-                    "(SELECT account_id, local_entity_id FROM offline_operations "
-                    "WHERE state <= 5 AND operation_type = ? AND base_json IS NULL)"_s.arg(
-                        CollectionTable(layout).name()),
-                    CollectionTable::createdHereFlag, OperationType::Create));
-    // The feed delivers the fields of the existing rows.
-    return execute(connection, u"UPDATE accounts SET change_cursor = '' "
-                               "WHERE account_id IN (SELECT account_id FROM invalid_records)"_s);
-}
-
-using SchemaMigration = Result<void> (*)(Connection &, Transaction &);
-
-/// The migration at index n upgrades version oldestSchemaVersion + n to the next version. recoverDatabase()
-/// runs none of them, because it copies the rows of a damaged file into the current tables by column name.
-constexpr auto schemaMigrations = std::to_array<SchemaMigration>({upgradeToRelease2});
-static_assert(schemaMigrations.size() == latestSchemaVersion - oldestSchemaVersion);
-
-Result<void> upgradeDatabase(Connection &connection, Transaction &transaction, int from)
-{
-    for (int version = oldestSchemaVersion; const SchemaMigration migration : schemaMigrations)
-        if (from < ++version)
-            TRY(migration(connection, transaction));
-    return connection.setUserVersion(latestSchemaVersion);
-}
-
 /// Rebuilds the file without free pages. A failure is only logged, because the database remains usable and
 /// Retention also releases free pages.
 void compactDatabase(Connection &connection)
@@ -75,6 +41,13 @@ void compactDatabase(Connection &connection)
 }
 
 } // namespace
+
+std::span<const SchemaMigration> schemaMigrations()
+{
+    static constexpr std::array<SchemaMigration, 0> migrations = {};
+    static_assert(migrations.size() == latestSchemaVersion - oldestSchemaVersion);
+    return migrations;
+}
 
 Result<void> createDatabase(Connection &connection, const Schema &schema)
 {
@@ -96,10 +69,12 @@ Result<void> createDatabase(Connection &connection, const Schema &schema)
 }
 
 Result<void> migrate(Connection &connection, const Schema &schema,
-                     const std::function<void()> &onAboutToMigrate)
+                     const std::function<void()> &onAboutToMigrate,
+                     std::span<const SchemaMigration> migrations)
 {
+    const int latestVersion = oldestSchemaVersion + int(migrations.size());
     TRY_ASSIGN(int version, connection.userVersion());
-    if (version == latestSchemaVersion) {
+    if (version == latestVersion) {
         TRY_ASSIGN(const bool isCurrent, hasCurrentLayouts(connection, schema));
         if (isCurrent)
             return {};
@@ -111,8 +86,13 @@ Result<void> migrate(Connection &connection, const Schema &schema,
     TRY(runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
         // Read again under the write lock, because another process may have migrated the file.
         TRY_ASSIGN(version, connection.userVersion());
-        if (version < latestSchemaVersion)
-            TRY(upgradeDatabase(connection, transaction, version));
+        if (version < oldestSchemaVersion || version > latestVersion)
+            return Error{ErrorKind::StoreUnavailable,
+                         u"another version of the application has just changed the database; start again"_s};
+        for (; version < latestVersion; ++version) {
+            TRY(migrations[size_t(version - oldestSchemaVersion)](connection, transaction));
+            TRY(connection.setUserVersion(version + 1));
+        }
         return adaptLayouts(connection, transaction, schema);
     }));
     compactDatabase(connection); // A new collection also changes the root pages; see createDatabase().

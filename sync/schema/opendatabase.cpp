@@ -29,11 +29,7 @@ Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Sche
                     "the database %1 is missing, but has snapshots; put the file back, or recover it"))
                 .arg(path),
             databaseMissingCode};
-    const auto create = [&schema](Connection &created) -> Result<void> {
-        for (const Collection &collection : schema.collections)
-            TRY(checkNewCollection(collection));
-        return createDatabase(created, schema);
-    };
+    const auto create = [&schema](Connection &created) { return createDatabase(created, schema); };
     TRY_ASSIGN(auto connection, Connection::openOrCreate(path, latestSchemaVersion, create));
     TRY(migrate(*connection, schema, [&] {
         // The migration is atomic, so a missing snapshot does not justify locking the user out.

@@ -12,7 +12,7 @@ namespace daybook {
 ///
 /// Fails with InvalidArgument if a descriptor is invalid or changes the type of stored values, with
 /// StoreTooNew if the database has a newer version or a collection that \p schema lacks, with
-/// storecode::tooOld if it is from before version 1.0, and with StoreCorrupt if the file is empty or of
+/// storecode::tooOld if it is from an earlier major version, and with StoreCorrupt if the file is empty or of
 /// another kind, or is missing although it has snapshots. The file is not modified in these cases.
 Result<std::unique_ptr<Connection>> openDatabase(const QString &path, const Schema &schema);
 

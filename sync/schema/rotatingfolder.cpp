@@ -25,7 +25,7 @@ QString snapshotFileName(qint64 serial, Instant createdAt, Snapshot::Reason reas
 std::optional<Snapshot> parseSnapshotFileName(const QFileInfo &file)
 {
     static const QRegularExpression pattern(
-        uR"(^(?:(\d{6,9})-)?(\d{4}-\d\d-\d\d)T(\d{6})Z-(daily|upgrade)\.daybook$)"_s);
+        uR"(^(\d{6,9})-(\d{4}-\d\d-\d\d)T(\d{6})Z-(daily|upgrade)\.daybook$)"_s);
     const QRegularExpressionMatch match = pattern.match(file.fileName());
     const QDateTime time(QDate::fromString(match.captured(2), Qt::ISODate),
                          QTime::fromString(match.captured(3), u"HHmmss"), utcZone);

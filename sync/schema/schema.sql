@@ -13,7 +13,6 @@
 --                             (a lease leaves Pending unchanged: see syncStateSql)
 --   sync_error       TEXT
 --   next_attempt_at  INTEGER
---   server_id        TEXT
 --   version          INTEGER  the server version; NULL before the first acknowledgment
 --   server_serial    INTEGER  the serial of the response that delivered the server state
 --   server_deleted   INTEGER  flags: 1 if the server state is a tombstone, 2 if this device created the record
@@ -149,7 +148,7 @@ CREATE TABLE server_checkpoints (
     serial INTEGER NOT NULL,
     covered_serial INTEGER NOT NULL, -- the server verified all checkpoints up to this serial before it responded
     change_number INTEGER NOT NULL,
-    tag INTEGER NOT NULL, -- 0 if the server keeps no history
+    tag INTEGER NOT NULL, -- 0 if the response had no checkpoint
     lost INTEGER NOT NULL, -- 1 if the server has been rolled back to an earlier point
     PRIMARY KEY (account_id, serial)
 ) STRICT, WITHOUT ROWID;

@@ -1,7 +1,6 @@
 #include "sync/server/service.h"
 
 #include "sync/protocol/batchmessages.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/server/api/accountcontroller.h"
 #include "sync/server/api/readinessprobe.h"
 #include "sync/server/api/recordcontroller.h"
@@ -137,11 +136,7 @@ ServerResponse Service::Private::configResponse() const
     config.maximumBodyBytes = maxRequestBodyBytes;
     config.maximumBatch = maximumBatchOperations;
     config.collectionLimit = maximumCollections;
-    if (const Collection *flat = flatCollection(options.schema))
-        for (const Field &field : flat->fields)
-            if (field.type == Field::Text && flatFieldNames(*flat).contains(field.name))
-                config.maximumCodePoints.insert(field.name, field.maximumCodePoints);
-    config.schemaVersions = {flatSchemaVersion, nestedSchemaVersion, sparseSchemaVersion};
+    config.schemaVersions = {recordSchemaVersion};
     config.serverTime = clock.now();
     config.registrationOpen = options.registrationOpen;
     return jsonResponse(200, encodeConfig(config));
@@ -185,6 +180,9 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
     case Endpoint::RevokeApiToken:
         return d->accountController.revokeCredential(CredentialKind::ApiToken, matched.lastSegment, request,
                                                      std::move(respond));
+    case Endpoint::AddEntry:
+        return d->recordController.handleDraft(d->options.decodeEntry, {AccountHeader::Optional}, request,
+                                               std::move(respond));
     case Endpoint::AddReading:
         return d->recordController.handleDraft(d->options.decodeReading,
                                                {AccountHeader::Optional, AccessScope::AddOnly}, request,

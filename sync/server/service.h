@@ -23,9 +23,10 @@ class AccountService;
 struct ServiceOptions
 {
     QString databaseLocation; ///< SQLite file path or `postgresql://` URL
-    /// The collections whose records are validated, and the FlatEndpoint, if any. The service also stores
-    /// collections that are not listed here.
+    /// The collections whose records are validated, and that the change feed has by default. The service also
+    /// stores collections that are not listed here.
     Schema schema;
+    DraftDecoder decodeEntry;              ///< serves `POST /v1/entries`, if set
     DraftDecoder decodeReading;            ///< serves `POST /v1/readings`, if set
     DraftDecoder decodePhoneEntry;         ///< serves `POST /v1/phone/entries`, if set
     DefinitionLister listPhoneDefinitions; ///< serves `GET /v1/phone/definitions`, if set

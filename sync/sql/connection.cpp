@@ -92,6 +92,15 @@ Result<qint64> readPragma(Connection &connection, const QString &name)
     return selectOne(connection, u"PRAGMA "_s + name, readNumber);
 }
 
+Result<void> checkFileFormat(Connection &connection, const QString &path, int maximumVersion)
+{
+    TRY_ASSIGN(const auto applicationId, readPragma(connection, u"application_id"_s));
+    if (applicationId != storeApplicationId)
+        return invalidDatabaseError(path, u"the file is not a Daybook database"_s);
+    TRY_ASSIGN(const int version, connection.userVersion());
+    return checkSchemaVersion(path, version, maximumVersion);
+}
+
 /// Returns true if \p error from opening \p path is caused by a full disk. SQLite does not report why it
 /// cannot create a file.
 bool isCausedByFullDisk(const Error &error, const QString &path)
@@ -121,9 +130,8 @@ Result<void> checkSchemaVersion(const QString &path, qint64 version, int maximum
     if (version < oldestSchemaVersion)
         return Error{
             ErrorKind::StoreUnavailable,
-            errorDetail(
-                QT_TRANSLATE_NOOP("Error",
-                                  "the file %1 is from a version before 1.0; open it with version 1.0 first"))
+            errorDetail(QT_TRANSLATE_NOOP("Error", "the file %1 is from an earlier major version and was not "
+                                                   "changed; convert its data, or open it with that version"))
                 .arg(path),
             storecode::tooOld};
     return {};
@@ -258,11 +266,15 @@ Result<std::unique_ptr<Connection>> Connection::openExisting(const QString &path
         opened = open(path, Access::ReadOnly);
     TRY_ASSIGN(auto connection, std::move(opened));
 
-    TRY_ASSIGN(const auto applicationId, readPragma(*connection, u"application_id"_s));
-    if (applicationId != storeApplicationId)
-        return invalidDatabaseError(path, u"the file is not a Daybook database"_s);
-    TRY_ASSIGN(const int version, connection->userVersion());
-    TRY(checkSchemaVersion(path, version, maximumVersion));
+    if (const auto supported = checkFileFormat(*connection, path, maximumVersion); !supported) {
+        // The last connection moves the WAL into the file when it closes, unless that connection is
+        // read-only.
+        Connection last(path, Access::ReadWrite);
+        last.m_database.setDatabaseName(fileUri(path) + "?mode=ro"_L1);
+        if (QFileInfo(path + "-wal"_L1).size() > 0 && last.m_database.open() && last.userVersion())
+            connection.reset();
+        return supported.error();
+    }
 
     restrictPermissions(path);
     TRY(connection->configure());

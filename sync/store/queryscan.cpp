@@ -72,18 +72,10 @@ Result<QList<FieldValue>> spellingsFor(const QueryData::CheckedCondition &condit
                                        const StoreContext &context, const CollectionTable &table)
 {
     const Field &field = condition.field;
-    const bool hasIndex = query.deletions == Query::NoDeletions &&
-                          std::ranges::any_of(table.collection().indexes, [&](const QStringList &index) {
-                              return index.first() == field.name;
-                          });
     const SqlFragment status = statusCondition(query, context.account.id);
-    const SqlFragment select =
-        hasIndex ? SqlFragment{usedTextsSql(table, field) + u"SELECT text FROM used WHERE text IS NOT NULL"_s,
-                               {toColumn(context.account.id)}}
-                 : SqlFragment{u"SELECT DISTINCT %1 FROM %2 WHERE %3"_s.arg(quotedColumnOf(field),
-                                                                            table.name(), status.sql),
-                               status.values};
-    TRY_ASSIGN(const QStringList texts, selectAll(*context.connection, select.sql, readText, select.values));
+    const QString sql =
+        u"SELECT DISTINCT %1 FROM %2 WHERE %3"_s.arg(quotedColumnOf(field), table.name(), status.sql);
+    TRY_ASSIGN(const QStringList texts, selectAll(*context.connection, sql, readText, status.values));
     const QString folded = foldCase(field.toVariant(condition.values.first()).toString());
     QList<FieldValue> spellings;
     for (const QString &text : texts) {
@@ -125,17 +117,9 @@ Result<SqlFragment> whereClause(const QueryData &query, const StoreContext &cont
         for (const FieldValue &value : values)
             where.values += CollectionTable::columnValue(
                 condition.op == Query::Contains ? Field() : condition.field, value);
-    }
-    for (const auto &[name, from, until] : query.localTimeRanges) {
-        const Field &field = *table.collection().field(name);
-        const QString instant = quotedColumnOf(field);
-        const QString local = u"%1 + %2 * 60000"_s.arg(instant, quotedOffsetColumnOf(field));
-        // A UTC offset is less than a day. The first comparison of each pair limits the index range.
-        constexpr std::chrono::days day(1);
-        if (from)
-            where.add(u" AND %1 > ? AND %2 >= ?"_s.arg(instant, local), Instant(*from - day), *from);
-        if (until)
-            where.add(u" AND %1 < ? AND %2 < ?"_s.arg(instant, local), Instant(*until + day), *until);
+        // This repeats the condition of the partial index.
+        if (table.hasSparseIndex(condition.field.name) && !condition.isMetBy({}))
+            where.sql += u" AND %1 <> ''"_s.arg(quotedColumnOf(condition.field));
     }
     return where;
 }
@@ -145,9 +129,9 @@ QString orderClause(const QueryData &query, const Collection &collection)
     if (!query.isLastOrderInSql(collection))
         return u" ORDER BY local_id"_s;
     const QueryData::Order &order = query.orders.last();
-    return u" ORDER BY %1 %2, record_key %2"_s.arg(quotedColumnOf(*collection.field(order.field)),
-                                                   order.direction == Qt::AscendingOrder ? "ASC"_L1
-                                                                                         : "DESC"_L1);
+    return u" ORDER BY %1 %2, record_key %2"_s.arg(
+        quotedColumnOf(*QueryData::findField(collection, order.fields.first())),
+        order.direction == Qt::AscendingOrder ? "ASC"_L1 : "DESC"_L1);
 }
 
 QStringList headColumns(QueryScan::Head head, const CollectionTable &table)
@@ -176,18 +160,14 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
     const qsizetype firstFieldColumn =
         head == Head::WholeRecord ? table->recordColumnCount() : columns.size();
     QList<Field> selected;
-    for (const QString &name : fields) {
+    std::vector<int> convertedIndexes;
+    for (const QString &name : fields + data.searchedFields(table->collection())) {
+        // Converting a large integer to a FieldValue would take longer than reading its row.
+        const bool isReadByCursor = head != Head::Id && selected.size() < fields.size();
+        if (!isReadByCursor || !table->collection().derivedField(name))
+            convertedIndexes.push_back(int(selected.size()));
         TRY_ASSIGN(selected.emplaceBack(), QueryData::findField(table->collection(), name));
         columns += selectedExpression(selected.last());
-    }
-    std::vector<SearchedColumn> searched;
-    if (!TextSearch(data.search).isEmpty()) {
-        for (const Field &field : table->collection().fields) {
-            if (!data.isSearched(field))
-                continue;
-            columns += selectedExpression(field);
-            searched.push_back({field, data.searchedTexts.value(field.name)});
-        }
     }
 
     QString source = table->name() + " AS record"_L1;
@@ -203,22 +183,24 @@ Result<std::unique_ptr<QueryScan>> QueryScan::open(const StoreContext &context, 
         columns.join(", "_L1), source, where.sql,
         keys || head == Head::Count ? QString() : orderClause(data, table->collection()));
 
-    std::unique_ptr<QueryScan> scan(new QueryScan(context, sql, *table, data));
+    std::unique_ptr<QueryScan> scan(new QueryScan(context, sql, *table, query));
     scan->m_row.bind(where.values);
     scan->m_fields = selected;
     scan->m_values.resize(size_t(selected.size()));
     scan->m_firstFieldColumn = int(firstFieldColumn);
-    scan->m_searchedColumns = std::move(searched);
+    scan->m_requestedCount = size_t(fields.size());
+    scan->m_convertedIndexes = std::move(convertedIndexes);
     return scan;
 }
 
 QueryScan::QueryScan(const StoreContext &context, const QString &sql, const CollectionTable &table,
-                     const QueryData &query)
+                     const Query &query)
     : m_context(context),
       m_table(table),
       m_row(*context.connection, sql),
-      m_search(query.search),
-      m_remaining(query.limit)
+      m_query(query),
+      m_search(QueryData::of(query).search),
+      m_remaining(QueryData::of(query).limit)
 {
 }
 
@@ -230,9 +212,12 @@ Result<bool> QueryScan::next(const Progress &progress)
         TRY_ASSIGN(const bool hasRow, m_row.next());
         if (!hasRow) {
             m_remaining = 0;
-        } else if (m_search.isEmpty() || matchesSearch()) {
+            break;
+        }
+        TRY(readValues());
+        const Query::Values searched = Query::Values(m_values).subspan(m_requestedCount);
+        if (m_search.isEmpty() || m_search.matches(QueryData::of(m_query).searchedText(searched))) {
             --m_remaining;
-            TRY(readValues());
             return true;
         }
     }
@@ -245,66 +230,40 @@ Result<Record> QueryScan::record() const
     return m_context.completeRecord(std::move(record));
 }
 
-bool QueryScan::matchesSearch()
-{
-    m_searchedText.clear();
-    int column = m_firstFieldColumn + int(m_fields.size());
-    for (auto &[field, map, cache] : m_searchedColumns) {
-        QByteArray text = m_row.bytes(column);
-        if (map) {
-            auto known = cache.find(text);
-            if (known == cache.end()) {
-                QString stored = QString::fromUtf8(text);
-                if (field.type == Field::Decimal && !text.isEmpty()) {
-                    const auto number = CollectionTable::readColumn(field, m_row, column);
-                    stored = number ? QueryData::searchedForm(field, *number) : QString();
-                }
-                known = cache.insert(text, map(stored).toUtf8());
-            }
-            text = *known;
-        }
-        ++column;
-        m_searchedText.append(text.constData(), static_cast<size_t>(text.size()));
-        m_searchedText += ' '; // A search word cannot contain a space.
-    }
-    return m_search.matches(QString::fromStdString(m_searchedText));
-}
-
 /// Runs for every row of a statistic, so the common types are read with one call to Qt SQL.
 Result<void> QueryScan::readValues()
 {
-    int column = m_firstFieldColumn;
-    auto value = m_values.begin();
-    for (const Field &field : std::as_const(m_fields)) {
+    for (const int index : m_convertedIndexes) {
+        const Field &field = m_fields.at(index);
+        const int column = m_firstFieldColumn + index;
+        FieldValue &value = m_values[size_t(index)];
         const bool isInThousandths = field.type == Field::Decimal && field.scale == Field::defaultScale;
         if (field.type == Field::DateTime) {
             // NULL is read as 0, which is no valid combination of an instant and an offset.
             if (const qint64 packed = m_row.number(column); packed == 0)
-                *value = std::monostate();
+                value = std::monostate();
             else
-                *value = OffsetDateTime{fromEpochMilliseconds(packed >> 12),
-                                        std::chrono::minutes((packed & 4095) - 2048)};
+                value = OffsetDateTime{fromEpochMilliseconds(packed >> 12),
+                                       std::chrono::minutes((packed & 4095) - 2048)};
         } else if (field.type == Field::Text || field.type == Field::Json) {
             if (QByteArray bytes = m_row.bytes(column); bytes.isEmpty())
-                *value = std::monostate();
+                value = std::monostate();
             else if (field.type == Field::Text)
-                *value = QString::fromUtf8(bytes);
+                value = QString::fromUtf8(bytes);
             else
-                *value = JsonText{std::move(bytes)};
+                value = JsonText{std::move(bytes)};
         } else if (const qint64 number = isInThousandths ? m_row.number(column) : 0; number != 0) {
             const auto decimal = Decimal::fromThousandths(number);
             if (!decimal)
                 return corruptRowError(decimal.error().detail);
-            *value = *decimal;
+            value = *decimal;
         } else if (m_row.isNull(column)) {
-            *value = std::monostate();
+            value = std::monostate();
         } else if (auto read = CollectionTable::readColumn(field, m_row, column)) {
-            *value = std::move(*read);
+            value = std::move(*read);
         } else {
             return corruptRowError(read.error().detail);
         }
-        ++column;
-        ++value;
     }
     return {};
 }
@@ -314,15 +273,6 @@ QString quotedColumnOf(const Field &field)
     if (field.name == Query::syncStateField)
         return syncStateSql;
     return u'"' + CollectionTable::columnsOf(field).constFirst().name + u'"';
-}
-
-/// The recursion emulates a loose index scan, which SQLite lacks.
-QString usedTextsSql(const CollectionTable &table, const Field &field)
-{
-    const QString lowest = u"SELECT min(record.%1) FROM main.%2 AS record WHERE account_id = @account "
-                           "AND deleted = 0"_s.arg(quotedColumnOf(field), table.name());
-    return u"WITH RECURSIVE used (text) AS (%1 UNION ALL SELECT (%1 AND record.%2 > used.text) FROM used "
-           "WHERE used.text IS NOT NULL) "_s.arg(lowest, quotedColumnOf(field));
 }
 
 Result<const CollectionTable *> findTable(const StoreContext &context, const QString &name)

@@ -44,41 +44,31 @@ public:
     const CollectionTable &table() const { return m_table; }
     const Statement &row() const { return m_row; }
     const QList<Field> &fields() const { return m_fields; }
-    const std::vector<FieldValue> &values() const { return m_values; } ///< one for each requested field
+    /// Returns a value for each requested field. Only Head::Id converts the values of derived fields.
+    Query::Values values() const { return Query::Values(m_values).first(m_requestedCount); }
+    qint64 derivedValue(int index) const { return m_row.number(m_firstFieldColumn + index); }
 
 private:
-    struct SearchedColumn
-    {
-        Field field;
-        Query::SearchedText map;                  ///< can be null
-        QHash<QByteArray, QByteArray> cache = {}; ///< the arguments and results of `map`, in UTF-8
-    };
-
     QueryScan(const StoreContext &context, const QString &sql, const CollectionTable &table,
-              const QueryData &query);
+              const Query &query);
 
-    bool matchesSearch();
     Result<void> readValues();
 
     const StoreContext &m_context;
     const CollectionTable &m_table;
     Statement m_row;
+    Query m_query;
     TextSearch m_search;
     int m_remaining;
-    QList<Field> m_fields;
-    std::vector<FieldValue> m_values;
-    int m_firstFieldColumn = 0; ///< the searched columns follow the fields
-    std::vector<SearchedColumn> m_searchedColumns;
-    std::string m_searchedText; ///< keeps its capacity between rows, and appends faster than QByteArray
+    QList<Field> m_fields; ///< the requested fields, followed by the searched fields
+    size_t m_requestedCount = 0;
+    std::vector<FieldValue> m_values;    ///< by field
+    std::vector<int> m_convertedIndexes; ///< the elements of m_values that readValues() sets
+    int m_firstFieldColumn = 0;
 };
 
 /// Returns the quoted name of the first column of \p field, or of the sync state.
 QString quotedColumnOf(const Field &field);
-
-/// Returns an SQL prefix that defines the table `used (text)`, which has each value of \p field in the
-/// account
-/// `@account` and a final NULL. An index must start with \p field.
-QString usedTextsSql(const CollectionTable &table, const Field &field);
 
 /// Returns the table of the collection \p name, or an error that names it.
 Result<const CollectionTable *> findTable(const StoreContext &context, const QString &name);

@@ -24,7 +24,9 @@ Result<Record> RecordCursor::record() const
     return d->record();
 }
 
-const FieldValue &RecordCursor::value(int index) const { return d->values().at(size_t(index)); }
+const FieldValue &RecordCursor::value(int index) const { return d->values()[size_t(index)]; }
+
+qint64 RecordCursor::derivedValue(int index) const { return d->derivedValue(index); }
 
 qint64 RecordCursor::key() const { return d->row().number(0); }
 

@@ -112,7 +112,7 @@ Result<QList<RecordId>> RecordReader::ids(const Query &query, const Progress &pr
     const QList<QueryData::Order> orders = ordersInMemory(query, d->context->schema);
     QStringList sortFields;
     for (const QueryData::Order &order : orders)
-        sortFields += order.field;
+        sortFields += order.fields;
     TRY_ASSIGN(const auto scan, QueryScan::open(*d->context, query, QueryScan::Head::Id, sortFields));
     if (!orders.isEmpty())
         scan->removeLimit();
@@ -125,9 +125,11 @@ Result<QList<RecordId>> RecordReader::ids(const Query &query, const Progress &pr
             return orders.isEmpty() ? found
                                     : sortedIds(found, sortValues, orders, QueryData::of(query).limit);
         found += scan->row().id<RecordId>(0);
-        for (qsizetype index = 0; index < orders.size(); ++index)
-            sortValues.push_back(
-                orders[index].sortValue(scan->fields()[index].type, scan->values()[size_t(index)]));
+        for (qsizetype first = 0; const QueryData::Order &order : orders) {
+            const Query::Values values = scan->values().subspan(size_t(first), size_t(order.fields.size()));
+            sortValues.push_back(order.sortValue(scan->fields()[first].type, values));
+            first += order.fields.size();
+        }
     }
 }
 
@@ -164,7 +166,7 @@ Result<RecordCursor> RecordReader::cursor(const Query &query, const QStringList 
     if (const auto orders = ordersInMemory(query, d->context->schema); !orders.isEmpty())
         return Error{ErrorKind::InvalidArgument,
                      u"a cursor cannot be ordered by the field \"%1\"; call ids() or records() instead"_s.arg(
-                         orders.first().field)};
+                         orders.first().fields.first())};
     return RecordCursor(std::move(scan));
 }
 
@@ -176,26 +178,28 @@ Result<RecordCursor> RecordReader::cursorAt(const QString &collection, const QLi
     return RecordCursor(std::move(scan));
 }
 
-Result<QMap<QString, Instant>> RecordReader::latestTimes(const QString &collection, const QString &group,
-                                                         const QString &time) const
+Result<QList<Record>> RecordReader::lastOfEachGroup(const QString &collection, const QString &group,
+                                                    const QString &order) const
 {
     TRY_ASSIGN(const CollectionTable *table, findTable(*d->context, collection));
     TRY_ASSIGN(const Field groupField, QueryData::findField(table->collection(), group));
-    TRY_ASSIGN(const Field timeField, QueryData::findField(table->collection(), time));
-    if (groupField.type != Field::Text || timeField.type != Field::DateTime ||
-        !table->collection().indexes.contains(QStringList{group, time}))
+    TRY_ASSIGN(const Field orderField, QueryData::findField(table->collection(), order));
+    if (groupField.type != Field::Text || !table->collection().indexes.contains(QStringList{group, order}))
         return Error{ErrorKind::InvalidArgument,
-                     u"the collection \"%1\" has no index on a text \"%2\" and a time \"%3\""_s.arg(
-                         collection, group, time)};
-    using Use = std::pair<QString, Instant>;
-    const QString sql = usedTextsSql(*table, groupField) +
-                        u"SELECT text, (SELECT max(record.%1) FROM main.%2 AS record WHERE account_id = "
-                        u"@account AND deleted = 0 "
-                        "AND record.%3 = used.text) FROM used WHERE text IS NOT NULL"_s.arg(
-                            quotedColumnOf(timeField), table->name(), quotedColumnOf(groupField));
-    const auto read = [](const Statement &row) -> Result<Use> { return Use(row.text(0), row.instant(1)); };
-    TRY_ASSIGN(const auto uses, selectAll(*d->context->connection, sql, read, d->context->account.id));
-    return QMap<QString, Instant>(std::map<QString, Instant>(uses.begin(), uses.end()));
+                     u"the collection \"%1\" has no index on a text \"%2\" and the field \"%3\""_s.arg(
+                         collection, group, order)};
+    const QString rows =
+        u"FROM main.%1 AS record WHERE account_id = @account AND deleted = 0"_s.arg(table->name());
+    // The recursion emulates a loose index scan, which SQLite lacks.
+    const QString sql =
+        u"WITH RECURSIVE used (text) AS (SELECT min(record.%2) %1 UNION ALL "
+        "SELECT (SELECT min(record.%2) %1 AND record.%2 > used.text) FROM used WHERE text IS NOT NULL) "
+        "SELECT (SELECT local_id %1 AND record.%2 = used.text ORDER BY record.%3 DESC, record_key DESC) "
+        "FROM used WHERE text IS NOT NULL"_s.arg(rows, quotedColumnOf(groupField),
+                                                 quotedColumnOf(orderField));
+    const auto read = [](const Statement &row) -> Result<RecordId> { return row.id<RecordId>(0); };
+    TRY_ASSIGN(const auto lastIds, selectAll(*d->context->connection, sql, read, d->context->account.id));
+    return recordsById(collection, lastIds);
 }
 
 Result<QList<RecordId>> RecordReader::idsMatching(const QString &collection, const QString &digits,

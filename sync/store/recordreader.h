@@ -31,6 +31,8 @@ public:
     /// Returns the value of the requested field number \p index. It is valid until next() is called. See
     /// Field::toVariant() for a more convenient but slower form.
     const FieldValue &value(int index) const;
+    /// Returns the requested field number \p index, which is a DerivedField. Such a field has no value().
+    qint64 derivedValue(int index) const;
     /// Returns a number that identifies the current record in this database file until the record is deleted.
     /// Numbers rise in the order of storage. Only for a cursor that was opened with a list of fields.
     qint64 key() const;
@@ -81,12 +83,12 @@ public:
     Result<RecordCursor> cursorAt(const QString &collection, const QList<qint64> &keys,
                                   const QStringList &fields) const;
 
-    /// Returns each value of the text field \p group, including the empty text, with the latest instant in
-    /// the field \p time among its records. The cost is proportional to the number of values.
+    /// Returns one record for each value of the text field \p group: the last in the order of the field \p
+    /// order. The cost is proportional to the number of values.
     ///
     /// Fails with InvalidArgument unless \p collection has an index on exactly these two fields.
-    Result<QMap<QString, Instant>> latestTimes(const QString &collection, const QString &group,
-                                               const QString &time) const;
+    Result<QList<Record>> lastOfEachGroup(const QString &collection, const QString &group,
+                                          const QString &order) const;
     /// Returns up to \p limit ids that start or end with the hexadecimal \p digits, in ascending order.
     /// Includes deleted records that still have revisions. Scans all ids of \p collection.
     Result<QList<RecordId>> idsMatching(const QString &collection, const QString &digits, int limit) const;

@@ -632,6 +632,13 @@ Result<void> RecordStore::Private::discard(Transaction &transaction, WriteEffect
 {
     effects.ids += id;
     effects.clearsHistory = true;
+    TRY_ASSIGN(const auto pending, writer.pendingOperations(id));
+    if (pending.hasRepairConflict()) { // Other devices must receive this decision; see confirmsServerState().
+        TRY_ASSIGN(const auto record, context->records.find(id));
+        if (record && existsOnServer(record->server))
+            return writer.resolveConflict(transaction,
+                                          {id, record->server->version, record->server->fields, {}}, {});
+    }
     return failedOperations.discard(transaction, id);
 }
 

@@ -5,9 +5,6 @@
 #include "sync/mutations/failedoperations.h"
 #include "sync/mutations/operationleases.h"
 #include "sync/mutations/reconciler.h"
-#include "sync/protocol/flatformat.h"
-#include "sync/protocol/messages.h"
-#include "sync/protocol/problem.h"
 #include "sync/queue/queuemetrics.h"
 #include "sync/sql/connection.h"
 #include "sync/sql/statement.h"
@@ -28,16 +25,6 @@ namespace {
 
 /// Limits the length of a transaction, so that it does not delay a save.
 constexpr int backoffsPerTransaction = 200;
-
-/// Returns true if the server has confirmed a create although its record has other content. The server
-/// ignores nested fields when it compares a create that has none.
-bool hidesConflict(const Acknowledgment &acknowledgment)
-{
-    const Operation &operation = acknowledgment.lease.operation;
-    return operation.type == OperationType::Create && operation.mayExistOnServer &&
-           !operation.cancelRequested && operation.payloadVersion == flatSchemaVersion &&
-           hasNestedFields(operation.collection, acknowledgment.server.fields);
-}
 
 } // namespace
 
@@ -158,17 +145,7 @@ Result<ChangedRecords> SyncStore::recordAcknowledged(const QList<Acknowledgment>
     for (const auto &[lease, outcome, server] : acknowledgments)
         changed.append(lease.operation.recordId);
     return d->writeOutcome([&](Transaction &transaction) -> Result<ChangedRecords> {
-        QList<Acknowledgment> accepted = acknowledgments;
-        accepted.removeIf(hidesConflict);
-        TRY(Reconciler(*d->context).acknowledge(transaction, accepted));
-        for (const Acknowledgment &acknowledgment : acknowledgments) {
-            if (!hidesConflict(acknowledgment))
-                continue;
-            AttemptOutcome outcome = acknowledgment.outcome;
-            outcome.result = AttemptResult::Conflict;
-            outcome.errorCode = problemInfo(ProblemCode::ClientEntryIdTaken).name;
-            TRY(d->handleConflict(transaction, acknowledgment.lease, outcome, acknowledgment.server));
-        }
+        TRY(Reconciler(*d->context).acknowledge(transaction, acknowledgments));
         return changed;
     });
 }
@@ -216,7 +193,7 @@ Result<ChangedRecords> SyncStore::Private::finishAttempt(const Lease &lease, con
             return unblockDeletion(transaction, lease.operation.recordId);
         const bool isBlocked = outcome.result == AttemptResult::Unexpected &&
                                operation->lastErrorCode == clientcode::unexpectedReply;
-        if (isBlocked || outcome.errorCode == clientcode::serverTooOld)
+        if (isBlocked)
             TRY(FailedOperations(*context).cancelIfHasSuccessor(transaction, lease.operation.recordId));
         return ChangedRecords{lease.operation.recordId};
     });

@@ -61,7 +61,7 @@ public:
     Result<ChangedRecords> recordAcknowledged(const QList<Acknowledgment> &acknowledgments);
     /// Schedules a retry after \p delay.
     ///
-    /// After a repeated unexpected response or clientcode::serverTooOld, an operation with a successor is
+    /// After a repeated unexpected response, an operation with a successor is
     /// canceled instead, because it could block the successor indefinitely.
     ///
     /// After QUOTA_EXCEEDED, the operation is held regardless of \p delay. See "Over quota" in

@@ -139,15 +139,9 @@ Result<Account> AccountRepository::signIn(Transaction &transaction, const Accoun
 
 Result<std::optional<Account>> AccountRepository::atOtherAddress(const Account &remote) const
 {
-    // The last condition omits the duplicates that changeServer() has retired.
     return selectFirst(m_connection,
-                       QString(selectAccountsSql) +
-                           "WHERE server_account_id = ? AND server_origin <> ? AND NOT EXISTS ("
-                           "SELECT 1 FROM meta JOIN accounts kept ON kept.account_id = value "
-                           "WHERE key = ? || accounts.account_id "
-                           "AND kept.server_account_id = accounts.server_account_id) "
-                           "ORDER BY sign_in_number DESC LIMIT 1"_L1,
-                       readAccount, remote.serverAccountId, remote.serverOrigin, replacedAccountKeyPrefix);
+                       QString(selectAccountsSql) + "WHERE server_account_id = ? AND server_origin <> ?"_L1,
+                       readAccount, remote.serverAccountId, remote.serverOrigin);
 }
 
 Result<bool> AccountRepository::isKnown(const Account &remote) const
@@ -156,14 +150,11 @@ Result<bool> AccountRepository::isKnown(const Account &remote) const
                                           u"SELECT account_id FROM accounts WHERE server_origin = ? "
                                           "AND server_account_id = ?"_s,
                                           readAccountId, remote.serverOrigin, remote.serverAccountId));
-    TRY_ASSIGN(const auto moved, atOtherAddress(remote));
-    TRY_ASSIGN(const auto merged, moved ? transferSources(moved->id) : QList<AccountId>());
-    return id && !merged.contains(*id);
+    return id.has_value();
 }
 
-Result<std::optional<AccountId>> AccountRepository::changeServer(Transaction &transaction,
-                                                                 const Schema &schema, AccountId id,
-                                                                 const QString &serverOrigin)
+Result<void> AccountRepository::changeServer(Transaction &transaction, AccountId id,
+                                             const QString &serverOrigin)
 {
     TRY_ASSIGN(const auto account, byId(id));
     if (account.isLocalOnly() || serverOrigin.isEmpty())
@@ -176,51 +167,9 @@ Result<std::optional<AccountId>> AccountRepository::changeServer(Transaction &tr
             TRY(setReplacement(source, id));
     }
 
-    const auto setAddress = [this](AccountId target, const QString &address) {
-        return execute(m_connection, u"UPDATE accounts SET server_origin = ? WHERE account_id = ?"_s, address,
-                       target);
-    };
-    TRY_ASSIGN(const auto duplicate, selectFirst(m_connection,
-                                                 u"SELECT account_id FROM accounts WHERE server_origin = ? "
-                                                 "AND server_account_id = ? AND account_id <> ?"_s,
-                                                 readAccountId, serverOrigin, account.serverAccountId, id));
-    if (duplicate) {
-        // The accounts swap their addresses. The unique constraint requires an intermediate value.
-        TRY(setAddress(id, u"-"_s));
-        TRY(setAddress(*duplicate, account.serverOrigin));
-        TRY(retireDuplicate(schema, *duplicate, id));
-        TRY(clearPendingRevocation(transaction, *duplicate));
-    }
-    TRY(setAddress(id, serverOrigin));
-    TRY(setBackoffState(transaction, id, {}));
-    return duplicate;
-}
-
-/// Removes the synced records of \p duplicate that \p kept has in the same or a later version. Transferring
-/// them would conflict with the unsynced changes of \p kept. The other records stay for a transfer, because
-/// the server may have lost them.
-Result<void> AccountRepository::retireDuplicate(const Schema &schema, AccountId duplicate, AccountId kept)
-{
-    for (const Collection &collection : schema.collections) {
-        for (const QString &holder : {CollectionTable(collection).name(), u"record_tombstones"_s})
-            TRY(execute(m_connection,
-                        u"DELETE FROM %1 AS d WHERE account_id = ? AND sync_state = ? AND version "
-                        "<= (SELECT version FROM %2 WHERE account_id = ? AND local_id = d.local_id)"_s.arg(
-                            CollectionTable(collection).name(), holder),
-                        duplicate, qint64(SyncState::Synced), kept));
-    }
-    for (const char *table : {"invalid_records", "record_tombstones"}) {
-        TRY(execute(m_connection, u"DELETE FROM %1 WHERE account_id = ?"_s.arg(QLatin1StringView(table)),
-                    duplicate));
-    }
-    TRY(execute(
-        m_connection,
-        QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? AND state " SQL_IS_FINISHED),
-        duplicate));
-    TRY(execute(m_connection, u"UPDATE record_history SET account_id = ? WHERE account_id = ?"_s, kept,
-                duplicate));
-    TRY(execute(m_connection, u"UPDATE accounts SET signed_in = 0 WHERE account_id = ?"_s, duplicate));
-    return setReplacement(duplicate, kept);
+    TRY(execute(m_connection, u"UPDATE accounts SET server_origin = ? WHERE account_id = ?"_s, serverOrigin,
+                id));
+    return setBackoffState(transaction, id, {});
 }
 
 Result<void> AccountRepository::signOut(Transaction &, AccountId id)

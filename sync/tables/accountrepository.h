@@ -42,12 +42,7 @@ public:
     /// Returns true if \p remote has signed in at its address before, and has not been moved since.
     Result<bool> isKnown(const Account &remote) const;
     /// Changes the address of account \p id to \p serverOrigin, and keeps its records, queue and sync state.
-    ///
-    /// Older releases added a second account if the user signed in at the new address. Such a duplicate is
-    /// signed out and reduced to its unsynced records, and becomes one of the transferSources() of \p id.
-    /// \returns the duplicate, if there is one.
-    Result<std::optional<AccountId>> changeServer(Transaction &transaction, const Schema &schema,
-                                                  AccountId id, const QString &serverOrigin);
+    Result<void> changeServer(Transaction &transaction, AccountId id, const QString &serverOrigin);
     /// Signs out the account. Its records and operations are kept, but no operation is sent until it signs in
     /// again.
     Result<void> signOut(Transaction &transaction, AccountId id);
@@ -108,7 +103,6 @@ public:
 private:
     Result<void> signOutWhere(const QString &condition);
     Result<void> setReplacement(AccountId source, AccountId target);
-    Result<void> retireDuplicate(const Schema &schema, AccountId duplicate, AccountId kept);
 
     Connection &m_connection;
 };

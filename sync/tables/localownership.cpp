@@ -76,7 +76,7 @@ Result<QSet<RecordId>> localRecordsOfOtherUsers(Connection &database, Connection
     if (owner && isOtherUser(*owner))
         return QSet<RecordId>(ids.begin(), ids.end());
 
-    // An interrupted transfer or a transfer by version 1.0 has not ended the period. A record that only other
+    // An interrupted transfer has not ended the period. A record that only other
     // users have, or have deleted, is evidence of such a transfer, unless another account had its id before.
     QStringList conditions;
     for (const QString &table : {records, u"record_tombstones"_s, u"record_history"_s})

@@ -1,11 +1,9 @@
 #include "sync/tables/recordtable.h"
 
 #include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/queue/lease.h"
 #include "sync/queue/operationqueue.h"
 #include "sync/queue/statesql.h"
-#include "sync/record/merge.h"
 #include "sync/sql/statement.h"
 #include "sync/sql/transaction.h"
 
@@ -38,21 +36,16 @@ QVariant serverFieldsColumn(const std::optional<ServerState> &server, const Fiel
 
 InsertSql insertSql(const CollectionTable &table)
 {
-    return {table.collection().name, "server_serial, account_id, "_L1 + table.storedColumns(),
-            responseSerialSql + u", ?"_s.repeated(1 + table.recordColumnCount())};
+    const QStringList columns =
+        QStringList{u"server_serial, account_id"_s, table.storedColumns()} + table.derivedColumns();
+    return {table.collection().name, columns.join(", "_L1),
+            responseSerialSql +
+                u", ?"_s.repeated(1 + table.recordColumnCount() + table.derivedColumns().size())};
 }
 
 Result<RecordId> readRecordId(const Statement &row) { return row.id<RecordId>(0); }
 
 } // namespace
-
-bool completesServerState(const Record &record, const ServerState &server)
-{
-    const Collection &collection = record.collection;
-    return collection.flatEndpoint && record.server && record.server->version == server.version &&
-           hasNestedFields(collection, server.fields) &&
-           differingFields(record.server->fields, flatFields(collection, server.fields)).isEmpty();
-}
 
 RecordTable::RecordTable(Connection &connection, const Schema &schema, AccountId account)
     : m_connection(connection),
@@ -78,17 +71,24 @@ const CollectionTable &RecordTable::table(const Collection &collection) const
 
 Result<QList<CollectionTable>> RecordTable::tablesInCopyOrder() const
 {
-    QList<CollectionTable> smallTables;
-    QList<CollectionTable> largeTables;
+    QMap<QString, qint64> counts; // Limited, because a transfer calls this function for each batch.
     for (const CollectionTable &source : m_tables) {
-        TRY_ASSIGN(
-            const auto isLarge,
-            selectFirst(m_connection,
-                        u"SELECT 1 FROM %1 WHERE account_id = ? LIMIT 1 OFFSET 500"_s.arg(source.name()),
-                        readNumber, m_account));
-        (isLarge || source.collection().flatEndpoint ? largeTables : smallTables) += source;
+        TRY_ASSIGN(counts[source.name()],
+                   selectOne(m_connection,
+                             u"SELECT count(*) FROM (SELECT 1 FROM %1 WHERE account_id = ? LIMIT 500)"_s.arg(
+                                 source.name()),
+                             readNumber, m_account));
     }
-    return smallTables + largeTables;
+    QList<CollectionTable> ordered = m_tables;
+    std::stable_sort(ordered.begin(), ordered.end(),
+                     [&counts](const CollectionTable &a, const CollectionTable &b) {
+                         return counts.value(a.name()) < counts.value(b.name());
+                     });
+    // The first collection of a schema has the main data, which refers to the others even while it is small.
+    std::stable_partition(ordered.begin(), ordered.end(), [this](const CollectionTable &source) {
+        return source.name() != m_tables.first().name();
+    });
+    return ordered;
 }
 
 Result<std::optional<Record>> RecordTable::find(const RecordId &id) const
@@ -194,19 +194,17 @@ Result<void> RecordTable::insert(Transaction &transaction, const Record &record,
     const std::optional<ServerState> &server = record.server;
     const int flags = (server && server->deleted ? CollectionTable::tombstoneFlag : 0) |
                       (isCreatedHere ? CollectionTable::createdHereFlag : 0);
-    const QVariantList values =
-        QVariantList{toColumn(m_account),
-                     toColumn(m_account),
-                     toColumn(record.id),
-                     record.deleted,
-                     toColumn(record.sync.state),
-                     toColumn(record.sync.errorCode),
-                     toColumn(record.sync.nextAttemptAt),
-                     server && !server->serverId.isEmpty() ? server->serverId : QVariant(),
-                     server ? server->version : QVariant(),
-                     flags,
-                     serverFieldsColumn(server, record.fields)} +
-        target.fieldValues(record.fields);
+    const QVariantList values = QVariantList{toColumn(m_account),
+                                             toColumn(m_account),
+                                             toColumn(record.id),
+                                             record.deleted,
+                                             toColumn(record.sync.state),
+                                             toColumn(record.sync.errorCode),
+                                             toColumn(record.sync.nextAttemptAt),
+                                             server ? server->version : QVariant(),
+                                             flags,
+                                             serverFieldsColumn(server, record.fields)} +
+                                target.fieldValues(record.fields);
     return transaction.insert(m_insertSql[record.collection.name], values);
 }
 
@@ -259,13 +257,14 @@ Result<void> RecordTable::updateLocalState(Transaction &, const Record &stored, 
         values << toColumn(status.state) << toColumn(status.errorCode) << toColumn(status.nextAttemptAt);
     }
     if (fields != stored.fields) {
+        const QStringList columns = target.writtenColumns();
         const QVariantList before = target.fieldValues(stored.fields);
         const QVariantList after = target.fieldValues(fields);
         for (qsizetype i = 0; i < after.size(); ++i) {
             // QVariant compares doubles with a tolerance.
             if (after[i] == before[i] && after[i].typeId() != QMetaType::Double)
                 continue;
-            sql += ", "_L1 + target.fieldColumns()[i] + " = ?"_L1;
+            sql += ", "_L1 + columns[i] + " = ?"_L1;
             values += after[i];
         }
     }
@@ -285,14 +284,13 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
 {
     TRY_ASSIGN(const bool isStored,
                updateOne(m_connection,
-                         u"UPDATE %1 SET server_id = ifnull(nullif(?, ''), server_id), version = ?, "
+                         u"UPDATE %1 SET version = ?, "
                          "server_fields = ?, server_deleted = (server_deleted & 2) | ?, server_serial = %2 "
                          "WHERE account_id = ? AND local_id = ? "
-                         "AND (ifnull(version, -1) < ? OR server_serial < %3 OR ?)"_s.arg(
+                         "AND (ifnull(version, -1) < ? OR server_serial < %3)"_s.arg(
                              table(record.collection).name(), responseSerialSql, repairSerialSql),
-                         server.serverId, server.version, serverFieldsColumn(server, record.fields),
-                         server.deleted, m_account, m_account, record.id, server.version, m_account,
-                         completesServerState(record, server)));
+                         server.version, serverFieldsColumn(server, record.fields), server.deleted, m_account,
+                         m_account, record.id, server.version, m_account));
     // An operation that restores the record is recognized by this version, even after later changes.
     if (isStored && server.deleted)
         TRY(updateTombstone(transaction, record.id, server.version));
@@ -315,7 +313,7 @@ Result<QSet<RecordId>> RecordTable::markSynced(Transaction &transaction,
     QSet<RecordId> syncedIds;
     for (const CollectionTable &target : std::as_const(m_tables)) {
         const QString updateSql =
-            u"UPDATE %1 AS record SET server_id = ifnull(nullif(?, ''), server_id), version = ?, "
+            u"UPDATE %1 AS record SET version = ?, "
             "server_serial = ?, server_fields = NULL, server_deleted = (server_deleted & 2) | ?, "
             "sync_state = 0, sync_error = '', next_attempt_at = NULL WHERE deleted = 0 AND %2"_s.arg(
                 target.name(), qualifies);
@@ -332,8 +330,7 @@ Result<QSet<RecordId>> RecordTable::markSynced(Transaction &transaction,
             };
             const int flags = acknowledgment.isCreation() ? CollectionTable::createdHereFlag : 0;
             TRY_ASSIGN(const bool isSynced,
-                       server.deleted ? run(deleteSql)
-                                      : run(updateSql, server.serverId, server.version, serial, flags));
+                       server.deleted ? run(deleteSql) : run(updateSql, server.version, serial, flags));
             if (!isSynced)
                 continue;
             syncedIds.insert(operation.recordId);
@@ -346,8 +343,7 @@ Result<QSet<RecordId>> RecordTable::markSynced(Transaction &transaction,
 
 Result<void> RecordTable::clearServerState(Transaction &, const RecordId &id)
 {
-    return update(
-        id, u"server_id = NULL, version = NULL, server_fields = NULL, server_deleted = server_deleted & 2"_s);
+    return update(id, u"version = NULL, server_fields = NULL, server_deleted = server_deleted & 2"_s);
 }
 
 Result<void> RecordTable::setStatus(Transaction &, const RecordId &id, const SyncStatus &status)
@@ -412,7 +408,7 @@ Result<std::optional<Record>> RecordTable::insertFromTombstone(Transaction &tran
                          readNumber, m_account));
     if (!stored || stored->version <= 0 || stored->serial < firstValidSerial)
         return std::optional<Record>();
-    const Record record{collection, id, fields, true, ServerState{{}, stored->version, fields, true}};
+    const Record record{collection, id, fields, true, ServerState{stored->version, fields, true}};
     TRY(insert(transaction, record));
     TRY(update(id, u"server_serial = ?"_s, {stored->serial}));
     return std::optional(record);

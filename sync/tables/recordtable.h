@@ -26,7 +26,7 @@ struct Tombstone
     qint64 version = 0; ///< the version of the deletion; 0 if the server never acknowledged the record
     qint64 serial = 0;  ///< the response that reported the deletion; see HistoryPosition
 
-    ServerState toServerState() const { return {{}, version, {}, true}; }
+    ServerState toServerState() const { return {version, {}, true}; }
 };
 
 /// Reads and writes the records of one account in the tables of all collections. Use it only in the thread of
@@ -37,7 +37,7 @@ public:
     RecordTable(Connection &connection, const Schema &schema, AccountId account);
 
     const QList<CollectionTable> &tables() const { return m_tables; }
-    /// Returns tables() with those last that have a FlatEndpoint or more than 500 records. If the user or a
+    /// Returns tables() with the small tables first. If the user or a
     /// quota stops a transfer or restore, it has then copied the definitions that the other records refer to.
     Result<QList<CollectionTable>> tablesInCopyOrder() const;
     /// Returns the table of \p collection, which must belong to the schema.
@@ -66,8 +66,7 @@ public:
     /// Also sets the \p status. \p stored must be the current content of the row.
     Result<void> updateLocalState(Transaction &, const Record &stored, const Fields &fields, bool deleted,
                                   const SyncStatus &status);
-    /// Stores \p server if it is newer than the known server state or completes it (see
-    /// completesServerState()). \returns true if it was stored.
+    /// Stores \p server if it is newer than the known server state. \returns true if it was stored.
     Result<bool> updateServerState(Transaction &, const RecordId &id, const ServerState &server);
     /// \p record must be the current content of the row.
     Result<bool> updateServerState(Transaction &, const Record &record, const ServerState &server);
@@ -110,9 +109,5 @@ private:
     QString m_locationSql;
     QHash<QString, InsertSql> m_insertSql; ///< by collection name
 };
-
-/// Returns true if \p server is the known server state of \p record plus nested fields. The known state lacks
-/// them if it was stored by a client from before nested fields, or derived from a receipt.
-bool completesServerState(const Record &record, const ServerState &server);
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #include "app/controllers/account/accountcontroller.h"
 #include "app/profile/accountregistry.h"
 #include "tests/app/applicationfixture.h"
+#include "tests/support/testtrackers.h"
 #include "ui/account/removedatadialog.h"
 
 #include <QTcpServer>
@@ -110,7 +111,7 @@ private Q_SLOTS:
     void doesNotCountTrackersAsEntries()
     {
         const auto addTracker = [this] {
-            Tracker tracker = Tracker::forKey(u"Weight"_s);
+            Tracker tracker = testtrackers::simple("Weight");
             tracker.name = u"Body weight"_s;
             unwrap(m_fixture->application->session()->store().saveTracker(tracker));
         };
@@ -166,7 +167,7 @@ private Q_SLOTS:
     void reportsDiscardedCardInputAlthoughAddRowIsKept()
     {
         driver().signOut();
-        Tracker tracker = Tracker::forKey(u"Weight"_s);
+        Tracker tracker = testtrackers::simple("Weight");
         tracker.name = u"Body weight"_s;
         unwrap(m_fixture->application->session()->store().saveTracker(tracker));
         driver().showAllEntries();

@@ -13,6 +13,7 @@
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/storefixture.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/entries/entrytableview.h"
@@ -133,7 +134,7 @@ void TestApplication::cleanup()
 {
     m_application.reset();
     const auto store =
-        openDatabase(m_folder->filePath(QStringLiteral("data/daybook.sqlite")), daybookSchema());
+        openDatabase(m_folder->filePath(QStringLiteral("data/daybook3.sqlite")), daybookSchema());
     QVERIFY(store && checkIntegrity(**store, daybookSchema()).value().isClean());
 }
 
@@ -153,6 +154,12 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     const QString account = accountText(current());
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     driver().addEntry(QStringLiteral("1"), QStringLiteral("private-tracker"));
+    QFETCH(const QString, page);
+    if (!page.isEmpty() && !page.isLower()) {
+        const Tracker namesake = newTracker(testtrackers::simple(qPrintable(page)));
+        unwrap(static_cast<RecordStore &>(store()).apply(MutationKind::Add, namesake.toChanges()));
+        WAIT_VERIFY(window().state().trackers().named(page).size() == 2);
+    }
     WAIT_VERIFY(store().settings()->automaticWeekStart && store().queueSummary()->unfinished() == 0);
     m_server->suspend();
     driver().addEntry(QStringLiteral("0"), QStringLiteral("private-tracker"),
@@ -162,9 +169,8 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("4711"));
     QVERIFY(allVisibleText().contains(account));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
-    QFETCH(const QString, page);
     if (!page.isEmpty())
-        window().showTracker(page.isLower() ? driver().trackerKey(page) : page);
+        window().showTracker(driver().trackerId(page));
     WAIT_VERIFY(allVisibleText().contains(QStringLiteral("private-second")));
 
     driver().signOut();
@@ -290,19 +296,19 @@ void TestApplication::laterMoveSupersedesEarlierMove()
 void TestApplication::stoppedMoveResumesBeforeSignOut()
 {
     constexpr int count = 700; // The tracker moves first.
-    const QString key = QStringLiteral("Weight");
     const auto local = unwrap(EntryStore::open(store().handle()));
-    Tracker tracker = Tracker::forKey(key);
+    Tracker tracker = testtrackers::simple("Weight");
     tracker.fields[0].unit = QStringLiteral("kg");
     unwrap(local->saveTracker(tracker));
-    unwrap(local->addEntries(QList<EntryFields>(count, {Decimal(), {systemClock().now()}, key, {}})));
+    unwrap(
+        local->addEntries(QList<CheckedEntry>(count, testtrackers::checked(fieldsWith(0, {}, tracker.id)))));
     signIn(QStringLiteral("ana"));
     driver().clickMessageBoxButton(QMessageBox::RejectRole);
     unwrap(moveLocalEntries(paths(), current().id, {local->account().id},
                             {.shouldCancel = [this] { return !notes().isEmpty(); }}));
     for (const EntryStore *account : {local.get(), &store()})
         QVERIFY(!unwrap(account->entryIds()).isEmpty());
-    QCOMPARE(unwrap(store().trackers()).forKey(key).fields.first().unit, QStringLiteral("kg"));
+    QCOMPARE(unwrap(store().trackers()).forId(tracker.id).fields.first().unit, QStringLiteral("kg"));
 
     driver().trigger("signOutAction");
     QVERIFY(!window().findChild<SignOutDialog *>());
@@ -417,7 +423,7 @@ void TestApplication::signOutDialogStartsSync()
     signIn(QStringLiteral("ana"));
     WAIT_VERIFY(m_application->database().status().isPullComplete);
     // The sync service is not notified of a change through another connection.
-    QVERIFY(EntryStore::open(store().handle()).value()->addEntry({Decimal(), {}, {}, {}}));
+    QVERIFY(EntryStore::open(store().handle()).value()->addEntry(testtrackers::checked(fieldsWith(0))));
     QCOMPARE(store().queueSummary().value().unfinished(), 1);
     driver().trigger("signOutAction");
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
@@ -563,7 +569,7 @@ void TestApplication::trackerPageUpdatesAndSurvivesRestart()
     };
     driver().addEntry(QStringLiteral("7.5"), key);
     WAIT_VERIFY(allVisibleText().count(key) >= 2); // In the table and the sidebar.
-    window().showTracker(driver().trackerKey(key));
+    window().showTracker(driver().trackerId(key));
     WAIT_COMPARE(average(), QStringLiteral("7.5"));
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("9.5"));
     WindowDriver::click(window(), "quickEntrySaveButton");
@@ -575,7 +581,7 @@ void TestApplication::trackerPageUpdatesAndSurvivesRestart()
     QVERIFY(settings.open(QIODevice::ReadOnly) && !settings.readAll().contains("Secret"));
     m_application = std::make_unique<Application>(paths());
     QVERIFY(m_application->start());
-    QCOMPARE(window().currentPage(), Destination::forTracker(driver().trackerKey(key)));
+    QCOMPARE(window().currentPage(), Destination::forTracker(driver().trackerId(key)));
     WAIT_COMPARE(average(), QStringLiteral("8.5"));
 }
 

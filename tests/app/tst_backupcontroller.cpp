@@ -1,4 +1,5 @@
 #include "app/profile/automaticbackup.h"
+#include "app/profile/conversion.h"
 #include "sync/maintenance/snapshots.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
@@ -8,10 +9,12 @@
 #include "tests/support/testing.h"
 #include "ui/backup/restoredialog.h"
 
+#include <QCheckBox>
 #include <QFileDialog>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTemporaryDir>
+#include <QTreeView>
 
 namespace daybook::tst_backupcontroller {
 
@@ -61,6 +64,81 @@ private Q_SLOTS:
         }
         QVERIFY(overwriteFile(windowBackup, {}));
         QCOMPARE(cli.runCli({u"restore"_s, windowBackup}).exitCode, 2);
+    }
+
+    void restoresOnlySelectedDifferences()
+    {
+        const QTemporaryDir folder;
+        const Installation cli(folder.path());
+        const QString backup = folder.filePath(u"backup.daybook"_s);
+        QStringList ids;
+        for (int i = 0; i < 4; ++i)
+            ids += cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"old"_s, u"--json"_s})
+                       .json()
+                       .value(u"clientEntryId")
+                       .toString();
+        QCOMPARE(cli.runCli({u"backup"_s, backup}).exitCode, 0);
+        QCOMPARE(cli.runCli({u"delete"_s, ids.takeLast()}).exitCode, 0);
+        for (const QString &id : std::as_const(ids))
+            QCOMPARE(cli.runCli({u"edit"_s, id, u"--note"_s, u"new"_s}).exitCode, 0);
+        const QByteArray listed = cli.runCli({u"restore"_s, backup, u"--select"_s, ids[0]}).output;
+        QVERIFY(!listed.contains(ids[0].toLatin1()) && listed.contains(ids[1].toLatin1()));
+
+        Application application((ProfilePaths(cli.dataFolder())));
+        QVERIFY(application.start());
+        QCOMPARE(storedNotes(application).count(u"old"_s), 1);
+        const WindowDriver driver(application);
+        driver.trigger("restoreAction");
+        auto *dialog = driver.dialog<RestoreDialog>();
+        dialog->selectFile(backup);
+        QAbstractItemModel *model = dialog->findChild<QTreeView *>()->model();
+        WAIT_COMPARE(model->rowCount(), 3);
+        auto *restoreButton = dialog->findChild<QPushButton *>(u"restoreButton"_s);
+        QVERIFY(!restoreButton->isEnabled());
+
+        model->setData(model->index(0, 0), Qt::Checked, Qt::CheckStateRole);
+        restoreButton->click();
+        WAIT_COMPARE(model->rowCount(), 2);
+        QCOMPARE(storedNotes(application).count(u"old"_s), 2);
+        dialog->findChild<QCheckBox *>(u"selectAllCheckBox"_s)->click();
+        restoreButton->click();
+        WAIT_COMPARE(model->rowCount(), 0);
+        QCOMPARE(storedNotes(application), QStringList(4, u"old"_s));
+    }
+
+    void offersToConvertAndThenToEraseOldFiles()
+    {
+        const QTemporaryDir folder;
+        const ProfilePaths paths(folder.path());
+        QVERIFY(QFile::copy(QFINDTESTDATA("../compatibility/data/laptop/daybook.sqlite"),
+                            folder.filePath(u"daybook.sqlite"_s)));
+        Application application(paths);
+        QVERIFY(application.start());
+        const WindowDriver driver(application);
+        for (const QString &warning : {u"will belong to no account"_s, u"not converted"_s}) {
+            WAIT_VERIFY(showsButton(application, "acceptConversionButton"));
+            QCOMPARE(version2Files(paths).size(), 1);
+            WindowDriver::click(application.window(), "acceptConversionButton");
+            WAIT_VERIFY(driver.dialog<QMessageBox>());
+            QVERIFY(driver.dialog<QMessageBox>()->text().contains(warning));
+            driver.clickMessageBoxButton(QMessageBox::AcceptRole);
+        }
+        WAIT_VERIFY(version2Files(paths).isEmpty());
+        const QStringList notes = storedNotes(application);
+        QVERIFY(notes.contains(u"local") && notes.contains(u"added") && !notes.contains(u"bob-synced"));
+    }
+
+    void restoreConvertsBackupOfVersion2()
+    {
+        const QTemporaryDir folder;
+        Application application((ProfilePaths(folder.path())));
+        QVERIFY(application.start());
+        const WindowDriver driver(application);
+        driver.trigger("restoreAction");
+        driver.dialog<RestoreDialog>()->selectFile(QFINDTESTDATA("../compatibility/data/backup.daybook"));
+        WAIT_VERIFY(driver.dialog<QMessageBox>());
+        driver.clickMessageBoxButton(QMessageBox::AcceptRole);
+        WAIT_VERIFY(storedNotes(application).contains(u"added"));
     }
 
     void writesSnapshotAtStart()

@@ -2,9 +2,9 @@
 
 #include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
-#include "models/entry/fieldtext.h"
+#include "models/entry/importedid.h"
 #include "models/exchange/exporter.h"
-#include "models/io/jsonarraysplitter.h"
+#include "models/io/spreadsheetformatter.h"
 #include "models/store/daybookschema.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
@@ -20,6 +20,7 @@
 #include "tests/support/installation.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/support/timezone.h"
 
 #include <QDir>
@@ -29,15 +30,21 @@
 namespace daybook::tst_importer {
 
 using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 namespace {
 
-Decimal whole(int number) { return *Decimal::fromThousandths(number * 1000); }
-
-/// Saves a tracker with the key \p key and the fields `first`, `low` and `high`.
-void saveTracker(EntryStore &store, const QString &key, const QString &name)
+/// Returns the start of a JSON object for an entry of defaultTracker().
+QByteArray jsonEntryStart()
 {
-    Tracker tracker = Tracker::forKey(key);
+    return "{\"trackerId\":\"" + defaultTracker().id.toString().toLatin1() +
+           "\",\"date\":\"2026-04-03\",\"values\":{\"value\":{\"number\":1}},";
+}
+
+/// Saves a tracker with the idOf() \p key and the fields `first`, `low` and `high`.
+void saveTracker(EntryStore &store, const char *key, const QString &name)
+{
+    Tracker tracker = simple(key);
     tracker.name = name;
     tracker.fields = {{u"first"_s, u"First"_s}, {u"low"_s, u"Low"_s}, {u"high"_s, u"High"_s}};
     unwrap(store.saveTracker(tracker));
@@ -46,8 +53,7 @@ void saveTracker(EntryStore &store, const QString &key, const QString &name)
 /// Removes the ids and the definitions from a CSV export.
 QByteArray withoutIds(const QByteArray &csv)
 {
-    static const QRegularExpression id(
-        uR"((,definition|,"\{.*\}")?,(clientEntryId|[-0-9a-f]{36})(?=\r\n))"_s);
+    static const QRegularExpression id(uR"(,(trackerId|[-0-9a-f]{36}),.*(?=\r\n))"_s);
     return QString::fromUtf8(csv).remove(id).toUtf8();
 }
 
@@ -76,8 +82,14 @@ private Q_SLOTS:
     void exportsScopeWithValuesAndNames();
     void jsonRestoresTrackers();
     void resolvesTrackerNames();
-    void keepsValuesThatFileCannotExpress_data();
-    void keepsValuesThatFileCannotExpress();
+    void roundTripKeepsEverything_data();
+    void roundTripKeepsEverything();
+    void refusesOutdatedExport_data();
+    void refusesOutdatedExport();
+    void keepsIdsOfRows_data();
+    void keepsIdsOfRows();
+    void copiedEntriesCanBePasted();
+    void undoRevertsPairing();
     void restoresChangesExportedAtSignOut_data();
     void restoresChangesExportedAtSignOut();
     void signOutExportLosesNoChanges_data() { restoresChangesExportedAtSignOut_data(); }
@@ -140,10 +152,10 @@ private:
         const TrackerList trackers = unwrap(openStore(name)->trackers());
         QStringList lines;
         for (const EntryFields &entry : storedFields(paths(name))) {
-            const Tracker tracker = trackers.forKey(entry.trackerKey);
-            QStringList parts = {entry.recordedAt.toRfc3339(), entry.label, entry.note};
+            const Tracker tracker = trackers.forId(entry.trackerId);
+            QStringList parts = {entry.recordedAt.toString(), entry.label, entry.note};
             for (const TrackerField &field : tracker.fields) {
-                if (const auto value = tracker.valueOf(entry, field.key))
+                if (const auto value = entry.value(field.key))
                     parts += field.title() + u'=' + formatValue(field, *value, QLocale::c());
             }
             parts.sort();
@@ -198,10 +210,9 @@ void TestImporter::r30_usesOneDateAndDecimalFormatPerFile()
     QCOMPARE(report.preview, preview.preview);
     QStringList storedRows;
     for (const EntryFields &fields : storedFields(paths()))
-        storedRows += fields.recordedAt.toRfc3339() + QLatin1Char(' ') + fields.value->toString();
-    QCOMPARE(storedRows, QStringList({QStringLiteral("2022-06-29T23:59:59.998+02:00 7"),
-                                      QStringLiteral("2026-04-03T23:59:59.998+02:00 45.85"),
-                                      QStringLiteral("2026-04-13T23:59:59.998+02:00 1234.56")}));
+        storedRows += fields.recordedAt.toString() + QLatin1Char(' ') + fields.values.first().toString();
+    QCOMPARE(storedRows, QStringList({QStringLiteral("2022-06-29 7"), QStringLiteral("2026-04-03 45.85"),
+                                      QStringLiteral("2026-04-13 1234.56")}));
     const ImportReport secondReport = runImport(paths(), file);
     QCOMPARE(secondReport.added, 0);
     QCOMPARE(secondReport.duplicates, 3);
@@ -263,12 +274,13 @@ void TestImporter::exportRoundTrips()
         const auto store =
             *EntryStore::open({from.databasePath(), daybookSchema(), accountOf(from), &m_clock, &m_random});
         for (EntryFields fields : entries) {
-            fields.label = (*arbitraryFields()).trackerKey;
-            for (const QString &key : {u"이완기"_s, u"reading:replaced"_s}) {
+            fields.label = fitTrackerName((*arbitraryFields()).note);
+            for (EntryValues *values : {&fields.values, &fields.replacedReadings}) {
                 if (*gen::arbitrary<bool>())
-                    fields.values[key] = *(*arbitraryFields()).value;
+                    values->insert(u"이완기"_s,
+                                   quantity("-1.234", *gen::element<const char *>("", "lb", "=a, b")));
             }
-            RC_ASSERT(store->addEntry(fields).has_value());
+            RC_ASSERT(store->addEntry(checked(fields)).has_value());
         }
         for (const char *suffix : {".csv", ".json"}) {
             const QString file = from.path() + QLatin1String(suffix);
@@ -314,7 +326,7 @@ void TestImporter::importsLabel_data()
         QTest::newRow(name) << text << QStringList{QString::fromUtf8(note), QString::fromUtf8(label)};
     };
     const QByteArray longText(65, 'x');
-    const QByteArray json = R"([{"value":1,"recordedAt":"2026-04-03T10:00:00Z",)";
+    const QByteArray json = '[' + jsonEntryStart();
     row("named column", "Date,Amount,Label\n2026-04-03,1, a \n", "", "a");
     row("numeric label", "Date,Weight,Label\n2026-04-03,1,2\n", "", "2");
     row("unnamed column", "2026-04-03,1,a,b,c\n", "b · c", "");
@@ -335,43 +347,47 @@ void TestImporter::importsLabel()
 
 void TestImporter::exportsLabelOnlyIfUsed()
 {
-    const QByteArray plain = "recordedAt,value,category,note\r\n2026-04-03T10:00:00Z,1,a,b\r\n";
-    QCOMPARE(runImport(paths(), write(plain)).added, 1);
+    EntryFields entry = entryOf(defaultTracker(), QDate(2026, 4, 3), {"1"});
+    unwrap(openStore()->addEntry(checked(entry)));
     unwrap(exportAll(paths(), path("plain.csv")));
     unwrap(exportAll(paths(), path("plain.json")));
-    QCOMPARE(withoutIds(read("plain.csv")), plain);
+    QCOMPARE(
+        withoutIds(read("plain.csv")),
+        QByteArray("date,time,tracker,values.value,values.value.unit,note\r\n2026-04-03,,General,1,,\r\n"));
     QVERIFY(read("plain.json")
-                .endsWith(R"("category":"a","note":"b"})"
+                .endsWith(R"("tracker":"General","date":"2026-04-03","values":{"value":{"number":1}}})"
                           "\n]}\n"));
 
-    const QByteArray labeled = "recordedAt,value,category,note,label\r\n2026-04-03T10:00:00Z,1,a,b,'=c\r\n";
-    QCOMPARE(runImport(paths("other"), write(labeled)).added, 1);
-    QCOMPARE(storedFields(paths("other")).first().label, QStringLiteral("=c"));
+    entry.label = u"=c"_s;
+    unwrap(openStore("other")->addEntry(checked(entry)));
     unwrap(exportAll(paths("other"), path("labeled.csv")));
-    QCOMPARE(withoutIds(read("labeled.csv")), labeled);
+    QVERIFY(withoutIds(read("labeled.csv")).endsWith("note,label\r\n2026-04-03,,General,1,,,'=c\r\n"));
     // A file without the column matches entries with any label.
-    QCOMPARE(runImport(paths("other"), write(plain)).duplicates, 1);
+    QCOMPARE(runImport(paths("other"), path("plain.csv")).duplicates, 1);
 }
 
 void TestImporter::recognizesIdAfterSpreadsheetRoundTrip()
 {
     const QByteArray id = "019b7c3e-5a10-7c55-8d3a-0123456789ab";
-    const QByteArray exported = "recordedAt,value,clientEntryId\r\n2026-04-03T10:00:30.5Z,1.5," + id + "\r\n";
-    QCOMPARE(runImport(paths(), write(exported)).added, 1);
+    QCOMPARE(runImport(paths(), write("date,time,values.value,values.value.unit,trackerId,"
+                                      "clientEntryId\r\n2026-04-03,10:00:30.5Z,1.5,,," +
+                                      id + "\r\n"))
+                 .added,
+             1);
     QCOMPARE(storedFields(paths()).first().note, QString());
-    // The spreadsheet has reordered the columns and shortened the time, and the user has added a row.
-    const ImportReport report = runImport(paths(), write("clientEntryId;value;recordedAt\n" + id.toUpper() +
-                                                         ";1,5;2026-04-03 10:00\n;2,5;2026-04-04 10:00\n"));
+    // The spreadsheet has reordered the columns and shortened the time, and the user has added two rows.
+    const ImportReport report = runImport(
+        paths(), write("clientEntryId;trackerId;values.value;values.value.unit;date;time\n" + id.toUpper() +
+                       ";;1,5;;03.04.2026;10:00\n;;2,5;;04.04.2026;10:00\n;;3;kg;05.04.2026;\n"));
     QCOMPARE(report.duplicates, 1);
     QCOMPARE(report.added, 1);
+    QCOMPARE(report.invalid, 1);
 }
 
 void TestImporter::jsonPreservesUnknownFields()
 {
-    const QByteArray nested = R"("fields":{"label":"a","newerA":{"at":[1.5,null]},"newerB":4})";
-    QCOMPARE(runImport(paths(), write(R"([{"value":1,"recordedAt":"2026-04-03T10:00:00Z",)" + nested + "}]"))
-                 .added,
-             1);
+    const QByteArray nested = R"("fields":{"newerA":{"at":[1.5,null]},"newerB":4})";
+    QCOMPARE(runImport(paths(), write('[' + jsonEntryStart() + nested + "}]")).added, 1);
     unwrap(exportAll(paths(), path("all.json")));
     QVERIFY2(read("all.json").contains(nested), read("all.json"));
 }
@@ -379,23 +395,24 @@ void TestImporter::jsonPreservesUnknownFields()
 void TestImporter::exportsScopeWithValuesAndNames()
 {
     const auto store = openStore();
-    saveTracker(*store, u"a"_s, u"Renamed"_s);
-    // A spreadsheet has changed the decimal separator, which only a further value reveals.
-    QCOMPARE(runImport(paths(), write("recordedAt;value;category;values.high;values.low\n"
-                                      "2026-04-03T10:00:00Z;1;a;3;2,5\n2026-04-04T10:00:00Z;4;b;;\n"))
-                 .added,
-             2);
+    saveTracker(*store, "a", u"Renamed"_s);
+    unwrap(store->addEntry(checked({idOf("a"),
+                                    unwrap(EntryTime::fromString(u"2026-04-03T10:00:00Z"_s)),
+                                    {{u"low"_s, quantity("2.5", "lb")}, {u"high"_s, quantity("3")}}})));
+    unwrap(store->addEntry(checked(entryOf(defaultTracker(), QDate(2026, 4, 4), {"4"}))));
     const auto exported = [this](const ExportScope &scope, bool isJson = false) {
         QByteArray text;
         unwrap(streamEntries(paths().database(accountOf(paths())), scope, isJson,
                              [&text](const QByteArray &chunk) { text += chunk; }));
         return withoutIds(text);
     };
-    QCOMPARE(exported({EntryFilter{.trackerKey = u"A"_s}}),
-             QByteArray("recordedAt,value,category,note,tracker,values.low,values.high\r\n"
-                        "2026-04-03T10:00:00Z,1,a,,Renamed,2.5,3\r\n"));
+    QCOMPARE(exported({EntryFilter{.trackerId = idOf("a")}}),
+             QByteArray("date,time,tracker,values.low,values.low.unit,values.high,values.high.unit,note\r\n"
+                        "2026-04-03,10:00:00Z,Renamed,2.5,lb,3,,\r\n"));
     const ExportScope newest{.ids = unwrap(store->entryIds({}, {}, 1))};
-    QCOMPARE(exported(newest), QByteArray("recordedAt,value,category,note\r\n2026-04-04T10:00:00Z,4,b,\r\n"));
+    QCOMPARE(
+        exported(newest),
+        QByteArray("date,time,tracker,values.value,values.value.unit,note\r\n2026-04-04,,General,4,,\r\n"));
     QVERIFY(!exported(newest, true).contains("Renamed"));
 }
 
@@ -403,56 +420,208 @@ void TestImporter::jsonRestoresTrackers()
 {
     const auto source = openStore();
     const auto target = openStore("other");
-    for (const QString &key : {u"a"_s, u"b"_s, u"c"_s})
-        saveTracker(*source, key, key + key);
-    saveTracker(*target, u"b"_s, u"cc"_s);
+    for (const char *key : {"a", "b", "c"})
+        saveTracker(*source, key, QString::fromLatin1(key).repeated(2));
+    saveTracker(*target, "b", u"cc"_s);
     unwrap(exportAll(paths(), path("all.json")));
-    // Daybook 0.1 reads every object in an array as an entry.
-    QVERIFY(JsonArraySplitter().read(read("all.json").replace("trackers", "unknown")).isEmpty());
 
     QCOMPARE(runImport(paths("other"), path("all.json"), false).restoredTrackers, 2);
     QCOMPARE(runImport(paths("other"), path("all.json")).restoredTrackers, 2);
     const TrackerList restored = unwrap(target->trackers());
-    QVERIFY(restored.forKey(u"a"_s).toFields() == unwrap(source->trackers()).forKey(u"a"_s).toFields());
-    QCOMPARE(restored.forKey(u"b"_s).name, u"cc"_s);
+    QVERIFY(restored.forId(idOf("a")).toFields() == unwrap(source->trackers()).forId(idOf("a")).toFields());
+    QCOMPARE(restored.forId(idOf("b")).name, u"cc"_s);
     QCOMPARE(restored.named(u"cc"_s).size(), 2);
     QCOMPARE(runImport(paths("other"), path("all.json")).importedCount(), 0);
 }
 
 void TestImporter::resolvesTrackerNames()
 {
-    saveTracker(*openStore(), u"a"_s, u"Renamed"_s);
-    QCOMPARE(runImport(paths(), write("Date,Value,Tracker,values.low\n2026-04-03,1,renamed,2\n")).added, 1);
-    QCOMPARE(storedFields(paths()).first().trackerKey, u"a"_s);
+    saveTracker(*openStore(), "a", u"Renamed"_s);
+    QCOMPARE(runImport(paths(), write("Date,Value,Tracker,Low\n2026-04-03,1,renamed,2\n")).added, 1);
+    QCOMPARE(storedFields(paths()).first().trackerId, idOf("a"));
     ImportRequest request{write("Date,Value\n2026-04-03,1\n"), {}, true, true};
     request.options.tracker = u"Renamed"_s;
     QCOMPARE(importFile(paths().database(accountOf(paths())), request, {}).duplicates, 1);
 }
 
-void TestImporter::keepsValuesThatFileCannotExpress_data()
+void TestImporter::roundTripKeepsEverything_data()
 {
-    QTest::addColumn<QString>("text");
-    QTest::addColumn<QStringList>("keys");
-    const QString csv = u"recordedAt,value,change,clientEntryId,version%2\n2026-04-03,9,changed,%1,1,\n"_s;
-    const QString json = uR"([{"value":9,"recordedAt":"2026-04-03T10:00:00Z","change":"changed","version":1,)"
-                         uR"("clientEntryId":"%1"}])"_s;
-    QTest::newRow("CSV") << QString(csv).remove(u"%2"_s) << QStringList{u"high"_s, u"low"_s};
-    QTest::newRow("CSV with one column")
-        << QString(csv).replace(u"%2"_s, u",values.low"_s) << QStringList(u"high"_s);
-    QTest::newRow("JSON") << json << QStringList{u"high"_s, u"low"_s};
+    QTest::addColumn<QString>("name");
+    QTest::addColumn<QString>("account");
+    for (const char *name : {"all.json", "all.csv"}) {
+        for (const char *account : {"empty", "namesake", "older state", "undone import"})
+            QTest::addRow("%s, %s", name, account)
+                << QString::fromLatin1(name) << QString::fromLatin1(account);
+    }
 }
 
-void TestImporter::keepsValuesThatFileCannotExpress()
+void TestImporter::roundTripKeepsEverything()
 {
-    QFETCH(QString, text);
-    StoreFixture fixture(paths().databasePath());
-    const RecordId id = fixture.addSynced(1);
-    EntryFields fields = fieldsWith(1);
-    fields.values = {{u"low"_s, whole(2)}, {u"high"_s, whole(3)}};
-    unwrap(fixture.edit(id, fields));
-    QCOMPARE(runImport(paths(), write(text.arg(id.toString()).toUtf8())).changed, 1);
-    QCOMPARE(storedFields(paths()).first().value, whole(9));
-    QTEST(storedFields(paths()).first().values.keys(), "keys");
+    QFETCH(QString, name);
+    QFETCH(QString, account);
+    const auto source = openStore();
+    const auto target = openStore("other");
+    const QDate day(2026, 3, 1);
+    Tracker tracker = simple("Power", TrackerKind::Meter);
+    tracker.fields = {{u"day"_s, u"Day"_s, u"kWh"_s}};
+    tracker.reminder = Reminder{{QTime(8, 30)}};
+    tracker.calculatedFields = {
+        {.key = u"area"_s, .name = u"Area"_s, .constants = {{{}, Rational(80), u"m²"_s}}}};
+    if (account == u"namesake")
+        saveTracker(*target, "a", tracker.name);
+    else if (account == u"older state")
+        unwrap(target->saveTracker(tracker));
+    TrackerField &meter = tracker.fields.first();
+    meter.maximum = quantity("300", "kWh");
+    meter.goals = {{day, quantity("5", "MWh")}};
+    meter.tariffs = {
+        {.from = day, .price = Rational(312'345, 1'000'000), .unit = u"kWh"_s, .currency = u"EUR"_s}};
+    meter.sensors = {{u"token"_s, {u"Plug"_s, u"Wh"_s}}};
+    tracker.fields.append(
+        {.key = u"mood"_s, .name = u"Mood"_s, .type = FieldType::Rating, .ratingWords = QStringList(5)});
+    tracker.skippedDays = {day};
+    Recurrence rule{source->newId(), {{.entry = {.note = u"Read"_s}, .from = day}}};
+    rule.skip({day.addDays(2), day.addDays(3)});
+    tracker.recurrences = {rule};
+    unwrap(source->saveTracker(tracker));
+    Tracker merged = simple("Old");
+    merged.state = TrackerState::Merged;
+    merged.mergedInto = tracker.id;
+    unwrap(source->saveTracker(merged));
+    const QList<EntryFields> entries = {
+        {.trackerId = tracker.id,
+         .recordedAt = day,
+         .values = {{u"day"_s, quantity("1.234", "MWh")}},
+         .label = u"'a"_s,
+         .replacedReadings = {{u"day"_s, quantity("950", "kWh")}},
+         .occurrence = rule.occurrenceOn(day),
+         .importedRow = RecordId::derived({}, "row"),
+         .isConfirmed = true},
+        // The check would refuse each of these values.
+        {tracker.id,
+         unwrap(EntryTime::fromString(u"2026-03-02T23:59:59.998-09:30"_s)),
+         {{u"day"_s, quantity("3", "cups")}, {u"mood"_s, quantity("9")}, {u"new"_s, quantity("0")}}},
+        {.trackerId = idOf("Missing"), .recordedAt = day.addDays(2), .note = u"a,\n\"b\""_s}};
+    for (const EntryFields &entry : entries)
+        unwrap(source->addEntry(checked(entry)));
+
+    const QString file = m_folder->filePath(name);
+    unwrap(exportAll(paths(), file));
+    if (account == u"undone import") {
+        target->recordUndo(MutationKind::BulkInsert, runImport(paths("other"), file).changes);
+        unwrap(target->undo());
+        QVERIFY(unwrap(target->trackers()).listed().isEmpty());
+    }
+    QCOMPARE(runImport(paths("other"), file).invalid, 0);
+    QCOMPARE(storedFields(paths("other")), entries);
+    QCOMPARE(unwrap(target->entryIds()), unwrap(source->entryIds()));
+    for (const RecordId &id : {tracker.id, merged.id}) {
+        const Tracker original = unwrap(source->trackers()).forId(id);
+        const Tracker restored = unwrap(target->trackers()).forId(id);
+        QCOMPARE(encodeFields(restored.toFields()), encodeFields(original.toFields()));
+        QCOMPARE(restored.storedSettings, original.storedSettings);
+        QCOMPARE(restored.storedRules, original.storedRules);
+    }
+    QCOMPARE(runImport(paths("other"), file).importedCount(), 0);
+
+    // Newer decisions stay.
+    Tracker edited = unwrap(target->trackers()).forId(tracker.id);
+    edited.skippedDays.clear();
+    edited.fields.first().maximum = quantity("200", "kWh");
+    unwrap(target->saveTracker(edited));
+    QCOMPARE(runImport(paths("other"), file).importedCount(), 0);
+}
+
+void TestImporter::refusesOutdatedExport_data()
+{
+    QTest::addColumn<QByteArray>("text");
+    const QByteArray id = "019b7c3e-5a10-7c55-8d3a-0123456789ab";
+    const auto row = [](const char *name, const QByteArray &text) { QTest::newRow(name) << text; };
+    row("CSV", "recordedAt,value,category,note,clientEntryId\r\n2026-04-03T10:00:00Z,1,a,," + id + "\r\n");
+    row("JSON", "{\"entries\":[\n{\"clientEntryId\":\"" + id +
+                    "\",\"value\":1,\"recordedAt\":\"2026-04-03T10:00:00Z\"}]}");
+    row("JSON without entries", "{\"entries\":[\n],\"trackers\":{}}");
+}
+
+void TestImporter::refusesOutdatedExport()
+{
+    QFETCH(QByteArray, text);
+    QVERIFY(runImport(paths(), write(text)).error.value_or(Error()).detail.contains(u"2.0"));
+    QVERIFY(storedFields(paths()).isEmpty());
+}
+
+/// The ids are those that Daybook 2.0 has stored, without the scope of the tracker.
+void TestImporter::keepsIdsOfRows_data()
+{
+    QTest::addColumn<QByteArray>("text");
+    QTest::addColumn<QString>("value");
+    QTest::addColumn<QString>("id");
+    const auto row = [](const char *name, const char *text, const char *value, const char *id) {
+        QTest::newRow(name) << QByteArray(text) << QString::fromUtf8(value) << QString::fromUtf8(id);
+    };
+    row("date and currency", "Date,Payee,Amount\n2026-07-14,Bakery,-€4.20\n", "-4.2 EUR",
+        "019f6312-bbfe-8a64-9403-8d959a13c5ba");
+    row("duration", "Date,Sleep\n2026-02-14,7:20\n", "26400 s", "019c5e98-d3fe-87a3-8462-a78a771d73cd");
+    row("local time", "Date,Weight (lb)\n2026-02-14 07:05,176.4\n", "176.4 lb",
+        "019c5af7-9160-8722-a866-3a3f385e5e21");
+    row("written offset", "Date,Value\n2026-02-14T07:05:00+09:00,1\n", "1",
+        "019c5909-2ee0-826f-903b-10741cd1bdfd");
+}
+
+void TestImporter::keepsIdsOfRows()
+{
+    QFETCH(QByteArray, text);
+    QCOMPARE(runImport(paths(), write(text)).added, 1);
+    const Entry entry = unwrap(openStore()->entries()).first();
+    QTEST(entry.fields.values.first().toString(), "value");
+    QTEST(IdScope(entry.fields.trackerId).apply(entry.id).toString(), "id");
+}
+
+void TestImporter::copiedEntriesCanBePasted()
+{
+    const auto store = openStore();
+    runImport(paths(), write("Date,Weight,Note\n2026-02-03 07:05,68 kg,a\n2026-02-04,150 lb,\n"));
+    runImport(paths(), write("Date,Sleep\n2026-02-05,7:20\n"));
+    unwrap(store->addEntry(checked(entryOf(defaultTracker(), QDate(2026, 2, 6), {"1.5"}))));
+    const auto copied = [&store] {
+        return SpreadsheetFormatter::clipboardText(unwrap(store->entries()), unwrap(store->trackers()),
+                                                   QLocale::c())
+            .toUtf8();
+    };
+    QCOMPARE(runImport(paths(), write(copied())).duplicates, 4);
+    QCOMPARE(runImport(paths("other"), write(copied())).added, 4);
+    QCOMPARE(storedFields(paths("other")).sliced(3), storedFields(paths()).sliced(3));
+
+    EntryFields inconvertible = storedFields(paths()).first();
+    inconvertible.values.first() = quantity("3", "bags");
+    unwrap(store->addEntry(checked(inconvertible)));
+    QVERIFY2(copied().contains("\tWeight (kg)\t") && copied().contains("\tWeight (bags)\t"), copied());
+}
+
+void TestImporter::undoRevertsPairing()
+{
+    const auto store = openStore();
+    Tracker tracker = simple("Amount", TrackerKind::Amount);
+    tracker.fields.first().unit = u"EUR"_s;
+    EntryFields typed = entryOf(tracker, QDate(2026, 2, 3), {"20"});
+    typed.note = u"Pizzeria"_s;
+    unwrap(store->addEntry(checked(typed), tracker));
+    const ImportReport report =
+        importFile(store->handle(),
+                   {.path = write("Date,Payee,Amount (EUR)\n2026-02-05,PIZZERIA ROMA,22\n"),
+                    .options = {.confirmsPairs = true},
+                    .writeEntries = true,
+                    .isAccepted = true,
+                    .collectsChanges = true},
+                   {});
+    QCOMPARE(report.changed, 1);
+    EntryFields paired = storedFields(paths()).first();
+    QVERIFY(std::exchange(paired.importedRow, {}).isDerived());
+    QCOMPARE(std::exchange(paired.values, typed.values).first(), quantity("22", "EUR"));
+    QCOMPARE(paired, typed);
+    store->recordUndo(MutationKind::BulkInsert, report.changes);
+    unwrap(store->undo());
+    QCOMPARE(storedFields(paths()), QList{typed});
 }
 
 void TestImporter::restoresChangesExportedAtSignOut_data()
@@ -480,18 +649,18 @@ void TestImporter::restoresChangesExportedAtSignOut()
     QCOMPARE(runImport(paths(), file).importedCount(), 0);
 }
 
-/// The exported edit removes the entry's only further value, and a tracker is unsynced too.
+/// The exported edit removes a value, and a tracker is unsynced too.
 void TestImporter::signOutExportLosesNoChanges()
 {
     QFETCH(QString, name);
     const QString file = m_folder->filePath(name);
     StoreFixture fixture(paths().databasePath());
     EntryFields fields = fieldsWith(120);
-    fields.values[u"low"_s] = whole(80);
-    const RecordId id = unwrap(fixture.store->addEntry(fields));
+    fields.values[u"low"_s] = quantity("80");
+    const RecordId id = fixture.add(fields);
     fixture.acknowledge(fixture.lease(), makeServerState(1, fields));
     unwrap(fixture.edit(id, fieldsWith(120)));
-    saveTracker(*fixture.store, u"a"_s, u"Unsynced"_s);
+    saveTracker(*fixture.store, "a", u"Unsynced"_s);
     const AccountId account = fixture.account.id;
     unwrap(AccountManager::discardUnsynced(paths().database(account),
                                            unwrap(exportUnsynced(paths(), account, file, ExistingFile::Fail)),
@@ -544,10 +713,8 @@ void TestImporter::partThenWholeEqualsWhole_data()
 void TestImporter::partThenWholeEqualsWhole()
 {
     QFETCH(QString, sample);
-    ImportRequest request{.path = sample,
-
-                          .writeEntries = true,
-                          .isAccepted = true};
+    ImportRequest request{
+        .path = sample, .options = {.currencies = {u"USD"_s}}, .writeEntries = true, .isAccepted = true};
     const auto run = [&](const char *name, const QString &file) {
         if (!QFile::exists(paths(name).databasePath()) &&
             QDir().mkpath(paths(name).path())) // Faster than creating it.
@@ -577,7 +744,8 @@ void TestImporter::exportsImportIntoEmptyAccount_data()
     QTest::addColumn<ExportLayout>("layout");
     QTest::addColumn<QString>("locale");
     QTest::addColumn<QByteArray>("expectedText");
-    QTest::newRow("complete") << ExportLayout::Complete << u"de_DE"_s << QByteArray("recordedAt,value,");
+    QTest::newRow("complete") << ExportLayout::Complete << u"de_DE"_s
+                              << QByteArray("date,time,tracker,values.");
     QTest::newRow("German") << ExportLayout::Spreadsheet << u"de_DE"_s
                             << QByteArray("\r\n14.02.2026;07:05:00;Weight;");
     QTest::newRow("American") << ExportLayout::Spreadsheet << u"en_US"_s
@@ -610,11 +778,11 @@ void TestImporter::exportsImportIntoEmptyAccount()
 
 void TestImporter::readsSpreadsheetEditOfExport()
 {
-    runImport(paths(), write("recordedAt;value;category;note\n2026-01-13T09:10:00Z;72,5; a;-\n"));
-    runImport(paths(), write("recordedAt;value\n2026-01-14;1.234\n"));
+    const QByteArray header = "date;time;trackerId;values.value;values.value.unit;note\n";
+    runImport(paths(), write(header + "13.01.2026;09:10:00Z;;72,5;;-\n"));
+    runImport(paths(), write(header + "2026-01-14;;;1.234;;\n"));
     QCOMPARE(describeAccount("data"),
-             (QStringList{u"  2026-01-14T23:59:59.998+01:00 %1=1.234"_s.arg(fieldTitle(u"value"_s)),
-                          u" - 2026-01-13T09:10:00Z %1=72.5"_s.arg(fieldTitle(u"value"_s))}));
+             (QStringList{u"  2026-01-14 Value=1.234"_s, u" - 2026-01-13T09:10:00Z Value=72.5"_s}));
 }
 
 void TestImporter::undoesEntriesAndTrackerInOneStep()
@@ -624,7 +792,7 @@ void TestImporter::undoesEntriesAndTrackerInOneStep()
     for (int round = 0; round < 2; ++round) {
         const ImportReport report = runImport(paths(), file);
         QCOMPARE(report.added, 2);
-        QCOMPARE(unwrap(store->trackers()).forKey(report.preview.first().trackerKey).fields.size(), 2);
+        QCOMPARE(unwrap(store->trackers()).forId(report.preview.first().trackerId).fields.size(), 2);
         store->recordUndo(MutationKind::BulkInsert, report.changes);
         unwrap(store->undo());
         QVERIFY(storedFields(paths()).isEmpty() && unwrap(store->trackers()).listed().isEmpty());
@@ -638,7 +806,7 @@ void TestImporter::reportsBadRows_data()
     QTest::addColumn<QList<qint64>>("badLines");
     const auto row = [](const char *label, const QByteArray &text, qint64 added,
                         const QList<qint64> &badLines) { QTest::newRow(label) << text << added << badLines; };
-    const QByteArray validRow = R"({"value":1.5,"recordedAt":"2026-04-03T10:00:00Z","note":"}\"]"})";
+    const QByteArray validRow = jsonEntryStart() + R"("note":"}\"]"})";
     row("JSON", "\xEF\xBB\xBF {\"entries\": [\n" + validRow + ",\n" + validRow + "\n]}", 2, {});
     row("top-level array", "[" + validRow + "]", 1, {});
     row("invalid entry", "[" + validRow + ",\n{\"value\":\"x\"},\n" + validRow + "]", 2, {2});
@@ -647,8 +815,8 @@ void TestImporter::reportsBadRows_data()
     row("unterminated quote", "2026-04-03,1,a\n2026-04-04,\"2,b\n2026-04-05,3,c\n", 2, {2});
     row("deleted entry", "[{\"change\":\"deleted\"," + validRow.mid(1) + "]", 0, {1});
     row("note too long", "2026-04-03,1,a\n2026-04-04,2," + QByteArray(2001, 'x') + "\n", 1, {2});
-    row("label too long", "recordedAt,value,label\n2026-04-03,1,a\n2026-04-04,2," + QByteArray(65, 'x'), 1,
-        {3});
+    row("label too long", "date,trackerId,note,label\n2026-04-03,,x,a\n2026-04-04,,y," + QByteArray(65, 'x'),
+        1, {3});
     row("label of another type", R"([{"fields":{"label":1},)" + validRow.mid(1) + "]", 0, {1});
     row("fields is not an object", R"([{"fields":[],)" + validRow.mid(1) + "]", 0, {1});
 }
@@ -724,20 +892,18 @@ void TestImporter::cliImportsAndExports()
     QVERIFY2(result.exitCode == 4 && result.json().value(QLatin1String("added")).toInt() == 1,
              result.description());
     QVERIFY(storedFields(paths()).isEmpty());
-    result = import({QStringLiteral("--dates"), QStringLiteral("month-first"), QStringLiteral("--category"),
+    result = import({QStringLiteral("--dates"), QStringLiteral("month-first"), QStringLiteral("--tracker"),
                      QStringLiteral("Food")});
     QVERIFY2(result.exitCode == 4 && result.json().value(QLatin1String("bad")).toInt() == 1,
              result.description());
-    QVERIFY(storedFields(paths()).value(0).trackerKey.startsWith(u"Food~"));
-    QCOMPARE(storedFields(paths()).value(0).recordedAt.toRfc3339(),
-             QStringLiteral("2026-03-04T23:59:59.998+01:00"));
+    QCOMPARE(unwrap(openStore()->trackers()).forId(storedFields(paths()).value(0).trackerId).name, u"Food"_s);
+    QCOMPARE(storedFields(paths()).value(0).recordedAt.toString(), QStringLiteral("2026-03-04"));
 
     const QStringList exporting = {QStringLiteral("export"), path("out.csv")};
     QCOMPARE(installation.runCli(exporting).exitCode, 0);
-    const QByteArray key = storedFields(paths()).value(0).trackerKey.toUtf8();
     QCOMPARE(withoutIds(read("out.csv")),
-             "recordedAt,value,category,note,tracker\r\n2026-03-04T23:59:59.998+01:00,45.85," + key +
-                 ",,Food\r\n");
+             QByteArray(
+                 "date,time,tracker,values.amount,values.amount.unit,note\r\n2026-03-04,,Food,45.85,,\r\n"));
     QCOMPARE(installation.runCli(exporting).exitCode, 2); // The file already exists.
     QCOMPARE(run("import nowhere.csv").exitCode, 2);
     QCOMPARE(run("import x --column size=2").exitCode, 2);

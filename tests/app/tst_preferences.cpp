@@ -21,11 +21,14 @@ private Q_SLOTS:
         QCOMPARE(Preferences(paths).language(), QStringLiteral("pt_BR"));
     }
 
-    void readsSettingsOfVersion1()
+    void readsSettingsFile()
     {
         const QTemporaryDir folder;
-        QVERIFY(QFile::copy(QFINDTESTDATA("../compatibility/sqlite/settings.ini"),
-                            folder.filePath(QStringLiteral("settings.ini"))));
+        QFile file(folder.filePath(QStringLiteral("settings.ini")));
+        QVERIFY(file.open(QIODevice::WriteOnly));
+        file.write(
+            "[arrangement]\nnotifies=true\n[sync]\nwork-offline=true\n[window]\nlanguage=ko\ntheme=2\n");
+        file.close();
         const Preferences preferences{ProfilePaths(folder.path())};
         QCOMPARE(preferences.language(), QStringLiteral("ko"));
         QCOMPARE(preferences.theme(), Theme::Dark);

@@ -2,6 +2,7 @@
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/keyboarddriver.h"
 #include "tests/integration/systemfixture.h"
+#include "tests/support/testtrackers.h"
 #include "ui/entries/recentlydeleteddialog.h"
 
 #include <QComboBox>
@@ -60,15 +61,17 @@ private Q_SLOTS:
     {
         EntryFields fields = store().entries({}, {}, 1).value().constFirst().fields;
         driver().trigger("undoAction");
-        fields.trackerKey = u"Steps"_s;
+        const Tracker tracker = testtrackers::simple("Steps");
+        QVERIFY(store().saveTracker(tracker));
+        fields.trackerId = tracker.id;
         constexpr qsizetype count = BulkEditJob::maxSynchronousEntries + 1;
         for (qsizetype i = 0; i < count; ++i)
-            QVERIFY(store().addEntry(fields));
-        QVERIFY(store().deleteTracker(store().trackers()->forKey(fields.trackerKey)));
+            QVERIFY(store().addEntry(testtrackers::checked(fields)));
+        QVERIFY(store().deleteTracker(store().trackers()->forId(fields.trackerId)));
 
         driver().trigger("recentlyDeletedAction");
         WAIT_COMPARE(rowCount(), count + 1);
-        QTest::keyClicks(dialog()->findChild<QComboBox *>(), fields.trackerKey);
+        QTest::keyClicks(dialog()->findChild<QComboBox *>(), tracker.name);
         QCOMPARE(rowCount(), count);
         WindowDriver::click(*dialog(), "selectAllButton");
         WindowDriver::click(*dialog(), "restoreButton");

@@ -5,12 +5,14 @@
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 
 #include <QTemporaryDir>
 
 namespace daybook::tst_reminderscheduler {
 
 using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 namespace {
 
@@ -22,7 +24,7 @@ Instant january(int day, int hour, int minute = 0)
 
 Tracker remindedTracker(const QString &name, const Reminder &reminder = {{QTime(20, 0)}})
 {
-    Tracker tracker = Tracker::forKey(name);
+    Tracker tracker = simple(qPrintable(name));
     tracker.reminder = reminder;
     return tracker;
 }
@@ -36,18 +38,17 @@ struct Fixture
 
     void restart(const QList<Tracker> &trackers, int dayStartHour = 0, AccountId account = AccountId(1))
     {
-        QList<Record> records;
-        for (const Tracker &tracker : trackers)
-            records.append({trackerCollection(), tracker.id(), tracker.toFields()});
+        const TrackerList list = listOf(trackers);
         scheduler.emplace(clock, preferences);
-        QObject::connect(
-            &*scheduler, &ReminderScheduler::reminderChanged,
-            [this](const QString &text, const QString &key) { change = text.isEmpty() ? u"none"_s : key; });
+        QObject::connect(&*scheduler, &ReminderScheduler::reminderChanged,
+                         [this, list](const QString &text, const RecordId &id) {
+                             change = text.isEmpty() ? u"none"_s : list.forId(id).name;
+                         });
         scheduler->setAccount(account, &entries);
-        scheduler->setTrackers({records, {}}, dayStartHour);
+        scheduler->setTrackers(list, dayStartHour);
     }
 
-    /// Returns the key of the new reminder, `none` if it was withdrawn, or an empty string if nothing
+    /// Returns the tracker of the new reminder, `none` if it was withdrawn, or an empty string if nothing
     /// changed.
     QString checkAt(Instant time)
     {
@@ -56,11 +57,11 @@ struct Fixture
         return std::exchange(change, {});
     }
 
-    void addEntry(const QString &trackerKey, Instant time)
+    void addEntry(const QString &name, Instant time)
     {
         Entry entry{};
-        entry.id = Tracker::forKey(trackerKey).id();
-        entry.fields.trackerKey = trackerKey;
+        entry.id = idOf(qPrintable(name));
+        entry.fields.trackerId = entry.id;
         entry.fields.recordedAt = withLocalOffset(time);
         entries.put(entry);
     }
@@ -145,21 +146,21 @@ private Q_SLOTS:
         Tracker tracker = remindedTracker(u"Goal"_s);
         tracker.kind = TrackerKind::Amount;
         tracker.targetPeriod = period;
-        tracker.fields[0].minimum = *Decimal::fromThousandths(period == PeriodUnit::Day ? 8000 : 3000);
+        tracker.fields[0].minimum = quantity(period == PeriodUnit::Day ? "8" : "3");
         Fixture fixture({tracker});
-        fixture.addEntry(tracker.key, january(entryDay, 7));
+        fixture.addEntry(tracker.name, january(entryDay, 7));
         TrackerSummaries summaries;
-        summaries[tracker.key].progress = progress;
+        summaries[tracker.id].progress = progress;
         fixture.scheduler->setSummaries(summaries);
-        QTEST(fixture.checkAt(january(15, 20)) == tracker.key, "isDue");
+        QTEST(fixture.checkAt(january(15, 20)) == tracker.name, "isDue");
     }
 
     void ignoresArchivedTrackersAndDaysWithEntry()
     {
         Tracker archived = remindedTracker(u"Old"_s);
-        archived.isArchived = true;
+        archived.state = TrackerState::Archived;
         Fixture fixture({archived, remindedTracker(u"Run"_s)});
-        fixture.addEntry(u"run"_s, january(12, 7));
+        fixture.addEntry(u"Run"_s, january(12, 7));
         QCOMPARE(fixture.checkAt(january(12, 20)), QString());
 
         fixture.entries.shouldFail = true;
@@ -173,11 +174,10 @@ private Q_SLOTS:
     void deletedTrackerRemindsOnlyWhileItHasEntries()
     {
         Tracker deleted = remindedTracker(u"Run"_s);
-        deleted.isHidden = true;
+        deleted.state = TrackerState::Deleted;
         Fixture fixture({deleted});
         QCOMPARE(fixture.checkAt(january(12, 20)), QString());
-        fixture.scheduler->setTrackers({{Record{trackerCollection(), deleted.id(), deleted.toFields()}},
-                                        {{deleted.key, january(10, 7)}}},
+        fixture.scheduler->setTrackers(TrackerList(deleted.toRecords(), {{deleted.id, QDate(2026, 1, 10)}}),
                                        0);
         QCOMPARE(fixture.checkAt(january(12, 21)), u"Run"_s);
     }

@@ -125,6 +125,7 @@ private Q_SLOTS:
     void secondEnterDoesNotConfirmUnusualValue()
     {
         WindowDriver::click(window(), "weightTemplate");
+        acceptEditor();
         type("72\r724\r\r");
         QCOMPARE(entryCount(), 1);
     }

@@ -1,9 +1,11 @@
 #include "app/jobs/reportloader.h"
+#include "models/statistics/figuretext.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/installation.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/report/reportdialog.h"
@@ -19,6 +21,7 @@ namespace daybook::tst_report {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+using namespace testtrackers;
 
 /// A paint device with the size of an A4 page that records the text that is drawn within its bounds.
 class TextRecorder final : public QPaintDevice, private QPaintEngine
@@ -64,36 +67,39 @@ private Q_SLOTS:
         QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
         m_application = std::make_unique<Application>(paths());
         QVERIFY(m_application->start());
-        Tracker pressure = Tracker::forKey(u"Pressure"_s);
+        Tracker pressure = simple("Pressure");
         pressure.fields[0].name = u"Systolic"_s;
-        pressure.fields[0].maximum = *Decimal::fromThousandths(135'000);
+        pressure.fields[0].maximum = quantity("135");
         pressure.fields[0].decimals = 0;
         QVERIFY(store().saveTracker(pressure));
+        QVERIFY(store().saveTracker(simple("Secret")));
         const Instant start = OffsetDateTime::fromRfc3339("2026-03-01T08:00:00Z")->instant;
-        const auto add = [&](int value, Instant time, const QString &key, const QString &note) {
+        const auto add = [&](const Quantity &value, Instant time, const RecordId &trackerId,
+                             const QString &note) {
             QVERIFY(store().addEntry(
-                {*Decimal::fromThousandths(value * 1000), {time, {}}, key, note, note.left(3)}));
+                checked({trackerId, OffsetDateTime{time, {}}, {{u"value"_s, value}}, note, note.left(3)})));
         };
-        add(141, start, u"pressure"_s, u"Headache"_s);
-        add(122, start + 1h, u"Pressure"_s, u"WWWWWWWW "_s.repeated(220) + u"Finis"_s);
+        add(quantity("141"), start, idOf("Pressure"), u"Headache"_s);
+        add(quantity("122"), start + 1h, idOf("Pressure"), u"WWWWWWWW "_s.repeated(220) + u"Finis"_s);
         for (int i = 0; i < 50; ++i)
-            add(120, start + 2h + 12h * i, u"Pressure"_s, u"Reading%1x"_s.arg(i));
-        add(177, start - 48h, u"Pressure"_s, u"Earlier"_s);
-        add(987, start, u"Secret"_s, u"Confidential"_s);
-        QVERIFY(store().addEntry({*Decimal::fromThousandths(120'505), {start, {}}, u"Pressure"_s, {}}));
+            add(quantity("120"), start + 2h + 12h * i, idOf("Pressure"), u"Reading%1x"_s.arg(i));
+        add(quantity("177"), start - 48h, idOf("Pressure"), u"Earlier"_s);
+        add(quantity("987"), start, idOf("Secret"), u"Confidential"_s);
+        add(quantity("120.505"), start, pressure.id, {});
+        add(quantity("5", "bags"), start, idOf("Secret"), {});
     }
 
     void cleanupTestCase() { m_application.reset(); }
 
     void containsOnlyChosenTrackersAndDays()
     {
-        const QString text = pagesOf({{u"Pressure"_s}, m_march}).join(u' ');
+        const QString text = pagesOf({{idOf("Pressure")}, m_march}).join(u' ');
         VERIFY_CONTAINS(text, "Pressure", "March 2026", "Headache", u"▲");
         for (const char *other : {"Secret", "Confidential", "Con", "987", "Earlier", "177"})
             QVERIFY2(!containsAll(text, {other}), other);
-        VERIFY_CONTAINS(pagesOf({{u"Pressure"_s, u"Secret"_s}, m_march}).last(), "Secret", "Confidential",
-                        "987");
-        QVERIFY(!pagesOf({{u"Pressure"_s}, m_march, {}, false}).join(u' ').contains(u"Headache"));
+        VERIFY_CONTAINS(pagesOf({{idOf("Pressure"), idOf("Secret")}, m_march}).last(), "Secret",
+                        "Confidential", "987");
+        QVERIFY(!pagesOf({{idOf("Pressure")}, m_march, {}, false}).join(u' ').contains(u"Headache"));
     }
 
     void printsWhatWindowShows()
@@ -104,7 +110,7 @@ private Q_SLOTS:
               "add 99 --tracker Sugar --at 2026-03-09 --label fasting --note \"Started new tablets\"",
               "add 170 --tracker Sugar --at 2026-03-10 --label meal"})
             QCOMPARE(m_cli.runCli(QProcess::splitCommand(QString::fromUtf8(command))).exitCode, 0);
-        ReportRequest request{.trackerKeys = {store().trackers()->candidatesFor(u"Sugar"_s).constFirst().key},
+        ReportRequest request{.trackerIds = {store().trackers()->candidatesFor(u"Sugar"_s).constFirst().id},
                               .range = m_march,
                               .label = u"fasting"_s};
         const QStringList pages = pagesOf(request);
@@ -113,7 +119,7 @@ private Q_SLOTS:
         QVERIFY(!pages.join(u' ').contains(u"170"));
 
         request.includesNotes = false;
-        request.comparison = CorrelationRequest{{request.trackerKeys.first()}, {u"Pressure"_s}};
+        request.comparison = CorrelationRequest{{request.trackerIds.first()}, {idOf("Pressure")}};
         const QString text = pagesOf(request).join(u' ');
         VERIFY_CONTAINS(text, ReportDocument::tr("Comparison"),
                         QCoreApplication::translate(
@@ -123,19 +129,26 @@ private Q_SLOTS:
                             .arg(14)
                             .section(u". "_s, 1));
         QVERIFY(!text.contains(u"tablets"));
-        QVERIFY(store().deleteTracker(store().trackers()->forKey(request.trackerKeys.first())));
+        QVERIFY(store().deleteTracker(store().trackers()->forId(request.trackerIds.first())));
+    }
+
+    void namesAndListsOmittedValues()
+    {
+        const QString text = pagesOf({{idOf("Secret")}, m_march}).join(u' ');
+        VERIFY_CONTAINS(text, "5 bags",
+                        omissionText(simple("Secret"), {Omission::Kind::Values, u"value"_s, u"bags"_s}));
     }
 
     void extraDigitsOfOneValueDoNotAffectOthers()
     {
-        const QString text = pagesOf({{u"Pressure"_s}, m_march}).join(u' ');
+        const QString text = pagesOf({{idOf("Pressure")}, m_march}).join(u' ');
         QVERIFY(text.contains(u"120.505"));
         QVERIFY(!text.contains(u"120.000"));
     }
 
     void listsEveryEntryUnderRepeatedHeader()
     {
-        const QStringList pages = pagesOf({{u"Pressure"_s}, m_march, u"Kim Lee"_s});
+        const QStringList pages = pagesOf({{idOf("Pressure")}, m_march, u"Kim Lee"_s});
         QVERIFY(pages.size() > 1);
         for (const QString &page : pages)
             VERIFY_CONTAINS(page, "Systolic", "Kim Lee");
@@ -149,7 +162,7 @@ private Q_SLOTS:
 
     void printsPageRangeAndCanBeCanceled()
     {
-        const auto document = load({{u"Pressure"_s}, m_march});
+        const auto document = load({{idOf("Pressure")}, m_march});
         QPrinter printer;
         printer.setOutputFileName(m_folder.filePath(u"printed.pdf"_s));
         printer.setFromTo(2, 2);
@@ -161,10 +174,11 @@ private Q_SLOTS:
     void dialogValidatesChoicesAndSavesPdf()
     {
         const WindowDriver driver(*m_application);
-        m_application->workspace().reports().openDialog(u"Pressure"_s, {m_march});
+        m_application->workspace().reports().openDialog(idOf("Pressure"), {m_march});
         auto *dialog = driver.dialog<ReportDialog>();
         QVERIFY(dialog);
-        QCOMPARE(dialog->request(), (ReportRequest{{u"Pressure"_s}, m_march, {}, true, PaperSize::Letter}));
+        QCOMPARE(dialog->request(),
+                 (ReportRequest{{idOf("Pressure")}, m_march, {}, true, PaperSize::Letter}));
         auto *save = childNamed<QPushButton>(*dialog, "savePdfButton");
         const auto *message = childNamed<InlineMessage>(*dialog, "reportMessage");
         childNamed<DateTimeEdit>(*dialog, "reportTo")->setDate({2026, 2, 1});
@@ -209,7 +223,7 @@ private Q_SLOTS:
     {
         m_application->workspace().reports().openDialog({}, {});
         const QPointer dialog = WindowDriver(*m_application).dialog<ReportDialog>();
-        QCOMPARE(dialog->request().trackerKeys.size(), 2);
+        QCOMPARE(dialog->request().trackerIds.size(), 2);
         Q_EMIT m_application->database().accountAboutToChange();
         WAIT_VERIFY(!dialog);
     }

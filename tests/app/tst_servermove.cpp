@@ -49,7 +49,7 @@ QString values(const Installation &device)
     QStringList result;
     const QJsonArray entries = run(device, u"list --sort value --json"_s).json()["entries"_L1].toArray();
     for (const auto &entry : entries)
-        result += entry.toObject()["value"_L1].toVariant().toString();
+        result += QString::number(entryNumber(entry));
     return result.join(u' ');
 }
 
@@ -66,8 +66,6 @@ private Q_SLOTS:
     void init();
     void cleanup();
     void keepsQueueAndSeparatesTokens();
-    void mergesAccountThatWasAddedAtNewAddress();
-    void keepsRecordsOfDuplicateThatServerHasLost();
     void processWithPreviousAddressSendsNothing();
     void uploadsCopyAfterDatabaseLoss_data();
     void uploadsCopyAfterDatabaseLoss();
@@ -146,49 +144,6 @@ void TestServerMove::keepsQueueAndSeparatesTokens()
     QVERIFY(m_device->storedSession().isEmpty());
     QVERIFY(!newAddress.requests().contains(previousToken));
     QVERIFY(!m_previousAddress->requests().contains(newToken));
-}
-
-void TestServerMove::mergesAccountThatWasAddedAtNewAddress()
-{
-    queueChanges();
-    Account duplicate = unwrap(AccountManager(paths().database()).current());
-    duplicate.serverOrigin = serverUrl();
-    unwrap(setCurrentAccount(paths().database(), duplicate)); // Earlier releases did this without asking.
-    QVERIFY(signIn(*m_device, serverUrl()).output.contains("set-server"));
-    add(*m_device, 5);
-    run(*m_device, u"sync"_s);
-    add(*m_device, 6);
-    QCOMPARE(values(*m_device), u"1 2 3 5 6"_s);
-
-    for (int i = 0; i < 2; ++i) {
-        run(*m_device, u"set-server "_s + serverUrl());
-        run(*m_device, u"sync"_s);
-        QCOMPARE(values(*m_device), u"1 4 5 6 20"_s);
-    }
-    QCOMPARE(serverValues(), u"1 4 5 6 20"_s);
-    QVERIFY(unwrap(profileSummary(paths())).signedOutAccounts.isEmpty());
-    signIn(*m_device, m_previousAddress->url(), 2);
-}
-
-void TestServerMove::keepsRecordsOfDuplicateThatServerHasLost()
-{
-    add(*m_device, 1);
-    run(*m_device, u"sync"_s);
-    const QString database = m_folder->filePath(u"server.sqlite"_s);
-    const QString backup = m_folder->filePath(u"backup.sqlite"_s);
-    QVERIFY(m_server->terminate() == 0 && QFile::copy(database, backup) && m_server->start());
-    Account duplicate = unwrap(AccountManager(paths().database()).current());
-    duplicate.serverOrigin = serverUrl();
-    unwrap(setCurrentAccount(paths().database(), duplicate));
-    signIn(*m_device, serverUrl());
-    add(*m_device, 2);
-    run(*m_device, u"sync"_s);
-
-    QVERIFY(m_server->terminate() == 0 && QFile::remove(database) && QFile::copy(backup, database) &&
-            m_server->start());
-    run(*m_device, u"set-server "_s + serverUrl());
-    run(*m_device, u"sync"_s);
-    QCOMPARE(serverValues(), u"1 2"_s);
 }
 
 void TestServerMove::processWithPreviousAddressSendsNothing()

@@ -8,6 +8,7 @@
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 #include "ui/inspector/faultbanner.h"
 #include "ui/inspector/inspectordock.h"
@@ -111,7 +112,7 @@ private Q_SLOTS:
         pause();
         RecordId last;
         for (int i = 0; i < QueueRequest::pageSize + 10; ++i)
-            last = session().store().addEntry({Decimal(), {}, {}, {}}).value();
+            last = session().store().addEntry(testtrackers::checked(fieldsWith(0))).value();
         WAIT_COMPARE(queue().rowCount(), QueueRequest::pageSize);
         window().selectEntries({last});
         WAIT_COMPARE(relatedRows(queue()).size(), 1);
@@ -139,7 +140,7 @@ private Q_SLOTS:
         constexpr int count = 20; // Enough for a batch
         QList<RecordId> ids;
         for (int i = 0; i < count; ++i)
-            ids.append(session().store().addEntry({Decimal(), {}, {}, {}}).value());
+            ids.append(session().store().addEntry(testtrackers::checked(fieldsWith(0))).value());
         pause();
         QVERIFY(session().store().setLabel(ids, u"edited"_s));
         const QSignalSpy hits(&database(), &Database::faultHit);
@@ -199,7 +200,7 @@ private Q_SLOTS:
             chooser->close();
             WAIT_VERIFY(QFile::exists(path));
             const QByteArray har = fileContents(path);
-            QVERIFY(har.contains("/v1/sessions") && har.contains("/v1/entries") &&
+            QVERIFY(har.contains("/v1/sessions") && har.contains("/v1/collections/entries") &&
                     !har.contains(m_password.toUtf8()));
             QCOMPARE(har.contains("confidential"), includesValues);
         }
@@ -287,7 +288,7 @@ private Q_SLOTS:
         WindowDriver(second).setWorkingOffline(true);
         for (Application *application : {m_application.get(), &second}) {
             // The question must not depend on the throttled update of the window.
-            QVERIFY(second.session()->store().addEntry({Decimal(), {}, {}, {}}));
+            QVERIFY(second.session()->store().addEntry(testtrackers::checked(fieldsWith(0))));
             QVERIFY(!application->window().close());
             WindowDriver(*application).clickMessageBoxButton(QMessageBox::RejectRole);
         }
@@ -354,7 +355,9 @@ private:
     RecordId add(const QString &note) const
     {
         driver().showAllEntries();
-        return session().store().addEntry({Decimal(), {m_application->clock().now()}, {}, note}).value();
+        EntryFields entry = fieldsWith(0, note);
+        entry.recordedAt = OffsetDateTime{m_application->clock().now()};
+        return session().store().addEntry(testtrackers::checked(entry)).value();
     }
 
     /// Pauses after all changes are synced, and waits until the sync service has handled the request.

@@ -4,6 +4,7 @@
 #include "tests/app/windowdriver.h"
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testtrackers.h"
 #include "ui/chart/chartview.h"
 #include "ui/chart/habitcalendar.h"
 #include "ui/conflict/conflictdialog.h"
@@ -11,11 +12,14 @@
 #include "ui/editor/timestampedit.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
+#include "ui/pages/omissionnotice.h"
 #include "ui/pages/periodselector.h"
+#include "ui/pages/trackernotice.h"
 #include "ui/report/reportdialog.h"
 #include "ui/sidebar/sidebar.h"
 
 #include <QClipboard>
+#include <QComboBox>
 #include <QListWidget>
 #include <QTemporaryDir>
 #include <QTextBrowser>
@@ -24,6 +28,7 @@
 namespace daybook::tst_trackertasks {
 
 using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 namespace {
 
@@ -39,6 +44,15 @@ QDateTime monthsAgo(int months, int day = 1, int hour = 0)
 QDateTime twoYearsAgo(int month, int day)
 {
     return QDate(QDate::currentDate().year() - 2, month, day).startOfDay();
+}
+
+/// Returns a tracker in which $900 are due on each day of \p schedule.
+Tracker rent(const Schedule &schedule, const QDateTime &start)
+{
+    Tracker tracker = simple("Rent", TrackerKind::Amount);
+    tracker.fields[0].unit = u"USD"_s;
+    tracker.recurrences = {{idOf("rule"), {{entryOf(tracker, {}, {"900"}), schedule, start.date()}}}};
+    return tracker;
 }
 
 /// One running application, operated with the keyboard.
@@ -130,13 +144,15 @@ public:
         chooseFromMenu([&start](const QAction *item) { return item->data() == start.date(); });
     }
 
-    /// Adds the values 1 to \p count like an older version or an import, which create no tracker record.
-    void storeEntries(const QString &trackerKey, int count, const QDateTime &time = daysAgo(0)) const
+    /// Adds the values 1 to \p count to the simple() tracker \p name, and creates it if necessary.
+    void storeEntries(const char *name, int count, const QDateTime &time = daysAgo(0)) const
     {
+        if (!store().trackers()->forId(idOf(name)).record)
+            QVERIFY(store().saveTracker(simple(name)));
         for (int i = 1; i <= count; ++i) {
             const Instant instant = fromEpochMilliseconds(time.addSecs(-i).toMSecsSinceEpoch());
-            QVERIFY(store().addEntry(
-                {*Decimal::fromThousandths(i * 1000), withLocalOffset(instant), trackerKey, {}}));
+            QVERIFY(store().addEntry(checked(
+                entryOf(simple(name), withLocalOffset(instant), {QByteArray::number(i).constData()}))));
         }
     }
 
@@ -189,10 +205,39 @@ public:
         for (const Tracker &tracker : stored->listed()) {
             if (!rows.match(rows.index(0, 0), Qt::DisplayRole, tracker.title(), 1, Qt::MatchExactly)
                      .isEmpty())
-                texts += u"%1 %2"_s.arg(tracker.title())
-                             .arg(store().entryIds({.trackerKey = tracker.key})->size());
+                texts +=
+                    u"%1 %2"_s.arg(tracker.title()).arg(store().entryIds({.trackerId = tracker.id})->size());
         }
         return texts.join(u", ");
+    }
+
+    /// Moves the focus to the button \p name, and presses it.
+    void activate(const char *name) const
+    {
+        tabTo(name);
+        press(Qt::Key_Space);
+    }
+
+    /// Waits until a notice of the page offers \p text, and chooses it.
+    template<typename Notice = TrackerNotice>
+    void answer(const char *text) const
+    {
+        auto *notice = window().findChild<Notice *>();
+        WAIT_VERIFY(std::ranges::count(visibleChildren<QPushButton>(*notice), Notice::tr(text),
+                                       &QPushButton::text) == 1);
+        Q_EMIT notice->suggestionChosen(Notice::tr(text));
+    }
+
+    int dueCount() const
+    {
+        const QTreeWidget *list = visibleChildren<QTreeWidget>(window(), "dueItemList").value(0);
+        return list ? list->topLevelItemCount() : 0;
+    }
+
+    /// Stores \p tracker without checking its name, as a sync would.
+    void receive(const Tracker &tracker) const
+    {
+        QVERIFY(static_cast<RecordStore &>(store()).apply(MutationKind::Edit, tracker.toChanges()));
     }
 
     bool isSynced() const { return store().queueSummary()->unfinished() == 0; }
@@ -250,7 +295,7 @@ private Q_SLOTS:
 
     void bloodPressureHasDayPartsAndReport()
     {
-        m_home->storeEntries(u"Secret"_s, 1, monthsAgo(1, 5));
+        m_home->storeEntries("Secret", 1, monthsAgo(1, 5));
         enterBloodPressure();
         m_home->showMonth(monthsAgo(1));
         WAIT_COMPARE(m_home->figures(m_pressureIds), m_pressureFigures);
@@ -258,8 +303,7 @@ private Q_SLOTS:
         m_home->trigger("reportAction");
         const auto *dialog = m_home->driver().dialog<ReportDialog>();
         QVERIFY(dialog);
-        QCOMPARE(dialog->request().trackerKeys,
-                 QStringList{m_home->driver().trackerKey(u"Blood Pressure"_s)});
+        QCOMPARE(dialog->request().trackerIds, QList{m_home->driver().trackerId(u"Blood Pressure"_s)});
         QCOMPARE(dialog->request().range, (DateRange{monthsAgo(1).date(), monthsAgo(0).date().addDays(-1)}));
         WAIT_VERIFY(childNamed<QPushButton>(*dialog, "savePdfButton")->isEnabled());
         m_home->tabTo("savePdfButton");
@@ -343,7 +387,7 @@ private Q_SLOTS:
         m_home->createTracker(u"sleep"_s);
         m_home->enterDays({u"7:30"_s, u"8"_s});
         const EntryFields today = m_home->store().entries()->first().fields;
-        QVERIFY(m_home->store().addEntries(QList<EntryFields>(2000, today)).has_value());
+        QVERIFY(m_home->store().addEntries(QList<CheckedEntry>(2000, checked(today))).has_value());
         m_home->trigger("enterDaysAction");
         m_home->press(Qt::ALT | Qt::Key_F);
         m_home->replaceText(daysAgo(30).toString(u"M/d/yyyy") + u'\n');
@@ -358,7 +402,7 @@ private Q_SLOTS:
         m_home->enterDays(u"7h 30m|23:15-6:45|7.5|7:30|8|8|8|8|8|7|7|7|7|7"_s.split(u'|'));
         WAIT_COMPARE(m_home->tableValues(),
                      u"7:00 7:00 7:00 7:00 7:00 8:00 8:00 8:00 8:00 8:00 7:30 7:30 7:30 7:30"_s);
-        QCOMPARE(entryDay(m_home->store().entries()->last().fields.recordedAt, 0), daysAgo(13).date());
+        QCOMPARE(m_home->store().entries()->last().fields.recordedAt.date(), daysAgo(13).date());
 
         m_home->trigger("enterDaysAction");
         m_home->type(u"7:30\n"_s);
@@ -519,7 +563,7 @@ private Q_SLOTS:
     {
         m_home->chooseTemplate(u"weight"_s);
         m_home->tabTo("goalEdit");
-        m_home->type(u"75\n"_s);
+        m_home->type(u"75\t"_s + daysAgo(14).toString(u"M/d/yyyy") + u'\n');
         m_home->addEntry(u"82.0"_s, daysAgo(14));
         m_home->type(u"79.8\n"_s);
 
@@ -568,30 +612,189 @@ private Q_SLOTS:
         m_home->type(u"900\n"_s); // It starts today.
         m_home->press(Qt::Key_Escape);
 
+        WAIT_COMPARE(m_home->dueCount(), 1);
+        QCOMPARE(m_home->trackers(), u"Expenses 1"_s);
+        m_home->activate("addDueButton");
+
         const QStringList ids{u"total"_s, u"income"_s, u"balance"_s};
         WAIT_COMPARE(m_home->figures(ids), u"$900.00 | $2,000.00 | +$1,100.00"_s);
         m_home->chooseFromMenuBar(&m_home->driver().action("undoAction"));
         WAIT_COMPARE(m_home->figures(ids), u"$0.00 | $2,000.00 | +$2,000.00"_s);
-        QVERIFY(m_home->store().trackers()->recurrences().isEmpty());
+        WAIT_COMPARE(m_home->dueCount(), 1);
 
         m_home->trigger("findAction");
         m_home->press(Qt::Key_Down);
         m_home->press(Qt::CTRL | Qt::Key_A);
         m_home->trigger("markAsRefundAction");
-        WAIT_COMPARE(m_home->store().entries()->first().fields.value.value_or(Decimal()).toString(),
-                     u"-2000"_s);
+        WAIT_COMPARE(m_home->store().entries()->first().fields.value(u"amount"_s), quantity("-2000", "USD"));
         m_home->trigger("markAsSpendingAction");
         WAIT_COMPARE(m_home->figures(ids.first(2)), u"$2,000.00 | $0.00"_s);
     }
 
+    void dueItemsAreEditedSkippedAndAdded()
+    {
+        m_home->receive(rent({}, daysAgo(4)));
+        WAIT_COMPARE(m_home->dueCount(), 5); // on the Overview
+        m_home->activate("editDueButton");
+        m_home->replaceText(u"950\n"_s);
+        WAIT_COMPARE(m_home->dueCount(), 4);
+
+        m_home->storeEntries("Other", 1);
+        m_home->openTracker(u"Other"_s);
+        QCOMPARE(m_home->dueCount(), 0);
+        m_home->openTracker(u"Rent"_s);
+        m_home->tabTo("dueItemList");
+        m_home->press(Qt::SHIFT | Qt::Key_Down);
+        m_home->activate("skipDueButton");
+        WAIT_COMPARE(m_home->dueCount(), 2);
+        m_home->activate("addAllDueButton");
+        WAIT_COMPARE(m_home->dueCount(), 0);
+        WAIT_COMPARE(m_home->tableValues(), u"900 900 950"_s);
+        for (const int count : {2, 4}) {
+            m_home->driver().trigger("undoAction");
+            WAIT_COMPARE(m_home->dueCount(), count);
+        }
+    }
+
+    void typedRentIsNotAddedAgain()
+    {
+        const Tracker tracker = rent({.dayOfMonth = 1}, monthsAgo(1));
+        QVERIFY(
+            m_home->store().addEntry(checked(entryOf(tracker, monthsAgo(1, 2).date(), {"900"})), tracker));
+        WAIT_COMPARE(m_home->dueCount(), 2);
+        m_home->activate("addAllDueButton");
+        WAIT_COMPARE(m_home->dueCount(), 1);
+        m_home->activate("useSimilarButton");
+        WAIT_COMPARE(m_home->dueCount(), 0);
+        QCOMPARE(m_home->trackers(), u"Rent 2"_s);
+    }
+
+    void nothingIsDueForInactiveDays_data()
+    {
+        QTest::addColumn<TrackerState>("state");
+        QTest::newRow("archived") << TrackerState::Archived;
+        QTest::newRow("deleted") << TrackerState::Deleted;
+    }
+
+    void nothingIsDueForInactiveDays()
+    {
+        QFETCH(TrackerState, state);
+        Tracker tracker = rent({}, daysAgo(14));
+        QVERIFY(m_home->store().addEntry(checked(entryOf(tracker, daysAgo(20).date(), {"5"})), tracker));
+        m_home->openTracker(tracker.name);
+        WAIT_COMPARE(m_home->dueCount(), 15);
+        tracker = m_home->store().trackers()->forId(tracker.id);
+        tracker.setState(state, daysAgo(14).date());
+        m_home->receive(tracker);
+        WAIT_COMPARE(m_home->dueCount(), 0);
+        if (state == TrackerState::Archived)
+            m_home->trigger("archiveTrackerAction");
+        else
+            m_home->answer("Restore Tracker");
+        WAIT_COMPARE(m_home->dueCount(), 2); // The last active day, and today.
+        QCOMPARE(m_home->trackers(), u"Rent 1"_s);
+    }
+
+    void mergeKeepsSettingsAndAsksAboutContradictions()
+    {
+        Tracker older = newTracker(simple("Power", TrackerKind::Meter), Instant());
+        Tracker newer = newTracker(older);
+        older.reminder = Reminder{{QTime(20, 0)}};
+        older.fields[0].maximum = quantity("300");
+        newer.reminder = Reminder{{QTime(21, 0)}};
+        newer.fields[0].tariffs = {{.price = Rational(3, 10), .currency = u"EUR"_s}};
+        m_home->receive(older);
+        m_home->receive(newer);
+        m_home->openTracker(u"Power"_s);
+        m_home->answer("Merge…");
+        m_home->press(Qt::Key_Return);
+        QCOMPARE(m_home->focusWidget()->objectName(), u"keepTargetButton"_s);
+        WindowDriver::click(m_home->window(), "keepSourceButton");
+        m_home->press(Qt::Key_Return);
+
+        WAIT_COMPARE(m_home->trackers(), u"Power 0"_s);
+        const Tracker merged = m_home->store().trackers()->listed().first();
+        QCOMPARE(merged.id, older.id);
+        QCOMPARE(merged.reminder, newer.reminder);
+        QCOMPARE(merged.fields[0].maximum, quantity("300"));
+        QCOMPARE(merged.fields[0].tariffs, newer.fields[0].tariffs);
+    }
+
+    void namesakeFieldsAreCombined()
+    {
+        Tracker food = simple("Food", TrackerKind::Amount);
+        food.fields = {{u"a"_s, u"Fat"_s, u"g"_s}, {u"b"_s, u"Fat"_s, u"g"_s}};
+        m_home->receive(food);
+        const QDate today = QDate::currentDate();
+        QVERIFY(m_home->store().addEntries(
+            {checked(entryOf(food, today, {"10"})), checked(entryOf(food, today, {nullptr, "5"}))}));
+        m_home->openTracker(food.name);
+        m_home->answer("Combine");
+        WAIT_COMPARE(m_home->figures({u"total"_s}), u"15 g"_s);
+    }
+
+    void leftOutValuesAreNamedAndCorrected()
+    {
+        m_home->storeEntries("Water", 3);
+        m_home->openTracker(u"Water"_s);
+        m_home->trigger("editTrackerAction");
+        m_home->tabTo("unitEdit");
+        m_home->type(u"glasses\n"_s);
+        WAIT_COMPARE(m_home->focusWidget()->objectName(), u"correctButton"_s);
+        m_home->press(Qt::Key_Up);
+        m_home->press(Qt::Key_Return);
+
+        m_home->answer<OmissionNotice>("Correct the Unit…");
+        const auto *notice = m_home->window().findChild<OmissionNotice *>();
+        QVERIFY(notice->text().contains(u'3'));
+        WAIT_COMPARE(m_home->focusWidget()->objectName(), u"unitComboBox"_s);
+        m_home->activate("acceptButton");
+        WAIT_COMPARE(m_home->figures({u"average"_s}), u"2 glasses"_s);
+        QVERIFY(notice->isHidden());
+    }
+
+    void storedCurrencySymbolIsReplacedEverywhere()
+    {
+        Tracker cash = simple("Cash", TrackerKind::Amount);
+        cash.fields[0].unit = u"$"_s;
+        cash.fields[0].maximum = quantity("100", "$");
+        QVERIFY(m_home->store().addEntry(checked(entryOf(cash, QDate::currentDate(), {"8"})), cash));
+        m_home->openTracker(cash.name);
+        m_home->answer("Choose Currency…");
+        childNamed<QComboBox>(m_home->window(), "currencyComboBox")->setCurrentText(u"CAD"_s);
+        m_home->activate("acceptButton");
+        WAIT_VERIFY(m_home->window().findChild<TrackerNotice *>()->isHidden());
+        QCOMPARE(m_home->store().entries()->first().fields.values.first(), quantity("8", "CAD"));
+        QCOMPARE(m_home->store().trackers()->forId(cash.id).fields[0].maximum, quantity("100", "CAD"));
+    }
+
+    void unlikelyEntryIsMarkedUntilKept()
+    {
+        m_home->createTracker(u"weight"_s);
+        m_home->addEntry(u"172"_s, daysAgo(1));
+        const Tracker weight = m_home->store().trackers()->listed().first();
+        QVERIFY(m_home->store().addEntry(checked(entryOf(weight, QDate::currentDate(), {"1728"}))));
+        const auto isMarked = [this] {
+            return m_home->table()
+                .model()
+                ->index(0, EntryTableModel::Value)
+                .data(EntryTableModel::UnlikelyRole)
+                .toBool();
+        };
+        WAIT_VERIFY(isMarked());
+        m_home->answer("Keep");
+        WAIT_VERIFY(!isMarked() && m_home->window().findChild<TrackerNotice *>()->isHidden());
+        QVERIFY(m_home->store().entries()->first().fields.isConfirmed);
+    }
+
     void budgetLimitsNegativeSpending()
     {
-        Tracker bank = Tracker::forKey(u"Bank"_s);
+        Tracker bank = simple("Bank");
         bank.kind = TrackerKind::Amount;
         bank.targetPeriod = PeriodUnit::Month;
-        bank.fields.first().unit = u"$"_s;
+        bank.fields.first().unit = u"USD"_s;
         bank.fields.first().decimals = 2;
-        bank.fields.first().maximum = *Decimal::fromThousandths(800'000);
+        bank.fields.first().maximum = quantity("800", "USD");
         QVERIFY(m_home->store().saveTracker(bank));
         m_home->openTracker(bank.name);
         m_home->trigger("newEntryAction");
@@ -731,9 +934,8 @@ private Q_SLOTS:
 
     void eachTidyingStepCanBeUndone()
     {
-        m_home->storeEntries(u"kg"_s, 50);
-        m_home->storeEntries(u"Weight"_s, 1);
-        m_home->storeEntries(u"weight"_s, 1);
+        m_home->storeEntries("kg", 50);
+        m_home->storeEntries("Weight", 2);
         m_home.emplace(m_folder->filePath(u"home"_s));
         const QString initial = u"kg 50, Weight 2"_s;
         QCOMPARE(m_home->trackers(), initial);
@@ -754,9 +956,9 @@ private Q_SLOTS:
         verifyAndUndo(u"Weight 52"_s);
 
         m_home->trigger("archiveTrackerAction");
-        QVERIFY(m_home->store().trackers()->forKey(u"kg"_s).isArchived);
+        QVERIFY(m_home->store().trackers()->forId(idOf("kg")).isArchived());
         verifyAndUndo(initial);
-        QVERIFY(!m_home->store().trackers()->forKey(u"kg"_s).isArchived);
+        QVERIFY(!m_home->store().trackers()->forId(idOf("kg")).isArchived());
 
         m_home->trigger("deleteTrackerAction");
         m_home->tabTo("acceptButton");
@@ -769,15 +971,15 @@ private Q_SLOTS:
         m_home->press(Qt::CTRL | Qt::Key_A);
         m_home->trigger("moveToTrackerAction");
         m_home->type(u"weight\n"_s);
-        verifyAndUndo(u"Weight 52"_s);
+        verifyAndUndo(u"kg 0, Weight 52"_s);
     }
 
     void pastMonthCanBeSortedAndExported()
     {
         const QDate march = monthsAgo((QDate::currentDate().month() + 8) % 12 + 1).date();
-        m_home->storeEntries(u"Weight"_s, 3, {march, {12, 0}});
-        m_home->storeEntries(u"Weight"_s, 1);
-        m_home->storeEntries(u"Other"_s, 1, {march, {12, 0}});
+        m_home->storeEntries("Weight", 3, {march, {12, 0}});
+        m_home->storeEntries("Weight", 1);
+        m_home->storeEntries("Other", 1, {march, {12, 0}});
         WAIT_COMPARE(m_home->trackers(), u"Other 1, Weight 4"_s);
         m_home->openTracker(u"Weight"_s);
 
@@ -831,7 +1033,7 @@ private Q_SLOTS:
 
     void largeTrackerIsDeletedInBackground()
     {
-        m_home->storeEntries(u"Steps"_s, BulkEditJob::maxSynchronousEntries + 1);
+        m_home->storeEntries("Steps", BulkEditJob::maxSynchronousEntries + 1);
         WAIT_COMPARE(m_home->trackers(), u"Steps 201"_s);
         m_home->openTracker(u"Steps"_s);
 

@@ -66,7 +66,7 @@ public:
         const auto entry = store().entry(id);
         if (!entry || entry->deleted)
             return {};
-        const QString text = entry->fields.value->toString() + QLatin1Char(' ') + entry->fields.note;
+        const QString text = entry->fields.values.first().toString() + QLatin1Char(' ') + entry->fields.note;
         return entry->sync.state == SyncState::Conflict ? text + QStringLiteral(" conflict") : text;
     }
     /// Returns true if the queue is empty.
@@ -109,7 +109,7 @@ public:
     EntryStore &store() { return m_application.session()->store(); }
     bool passesIntegrityCheck() const
     {
-        const auto connection = openDatabase(m_path + QStringLiteral("/daybook.sqlite"), daybookSchema());
+        const auto connection = openDatabase(m_path + QStringLiteral("/daybook3.sqlite"), daybookSchema());
         return connection && checkIntegrity(**connection, daybookSchema())->isClean();
     }
 

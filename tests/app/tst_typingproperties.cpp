@@ -25,12 +25,12 @@ int pick(int count) { return *rc::gen::noShrink(rc::gen::resize(100, rc::gen::in
 QDate pickDate() { return QDate(1970, 1, 1).addDays(pick(98 * 365)); }
 QTime pickTime() { return QTime(0, 0).addSecs(pick(24 * 60) * 60); }
 
-Decimal pickValue(const TrackerField &field)
+Quantity pickValue(const TrackerField &field)
 {
     if (field.isDuration())
-        return *Decimal::fromThousandths((pick(6000) * 1000 + 30) / 60);
+        return {*Decimal::fromThousandths(pick(6000) * 60'000LL), u"s"_s};
     const qint64 factor = QList{1, -1, 10, 1000, 999'999'999}.at(pick(5));
-    return *Decimal::fromThousandths(pick(1'000'000) * factor);
+    return field.displayed(*Decimal::fromThousandths(pick(1'000'000) * factor));
 }
 
 /// Formats \p day as an input, the sidebar, the entry table or a tooltip does.
@@ -68,7 +68,7 @@ private Q_SLOTS:
         qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // Disables the keychain.
         m_tracker.addField({.key = {}, .name = u"Duration"_s, .type = FieldType::Duration});
         m_tracker.addField({.key = {}, .name = u"Price"_s, .decimals = 2});
-        m_tracker.defaultValue = testtrackers::number("1");
+        m_tracker.defaultValue = testtrackers::quantity("1");
         m_tracker.reminder = Reminder{{QTime(20, 0)}};
     }
 
@@ -82,7 +82,7 @@ private Q_SLOTS:
         QVERIFY(m_application->start());
         QVERIFY(store().saveTracker(m_tracker));
         WAIT_VERIFY(window().findChild<QWidget *>(u"cardInput"_s));
-        window().showTracker(m_tracker.key);
+        window().showTracker(m_tracker.id);
     }
 
     void cleanup() { m_application.reset(); }
@@ -97,8 +97,8 @@ private Q_SLOTS:
                 keyboard().press(Qt::Key_End); // Other Day
             type(QLocale().toString(time, dateTimeFormat(QLocale())));
             const EntryFields stored = submitEntry().fields;
-            RC_ASSERT((stored.value == expected.value && stored.values == expected.values));
-            RC_ASSERT(stored.recordedAt.wallClock() == time);
+            RC_ASSERT((stored.values == expected.values));
+            RC_ASSERT(stored.recordedAt.time()->wallClock() == time);
         }));
     }
 
@@ -109,13 +109,13 @@ private Q_SLOTS:
             const int daysAgo = pick(2);
             choosePreset(1 + daysAgo);
             type(displayed(time));
-            RC_ASSERT(submitEntry().fields.recordedAt.wallClock() ==
+            RC_ASSERT(submitEntry().fields.recordedAt.time()->wallClock() ==
                       QDateTime(QDate::currentDate().addDays(-daysAgo), time));
 
             const QDate day = pickDate();
             choosePreset(3);
             type(displayed(day));
-            RC_ASSERT(submitEntry().fields.recordedAt.wallClock().date() == day);
+            RC_ASSERT(submitEntry().fields.recordedAt.date() == day);
         }));
     }
 
@@ -152,7 +152,7 @@ private Q_SLOTS:
         const EntryFields stored = store().entry(store().entryIds()->value(0))->fields;
         QStringList values;
         for (const TrackerField &field : std::as_const(m_tracker.fields)) {
-            const auto value = m_tracker.valueOf(stored, field.key);
+            const auto value = field.toDisplay(stored.value(field.key));
             values += value ? value->toString() : QString();
         }
         QTEST(values.join(u'/'), "expected");
@@ -164,7 +164,7 @@ private Q_SLOTS:
         QVERIFY(rc::check([this] {
             const EntryFields expected = typeValues("cardInput");
             const EntryFields stored = submitEntry().fields;
-            RC_ASSERT((stored.value == expected.value && stored.values == expected.values));
+            RC_ASSERT((stored.values == expected.values));
         }));
     }
 
@@ -177,16 +177,19 @@ private Q_SLOTS:
             driver().selectEntry(id);
             driver().trigger("editAction");
             EntryFields expected = typeValues("editorValue");
-            expected.trackerKey = m_tracker.key;
+            expected.trackerId = m_tracker.id;
             const QDateTime time(pickDate(), pickTime());
-            expected.recordedAt = withLocalOffset(fromEpochMilliseconds(time.toMSecsSinceEpoch()));
+            OffsetDateTime typed = withLocalOffset(fromEpochMilliseconds(time.toMSecsSinceEpoch()));
             // A time without an offset would keep the offset that the previous iteration has stored.
-            if (pick(2) == 0 || !hasLocalOffset(store().entry(id)->fields.recordedAt))
-                expected.recordedAt.utcOffset = std::chrono::minutes(pick(20) * 60 - 570);
+            if (pick(2) == 0 || !hasLocalOffset(*store().entry(id)->fields.recordedAt.time()))
+                typed.utcOffset = std::chrono::minutes(pick(20) * 60 - 570);
+            expected.recordedAt = typed;
             driver().dialog<EntryEditDialog>()->findChild<TimestampEdit *>()->setFocus(Qt::TabFocusReason);
             type(dateTimeText(expected.recordedAt, QLocale()));
             submitDialog();
-            RC_ASSERT(store().entry(id)->fields == expected);
+            const EntryFields stored = store().entry(id)->fields;
+            expected.isConfirmed = stored.isConfirmed; // Depends on the question about a future date.
+            RC_ASSERT(stored == expected);
         }));
     }
 
@@ -195,7 +198,7 @@ private Q_SLOTS:
         QVERIFY(rc::check([this] {
             const TrackerField field = m_tracker.fields.constFirst();
             QList values{pickValue(field), pickValue(field), pickValue(field)};
-            std::ranges::sort(values);
+            std::ranges::sort(values, {}, &Quantity::number);
             const QTime time = pickTime();
             driver().trigger("editTrackerAction");
             typeInto("minimumEdit", formatValue(field, values[0]));
@@ -203,7 +206,7 @@ private Q_SLOTS:
             typeInto("maximumEdit", formatValue(field, values[2]));
             typeInto("reminderTimeEdit", displayed(time));
             submitDialog();
-            const Tracker stored = store().trackers()->forKey(m_tracker.key);
+            const Tracker stored = store().trackers()->forId(m_tracker.id);
             RC_ASSERT((stored.fields.first().minimum == values[0] && stored.defaultValue == values[1] &&
                        stored.fields.first().maximum == values[2]));
             RC_ASSERT(stored.reminder->times == QList{time});
@@ -281,8 +284,8 @@ private:
         EntryFields fields{};
         QStringList texts;
         for (const TrackerField &field : std::as_const(m_tracker.fields)) {
-            const Decimal value = pickValue(field);
-            RC_ASSERT(bool(m_tracker.setValue(fields, field.key, value)));
+            const Quantity value = pickValue(field);
+            fields.setValue(field.key, value);
             texts += formatValue(field, value);
         }
         typeInto(name, texts.join(u'/'));

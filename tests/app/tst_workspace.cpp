@@ -2,14 +2,18 @@
 #include "tests/app/applicationfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
+#include "tests/support/testentries.h"
 #include "ui/conflict/conflictdialog.h"
+#include "ui/entries/entrydelegate.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/presentation/errortext.h"
+#include "ui/trackers/unitcorrectiondialog.h"
 
 #include <QAccessible>
 #include <QClipboard>
+#include <QComboBox>
 #include <QDragEnterEvent>
 #include <QMimeData>
 #include <QProgressDialog>
@@ -45,7 +49,7 @@ private Q_SLOTS:
         QCOMPARE(error->text(), m_diskFullText);
         QCOMPARE(value->text(), u"1.5"_s);
         QTest::keyClick(value, Qt::Key_Return);
-        QCOMPARE(allEntries(*m_fixture->store).first().fields.value->thousandths(), 1500);
+        QCOMPARE(storedValue(allEntries(*m_fixture->store).first().fields).thousandths(), 1500);
         QVERIFY(!error->isVisible() && value->text().isEmpty() && value->hasFocus());
     }
 
@@ -90,7 +94,61 @@ private Q_SLOTS:
         driver().clickMessageBoxButton(QMessageBox::RejectRole);
         save->click();
         WAIT_VERIFY(!editor);
-        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).fields.value->thousandths(), 1500);
+        QCOMPARE(storedValue(unwrap(m_fixture->store->entry(m_id)).fields).thousandths(), 1500);
+    }
+
+    void offersKeepAndCorrectForUnlikelyValues()
+    {
+        using testtrackers::quantity;
+        const QList<RecordId> ids = showValues(u"kg"_s, {quantity("72", "kg"), quantity("728", "kg"),
+                                                         quantity("7.3", "kg"), quantity("731", "kg")});
+        const auto markedValues = [this] {
+            QStringList values;
+            const QAbstractItemModel &model = *m_fixture->table().model();
+            for (int row = 0; row < model.rowCount(); ++row) {
+                const QModelIndex cell = model.index(row, EntryTableModel::Value);
+                const QString spoken = cell.data(Qt::AccessibleTextRole).toString() +
+                                       cell.data(Qt::AccessibleDescriptionRole).toString();
+                if (EntryDelegate::cellText(cell).contains(u'⚠') && spoken.contains(u'?'))
+                    values += cell.data().toString();
+            }
+            return values.join(u' ');
+        };
+        WAIT_COMPARE(markedValues(), u"731 7.3 728"_s);
+        auto *keep = childNamed<QPushButton>(window(), "keepValuesButton");
+        auto *correct = childNamed<QPushButton>(window(), "correctValueButton");
+        driver().selectEntry(ids[0]);
+        QVERIFY(!keep->isVisible() && !correct->isVisible());
+
+        driver().selectEntry(ids[1]);
+        QVERIFY(keep->isVisible() && correct->isVisible());
+        correct->click();
+        auto *value = childNamed<QLineEdit>(window(), "editorValue");
+        value->setText(u"72.8"_s);
+        QTest::keyClick(value, Qt::Key_Return);
+        WAIT_COMPARE(markedValues(), u"731 7.3"_s);
+
+        m_fixture->table().selectAll();
+        WAIT_VERIFY(keep->text().contains(u'2') && !correct->isVisible());
+        keep->click();
+        WAIT_VERIFY(markedValues().isEmpty() && !keep->isVisible());
+        for (qsizetype i = 0; i < ids.size(); ++i)
+            QCOMPARE(unwrap(m_fixture->store->entry(ids[i])).fields.isConfirmed, i >= 2);
+        driver().trigger("undoAction");
+        WAIT_COMPARE(markedValues(), u"731 7.3"_s);
+    }
+
+    void correctsCurrencyOfSelectedEntriesOnly()
+    {
+        using testtrackers::quantity;
+        const QList<RecordId> ids = showValues(u"EUR"_s, {quantity("5", "USD"), quantity("6", "USD")});
+        driver().selectEntry(ids[1]);
+        driver().trigger("correctUnitAction");
+        QVERIFY(driver().dialog<UnitCorrectionDialog>());
+        childNamed<QComboBox>(window(), "unitComboBox")->setCurrentText(u"EUR"_s);
+        WindowDriver::click(*driver().dialog<UnitCorrectionDialog>(), "acceptButton");
+        QCOMPARE(unwrap(m_fixture->store->entry(ids[0])).fields.value(u"value"_s), quantity("5", "USD"));
+        QCOMPARE(unwrap(m_fixture->store->entry(ids[1])).fields.value(u"value"_s), quantity("6", "EUR"));
     }
 
     void conflictDialogStaysOpenUntilResolved()
@@ -104,7 +162,7 @@ private Q_SLOTS:
         WindowDriver::click(*dialog, "saveButton");
         QVERIFY(!message->text().contains(u"already")); // The user's own resolution is no outside change.
         WAIT_VERIFY(!dialog);
-        QCOMPARE(unwrap(m_fixture->store->entry(m_id)).fields.value->thousandths(), 3000);
+        QCOMPARE(storedValue(unwrap(m_fixture->store->entry(m_id)).fields).thousandths(), 3000);
     }
 
     void conflictDialogFollowsOutsideChanges()
@@ -288,6 +346,23 @@ private Q_SLOTS:
     }
 
 private:
+    /// Opens a new tracker in \p unit whose entries have \p values, oldest first. Returns their ids.
+    QList<RecordId> showValues(const QString &unit, const QList<Quantity> &values)
+    {
+        Tracker tracker = testtrackers::simple("Test");
+        tracker.fields.first().unit = unit;
+        unwrap(m_fixture->store->saveTracker(tracker));
+        QList<RecordId> ids;
+        for (const Quantity &value : values)
+            ids += m_fixture->add({tracker.id,
+                                   withLocalOffset(systemClock().now() + Milliseconds(ids.size())),
+                                   {{u"value"_s, value}}});
+        m_fixture->reload();
+        [&] { WAIT_VERIFY(window().state().trackers().forId(tracker.id).record); }();
+        window().showTracker(tracker.id);
+        return ids;
+    }
+
     MainWindow &window() const { return m_fixture->window(); }
     WindowDriver driver() const { return m_fixture->driver(); }
 

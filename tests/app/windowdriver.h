@@ -46,10 +46,10 @@ public:
         return nullptr;
     }
 
-    /// Returns the key of the tracker with the title \p name.
-    QString trackerKey(const QString &name) const
+    /// Returns the id of the tracker with the title \p name.
+    RecordId trackerId(const QString &name) const
     {
-        return m_application.session()->store().trackers()->findByTitle(name).value().key;
+        return m_application.session()->store().trackers()->findByTitle(name).value().id;
     }
 
     /// Returns true if a visible label has exactly this \p text.
@@ -89,15 +89,18 @@ public:
     void showAllEntries() const { window().showPage({Destination::Page::AllEntries}); }
 
     /// Opens All Entries and saves an entry with its form.
-    void addEntry(const QString &value, const QString &trackerKey = {}, const QString &note = {}) const
+    void addEntry(const QString &value, const QString &trackerName = {}, const QString &note = {}) const
     {
         showAllEntries();
-        childNamed<QLineEdit>(window(), "quickEntryCategory")->setText(trackerKey);
+        childNamed<QLineEdit>(window(), "quickEntryTracker")->setText(trackerName);
         childNamed<QLineEdit>(window(), "quickEntryValue")->setText(value);
         childNamed<QLineEdit>(window(), "quickEntryNote")->setText(note);
-        const QSignalSpy addSpy(window().findChild<EntryForm *>(), &EntryForm::saveRequested);
+        bool isRequested = false;
+        const QObject context;
+        QObject::connect(window().findChild<EntryForm *>(), &EntryForm::saveRequested, &context,
+                         [&isRequested] { isRequested = true; });
         click(window(), "quickEntrySaveButton");
-        if (addSpy.isEmpty()) // Confirms a value that the form considers implausible.
+        if (!isRequested) // Confirms a value that the form considers implausible.
             click(window(), "quickEntrySaveButton");
     }
 

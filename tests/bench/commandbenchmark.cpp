@@ -18,7 +18,7 @@ namespace {
 
 constexpr double syncScalingGoal = 1.5;
 constexpr double maxImportMegabytes = 200;
-/// A larger size runs only once, and without the baseline. Version 1.0 would need hours for it.
+/// A larger size runs only once, and without the baseline.
 constexpr qint64 maxRepeatedSize = 100'000;
 
 /// A command of `daybook-cli`.

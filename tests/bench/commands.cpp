@@ -37,10 +37,10 @@ Result<QByteArray> runSave(const ProfilePaths &folder, qint64 count)
                EntryStore::open({folder.databasePath(), daybookSchema(), account.id, &clock, &random}));
     Durations saves;
     for (qint64 number = 0; number < count; ++number) {
-        const EntryFields fields = sampleFields(static_cast<int>(number), clock.now());
+        const CheckedEntry entry = sampleEntry(static_cast<int>(number), clock.now());
         QElapsedTimer timer;
         timer.start();
-        TRY(store->addEntry(fields));
+        TRY(store->addEntry(entry));
         saves.add(elapsedMs(timer));
     }
     return toJsonLine(count, saves.total(), saves);

@@ -77,7 +77,7 @@ Result<double> timeSaveDuringPurge(const QString &path)
     while (purgeResult.wait_for(Milliseconds(5)) == std::future_status::timeout) {
         QElapsedTimer timer;
         timer.start();
-        TRY((*store)->addEntry(sampleFields(saves.count(), clock.now())));
+        TRY((*store)->addEntry(sampleEntry(saves.count(), clock.now())));
         saves.add(elapsedMs(timer));
     }
     TRY(purgeResult.get());

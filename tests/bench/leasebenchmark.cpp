@@ -22,7 +22,7 @@ Result<std::unique_ptr<SyncStore>> createQueue(const QString &path, qint64 count
     TRY_ASSIGN(auto connection, openDatabase(path, daybookSchema()));
     TRY_ASSIGN(const auto account, benchmarkAccount(*connection));
     TRY_ASSIGN(const auto store, EntryStore::open({path, daybookSchema(), account.id, &clock, &random}));
-    TRY(store->addEntry(sampleFields(0, clock.now())));
+    TRY(store->addEntry(sampleEntry(0, clock.now())));
     TRY(fillOperations(*connection, account.id, count, state));
     return SyncStore::open({path, daybookSchema(), account.id, &clock, &random}, QStringLiteral("bench"));
 }

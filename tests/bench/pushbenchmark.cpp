@@ -81,7 +81,7 @@ Result<Durations> timeSavesDuringPush(Testbed &testbed, qint64 operations)
     TRY(testbed.sync(operations, [&]() -> Result<void> {
         QElapsedTimer timer;
         timer.start();
-        TRY(store->addEntry(sampleFields(saves.count(), clock.now())));
+        TRY(store->addEntry(sampleEntry(saves.count(), clock.now())));
         saves.add(elapsedMs(timer));
         return {};
     }));

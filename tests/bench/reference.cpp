@@ -14,12 +14,12 @@ constexpr qsizetype bulkBatchSize = 1'000;
 constexpr qsizetype pushBatchSize = 100;
 
 constexpr const char *clientSchema = R"(
-CREATE TABLE entries (id BLOB NOT NULL UNIQUE, time INTEGER, value INTEGER, category TEXT, note TEXT);
+CREATE TABLE entries (id BLOB NOT NULL UNIQUE, time INTEGER, value INTEGER, tracker TEXT, note TEXT);
 CREATE INDEX entries_by_time ON entries (time);
 CREATE TABLE operations (seq INTEGER PRIMARY KEY, id BLOB NOT NULL UNIQUE, payload BLOB, state INTEGER);
 CREATE INDEX operations_pending ON operations (seq) WHERE state = 0)";
 constexpr const char *serverSchema = R"(
-CREATE TABLE entries (id BLOB PRIMARY KEY, time INTEGER, value INTEGER, category TEXT, note TEXT);
+CREATE TABLE entries (id BLOB PRIMARY KEY, time INTEGER, value INTEGER, tracker TEXT, note TEXT);
 CREATE TABLE receipts (operation_id BLOB PRIMARY KEY, response BLOB))";
 constexpr const char *insertEntrySql = "INSERT INTO entries VALUES (?, ?, ?, ?, ?)";
 
@@ -98,11 +98,11 @@ QList<Reference::Row> Reference::makeRows(qint64 count)
         row.operationId = QUuid::createUuid().toRfc4122();
         row.time = 1'700'000'000'000 + row.number * 1'000;
         row.value = 60'000 + row.number % 20'000;
-        row.trackerKey = {"category " + QByteArray::number(row.number % 12)};
+        row.trackerId = {"tracker " + QByteArray::number(row.number % 12)};
         row.note = {"measured in the morning, number " + QByteArray::number(row.number)};
         row.json = R"({"id":")" + id.toByteArray(QUuid::WithoutBraces) + R"(","time":)" +
                    QByteArray::number(row.time) + R"(,"value":)" + QByteArray::number(row.value) +
-                   R"(,"category":")" + row.trackerKey.bytes + R"(","note":")" + row.note.bytes + R"("})";
+                   R"(,"tracker":")" + row.trackerId.bytes + R"(","note":")" + row.note.bytes + R"("})";
     }
     return rows;
 }
@@ -111,7 +111,7 @@ Result<void> Reference::insertOnClient(const QList<Row> &batch, bool withOperati
 {
     TRY(m_client->begin());
     for (const Row &row : batch) {
-        TRY(m_client->run(InsertClientEntry, row.id, row.time, row.value, row.trackerKey, row.note));
+        TRY(m_client->run(InsertClientEntry, row.id, row.time, row.value, row.trackerId, row.note));
         if (withOperations)
             TRY(m_client->run(InsertOperation, row.number, row.operationId, row.json));
     }
@@ -123,7 +123,7 @@ Result<void> Reference::insertOnServer(const QList<Row> &batch)
     TRY(m_server->begin());
     for (const Row &row : batch) {
         TRY(m_server->run(FindReceipt, row.operationId)); // Finds nothing, because there are no retries.
-        TRY(m_server->run(InsertServerEntry, row.id, row.time, row.value, row.trackerKey, row.note));
+        TRY(m_server->run(InsertServerEntry, row.id, row.time, row.value, row.trackerId, row.note));
         TRY(m_server->run(InsertReceipt, row.operationId, row.json));
     }
     return m_server->commit();

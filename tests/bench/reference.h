@@ -39,7 +39,7 @@ private:
         QByteArray operationId;
         qint64 time = 0;
         qint64 value = 0;
-        Utf8 trackerKey;
+        Utf8 trackerId;
         Utf8 note;
         QByteArray json; ///< the payload and the response
     };

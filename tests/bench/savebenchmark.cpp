@@ -29,9 +29,9 @@ Result<QList<ReportRow>> measureSaves(const QDir &folder, const Scale &scale)
     for (int number = 0; number < scale.saves; ++number) {
         TRY_ASSIGN(const double referenceMs, reference->save());
         referenceSaves.add(referenceMs);
-        const EntryFields fields = sampleFields(number, clock.now());
+        const CheckedEntry entry = sampleEntry(number, clock.now());
         timer.start();
-        TRY(store->addEntry(fields));
+        TRY(store->addEntry(entry));
         saves.add(elapsedMs(timer));
     }
     return QList<ReportRow>{

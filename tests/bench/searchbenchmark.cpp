@@ -1,9 +1,10 @@
-#include "models/entry/entryfilter.h"
 #include "models/store/daybookschema.h"
+#include "models/tracker/entryfilter.h"
 #include "sync/schema/opendatabase.h"
 #include "sync/sql/statement.h"
 #include "sync/store/recordreader.h"
 #include "tests/bench/benchmarks.h"
+#include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"
 
 using namespace Qt::StringLiterals;
@@ -16,9 +17,11 @@ constexpr qint64 searchedEntries = 100'000;
 constexpr int searchRuns = 7;
 
 Result<ReportRow> measureOneSearch(Connection &connection, const DatabaseHandle &database,
-                                   const QString &description, const QString &search)
+                                   const QString &description, const QString &search,
+                                   const QList<Tracker> &trackers = sampleTrackers())
 {
     TRY_ASSIGN(const auto reader, RecordReader::open(database));
+    const TrackerList list = testtrackers::listOf(trackers);
     Durations scans;
     Durations searches;
     QElapsedTimer timer;
@@ -26,11 +29,11 @@ Result<ReportRow> measureOneSearch(Connection &connection, const DatabaseHandle 
         timer.start();
         TRY(selectOne(connection,
                       u"SELECT count(*) FROM entries WHERE account_id = ? AND deleted = 0 "
-                      "AND (category LIKE '%absent%' OR note LIKE '%absent%' OR label LIKE '%absent%')"_s,
+                      "AND (tracker LIKE '%absent%' OR note LIKE '%absent%' OR label LIKE '%absent%')"_s,
                       readNumber, database.account));
         scans.add(elapsedMs(timer));
         timer.start();
-        TRY(reader->ids(EntryFilter{.search = search}.toQuery()));
+        TRY(reader->ids(EntryFilter{.search = search, .trackers = list}.toQuery()));
         searches.add(elapsedMs(timer));
     }
     return comparisonRow("P12", u"search %L1 entries, %2"_s.arg(searchedEntries).arg(description), "ms",
@@ -48,9 +51,12 @@ Result<QList<ReportRow>> measureSearch(const QDir &folder, const Scale &)
     const DatabaseHandle database{path, daybookSchema(), account.id};
     TRY_ASSIGN(const auto rare, measureOneSearch(*connection, database, u"one match"_s, u"number 77777"_s));
     TRY_ASSIGN(const auto common, measureOneSearch(*connection, database, u"all match"_s, u"morning"_s));
-    TRY(execute(*connection, u"UPDATE entries SET category = '공복혈당', note = 'Café ' || note"_s));
+    TRY(execute(*connection, u"UPDATE entries SET note = 'Café ' || note"_s));
+    QList<Tracker> renamed = sampleTrackers();
+    for (Tracker &tracker : renamed)
+        tracker.name = u"공복혈당"_s;
     TRY_ASSIGN(const auto accented,
-               measureOneSearch(*connection, database, u"Hangul and accents"_s, u"혈당 77777"_s));
+               measureOneSearch(*connection, database, u"Hangul and accents"_s, u"혈당 77777"_s, renamed));
     return QList{rare, common, accented};
 }
 

@@ -10,9 +10,9 @@
 namespace {
 
 constexpr const char *selectNewestSql =
-    R"(SELECT lower(hex(local_id)), value, recorded_at, category, note, sync_state
+    R"(SELECT lower(hex(local_id)), "values", time, tracker, note, sync_state
 FROM entries WHERE account_id = (SELECT max(account_id) FROM accounts) AND deleted = 0
-ORDER BY recorded_at DESC LIMIT ?)";
+ORDER BY sort_key DESC LIMIT ?)";
 
 } // namespace
 

@@ -59,9 +59,8 @@ Result<QByteArray> signIn(const QUrl &server, const QString &username = sampleUs
 Result<LoadResult> loadWithoutStorage(const QList<Operation> &samples)
 {
     const Operation &sample = samples.first();
-    const RecordResource record{sample.id.toString(), sample.recordId,  1,
-                                *sample.fields,       sample.createdAt, sample.createdAt};
-    server::ServerResponse reply = server::jsonResponse(201, encodeRecord(entryCollection(), record));
+    const RecordResource record{sample.recordId, 1, *sample.fields, sample.createdAt, sample.createdAt};
+    server::ServerResponse reply = server::jsonResponse(201, encodeRecord(record));
     reply.headers.emplaceBack("Location", path::record(entryCollection(), sample.recordId));
     reply.headers.emplaceBack("ETag", server::entityTag(1));
     const auto server =

@@ -115,7 +115,7 @@ int printResult(const EventLoopMonitor &monitor)
 QStringList typedTexts()
 {
     QStringList texts;
-    for (const char *query : {"measured", "morning number", "category 7", "number 77777", "xylophone", "m"}) {
+    for (const char *query : {"measured", "morning number", "tracker 7", "number 77777", "xylophone", "m"}) {
         const QString text = QLatin1String(query);
         for (qsizetype length = 1; length <= text.size(); ++length)
             texts.append(text.left(length));
@@ -226,7 +226,7 @@ int runPages(const QString &folder)
 
     EntryFields entry = sampleFields(0, application.clock().now());
     if (const auto newest = session.store().entries({}, {}, 1); newest && !newest->isEmpty())
-        entry.trackerKey = newest->first().fields.trackerKey;
+        entry.trackerId = newest->first().fields.trackerId;
     bool isSaved = false;
     using Step = std::function<void()>;
     using Page = Destination::Page;
@@ -242,10 +242,10 @@ int runPages(const QString &folder)
         {"errors", show(Page::Errors)},
         {"conflicts", show(Page::Conflicts)},
         {"overview", show(Page::Overview)},
-        {"tracker", [&] { window.showTracker(entry.trackerKey); }},
+        {"tracker", [&] { window.showTracker(entry.trackerId); }},
         {"report", trigger(actions.report)},
         {"whole history", [&] { window.pages().entryPage().findChild<PeriodSelector *>()->setPeriod({}); }},
-        {"save", [&] { isSaved = session.store().addEntry(entry).has_value(); }},
+        {"save", [&] { isSaved = session.store().addEntry(testtrackers::checked(entry)).has_value(); }},
         {"edit tracker", trigger(named("editTrackerAction"))},
         {"merge tracker", trigger(named("mergeTrackerAction"))},
         {"delete tracker", trigger(named("deleteTrackerAction"))},
@@ -290,7 +290,9 @@ int runImport(const QStringList &arguments)
     EventLoopMonitor monitor;
     QTimer saves;
     QObject::connect(&saves, &QTimer::timeout, &application, [&] {
-        if (const auto saved = application.session()->store().addEntry({Decimal(), {}, {}, {}}); !saved)
+        if (const auto saved =
+                application.session()->store().addEntry(sampleEntry(0, application.clock().now()));
+            !saved)
             QApplication::exit(fail(saved.error()));
         else if (!dialog->isImporting())
             QApplication::exit(dialog->isFinished() ? EXIT_SUCCESS : EXIT_FAILURE);

@@ -22,14 +22,19 @@ namespace {
 
 const QString placeholderServer = QStringLiteral("http://daybook-bench.invalid");
 
+/// Random IDs spread the inserts over all index pages, so the cache must hold them.
+Result<void> enlargeCache(Connection &connection)
+{
+    return execute(connection, QStringLiteral("PRAGMA cache_size = -524288"));
+}
+
 /// Executes \p sql once per batch of fillBatchSize row numbers, each time in a new transaction. The bound
 /// parameters are the account, the first and last number of the batch, and \p extraValues.
 template<typename... More>
 Result<Durations> insertInBatches(Connection &connection, AccountId account, qint64 count, const QString &sql,
                                   const More &...extraValues)
 {
-    // Random IDs spread the inserts over all index pages, so enlarge the cache to hold them.
-    TRY(executeUpdate(connection, QStringLiteral("PRAGMA cache_size = -524288")));
+    TRY(enlargeCache(connection));
     Durations durations;
     for (qint64 first = 1; first <= count; first += fillBatchSize) {
         const qint64 lastInBatch = std::min(first + fillBatchSize - 1, count);
@@ -97,16 +102,44 @@ Result<Account> benchmarkAccount(const QString &databasePath)
 
 bool hasPlaceholderServer(const Account &account) { return account.serverOrigin == placeholderServer; }
 
-// Creates one entry per hour with random IDs.
+Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count,
+                              const QList<Tracker> &trackers, const std::function<EntryFields(int)> &entryFor)
+{
+    TRY(enlargeCache(connection));
+    RecordTable table(connection, daybookSchema(), account);
+    const auto insertSynced = [&table](Transaction &transaction, Record record) {
+        record.server = ServerState{1, record.fields};
+        record.sync.state = SyncState::Synced;
+        return table.insert(transaction, record);
+    };
+    TRY(runInTransaction(connection, [&](Transaction &transaction) -> Result<void> {
+        for (const Tracker &tracker : trackers) {
+            TRY_ASSIGN(const auto stored, table.find(tracker.id));
+            if (!stored)
+                TRY(insertSynced(transaction, tracker.toRecords().constFirst()));
+        }
+        return {};
+    }));
+    Durations durations;
+    for (int first = 1; first <= count; first += fillBatchSize) {
+        QElapsedTimer timer;
+        timer.start();
+        TRY_ASSIGN(auto transaction, Transaction::begin(connection));
+        for (int number = first; number < first + fillBatchSize && number <= count; ++number)
+            TRY(insertSynced(transaction,
+                             {entryCollection(), RecordId::random(systemRandom()), entryFor(number)}));
+        TRY(transaction.commit());
+        durations.add(elapsedMs(timer));
+    }
+    return durations;
+}
+
+// Creates one entry per hour.
 Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count)
 {
-    return insertInBatches(connection, account, count, QStringLiteral(R"(
-INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_at_offset, category, note, deleted,
-    server_id, version, sync_state, sync_error)
-WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
-numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last)
-SELECT (SELECT account FROM given), randomblob(16), n % 100000 + 1, 1700000000000 - n * 3600000, 60,
-    'category ' || (n % 12), 'measured in the morning, number ' || n, 0, 'server-' || n, 1, 0, '' FROM numbers)"));
+    return fillEntries(connection, account, count, sampleTrackers(), [](int number) {
+        return sampleFields(number, fromEpochMilliseconds(1'700'000'000'000) - std::chrono::hours(number));
+    });
 }
 
 Operation sampleOperation(int number, Random &random, Instant now)
@@ -149,21 +182,23 @@ Result<void> fillQueue(const QString &databasePath, qint64 count)
 
 Result<void> fillSensorTracker(const QString &databasePath, qint64 count, bool isPending)
 {
-    const auto reading = [count](int number, Random &random, Instant now) {
-        const Instant time = now - std::chrono::minutes(5 * (count - number));
-        EntryFields fields = sampleFields(number, time);
-        fields.trackerKey = QStringLiteral("Glucose");
-        return makeOperation(entryCollection(), OperationType::Create, RecordId::timeOrdered(random, time),
-                             Fields(fields), std::nullopt, std::nullopt, random, now);
+    const Tracker glucose = testtrackers::simple("Glucose");
+    const auto timeOf = [count, now = SystemClock().now()](int number) {
+        return now - std::chrono::minutes(5 * (count - number));
+    };
+    const auto reading = [&](int number) {
+        EntryFields fields = sampleFields(number, timeOf(number));
+        fields.trackerId = glucose.id;
+        return fields;
+    };
+    const auto creation = [&](int number, Random &random, Instant now) {
+        return makeOperation(entryCollection(), OperationType::Create,
+                             RecordId::timeOrdered(random, timeOf(number)), Fields(reading(number)),
+                             std::nullopt, std::nullopt, random, now);
     };
     return fillStore(databasePath, [&](Connection &connection, AccountId account) -> Result<void> {
-        if (isPending)
-            return enqueueCreates(connection, account, count, reading);
-        TRY(fillEntries(connection, account, count));
-        return execute(connection,
-                       QStringLiteral("UPDATE entries SET category = 'Glucose', "
-                                      "recorded_at = ? - record_key * 300000"),
-                       SystemClock().now());
+        TRY(fillEntries(connection, account, isPending ? 0 : count, {glucose}, reading));
+        return enqueueCreates(connection, account, isPending ? count : 0, creation);
     });
 }
 
@@ -191,11 +226,10 @@ Result<void> fillOperations(Connection &connection, AccountId account, qint64 co
     const SyncState syncState =
         deriveSyncStatus(std::span(&sample, isUnfinished(state) ? 1 : 0), false).state;
     TRY_ASSIGN(const auto entries, insertInBatches(connection, account, count, QStringLiteral(R"(
-INSERT INTO entries (account_id, local_id, value, recorded_at, recorded_at_offset, category, note,
-    deleted, sync_state, sync_error)
+INSERT INTO entries (account_id, local_id, sort_key, deleted, sync_state, sync_error)
 WITH RECURSIVE given (account, first, last) AS (VALUES (?, ?, ?)),
 numbers (n) AS (SELECT first FROM given UNION ALL SELECT n + 1 FROM numbers, given WHERE n < last)
-SELECT (SELECT account FROM given), CAST(printf('%016d', n) AS BLOB), n, n, 0, '', '', 0, ?, '' FROM numbers)"),
+SELECT (SELECT account FROM given), CAST(printf('%016d', n) AS BLOB), n, 0, ?, '' FROM numbers)"),
                                                    syncState));
 
     // Use a 24-hour backoff, so that no retry becomes ready during the benchmark.
@@ -210,7 +244,7 @@ INSERT INTO offline_operations (operation_id, account_id, collection, local_enti
     completed_at)
 WITH given (account, first, last) AS (VALUES (?, ?, ?))
 SELECT randomblob(16), account_id, 'entries', local_id, 1, 1, zeroblob(180), randomblob(32), ?, 1, ?, ?, ?, ?
-FROM given, entries WHERE account_id = account AND recorded_at BETWEEN first AND last AND deleted = 0)"),
+FROM given, entries WHERE account_id = account AND sort_key BETWEEN first AND last AND deleted = 0)"),
                                             state, backoffStartedAt, backoffLength, now, completedAt);
     return operations ? Result<void>() : operations.error();
 }

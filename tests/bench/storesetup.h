@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/tracker.h"
 #include "sync/core/account.h"
 #include "sync/core/clock.h"
 #include "sync/core/result.h"
@@ -21,6 +22,10 @@ constexpr int fillBatchSize = 10'000;
 /// Inserts \p count synced entries without operations. The result passes the integrity check.
 /// \returns the duration of each transaction.
 Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count);
+/// Inserts \p trackers, and the results of \p entryFor for the numbers from 1 to \p count, as synced records.
+Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 count,
+                              const QList<Tracker> &trackers,
+                              const std::function<EntryFields(int)> &entryFor);
 
 /// Returns a create operation whose content is derived from \p number.
 Operation sampleOperation(int number, Random &random, Instant now);

@@ -9,10 +9,10 @@ namespace {
 QByteArray entryMembers(const QByteArray &value)
 {
     return singleQuotedJson(
-               "'schemaVersion':1,'recordedAt':'2026-01-13T09:10:00+09:00','category':'','note':'"
-               "caf\303\251',"
-               "'value':") +
-           value;
+               "'schemaVersion':2,'fields':{'tracker':'019bb6a1-52c0-7d3e-9a41-6f0c2d9e7a11',"
+               "'date':'2026-01-13','time':'2026-01-13T09:10:00+09:00','label':'','note':'caf\303\251',"
+               "'values':{'value':{'number':") +
+           value + "}}}";
 }
 
 } // namespace
@@ -35,15 +35,14 @@ QByteArray singleQuotedJson(QByteArray text) { return text.replace('\'', '"'); }
 
 Request postEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &value)
 {
-    return {.key = key,
-            .body = singleQuotedJson("{'clientEntryId':'") + entry + "\"," + entryMembers(value) + '}'};
+    return {.key = key, .body = singleQuotedJson("{'id':'") + entry + "\"," + entryMembers(value) + '}'};
 }
 
 Request putEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &version,
                  const QByteArray &value)
 {
     return {.method = "PUT",
-            .target = "/v1/entries/" + entry,
+            .target = "/v1/collections/entries/records/" + entry,
             .key = key,
             .ifMatch = '"' + version + '"',
             .body = '{' + entryMembers(value) + '}'};
@@ -51,10 +50,16 @@ Request putEntry(const QByteArray &entry, const QByteArray &key, const QByteArra
 
 Request deleteEntry(const QByteArray &entry, const QByteArray &key, const QByteArray &version)
 {
-    return {.method = "DELETE", .target = "/v1/entries/" + entry, .key = key, .ifMatch = '"' + version + '"'};
+    return {.method = "DELETE",
+            .target = "/v1/collections/entries/records/" + entry,
+            .key = key,
+            .ifMatch = '"' + version + '"'};
 }
 
-Request getEntry(const QByteArray &entry) { return {.method = "GET", .target = "/v1/entries/" + entry}; }
+Request getEntry(const QByteArray &entry)
+{
+    return {.method = "GET", .target = "/v1/collections/entries/records/" + entry};
+}
 
 QByteArray newId() { return QUuid::createUuid().toByteArray(QUuid::WithoutBraces); }
 

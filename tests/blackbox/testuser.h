@@ -10,7 +10,7 @@ namespace daybook {
 struct Request
 {
     QByteArray method = "POST";
-    QByteArray target = "/v1/entries";
+    QByteArray target = "/v1/collections/entries/records";
     QByteArray key = {};
     QByteArray ifMatch = {};
     QByteArray body = {};

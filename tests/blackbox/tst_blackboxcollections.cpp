@@ -36,13 +36,6 @@ Request getRecord(const QByteArray &collection, const QByteArray &id)
     return {.method = "GET", .target = "/v1/collections/" + collection + "/records/" + id};
 }
 
-/// Converts the entry operation \p request to schema version 2 and adds \p members.
-Request inVersion2(Request request, const QByteArray &members)
-{
-    request.body.replace("\"schemaVersion\":1", singleQuotedJson("'schemaVersion':2," + members));
-    return request;
-}
-
 bool contains(const server::RawResponse &reply, const char *json)
 {
     return reply.body.contains(singleQuotedJson(json));
@@ -50,7 +43,7 @@ bool contains(const server::RawResponse &reply, const char *json)
 
 } // namespace
 
-/// Verifies `/v1/collections`, schema version 2 of `/v1/entries`, and the change feed for several
+/// Verifies `/v1/collections` and the change feed for several
 /// collections.
 class TestBlackBoxCollections : public QObject
 {
@@ -120,8 +113,7 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("collection");
         QTest::addColumn<QByteArray>("fields");
         QTest::addColumn<QByteArray>("expectedCode");
-        for (const char *name :
-             {"", "Notes", "1st", "a-b", "a%20b", "entries", "a23456789012345678901234567890123"})
+        for (const char *name : {"", "Notes", "1st", "a-b", "a%20b", "a23456789012345678901234567890123"})
             QTest::addRow("name '%s'", name) << QByteArray(name) << "{}"_ba
                                              << "INVALID_COLLECTION"_ba;
         const auto invalid = [](const char *name, const QByteArray &fields) {
@@ -157,37 +149,6 @@ private Q_SLOTS:
         QCOMPARE(m_ann->send(request).status, 201);
         request.target.replace("notes", "c0");
         QCOMPARE(bob.send(request).status, 201);
-        QCOMPARE(bob.send(postEntry(newId(), newId(), "1")).status, 201);
-    }
-
-    void version1KeepsNestedFields()
-    {
-        const char *label = "'fields':{'label':'fasting','place':'home'}";
-        QVERIFY(contains(m_ann->send(inVersion2(postEntry(m_id, newId(), "1"), label)), label));
-        QCOMPARE(m_ann->send(postEntry(m_id, newId(), "1")).status, 200);
-        QCOMPARE(m_ann->send(inVersion2(postEntry(m_id, newId(), "1"), "'fields':{}")).status, 409);
-        QVERIFY(contains(m_ann->send(putEntry(m_id, newId(), "1", "2")), label));
-        QVERIFY(contains(m_ann->send(getEntry(m_id)), label));
-
-        const server::RawResponse cleared =
-            m_ann->send(inVersion2(putEntry(m_id, newId(), "2", "3"), "'fields':{}"));
-        QCOMPARE(cleared.status, 200);
-        QVERIFY(!jsonBody(cleared).contains(u"fields"));
-    }
-
-    void ifNoFieldsProtectsNestedFields()
-    {
-        QCOMPARE(m_ann->send(postEntry(m_id, newId(), "1")).status, 201);
-        const auto putLabel = [this](const QByteArray &version, const QByteArray &label) {
-            return m_ann->send(inVersion2(putEntry(m_id, newId(), version, "1"),
-                                          "'ifNoFields':true,'fields':{'label':'" + label + "'}"));
-        };
-        QCOMPARE(putLabel("1", "first").status, 200);
-        const server::RawResponse conflict = putLabel("2", "second");
-        QCOMPARE(server::problemCode(conflict), "VERSION_CONFLICT");
-        QVERIFY2(contains(conflict, "'fields':{'label':'first'}"), conflict.body);
-        QCOMPARE(m_ann->send(deleteEntry(m_id, newId(), "2")).status, 204);
-        QCOMPARE(putLabel("3", "restored").status, 200);
     }
 
     void feedSelectsCollections()
@@ -205,15 +166,15 @@ private Q_SLOTS:
             cursor = page[u"nextCursor"].toString().toLatin1();
             QStringList words;
             for (const QJsonValue &change : page[u"changes"].toArray())
-                words.append(change[u"collection"].toString(u"entries"_s));
+                words.append(change[u"collection"].toString());
             if (page[u"hasMore"].toBool(true))
                 words.append(u"more"_s);
             return words.join(u' ').toLatin1();
         };
         QCOMPARE(readPage("limit=1"), "entries");
         QCOMPARE(readPage("limit=1"), "");
+        QCOMPARE(readPage("collections=entries"), "");
         // Another set of collections starts from the beginning.
-        QCOMPARE(readPage("collections=entries"), "entries");
         QCOMPARE(readPage("collections=a_b,entries&limit=2"), "entries a_b more");
         QCOMPARE(readPage("collections=entries%2Ca_b,a_b&limit=1"), "a_b");
         QCOMPARE(readPage("collections=a_b,entries"), "");

@@ -107,7 +107,7 @@ private Q_SLOTS:
         QCOMPARE(server::problemCode(other), "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD");
         QVERIFY(other.header("Retry-After").isEmpty());
         QCOMPARE(jsonBody(other)[QLatin1StringView("differingFields")].toArray(),
-                 QJsonArray{QStringLiteral("value")});
+                 QJsonArray{QStringLiteral("values")});
         for (const Request &request : {putEntry(m_entry, m_key, "1", "1"), deleteEntry(m_entry, m_key, "1"),
                                        postEntry(newId(), m_key, "1")})
             QCOMPARE(server::problemCode(m_ann->send(request)),
@@ -138,14 +138,12 @@ private Q_SLOTS:
         };
         row("zeros", "1.5", "1.500");
         row("exponent", "1.5", "15E-1");
-        row("different UTC offset", "09:10:00+09:00", "00:10:00Z");
         row("sub-millisecond digits", ":00+09:00", ":00.0009+09:00");
-        row("null", "'category':''", "'category':null");
-        row("absent", "'category':'',", "");
+        row("null", "'label':''", "'label':null");
+        row("absent", "'label':'',", "");
         row("escaped", "caf\303\251", "\\u0063af\\u00e9");
         row("white space", ",", " ,\r\n\t");
-        row("member order", "'schemaVersion':1,'recordedAt':'2026-01-13T09:10:00+09:00'",
-            "'recordedAt':'2026-01-13T09:10:00+09:00','schemaVersion':1");
+        row("member order", "'label':'','note':'caf\303\251'", "'note':'caf\303\251','label':''");
     }
 
     void equivalentJsonIsReplayed()
@@ -172,8 +170,8 @@ private Q_SLOTS:
             QCOMPARE(reply.status, 201);
             QCOMPARE(reply.header("Idempotent-Replayed"), "false");
         }
-        QVERIFY(m_ann->send(getEntry(m_entry)).body.contains("\"value\":1,"));
-        QVERIFY(m_bob->send(getEntry(m_entry)).body.contains("\"value\":2,"));
+        QVERIFY(m_ann->send(getEntry(m_entry)).body.contains("\"number\":1}"));
+        QVERIFY(m_bob->send(getEntry(m_entry)).body.contains("\"number\":2}"));
         Request request = postEntry(newId(), newId(), "1");
         request.extraHeaders = m_bob->authHeaders().split('\n').at(1) + '\n'; // two accounts in one request
         QCOMPARE(server::problemCode(m_ann->send(request)), "ACCOUNT_HEADER_MISSING");
@@ -217,7 +215,7 @@ private Q_SLOTS:
         const QByteArray token = jsonBody(second)[QLatin1StringView("accessToken")].toString().toLatin1();
         server::RawClient client(m_server.url());
         client.send(Request{.method = "GET",
-                            .target = "/v1/entries/" + m_entry,
+                            .target = "/v1/collections/entries/records/" + m_entry,
                             .extraHeaders = "Authorization: Bearer " + token + "\r\n"}
                         .toBytes());
         QCOMPARE(client.receive().status, 404);
@@ -252,7 +250,8 @@ private Q_SLOTS:
              {postEntry(m_entry, m_key, value), postEntry(m_entry, m_key, value),
               postEntry(m_entry, m_key, "3"), putEntry(m_entry, newId(), "1", value),
               putEntry(m_entry, newId(), "7", value), getEntry(m_entry),
-              Request{.method = "GET", .target = "/v1/entries?note=caf\303\251&key=" + m_key},
+              Request{.method = "GET",
+              .target = "/v1/collections/entries/records?note=caf\303\251&key=" + m_key},
               deleteEntry(m_entry, newId(), "2"), Request{.key = newId(), .body = "{\"note\":\"caf\303\251"}})
             ann.send(request);
         QCOMPARE(

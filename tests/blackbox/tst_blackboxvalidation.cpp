@@ -6,12 +6,14 @@
 
 namespace daybook::tst_blackboxvalidation {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-/// A valid request body with the placeholder `ID` for the entry ID.
+/// A valid body for `POST /v1/entries` with the placeholder `ID` for the entry ID.
 const QByteArray validBody = singleQuotedJson(
     "{'schemaVersion':1,'clientEntryId':'ID','value':1.5,'recordedAt':'2026-01-13T09:10:00+09:00',"
-    "'category':'c','note':'n'}");
+    "'note':'n'}");
 
 } // namespace
 
@@ -67,17 +69,11 @@ private Q_SLOTS:
         invalid("/recordedAt", "leap second", "10:00+", "59:60+");
         invalid("/recordedAt", "year 10000", "2026", "10000");
         invalid("/recordedAt", "timestamp as number", "'2026-01-13T09:10:00+09:00'", "1768263000");
-        invalid("/category", "category too long", "'c'", '\'' + QByteArray(65, 'c') + '\'');
         invalid("/note", "note too long", "'n'", '\'' + QByteArray(2001, 'n') + '\'');
         invalid("/note", "note is not a string", "'n'", "['n']");
         invalid("/note", "null character", "'n'", "'\\u0000'");
         invalid("/clientEntryId", "invalid ID", "'ID'", "'none'");
         invalid("/unknown", "unknown member", "'note'", "'unknown':1,'note'");
-        invalid("/fields", "nested fields in version 1", "'note'", "'fields':{},'note'");
-        invalid("/fields/label", "label too long", ":1,",
-                ":2,'fields':{'label':'" + QByteArray(65, 'l') + "'},");
-        invalid("/fields/label", "label is not a string", ":1,", ":2,'fields':{'label':1},");
-        invalid("/fields", "top-level field in nested fields", ":1,", ":2,'fields':{'note':'n'},");
         row("unknown version", "'schemaVersion':1", "'schemaVersion':4", 422, "SCHEMA_VERSION_UNSUPPORTED");
         row("not an object", validBody.constData(), "[]", 422, "VALIDATION_FAILED");
         row("body too large", validBody.constData(), QByteArray(64 * 1024 + 1, ' '), 413,
@@ -88,12 +84,9 @@ private Q_SLOTS:
         };
         valid("largest value", "1.5", "999999999999.999");
         valid("smallest value", "1.5", "-999999999999.999");
-        valid("longest category", "'c'", '\'' + QByteArray("\360\237\230\200").repeated(64) + '\'');
         valid("longest note", "'n'", '\'' + QByteArray("\360\237\230\200").repeated(2000) + '\'');
-        valid("version 2 without nested fields", ":1,", ":2,");
-        valid("version 3 with a value", ":1,", ":3,");
-        valid("unknown nested field", ":1,", ":2,'fields':{'place':{'x':[1]}},");
-        valid("required members only", ",'category':'c','note':'n'", "");
+        valid("date without a time", "T09:10:00+09:00", "");
+        valid("required members only", ",'note':'n'", "");
     }
 
     void validatesBody()
@@ -105,8 +98,10 @@ private Q_SLOTS:
         const QByteArray key = newId();
         const QByteArray entry = newId();
         QVERIFY(validBody.contains(before));
-        const server::RawResponse reply = m_ann->send(
-            {.key = key, .body = QByteArray(validBody).replace(before, after).replace("ID", entry)});
+        const server::RawResponse reply =
+            m_ann->send({.target = "/v1/entries",
+                         .key = key,
+                         .body = QByteArray(validBody).replace(before, after).replace("ID", entry)});
         QVERIFY2(reply.status == status, reply.body);
         const QString member =
             jsonBody(reply)[QLatin1StringView("errors")][0][QLatin1StringView("pointer")].toString();
@@ -115,6 +110,32 @@ private Q_SLOTS:
                      expectedError);
         if (status != 201)
             verifyKeyIsUnused(key, entry);
+    }
+
+    void validatesEntryRecord_data()
+    {
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("after");
+        QTest::addColumn<QString>("pointer"); // empty if the record is accepted
+        QTest::newRow("label too long")
+            << u"'label':'"_s << QString("'label':'"_L1 + QString(65, u'l')) << u"/fields/label"_s;
+        QTest::newRow("label is not a string") << u"'label':''"_s << u"'label':1"_s << u"/fields/label"_s;
+        QTest::newRow("no date") << u"'date'"_s << u"'day'"_s << u"/fields/date"_s;
+        QTest::newRow("time on another date") << u"13T"_s << u"14T"_s << u"/fields"_s;
+        QTest::newRow("bare number") << u"{'number':1}"_s << u"1"_s << u"/fields"_s;
+        QTest::newRow("unknown field") << u"'label':''"_s << u"'place':{'x':[1]}"_s << QString();
+    }
+
+    void validatesEntryRecord()
+    {
+        QFETCH(const QString, before);
+        QFETCH(const QString, after);
+        QFETCH(const QString, pointer);
+        Request request = postEntry(newId(), newId(), "1");
+        request.body.replace(singleQuotedJson(before.toUtf8()), singleQuotedJson(after.toUtf8()));
+        const server::RawResponse reply = m_ann->send(request);
+        QCOMPARE(reply.status, pointer.isEmpty() ? 201 : 422);
+        QCOMPARE(jsonBody(reply).value(u"errors")[0][u"pointer"].toString(), pointer);
     }
 
     void validatesIdempotencyKey_data()
@@ -143,8 +164,9 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, lines);
         QFETCH(QByteArray, expectedCode);
-        const server::RawResponse reply =
-            m_ann->send({.body = QByteArray(validBody).replace("ID", newId()), .extraHeaders = lines});
+        const server::RawResponse reply = m_ann->send({.target = "/v1/entries",
+                                                       .body = QByteArray(validBody).replace("ID", newId()),
+                                                       .extraHeaders = lines});
         QCOMPARE(reply.status, expectedCode.isEmpty() ? 201 : 400);
         if (!expectedCode.isEmpty())
             QCOMPARE(server::problemCode(reply), expectedCode);
@@ -164,8 +186,10 @@ private Q_SLOTS:
         QFETCH(QByteArray, type);
         const QByteArray key = newId();
         const QByteArray entry = newId();
-        const server::RawResponse reply = m_ann->send(
-            {.key = key, .body = QByteArray(validBody).replace("ID", entry), .contentType = type});
+        const server::RawResponse reply = m_ann->send({.target = "/v1/entries",
+                                                       .key = key,
+                                                       .body = QByteArray(validBody).replace("ID", entry),
+                                                       .contentType = type});
         QCOMPARE(reply.status, 415);
         verifyKeyIsUnused(key, entry);
     }
@@ -174,8 +198,8 @@ private:
     /// Verifies that a valid request with \p key is executed and not replayed.
     void verifyKeyIsUnused(const QByteArray &key, const QByteArray &entry)
     {
-        const server::RawResponse retry =
-            m_ann->send({.key = key, .body = QByteArray(validBody).replace("ID", entry)});
+        const server::RawResponse retry = m_ann->send(
+            {.target = "/v1/entries", .key = key, .body = QByteArray(validBody).replace("ID", entry)});
         QCOMPARE(retry.status, 201);
         QCOMPARE(retry.header("Idempotent-Replayed"), "false");
     }

@@ -14,7 +14,7 @@ void checkRoundTrip(const Collection &collection, const QByteArray &body)
     if (request == nullptr || checkRecordRequest(collection, *request))
         return;
     const Decoded<RecordRequest> roundTrip =
-        decodeRecordRequest(collection, OperationType::Create, encodeRecordRequest(collection, *request));
+        decodeRecordRequest(collection, OperationType::Create, encodeRecordRequest(*request));
     const auto *copy = std::get_if<RecordRequest>(&roundTrip);
     if (copy == nullptr || *copy != *request ||
         fingerprint(collection, *copy) != fingerprint(collection, *request))

@@ -71,15 +71,14 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t siz
     ImportPlan plan(options, context, report);
     if (!plan.build({}) || report.question)
         return 0;
-    for (const RecordChange &change : plan.trackerChanges())
-        require(trackerCollection().check(*change.after).has_value());
+    for (const Tracker &tracker : plan.trackers())
+        require(trackerCollection().check(tracker.toFields()).has_value());
     require(parseProfiles(report.profileJson).has_value());
     for (const ImportPlan::Part &part : plan.parts()) {
-        for (const RowEntry &entry : part.reader->entries()) {
-            // A converted value can be out of range.
-            const auto fields = plan.fieldsOf(part, entry, part.reader->contentOf(entry));
-            require(!fields || entryCollection().check(*fields));
-        }
+        for (const RowEntry &entry : part.reader->entries())
+            require(entryCollection()
+                        .check(plan.draftOf(part, entry, part.reader->contentOf(entry)))
+                        .has_value());
     }
     return 0;
 }

@@ -1,7 +1,7 @@
 #include "tests/integration/servercluster.h"
 
-#include "models/entry/entry.h"
 #include "models/store/daybookschema.h"
+#include "tests/support/testentries.h"
 
 namespace daybook {
 namespace {
@@ -42,9 +42,8 @@ ServerCluster::Entries ServerCluster::fetchEntries(const TestUser &user) const
     do {
         page = changes(0, user, QStringLiteral("cursor=") + page.nextCursor);
         for (const RemoteChange &change : page.changes)
-            entries.insert(
-                change.record.id.toString(),
-                {change.record.version, EntryFields::from(change.record.fields).value->thousandths()});
+            entries.insert(change.record.id.toString(),
+                           {change.record.version, storedValue(change.record.fields).thousandths()});
     } while (page.hasMore);
     return entries;
 }

@@ -90,7 +90,7 @@ QHash<QString, SystemFixture::ServerEntry> SystemFixture::serverEntries(const QS
             qFatal("Cannot read the server's entries: %ls", qUtf16Printable(query.lastError().text()));
         while (query.next()) {
             const QUuid id = QUuid::fromRfc4122(query.value(0).toByteArray());
-            const double value = QJsonDocument::fromJson(query.value(1).toByteArray())[u"value"].toDouble();
+            const double value = entryNumber(QJsonDocument::fromJson(query.value(1).toByteArray()).object());
             entries.insert(id.toString(QUuid::WithoutBraces),
                            {qRound64(value * 1000), query.value(2).toLongLong(), query.value(3).toBool()});
         }

@@ -189,7 +189,7 @@ void TestAccountLifecycle::r19_secretsAreNotLoggedOrStored()
 
     QByteArray databaseBytes; // The database contains notes, but no passwords or tokens.
     for (const char *suffix : {"", "-wal"})
-        databaseBytes += fileContents(m_system->client.dataFolder() + QStringLiteral("/daybook.sqlite") +
+        databaseBytes += fileContents(m_system->client.dataFolder() + QStringLiteral("/daybook3.sqlite") +
                                       QLatin1String(suffix));
     QVERIFY(databaseBytes.contains("unspeakable-note"));
     QVERIFY(!output.contains("unspeakable-note"));
@@ -290,8 +290,7 @@ void TestAccountLifecycle::restoredFolderCatchesUp()
     const QJsonArray listedEntries =
         run("list", {QStringLiteral("--json")}).json().value(QLatin1String("entries")).toArray();
     for (const auto &entry : listedEntries)
-        localValues.insert(stringField(entry, "clientEntryId"),
-                           entry.toObject().value(QLatin1String("value")).toDouble());
+        localValues.insert(stringField(entry, "clientEntryId"), entryNumber(entry));
     const QHash<QString, double> expected = {
         {ids[0], 71}, {ids[2], 3}, {unsentEntryId, 4}, {laterEntryId, 5}};
     QCOMPARE(localValues, expected);
@@ -341,7 +340,7 @@ void TestAccountLifecycle::signOutExportsAndDiscards()
     QVERIFY(succeeded(signOut));
     QVERIFY2(signOut.output.contains("0 unsynced"), signOut.description());
     for (const char *suffix : {"", "-wal"}) // Other users of the computer must not find the note.
-        QVERIFY(!fileContents(m_system->client.dataFolder() + QStringLiteral("/daybook.sqlite") +
+        QVERIFY(!fileContents(m_system->client.dataFolder() + QStringLiteral("/daybook3.sqlite") +
                               QLatin1String(suffix))
                      .contains("and thanks"));
     if (!name.isEmpty()) {

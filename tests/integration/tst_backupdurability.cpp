@@ -1,7 +1,7 @@
+#include "sync/server/storage/migrations.h"
 #include "tests/support/files.h"
 #include "tests/support/installation.h"
 #include "tests/support/programs.h"
-#include "tests/support/sqlitefile.h"
 #include "tests/support/testing.h"
 
 #include <QDir>
@@ -41,7 +41,7 @@ private Q_SLOTS:
     void failedFlushKeepsAllSnapshots()
     {
         addSnapshots(7);
-        const QString folder = m_client->dataFolder() + "/daybook.sqlite.snapshots"_L1;
+        const QString folder = m_client->dataFolder() + "/daybook3.sqlite.snapshots"_L1;
         const QStringList before = QDir(folder).entryList();
         QCOMPARE(traceCli({u"snapshots"_s, u"--update"_s}, {u"--inject=fsync,fdatasync:error=EIO"_s}), 1);
         QCOMPARE(QDir(folder).entryList(), before);
@@ -51,12 +51,12 @@ private Q_SLOTS:
     {
         addSnapshots(1);
         QCOMPARE(traceCli({u"rescue"_s}), 0);
-        QCOMPARE(stepsOf(u"daybook.sqlite"_s), durableSteps);
+        QCOMPARE(stepsOf(u"daybook3.sqlite"_s), durableSteps);
     }
 
     void flushesServerBackupAndRestore()
     {
-        QVERIFY(createOlderServerDatabase());
+        QVERIFY(server::openAndMigrate(m_serverDatabase));
         const QString backup = m_folder->filePath(u"b.sqlite"_s);
         QCOMPARE(traceServer({u"backup"_s, backup}), 0);
         QCOMPARE(stepsOf(u"b.sqlite"_s), durableSteps);
@@ -64,27 +64,25 @@ private Q_SLOTS:
         QCOMPARE(stepsOf(u"server.sqlite"_s), durableSteps);
     }
 
-    void serverUpgradeKeepsEarlierSnapshot()
+    void upgradesServerToFutureSchema()
     {
-        const auto snapshots = [this] {
-            return QDir(m_folder->path()).entryInfoList({u"*.before-schema-*"_s});
-        };
-        QVERIFY(createOlderServerDatabase());
-        QCOMPARE(traceServer({u"restored"_s}), 0);
-        const QFileInfo snapshot = snapshots().value(0);
-        QCOMPARE(stepsOf(snapshot.fileName()), durableSteps);
-        const QByteArray contents = fileContents(snapshot.filePath());
+        const std::array migrations{server::schemaMigrations().front(), server::Migration{100, {}}};
+        QVERIFY(
+            server::migrate(*server::openAndMigrate(m_serverDatabase).value(), m_serverDatabase, migrations));
+    }
 
-        QVERIFY(QFile::remove(m_serverDatabase) && createOlderServerDatabase());
-        QVERIFY(modifySqliteFile(m_serverDatabase, u"DELETE FROM records"_s) > 0);
-        QCOMPARE(traceServer({u"restored"_s}), 0);
-        QCOMPARE(snapshots().size(), 2);
-        QCOMPARE(fileContents(snapshots().at(1).filePath()), contents);
+    void flushesSnapshotBeforeServerUpgrade()
+    {
+        QCOMPARE(trace({QCoreApplication::applicationFilePath(), u"tst_backupdurability"_s,
+                        u"upgradesServerToFutureSchema"_s}),
+                 0);
+        // The traced test removes its folder at the end.
+        QCOMPARE(stepsOf(u"before-schema-100"_s), durableSteps + QStringList{u"remove other"_s});
     }
 
     void exampleServiceKeepsRecentAndLargerBackups()
     {
-        QVERIFY(createOlderServerDatabase());
+        QVERIFY(server::openAndMigrate(m_serverDatabase));
         for (int number = 10; number < 50; ++number) {
             QFile file(m_folder->filePath(u"daily-2000-%1.sqlite"_s.arg(number)));
             QVERIFY(file.open(QIODevice::WriteOnly) && file.resize(number == 10 ? 10'000'000 : 1));
@@ -110,11 +108,6 @@ private:
             m_client->setClockOffset(std::chrono::days(2 * (day - count)));
             QCOMPARE(m_client->runCli({u"add"_s, u"1"_s}).exitCode, 0);
         }
-    }
-
-    bool createOlderServerDatabase() const
-    {
-        return QFile::copy(QFINDTESTDATA("../compatibility/sqlite/server.sqlite"), m_serverDatabase);
     }
 
     int traceCli(const QStringList &arguments, QStringList straceOptions = {}) const

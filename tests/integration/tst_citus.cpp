@@ -23,7 +23,7 @@ bool addValues(const Installation &device, int first, int last)
     QByteArray csv = "recordedAt,value\n";
     for (int value = first; value <= last; ++value)
         csv += "2026-05-01T09:00:00Z," + QByteArray::number(value) + '\n';
-    return device.runCli({u"import"_s, u"-"_s}, csv).exitCode == 0;
+    return device.runCli({u"import"_s, u"-"_s, u"--accept"_s}, csv).exitCode == 0;
 }
 
 /// Syncs \p device, and verifies that it has each value from 1 to \p last once.
@@ -34,7 +34,7 @@ void syncAndVerify(const Installation &device, int last)
     const QJsonArray entries =
         device.runCli({u"list"_s, u"--all"_s, u"--json"_s}).json().value("entries"_L1).toArray();
     for (const QJsonValue &entry : entries)
-        values += entry["value"_L1].toInt();
+        values += qRound(entryNumber(entry));
     std::sort(values.begin(), values.end());
     QList<int> expected(last);
     std::iota(expected.begin(), expected.end(), 1);

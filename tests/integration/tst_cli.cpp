@@ -63,10 +63,10 @@ void TestCli::rejectsInvalidInput_data()
     row("ambiguous date", words("add 1 --at 01/02/2026"), 2, "RFC 3339");
     row("invalid date without time", words("add 1 --at 2026-02-30"), 2, "does not exist");
     row("invalid date with time", words("add 1 --at 2026-02-30T09:10:00Z"), 2, "does not exist");
-    row("long category",
-        {QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--category"),
-         QString(65, QLatin1Char('x'))},
-        1, "65 characters");
+    row("long tracker name", words("tracker add") << QString(65, u'x'), 1, "65 characters");
+    row("entry of an unknown tracker", words("add 1 --tracker Weight"), 1, "tracker add");
+    row("ambiguous currency", words("tracker add Cash --field Amount:$"), 2, "CAD");
+    row("due item without a rule", words("due add"), 2, "--all");
     row("long note",
         {QStringLiteral("add"), QStringLiteral("1"), QStringLiteral("--note"),
          QString(2001, QLatin1Char('x'))},
@@ -135,21 +135,22 @@ void TestCli::addsEditsAndDeletes()
 {
     QTemporaryDir folder;
     const Installation client(folder.path());
+    client.addTracker(QStringLiteral("Weight (kg)"));
     const ProcessResult addResult =
-        client.runCli({QStringLiteral("add"), QStringLiteral("-70.25"), QStringLiteral("--category"),
+        client.runCli({QStringLiteral("add"), QStringLiteral("-70.25"), QStringLiteral("--tracker"),
                        QStringLiteral("Weight (kg)"), QStringLiteral("--at"),
                        QStringLiteral("2026-01-13T09:10:00+09:00"), QStringLiteral("--json")});
     QVERIFY2(addResult.exitCode == 0, addResult.description());
     const QString id = addResult.json().value(QLatin1String("clientEntryId")).toString();
     QCOMPARE(addResult.json().value(QLatin1String("syncState")).toString(), QStringLiteral("local_only"));
-    QCOMPARE(addResult.json().value(QLatin1String("recordedAt")).toString(),
+    QCOMPARE(addResult.json().value(QLatin1String("time")).toString(),
              QStringLiteral("2026-01-13T09:10:00+09:00"));
 
     const ProcessResult editResult = client.runCli({QStringLiteral("edit"), id, QStringLiteral("--note"),
                                                     QStringLiteral("after a run"), QStringLiteral("--json")});
     QVERIFY2(editResult.exitCode == 0, editResult.description());
     QCOMPARE(editResult.json().value(QLatin1String("note")).toString(), QStringLiteral("after a run"));
-    QCOMPARE(editResult.json().value(QLatin1String("value")).toDouble(), -70.25);
+    QCOMPARE(entryNumber(editResult.json()), -70.25);
     QCOMPARE(editResult.json().value(QLatin1String("tracker")).toString(), QStringLiteral("Weight (kg)"));
 
     QCOMPARE(client.runCli({QStringLiteral("delete"), id}).exitCode, 0);
@@ -181,8 +182,8 @@ void TestCli::preservesValuePrecision()
     const ProcessResult text = client.runCli({QStringLiteral("list")});
     QVERIFY2(text.output.simplified().split(' ').contains(printed), text.description());
     const ProcessResult json = client.runCli({QStringLiteral("list"), QStringLiteral("--json")});
-    QVERIFY2(json.output.contains("\"value\": " + printed + "\n") ||
-                 json.output.contains("\"value\": " + printed + ","),
+    QVERIFY2(json.output.contains("\"number\": " + printed + "\n") ||
+                 json.output.contains("\"number\": " + printed + ","),
              json.description());
 }
 
@@ -201,7 +202,7 @@ void TestCli::acceptsNegativeValuesInAnyPosition()
                                    .toArray();
     QCOMPARE(entries.size(), 5);
     for (const QJsonValue &entry : entries)
-        QCOMPARE(entry.toObject().value(QLatin1String("value")).toDouble(), -5.0);
+        QCOMPARE(entryNumber(entry), -5.0);
     const QString id = entries.first().toObject().value(QLatin1String("clientEntryId")).toString();
     const ProcessResult editResult =
         client.runCli({QStringLiteral("edit"), id, QStringLiteral("--value"), QStringLiteral("-6.5")});
@@ -225,8 +226,10 @@ void TestCli::filtersList()
 {
     QTemporaryDir folder;
     const Installation client(folder.path());
+    client.addTracker(QStringLiteral("Weight"));
+    client.addTracker(QStringLiteral("Water"));
     for (const char *line :
-         {"1 --category Weight --note morning", "2 --category Weight --note 100%", "3 --category Water"})
+         {"1 --tracker Weight --note morning", "2 --tracker Weight --note 100%", "3 --tracker Water"})
         QCOMPARE(client
                      .runCli(QStringList{QStringLiteral("add")} +
                              QString::fromLatin1(line).split(QLatin1Char(' ')))
@@ -241,7 +244,7 @@ void TestCli::filtersList()
     };
     QCOMPARE(count({}), 3);
     QCOMPARE(count({QStringLiteral("--limit"), QStringLiteral("2")}), 2);
-    QCOMPARE(count({QStringLiteral("--category"), QStringLiteral("Weight")}), 2);
+    QCOMPARE(count({QStringLiteral("--tracker"), QStringLiteral("Weight")}), 2);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("MORN")}), 1);
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 3")}), 1); // by its value
     QCOMPARE(count({QStringLiteral("--search"), QStringLiteral("wa 4")}), 0);
@@ -258,11 +261,12 @@ void TestCli::sortsListAndFiltersByDate()
     QTemporaryDir folder;
     const Installation client(folder.path());
     const auto run = [&client](const QString &line) { return client.runCli(line.split(u' ')); };
-    for (const char *line : {"add 2 --at 2026-04-30T23:30:00-10:00 --category b",
-                             "add 3 --at 2026-05-01T00:30:00+09:00 --category A",
-                             "add 1 --at 2026-05-02T12:00:00Z --category C"})
+    for (const char *line :
+         {"tracker add b", "tracker add A", "tracker add C",
+          "add 2 --at 2026-04-30T23:30:00-10:00 --tracker b",
+          "add 3 --at 2026-05-01T00:30:00+09:00 --tracker A", "add 1 --at 2026-05-02T12:00:00Z --tracker C"})
         QCOMPARE(run(QLatin1String(line)).exitCode, 0);
-    const auto trackerKeys = [&run](const char *options) {
+    const auto trackerNames = [&run](const char *options) {
         QString text;
         const QJsonArray entries = run(QLatin1String("list --json ") + QLatin1String(options))
                                        .json()
@@ -272,12 +276,12 @@ void TestCli::sortsListAndFiltersByDate()
             text += entry.toObject().value(QLatin1String("tracker")).toString();
         return text.toLatin1();
     };
-    QCOMPARE(trackerKeys("--sort time"), "CbA");
-    QCOMPARE(trackerKeys("--reverse"), "AbC");
-    QCOMPARE(trackerKeys("--sort category"), "AbC");
-    QCOMPARE(trackerKeys("--sort value --reverse --limit 2"), "Ab");
-    QCOMPARE(trackerKeys("--from 2026-05-01"), "CA");
-    QCOMPARE(trackerKeys("--from 2026-05-01 --to 2026-05-01"), "A");
+    QCOMPARE(trackerNames("--sort time"), "CAb"); // The date takes precedence over the instant.
+    QCOMPARE(trackerNames("--reverse"), "bAC");
+    QCOMPARE(trackerNames("--sort tracker"), "AbC");
+    QCOMPARE(trackerNames("--sort value --reverse --limit 2"), "Ab");
+    QCOMPARE(trackerNames("--from 2026-05-01"), "CA");
+    QCOMPARE(trackerNames("--from 2026-05-01 --to 2026-05-01"), "A");
     for (const char *line :
          {"list --sort size", "list --to 2026-02-30", "list --from 2026-05-02 --to 2026-05-01"})
         QCOMPARE(run(QLatin1String(line)).exitCode, 2);
@@ -319,7 +323,7 @@ void TestCli::recoversCorruptDatabase()
     QTemporaryDir folder;
     const Installation client(folder.path());
     QCOMPARE(client.runCli({QStringLiteral("add"), QStringLiteral("1")}).exitCode, 0);
-    const QString path = client.dataFolder() + QStringLiteral("/daybook.sqlite");
+    const QString path = client.dataFolder() + QStringLiteral("/daybook3.sqlite");
     const QByteArray garbage(8192, 'x');
     QFile file(path);
     QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Truncate));
@@ -347,7 +351,7 @@ void TestCli::verifyCountsViolations()
     const QString connection = QStringLiteral("breaking");
     {
         QSqlDatabase database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), connection);
-        database.setDatabaseName(client.dataFolder() + QStringLiteral("/daybook.sqlite"));
+        database.setDatabaseName(client.dataFolder() + QStringLiteral("/daybook3.sqlite"));
         QVERIFY(database.open());
         QSqlQuery query(database);
         QVERIFY2(query.exec(QStringLiteral("UPDATE entries SET sync_state = 1")),

@@ -92,7 +92,7 @@ private Q_SLOTS:
         const QJsonArray entries = cli("list --json").json().value("entries"_L1).toArray();
         QCOMPARE(entries.size(), 1);
         QCOMPARE(stringField(entries[0], "tracker"), u"Weight"_s);
-        QCOMPARE(entries[0]["value"_L1].toDouble(), 72.4);
+        QCOMPARE(entryNumber(entries[0]), 72.4);
 
         const ProcessResult duplicate = cli("token create Scale --scope read");
         QVERIFY2(duplicate.exitCode == 1 && duplicate.errorOutput.contains("rejected the token name"),

@@ -1,3 +1,4 @@
+#include "models/tracker/tracker.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/files.h"
 #include "tests/support/testing.h"
@@ -43,7 +44,7 @@ private Q_SLOTS:
         QFETCH(QString, line);
         const ProcessResult result = run(line);
         QVERIFY2(result.exitCode == 0, result.description());
-        QTEST(result.json()["value"_L1].toDouble(), "value");
+        QTEST(entryNumber(result.json()), "value");
         QTEST(result.json()["note"_L1].toString(), "note");
     }
 
@@ -76,11 +77,11 @@ private Q_SLOTS:
             QVERIFY2(help.exitCode == 0 &&
                          help.output.contains("Examples:\n  daybook-cli " + command.toUtf8()),
                      help.description());
-            const int maxLines = command == "import"_L1 ? 60 : 45; // It has an option for each answer.
+            const int maxLines = command == "import"_L1 ? 65 : 45; // It has an option for each answer.
             QVERIFY2(help.output.contains("--data") && help.output.count('\n') < maxLines, help.output);
             QCOMPARE(help.output.contains("--fault"), command == "sync"_L1);
         }
-        QCOMPARE(commandCount, 39);
+        QCOMPARE(commandCount, 41);
         QVERIFY(run(u"--help-all"_s).output.contains("--account-id"));
         QVERIFY(run(u"list -v"_s).output.startsWith("daybook-cli "));
     }
@@ -92,7 +93,7 @@ private Q_SLOTS:
         const auto row = [](const char *text, const char *expected) {
             QTest::newRow(text) << QString::fromLatin1(text) << QString::fromLatin1(expected);
         };
-        row("2026-05-01", "2026-05-01T23:59:59.998+02:00"); // A date without a time.
+        row("2026-05-01", "2026-05-01"); // A date without a time.
         row("2026-05-01 09:00", "2026-05-01T09:00:00+02:00");
         row("2026-01-13T09:10:30", "2026-01-13T09:10:30+01:00");
         row("2026-05-01 09:00-05:00", "2026-05-01T09:00:00-05:00");
@@ -109,7 +110,8 @@ private Q_SLOTS:
         QFETCH(QString, expected);
         const ProcessResult result = m_client->runCli({u"add"_s, u"1"_s, u"--json"_s, u"--at"_s, text});
         QCOMPARE(result.exitCode, expected.isEmpty() ? 2 : 0);
-        QCOMPARE(stringField(result.json(), "recordedAt"), expected);
+        QCOMPARE(stringField(result.json(), "date"), expected.section(u'T', 0, 0));
+        QCOMPARE(stringField(result.json(), "time"), expected.contains(u'T') ? expected : QString());
     }
 
     void resolvesIdPrefix_data()
@@ -128,18 +130,12 @@ private Q_SLOTS:
     void resolvesIdPrefix()
     {
         QFETCH(QString, prefix);
-        QJsonArray entries;
-        for (const QString &start : {u"abcd1111"_s, u"abcd2222"_s, u"ffffffff"_s})
-            entries.append(
-                QJsonObject{{u"clientEntryId"_s, QString(start + "-0000-4000-8000-000000000000"_L1)},
-                            {u"value"_s, entries.size() + 1},
-                            {u"recordedAt"_s, u"2026-05-01T00:00:00Z"_s},
-                            {u"category"_s, u""_s},
-                            {u"note"_s, u""_s}});
-        QCOMPARE(run(u"import -"_s, QJsonDocument(entries).toJson()).exitCode, 0);
+        QVERIFY(
+            addEntriesWithIds({"abcd1111-0000-4000-8000-000000000000", "abcd2222-0000-4000-8000-000000000000",
+                               "ffffffff-0000-4000-8000-000000000000"}));
         const ProcessResult result = run(u"show --json "_s + prefix);
         QTEST(result.exitCode, "exitCode");
-        QTEST(result.json()["value"_L1].toInt(), "value");
+        QTEST(qRound(entryNumber(result.json())), "value");
     }
 
     void listReportsTruncation_data()
@@ -192,17 +188,12 @@ private Q_SLOTS:
     void acceptsUniqueStartOrEndOfId()
     {
         QFETCH(QString, abbreviation);
-        QJsonArray rows;
-        for (const char *id :
-             {"01970000-0000-7000-8000-00000000aaa1", "01970000-0000-7000-8000-00000000aaa2",
-              "bbbb0000-0000-7000-8000-00000000aaa3", "01970000-0000-7000-8000-00000000bbbb"})
-            rows += QJsonObject{{u"clientEntryId"_s, QLatin1StringView(id)},
-                                {u"value"_s, rows.size() + 1},
-                                {u"recordedAt"_s, u"2026-05-01T00:00:00Z"_s}};
-        QCOMPARE(run(u"import -"_s, QJsonDocument(rows).toJson()).exitCode, 0);
+        QVERIFY(addEntriesWithIds(
+            {"01970000-0000-7000-8000-00000000aaa1", "01970000-0000-7000-8000-00000000aaa2",
+             "bbbb0000-0000-7000-8000-00000000aaa3", "01970000-0000-7000-8000-00000000bbbb"}));
         const ProcessResult shown = run(u"show --json "_s + abbreviation);
         QTEST(shown.exitCode, "exitCode");
-        QTEST(shown.json()["value"_L1].toInt(), "value");
+        QTEST(qRound(entryNumber(shown.json())), "value");
     }
 
     void listsRevisionsOfDeletedEntry()
@@ -215,7 +206,7 @@ private Q_SLOTS:
         QStringList revisions;
         const QJsonObject json = run(u"history --json "_s + prefix).json();
         for (const QJsonValue &revision : json["revisions"_L1].toArray())
-            revisions += u"%1 %2"_s.arg(stringField(revision, "reason")).arg(revision["value"_L1].toInt());
+            revisions += u"%1 %2"_s.arg(stringField(revision, "reason")).arg(qRound(entryNumber(revision)));
         QCOMPARE(revisions, (QStringList{u"deleted 71"_s, u"edited 70"_s}));
         QCOMPARE(run(u"history "_s + prefix).output.count('\n'), 2);
     }
@@ -245,6 +236,20 @@ private:
     ProcessResult run(const QString &line, const QByteArray &input = {}) const
     {
         return m_client->runCli(line.split(u' ', Qt::SkipEmptyParts), input);
+    }
+
+    /// Imports entries whose values count from 1.
+    bool addEntriesWithIds(const QByteArrayList &ids) const
+    {
+        QJsonArray entries;
+        for (const QByteArray &id : ids) {
+            const QJsonObject value{{u"number"_s, entries.size() + 1}};
+            entries += QJsonObject{{u"clientEntryId"_s, QString::fromLatin1(id)},
+                                   {u"trackerId"_s, defaultTracker().id.toString()},
+                                   {u"date"_s, u"2026-05-01"_s},
+                                   {u"values"_s, QJsonObject{{u"value"_s, value}}}};
+        }
+        return run(u"import -"_s, QJsonDocument(QJsonObject{{u"entries"_s, entries}}).toJson()).exitCode == 0;
     }
 
     std::unique_ptr<QTemporaryDir> m_folder;

@@ -120,13 +120,14 @@ void TestCliFaults::reportsFaultHits()
     const ProcessResult lostResponseResult =
         m_system->sync(fault("lose-reply,times=1") << QStringLiteral("--json"));
     const QString operation = stringField(m_system->operations(id)[0], "operationId");
-    QVERIFY2(lostResponseResult.errorOutput.contains("fault: lose-reply hit POST /v1/entries, operation " +
-                                                     operation.toLatin1() + "\n"),
+    QVERIFY2(lostResponseResult.errorOutput.contains(
+                 "fault: lose-reply hit POST /v1/collections/entries/records, operation " +
+                 operation.toLatin1() + "\n"),
              lostResponseResult.description());
     const QJsonArray hits = lostResponseResult.json().value(QLatin1String("faultHits")).toArray();
     QCOMPARE(hits.size(), 1);
     QCOMPARE(stringField(hits[0], "fault"), QStringLiteral("lose-reply"));
-    QCOMPARE(stringField(hits[0], "request"), QStringLiteral("POST /v1/entries"));
+    QCOMPARE(stringField(hits[0], "request"), QStringLiteral("POST /v1/collections/entries/records"));
     QCOMPARE(stringField(hits[0], "operationId"), operation);
     QVERIFY(!stringField(hits[0], "at").isEmpty());
 
@@ -170,7 +171,7 @@ void TestCliFaults::discardsRejectedChange()
     const ProcessResult discardResult =
         m_system->client.runCli({QStringLiteral("discard"), id, QStringLiteral("--json")});
     QVERIFY2(discardResult.exitCode == 0, discardResult.description());
-    QCOMPARE(discardResult.json().value(QLatin1String("value")).toDouble(), 1.0);
+    QCOMPARE(entryNumber(discardResult.json()), 1.0);
     QCOMPARE(m_system->syncState(id), QStringLiteral("synced"));
     QCOMPARE(m_system->sync().exitCode, 0);
     const QHash<QString, SystemFixture::ServerEntry> expected = {{id, {1000, 1, false}}};
@@ -213,11 +214,11 @@ void TestCliFaults::metricsAndReportOmitPersonalData()
 {
     // The tracker and the account's automatic setting are the first two operations.
     m_system->client.runCli(
-        {QStringLiteral("tracker"), QStringLiteral("add"), QStringLiteral("unspeakable-category")});
+        {QStringLiteral("tracker"), QStringLiteral("add"), QStringLiteral("unspeakable-tracker")});
     QCOMPARE(m_system->sync().exitCode, 0);
     m_system->add(QStringLiteral("765432.125"),
-                  {QStringLiteral("--note"), QStringLiteral("unspeakable-note"), QStringLiteral("--category"),
-                   QStringLiteral("unspeakable-category")});
+                  {QStringLiteral("--note"), QStringLiteral("unspeakable-note"), QStringLiteral("--tracker"),
+                   QStringLiteral("unspeakable-tracker")});
     m_system->sync(fault("lose-reply,times=1")); // This run may already retry the operation.
     QCOMPARE(m_system->sync().exitCode, 0);
     m_system->addEntry(QStringLiteral("2"));

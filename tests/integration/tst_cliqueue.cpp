@@ -109,7 +109,7 @@ private Q_SLOTS:
         QVERIFY(
             fixture.sync({u"--fault=html,on=receipts"_s}).errorOutput.contains("No request was affected"));
         const QString id = fixture.addEntry(u"1"_s);
-        QCOMPARE(hitRequest(u"lose-reply"_s), u"POST /v1/entries"_s);
+        QCOMPARE(hitRequest(u"lose-reply"_s), u"POST /v1/collections/entries/records"_s);
         QCOMPARE(fixture.client.runCli({u"discard"_s, id}).exitCode, 0);
         QCOMPARE(hitRequest(u"lose-reply,on=receipts"_s), u"DELETE /v1/receipts"_s);
         QCOMPARE(fixture.sync().exitCode, 0);

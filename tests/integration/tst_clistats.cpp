@@ -1,5 +1,8 @@
+#include "app/profile/profilepaths.h"
+#include "models/store/entrystore.h"
 #include "tests/support/installation.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 
 #include <QJsonArray>
 #include <QTemporaryDir>
@@ -35,7 +38,7 @@ private Q_SLOTS:
         QVERIFY(periods[3]["fields"_L1]["Reading"_L1]["total"_L1].isNull());
         QVERIFY(run(command).output.simplified().contains("2026-01-01 (partial) 1 120 2026-02-01 1 242"));
 
-        QCOMPARE(run(u"add 7 --tracker Power --at 2026-04-01 --allow-lower"_s).exitCode, 0);
+        QCOMPARE(run(u"add 7 --tracker Power --at 2026-04-01 --confirm"_s).exitCode, 0);
         const ProcessResult result = run(command);
         QCOMPARE(result.exitCode, 0);
         QVERIFY2(result.errorOutput.contains("--old-meter"), result.description());
@@ -43,6 +46,7 @@ private Q_SLOTS:
 
     void printsOnePeriodByDefault()
     {
+        m_installation.addTracker(u"Weight"_s);
         for (const QString &entry :
              {u"80 --at 2020-03-01"_s, u"80 --at 2020-03-02"_s, u"81 --at 2020-03-09"_s})
             QCOMPARE(run(u"add --tracker Weight "_s + entry).exitCode, 0);
@@ -55,6 +59,37 @@ private Q_SLOTS:
         QCOMPARE(run(u"stats Height"_s).exitCode, 1);
         QCOMPARE(run(u"stats Weight --from 2020-03-02 --to 2020-03-01"_s).exitCode, 2);
         QCOMPARE(run(u"stats Weight --from 0001-01-01 --to 9999-12-31 --by day"_s).exitCode, 2);
+    }
+
+    void reportsNamesakeFieldsAndOmittedValues()
+    {
+        using namespace testtrackers;
+        const QTemporaryDir folder;
+        const Installation device(folder.path());
+        device.addTracker(u"Other"_s); // Creates the database.
+        const auto store = EntryStore::open(ProfilePaths(device.dataFolder()).database(AccountId(1)));
+        QVERIFY(store);
+        // Two devices can add fields with one name, which one device would refuse.
+        RecordStore &records = **store;
+        Tracker body = simple("Body");
+        body.fields = {{u"fat~a"_s, u"Fat"_s, u"kg"_s}, {u"fat~b"_s, u"Fat"_s, u"kg"_s}};
+        QVERIFY(records.apply(MutationKind::Edit, body.toChanges()));
+        for (const Quantity &second : {quantity("21000", "g"), quantity("3", "bags")})
+            QVERIFY(records.create(entryCollection().name,
+                                   EntryFields{body.id,
+                                               QDate(2026, 1, 1),
+                                               {{u"fat~a"_s, quantity("20", "kg")}, {u"fat~b"_s, second}}}));
+
+        const QJsonObject json = device.runCli({u"stats"_s, u"Body"_s, u"--json"_s}).json();
+        QCOMPARE(json["overall"_L1]["fields"_L1]["Fat"_L1]["mean"_L1].toInt(), 20);
+        QCOMPARE(json["overall"_L1]["fields"_L1]["Fat (2)"_L1]["mean"_L1].toInt(), 21);
+        QCOMPARE(
+            json["omitted"_L1].toArray(),
+            QJsonDocument::fromJson(R"([{"kind": "values", "field": "fat~b", "unit": "bags", "count": 1}])")
+                .array());
+        const ProcessResult text = device.runCli({u"stats"_s, u"Body"_s});
+        QVERIFY2(text.errorOutput.contains("Fat (2)") && text.errorOutput.contains("bags"),
+                 text.description());
     }
 
 private:

@@ -99,6 +99,19 @@ private Q_SLOTS:
         QCOMPARE(m_system->signIn(u"ana"_s, "a new password").exitCode == 0, exitCode == 0);
     }
 
+    void bareNumberHasDisplayedUnit()
+    {
+        const Installation &client = m_system->client;
+        client.addTracker(u"Weight"_s, {u"--field=Weight:kg"_s});
+        QCOMPARE(m_system->add(u"80"_s, {u"--tracker=Weight"_s}).exitCode, 0);
+        QCOMPARE(client.runCli(u"tracker edit Weight --field Weight:lb"_s.split(u' ')).exitCode, 0);
+
+        start(u"daybook-cli add 176 --tracker Weight --json --data FOLDER/client/data"_s);
+        QVERIFY(m_process->waitForFinished(testTimeoutMs));
+        const QByteArray entry = m_process->readAllStandardOutput().simplified();
+        QVERIFY2(entry.contains(R"("number": 176, "unit": "lb")"), screen() + entry);
+    }
+
     void showsAndClearsProgress_data()
     {
         QTest::addColumn<QString>("command");

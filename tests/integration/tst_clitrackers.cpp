@@ -1,3 +1,4 @@
+#include "sync/testhooks/failpoint.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"
 
@@ -56,18 +57,20 @@ private Q_SLOTS:
                  QByteArray());
         const QJsonObject added =
             run(client, R"(add "120/80 0:30" --tracker pressure --at 2026-03-02T01:00 --json)").json();
-        QVERIFY(stringField(added, "category").startsWith(u"BP~"));
+        QCOMPARE(members(run(client, "tracker list --json").json()["trackers"_L1], "id"),
+                 QStringList(stringField(added, "trackerId")));
         QCOMPARE(stringField(added, "tracker"), u"Pressure"_s);
-        QCOMPARE(added["values"_L1], parseJson(R"({"diastolic":80,"rest":0.5})"));
+        QCOMPARE(added["values"_L1], parseJson(R"({"systolic":{"number":120,"unit":"mmHg"},
+            "diastolic":{"number":80,"unit":"mmHg"},"rest":{"number":1800,"unit":"s"}})"));
         QCOMPARE(run(client, "add 1/2/3/4 --tracker Pressure").exitCode, 2);
         QCOMPARE(run(client, "add 1:30 --tracker Pressure").exitCode, 2);
         QCOMPARE(client.runCli({u"tracker"_s, u"add"_s, u" "_s}).exitCode, 2);
 
         const QString id = stringField(added, "clientEntryId");
         QCOMPARE(client.runCli({u"edit"_s, id, u"--value=121"_s}).exitCode, 0);
-        QVERIFY(run(client, "list --category Pressure").output.contains(" 121/80/0:30 "));
+        QVERIFY(run(client, "list --tracker Pressure").output.contains(" 121/80/0:30 "));
         QCOMPARE(client.runCli({u"edit"_s, id, u"--value=/-/1:00"_s, u"--json"_s}).json()["values"_L1],
-                 parseJson(R"({"rest":1})"));
+                 parseJson(R"({"systolic":{"number":121,"unit":"mmHg"},"rest":{"number":3600,"unit":"s"}})"));
 
         const QJsonObject edited = run(client, "tracker edit Pressure --remove-field Rest --target "
                                                "Diastolic=..85 --reminder 7:30,mon --json")
@@ -83,7 +86,6 @@ private Q_SLOTS:
         QCOMPARE(run(client, "settings --day-start 4 --json").json()["dayStartHour"_L1].toInt(), 4);
         QVERIFY(run(client, "export - --tracker Pressure --to 2026-03-01").output.contains(id.toUtf8()));
         QVERIFY(!run(client, "export - --from 2026-03-02").output.contains(id.toUtf8()));
-        QVERIFY(run(client, "add 1 --at 2026-03-02 --json").output.contains(R"("dateOnly": true)"));
     }
 
     void neverGuessesMeterReplacement()
@@ -93,15 +95,55 @@ private Q_SLOTS:
         QCOMPARE(runAll(client, {"tracker add Gas --template gas", "add 5400 --tracker Gas --at 2026-01-01"}),
                  QByteArray());
         const ProcessResult lower = run(client, "add 3 --tracker Gas --at 2026-01-16");
-        QVERIFY2(lower.exitCode == 2 && lower.errorOutput.contains("--old-meter"), lower.description());
-        QCOMPARE(
-            run(client, "add 3 --old-meter 5550 --tracker Gas --at 2026-01-16 --json").json()["values"_L1],
-            parseJson(R"({"reading:replaced":5550})"));
-        QCOMPARE(
-            runAll(client, {"add 163 --tracker Gas --at 2026-02-01", "add 162 --tracker Gas --allow-lower"}),
-            QByteArray());
-        QCOMPARE(run(client, "add 5551 --tracker Gas --at 2026-01-10").exitCode, 2);
-        QCOMPARE(run(client, "add 5500 --tracker Gas --at 2026-01-10").exitCode, 0);
+        QVERIFY2(lower.exitCode == 0 && lower.errorOutput.contains("--old-meter"), lower.description());
+        const QString id = QString::fromLatin1(lower.output.trimmed());
+        QVERIFY(!client.runCli({u"show"_s, id, u"--json"_s}).json().contains(u"replacedReadings"));
+        const ProcessResult replaced = client.runCli({u"edit"_s, id, u"--old-meter=5550"_s, u"--json"_s});
+        QCOMPARE(replaced.json()["replacedReadings"_L1],
+                 parseJson(R"({"reading":{"number":5550,"unit":"m³"}})"));
+        QCOMPARE(replaced.errorOutput, QByteArray());
+        for (const char *line : {"add 163 --tracker Gas --at 2026-02-01", "add 162 --tracker Gas --confirm",
+                                 "add 5500 --tracker Gas --at 2026-01-10"})
+            QCOMPARE(run(client, line).errorOutput, QByteArray());
+        QVERIFY(run(client, "add 5551 --tracker Gas --at 2026-01-12").errorOutput.contains("above the next"));
+    }
+
+    void repeatsInterruptedUnitCorrection_data()
+    {
+        QTest::addColumn<int>("writeCount");
+        QTest::newRow("among the entries") << 550;
+        QTest::newRow("among the settings") << 605; // A dry run of the three settings precedes the entries.
+    }
+
+    void repeatsInterruptedUnitCorrection()
+    {
+        QFETCH(const int, writeCount);
+        SystemFixture system;
+        QVERIFY(system.isReady());
+        Installation &client = system.client;
+        QCOMPARE(runAll(client, {"tracker add Home --kind amount --field Amount:USD --target ..800",
+                                 "recurring add Home 2 --on daily --from 2020-01-01 --until 2021-08-22",
+                                 "due add --all"}),
+                 QByteArray());
+        const auto countIn = [&client](const char *unit) {
+            return run(client, "list --all --json").output.count(unit);
+        };
+        QCOMPARE(countIn("USD"), 600);
+
+        const char *correction = "tracker correct-unit Home EUR --targets correct --json";
+        client.setEnvironment(u"DAYBOOK_CRASH_AT"_s, u"record-inserted:%1"_s.arg(writeCount));
+        QCOMPARE(run(client, correction).exitCode, failpointExitCode);
+        client.unsetEnvironment(u"DAYBOOK_CRASH_AT"_s);
+        const qsizetype remaining = countIn("USD");
+        QVERIFY(remaining < 600);
+
+        QCOMPARE(run(client, correction).json()["corrected"_L1].toInt(-1), remaining);
+        QCOMPARE(countIn("EUR"), 600);
+        const QJsonValue field =
+            run(client, "tracker list --json").json().value(u"trackers")[0][u"fields"][0];
+        QCOMPARE(stringField(field, "unit"), u"EUR"_s);
+        QCOMPARE(field[u"max"].toInt(), 800);
+        QCOMPARE(run(client, correction).json()["corrected"_L1].toInt(-1), 0);
     }
 
     void addsSampleDataOnlyOnce()

@@ -41,7 +41,7 @@ private Q_SLOTS:
         QTest::addColumn<QJsonValue>("remoteValue");
         QTest::addColumn<QByteArray>("remoteText");
         QTest::newRow("edited") << QStringList{u"edit"_s, u"--value"_s, u"71.5"_s} << QJsonValue(71.5)
-                                << QByteArray("71.5");
+                                << QByteArray("71.5  General");
         QTest::newRow("deleted") << QStringList{u"delete"_s} << QJsonValue(QJsonValue::Undefined)
                                  << QByteArray("deleted");
     }
@@ -61,9 +61,9 @@ private Q_SLOTS:
         QCOMPARE(m_system->sync().exitCode, 4);
 
         const QJsonValue conflict = run(u"show --json "_s + id).json().value("conflict"_L1);
-        QCOMPARE(conflict["base"_L1]["value"_L1], QJsonValue(70));
-        QCOMPARE(conflict["mine"_L1]["value"_L1], QJsonValue(72));
-        QTEST(conflict["theirs"_L1]["value"_L1], "remoteValue");
+        QCOMPARE(conflict["base"_L1][u"values"][u"value"][u"number"], QJsonValue(70));
+        QCOMPARE(conflict["mine"_L1][u"values"][u"value"][u"number"], QJsonValue(72));
+        QTEST(conflict["theirs"_L1][u"values"][u"value"][u"number"], "remoteValue");
         const QByteArray text = run(u"show "_s + id).output;
         QVERIFY2(text.mid(text.indexOf("theirs (server):")).split('\n').first().endsWith(remoteText), text);
     }

@@ -21,7 +21,7 @@ private Q_SLOTS:
     {
         m_folder.emplace();
         m_client.emplace(m_folder->path());
-        m_database = m_client->dataFolder() + "/daybook.sqlite"_L1;
+        m_database = m_client->dataFolder() + "/daybook3.sqlite"_L1;
         addOnDay(0, u"precious"_s);
     }
 

@@ -114,7 +114,8 @@ private Q_SLOTS:
         }
         for (int i = 0; i < 2; ++i)
             QVERIFY(fileContents(serverLogPath(i))
-                        .contains(singleQuotedJson("'route':'POST /v1/entries','status':201")));
+                        .contains(
+                            singleQuotedJson("'route':'POST /v1/collections/{name}/records','status':201")));
 
         const Installation bensDevice(m_folder.filePath(u"ben"_s));
         QVERIFY(signIn(bensDevice, u"ben"_s) && sync(bensDevice) && sync(m_laptop));
@@ -163,14 +164,15 @@ private Q_SLOTS:
         QCOMPARE(repeated.header("Idempotent-Replayed"), "true");
         QCOMPARE(repeated.body, first.body);
         QVERIFY(sync(m_desktop));
-        QVERIFY(entryIds(m_desktop).contains(QString::fromLatin1(stringMember(first, "clientEntryId"))));
+        QVERIFY(entryIds(m_desktop).contains(QString::fromLatin1(stringMember(first, "id"))));
     }
 
     void proxyPreservesProtocol()
     {
         const QByteArray id = newId();
         const RawResponse created = send(postEntry(id, newId(), "1"), m_ana);
-        QVERIFY2(created.header("Location").endsWith("/daybook/v1/entries/" + id), created.head);
+        QVERIFY2(created.header("Location").endsWith("/daybook/v1/collections/entries/records/" + id),
+                 created.head);
         QCOMPARE(send(putEntry(id, newId(), "1", "2"), m_ana).header("ETag"), "\"2\"");
         const QByteArray largestBatch = singleQuotedJson("{'operations':[]}").leftJustified(1024 * 1024);
         QCOMPARE(send({.target = "/v1/batch", .body = largestBatch}, m_ana).status, 200);

@@ -156,7 +156,7 @@ private Q_SLOTS:
 private:
     QString database(const char *suffix = "") const
     {
-        return m_client->dataFolder() + "/daybook.sqlite"_L1 + QLatin1StringView(suffix);
+        return m_client->dataFolder() + "/daybook3.sqlite"_L1 + QLatin1StringView(suffix);
     }
     QString tracePath() const { return m_folder->filePath(u"trace"_s); }
     bool wasInjected() const { return fileContents(tracePath()).contains("INJECTED"); }

@@ -34,7 +34,7 @@ private Q_SLOTS:
 
         const QByteArray response =
             ScriptedServer::reply(status, problemReply(status, code.constData()).body,
-                                  "Daybook-Protocol: 1\r\nContent-Type: application/problem+json\r\n");
+                                  "Daybook-Protocol: 3\r\nContent-Type: application/problem+json\r\n");
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress::LocalHost, port));
         QByteArray received;

@@ -93,6 +93,8 @@ private Q_SLOTS:
         ids.removeIf(
             [](const QString &id) { return !RecordId::fromString(id)->isDerived(); }); // The tracker.
         QCOMPARE(ids.size(), 3);
+        QCOMPARE(setup.client.runCli(u"tracker add Food --kind amount --field Amount"_s.split(u' ')).exitCode,
+                 0);
         QCOMPARE(setup.client.runCli({u"edit"_s, ids[0], u"--tracker"_s, u"Food"_s}).exitCode, 0);
         QCOMPARE(setup.client.runCli({u"delete"_s, ids[1]}).exitCode, 0);
         QCOMPARE(setup.sync().exitCode, 0);

@@ -1,22 +1,11 @@
-#include "tests/integration/systemfixture.h"
-#include "tests/support/files.h"
+#include "tests/integration/scriptrunner.h"
 #include "tests/support/testing.h"
-
-#include <QRegularExpression>
 
 namespace daybook::tst_household {
 
 using namespace Qt::StringLiterals;
 
-/// Runs scripts of daybook-cli commands on two devices of one account, with a real server.
-///
-/// A line `A: COMMAND` runs a command on the device A or B, which must succeed. A line that continues with
-/// `=> PATTERN` instead requires that the output matches the regular expression, with all white space reduced
-/// to single spaces. `AB:` runs the command on both devices. `sync` syncs both devices without a conflict,
-/// and `sign in B` signs in the device B, which starts without an account. Its locale is American, and that
-/// of A is German. `file NAME: TEXT` writes FOLDER/NAME, with `|` for a line break. SAMPLES is the folder of
-/// the import samples. NEWEST is the id of the newest entry, and SAME repeats that id. `today is DATE` sets
-/// the clocks of both devices to the noon of that day.
+/// Tests the everyday use of two devices. See ScriptRunner for the language of the scripts.
 class TestHousehold : public QObject
 {
     Q_OBJECT
@@ -44,6 +33,7 @@ private Q_SLOTS:
             A: tracker rename Weight Baby
             A: tracker add Weight --template weight
             A: sync
+            B: tracker add Weight
             B: add 71 --tracker Weight
             sign in B
             B: adopt
@@ -51,7 +41,7 @@ private Q_SLOTS:
             AB: list => ^synced \S+ 71 \S+ Weight( \(2\))?$
             A: add 72 --tracker "Weight (2)" => Several trackers
             A: import FOLDER/any.csv --tracker Weight => Several trackers
-            AB: add 72 --tracker Weight => Several trackers are named 'Weight'.* 'Weight~\w+' for Weight; 'Weight~\w+' for Weight \(2\))x");
+            AB: add 72 --tracker Weight => Several trackers are named 'Weight'.* [-0-9a-f]{36} for Weight; [-0-9a-f]{36} for Weight \(2\))x");
         row("fields in another order", R"(
             sign in B
             A: tracker add Power --field Day:kWh --field Night:kWh
@@ -61,7 +51,7 @@ private Q_SLOTS:
             sync
             A: tracker merge Strom Power => Night \(Wh\) -> Night \(kWh\) Day \(kWh\) -> Day \(kWh\)
             sync
-            AB: list => 2026-01-02 3/4 \S+ Power synced 2026-01-01 1/2)");
+            AB: list => 2026-01-02 3/4 kWh \S+ Power synced 2026-01-01 1/2)");
         row("the display unit changes while a device is offline", R"(
             sign in B
             A: tracker add Weight --field Weight:kg:1 --target ..80
@@ -72,16 +62,20 @@ private Q_SLOTS:
             B: add 80 --tracker Weight
             sync
             AB: list => ^(synced \S+ 176.4 lb \S+ Weight ?){3}$
-            AB: stats Weight => overall( \(partial\))? 3 176.4 176.4 176.4 target: 0 below, 2 within, 1 above
-            AB: stats Weight --json => "mean": 80.005)");
-        row("a bare number is in the stored unit", R"(
+            AB: stats Weight => overall( \(partial\))? 3 176.38 176.37 176.4 target: 0 below, 2 within, 1 above
+            AB: stats Weight --json => "mean": 176.38,)");
+        row("a script names the unit after it has changed", R"(
             A: tracker add Weight --field Weight:kg:1
             A: add 80 --tracker Weight
             A: tracker edit Weight --field Weight:lb
-            A: add 80 --tracker Weight => 80 means 80 kg
-            A: list => ^(\S+ \S+ 176.4 lb \S+ Weight ?){2}$)");
+            A: add 176 --tracker Weight => must name the unit, as in '176 lb'
+            A: tracker edit Weight --goal 170 => must name the unit
+            A: add 176.4lb --tracker Weight
+            A: add 80 --unit kg --tracker Weight
+            A: add 80 --unit cm --tracker Weight => Check --unit
+            A: list => ^(\S+ \S+ 176.4 lb \S+ Weight ?){3}$)");
         row("currencies are never added", R"(
-            A: tracker add Expenses --kind amount --field Amount:$
+            A: tracker add Expenses --kind amount --field Amount:USD
             A: add 5 --tracker Expenses
             B: tracker add Ausgaben --kind amount --field Amount:€
             B: add 7 --tracker Ausgaben
@@ -92,17 +86,17 @@ private Q_SLOTS:
             B: tracker edit Expenses --field Amount:€ => cannot be converted
             AB: stats Expenses --json => "exactTotal": "5")");
         row("an export in another unit keeps its unit", R"(
-            A: add 1 --tracker Weight --at 2026-01-01
+            A: tracker add Weight --field Value:kg:1
+            A: add 70 --tracker Weight --at 2026-01-01
             A: export FOLDER/before.json
-            A: tracker edit Weight --field Value:kg
             B: import FOLDER/before.json
             B: tracker edit Weight --field Value:lb
-            B: add 160 --tracker Weight --at 2026-01-02
+            B: add 160lb --tracker Weight --at 2026-01-02
             B: export FOLDER/pounds.json
             A: import FOLDER/pounds.json
             A: import FOLDER/pounds.json
-            A: list => ^\S+ 2026-01-02 160 \S+ Weight( \(2\))? \S+ 2026-01-01 1 \S+ Weight( \(2\))?$
-            A: tracker list => Value \(kg\).*Value \(lb\)|Value \(lb\).*Value \(kg\))");
+            A: list => ^\S+ 2026-01-02 72.6 \S+ Weight \S+ 2026-01-01 70.0 \S+ Weight$
+            A: export - => ,70,kg,.*,160,lb,)");
         row("a CSV export keeps its unit", R"(
             A: tracker add Weight --field Weight:kg:1
             A: tracker add Height --field Height:cm
@@ -120,8 +114,72 @@ private Q_SLOTS:
             A: add 80 --tracker Body --at 2026-01-01
             B: tracker edit Body --field Value:lb
             B: add 176 --tracker Body --at 2026-01-02
+            A: sync
+            B: sync => conflicts: 1
+            B: resolve --all --keep theirs
             sync
-            AB: export - => ,176,Body[^ ]*,lb,.*,80,Body[^ ]*,kg,|,80,Body[^ ]*,kg,.*,176,Body[^ ]*,lb,)");
+            AB: list --json => "number": 176, "unit": "lb".*"number": 80, "unit": "kg")");
+        row("a mistyped name creates no tracker", R"(
+            A: tracker add Weight --template weight
+            A: add 72.4 --tracker Wieght => Did you mean 'Weight'.* tracker add
+            A: add 72.5 --tracker Weight
+            A: edit NEWEST --tracker Wieght => Did you mean 'Weight'
+            A: list => ^\S+ \S+ 72.5 \S+ Weight$
+            A: tracker list => ^(?!.*Wieght)Weight)");
+        row("an unlikely value is saved, and an impossible one is not", R"(
+            A: tracker add Weight --template weight
+            A: tracker add Mood --template mood
+            A: add 7 --tracker Mood => from 1 to 5
+            A: add 728 --tracker Weight --json => ^(?!.*"confirmed").*warning.*728.0 kg is an unlikely value
+            A: edit NEWEST --confirm --json => ^\{ "clientEntryId".*"confirmed": true
+            A: edit SAME --value 729 --json => ^(?!.*"confirmed").*warning
+            A: list => ^\S+ \S+ 729.0 \S+ Weight$)");
+        row("a unit that cannot be converted needs a choice", R"(
+            A: tracker add Water --kind amount --target 8..
+            A: add 2 --tracker Water --at 2026-01-01
+            A: tracker edit Water --field Value:cups => 1 entry cannot be converted.* correct-unit.* --keep-entries
+            A: tracker correct-unit Water cups => Nothing was corrected.* --targets correct
+            A: tracker correct-unit Water cups --targets correct => ^Corrected 1 entry from '' to 'cups'
+            A: tracker edit Water --field Value:glasses --keep-entries
+            A: add 3glasses --tracker Water --at 2026-01-02
+            A: list => 3 glasses .* 2 cups
+            A: stats Water --json => "exactTotal": "3"
+            A: tracker correct-unit Water mugs => --old-unit 'cups' \(1 entry\), --old-unit 'glasses' \(1 entry\)
+            A: tracker correct-unit Water glasses --targets keep
+            A: stats Water --json => "exactTotal": "5"
+            A: tracker list => target=8 cups)");
+        row("a correction of listed entries asks about the sensor", R"(
+            A: tracker add Weight --template weight
+            A: add 80 --tracker Weight --at 2020-01-01
+            A: sync
+            sensor Weight: 176
+            A: sync
+            A: tracker correct-unit Weight lb --entry NEWEST => Nothing was corrected.* Scale.* --sensors correct
+            A: tracker correct-unit Weight lb --entry SAME --sensors correct => Corrected 1 entry.* sensors: 1
+            A: sync
+            sensor Weight: 176
+            A: sync
+            A: list => ^(synced \S+ 79.8 \S+ Weight ){2}synced 2020-01-01 80.0 \S+ Weight$)");
+        row("a merge asks about contradicting settings", R"(
+            A: tracker add Old --template weight --reminder 07:00 --goal 70
+            A: tracker add New --template weight --reminder 08:00
+            A: tracker merge Old New => Nothing was merged.* --keep reminder=target 08:00.* --keep reminder=source 07:00
+            A: tracker merge Old New --keep reminder=both => Nothing was merged
+            A: tracker merge Old New --keep reminder=source
+            A: tracker list => ^New measurement \S+ reminder=07:00 .* goal=70.0$)");
+        row("both devices add the same field", R"x(
+            sign in B
+            A: tracker add Body --field Weight:kg
+            sync
+            AB: tracker edit Body --field Fat:%
+            A: add /20 --tracker Body --at 2026-01-01
+            B: add /22% --tracker Body --at 2026-01-02
+            sync
+            AB: stats Body --json => "Fat": \{ "count": 1,.* "Fat \(2\)": \{ "count": 1,
+            B: tracker combine-fields Body "Fat (2)" Fat
+            sync
+            AB: tracker list => Weight \(kg\) Fat \(%\)$
+            AB: stats Body --json => "Fat": \{ "count": 2, "max": 22, "mean": 21,)x");
         row("ratings keep their scale", R"(
             A: tracker add Mood --field Mood::rating=Bad,OK,Good --field Run::check --target Run=3.. --per week
             A: add Good --tracker Mood
@@ -138,7 +196,7 @@ private Q_SLOTS:
             B: adopt --yes
             B: sync
             A: adopt --yes
-            A: sync => conflicts: 1
+            A: sync => conflicts: 2
             A: resolve --all --keep mine
             sync
             AB: tracker list --json => "defaultValue": 2.*"min": 8.*"09:00")");
@@ -165,9 +223,11 @@ private Q_SLOTS:
             B: add 220.462 --tracker Old --at 2026-01-02
             B: tracker merge Old New
             sync
-            AB: list => 2026-01-02 100 \S+ New synced 2026-01-01 45.36 \S+ New$)");
+            AB: list => 2026-01-02 100 kg \S+ New synced 2026-01-01 45.36 kg \S+ New$)");
         row("opposite merges", R"(
             sign in B
+            A: tracker add Old
+            A: tracker add New
             A: add 1 --tracker Old
             A: add 2 --tracker New
             sync
@@ -256,6 +316,36 @@ private Q_SLOTS:
             A: import SAMPLES/weight-no-unit.csv --accept => Nothing was imported. Add --unit 2=lb
             A: import SAMPLES/weight-no-unit.csv --accept --unit 2=lb
             A: list => 2026-02-17 73.84/23.3 .* 2026-02-16 74.12/23.4 )");
+        row("ratings of another scale", R"(
+            file 1.csv: Date,Mood|2026-02-14,4|2026-02-15,7|2026-02-16,9
+            AB: tracker add Mood --template mood
+            A: import FOLDER/1.csv --tracker Mood --accept => rating 7,.* from 1 to 5.* Nothing was imported. Add --map 'Mood=Mood 2'
+            A: list --json => "entries": \[ ?\]
+            A: import FOLDER/1.csv --tracker Mood --accept --map "Mood=Mood 2" => added: 3,
+            B: import FOLDER/1.csv --tracker Mood --accept --allow off-scale => added: 1, changed: 0, duplicates: 0, invalid: 2)");
+        row("an ambiguous currency is asked about once", R"(
+            file 1.csv: Date,Amount|2026-02-14,-$5
+            file 2.csv: Date,Amount|2026-02-15,-$7
+            file 3.csv: Date,Amount|2026-02-16,-9 USD
+            A: import FOLDER/1.csv --accept => Add --currency USD .* --currency CAD
+            A: import FOLDER/1.csv --accept --currency CAD
+            A: import FOLDER/2.csv
+            A: import FOLDER/3.csv --tracker Amount --accept => do not match
+            A: export - => ,-5,CAD,.*,-7,CAD,)");
+        row("a saved profile does not repeat a corrected unit", R"(
+            file 1.csv: Date,Mass|2026-02-14,176
+            file 2.csv: Date,Mass|2026-02-15,175
+            A: import FOLDER/1.csv --unit 2=kg --accept
+            A: tracker correct-unit Mass lb
+            A: import FOLDER/2.csv --accept => Add --unit 2=lb .* --unit 2=kg
+            A: import FOLDER/2.csv --accept --unit 2=lb
+            A: export - => ,176,lb,.*,175,lb,
+            B: import FOLDER/1.csv --unit 2=USD --accept
+            B: tracker correct-unit Mass EUR
+            B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 1,
+            B: import FOLDER/2.csv => add --accept
+            B: import FOLDER/2.csv --accept
+            B: export - => ,176,EUR,.*,175,EUR,)");
         row("signs", R"(
             file bank.csv: Date,Amount|2026-02-14,-5
             file card.csv: Day,Cost|2026-02-15,7
@@ -269,6 +359,7 @@ private Q_SLOTS:
         row("typed entries and corrected rows", R"(
             file 1.csv: Date,Weight,Note|2026-02-14,70,|2026-02-15,71,|2026-02-16,72,
             file 2.csv: Date,Weight,Note|2026-02-14,70,|2026-02-15,71,party|2026-02-16,72.5,
+            A: tracker add Weight
             A: add 70 --tracker Weight --at 2026-02-14T07:12
             A: import FOLDER/1.csv --accept => added: 2, changed: 0, duplicates: 1,
             A: import FOLDER/2.csv --accept => resemble an existing entry: 2
@@ -305,7 +396,7 @@ private Q_SLOTS:
             A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 4,
             B: import FOLDER/sheet.csv --accept => added: 4,
             AB: stats Gas --json => "exactTotal": "70"
-            B: list => ^\S+ 2026-03-02 7 \S+ \S+ 2026-03-01T09:00:00\+09:00 25 )");
+            B: list => ^\S+ 2026-03-02 7 \S+ General \S+ 2026-03-01T09:00:00\+09:00 25 )");
         row("a tracker is named like a direction or a unit", R"(
             file 1.csv: Date,Tracker,Count|2026-01-01,Steps,8000|2026-01-02,Steps,9000
             A: tracker add Expenses --template expenses
@@ -319,6 +410,7 @@ private Q_SLOTS:
             B: import FOLDER/1.csv --accept => new tracker 'Steps')");
         row("another tracker has the rows with another UTC offset", R"(
             file 1.csv: Time,Count|2026-01-01T09:00:00+01:00,11|2026-01-02T09:00:00+01:00,22
+            A: tracker add Steps
             A: add 11 --tracker Steps --at 2026-01-01T17:00:00+09:00
             A: add 22 --tracker Steps --at 2026-01-02T17:00:00+09:00
             A: import FOLDER/1.csv --tracker Other --accept => already has nearly all)");
@@ -348,8 +440,8 @@ private Q_SLOTS:
             A: tracker rename Apples Pears
             A: list --search pear => ^\S+ \S+ 1 \S+ Pears$
             A: list --search apples --json => "entries": \[ ?\]
-            A: list --search ~ --json => "entries": \[ ?\]
-            A: list --sort category => Beans .* Pears$)");
+            A: list --search - --json => "entries": \[ ?\]
+            A: list --sort tracker => Beans .* Pears$)");
         row("equal payments", R"(
             file 1.csv: Date,Account,Payee,Amount|2026-02-14,1000000001,Bus,-5|2026-02-14,1000000001,Bus,-5
             file 2.csv: Date,Account,Payee,Amount|2026-02-14,1000000002,Bus,-5
@@ -373,7 +465,7 @@ private Q_SLOTS:
             A: import SAMPLES/pressure-and-lone-pulse.csv --tracker One --accept
             B: import FOLDER/part.csv --tracker Two --accept
             sync
-            A: tracker merge One Two => imported 2 entries.* --duplicates remove
+            A: tracker merge One Two => have 2 entries with the same content.* --duplicates remove
             A: tracker merge One Two --duplicates remove
             B: tracker merge Two One --duplicates remove
             sync
@@ -402,6 +494,104 @@ private Q_SLOTS:
 
     void importsEachRowOnce() { runScript(); }
 
+    void pairsRowsWithPayments_data()
+    {
+        QTest::addColumn<QString>("script");
+        const auto row = [](const char *name, const QString &script) {
+            QTest::newRow(name) << uR"(
+            today is 2026-02-20
+            file rent.csv: Date,Payee,Amount|2026-02-03,Landlord,-900
+            file cafe.csv: Date,Payee,Amount|2026-02-04,CAFE ROMA,-3|2026-02-04,CAFE ROMA,-3
+            A: tracker add Home --template budget)"_s +
+                                       script;
+        };
+        for (const char *edit : {"--label Flat", "--note Flat", "--value 500", "--at 2026-02-18"}) {
+            row(edit, uR"(
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-02-01
+            A: due add --all
+            A: edit NEWEST %1
+            A: import FOLDER/rent.csv --tracker Home --accept => pair 1: .*Landlord.* Nothing was imported
+            A: import FOLDER/rent.csv --tracker Home --accept --pairs confirm => added: 0, changed: 1,
+            A: stats Home --json => "spending": 900,
+            A: due list => ^$)"_s.arg(QLatin1StringView(edit)));
+        }
+        row("the rent is typed, and due too", uR"(
+            A: add 900 --tracker Home --at 2026-02-10
+            A: recurring add Home 900 --on 1 --note Landlord --from 2026-02-01
+            A: import FOLDER/rent.csv --tracker Home --accept --pairs confirm => added: 0, changed: 1,)"_s);
+        row("one device adds the rent while another imports it", uR"(
+            sign in B
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-02-01
+            sync
+            A: due add --all
+            A: sync
+            B: import FOLDER/rent.csv --tracker Home --accept --pairs confirm
+            B: sync => conflict
+            AB: stats Home --json => "spending": 900,)"_s);
+        row("one device types the rent while another imports it", uR"(
+            sign in B
+            sync
+            A: add 900 --tracker Home --at 2026-02-01
+            B: import FOLDER/rent.csv --tracker Home --accept --invert
+            sync
+            AB: stats Home => Entry of 2026-02-01: A payment of .* is already recorded)"_s);
+        row("a rejected pair is not questioned again", uR"(
+            A: add 900 --tracker Home --at 2026-02-01
+            A: import FOLDER/rent.csv --tracker Home --accept --invert --pairs keep-both => added: 1,
+            A: stats Home => ^(?!.*already recorded))"_s);
+        row("a salary varies", uR"(
+            file pay.csv: Date,Payee,Amount|2026-02-03,Acme,3100
+            A: recurring add Home /3000 --on 1 --note Salary --from 2026-02-01
+            A: import FOLDER/pay.csv --tracker Home --accept --invert --pairs confirm
+            A: list => ^\S+ 2026-02-01 /3100.00 \S+ Home Salary$
+            A: due list => ^$)"_s);
+        row("two coffees remain two on every device and after a merge", uR"(
+            sign in B
+            file later.csv: Date,Payee,Amount|2026-02-04,CAFE ROMA,-3|2026-02-04,CAFE ROMA,-3|2026-02-05,CAFE ROMA,-3
+            A: add 3 --tracker Home --at 2026-02-02 --note Coffee
+            A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm => added: 1, changed: 1,
+            A: list => ^\S+ 2026-02-04 3.00 \S+ Home CAFE ROMA \S+ 2026-02-02 3.00 \S+ Home Coffee$
+            A: tracker add Flat --template budget
+            sync
+            AB: import FOLDER/cafe.csv --tracker Home => added: 0, changed: 0, duplicates: 2,
+            B: tracker merge Home Flat
+            B: import FOLDER/later.csv --tracker Flat --accept => added: 1, changed: 0, duplicates: 2,)"_s);
+        row("two offline devices confirm the same pair", uR"(
+            sign in B
+            A: add 900 --tracker Home --at 2026-02-01 --note Rent
+            sync
+            AB: import FOLDER/rent.csv --tracker Home --accept --pairs confirm
+            sync
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent$
+            A: delete NEWEST
+            sync
+            AB: import FOLDER/rent.csv --tracker Home => added: 0,.* that you have deleted)"_s);
+        row("a rejected pair is not offered again", uR"(
+            A: add 3 --tracker Home --at 2026-02-02
+            A: add 3 --tracker Home --at 2026-02-03
+            A: import FOLDER/cafe.csv --tracker Home --accept --pairs keep-both --dry-run => added: 2, changed: 0,
+            A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --unpair 3 => has no pair 3
+            A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --unpair 2 => added: 1, changed: 1,
+            A: import FOLDER/cafe.csv --tracker Home => added: 0, changed: 0, duplicates: 2,)"_s);
+        row("undo reverts a pair, and keeps a later edit", uR"(
+            A: add 880 --tracker Home --at 2026-02-01 --note Landlord
+            A: import FOLDER/rent.csv --tracker Home --accept --pairs confirm
+            A: edit NEWEST --note "My landlord"
+            A: import FOLDER/rent.csv --undo => Deleted 0 entries. Unpaired 1 entry.
+            A: list => ^\S+ 2026-02-01 880.00 \S+ Home My landlord$
+            A: import FOLDER/rent.csv --tracker Home => Add --pairs confirm)"_s);
+        row("the source corrects a paired row", uR"(
+            file 1.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>-20<FITID>7</STMTTRN></OFX>
+            file 2.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260216<TRNAMT>-23<FITID>7</STMTTRN></OFX>
+            A: add 20 --tracker Home --at 2026-02-12 --note Pizza
+            A: import FOLDER/1.ofx --tracker Home --pairs confirm
+            A: import FOLDER/1.ofx --tracker Home => added: 0, changed: 0, duplicates: 1,
+            A: import FOLDER/2.ofx --tracker Home --similar update
+            A: list => ^\S+ 2026-02-12 23.00 \S+ Home Pizza$)"_s);
+    }
+
+    void pairsRowsWithPayments() { runScript(); }
+
     void answersDailyQuestions_data()
     {
         QTest::addColumn<QString>("script");
@@ -428,7 +618,7 @@ private Q_SLOTS:
         row("the way to a goal", R"(
             sign in B
             today is 2026-03-29
-            A: tracker add Weight --template weight --goal 75
+            A: tracker add Weight --template weight --goal 75,2026-03-01
             A: add 82.0 --tracker Weight --at 2026-03-01
             A: add 79.8 --tracker Weight --at 2026-03-29
             sync
@@ -445,35 +635,34 @@ private Q_SLOTS:
             A: add 7 --tracker Home --at 2026-02-25
             sync
             AB: stats Home --by month --json => "balance": 1930, "end": "2026-02-24",.* "income": 2000,.* "spending": 70, "start": "2026-01-25")");
-        row("two offline devices create the rent once", R"(
+        row("two offline devices add the rent once", R"(
             sign in B
             today is 2026-01-30
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 31 --note Rent
             sync
             today is 2026-03-01
-            AB: list => ^\S+ 2026-02-28 900.00 \S+ Home Rent \S+ 2026-01-31 900.00 \S+ Home Rent$
             sync
+            AB: list => ^$
+            AB: due add --all => ^Added 2 entries.$
+            sync
+            AB: due list => ^$
             AB: list => ^synced 2026-02-28 900.00 \S+ Home Rent synced 2026-01-31 900.00 \S+ Home Rent$)");
-        row("a deleted or edited occurrence stays so", R"(
+        row("a skipped or edited item stays settled", R"(
             sign in B
             today is 2026-01-30
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent
             sync
             today is 2026-03-01
-            AB: list => 2026-03-01 .* 2026-02-01
-            A: delete NEWEST
-            A: edit NEWEST --value 850
-            B: sync
+            A: due add Rent => 2 items are due
+            A: due add Rent --period 2026-02
+            A: edit NEWEST --value 850 --at 2026-01-05 --note Flat
+            B: due skip Rent --period 2026-03
             sync
-            AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent$
-            today is 2026-04-01
-            AB: list => ^\S+ 2026-04-01
-            A: delete NEWEST
-            sync
-            AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent$)");
-        row("an untouched occurrence yields to a newer rule", R"(
+            AB: due list => ^$
+            AB: list => ^synced 2026-01-05 850.00 \S+ Home Flat$)");
+        row("a newer rule changes no entry", R"(
             sign in B
             today is 2026-01-30
             A: tracker add Home --template budget
@@ -481,24 +670,26 @@ private Q_SLOTS:
             sync
             A: recurring edit Rent 950 --on 3
             today is 2026-02-02
-            B: list => ^\S+ 2026-02-01 900.00
-            B: sync
+            B: due add Rent
             today is 2026-02-03
             sync
-            AB: list => ^synced 2026-02-03 950.00 \S+ Home Rent$)");
+            AB: due list => ^$
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent$)");
         row("a wrong clock creates no entries", R"(
+            sign in B
             today is 2026-01-30
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent
+            sync
             today is 2036-01-30
-            A: list --json => If that date is correct.* all 120.* "entries": \[ ?\]
-            A: recurring catch-up --skip
-            A: list --json => ^\{ "entries": \[ ?\]
+            sync
+            A: list => ^$
             today is 2026-02-01
-            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$
+            A: due add --all
             today is 2026-06-02
-            A: recurring catch-up --skip
+            A: due skip --all => Skipped items: 4
             today is 2026-07-01
+            A: due add --all
             A: list => ^\S+ 2026-07-01 900.00 \S+ Home Rent \S+ 2026-02-01 900.00 \S+ Home Rent$)");
         row("a short statement raises the question of its signs", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Shop,10|2026-01-24,Work,3000
@@ -506,20 +697,22 @@ private Q_SLOTS:
             A: import FOLDER/bank.csv --tracker Home --accept => Payments seem to be negative
             A: import FOLDER/bank.csv --tracker Home --accept --invert --received income
             A: list => 2026-01-02 900.00 \S+ Home Landlord$)");
-        row("a bank import replaces an occurrence, even before it is due", R"(
+        row("a bank import settles a period, even before it is due", R"(
             sign in B
             today is 2026-01-01
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-15,Shop,-12|2026-01-30,Landlord,-900
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent
             today is 2026-01-31
-            A: import FOLDER/bank.csv --tracker Home --accept => resemble an existing entry: 2
-            A: import FOLDER/bank.csv --tracker Home --accept --similar update
+            A: import FOLDER/bank.csv --tracker Home --accept => pair 1: .* due item .* pair 3: .* Add --pairs confirm
+            A: import FOLDER/bank.csv --tracker Home --accept --pairs confirm
             today is 2026-02-01
             sync
-            AB: list => ^synced 2026-01-30 900.00 \S+ Home Landlord synced 2026-01-15 12.00 \S+ Home Shop synced 2026-01-02 900.00 \S+ Home Landlord$
+            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-15 12.00 \S+ Home Shop synced 2026-01-01 900.00 \S+ Home Rent$
             AB: import FOLDER/bank.csv --tracker Home --accept => added: 0, changed: 0, duplicates: 3,
+            AB: due list => ^$
             A: import FOLDER/bank.csv --undo => Deleted 3 entries
+            A: due add --all
             sync
             AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("an imported salary does not reduce spending", R"(
@@ -551,7 +744,8 @@ private Q_SLOTS:
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-24,Work,3000
             A: tracker add Home --template budget
             A: add /3000 --tracker Home --at 2026-01-24
-            A: import FOLDER/bank.csv --tracker Home --accept --invert => added: 2, changed: 0, duplicates: 1,)");
+            A: import FOLDER/bank.csv --tracker Home --accept --invert --pairs confirm => added: 2, changed: 1,
+            A: list => ^\S+ 2026-01-24 /3000.00 \S+ Home Work \S+ 2026-01-10 )");
         row("a corrected salary stays income", R"(
             file 1.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>2000<FITID>7</STMTTRN></OFX>
             file 2.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>2100<FITID>7</STMTTRN></OFX>
@@ -559,23 +753,25 @@ private Q_SLOTS:
             A: import FOLDER/1.ofx => added: 0, changed: 0, duplicates: 1,
             A: import FOLDER/2.ofx --similar update
             A: list => ^\S+ 2026-02-14 /2100.00 \S+ Amount$)");
-        row("a bank import replaces the first occurrence of an empty tracker", R"(
+        row("a bank import settles the first period of an empty tracker", R"(
             today is 2026-01-31
             file bank.csv: Date,Payee,Amount|2026-01-30,Landlord,-900
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent
-            A: import FOLDER/bank.csv --tracker Home --accept --similar update
+            A: import FOLDER/bank.csv --tracker Home --accept --pairs confirm
             today is 2026-02-01
-            A: list => ^\S+ 2026-01-30 900.00 \S+ Home Landlord$)");
-        row("undoing an import restores the occurrence of each removed row", R"(
+            A: due list => ^$
+            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
+        row("undoing an import reopens the period of each removed row", R"(
             today is 2026-02-05
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-15,Shop,-12|2026-02-02,Landlord,-900
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
-            A: import FOLDER/bank.csv --tracker Home --accept --similar update
+            A: import FOLDER/bank.csv --tracker Home --accept --pairs confirm
             A: edit NEWEST --note Late
             A: import FOLDER/bank.csv --undo => Deleted 2 entries
-            A: list => ^\S+ 2026-02-02 900.00 \S+ Home Late \S+ 2026-01-01 900.00 \S+ Home Rent$)");
+            A: due add --all
+            A: list => ^\S+ 2026-02-01 900.00 \S+ Home Late \S+ 2026-01-01 900.00 \S+ Home Rent$)");
         row("another day leaves one entry in each month", R"(
             today is 2026-01-26
             A: tracker add Home --template budget
@@ -585,6 +781,7 @@ private Q_SLOTS:
             A: recurring edit Rent --on 5 => next=2026-04-05
             A: recurring edit Rent --on 20 --from 2026-03-10 => next=2026-04-20
             today is 2026-04-30
+            A: due add --all
             A: list => ^\S+ 2026-04-20 900.00 \S+ Home Rent \S+ 2026-03-05 900.00 \S+ Home Rent \S+ 2026-02-15 900.00 \S+ Home Rent \S+ 2026-01-25 900.00 \S+ Home Rent$)");
         row("correcting the day of a new rule creates no past entry", R"(
             today is 2026-01-20
@@ -592,6 +789,7 @@ private Q_SLOTS:
             A: recurring add Home 900 --on 31 --note Rent
             A: recurring edit Rent --on 1
             today is 2026-02-01
+            A: due add --all
             A: list => ^\S+ 2026-02-01 900.00 \S+ Home Rent$)");
         row("a later change keeps the entries until then", R"(
             sign in B
@@ -602,7 +800,7 @@ private Q_SLOTS:
             A: recurring edit Rent --from 2026-04-01 => 900.00 € on=1 next=2026-02-01 Rent then 950.00 € on=1 from=2026-04-01 Rent$
             sync
             today is 2026-04-01
-            AB: recurring catch-up
+            AB: due add --all
             sync
             AB: list => ^synced 2026-04-01 950.00 \S+ Home Rent synced 2026-03-01 900.00 \S+ Home Rent synced 2026-02-01 900.00 \S+ Home Rent$)");
         row("a change keeps the months of a quarterly entry", R"(
@@ -611,24 +809,22 @@ private Q_SLOTS:
             A: recurring add Home 60 --on 15/3 --note Fee
             A: recurring edit Fee 70 --from 2026-02-01 => 70.00 € on=15/3 next=2026-04-15
             A: recurring edit Fee --on 1/3 => 70.00 € on=1/3 next=2026-04-01)");
-        row("offline edits of a new occurrence merge, unless they contradict", R"(
+        row("two offline devices add the rent with different amounts", R"(
             sign in B
             today is 2026-01-30
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent
             sync
             today is 2026-02-01
-            A: edit NEWEST --value 850
-            B: edit NEWEST --note Reduced
-            sync
-            AB: list => ^synced 2026-02-01 850.00 \S+ Home Reduced$
-            today is 2026-03-01
-            A: edit NEWEST --value 860
-            B: edit NEWEST --value 870
+            A: due add Rent
+            B: due add Rent --value 870
             A: sync
-            B: sync => conflicts: 1)");
+            B: sync => conflicts: 1
+            B: resolve --all --keep mine
+            sync
+            AB: list => ^synced 2026-02-01 870.00 \S+ Home Rent$)");
         for (const auto &[side, amount] : {std::pair("mine", 980), std::pair("theirs", 950)}) {
-            QTest::addRow("occurrences follow the kept rule: %s", side) << uR"(
+            QTest::addRow("due items follow the kept rule: %s", side) << uR"(
             sign in B
             today is 2026-01-30
             A: tracker add Home --template budget
@@ -638,87 +834,48 @@ private Q_SLOTS:
             B: recurring edit Rent 970
             B: recurring edit Rent 980
             today is 2026-02-01
-            AB: list => 2026-02-01
             A: sync
             B: sync => conflicts: 1
             B: resolve --all --keep %1
             sync
+            AB: due add --all
+            sync
             AB: list => ^synced 2026-02-01 %2.00 \S+ Home Rent$)"_s.arg(QLatin1StringView(side))
-                                                                               .arg(amount);
-        }
-        for (const QChar device : {u'A', u'B'}) {
-            QTest::addRow("the former schedule restores all but deleted entries: %c", device.toLatin1())
-                << uR"(
-            sign in B
-            today is 2026-03-05
-            A: tracker add Home --template budget
-            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01 --yes
-            sync
-            B: delete NEWEST
-            A: recurring edit Rent --on 1/3 --from 2026-01-01
-            sync
-            AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$
-            %1: recurring edit Rent --on 1 --from 2026-01-01
-            sync
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$
-            A: delete NEWEST
-            sync
-            AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(device);
-        }
-        for (const auto &[name, resolution] :
-             {std::pair("first", "A: sync\nB: sync => conflicts: 1\nB: resolve --all --keep mine"),
-              std::pair("last",
-                        "B: sync\nA: sync => conflicts: 1\nB: sync\nA: resolve --all --keep theirs")}) {
-            QTest::addRow("a discarded schedule removes no entry if it is sent %s", name) << uR"(
-            sign in B
-            today is 2026-01-05
-            A: tracker add Home --template budget
-            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
-            sync
-            today is 2026-02-05
-            A: sync
-            A: recurring edit Rent --on 1/3 --from 2026-01-01
-            B: recurring edit Rent 950
-            %1
-            sync
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$
-            B: delete NEWEST
-            sync
-            AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(QLatin1StringView(resolution));
+                                                                             .arg(amount);
         }
         row("another schedule keeps an offline edit", R"(
             sign in B
             today is 2026-02-05
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            A: due add --all
             sync
             A: recurring edit Rent --on 1/3 --from 2026-01-01
             B: edit NEWEST --value 850
             sync
+            B: recurring edit Rent --on 1 --from 2026-01-01
+            sync
+            AB: due list => ^$
             AB: list => ^synced 2026-02-01 850.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
-        row("the user can restore and delete an unscheduled occurrence", R"(
+        row("the period of a deleted entry is due again", R"(
             sign in B
             today is 2026-02-05
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            A: due add --all
+            sync
             A: delete NEWEST
-            A: undelete SAME
             sync
-            A: recurring edit Rent --on 1/3 --from 2026-01-01
+            AB: due list => ^\S+ 2026-02 2026-02-01 900.00 Home Rent$
+            B: due add Rent --value 880
             sync
-            B: undelete SAME
-            sync
-            AB: list => ^synced 2026-02-01 900.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$
-            B: delete SAME
-            sync
-            A: recurring edit Rent --on 1 --from 2026-01-01
-            sync
-            AB: list => ^synced 2026-01-01 900.00 \S+ Home Rent$)");
+            AB: list => ^synced 2026-02-01 880.00 \S+ Home Rent synced 2026-01-01 900.00 \S+ Home Rent$)");
         row("an occurrence can be restored after its period has left the schedule", R"(
             sign in B
             today is 2026-02-05
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            A: due add --all
             A: delete NEWEST
             A: recurring edit Rent --on 1/3 --from 2026-01-01
             A: undelete SAME
@@ -727,9 +884,9 @@ private Q_SLOTS:
         for (const auto &[name, steps, note] :
              {std::tuple("a restored occurrence", "B: delete NEWEST\nsync\nA: undelete SAME\nsync", "Rent"),
               std::tuple("an imported payment",
-                         "B: import FOLDER/bank.csv --tracker Home --accept --similar update", "Landlord"),
+                         "B: import FOLDER/bank.csv --tracker Home --accept --pairs confirm", "Rent"),
               std::tuple("the occurrence of an undone import",
-                         "B: import FOLDER/bank.csv --tracker Home --accept --similar update\nsync\n"
+                         "B: import FOLDER/bank.csv --tracker Home --accept --pairs confirm\nsync\n"
                          "B: import FOLDER/bank.csv --undo\nsync",
                          "Rent")}) {
             QTest::addRow("changing a schedule back keeps %s", name) << uR"(
@@ -738,48 +895,94 @@ private Q_SLOTS:
             file bank.csv: Date,Payee,Amount|2026-02-01,Landlord,-900
             A: tracker add Home --template budget
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            A: due add --all
             sync
             %1
             A: recurring edit Rent --on 1/3 --from 2026-01-01
             sync
             A: recurring edit Rent --on 1 --from 2026-01-01
             sync
+            AB: due list => ^$
             AB: list => ^synced 2026-02-01 900.00 \S+ Home %2 synced 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(
                 QLatin1StringView(steps), QLatin1StringView(note));
         }
-        row("a second weekday does not double an edited occurrence", R"(
-            sign in B
+        row("a second weekday reopens no past week", R"(
             today is 2026-02-10
             A: tracker add Home --template budget
             A: recurring add Home 20 --on mon --note Lesson --from 2026-02-02
+            A: due add --all
             A: edit NEWEST --value 25
             A: recurring edit Lesson --on mon,thu --from 2026-02-02
-            sync
-            AB: list => ^synced 2026-02-09 25.00 \S+ Home Lesson synced 2026-02-05 20.00 \S+ Home Lesson synced 2026-02-02 20.00 \S+ Home Lesson$
-            B: recurring edit Lesson --on mon --from 2026-02-02
-            sync
-            AB: list => ^synced 2026-02-09 25.00 \S+ Home Lesson synced 2026-02-02 20.00 \S+ Home Lesson$)");
-        row("deleting a Thursday does not remove the Monday of a later schedule", R"(
-            today is 2026-02-06
-            A: tracker add Home --template budget
-            A: recurring add Home 20 --on mon,thu --note Lesson --from 2026-02-02
-            A: delete NEWEST
+            A: due list => ^$
             A: recurring edit Lesson --on mon --from 2026-02-02
-            A: list => ^\S+ 2026-02-02 20.00 \S+ Home Lesson$)");
-        for (const auto &[name, transfer] :
-             {std::pair("an export", "B: export FOLDER/all.json\nA: import FOLDER/all.json"),
-              std::pair("a backup", "B: backup FOLDER/all.daybook\nA: restore FOLDER/all.daybook"),
-              std::pair("an account", "sign in B\nB: adopt\nsync")}) {
-            QTest::addRow("an occurrence stays deleted in %s", name) << uR"(
+            A: due list => ^$
+            A: list => ^\S+ 2026-02-09 25.00 \S+ Home Lesson \S+ 2026-02-02 20.00 \S+ Home Lesson$)");
+        row("a typed rent settles its period", R"(
             today is 2026-02-05
-            B: tracker add Home --template budget
-            B: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
-            B: delete NEWEST
-            %1
+            A: tracker add Home --template budget
+            A: add 900 --tracker Home --at 2026-02-02 --label Housing
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
+            A: due add --all => due use.* Added 1 entry. Left out: \S+ 2026-02 .* similar entry: 2026-02-02 900.00
+            A: due add Rent --json => DUE_QUESTION.* "added": 0
+            A: due use Rent
+            A: due list => ^$
+            A: stats Home --from 2026-02-01 --json => "spending": 900,)");
+        row("nothing is due while a tracker is archived", R"(
             today is 2026-03-01
-            AB: list => ^\S+ 2026-03-01 900.00 \S+ Home Rent \S+ 2026-01-01 900.00 \S+ Home Rent$)"_s.arg(
-                QLatin1StringView(transfer));
-        }
+            A: tracker add Home --template budget
+            A: recurring add Home 3 --on daily --note Bus
+            A: due add Bus
+            A: tracker archive Home
+            today is 2026-03-15
+            A: due list => ^$
+            A: tracker unarchive Home
+            A: due list => ^\S+ 2026-03-15 2026-03-15 3.00 Home Bus$
+            A: list => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
+        row("a restored tracker lacks the entries that were deleted before it", R"(
+            sign in B
+            A: tracker add Home --template expenses
+            A: add 5 --tracker Home
+            A: add 7 --tracker Home
+            sync
+            A: delete NEWEST
+            sync
+            A: tracker delete Home --yes
+            sync
+            AB: tracker restore Home --with-entries => Restored Home and 1 entry)");
+        row("nothing is due while a tracker is deleted", R"(
+            today is 2026-03-01
+            A: tracker add Home --template budget
+            A: recurring add Home 3 --on daily --note Bus
+            A: due add Bus
+            A: tracker delete Home --yes
+            today is 2026-03-15
+            A: due list => ^$
+            A: tracker restore Home --with-entries
+            A: due list => ^\S+ 2026-03-15 2026-03-15 3.00 Home Bus$
+            A: list => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
+        row("a goal starts today, and a budget with its period", R"(
+            today is 2026-03-10
+            A: tracker add Weight --template weight
+            A: add 70 --tracker Weight --at 2024-01-01
+            A: add 85 --tracker Weight
+            A: tracker edit Weight --goal 78
+            A: tracker add Home --template expenses --month-start 25
+            A: tracker edit Home --target ..800
+            A: list --show unsynced --tracker Home => target Home field="amount" from="2026-02-25"
+            today is 2026-03-20
+            A: add 84 --tracker Weight
+            A: stats Weight --json => "percent": 14, "start": 85,)");
+        row("another price or height is a change or a correction", R"(
+            A: tracker add Power --template electricity
+            A: tracker price Power 0.30 => price=0.3 EUR/kWh .* from the beginning$
+            A: tracker price Power 0.31 => --from DATE.* --correct
+            A: tracker price Power 0.40 --from 2026-02-01
+            A: tracker price Power 0.41 --correct
+            A: tracker price Power 0.31 --correct --from 2026-01-10 => \) price=0.31 [^.]* beginning price=0.41 [^.]* 2026-02-01$
+            A: tracker add Body --template bmi --formula Height=1.4
+            A: tracker edit Body --formula Height=1.5 => --from DATE.* --correct
+            A: tracker edit Body --formula Height=1.5 --correct
+            A: tracker edit Body --formula Height=1.6 --from 2026-03-01 => = 1.6 1.5 m from the beginning 1.6 m from 2026-03-01)");
         row("the cost of electricity", R"(
             sign in B
             today is 2026-02-01
@@ -839,65 +1042,11 @@ private Q_SLOTS:
     void answersDailyQuestions() { runScript(); }
 
 private:
-    void runScript()
+    static void runScript()
     {
         QFETCH(const QString, script);
-        SystemFixture system;
-        QVERIFY(system.isReady());
-        Installation second(system.path(u"second"_s));
-        system.client.setEnvironment(u"LC_ALL"_s, u"de_DE.UTF-8"_s);
-        second.setEnvironment(u"LC_ALL"_s, u"en_US.UTF-8"_s);
-        QString newest;
-        for (const QString &untrimmed : script.split(u'\n', Qt::SkipEmptyParts)) {
-            const QString line = untrimmed.trimmed();
-            if (line == u"sign in B") {
-                QVERIFY(system.signInOn(second));
-                continue;
-            }
-            if (line.startsWith(u"file ")) {
-                QVERIFY(overwriteFile(system.path(line.section(u':', 0, 0).section(u' ', 1)),
-                                      line.section(u": "_s, 1).replace(u'|', u'\n').toUtf8()));
-                continue;
-            }
-            if (line.startsWith(u"today is ")) {
-                const QDateTime noon(QDate::fromString(line.section(u' ', -1), Qt::ISODate), QTime(12, 0));
-                for (Installation *device : {&system.client, &second})
-                    device->setClockOffset(std::chrono::seconds(QDateTime::currentDateTime().secsTo(noon)));
-                continue;
-            }
-            if (line == u"lose the server") {
-                QCOMPARE(system.server.terminate(), 0);
-                QVERIFY(QFile::remove(system.path(u"server.sqlite"_s)));
-                QVERIFY(system.server.addAccount(u"ana"_s, u"a long password"_s) && system.server.start());
-                QVERIFY(system.signInOn(system.client) && system.signInOn(second));
-                continue;
-            }
-            const bool isSync = line == u"sync";
-            const QString command = isSync ? line : line.section(u": "_s, 1).section(u" => "_s, 0, 0);
-            const QString pattern = line.section(u" => "_s, 1);
-            for (const QChar device : isSync ? u"ABA"_s : line.section(u':', 0, 0)) {
-                const Installation &installation = device == u'A' ? system.client : second;
-                if (command.contains(u"NEWEST")) {
-                    const QJsonObject list = installation.runCli({u"list"_s, u"--json"_s}).json();
-                    newest = stringField(list[u"entries"][0], "clientEntryId");
-                }
-                const ProcessResult result = installation.runCli(
-                    QProcess::splitCommand(command)
-                        .replaceInStrings(u"NEWEST"_s, newest)
-                        .replaceInStrings(u"SAME"_s, newest)
-                        .replaceInStrings(u"FOLDER"_s, system.path({}))
-                        .replaceInStrings(u"SAMPLES"_s, QFINDTESTDATA("../models/exchange/samples")));
-                // Qt has its own locale data, but newer versions print a notice if the C library lacks the
-                // locale.
-                static const QRegularExpression localeNotice(
-                    u"^Detected locale .*? for more information. ?"_s);
-                const QString output =
-                    QString::fromUtf8(result.errorOutput + result.output).simplified().remove(localeNotice);
-                QVERIFY2(pattern.isEmpty() ? result.exitCode == 0
-                                           : output.contains(QRegularExpression(pattern)),
-                         (device + u": "_s + line + u'\n').toUtf8() + result.description());
-            }
-        }
+        const QByteArray failure = ScriptRunner().run(script);
+        QVERIFY2(failure.isEmpty(), failure);
     }
 };
 

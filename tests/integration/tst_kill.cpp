@@ -86,9 +86,8 @@ void TestKill::addWithKills(SystemFixture &fixture, int number)
 bool TestKill::isListed(const SystemFixture &fixture, int number) const
 {
     const QJsonArray entries = listEntries(fixture);
-    return std::any_of(entries.begin(), entries.end(), [number](const QJsonValue &entry) {
-        return entry.toObject().value(QLatin1String("value")).toDouble() == number;
-    });
+    return std::any_of(entries.begin(), entries.end(),
+                       [number](const QJsonValue &entry) { return entryNumber(entry) == number; });
 }
 
 QJsonArray TestKill::listEntries(const SystemFixture &fixture) const

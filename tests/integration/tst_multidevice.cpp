@@ -61,7 +61,7 @@ private Q_SLOTS:
         QCOMPARE(syncOn(desktop), 0);
         for (const Installation *device : {&desktop, &std::as_const(*m_laptop)}) {
             QCOMPARE(show(*device, id)["label"_L1], u"evening"_s);
-            QCOMPARE(show(*device, id)["value"_L1], 96);
+            QCOMPARE(entryNumber(show(*device, id)), 96);
         }
         QVERIFY(m_laptop->runCli({u"list"_s}).output.endsWith("  label=evening\n"));
         QVERIFY(desktop.runCli({u"history"_s, id}).output.endsWith("  label=fasting\n"));
@@ -69,7 +69,7 @@ private Q_SLOTS:
         QCOMPARE(m_laptop->runCli({u"edit"_s, id, u"--label="_s}).exitCode, 0);
         QCOMPARE(syncOn(*m_laptop), 0);
         QCOMPARE(syncOn(desktop), 0);
-        QCOMPARE(show(desktop, id)["value"_L1], 96);
+        QCOMPARE(entryNumber(show(desktop, id)), 96);
         QVERIFY(!show(desktop, id).contains("label"_L1));
     }
 
@@ -194,7 +194,7 @@ private:
         QStringList values;
         const ProcessResult listResult = device.runCli({QStringLiteral("list"), QStringLiteral("--json")});
         for (const QJsonValue &entry : listResult.json().value(QLatin1String("entries")).toArray())
-            values.append(entry.toObject().value(QLatin1String("value")).toVariant().toString());
+            values.append(QString::number(entryNumber(entry)));
         values.sort();
         return values;
     }

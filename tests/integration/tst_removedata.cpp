@@ -60,8 +60,9 @@ private Q_SLOTS:
         } else if (advice == "resolve") {
             const QString id = m_fixture->addEntry(u"2"_s);
             QCOMPARE(m_fixture->sync().exitCode, 0);
-            QVERIFY(modifyServer(u"UPDATE records SET fields = json_set(fields, '$.value', 20), version = 2 "
-                                 "WHERE record_id = x'%1'"_s.arg(QString(id).remove(u'-'))));
+            QVERIFY(modifyServer(
+                u"UPDATE records SET fields = json_set(fields, '$.values.value.number', 20), version = 2 "
+                "WHERE record_id = x'%1'"_s.arg(QString(id).remove(u'-'))));
             QCOMPARE(cli(u"edit %1 --value 3"_s.arg(id)).exitCode, 0);
         } else if (advice == "verify") {
             QVERIFY(modifyServer(u"DELETE FROM records"_s));
@@ -85,7 +86,7 @@ private Q_SLOTS:
 
     void reportsRemainingDataOfReplacedAccount()
     {
-        QVERIFY(modifySqliteFile(m_fixture->client.dataFolder() + "/daybook.sqlite"_L1,
+        QVERIFY(modifySqliteFile(m_fixture->client.dataFolder() + "/daybook3.sqlite"_L1,
                                  u"UPDATE accounts SET server_account_id = 'lost' WHERE signed_in = 1"_s) >
                 0);
         QVERIFY(m_fixture->signInOn(m_fixture->client));

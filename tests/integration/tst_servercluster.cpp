@@ -1,8 +1,8 @@
-#include "models/entry/entry.h"
 #include "models/store/daybookschema.h"
 #include "sync/testhooks/failpoint.h"
 #include "tests/integration/servercluster.h"
 #include "tests/support/programs.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 
 #include <future>
@@ -114,7 +114,7 @@ void TestServerCluster::changeFeedIsCompleteAndOrdered()
         QVERIFY2(!page.changes.empty(), "the long poll timed out although changes remain");
         for (const RemoteChange &change : page.changes) {
             const RecordResource &entry = change.record;
-            const qint64 value = EntryFields::from(entry.fields).value->thousandths() / 1000;
+            const qint64 value = storedValue(entry.fields).thousandths() / 1000;
             qint64 &before = latestValues[static_cast<std::size_t>(value / operationsPerWriter)];
             QVERIFY2(value > before, qPrintable(QStringLiteral("%1 after %2").arg(value).arg(before)));
             before = value;

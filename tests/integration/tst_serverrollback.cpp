@@ -65,7 +65,7 @@ bool addValues(const Installation &device, int first, int last, const QStringLis
     QByteArray csv = "recordedAt,value\n";
     for (int value = first; value <= last; ++value)
         csv += "2026-05-01T09:00:00Z," + QByteArray::number(value) + '\n';
-    return device.runCli(QStringList{u"import"_s, u"-"_s} + importOptions, csv).exitCode == 0;
+    return device.runCli(QStringList{u"import"_s, u"-"_s, u"--accept"_s} + importOptions, csv).exitCode == 0;
 }
 
 int syncOn(const Installation &device) { return device.runCli({u"sync"_s}).exitCode; }
@@ -84,7 +84,7 @@ QByteArrayList syncedEntries(const Installation &device)
     for (const QJsonValue &entry : entries)
         if (stringField(entry, "syncState") == "synced"_L1)
             lines.append(stringField(entry, "clientEntryId").remove(u'-').toLatin1() + '|' +
-                         QByteArray::number(entry["value"_L1].toInt()));
+                         QByteArray::number(qRound(entryNumber(entry))));
     std::sort(lines.begin(), lines.end());
     return lines;
 }
@@ -93,7 +93,8 @@ QByteArrayList syncedEntries(const Installation &device)
 QByteArrayList storedEntries(const PostgresqlServer &postgresql, const QString &database)
 {
     return postgresql
-        .query(u"SELECT encode(record_id, 'hex'), fields::json->>'value' FROM records WHERE deleted = 0"
+        .query(u"SELECT encode(record_id, 'hex'), fields::json#>>'{values,value,number}' FROM records"
+               " WHERE collection = 'entries' AND deleted = 0"
                " ORDER BY record_id"_s,
                database)
         .split('\n');
@@ -137,13 +138,13 @@ private Q_SLOTS:
         QCOMPARE(syncOn(laptop), 0);
         QCOMPARE(syncOn(desktop), needsAttentionExitCode);
         const QJsonValue conflict = show(desktop, id).value("conflict"_L1);
-        QCOMPARE(conflict["mine"_L1]["value"_L1], 250);
+        QCOMPARE(entryNumber(conflict["mine"_L1]), 250);
         QCOMPARE(conflict["theirs"_L1]["note"_L1], u"after lunch"_s);
 
         QCOMPARE(desktop.runCli({u"resolve"_s, id, u"--keep"_s, u"mine"_s}).exitCode, 0);
         QCOMPARE(syncOn(desktop), 0);
         QCOMPARE(syncOn(laptop), 0);
-        QCOMPARE(show(laptop, id)["value"_L1], 250);
+        QCOMPARE(entryNumber(show(laptop, id)), 250);
     }
 
     void conflictSurvivesOtherCommands_data()
@@ -155,6 +156,7 @@ private Q_SLOTS:
         QTest::newRow("bulk edit") << "tracker merge Old New" << true;
         QTest::newRow("import") << "import export.json" << true;
         QTest::newRow("restore") << "restore device-backup" << false;
+        QTest::newRow("restore all") << "restore device-backup --all" << false;
         QTest::newRow("retry") << "retry ID" << false;
     }
 
@@ -165,6 +167,7 @@ private Q_SLOTS:
         const Installation &desktop = system.client;
         const Installation laptop(system.path(u"laptop"_s));
         QVERIFY(system.isReady());
+        QVERIFY(!desktop.addTracker(u"Old"_s).isEmpty() && !desktop.addTracker(u"New"_s).isEmpty());
         const QString id =
             stringField(system.add(u"70"_s, {u"--tracker"_s, u"Old"_s}).json(), "clientEntryId");
         const auto run = [&](const Installation &device, const QString &line) {
@@ -213,6 +216,7 @@ private Q_SLOTS:
         QCOMPARE(system.server.run({u"backup"_s, system.path(u"backup"_s)}), 0);
         QCOMPARE(desktop.runCli({u"tracker"_s, u"add"_s, u"Old"_s}).exitCode, 0);
         QVERIFY(addValues(desktop, 1, 60, {u"--tracker"_s, u"Old"_s}));
+        QVERIFY(!desktop.addTracker(u"New"_s).isEmpty());
         QCOMPARE(system.add(u"100"_s, {u"--tracker"_s, u"New"_s}).exitCode, 0);
         QCOMPARE(syncOn(desktop), 0);
         QCOMPARE(syncOn(laptop), 0);

@@ -67,8 +67,6 @@ private Q_SLOTS:
         QTest::newRow("removed") << u"as ana; adopt; sign-out --remove-data; as bob"_s;
         QTest::newRow("second transfer") << u"as ana; adopt; sync; sign-out; add 2; as bob; adopt"_s;
         QTest::newRow("database lost") << u"as ana; adopt; sync; sign-out; lose database; as bob"_s;
-        QTest::newRow("moved by 1.0") << u"as ana; adopt; like 1.0; sync; sign-out; as bob"_s;
-        QTest::newRow("deleted by 1.0") << u"as ana; adopt; like 1.0; delete ID; sync; sign-out; as bob"_s;
     }
 
     void restoreSkipsRecordsOfOtherUser()
@@ -96,7 +94,7 @@ private Q_SLOTS:
         QFETCH(const QString, steps);
         const QString snapshot = copyLocalSnapshot();
         run(steps + "; tracker edit Weight --rename-field secretField=Other"_L1);
-        QCOMPARE(cli({u"restore"_s, snapshot}).exitCode, 0);
+        QCOMPARE(cli({u"restore"_s, snapshot, u"--all"_s}).exitCode, 0);
         QVERIFY(exported().contains("secret note") && exported().contains("secretField"));
     }
 
@@ -148,13 +146,10 @@ private Q_SLOTS:
         const QString csv = m_fixture->path(u"scale.csv"_s);
         QVERIFY(overwriteFile(csv, "Date,Mass\n2026-01-13,70\n2026-01-14,71\n"));
         QCOMPARE(cli({u"import"_s, csv, u"--accept"_s, u"--map"_s, u"Mass=secretTracker"_s}).exitCode, 0);
-        QVERIFY(
-            overwriteFile(m_fixture->client.dataFolder() + u"/import-options-1.ini"_s, // From version 1.0.
-                          "[a]\ntrackers=Mass, secretTracker\n"));
         takeSnapshot();
         run(u"delete ID; as ana; adopt; sync; sign-out; add 2 --note unrelated; as ana"_s);
-        QVERIFY(!filesWith("secret").filter(u"import-options"_s).isEmpty());
-        // The id in the mark of a reminder is derived from the name of its tracker.
+        QVERIFY(!filesWith("secret").isEmpty());
+        // The mark of a reminder identifies its tracker.
         QVERIFY(overwriteFile(m_fixture->client.dataFolder() + "/settings.ini"_L1,
                               "[reminders]\nshown=2026-01-14/3/secret\n"));
         run(u"sign-out --remove-data"_s);
@@ -165,23 +160,19 @@ private Q_SLOTS:
 private:
     ProcessResult cli(const QStringList &arguments) const { return m_fixture->client.runCli(arguments); }
     QByteArray exported() const { return cli({u"export"_s, u"-"_s, u"--json"_s}).output; }
-    QString database() const { return m_fixture->client.dataFolder() + "/daybook.sqlite"_L1; }
+    QString database() const { return m_fixture->client.dataFolder() + "/daybook3.sqlite"_L1; }
     /// Searches the data, configuration and temporary folders.
     QStringList filesWith(const QByteArray &text) const
     {
         return filesContaining(m_fixture->path(u"client"_s), text);
     }
 
-    /// Runs CLI commands. The step "as NAME" signs in, "like 1.0" removes the keys that 1.0 did not write,
+    /// Runs CLI commands. The step "as NAME" signs in,
     /// "snapshot" replaces the snapshots, and "lose database" empties and recovers the file.
     void run(QString steps) const
     {
         const QStringList commands = steps.replace("ID"_L1, m_entry).split("; "_L1);
         for (const QString &command : commands) {
-            if (command == "like 1.0"_L1) {
-                QVERIFY(modifySqliteFile(database(), u"DELETE FROM meta WHERE key GLOB 'local_*'"_s) >= 0);
-                continue;
-            }
             if (command == "snapshot"_L1) {
                 takeSnapshot();
                 continue;

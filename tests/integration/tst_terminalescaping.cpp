@@ -33,8 +33,9 @@ private Q_SLOTS:
         const QTemporaryDir folder;
         Installation client(folder.path());
         client.setEnvironment(u"LC_ALL"_s, u"C.UTF-8"_s);
+        client.addTracker(text);
         const QJsonObject entry =
-            client.runCli({u"add"_s, u"1"_s, u"--category"_s, text, u"--note"_s, text, u"--json"_s}).json();
+            client.runCli({u"add"_s, u"1"_s, u"--tracker"_s, text, u"--note"_s, text, u"--json"_s}).json();
         QCOMPARE(entry["note"_L1].toString(), text);
         QCOMPARE(client.runCli({u"list"_s}).output.count(expected.toUtf8()), 2);
         QCOMPARE(

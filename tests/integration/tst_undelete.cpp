@@ -127,7 +127,7 @@ private:
     /// Adds a weight of 11 stone, changes it to 12, and returns its id.
     static QString addWeight(const Installation &device)
     {
-        run(device, u"tracker add Weight --field Weight:stone"_s);
+        run(device, u"tracker add Weight --field Value:stone"_s);
         const QString id = QString::fromUtf8(run(device, u"add 11 --tracker Weight"_s).output.trimmed());
         run(device, u"edit %1 --value 12"_s.arg(id));
         return id;

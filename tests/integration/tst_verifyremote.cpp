@@ -52,7 +52,7 @@ private Q_SLOTS:
         QCOMPARE(result.json().value(u"remote")[u"unsynced"].toInt(), 1);
 
         QCOMPARE(modifyServer(u"DELETE FROM records WHERE record_id = "_s + blob(missingOnServer)), 1);
-        QCOMPARE(modifyServer(u"UPDATE records SET fields = json_set(fields, '$.value', 20) "
+        QCOMPARE(modifyServer(u"UPDATE records SET fields = json_set(fields, '$.values.value.number', 20) "
                               "WHERE record_id = "_s +
                               blob(different)),
                  1);

@@ -3,7 +3,6 @@
 #include "tests/support/scriptedserver.h"
 #include "tests/support/serverprocess.h"
 
-#include <QCryptographicHash>
 #include <QNetworkRequest>
 #include <QScopeGuard>
 #include <QSignalSpy>
@@ -142,28 +141,6 @@ private Q_SLOTS:
         const auto opened = Database().open(m_path, schema);
         QVERIFY(!opened);
         QVERIFY2(!opened.error().detail.contains(u"daybook-cli"_s), qPrintable(opened.error().detail));
-    }
-
-    void keepsSessionOfVersion1()
-    {
-        QVERIFY(awaitResult(m_database->signUp(m_server->url().toString(), u"ann"_s, password)));
-        const Account account = m_database->account();
-        m_database.reset();
-        const QString scope = u"%1\n%2\n%3\n"_s.arg(m_path, account.serverOrigin, account.serverAccountId);
-        const QByteArray key = QCryptographicHash::hash(scope.toUtf8(), QCryptographicHash::Sha256).toHex();
-        const QString oldFile =
-            m_folder.filePath(u"daybook/sessions/%1.json"_s.arg(QLatin1StringView(key.data(), 32)));
-        const auto removeOldFolder =
-            qScopeGuard([this] { QDir(m_folder.filePath(u"daybook"_s)).removeRecursively(); });
-        QVERIFY(QDir().mkpath(QFileInfo(oldFile).path()));
-        QVERIFY(QFile::rename(tokenFolder() + u'/' + tokenFiles().value(0), oldFile));
-
-        restart();
-        WAIT_VERIFY(m_database->isOnline());
-        QVERIFY(m_database->signOut());
-        WAIT_VERIFY(!QFile::exists(oldFile));
-        QVERIFY(awaitResult(m_database->signIn(account.serverOrigin, u"ann"_s, password)));
-        QCOMPARE(tokenFiles().size(), 1);
     }
 
     void canceledSignInChangesNothing()

@@ -302,8 +302,8 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("response");
         QTest::newRow("captive portal") << "200 OK\r\n\r\n<html>"_ba;
         QTest::newRow("proxy error") << "403 Forbidden\r\n\r\n{\"retryable\":false}"_ba;
-        QTest::newRow("truncated success") << "201 Created\r\nDaybook-Protocol: 1\r\n\r\n{\"id\":"_ba;
-        QTest::newRow("rate limit") << "429 Busy\r\nDaybook-Protocol: 1\r\n\r\n{\"retryable\":true}"_ba;
+        QTest::newRow("truncated success") << "201 Created\r\nDaybook-Protocol: 3\r\n\r\n{\"id\":"_ba;
+        QTest::newRow("rate limit") << "429 Busy\r\nDaybook-Protocol: 3\r\n\r\n{\"retryable\":true}"_ba;
     }
 
     void retriesInconclusiveResponse()

@@ -12,7 +12,6 @@ add_executable(daybook-simulation
   meaningoracle.cpp meaningoracle.h
   operationexchange.cpp operationexchange.h
   recoverychecker.cpp recoverychecker.h
-  recurringrent.cpp recurringrent.h
   release.cpp release.h
   rollbackinjector.cpp rollbackinjector.h
   scheduler.h
@@ -28,7 +27,7 @@ add_executable(daybook-simulation
   valuelineage.cpp valuelineage.h
   weightedchoice.h)
 target_link_libraries(daybook-simulation PRIVATE
-  daybook_service_fixture daybook_client daybook_entrystore daybook_protocol daybook_testhooks Qt6::Test)
+  daybook_service_fixture daybook_client daybook_exchange daybook_protocol daybook_testhooks Qt6::Test)
 daybook_use_pch(core daybook-simulation)
 
 # add_simulation(<name> <argument>... [CONFIGURATIONS Full])
@@ -40,17 +39,13 @@ endfunction()
 # Even seeds roll the server back.
 add_simulation(simulation --seeds 16)
 add_simulation(simulation_lifecycle --seeds 6 --lifecycle)
-add_simulation(simulation_trackers --seeds 4 --trackers)
-add_simulation(simulation_recurring --seeds 4 --recurring)
-add_simulation(simulation_recurring_deletion --first-seed 417 --seeds 1 --recurring) # Two devices disagree on a deletion.
-add_simulation(simulation_recurring_rollback --first-seed 490 --seeds 1 --recurring) # The server loses a rule's deletion.
+add_simulation(simulation_trackers --seeds 8 --trackers)
 
 # For tests/run --full. --everything fails unless the seeds cover every case that expectations.cpp lists.
 add_simulation(simulation_long_1 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_2 --first-seed 251 --seeds 250 --everything CONFIGURATIONS Full)
 add_simulation(simulation_long_lifecycle --seeds 60 --lifecycle CONFIGURATIONS Full)
-add_simulation(simulation_long_trackers --seeds 40 --trackers --everything CONFIGURATIONS Full)
-add_simulation(simulation_long_recurring --seeds 40 --recurring CONFIGURATIONS Full)
+add_simulation(simulation_long_trackers --seeds 80 --trackers --everything CONFIGURATIONS Full)
 set_tests_properties(simulation simulation_long_1 simulation_long_2 PROPERTIES COST 1000) # Start the longest tests first.
 
 # The mutants themselves run in tests/run --full, because each needs a build.

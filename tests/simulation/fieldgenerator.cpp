@@ -6,18 +6,6 @@ using namespace Qt::StringLiterals;
 
 namespace daybook {
 
-namespace {
-
-/// Omits the JSON field `values` of an entry. The collection `goals` covers merge groups.
-QList<Field> enteredFields(const Collection &collection)
-{
-    QList<Field> fields = collection.fields;
-    fields.removeIf([](const Field &field) { return field.type == Field::Json; });
-    return fields;
-}
-
-} // namespace
-
 const Collection &FieldGenerator::randomCollection(const Schema &schema)
 {
     return schema.collections[randomInt(static_cast<int>(schema.collections.size()))];
@@ -26,7 +14,7 @@ const Collection &FieldGenerator::randomCollection(const Schema &schema)
 Fields FieldGenerator::create(const Collection &collection, Instant now)
 {
     Fields fields;
-    for (const Field &field : enteredFields(collection))
+    for (const Field &field : collection.fields)
         fields.set(field.name, randomValue(field, now));
     m_enteredRanges.insert(rangeOf(fields));
     return fields;
@@ -37,7 +25,7 @@ Fields FieldGenerator::modify(const Collection &collection, Fields fields, Insta
 {
     static const QStringList frequent = {u"value"_s,   u"note"_s,    u"label"_s,
                                          u"minimum"_s, u"maximum"_s, u"dueAt"_s};
-    QList<Field> candidates = enteredFields(collection);
+    QList<Field> candidates = collection.fields;
     if (randomInt(5) > 0)
         candidates.removeIf([](const Field &field) { return !frequent.contains(field.name); });
     const Field &field = candidates[randomInt(static_cast<int>(candidates.size()))];

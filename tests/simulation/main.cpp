@@ -21,9 +21,8 @@ struct RunOptions
     quint64 seedCount = 1;
     bool printsTrace = false; ///< If false, only failing seeds print their trace.
     bool withLifecycle = false;
-    bool onlyRollbacks = false;  ///< If true, the odd seeds are skipped.
-    bool withTrackers = false;   ///< If true, runs TrackerSimulation instead of Simulation.
-    bool withRecurrence = false; ///< See TrackerSimulation.
+    bool onlyRollbacks = false; ///< If true, the odd seeds are skipped.
+    bool withTrackers = false;  ///< If true, runs TrackerSimulation instead of Simulation.
 };
 
 void print(const QString &line)
@@ -57,7 +56,7 @@ int runSeeds(const ServerSnapshot &snapshot, const RunOptions &options, Coverage
             ++failureCount;
         };
         if (options.withTrackers)
-            run(TrackerSimulation(snapshot, seed, coverage, options.withRecurrence));
+            run(TrackerSimulation(snapshot, seed, coverage));
         else
             run(Simulation(snapshot, seed, coverage, options.withLifecycle));
     }
@@ -103,20 +102,14 @@ int main(int argc, char **argv)
         QStringLiteral("Skip the odd seeds, which never roll the server back."));
     const QCommandLineOption trackers(
         QStringLiteral("trackers"),
-        QStringLiteral("Simulate tracker actions, and check the meaning of each value."));
-    const QCommandLineOption recurring(QStringLiteral("recurring"),
-                                       QStringLiteral("Simulate weeks with a recurring entry."));
-    parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks, trackers, recurring});
+        QStringLiteral("Simulate weeks of tracker actions, and check the meaning of each value."));
+    parser.addOptions({first, count, trace, fullCoverage, lifecycle, rollbacks, trackers});
     parser.addHelpOption();
     parser.process(application);
 
-    const RunOptions options{parser.value(first).toULongLong(),
-                             parser.value(count).toULongLong(),
-                             parser.isSet(trace),
-                             parser.isSet(lifecycle),
-                             parser.isSet(rollbacks),
-                             parser.isSet(trackers) || parser.isSet(recurring),
-                             parser.isSet(recurring)};
+    const RunOptions options{
+        parser.value(first).toULongLong(), parser.value(count).toULongLong(), parser.isSet(trace),
+        parser.isSet(lifecycle),           parser.isSet(rollbacks),           parser.isSet(trackers)};
     const ServerSnapshot snapshot;
     QElapsedTimer timer;
     timer.start();

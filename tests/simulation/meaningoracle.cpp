@@ -49,7 +49,9 @@ void MeaningOracle::allowTracker(const QString &note, const QString &trackerColo
 void MeaningOracle::allowUnit(const QString &note, const QString &fieldName, const QString &unit)
 {
     QStringList &texts = m_entries[note].values[firstWord(fieldName)];
-    texts += firstWord(texts.value(0)) + u' ' + unit;
+    for (const QString &typed : QStringList(texts))
+        texts += firstWord(typed) + u' ' + unit;
+    texts.removeDuplicates();
 }
 
 QString MeaningOracle::check(const ShownEntry &shown) const

@@ -1,6 +1,5 @@
 #include "tests/simulation/release.h"
 
-#include "models/entry/entry.h"
 #include "models/store/daybookschema.h"
 #include "sync/protocol/fieldcodec.h"
 #include "tests/support/storefixture.h"
@@ -29,19 +28,18 @@ const Schema &schemaOf(Release release)
                    {.name = u"minimum"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = 1},
                    {.name = u"maximum"_s, .type = Field::Decimal, .isRequired = true, .mergeGroup = 1},
                    {.name = u"dueAt"_s, .type = Field::DateTime}}};
-    // The generic user knows no rules that span fields. TrackerSimulation covers the rules of version 2.0.
-    static const Collection entries = [] {
-        Collection version1 = entryCollection();
-        for (Field &field : version1.fields) {
-            field.isRequired |= field.name == u"value";
-            field.mergeGroup = field.name == u"category" ? 0 : field.mergeGroup;
-        }
-        return version1;
-    }();
-    static const Collection oldEntries = withoutField(entries, u"label"_s);
-    static const std::array schemas = {Schema{{oldEntries}},
-                                       Schema{{oldEntries, withoutField(goals, u"dueAt"_s)}},
-                                       Schema{{entries, goals}}, daybookSchema()};
+    // The generic user knows no rules that span fields. TrackerSimulation covers Daybook's collections.
+    static const Collection readings{
+        .name = u"readings"_s,
+        .fields = {{.name = u"value"_s, .type = Field::Decimal, .isRequired = true},
+                   {.name = u"recordedAt"_s, .type = Field::DateTime, .isRequired = true},
+                   {.name = u"category"_s},
+                   {.name = u"note"_s},
+                   {.name = u"label"_s}}};
+    static const Collection oldReadings = withoutField(readings, u"label"_s);
+    static const std::array schemas = {Schema{{oldReadings}},
+                                       Schema{{oldReadings, withoutField(goals, u"dueAt"_s)}},
+                                       Schema{{readings, goals}}, daybookSchema()};
     return schemas[static_cast<size_t>(release)];
 }
 

@@ -6,13 +6,12 @@ namespace daybook {
 
 /// A version of the simulated application. The releases differ only in their schemas.
 ///
-/// The collection `entries` has a FlatEndpoint. The collection `goals` is stored under `/v1/collections`, and
-/// its fields `minimum` and `maximum` form a merge group.
+/// The fields `minimum` and `maximum` of the collection `goals` form a merge group.
 enum class Release {
-    EntriesOnly, ///< has only entries, without the field `label`
-    WithGoals,   ///< adds goals, without the field `dueAt`
-    Latest,      ///< adds `label` and `dueAt`
-    Daybook,     ///< the schema of the real application, for TrackerSimulation
+    ReadingsOnly, ///< has only readings, without the field `label`
+    WithGoals,    ///< adds goals, without the field `dueAt`
+    Latest,       ///< adds `label` and `dueAt`
+    Daybook,      ///< the schema of the real application, for TrackerSimulation
 };
 
 const Schema &schemaOf(Release release);

@@ -2,7 +2,6 @@
 
 #include "sync/protocol/changemessages.h"
 #include "sync/protocol/endpoints.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/server/common/response.h"
 #include "sync/store/syncstore.h"
 #include "tests/simulation/operationexchange.h"
@@ -28,8 +27,7 @@ TransportReply noReply(int status = 0)
 bool isRecordRequest(const TransportRequest &request)
 {
     const QByteArray target = request.url.path().toLatin1();
-    return target.startsWith(path::records(*flatCollection(schemaOf(Release::Latest)))) ||
-           target.startsWith(path::collections) || isBatch(request);
+    return target.startsWith(path::collections) || isBatch(request);
 }
 
 } // namespace

@@ -184,7 +184,7 @@ TransportReply SimulatedServer::execute(const server::ServerRequest &request)
     reply.headers = std::move(response.headers);
     if (!response.contentType.isEmpty())
         reply.headers.emplaceBack("Content-Type", response.contentType);
-    reply.headers.emplaceBack(header::protocol, "1");
+    reply.headers.emplaceBack(header::protocol, protocolVersion);
     reply.headers.emplaceBack("Date", server::httpDate(m_fixture.clock.now()));
     reply.body = response.body;
     return reply;
@@ -197,7 +197,7 @@ void SimulatedServer::writeFromExternalDevice(UserName user, const ServerSideRec
     const Collection &collection = latestCollection(record.collection);
     server::ServerRequest request =
         server::jsonRequest(change.type == OperationType::Update ? "PUT" : "DELETE",
-                            path::record(collection, record.id), encodeRecordRequest(collection, change));
+                            path::record(collection, record.id), encodeRecordRequest(change));
     request.headers.emplaceBack(header::idempotencyKey, operation.toString().toLatin1());
     request.headers.emplaceBack("If-Match", versionTag(record.version));
     if (const TransportReply reply =

@@ -2,7 +2,6 @@
 
 #include "sync/maintenance/integritycheck.h"
 #include "sync/protocol/endpoints.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/sql/statement.h"
 #include "sync/tables/recordtable.h"
 #include "tests/simulation/expectations.h"
@@ -107,7 +106,7 @@ Simulation::Simulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &c
     const bool isDeskLatest = randomInt(2) == 0;
     const auto otherRelease = [&] {
         return !isDeskLatest       ? Release::Latest
-               : randomInt(3) == 0 ? Release::EntriesOnly
+               : randomInt(3) == 0 ? Release::ReadingsOnly
                                    : Release::WithGoals;
     };
     addDevice(
@@ -436,7 +435,7 @@ bool Simulation::upgrade(Device &device)
         else if (*client)
             device.kill(*client);
     }
-    const bool gainsCollection = previous == Release::EntriesOnly;
+    const bool gainsCollection = previous == Release::ReadingsOnly;
     device.upgrade(gainsCollection && randomInt(2) == 0 ? Release::WithGoals : Release::Latest);
     m_trace.log(QStringLiteral("%1 has release %2").arg(device.name).arg(static_cast<int>(device.release())));
     if (gainsCollection)
@@ -562,13 +561,8 @@ bool Simulation::writeFromExternalDevice(UserName user, const ServerSideRecord &
     std::optional<Fields> fields;
     RecordRequest change{OperationType::Delete, record.id};
     if (randomInt(4) > 0) {
-        // A client of schema version 1 neither knows nor sends nested fields.
-        const bool isFlat = collection.flatEndpoint && randomInt(3) == 0;
-        fields = m_generator.modify(isFlat ? *flatCollection(schemaOf(Release::EntriesOnly)) : collection,
-                                    record.fields, m_server.clock().now());
-        change = isFlat ? RecordRequest{OperationType::Update, record.id, flatFields(collection, *fields),
-                                        flatSchemaVersion}
-                        : RecordRequest{OperationType::Update, record.id, *fields};
+        fields = m_generator.modify(collection, record.fields, m_server.clock().now());
+        change = {OperationType::Update, record.id, *fields};
     }
     // After a data folder was restored, the server may hold the only copy of a version. Overwriting that
     // version is not data loss in the client.
@@ -719,7 +713,7 @@ void Simulation::verifyGainedCollections()
 {
     for (Node &node : m_nodes) {
         Device &device = *node.device;
-        if (device.release() != Release::EntriesOnly)
+        if (device.release() != Release::ReadingsOnly)
             continue;
         upgrade(device);
         for (const UserName user : device.users()) {

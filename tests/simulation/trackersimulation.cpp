@@ -12,13 +12,12 @@ namespace daybook {
 
 namespace {
 
-constexpr int trackerStepsPerRun = 150;
+constexpr int trackerStepsPerRun = 220;
 constexpr int maxSyncRounds = 60;
 
 } // namespace
 
-TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage,
-                                     bool withRecurrence)
+TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage)
     : m_random(seed),
       m_server(snapshot),
       m_network(m_scheduler, m_random, m_server, coverage),
@@ -49,14 +48,16 @@ TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 see
         m_nodes.push_back({std::move(device), std::move(user), std::move(localUser)});
     }
 
-    if (withRecurrence) {
-        addRentEvents();
-    } else {
-        m_events.add("work", 40, [](Node &node) { return node.user->performRandomAction(); });
-        m_events.add("work without account", 8,
-                     [](Node &node) { return node.localUser->performRandomAction(); });
-        m_events.add("adopt", 2, [this](Node &node) { return adopt(node); });
-    }
+    m_events.add("work", 50, [](Node &node) { return node.user->performRandomAction(); });
+    m_events.add("work without account", 8, [](Node &node) { return node.localUser->performRandomAction(); });
+    m_events.add("adopt", 2, [this](Node &node) { return adopt(node); });
+    m_events.add("days pass", 4, [this](Node &) { return passDays(); });
+    const QString backup = m_sharedFolder.filePath(u"backup.daybook"_s);
+    const QString exported = m_sharedFolder.filePath(u"export.json"_s);
+    m_events.add("back up", 1, [backup](Node &node) { return node.user->backUp(backup); });
+    m_events.add("restore", 1, [backup](Node &node) { return node.user->restore(backup); });
+    m_events.add("export", 1, [exported](Node &node) { return node.user->exportTo(exported); });
+    m_events.add("import", 1, [exported](Node &node) { return node.user->importFrom(exported); });
     m_events.add("connect or disconnect", 4, [](Node &node) {
         node.device->isConnected = !node.device->isConnected;
         return true;
@@ -76,22 +77,13 @@ TrackerSimulation::TrackerSimulation(const ServerSnapshot &snapshot, quint64 see
     });
 }
 
-void TrackerSimulation::addRentEvents()
+bool TrackerSimulation::passDays()
 {
-    m_rent.emplace(m_random, m_trace).create(m_nodes.front().user->store());
-    m_events.add("create the rent", 12, [](Node &node) { return RecurringRent::update(node.user->store()); });
-    m_events.add("change the rule", 1, [this](Node &node) { return m_rent->changeRule(node.user->store()); });
-    m_events.add("edit the rent", 1,
-                 [this](Node &node) { return m_rent->changeOccurrence(node.user->store(), false); });
-    m_events.add("delete the rent", 1,
-                 [this](Node &node) { return m_rent->changeOccurrence(node.user->store(), true); });
-    m_events.add("days pass", 6, [this](Node &) {
-        const std::chrono::days days(1 + randomInt(5));
-        m_server.clock().setNow(m_server.clock().now() + days);
-        for (const Node &node : m_nodes)
-            node.device->setClock(node.device->clock.now() + days);
-        return true;
-    });
+    const std::chrono::days days(1 + randomInt(5));
+    m_server.clock().setNow(m_server.clock().now() + days);
+    for (const Node &node : m_nodes)
+        node.device->setClock(node.device->clock.now() + days);
+    return true;
 }
 
 bool TrackerSimulation::adopt(Node &node)
@@ -120,9 +112,8 @@ void TrackerSimulation::advance(Milliseconds duration)
 bool TrackerSimulation::syncAll()
 {
     advance(std::chrono::minutes(2));
-    return std::ranges::all_of(m_nodes, [this](const Node &node) {
-        return !(m_rent && RecurringRent::update(node.user->store())) && !node.user->resolveFailures() &&
-               node.device->app->status.isPullComplete &&
+    return std::ranges::all_of(m_nodes, [](const Node &node) {
+        return !node.user->resolveFailures() && node.device->app->status.isPullComplete &&
                unwrap(node.user->store().queueSummary()).unfinished() == 0;
     });
 }
@@ -132,8 +123,7 @@ void TrackerSimulation::run()
     for (int step = 0; step < trackerStepsPerRun && m_trace.isPassing(); ++step) {
         Node &node = m_nodes[size_t(randomInt(m_nodes.size()))];
         m_trace.log(u"%1: %2"_s.arg(node.device->name, m_events.runRandom(node)));
-        if (!m_rent)
-            node.user->checkEntries();
+        node.user->checkEntries();
         node.localUser->checkEntries();
         advance(Milliseconds(randomInt(randomInt(3) == 0 ? 60'000 : 500)));
     }
@@ -148,12 +138,9 @@ void TrackerSimulation::run()
         if (round == maxSyncRounds)
             m_trace.fail(u"the devices never finish syncing"_s);
     }
-    const auto checkFinalState = [this](const Node &node) {
-        return m_rent ? m_rent->checkFinalState(node.user->store()) : node.user->checkFinalState();
-    };
-    const QStringList expected = checkFinalState(m_nodes.front());
+    const QStringList expected = m_nodes.front().user->checkFinalState();
     for (const Node &node : m_nodes) {
-        if (checkFinalState(node) != expected)
+        if (node.user->checkFinalState() != expected)
             m_trace.fail(node.device->name + " shows other entries than the first device"_L1);
     }
 }

@@ -1,12 +1,11 @@
 #pragma once
 
 #include "tests/simulation/device.h"
-#include "tests/simulation/recurringrent.h"
 #include "tests/simulation/trackeruser.h"
 
 namespace daybook {
 
-/// One deterministic run in which the three devices of a household use Daybook's trackers.
+/// One deterministic run in which the three devices of a household use Daybook's trackers for some weeks.
 ///
 /// Whereas Simulation checks records, this run checks what they mean; see MeaningOracle. The devices work
 /// offline, start without an account, and have an unreliable network. If the seed is even, the server is
@@ -14,8 +13,7 @@ namespace daybook {
 class TrackerSimulation
 {
 public:
-    /// If \p withRecurrence is true, weeks pass, and the users work only with a RecurringRent.
-    TrackerSimulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage, bool withRecurrence);
+    TrackerSimulation(const ServerSnapshot &snapshot, quint64 seed, Coverage &coverage);
     Q_DISABLE_COPY_MOVE(TrackerSimulation)
 
     void run();
@@ -29,7 +27,7 @@ private:
         std::unique_ptr<TrackerUser> localUser; ///< works without an account
     };
 
-    void addRentEvents();
+    bool passDays();
     bool adopt(Node &node);
     void advance(Milliseconds duration);
     bool syncAll();
@@ -41,7 +39,7 @@ private:
     SimulatedServer m_server;
     SimulatedNetwork m_network;
     MeaningOracle m_oracle;
-    std::optional<RecurringRent> m_rent;
+    QTemporaryDir m_sharedFolder; ///< for backups and exports
     std::vector<SimulatedServer::Backup> m_backups;
     std::vector<Node> m_nodes;
     WeightedChoice<Node &> m_events;

@@ -1,7 +1,11 @@
 #include "tests/simulation/trackeruser.h"
 
+#include "models/exchange/exporter.h"
+#include "models/exchange/importer.h"
+#include "models/store/dueitems.h"
 #include "models/tracker/trackertemplates.h"
 #include "models/tracker/valuetext.h"
+#include "sync/maintenance/maintenance.h"
 #include "tests/support/storefixture.h"
 
 using namespace Qt::StringLiterals;
@@ -19,7 +23,7 @@ const QMap<QString, QStringList> &unitsByField()
                                                   {u"Fat"_s, mass},
                                                   {u"Day"_s, energy},
                                                   {u"Night"_s, energy},
-                                                  {u"Amount"_s, {u"CHF"_s, u"EUR"_s}}};
+                                                  {u"Amount"_s, {u"CHF"_s, u"USD"_s}}};
     return units;
 }
 
@@ -31,10 +35,45 @@ MeaningOracle::ShownEntry shownEntry(const Tracker &tracker, const EntryFields &
 {
     MeaningOracle::ShownEntry shown{entry.note, tracker.color, {}};
     for (const TrackerField &field : tracker.fields) {
-        if (const auto value = tracker.valueOf(entry, field.key))
-            shown.values.emplaceBack(field.name, shownValue(field, formatValue(field, *value, QLocale::c())));
+        if (const auto value = entry.value(field.key))
+            shown.values.emplaceBack(field.name, formatQuantity(field, *value, QLocale::c()));
     }
     return shown;
+}
+
+/// Returns the kinds of the settings that \p tracker has, such as `price Day`.
+QSet<QString> kindsOfSettings(const Tracker &tracker)
+{
+    QSet<QString> kinds;
+    for (const TrackerField &field : tracker.fields) {
+        if (!field.tariffs.isEmpty())
+            kinds += "price "_L1 + meaningOf(field);
+        if (!field.goals.isEmpty())
+            kinds += "goal "_L1 + meaningOf(field);
+        if (field.hasHadTarget())
+            kinds += "target "_L1 + meaningOf(field);
+        if (!field.sensors.isEmpty())
+            kinds += "sensor "_L1 + meaningOf(field);
+    }
+    for (const QDate day : tracker.skippedDays)
+        kinds += day.toString(Qt::ISODate);
+    if (tracker.reminder && !tracker.isMerged())
+        kinds += u"reminder"_s;
+    if (!tracker.calculatedFields.isEmpty() && !tracker.isMerged())
+        kinds += u"formula"_s;
+    for (const Recurrence &rule : tracker.recurrences) {
+        if (tracker.undefinedValues(rule.terms.last().entry).isEmpty())
+            kinds += u"rule"_s;
+    }
+    return kinds;
+}
+
+/// Returns the note that a user gives the entry of \p item. The oracle then requires at most one entry per
+/// period.
+QString noteFor(const DueItem &item)
+{
+    return item.entry.note + u'-' +
+           item.day().addDays(Qt::Monday - item.day().dayOfWeek()).toString(Qt::ISODate);
 }
 
 } // namespace
@@ -74,7 +113,12 @@ TrackerUser::TrackerUser(const DatabaseHandle &database, MeaningOracle &oracle, 
     });
     onTracker("change unit", 3, [this](const Tracker &tracker) { return changeUnit(tracker); });
     onTracker("correct unit", 1, [this](const Tracker &tracker) { return correctUnit(tracker); });
-    m_actions.add("maintain", 1, [this] { return unwrap(m_store->maintainDefinitions()); });
+    onTracker("combine fields", 2, [this](const Tracker &tracker) { return combineFields(tracker); });
+    onTracker("change setting", 5, [this](const Tracker &tracker) { return changeSetting(tracker); });
+    onTracker("save rule", 4, [this](const Tracker &tracker) { return saveRule(tracker); });
+    m_actions.add("settle due item", 10, [this] { return settleDueItem(); });
+    onTracker("archive or restore", 2, [this](const Tracker &tracker) { return archiveOrRestore(tracker); });
+    m_actions.add("share system settings", 1, [this] { return unwrap(m_store->shareSystemSettings()); });
     onTracker("merge", 4, [this](const Tracker &tracker) { return move(tracker, true); });
     onTracker("move", 3, [this](const Tracker &tracker) { return move(tracker, false); });
     onTracker("delete", 1, [this](const Tracker &tracker) { return deleteTracker(tracker); });
@@ -99,8 +143,20 @@ std::optional<Tracker> TrackerUser::randomTracker()
 
 QList<Entry> TrackerUser::entriesOf(const Tracker &tracker) const
 {
-    return unwrap(m_store->entries({.trackerKey = tracker.key}));
+    return unwrap(m_store->entries({.trackerId = tracker.id}));
 }
+
+QList<DueItem> TrackerUser::dueItemsOf(const Tracker &tracker) const
+{
+    return unwrap(dueItems(*m_store, tracker, unwrap(m_store->today())));
+}
+
+Tracker TrackerUser::reread(const Tracker &tracker) const
+{
+    return unwrap(m_store->trackers()).forId(tracker.id);
+}
+
+QString TrackerUser::randomNumber() { return QString::number(randomInt(900'000) / 1000.0 + 50, 'f', 3); }
 
 /// A refusal, such as for a name that is taken, is no failure of the run.
 bool TrackerUser::save(const Tracker &tracker) { return bool(m_store->saveTracker(tracker)); }
@@ -119,14 +175,13 @@ bool TrackerUser::createTracker()
         field.unit = pick(unitsByField().value(field.name));
     tracker.color = u"#%1"_s.arg(randomInt(0x1000000), 6, 16, QChar(u'0'));
     m_trace.log(u"creates %1 %2"_s.arg(tracker.name, tracker.color));
-    return save(newTracker(tracker, m_random));
+    return save(newTracker(tracker, m_clock.now(), m_random));
 }
 
 bool TrackerUser::addEntry(const Tracker &tracker)
 {
-    EntryFields entry{.value = {},
-                      .recordedAt = {m_clock.now()},
-                      .trackerKey = tracker.key,
+    EntryFields entry{.recordedAt =
+                          pick<EntryTime>({OffsetDateTime{m_clock.now()}, unwrap(m_store->today())}),
                       .note = QString::number(m_random.next64(), 36)};
     MeaningOracle::ShownEntry typed{entry.note, tracker.color, {}};
     QSet<QString> meanings; // Two devices can add fields with the same meaning.
@@ -134,12 +189,12 @@ bool TrackerUser::addEntry(const Tracker &tracker)
         if (meanings.contains(meaningOf(field)) || randomInt(4) == 0)
             continue;
         meanings += meaningOf(field);
-        const QString text = QString::number(randomInt(900'000) / 1000.0 + 50, 'f', 3);
-        unwrap(tracker.setValue(entry, field.key, unwrap(parseValue(field, text, QLocale::c()))));
+        const QString text = randomNumber();
+        entry.setValue(field.key, unwrap(parseValue(field, text, QLocale::c())));
         typed.values.emplaceBack(field.name, shownValue(field, text));
     }
     m_trace.log(u"adds %1: %2"_s.arg(entry.note, QString::fromUtf8(encodeFields(entry))));
-    unwrap(m_store->addEntry(entry));
+    unwrap(m_store->addEntry(unwrap(checkEntry(entry, tracker))));
     m_oracle.recordEntry(typed);
     return true;
 }
@@ -147,7 +202,8 @@ bool TrackerUser::addEntry(const Tracker &tracker)
 bool TrackerUser::addField(Tracker tracker)
 {
     const QString name = pick(unitsByField().keys());
-    if (std::ranges::find(tracker.fields, name, meaningOf) != tracker.fields.end())
+    // A second field with one name comes from another device. That is too rare, so one device adds it too.
+    if (std::ranges::count(tracker.fields, name, meaningOf) > 1)
         return false;
     tracker.addField({.key = {}, .name = name, .unit = pick(unitsByField().value(name))}, m_random);
     return save(tracker);
@@ -156,28 +212,160 @@ bool TrackerUser::addField(Tracker tracker)
 bool TrackerUser::changeUnit(Tracker tracker)
 {
     TrackerField &field = tracker.fields[randomInt(tracker.fields.size())];
-    if (meaningOf(field) == u"Amount")
-        return false;
     field.unit = pick(unitsByField().value(meaningOf(field)));
     return save(tracker);
 }
 
 bool TrackerUser::correctUnit(Tracker tracker)
 {
-    const Tracker before = tracker;
     TrackerField &field = tracker.fields[randomInt(tracker.fields.size())];
     const QString oldUnit = std::exchange(field.unit, pick(unitsByField().value(meaningOf(field))));
     const QList<Entry> entries = entriesOf(tracker);
-    if (field.unit == oldUnit || std::ranges::any_of(entries, [&](const Entry &entry) {
-            return !tracker.undefinedValues(entry.fields).isEmpty();
-        }))
+    if (field.unit == oldUnit)
         return false;
-    unwrap(m_store->correctUnits(tracker));
+    unwrap(m_store->correctUnits(tracker,
+                                 {{field.key, oldUnit, field.unit, randomInt(2) == 0, randomInt(2) == 0}}));
     for (const Entry &entry : entries) {
-        if (before.valueOf(entry.fields, field.key))
+        if (entry.fields.values.value(field.key).unit == oldUnit)
             m_oracle.allowUnit(entry.fields.note, field.name, field.unit);
     }
     return true;
+}
+
+bool TrackerUser::changeSetting(Tracker tracker)
+{
+    TrackerField &field = tracker.fields[randomInt(tracker.fields.size())];
+    const Quantity value = unwrap(parseValue(field, randomNumber(), QLocale::c()));
+    const QDate today = unwrap(m_store->today());
+    const QDate from = pick<QDate>({QDate(), today});
+    switch (randomInt(7)) {
+    case 0: field.maximum = value; break;
+    case 1: field.setGoal(value, today); break;
+    case 2:
+        insertSetting(field.tariffs, {.from = from, .price = Rational(value.number), .unit = field.unit});
+        break;
+    case 3: field.sensors.insert(u"token"_s, {u"Sensor"_s, field.unit}); break;
+    case 4: tracker.reminder = Reminder{{QTime(randomInt(24), 0)}}; break;
+    case 5:
+        tracker.calculatedFields = {
+            {u"twice"_s, u"Twice"_s, {}, 2, u"{%1@%2} * 2"_s.arg(field.key, field.unit)}};
+        break;
+    default: tracker.skippedDays += today;
+    }
+    return bool(m_store->saveTracker(tracker, from));
+}
+
+bool TrackerUser::combineFields(const Tracker &tracker)
+{
+    const auto fields = tracker.namesakeFields();
+    return fields && m_store->combineFields(tracker, fields->second.key, fields->first.key);
+}
+
+/// Creates a weekly rule, or gives one another amount, day and interval.
+bool TrackerUser::saveRule(const Tracker &tracker)
+{
+    const QDate today = unwrap(m_store->today());
+    Recurrence rule =
+        tracker.recurrences.isEmpty() ? Recurrence{m_store->newId()} : pick(tracker.recurrences);
+    const QString fieldKey =
+        rule.terms.isEmpty() ? tracker.fields.first().key : rule.terms.last().entry.values.firstKey();
+    if (!tracker.field(fieldKey))
+        return false;
+    const EntryFields entry{
+        .values = {{fieldKey, unwrap(parseValue(*tracker.field(fieldKey), randomNumber(), QLocale::c()))}},
+        .note = rule.id.toString().right(8)};
+    rule.setTerm({entry,
+                  {.weekdays = 1 << randomInt(7), .interval = pick<int>({1, 1, 2})},
+                  today.addDays(randomInt(28) - 20)},
+                 today);
+    return bool(m_store->saveRecurrence(tracker, rule));
+}
+
+bool TrackerUser::settleDueItem()
+{
+    QList<std::pair<Tracker, DueItem>> oldest; // Offline devices then often choose the same item.
+    for (const Tracker &tracker : unwrap(m_store->trackers()).listed()) {
+        if (const QList<DueItem> items = dueItemsOf(tracker); !items.isEmpty())
+            oldest.emplaceBack(tracker, items.first());
+    }
+    if (oldest.isEmpty())
+        return false;
+    const auto [tracker, item] = pick(oldest);
+    EntryFields entry = item.entry;
+    entry.note = noteFor(item);
+    const auto checked = checkEntry(entry, tracker);
+    m_trace.log("settles "_L1 + entry.note);
+    if (!checked || randomInt(4) == 0) {
+        unwrap(m_store->skipDueItems({item}));
+    } else if (m_store->addEntry(*checked)) {
+        m_oracle.recordEntry(
+            {entry.note,
+             tracker.color,
+             {{tracker.field(entry.values.firstKey())->name, entry.values.first().toString()}}});
+    } else {
+        m_trace.fail(entry.note + " is due, but cannot be added"_L1);
+    }
+    if (std::ranges::count(dueItemsOf(reread(tracker)), entry.note, noteFor) > 0)
+        m_trace.fail(entry.note + " is still due"_L1);
+    return true;
+}
+
+bool TrackerUser::archiveOrRestore(const Tracker &tracker)
+{
+    if (tracker.isActive())
+        return bool(m_store->archiveTracker(tracker));
+    unwrap(m_store->restoreTracker(tracker));
+    const DateRange pause{tracker.inactiveSince.addDays(1), unwrap(m_store->today()).addDays(-1)};
+    for (const DueItem &item : dueItemsOf(reread(tracker))) {
+        if (pause.isBounded() && pause.contains(item.day()))
+            m_trace.fail(noteFor(item) + " is due although its tracker was not active"_L1);
+    }
+    return true;
+}
+
+bool TrackerUser::merge(const TrackerMapping &mapping)
+{
+    MergeAnswers answers;
+    for (const MergeQuestion &question : TrackerMerge::of(mapping).openQuestions)
+        answers[question.key] = static_cast<MergeAnswer>(randomInt(question.allowsBoth ? 3 : 2));
+    if (!m_store->mergeTracker(mapping, answers))
+        return false;
+    const QSet<QString> lost = kindsOfSettings(mapping.source) + kindsOfSettings(mapping.target) -
+                               kindsOfSettings(reread(mapping.target));
+    if (!lost.isEmpty())
+        m_trace.fail("the merge has lost: "_L1 + lost.values().join(u','));
+    return true;
+}
+
+bool TrackerUser::backUp(const QString &path)
+{
+    return randomTracker() && unwrap(writeBackup(m_store->handle(), path, {})) > 0;
+}
+
+bool TrackerUser::restore(const QString &path)
+{
+    if (!QFile::exists(path))
+        return false;
+    const QList<Record> before =
+        unwrap(trackerRecords(*m_store)) + unwrap(m_store->records(entryCollection().name));
+    unwrap(restoreBackup(m_store->handle(), {.path = path, .isPreview = false}, {}));
+    for (const Record &record : before) {
+        if (const Record after = unwrap(m_store->record(record.id));
+            after.fields != record.fields || after.deleted != record.deleted)
+            m_trace.fail("the restore has changed "_L1 + record.id.toString());
+    }
+    return true;
+}
+
+bool TrackerUser::exportTo(const QString &path)
+{
+    return unwrap(exportEntries(m_store->handle(), {}, path, ExistingFile::Replace, {})) > 0;
+}
+
+bool TrackerUser::importFrom(const QString &path)
+{
+    return QFile::exists(path) &&
+           importFile(m_store->handle(), {.path = path, .writeEntries = true}, {}).isWritten;
 }
 
 bool TrackerUser::move(const Tracker &source, bool isMerge)
@@ -204,11 +392,11 @@ bool TrackerUser::move(const Tracker &source, bool isMerge)
     for (const Entry &entry : std::as_const(entries))
         ids += entry.id;
     m_trace.log(u"moves %1 entries to %2"_s.arg(ids.size()).arg(target.color));
-    if (!(isMerge ? m_store->mergeTracker(mapping) : m_store->moveEntries(ids, {mapping})))
+    if (!(isMerge ? merge(mapping) : bool(m_store->moveEntries(ids, {mapping}))))
         return false;
     for (const Entry &entry : std::as_const(entries)) {
         m_oracle.allowTracker(entry.fields.note, target.color);
-        if (unwrap(m_store->entry(entry.id)).fields.trackerKey != target.key &&
+        if (unwrap(m_store->entry(entry.id)).fields.trackerId != target.id &&
             source.undefinedValues(entry.fields).isEmpty())
             m_trace.fail(entry.fields.note + " was not moved"_L1);
     }
@@ -237,7 +425,7 @@ bool TrackerUser::restoreDeletedEntries()
     QList<RecordId> ids;
     for (const DeletedRecord &deleted : unwrap(m_store->deletedRecords(entryCollection().name)))
         ids += deleted.id;
-    return !ids.isEmpty() && m_store->undoDeletions(ids);
+    return !ids.isEmpty() && m_store->restoreEntries(ids);
 }
 
 bool TrackerUser::resolveFailures()
@@ -253,7 +441,7 @@ void TrackerUser::checkEntries()
 {
     const TrackerList trackers = unwrap(m_store->trackers());
     for (const Entry &entry : unwrap(m_store->entries())) {
-        const Tracker tracker = trackers.forKey(entry.fields.trackerKey);
+        const Tracker tracker = trackers.forId(entry.fields.trackerId);
         if (!tracker.record || !tracker.undefinedValues(entry.fields).isEmpty())
             continue;
         if (const QString violation = m_oracle.check(shownEntry(tracker, entry.fields)); !violation.isEmpty())
@@ -273,6 +461,10 @@ QStringList TrackerUser::checkFinalState()
             notes += entry.fields.note;
             lines += u"%1: %2"_s.arg(tracker.title(), formatValues(tracker, entry.fields));
         }
+        for (const DueItem &item : dueItemsOf(tracker))
+            lines += QString::fromUtf8(encodeFields(item.entry));
+        for (const Record &record : tracker.toRecords())
+            lines += QString::fromUtf8(encodeFields(record.fields));
     }
     violations += m_oracle.checkCompleteness(notes);
     violations.removeAll(QString());

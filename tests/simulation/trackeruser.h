@@ -18,12 +18,17 @@ public:
     EntryStore &store() { return *m_store; }
 
     bool performRandomAction();
+    bool backUp(const QString &path);
+    bool restore(const QString &path); ///< fails the run if an existing entry or tracker changes
+    bool exportTo(const QString &path);
+    bool importFrom(const QString &path);
     /// Resolves each conflict in favor of a random side, and retries each rejected change. Returns false if
     /// there are none.
     bool resolveFailures();
     /// Checks the entries whose tracker and fields have arrived.
     void checkEntries();
-    /// Checks that all entries are present and keep their meaning, and returns their text.
+    /// Checks that all entries are present and keep their meaning, and returns the text of the entries, due
+    /// items and settings.
     QStringList checkFinalState();
 
 private:
@@ -32,6 +37,12 @@ private:
     bool addField(Tracker tracker);
     bool changeUnit(Tracker tracker);
     bool correctUnit(Tracker tracker);
+    bool changeSetting(Tracker tracker);
+    bool combineFields(const Tracker &tracker);
+    bool saveRule(const Tracker &tracker);
+    bool settleDueItem();
+    bool archiveOrRestore(const Tracker &tracker);
+    bool merge(const TrackerMapping &mapping);
     bool move(const Tracker &source, bool isMerge);
     bool deleteTracker(const Tracker &tracker);
     bool revert(UndoHistory::Direction direction);
@@ -40,6 +51,9 @@ private:
     bool save(const Tracker &tracker);
     std::optional<Tracker> randomTracker();
     QList<Entry> entriesOf(const Tracker &tracker) const;
+    QList<DueItem> dueItemsOf(const Tracker &tracker) const;
+    Tracker reread(const Tracker &tracker) const;
+    QString randomNumber();
     int randomInt(qsizetype bound) { return static_cast<int>(m_random.next64() % quint64(bound)); }
     template<typename T>
     T pick(const QList<T> &items)

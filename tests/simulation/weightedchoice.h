@@ -16,8 +16,8 @@ public:
     /// Returns false if the action does not apply in the current state.
     using Action = std::function<bool(Args...)>;
 
-    WeightedChoice(const char *trackerKey, Random &random, Coverage &coverage)
-        : m_category(trackerKey),
+    WeightedChoice(const char *category, Random &random, Coverage &coverage)
+        : m_category(category),
           m_random(random),
           m_coverage(coverage)
     {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "models/store/daybookschema.h"
 #include "sync/protocol/batchmessages.h"
 #include "sync/protocol/endpoints.h"
 #include "tests/support/faketransport.h"
@@ -18,7 +17,7 @@ inline bool isBatch(const TransportRequest &request)
 inline QList<TransportRequest> unpackBatch(const TransportRequest &batch)
 {
     QList<TransportRequest> requests;
-    const auto decoded = decodeBatch(daybookSchema(), batch.body);
+    const auto decoded = decodeBatch(batch.body);
     for (const BatchElement &element : std::get<std::vector<BatchElement>>(decoded)) {
         const BatchOperation &operation = element.operation;
         TransportRequest request = batch;

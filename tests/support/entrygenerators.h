@@ -57,38 +57,33 @@ inline rc::Gen<RecordId> arbitraryEntryId()
     });
 }
 
-/// Generates the fields of schema version 1. The label is empty.
+/// Generates entries with one value and a time.
 inline rc::Gen<EntryFields> arbitraryFields()
 {
     return gen::apply(
-        [](Decimal value, OffsetDateTime at, const QString &trackerKey, const QString &note) {
-            return EntryFields{value, at, trackerKey, note};
+        [](const RecordId &trackerId, Decimal value, OffsetDateTime at, const QString &label,
+           const QString &note) {
+            return EntryFields{trackerId, at, {{QStringLiteral("value"), Quantity(value, {})}}, note, label};
         },
-        arbitraryValue(), arbitraryTime(), arbitraryText(maxTrackerKeyCodePoints),
+        arbitraryEntryId(), arbitraryValue(), arbitraryTime(), arbitraryText(maximumLabelCodePoints),
         arbitraryText(maximumNoteCodePoints));
 }
 
 /// Generates fields from a very small domain. Two samples are often equal, or differ only in how the same
-/// text is split between category and note.
+/// text is split between label and note.
 inline rc::Gen<EntryFields> similarFields()
 {
     const auto text = gen::map(gen::element<std::string>("", "a", "b", "ab"),
                                [](const std::string &ascii) { return QString::fromStdString(ascii); });
     return gen::apply(
-        [](qint64 value, qint64 epochMs, int offset, const QString &trackerKey, const QString &note) {
-            return EntryFields{*Decimal::fromThousandths(value),
-                               {fromEpochMilliseconds(epochMs), std::chrono::minutes(offset)},
-                               trackerKey,
-                               note};
+        [](qint64 value, qint64 epochMs, int offset, const QString &label, const QString &note) {
+            return EntryFields{RecordId::derived({}, "tracker"),
+                               OffsetDateTime{fromEpochMilliseconds(epochMs), std::chrono::minutes(offset)},
+                               {{QStringLiteral("value"), Quantity(*Decimal::fromThousandths(value), {})}},
+                               note,
+                               label};
         },
-        gen::inRange<qint64>(0, 2), gen::inRange<qint64>(0, 2), gen::inRange(-1, 2), text, text);
-}
-
-/// Compares all fields except the UTC offset.
-inline bool isSameContent(const EntryFields &a, const EntryFields &b)
-{
-    return a.value == b.value && a.recordedAt.instant == b.recordedAt.instant &&
-           a.trackerKey == b.trackerKey && a.note == b.note && a.label == b.label;
+        gen::inRange<qint64>(0, 2), gen::inRange<qint64>(0, 2), gen::inRange(0, 2), text, text);
 }
 
 inline void showValue(const EntryFields &fields, std::ostream &out)

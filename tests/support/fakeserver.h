@@ -35,11 +35,10 @@ public:
         if (!create)
             return problemReply(422, "VALIDATION_FAILED");
         RecordResource entry;
-        entry.serverId = QStringLiteral("server-%1").arg(m_executed.size() + 1);
         entry.id = create->id;
         entry.version = 1;
         entry.fields = create->fields;
-        const QByteArray body = encodeRecord(entryCollection(), entry);
+        const QByteArray body = encodeRecord(entry);
         m_executed.insert(key, {request.body, body});
         return createdReply(body, "false");
     }

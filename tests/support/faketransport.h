@@ -85,7 +85,7 @@ inline TransportReply serverReply(int status, const QByteArray &body = {},
     reply.completion = TransportReply::Completion::Complete;
     reply.status = status;
     reply.headers = std::move(headers);
-    reply.headers.emplaceBack("Daybook-Protocol", "1");
+    reply.headers.emplaceBack("Daybook-Protocol", "3");
     if (!body.isEmpty())
         reply.headers.emplaceBack("Content-Type",
                                   status < 300 ? "application/json" : "application/problem+json");

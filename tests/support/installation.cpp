@@ -84,6 +84,13 @@ std::unique_ptr<QProcess> Installation::startApp(const QStringList &arguments) c
     return process;
 }
 
+QString Installation::addTracker(const QString &name, const QStringList &options) const
+{
+    const QStringList command{QStringLiteral("tracker"), QStringLiteral("add"), name,
+                              QStringLiteral("--json")};
+    return runCli(command + options).json().value(u"id").toString();
+}
+
 ProcessResult Installation::runCli(const QStringList &arguments, const QByteArray &input) const
 {
     const auto process = startCli(arguments);

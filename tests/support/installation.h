@@ -28,6 +28,13 @@ struct ProcessResult
     }
 };
 
+/// Returns the number of the field \p fieldKey in \p entry, which is in the JSON form of the CLI or of a
+/// record.
+inline double entryNumber(const QJsonValue &entry, QStringView fieldKey = u"value")
+{
+    return entry[u"values"][fieldKey][u"number"].toDouble();
+}
+
 /// Runs the built `daybook` and `daybook-cli` executables with an isolated home folder and data folder.
 class Installation
 {
@@ -50,6 +57,9 @@ public:
 
     /// Runs `daybook-cli` with \p input on standard input and waits for it to exit.
     ProcessResult runCli(const QStringList &arguments, const QByteArray &input = {}) const;
+    /// Runs `tracker add` with \p options, and returns the id of the tracker, or empty text after a failure.
+    /// Without options, the tracker has the single field `value`.
+    QString addTracker(const QString &name, const QStringList &options = {}) const;
     /// Starts `daybook-cli` and returns immediately.
     std::unique_ptr<QProcess> startCli(const QStringList &arguments) const;
     std::unique_ptr<QProcess> startApp(const QStringList &arguments = {}) const;

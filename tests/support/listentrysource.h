@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/entry/entryfilter.h"
+#include "models/tracker/entryfilter.h"
 #include "sync/core/result.h"
 #include "sync/record/query.h"
 #include "sync/record/querydata.h"
@@ -21,7 +21,7 @@ public:
     /// The entry is listed above other entries with the same time, unless it already had that time.
     void put(const Entry &entry)
     {
-        const Instant time = entry.fields.recordedAt.instant;
+        const qint64 time = entry.fields.recordedAt.sortKey();
         if (!m_entries.contains(entry.id) || timeOf(entry.id) != time) {
             remove(entry.id);
             const auto isNewer = [&](const RecordId &id) { return timeOf(id) > time; };
@@ -44,9 +44,8 @@ public:
             return injectedError();
         // Query::matches() and Query::precedes() would slow down the tests with long, unfiltered lists.
         const QueryData &data = QueryData::of(query);
-        const bool isFiltered = !data.conditions.isEmpty() || !data.search.isEmpty() || data.syncStates ||
-                                data.errorCode || data.localTimeRanges.first().from ||
-                                data.localTimeRanges.first().until;
+        const bool isFiltered =
+            !data.conditions.isEmpty() || !data.search.isEmpty() || data.syncStates || data.errorCode;
         QList<RecordId> found = m_ids;
         found.removeIf(
             [&](const RecordId &id) { return isFiltered ? !query.matches(at(id)) : at(id).deleted; });
@@ -91,9 +90,9 @@ public:
 private:
     static Error injectedError() { return {ErrorKind::StoreUnavailable, QStringLiteral("injected failure")}; }
     const Record &at(const RecordId &id) const { return *m_entries.constFind(id); }
-    Instant timeOf(const RecordId &id) const
+    qint64 timeOf(const RecordId &id) const
     {
-        return at(id).fields.get<OffsetDateTime>(EntryOrder::timeField).instant;
+        return entryCollection().derivedField(sortKeyField)->compute(at(id).fields);
     }
 
     QHash<RecordId, Record> m_entries;

@@ -14,36 +14,35 @@ public:
     /// Treats all \p entries as entries of \p tracker. They can be in any order.
     ReadingList(const Tracker &tracker, const QList<Entry> &entries)
     {
-        const QList<TrackerField> fields = tracker.visibleFields();
+        const std::vector<FieldScale> scales = FieldScale::forView(tracker);
         for (const Entry &entry : entries) {
             Reading reading{.id = entry.id,
                             .recordedAt = entry.fields.recordedAt,
                             .label = entry.fields.label,
                             .note = entry.fields.note};
-            for (const TrackerField &field : fields) {
-                const auto stepsOf = [&](const QString &key) {
-                    const auto value = tracker.valueOf(entry.fields, key);
-                    return value ? std::optional(FieldScale(field).steps(*value)) : std::nullopt;
-                };
-                reading.values.append(stepsOf(field.key));
+            for (const FieldScale &scale : scales) {
+                const QString &key = scale.field().key;
+                const auto value = entry.fields.value(key);
+                reading.values.append(scale.steps(value));
+                if (value && !reading.values.last())
+                    reading.inconvertible.append({key, value->unit});
                 if (tracker.kind == TrackerKind::Meter)
-                    reading.replacedValues.append(stepsOf(field.replacedMeterKey()));
+                    reading.replacedValues.append(scale.steps(entry.fields.replacedReading(key)));
             }
             m_readings.append(reading);
         }
-        std::stable_sort(m_readings.begin(), m_readings.end(), [](const Reading &a, const Reading &b) {
-            return a.recordedAt.instant < b.recordedAt.instant;
-        });
+        std::stable_sort(m_readings.begin(), m_readings.end(),
+                         [](const Reading &a, const Reading &b) { return a.recordedAt < b.recordedAt; });
         for (qsizetype index = 0; index < m_readings.size(); ++index)
             m_readings[index].key = index;
     }
 
-    Result<void> scan(Instant from, Instant until, Qt::SortOrder order, const Visitor &visit) override
+    Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) override
     {
         for (qsizetype index = 0; index < m_readings.size(); ++index) {
             const Reading &reading =
                 m_readings.at(order == Qt::AscendingOrder ? index : m_readings.size() - 1 - index);
-            if (reading.recordedAt.instant >= from && reading.recordedAt.instant < until && !visit(reading))
+            if (dates.contains(reading.recordedAt.date()) && !visit(reading))
                 break;
         }
         return {};

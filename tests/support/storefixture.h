@@ -11,6 +11,7 @@
 #include "sync/tables/accountrepository.h"
 #include "sync/tables/revisionlog.h"
 #include "tests/support/fakeclock.h"
+#include "tests/support/testentries.h"
 
 #include <QRegularExpression>
 #include <QTemporaryDir>
@@ -36,19 +37,9 @@ inline void unwrap(const Result<void> &result)
         qFatal("%ls", qUtf16Printable(result.error().detail));
 }
 
-inline EntryFields fieldsWith(qint64 value, const QString &note = {}, const QString &trackerKey = {},
-                              Milliseconds after = {})
-{
-    const Instant start = fromEpochMilliseconds(1'768'291'200'000);
-    return {unwrap(Decimal::fromThousandths(value * 1000)),
-            {start + after, std::chrono::minutes(540)},
-            trackerKey,
-            note};
-}
-
 inline ServerState makeServerState(qint64 version, const Fields &fields, bool deleted = false)
 {
-    return {QStringLiteral("server-side-id"), version, fields, deleted};
+    return {version, fields, deleted};
 }
 
 inline AttemptOutcome attemptOutcome(AttemptResult result, const QString &code = {})
@@ -118,7 +109,7 @@ struct StoreFixture
     /// Stores the collections of \p collections. See testcollections.h.
     explicit StoreFixture(const Schema &collections, const QString &existing = {})
         : schema(collections),
-          path(existing.isEmpty() ? folder.filePath(QStringLiteral("daybook.sqlite")) : existing),
+          path(existing.isEmpty() ? folder.filePath(QStringLiteral("daybook3.sqlite")) : existing),
           connection(unwrap(openDatabase(path, schema))),
           account(signIn(QStringLiteral("a-1"))),
           store(unwrap(EntryStore::open({path, schema, account.id, &clock, &random}))),
@@ -145,15 +136,22 @@ struct StoreFixture
         return unwrap(SyncStore::open({path, schema, account.id, &clock, &random}, QLatin1String(owner)));
     }
 
-    RecordId add(qint64 value) { return unwrap(store->addEntry(fieldsWith(value))); }
+    /// Returns `store` with the functions that write unchecked fields.
+    RecordStore &records() const { return *store; }
+
+    RecordId add(const EntryFields &fields)
+    {
+        return unwrap(records().create(entryCollection().name, fields));
+    }
+    RecordId add(qint64 value) { return add(fieldsWith(value)); }
 
     /// Replaces the fields of the record, as if an editor had just been opened on its local state.
     Result<void> edit(const RecordId &id, const Fields &fields)
     {
         const Record current = unwrap(store->record(id));
-        return store->update({id, current.fields,
-                              current.server ? std::optional(current.server->version) : std::nullopt,
-                              fields});
+        return records().update({id, current.fields,
+                                 current.server ? std::optional(current.server->version) : std::nullopt,
+                                 fields});
     }
 
     Lease lease()

@@ -25,7 +25,7 @@ private:
     /// "mine", "theirs" and "both" resolve a conflict. A step that ends in "!" must fail with Stale.
     bool playUserStep(const QString &step)
     {
-        EntryStore &store = *m_fixture.store;
+        RecordStore &store = *m_fixture.store;
         const auto isStale = [](const Result<void> &done) {
             return !done && done.error().kind == ErrorKind::Stale;
         };
@@ -161,7 +161,7 @@ inline QString describeEntry(const StoreFixture &fixture, const RecordId &id)
     const auto entry = fixture.store->entry(id);
     if (!entry)
         return QStringLiteral("gone");
-    const QString value = entry->deleted ? QStringLiteral("deleted") : entry->fields.value->toString();
+    const QString value = entry->deleted ? QStringLiteral("deleted") : storedValue(entry->fields).toString();
     return value + QLatin1Char(' ') + stateNames.value(entry->sync.state);
 }
 

@@ -12,6 +12,7 @@
 #include "tests/support/fakeserver.h"
 #include "tests/support/faketimer.h"
 #include "tests/support/memorytokenstore.h"
+#include "tests/support/testentries.h"
 
 #include <QTemporaryDir>
 #include <QUrlQuery>
@@ -64,14 +65,16 @@ public:
 
     QString path() const { return m_folder.filePath(QStringLiteral("daybook.sqlite")); }
 
+    /// Returns `store` with the functions that write unchecked fields.
+    RecordStore &records() const { return *store; }
+
     QList<RecordId> addEntries(int count)
     {
         QList<RecordId> ids;
         for (int i = 0; i < count; ++i) {
-            EntryFields fields;
-            fields.value = Decimal::fromThousandths(1000 * (i + 1)).value();
-            fields.recordedAt.instant = clock.now();
-            ids.append(store->addEntry(fields).value());
+            EntryFields fields = fieldsWith(i + 1);
+            fields.recordedAt = OffsetDateTime{clock.now(), {}};
+            ids.append(records().create(entryCollection().name, fields).value());
         }
         return ids;
     }

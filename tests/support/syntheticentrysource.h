@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/support/listentrysource.h"
+#include "tests/support/testtrackers.h"
 
 namespace daybook {
 
@@ -12,6 +13,13 @@ public:
     {
         for (int number = 0; number < count; ++number)
             put(entry(number));
+    }
+
+    /// Returns the tracker of the generated entries.
+    static const Tracker &tracker()
+    {
+        static const Tracker weight = testtrackers::simple("Weight (kg)");
+        return weight;
     }
 
     static RecordId idAt(int number)
@@ -27,9 +35,10 @@ public:
     {
         Entry result;
         result.id = idAt(number);
-        result.fields.value = *Decimal::fromThousandths(1000LL * number);
-        result.fields.recordedAt = {newest() - std::chrono::minutes(number), {}};
-        result.fields.trackerKey = QStringLiteral("Weight (kg)");
+        result.fields.setValue(QStringLiteral("value"),
+                               Quantity(*Decimal::fromThousandths(1000LL * number), {}));
+        result.fields.recordedAt = OffsetDateTime{newest() - std::chrono::minutes(number), {}};
+        result.fields.trackerId = tracker().id;
         result.fields.note = QStringLiteral("note %1").arg(number);
         result.sync.state = SyncState::Pending;
         return result;

@@ -27,6 +27,30 @@ inline const Collection &taskCollection()
     return collection;
 }
 
+/// Returns a collection with a required decimal, a required time and two texts.
+inline const Collection &sampleCollection()
+{
+    using namespace Qt::StringLiterals;
+    static const Collection collection{
+        u"samples"_s,
+        {{.name = u"value"_s, .type = Field::Decimal, .isRequired = true},
+         {.name = u"recordedAt"_s, .type = Field::DateTime, .isRequired = true},
+         {.name = u"category"_s, .maximumCodePoints = 64},
+         {.name = u"note"_s}}};
+    return collection;
+}
+
+/// Returns a record of sampleCollection(). \p value is a JSON number, and \p recordedAt follows RFC 3339.
+inline Fields sampleOf(std::string_view value, std::string_view recordedAt, const QString &category = {},
+                       const QString &note = {})
+{
+    using namespace Qt::StringLiterals;
+    return {{u"value"_s, *Decimal::fromJsonNumber(value)},
+            {u"recordedAt"_s, *OffsetDateTime::fromRfc3339(recordedAt)},
+            {u"category"_s, category},
+            {u"note"_s, note}};
+}
+
 /// Returns a collection that has a field of each type, named after the type.
 inline Collection typeCollection()
 {

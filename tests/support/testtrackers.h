@@ -1,43 +1,74 @@
 #pragma once
 
+#include "models/tracker/checkedentry.h"
 #include "models/tracker/trackerlist.h"
 
-/// Trackers for tests of the entry editors and the entry table.
+/// Trackers and entries for tests.
 namespace daybook::testtrackers {
 
 inline Decimal number(const char *text) { return *Decimal::fromJsonNumber(text); }
 
-/// Returns a tracker whose name differs from its key `bp`. The field `old` is hidden.
+inline Quantity quantity(const char *text, const char *unit = "")
+{
+    return {number(text), QString::fromUtf8(unit)};
+}
+
+/// Returns the id of the tracker that simple() returns for \p name.
+inline RecordId idOf(const char *name) { return RecordId::derived({}, name); }
+
+/// Returns an unsaved tracker of \p kind with the single field `value`.
+inline Tracker simple(const char *name, TrackerKind kind = TrackerKind::Measurement)
+{
+    Tracker tracker = defaultTracker();
+    tracker.id = idOf(name);
+    tracker.name = QString::fromUtf8(name);
+    tracker.kind = kind;
+    return tracker;
+}
+
+/// Returns a tracker with the id of `bp`. The field `old` is hidden.
 inline Tracker bloodPressure()
 {
     using namespace Qt::StringLiterals;
-    Tracker tracker = Tracker::forKey(u"bp"_s);
+    Tracker tracker = simple("bp");
     tracker.name = u"Blood Pressure"_s;
     tracker.fields = {{.key = u"systolic"_s,
                        .name = u"Systolic"_s,
                        .unit = u"mmHg"_s,
-                       .minimum = number("90"),
-                       .maximum = number("135")},
+                       .minimum = quantity("90", "mmHg"),
+                       .maximum = quantity("135", "mmHg")},
                       {.key = u"diastolic"_s, .name = u"Diastolic"_s, .unit = u"mmHg"_s},
                       {.key = u"old"_s, .name = u"Oxygen"_s, .isHidden = true},
                       {.key = u"pulse"_s, .name = u"Pulse"_s, .unit = u"bpm"_s}};
     return tracker;
 }
 
-/// Returns a tracker of \p kind with the single field `value`.
-inline Tracker simple(const char *name, TrackerKind kind = TrackerKind::Measurement)
+/// Returns an entry of \p tracker that has \p numbers in the display units of its visible fields. A null
+/// pointer skips a field.
+inline EntryFields entryOf(const Tracker &tracker, const EntryTime &time, const QList<const char *> &numbers)
 {
-    Tracker tracker = Tracker::forKey(QString::fromUtf8(name));
-    tracker.kind = kind;
-    return tracker;
+    EntryFields entry{tracker.id, time};
+    const QList<TrackerField> fields = tracker.visibleFields();
+    for (qsizetype i = 0; i < numbers.size(); ++i) {
+        if (numbers[i])
+            entry.setValue(fields.at(i).key,
+                           *fields.at(i).normalized(fields.at(i).displayed(number(numbers[i]))));
+    }
+    return entry;
+}
+
+/// Returns \p entry unchanged, in the form that EntryStore accepts. It must be a valid record.
+inline CheckedEntry checked(const EntryFields &entry)
+{
+    return *checkEntry(entry, Tracker::placeholder(entry.trackerId), {}, entry);
 }
 
 inline TrackerList listOf(const QList<Tracker> &trackers)
 {
     QList<Record> records;
     for (const Tracker &tracker : trackers)
-        records += Record{trackerCollection(), tracker.id(), tracker.toFields()};
-    return {records, {}};
+        records += tracker.toRecords();
+    return TrackerList(records);
 }
 
 } // namespace daybook::testtrackers

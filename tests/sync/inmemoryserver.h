@@ -68,7 +68,7 @@ public:
         SortedValues values;
         for (const auto &[id, entry] : m_entries)
             if (entry.version > 0 && !entry.deleted)
-                values.push_back(EntryFields::from(entry.fields).value->thousandths());
+                values.push_back(storedValue(entry.fields).thousandths());
         std::sort(values.begin(), values.end());
         return values;
     }

@@ -1,11 +1,12 @@
 #pragma once
 
-#include "models/entry/entry.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/messages.h"
 #include "sync/record/operation.h"
+#include "sync/schema/collectiontable.h"
 #include "sync/sql/statement.h"
+#include "tests/support/testentries.h"
 
 #include <QTest>
 
@@ -18,15 +19,14 @@ Id numberedId(int number)
         *Id::fromString(QStringLiteral("00000000-0000-4000-8000-%1").arg(number, 12, 16, QLatin1Char('0'))));
 }
 
-inline EntryFields sampleFields(const QString &trackerKey)
+inline EntryFields sampleFields(const QString &label)
 {
-    return {*Decimal::fromThousandths(72'500),
-            {fromEpochMilliseconds(1'700'000'000'000), std::chrono::minutes(60)},
-            trackerKey,
-            QStringLiteral("secret note")};
+    EntryFields fields = fieldsWith(72, QStringLiteral("secret note"));
+    fields.label = label;
+    return fields;
 }
 
-/// Builds a database with raw SQL. Each entry's category names the state that it represents, and operations
+/// Builds a database with raw SQL. Each entry's label names the state that it represents, and operations
 /// are referred to by their sequence number.
 class StoreBuilder
 {
@@ -39,37 +39,36 @@ public:
         QVERIFY2(done.has_value(), qPrintable(sql + (done ? QString() : done.error().detail)));
     }
 
-    void addEntry(int account, int id, const char *trackerKey, SyncState state,
-                  std::optional<int> serverVersion)
+    void addEntry(int account, int id, const char *label, SyncState state, std::optional<int> serverVersion)
     {
-        const EntryFields fields = sampleFields(QLatin1StringView(trackerKey));
-        const auto done =
-            executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO entries (account_id, local_id, value,
-    recorded_at, recorded_at_offset, category, note, deleted, sync_state, sync_error)
-VALUES (?, ?, ?, ?, ?, ?, ?, 0, ?, ''))"),
-                          account, numberedId<RecordId>(id), fields.value, fields.recordedAt.instant,
-                          fields.recordedAt.utcOffset, fields.trackerKey, fields.note, state);
+        const CollectionTable table(entryCollection());
+        const QVariantList values = table.fieldValues(sampleFields(QLatin1StringView(label)));
+        const QString sql =
+            QStringLiteral("INSERT INTO entries (account_id, local_id, deleted, sync_state, sync_error, %1) "
+                           "VALUES (?, ?, 0, ?, ''%2)")
+                .arg(table.writtenColumns().join(u','), QStringLiteral(", ?").repeated(values.size()));
+        const auto done = executeUpdate(
+            m_connection, sql,
+            QVariantList{account, toColumn(numberedId<RecordId>(id)), toColumn(state)} + values);
         QVERIFY(done.has_value());
         if (serverVersion)
-            run(QStringLiteral("UPDATE entries SET server_id = 's', version = %1 WHERE category = '%2'")
+            run(QStringLiteral("UPDATE entries SET version = %1 WHERE label = '%2'")
                     .arg(*serverVersion)
-                    .arg(QLatin1StringView(trackerKey)));
+                    .arg(QLatin1StringView(label)));
     }
 
     void addOperation(int seq, int account, int entry, OperationType type, OperationState state,
                       std::optional<int> baseVersion = {})
     {
         const auto id = numberedId<RecordId>(entry);
-        const RecordRequest request = makeRecordRequest(
-            entryCollection(), type, id, type == OperationType::Delete ? Fields() : localFields(id));
+        const RecordRequest request{type, id, type == OperationType::Delete ? Fields() : localFields(id)};
         const auto completedAt = isUnfinished(state) ? std::nullopt : std::optional(2);
         const auto done =
             executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO offline_operations
     (seq, operation_id, account_id, collection, local_entity_id, operation_type, payload_version, payload_json,
      payload_fingerprint, base_version, state, is_head, created_at, completed_at)
-VALUES (?, ?, ?, 'entries', ?, ?, 1, ?, ?, ?, ?, 1, 1, ?))"),
-                          seq, numberedId<OperationId>(seq), account, id, type,
-                          encodeRecordRequest(entryCollection(), request),
+VALUES (?, ?, ?, 'entries', ?, ?, 2, ?, ?, ?, ?, 1, 1, ?))"),
+                          seq, numberedId<OperationId>(seq), account, id, type, encodeRecordRequest(request),
                           fingerprint(entryCollection(), request), baseVersion, state, completedAt);
         QVERIFY2(done.has_value(), qPrintable(done ? QString() : done.error().detail));
     }
@@ -91,9 +90,9 @@ SELECT seq, attempt_count, account_id, 0, 1, ?, ? FROM offline_operations WHERE 
 private:
     Fields localFields(const RecordId &id)
     {
-        const auto trackerKey = selectFirst(
-            m_connection, QStringLiteral("SELECT category FROM entries WHERE local_id = ?"), readText, id);
-        return sampleFields(trackerKey->value_or(QString()));
+        const auto label = selectFirst(
+            m_connection, QStringLiteral("SELECT label FROM entries WHERE local_id = ?"), readText, id);
+        return sampleFields(label->value_or(QString()));
     }
 
     Connection &m_connection;
@@ -120,7 +119,7 @@ inline void buildQueue(StoreBuilder &store)
     store.run(
         QStringLiteral(
             R"(INSERT INTO record_history (account_id, collection, local_id, reason, replaced_at, fields)
-SELECT account_id, 'entries', local_id, 0, 1, '%1' FROM entries WHERE category = 'synced')")
+SELECT account_id, 'entries', local_id, 0, 1, '%1' FROM entries WHERE label = 'synced')")
             .arg(QString::fromUtf8(encodeFields(sampleFields(QStringLiteral("synced"))))));
 
     store.addEntry(2, 12, "waiting", SyncState::Pending, {});
@@ -144,7 +143,7 @@ SET superseded_by = (SELECT operation_id FROM offline_operations WHERE seq = 3) 
     store.run(QStringLiteral(R"(UPDATE offline_operations
 SET wait_started_at = 5, wait_length = 10, last_error_code = 'RATE_LIMITED' WHERE seq = 6)"));
     store.run(QStringLiteral(
-        "UPDATE entries SET sync_error = 'RATE_LIMITED', next_attempt_at = 15 WHERE category = 'retry'"));
+        "UPDATE entries SET sync_error = 'RATE_LIMITED', next_attempt_at = 15 WHERE label = 'retry'"));
 
     store.addEntry(2, 15, "rejected", SyncState::NeedsAttention, {});
     store.addOperation(7, 2, 15, Create, PermanentFailed);
@@ -154,13 +153,13 @@ SET wait_started_at = 5, wait_length = 10, last_error_code = 'RATE_LIMITED' WHER
     store.addOperation(8, 2, 16, Update, Conflict, 1);
     store.addAttempt(8, AttemptResult::Conflict);
     EntryFields remote = sampleFields(QStringLiteral("conflict"));
-    remote.value = *Decimal::fromThousandths(1);
-    store.run(QStringLiteral("UPDATE entries SET server_fields = '%1' WHERE category = 'conflict'")
+    remote.values = fieldsWith(1).values;
+    store.run(QStringLiteral("UPDATE entries SET server_fields = '%1' WHERE label = 'conflict'")
                   .arg(QString::fromUtf8(encodeFields(remote))));
 
     store.addEntry(2, 17, "deleted", SyncState::Pending, 1);
     store.addOperation(9, 2, 17, Delete, Pending, 1);
-    store.run(QStringLiteral("UPDATE entries SET deleted = 1 WHERE category = 'deleted'"));
+    store.run(QStringLiteral("UPDATE entries SET deleted = 1 WHERE label = 'deleted'"));
 
     store.addEntry(2, 18, "quarantined", SyncState::NeedsAttention, {});
     store.addOperation(10, 2, 18, Create, Quarantined);

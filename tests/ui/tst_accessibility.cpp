@@ -1,6 +1,7 @@
 #include "sync/widgets/faultsview.h"
 #include "sync/widgets/support/elidedlabel.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/account/accountprompts.h"
 #include "ui/account/addphonedialog.h"
@@ -27,9 +28,12 @@
 #include "ui/inspector/inspectordock.h"
 #include "ui/inspector/scenariosview.h"
 #include "ui/pages/correlationdialog.h"
+#include "ui/pages/unlikelyentriesdialog.h"
 #include "ui/presentation/translations.h"
 #include "ui/report/reportdialog.h"
 #include "ui/settings/settingsdialog.h"
+#include "ui/trackers/currencydialog.h"
+#include "ui/trackers/dueitemdialog.h"
 #include "ui/trackers/recurrenceeditdialog.h"
 #include "ui/trackers/recurrencelistdialog.h"
 #include "ui/trackers/tariffdialog.h"
@@ -247,10 +251,9 @@ private Q_SLOTS:
         };
         add("main window", MainWindow::staticMetaObject, [](WindowFixture &) {});
         add("tracker page", MainWindow::staticMetaObject, [](WindowFixture &f) {
-            const QString key = SyntheticEntrySource::entry(0).fields.trackerKey;
             f.window.state().setStatus(WindowFixture::signedInState());
-            f.setTrackers({key});
-            f.window.showTracker(key);
+            f.setTrackers({QStringLiteral("Weight (kg)")});
+            f.window.showTracker(SyntheticEntrySource::entry(0).fields.trackerId);
         });
         add("overview", MainWindow::staticMetaObject, [](WindowFixture &f) {
             f.setTrackers({QStringLiteral("A"), QStringLiteral("B"), QStringLiteral("C")});
@@ -272,8 +275,8 @@ private Q_SLOTS:
             (new ProgressDialog(QStringLiteral("Title"), QStringLiteral("Text"), &f.window))->QDialog::open();
         });
         add("report", ReportDialog::staticMetaObject, [](WindowFixture &f) {
-            auto *dialog = new ReportDialog({Tracker::forKey(QStringLiteral("Weight"))}, Calendar(),
-                                            QDate(2026, 5, 1), {}, &f.window);
+            auto *dialog = new ReportDialog({testtrackers::simple("Weight")}, Calendar(), QDate(2026, 5, 1),
+                                            {}, &f.window);
             dialog->setDocument(dialog->request(), Progress::canceledError()); // Creates the preview.
             dialog->open();
         });
@@ -285,7 +288,7 @@ private Q_SLOTS:
             report.tables = {
                 {{QStringLiteral("Date"), QStringLiteral("Amount")}, {ColumnRole::Time, ColumnRole::Value}}};
             report.series = {{QStringLiteral("Amount"),
-                              Tracker::forKey(QStringLiteral("Amount")),
+                              testtrackers::simple("Amount"),
                               true,
                               1,
                               {{{0, 1}, QStringLiteral("Amount"), QStringLiteral("Amount"), {}}}}};
@@ -347,7 +350,7 @@ private Q_SLOTS:
         });
         add("add phone", AddPhoneDialog::staticMetaObject, [](WindowFixture &f) {
             (new AddPhoneDialog(QUrl(QStringLiteral("http://example.org")),
-                                {Tracker::forKey(QStringLiteral("Weight"))}, &f.window))
+                                testtrackers::listOf({testtrackers::simple("Weight")}).listed(), &f.window))
                 ->open();
         });
         add("phone code", AddPhoneDialog::staticMetaObject, [](WindowFixture &f) {
@@ -378,12 +381,12 @@ private Q_SLOTS:
         add("templates", TrackerChoiceDialog::staticMetaObject,
             [](WindowFixture &f) { f.window.trackerActions().newAction()->trigger(); });
         add("tracker editor", TrackerEditDialog::staticMetaObject, [](WindowFixture &f) {
-            Tracker tracker = Tracker::forKey(QStringLiteral("Running"));
+            Tracker tracker = testtrackers::simple("Running");
             tracker.kind = TrackerKind::Amount;
             tracker.reminder = Reminder{{QTime(7, 0)}};
             tracker.addField({.key = {}, .name = QStringLiteral("Distance")});
             tracker.addField({.key = {}, .name = QStringLiteral("Pace"), .isHidden = true});
-            auto *dialog = new TrackerEditDialog(tracker, false, {}, &f.window);
+            auto *dialog = new TrackerEditDialog(tracker, false, Calendar(), {}, &f.window);
             dialog->open();
             childNamed<QPushButton>(*dialog, "moreOptionsButton")->click();
             childNamed<QPushButton>(*dialog, "addFieldButton")->click();
@@ -393,12 +396,11 @@ private Q_SLOTS:
         static const QDate today(2026, 1, 13);
         add("past days", DayGridDialog::staticMetaObject, [](WindowFixture &f) {
             const auto noEntries = [](const DateRange &, int) { return QList<Entry>(); };
-            (new DayGridDialog(Tracker::forKey(QStringLiteral("Weight")), Calendar(), today, noEntries,
-                               &f.window))
+            (new DayGridDialog(testtrackers::simple("Weight"), Calendar(), today, noEntries, &f.window))
                 ->open();
         });
         add("prices", TariffDialog::staticMetaObject, [](WindowFixture &f) {
-            Tracker tracker = Tracker::forKey(QStringLiteral("Power"));
+            Tracker tracker = testtrackers::simple("Power");
             tracker.kind = TrackerKind::Meter;
             tracker.addField({.key = {}, .name = QStringLiteral("Night")});
             auto *dialog = new TariffDialog(tracker, today, &f.window);
@@ -408,8 +410,29 @@ private Q_SLOTS:
         add("recurring entries", RecurrenceListDialog::staticMetaObject,
             [](WindowFixture &f) { (new RecurrenceListDialog(&f.window))->open(); });
         add("recurring entry", RecurrenceEditDialog::staticMetaObject, [](WindowFixture &f) {
-            (new RecurrenceEditDialog(Tracker::forKey(QStringLiteral("Rent")), {}, {}, today, &f.window))
+            (new RecurrenceEditDialog(testtrackers::simple("Rent"), {}, {}, today, &f.window))->open();
+        });
+        static const Tracker pressure = testtrackers::bloodPressure();
+        static const EntryFields reading = testtrackers::entryOf(pressure, today, {"120", "80"});
+        add("due entry", DueItemDialog::staticMetaObject, [](WindowFixture &f) {
+            (new DueItemDialog({reading}, testtrackers::listOf({pressure}), today, &f.window))->open();
+        });
+        add("changed unit", UnitCorrectionDialog::staticMetaObject, [](WindowFixture &f) {
+            Tracker edited = pressure;
+            edited.fields[0].unit = QStringLiteral("kPa");
+            const UnitCorrection change{edited.fields[0].key, pressure.fields[0].unit, edited.fields[0].unit};
+            (new UnitCorrectionDialog(edited, {change}, {}, UnitCorrectionDialog::Reason::ChangedUnit,
+                                      &f.window))
                 ->open();
+        });
+        add("currency", CurrencyDialog::staticMetaObject, [](WindowFixture &f) {
+            Tracker cash = testtrackers::simple("Cash");
+            cash.fields[0].unit = QStringLiteral("$");
+            (new CurrencyDialog(cash, &f.window))->open();
+        });
+        add("unlikely entries", UnlikelyEntriesDialog::staticMetaObject, [](WindowFixture &f) {
+            const UnusualValue value{UnusualValue::Reason::InFuture, pressure.fields[0], false, {}, {}};
+            (new UnlikelyEntriesDialog(pressure, {{{{}, reading}, value}}, &f.window))->open();
         });
         add("compare", CorrelationDialog::staticMetaObject, [](WindowFixture &f) {
             (new CorrelationDialog(systemClock(), f.window.state(), {}, &f.window))->open();

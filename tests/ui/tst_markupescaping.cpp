@@ -1,11 +1,13 @@
 #include "models/items/attemptmodel.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "ui/account/accountprompts.h"
 #include "ui/account/credentialsdialog.h"
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/account/tokensecretdialog.h"
+#include "ui/conflict/conflictdialog.h"
 #include "ui/details/attemptproxymodel.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -48,11 +50,22 @@ private Q_SLOTS:
     void mainWindowShowsTrackerNameLiterally()
     {
         MainWindow window(m_clock);
-        window.state().setTrackers(TrackerList({}, {{m_markup, m_clock.now()}}));
+        const Tracker tracker = testtrackers::simple(qPrintable(m_markup));
+        window.state().setTrackers(testtrackers::listOf({tracker}));
         window.state().setStatus(m_state);
-        window.showTracker(m_markup);
-        window.setReminder(m_markup, m_markup);
+        window.showTracker(tracker.id);
+        window.setReminder(m_markup, tracker.id);
         verifyLiteral(window);
+    }
+
+    void conflictDialogShowsFieldNameLiterally()
+    {
+        Tracker local = testtrackers::simple("Weight");
+        local.fields.first().name = m_markup;
+        Tracker remote = local;
+        remote.fields.first().unit = u"kg"_s;
+        verifyLiteral(
+            ConflictDialog({local.id, {}, local.toFields(), remote.toFields(), 1, trackerCollection()}));
     }
 
     void signOutDialogShowsServerTextLiterally() { verifyLiteral(SignOutDialog(m_state)); }

@@ -6,6 +6,7 @@
 #include "tests/support/listentrysource.h"
 #include "tests/support/syntheticentrysource.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/entries/entryactions.h"
 #include "ui/entries/entrybrowser.h"
@@ -102,7 +103,7 @@ public:
         operation.id = OperationId(entry.id.uuid());
         operation.sequence = 1;
         operation.recordId = entry.id;
-        operation.createdAt = entry.fields.recordedAt.instant;
+        operation.createdAt = entry.fields.recordedAt.time().value_or(OffsetDateTime()).instant;
         operation.lastErrorCode = entry.sync.errorCode;
         switch (entry.sync.state) {
         case SyncState::NeedsAttention:
@@ -136,13 +137,17 @@ public:
             sendDetails();
     }
 
-    /// Lists a tracker without a record for each of \p keys. Each tracker has an entry at \p latestEntryAt.
-    void setTrackers(const QStringList &keys, Instant latestEntryAt = SyntheticEntrySource::newest())
+    /// Lists testtrackers::simple() for each of \p names. Each tracker has an entry at \p latestEntryAt.
+    void setTrackers(const QStringList &names, Instant latestEntryAt = SyntheticEntrySource::newest())
     {
-        QMap<QString, Instant> trackerKeys;
-        for (const QString &key : keys)
-            trackerKeys.insert(key, latestEntryAt);
-        window.state().setTrackers(TrackerList({}, trackerKeys));
+        QList<Record> records;
+        QList<EntryFields> entries;
+        for (const QString &name : names) {
+            const Tracker tracker = testtrackers::simple(qUtf8Printable(name));
+            records += tracker.toRecords();
+            entries.append({tracker.id, OffsetDateTime{latestEntryAt, {}}});
+        }
+        window.state().setTrackers(TrackerList(records, entries));
     }
 
     void waitUntilLoaded() const { WAIT_VERIFY(!model.isLoading()); }

@@ -32,6 +32,11 @@ def wait_for(read, expected=True):
     raise AssertionError(f'{actual!r} != {expected!r}')
 
 
+def numbers_of(entry):
+    """Returns the stored numbers of entry by field key."""
+    return {key: value['number'] for key, value in entry.get('values', {}).items()}
+
+
 class ProxyRequest(http.server.BaseHTTPRequestHandler):
     def forward(self):
         """Returns the status, headers and body of the server's response."""
@@ -112,10 +117,10 @@ class Computer:
         return self('list')['entries']
 
     def values(self):
-        return sorted(entry['value'] for entry in self.entries())
+        return sorted(number for entry in self.entries() for number in numbers_of(entry).values())
 
     def id_of(self, value):
-        return next(entry['clientEntryId'] for entry in self.entries() if entry['value'] == value)
+        return next(entry['clientEntryId'] for entry in self.entries() if value in numbers_of(entry).values())
 
     def link(self, *options):
         self('sync')

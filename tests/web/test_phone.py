@@ -10,7 +10,7 @@ from pathlib import Path
 
 from selenium.webdriver import Keys
 
-from fixture import Computer, Phone, Server, wait_for
+from fixture import Computer, Phone, Server, numbers_of, wait_for
 
 
 class PhoneTest(unittest.TestCase):
@@ -291,19 +291,31 @@ class PhoneTest(unittest.TestCase):
 
     def test_rejected_entry_is_editable_and_blocks_nothing(self):
         self.add_trackers(Mood='--field Mood::rating5')
-        self.go_offline()
+        self.intercept_writes(lambda request: None)
         self.phone.type('Mood', '')
         self.phone.tap('//label[.="4 "]')
         self.phone.save()
         self.phone.record(71)
-        self.computer('tracker', 'edit', 'Mood', '--field', 'Mood::rating10')
-        self.computer('sync')
+        self.phone.pair(self.computer.link('--tracker', 'Weight'))
         self.go_online()
         self.phone.expect_badges('rejected synced')
         self.phone.tap('.edit')
-        self.phone.tap('//label[.="8 "]')
+        self.phone.tap('//label[.="2 "]')
         self.phone.save()
-        self.expect_synced(8, 71)
+        self.phone.pair(self.computer.link())
+        self.expect_synced(2, 71)
+
+    def test_rating_keeps_its_scale(self):
+        self.add_trackers(Mood='--field Mood::rating5')
+        self.go_offline()
+        self.phone.type('Mood', '')
+        self.phone.tap('//label[.="4 "]')
+        self.phone.save()
+        self.computer('tracker', 'edit', 'Mood', '--field', 'Mood::rating10')
+        self.computer('sync')
+        self.go_online()
+        self.expect_synced(4)
+        self.assertEqual(self.computer.entries()[0]['values'], {'mood': {'number': 4, 'unit': '/5'}})
 
     def test_moving_rejected_entry_neither_reuses_nor_drops_its_value(self):
         money = '--kind amount --field Amount:EUR --spending '
@@ -321,14 +333,14 @@ class PhoneTest(unittest.TestCase):
 
     def test_typing_keeps_sign_of_spending(self):
         self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
-        self.assertEqual(self.phone.texts('#trackers .primary'), ['-3.2\u00a0EUR'])
+        self.assertEqual(self.phone.texts('#trackers .primary'), ['-3.2\u00a0€'])
         self.phone.record('4.5\t1', tracker='Coffee')
         self.phone.type('Coffee', '2')
         self.phone.tap('.sign')
         self.phone.driver.switch_to.active_element.send_keys('0')
         self.phone.save()
-        self.expect_synced(-4.5, 20)
-        self.assertEqual(self.computer.entries()[1]['values'], {'tip': -1})
+        self.phone.expect_badges('synced synced')
+        self.assertEqual(list(map(numbers_of, self.computer.entries())), [{'amount': 20}, {'amount': -4.5, 'tip': -1}])
 
     def test_typing_replaces_default_at_any_cursor_position(self):
         self.add_trackers(Water='--field Glasses --default 1', Nap='--template sleep --default 1:00',
@@ -343,7 +355,7 @@ class PhoneTest(unittest.TestCase):
             self.phone.driver.switch_to.active_element.send_keys(keys)
             self.phone.save()
         self.phone.expect_badges('synced ' * 8)
-        self.assertEqual(self.computer.values(), [-7, -5, -1, 1, 2, 3, 4.5, 6])
+        self.assertEqual(self.computer.values(), [-7, -5, -1, 1, 2, 3, 6, 4.5 * 3600])
 
     def test_only_deletion_removes_default_or_sign(self):
         self.add_trackers(Coffee='--kind amount --field Amount:EUR --field Tip:EUR --spending negative --default -3.2')
@@ -351,7 +363,7 @@ class PhoneTest(unittest.TestCase):
                           '-4': -4, f'5\t{Keys.SHIFT}\t{Keys.NULL}5': -5, f'6{Keys.HOME}{Keys.DELETE}': 6}
         self.phone.record(*values_by_keys, tracker='Coffee')
         self.phone.expect_badges('synced ' * len(values_by_keys))
-        self.assertCountEqual([entry.get('value') for entry in self.computer.entries()], values_by_keys.values())
+        self.assertCountEqual([numbers_of(entry).get('amount') for entry in self.computer.entries()], values_by_keys.values())
 
     def test_saves_displayed_time_after_interruption(self):
         self.phone.type('Weight', '71')
@@ -359,7 +371,7 @@ class PhoneTest(unittest.TestCase):
         self.phone.evaluate('{ Date = class extends Date { constructor(time = Date.now() + 4e7) { super(time); } }; }')
         self.phone.save()
         self.expect_synced(71)
-        self.assertEqual(self.computer.entries()[0]['recordedAt'][:16], displayed)
+        self.assertEqual(self.computer.entries()[0]['time'][:16], displayed)
 
     def test_checklist_stores_only_ticked_fields(self):
         self.add_trackers(Pills='--field AM::check --field PM::check', Floss='--field Done::check')
@@ -367,8 +379,7 @@ class PhoneTest(unittest.TestCase):
         self.phone.record('\t ', tracker='Pills')
         self.phone.record('\t\tforgot', tracker='Floss')
         self.phone.expect_badges('synced synced')
-        self.assertEqual([(entry.get('value'), entry.get('values')) for entry in self.computer.entries()],
-                         [(None, None), (None, {'pm': 1})])
+        self.assertEqual(list(map(numbers_of, self.computer.entries())), [{}, {'pm': 1}])
 
     def test_asks_before_repeating_deletion_of_uploaded_entry(self):
         self.server.run('backup', self.folder / 'backup')
@@ -394,13 +405,12 @@ class PhoneTest(unittest.TestCase):
         self.computer('tracker', 'merge', 'Scale', 'Weight')
         self.computer('tracker', 'edit', 'Weight', '--field', 'Weight:lb')
         self.computer('tracker', 'rename', 'Weight', 'Body')
-        euro_key = next(item['key'] for item in self.computer('tracker', 'list')['trackers'] if item['name'] == 'Cash')
-        self.computer('tracker', 'edit', 'Cash', '--field', 'Amount:USD', '--correct-unit')
+        self.computer('tracker', 'correct-unit', 'Cash', 'USD')
         self.computer('sync')
         self.go_online()
-        self.expect_synced(5, 45.359, 71)
-        cash, *weights = self.computer.entries()
-        self.assertEqual([cash['category']] + [entry['tracker'] for entry in weights], [euro_key, 'Body', 'Body'])
+        self.expect_synced(5, 71, 100)
+        self.assertEqual([(entry['tracker'], value['unit']) for entry in self.computer.entries() for value in entry['values'].values()],
+                         [('Cash', 'EUR'), ('Body', 'lb'), ('Body', 'kg')])
 
     def test_revoked_phone_keeps_entries_and_accepts_typed_code(self):
         phone, = (device for device in self.computer('device', 'list')['devices'] if device.get('scope') == 'phone')
@@ -451,10 +461,11 @@ class PhoneTest(unittest.TestCase):
         self.phone.type('Pressure', '120\n80\n\tleft\tnach dem Frühstück')
         self.phone.evaluate('Object.assign(time, {value: "2005-07-01T08:15"}).dispatchEvent(new Event("input", {bubbles: true}))')
         self.phone.save()
-        self.expect_synced(-12.5, 1, 1.234, 7.5, 72.4, 72.5, 120)
+        self.phone.expect_badges('synced ' * 7)
+        self.assertEqual(self.computer.values(), [-12.5, 1, 1.234, 72.4, 72.5, 80, 120, 7.5 * 3600])
         entry = self.computer.entries()[-1]
-        self.assertEqual([entry[name] for name in ['values', 'label', 'note', 'recordedAt']],
-                         [{'diastolic': 80}, 'left', 'nach dem Frühstück', '2005-07-01T08:15:00+02:00'])
+        self.assertEqual([numbers_of(entry), entry['label'], entry['note'], entry['time']],
+                         [{'systolic': 120, 'diastolic': 80}, 'left', 'nach dem Frühstück', '2005-07-01T08:15:00+02:00'])
 
     def test_is_installable_translated_and_parses_no_markup(self):
         name = '<img src=x onerror=alert(1)>'

@@ -1,7 +1,8 @@
 #pragma once
 
+#include <DaybookSync/Record>
+
 #include <QMetaType>
-#include <QString>
 
 namespace daybook {
 
@@ -11,9 +12,9 @@ struct Destination
     enum class Page { Overview, AllEntries, NotSynced, Errors, Conflicts, Tracker };
 
     Page page = Page::Overview;
-    QString trackerKey = {}; ///< Tracker::key; only for Page::Tracker
+    RecordId trackerId = {}; ///< only for Page::Tracker
 
-    static Destination forTracker(const QString &key) { return {Page::Tracker, key}; }
+    static Destination forTracker(const RecordId &id) { return {Page::Tracker, id}; }
 
     bool operator==(const Destination &) const = default;
 };

@@ -1,6 +1,6 @@
 #include "ui/actions/mainwindowactions.h"
 
-#include "models/statistics/payment.h"
+#include "models/tracker/payment.h"
 #include "models/tracker/tracker.h"
 #include "sync/widgets/support/themedicon.h"
 
@@ -21,6 +21,12 @@ struct Menus
     Q_DECLARE_TR_FUNCTIONS(Menus)
 };
 
+bool describesTracker(const QString &collection)
+{
+    return collection == trackerCollection().name || collection == trackerSettingCollection().name ||
+           collection == recurrenceCollection().name;
+}
+
 QAction *createAction(QMainWindow *window, const char *icon, const QString &text, const QString &toolTip,
                       const QKeySequence &shortcut = {})
 {
@@ -39,8 +45,7 @@ QString undoText(const std::optional<MutationKind> &kind, const QString &collect
 {
     if (!kind)
         return Menus::tr("&Undo");
-    if (kind != MutationKind::BulkInsert &&
-        (collection == trackerCollection().name || collection == trackerSettingCollection().name))
+    if (kind != MutationKind::BulkInsert && describesTracker(collection))
         return Menus::tr("&Undo Tracker Change");
     if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
         return Menus::tr("&Undo Settings Change");
@@ -57,8 +62,7 @@ QString redoText(const std::optional<MutationKind> &kind, const QString &collect
 {
     if (!kind)
         return Menus::tr("&Redo");
-    if (kind != MutationKind::BulkInsert &&
-        (collection == trackerCollection().name || collection == trackerSettingCollection().name))
+    if (kind != MutationKind::BulkInsert && describesTracker(collection))
         return Menus::tr("&Redo Tracker Change");
     if (kind != MutationKind::BulkInsert && collection == settingCollection().name)
         return Menus::tr("&Redo Settings Change");
@@ -121,7 +125,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                        Menus::tr("Keep the numbers of the selected entries, but give them another unit"))),
       markAsMenu(new QMenu(Menus::tr("Mark &As"), window)),
       recurringEntries(createAction(window, "", Menus::tr("Recurr&ing Entries…"),
-                                    Menus::tr("Create entries on a schedule, such as the rent"))),
+                                    Menus::tr("List entries as due on a schedule, such as the rent"))),
       prices(createAction(window, "", Menus::tr("&Prices…"),
                           Menus::tr("Set the price and the standing charge of this meter"))),
       compare(createAction(window, "", Menus::tr("&Compare…"),

@@ -52,7 +52,9 @@ BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
       m_failureBanner(new Banner),
       m_failureLabel(createWrappingLabel()),
       m_offBanner(new Banner),
-      m_offLabel(createWrappingLabel())
+      m_offLabel(createWrappingLabel()),
+      m_conversionBanner(new Banner),
+      m_conversionLabel(createWrappingLabel())
 {
     QLayout *row = setupBackupBanner(*m_lostBanner, m_lostLabel);
     connect(addBackupButton(row, u"restoreLostButton"_s, tr("Restore")), &QPushButton::clicked, this,
@@ -70,7 +72,13 @@ BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
             settingsAction, &QAction::trigger);
     connect(addBackupButton(row, u"declineBackupButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
             &BackupBanners::backupDeclined);
-    for (Banner *banner : {m_lostBanner, m_failureBanner, m_offBanner})
+    row = setupBackupBanner(*m_conversionBanner, m_conversionLabel);
+    m_conversionButton = addBackupButton(row, u"acceptConversionButton"_s, {});
+    connect(m_conversionButton, &QPushButton::clicked, this, &BackupBanners::conversionOfferAccepted);
+    connect(addBackupButton(row, u"declineConversionButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
+            &BackupBanners::conversionOfferDeclined);
+
+    for (Banner *banner : {m_conversionBanner, m_lostBanner, m_failureBanner, m_offBanner})
         area->layout()->addWidget(banner);
 }
 
@@ -84,6 +92,14 @@ void BackupBanners::setLostRecords(qint64 count, Instant snapshotTime)
                 .arg(locale.toString(toUtcDateTime(snapshotTime).toLocalTime(), dateTimeFormat(locale))));
     }
     setBackupBannerVisible(*m_lostBanner, *m_lostLabel, count > 0);
+}
+
+void BackupBanners::setConversionOffer(const QString &text, const QString &acceptText)
+{
+    m_conversionLabel->setText(text);
+    m_conversionButton->setText(acceptText);
+    m_conversionButton->setVisible(!acceptText.isEmpty());
+    setBackupBannerVisible(*m_conversionBanner, *m_conversionLabel, !text.isEmpty());
 }
 
 void BackupBanners::setBackupStatus(const AutomaticBackupStatus &status)

@@ -5,17 +5,20 @@
 #include "sync/widgets/support/placeholderlabel.h"
 #include "sync/widgets/support/savefiledialog.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/backup/restoremodel.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QFileDialog>
+#include <QHeaderView>
 #include <QLabel>
 #include <QListWidget>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScreen>
+#include <QTreeView>
 #include <QVBoxLayout>
 
 namespace daybook {
@@ -43,7 +46,7 @@ QString restoreSummaryText(const RestoreReport &report)
             : RestoreDialog::tr("The backup contains the entries of %1 at %2.")
                   .arg(report.source.username, report.source.serverOrigin),
         RestoreDialog::tr("Records to add: %1").arg(number(report.added)),
-        RestoreDialog::tr("Records to change: %1").arg(number(report.changed)),
+
         RestoreDialog::tr("Unchanged records: %1").arg(number(report.unchanged)),
         RestoreDialog::tr("Records that are not in the backup and are kept: %1")
             .arg(number(report.notInBackup))};
@@ -53,8 +56,11 @@ QString restoreSummaryText(const RestoreReport &report)
     if (report.ofOtherAccount > 0)
         lines += RestoreDialog::tr("Records that are skipped because they were moved to another account: %1")
                      .arg(number(report.ofOtherAccount));
-    if (report.changed > 0)
-        lines += RestoreDialog::tr("The current values of changed entries remain under Earlier Versions.");
+    if (!report.differences.isEmpty())
+        lines +=
+            RestoreDialog::tr(
+                "Records that were changed or deleted since, and are restored only if you select them: %1")
+                .arg(number(report.differences.size()));
     return lines.join(u'\n');
 }
 
@@ -65,6 +71,9 @@ RestoreDialog::RestoreDialog(const QList<Snapshot> &snapshots, QWidget *parent)
       m_sources(new QListWidget),
       m_chooseButton(new QPushButton(tr("Choose &File…"))),
       m_summary(createWrappingLabel()),
+      m_differences(new RestoreModel(this)),
+      m_differenceView(new QTreeView),
+      m_selectAll(new QCheckBox(tr("S&elect all"))),
       m_message(new InlineMessage),
       m_allowOtherAccount(new QCheckBox(tr("Copy the entries to the current &account"))),
       m_progress(new QProgressBar),
@@ -89,6 +98,8 @@ RestoreDialog::RestoreDialog(const QList<Snapshot> &snapshots, QWidget *parent)
         sendRequest(State::Previewing);
     });
     connect(m_allowOtherAccount, &QCheckBox::clicked, this, [this] { sendRequest(State::Previewing); });
+    connect(m_selectAll, &QCheckBox::clicked, m_differences, &RestoreModel::setAllSelected);
+    connect(m_differences, &RestoreModel::dataChanged, this, [this] { setState(m_state); });
     connect(m_chooseButton, &QPushButton::clicked, this, &RestoreDialog::chooseFile);
     connect(m_restoreButton, &QPushButton::clicked, this, [this] { sendRequest(State::Restoring); });
     connect(m_closeButton, &QPushButton::clicked, this, &RestoreDialog::reject);
@@ -108,7 +119,13 @@ void RestoreDialog::setupUi()
     });
     m_chooseButton->setAutoDefault(false);
     m_summary->setAlignment(Qt::AlignTop);
-    m_summary->setMinimumHeight(fontMetrics().lineSpacing() * 7);
+    m_summary->setMinimumHeight(fontMetrics().lineSpacing() * 5);
+    m_differenceView->setModel(m_differences);
+    m_differenceView->setAccessibleName(tr("Changed and deleted records"));
+    m_differenceView->setRootIsDecorated(false);
+    m_differenceView->setUniformRowHeights(true);
+    m_differenceView->header()->setSectionResizeMode(QHeaderView::Stretch);
+    m_selectAll->setObjectName(u"selectAllCheckBox"_s);
     m_allowOtherAccount->hide();
     m_progress->setTextVisible(false);
     m_progress->setAccessibleName(tr("Restore progress"));
@@ -124,9 +141,11 @@ void RestoreDialog::setupUi()
     layout->addWidget(m_message);
     layout->addWidget(m_allowOtherAccount);
     layout->addWidget(m_summary);
+    layout->addWidget(m_differenceView, 2);
+    layout->addWidget(m_selectAll);
     layout->addWidget(m_progress);
     layout->addWidget(buttons);
-    resize(QSize(fontMetrics().averageCharWidth() * 75, fontMetrics().lineSpacing() * 26)
+    resize(QSize(fontMetrics().averageCharWidth() * 110, fontMetrics().lineSpacing() * 32)
                .boundedTo(screen()->availableSize() * 9 / 10));
 }
 
@@ -156,13 +175,19 @@ void RestoreDialog::sendRequest(State state)
         return;
     const bool isPreview = state == State::Previewing;
     m_message->clear();
-    if (isPreview)
+    if (isPreview) {
         m_summary->setText(tr("Comparing…"));
+        m_differences->setDifferences({});
+    }
     m_progress->setValue(0);
     setState(state);
-    Q_EMIT restoreRequested(
-        {item->data(backupPathRole).toString(), isPreview, m_allowOtherAccount->isChecked()});
+    Q_EMIT restoreRequested({.path = item->data(backupPathRole).toString(),
+                             .isPreview = isPreview,
+                             .allowsOtherAccount = m_allowOtherAccount->isChecked(),
+                             .selectedIds = m_differences->selectedIds()});
 }
+
+void RestoreDialog::setTrackers(const TrackerList &trackers) { m_differences->setTrackers(trackers); }
 
 void RestoreDialog::setProgress(double fraction) { m_progress->setValue(qRound(fraction * 100)); }
 
@@ -170,13 +195,17 @@ void RestoreDialog::setResult(const Result<RestoreReport> &result)
 {
     const bool isRestore = m_state == State::Restoring;
     m_summary->clear();
-    if (result && isRestore) {
-        m_message->showSuccess(
-            tr("%Ln record(s) restored.", nullptr, static_cast<int>(result->added + result->changed)));
-        setState(State::Idle);
-    } else if (result) {
-        m_summary->setText(restoreSummaryText(*result));
-        setState(result->added + result->changed > 0 ? State::Ready : State::Idle);
+    if (result) {
+        if (isRestore)
+            m_message->showSuccess(
+                tr("%Ln record(s) restored.", nullptr, static_cast<int>(result->added + result->changed)));
+        else
+            m_summary->setText(restoreSummaryText(*result));
+        if (result->changed > 0)
+            m_summary->setText(tr("The replaced values of changed entries remain under Earlier Versions."));
+        m_hasAdditions = !isRestore && result->added > 0;
+        m_differences->setDifferences(result->differences);
+        setState(State::Ready);
     } else {
         const Error &error = result.error();
         if (error.kind != ErrorKind::Canceled)
@@ -210,7 +239,13 @@ void RestoreDialog::setState(State state)
     m_chooseButton->setEnabled(!isRestoring);
     m_allowOtherAccount->setEnabled(!isRestoring);
     m_progress->setVisible(isRestoring || state == State::Previewing);
-    m_restoreButton->setEnabled(state == State::Ready);
+    for (QWidget *widget : QWidgetList{m_differenceView, m_selectAll}) {
+        widget->setVisible(m_differences->rowCount() > 0);
+        widget->setEnabled(!isRestoring);
+    }
+    const qsizetype selectedCount = m_differences->selectedIds().size();
+    m_selectAll->setChecked(selectedCount == m_differences->rowCount());
+    m_restoreButton->setEnabled(state == State::Ready && (m_hasAdditions || selectedCount > 0));
     m_closeButton->setText(isRestoring ? tr("&Stop") : tr("&Close"));
 }
 

@@ -9,10 +9,13 @@ class QCheckBox;
 class QLabel;
 class QListWidget;
 class QProgressBar;
+class QTreeView;
 
 namespace daybook {
 
 class InlineMessage;
+class RestoreModel;
+class TrackerList;
 
 /// Lets the user choose a snapshot or a backup file, previews its effect, and restores it.
 ///
@@ -25,6 +28,8 @@ public:
     /// \p snapshots is ordered newest first.
     explicit RestoreDialog(const QList<Snapshot> &snapshots, QWidget *parent = nullptr);
 
+    /// Sets the trackers that name the listed records.
+    void setTrackers(const TrackerList &trackers);
     /// Adds the backup file at \p path to the list and selects it.
     void selectFile(const QString &path);
     /// Shows the progress of the current request. \p fraction is between 0 and 1.
@@ -47,9 +52,13 @@ private:
     void setState(State state);
 
     State m_state = State::Idle;
+    bool m_hasAdditions = false;
     QListWidget *m_sources;
     QPushButton *m_chooseButton;
     QLabel *m_summary;
+    RestoreModel *m_differences;
+    QTreeView *m_differenceView;
+    QCheckBox *m_selectAll;
     InlineMessage *m_message;
     QCheckBox *m_allowOtherAccount;
     QProgressBar *m_progress;

@@ -63,9 +63,8 @@ bool ChartData::hasTarget(qsizetype field) const
 
 std::optional<double> ChartData::goal(qsizetype field) const
 {
-    const auto &goal = definition(field).goal;
-    return goal && !hasBars() ? std::optional(definition(field).toDisplay(goal->value).toDouble())
-                              : std::nullopt;
+    const auto value = definition(field).toDisplay(definition(field).goal().value_or(Goal()).value);
+    return value && !hasBars() ? std::optional(value->toDouble()) : std::nullopt;
 }
 
 QString ChartData::noteText(const EntryNote &note, const QLocale &locale)
@@ -138,14 +137,14 @@ QString ChartData::fieldText(qsizetype field) const
 {
     const TrackerField &shown = definition(field);
     const QString name = shown.name.isEmpty() ? m_statistics.tracker.title() : shown.name;
-    return shown.unit.isEmpty() ? name : tr("%1 (%2)").arg(name, shown.unit);
+    return shown.unit.isEmpty() ? name : tr("%1 (%2)").arg(name, unitSymbol(shown.unit));
 }
 
 QString ChartData::legendText(qsizetype field) const
 {
     if (m_statistics.tracker.kind != TrackerKind::Meter || m_definitions.size() > 1)
         return fieldText(field);
-    const QString &unit = definition(field).unit;
+    const QString unit = unitSymbol(definition(field).unit);
     return unit.isEmpty() ? tr("Consumption") : tr("%1 (%2)").arg(tr("Consumption"), unit);
 }
 
@@ -178,12 +177,12 @@ QString ChartData::caption() const
         const TrackerField &shown = definition(field);
         if (goal(field))
             parts += tr("Dashed: goal");
-        if (hasTarget(field) && shown.minimum && shown.maximum)
+        if (hasTarget(field) && shown.lowerLimit() && shown.upperLimit())
             parts += hasBars() ? tr("Dashed: range") : tr("Band: range");
         else if (hasTarget(field))
-            parts += !hasBars()      ? tr("Dotted: limit")
-                     : shown.maximum ? tr("Dashed: budget")
-                                     : tr("Dashed: goal");
+            parts += !hasBars()           ? tr("Dotted: limit")
+                     : shown.upperLimit() ? tr("Dashed: budget")
+                                          : tr("Dashed: goal");
     }
     parts.removeDuplicates();
     const auto isPartialBar = [this](const ChartItem &item) {

@@ -20,9 +20,9 @@ constexpr int maxConnectedGapDays = 35;
 QList<double> targetLimitsOf(const TrackerField &field)
 {
     QList<double> limits;
-    for (const auto &limit : {field.minimum, field.maximum}) {
+    for (const auto &limit : {field.lowerLimit(), field.upperLimit()}) {
         if (limit)
-            limits += (field.toDisplay(*limit) * field.targetFactor()).toDouble();
+            limits += (*limit * field.targetFactor()).toDouble();
     }
     return limits;
 }
@@ -135,7 +135,7 @@ qreal ChartRenderer::itemX(const ChartItem &item) const
                             : timeX(m_data.statistics().points[item.source].recordedAt);
 }
 
-qreal ChartRenderer::timeX(const OffsetDateTime &recordedAt) const
+qreal ChartRenderer::timeX(const EntryTime &recordedAt) const
 {
     const Calendar &calendar = m_data.statistics().calendar;
     const QDate day = calendar.dayOf(recordedAt);
@@ -143,8 +143,11 @@ qreal ChartRenderer::timeX(const OffsetDateTime &recordedAt) const
         return bucketX(std::ranges::partition_point(
                            buckets, [day](const Bucket &bucket) { return bucket.range.to < day; }) -
                        buckets.begin());
-    const QTime time = recordedAt.wallClock().time().addSecs(calendar.dayStartHour() * -3600);
-    return dayX(day, hasTimeOfDay(recordedAt) ? time.msecsSinceStartOfDay() / 86'400'000.0 : 0.5);
+    const auto &exact = recordedAt.time();
+    if (!exact)
+        return dayX(day, 0.5);
+    const QTime time = exact->wallClock().time().addSecs(calendar.dayStartHour() * -3600);
+    return dayX(day, time.msecsSinceStartOfDay() / 86'400'000.0);
 }
 
 QList<EntryNote> ChartRenderer::notesAt(const QPointF &position) const

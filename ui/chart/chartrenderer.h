@@ -58,7 +58,7 @@ private:
     qreal dayX(QDate day, qreal fraction) const;
     qreal bucketX(qsizetype bucket) const;
     qreal itemX(const ChartItem &item) const;
-    qreal timeX(const OffsetDateTime &recordedAt) const;
+    qreal timeX(const EntryTime &recordedAt) const;
     qreal bucketWidth() const;
     qreal valueY(double value) const;
     QColor seriesColor(qsizetype series, float opacity = 1) const;

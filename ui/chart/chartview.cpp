@@ -43,7 +43,7 @@ void ChartView::setChartData(const ChartData &chartData)
 {
     const TrackerStatistics &statistics = chartData.statistics();
     const bool hasSameItems = chartData.items().size() == m_data.items().size() &&
-                              statistics.tracker.key == m_data.statistics().tracker.key &&
+                              statistics.tracker.id == m_data.statistics().tracker.id &&
                               statistics.overall.range == m_data.statistics().overall.range;
     m_data = chartData;
     setAccessibleName(m_data.fields().isEmpty() ? tr("Chart")

@@ -24,7 +24,7 @@ QSize HabitCalendar::minimumSizeHint() const { return QSize(10, 7) * fontMetrics
 
 void HabitCalendar::setStatistics(const TrackerStatistics &statistics)
 {
-    const bool isSameTracker = std::exchange(m_statistics, statistics).tracker.key == statistics.tracker.key;
+    const bool isSameTracker = std::exchange(m_statistics, statistics).tracker.id == statistics.tracker.id;
     setCurrentDay(isSameTracker && statistics.habitDays.contains(m_currentDay) ? m_currentDay
                                                                                : statistics.today);
 }

@@ -121,7 +121,7 @@ TrackerChart::TrackerChart(QWidget *parent)
 
 void TrackerChart::setStatistics(const TrackerStatistics &statistics)
 {
-    m_view->setChartData(ChartData(statistics, m_shownFields.value(statistics.tracker.key)));
+    m_view->setChartData(ChartData(statistics, m_shownFields.value(statistics.tracker.id)));
     m_calendar->setStatistics(statistics);
     updateLegend();
 }
@@ -152,7 +152,7 @@ void TrackerChart::updateLegend()
         m_legendButtons.append(button);
         connect(button, &LegendButton::clicked, this, [this, field](bool isShown) {
             const ChartData current = m_view->chartData();
-            m_shownFields[current.statistics().tracker.key][current.definition(field).key] = isShown;
+            m_shownFields[current.statistics().tracker.id][current.definition(field).key] = isShown;
             setStatistics(current.statistics());
         });
     }

@@ -53,7 +53,7 @@ private:
     ChartView *m_view;
     HabitCalendar *m_calendar;
     LabelBreakdown *m_labels;
-    QHash<QString, QHash<QString, bool>> m_shownFields; ///< by tracker key and field key
+    QHash<RecordId, QHash<QString, bool>> m_shownFields; ///< by tracker id and field key
 };
 
 } // namespace daybook

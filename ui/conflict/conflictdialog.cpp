@@ -125,12 +125,11 @@ void ConflictDialog::setConflictCount(qint64 count)
     updateGridHeight();
 }
 
-/// Returns false for settings and most trackers, whose ids derive from their keys and so cannot be
-/// duplicated.
+/// Returns true only for entries. A copy of a tracker would have no entries, and a copy of a rule would be
+/// due twice.
 bool ConflictDialog::canKeepBoth() const
 {
-    return (holdsEntries(m_conflict.collection) && m_conflict.local && m_conflict.remote) ||
-           canSeparate(m_conflict);
+    return holdsEntries(m_conflict.collection) && m_conflict.local && m_conflict.remote;
 }
 
 /// Checks or unchecks Keep Both. Checking it clears the per-field selection, which no longer applies.
@@ -193,9 +192,6 @@ QString ConflictDialog::outcomeText() const
         return {};
     if (ui->applyToAllCheckBox->isChecked())
         return outcomeForAllText();
-    if (ui->keepBothButton->isChecked() && canSeparate(m_conflict))
-        return tr(
-            "Your version will become a separate tracker, with the entries that were added on this device.");
     if (ui->keepBothButton->isChecked())
         return tr("The server version will be kept, and your version will be saved as a new entry.");
     if (!ui->grid->isComplete())
@@ -216,9 +212,6 @@ void ConflictDialog::submit()
     if (kept && ui->applyToAllCheckBox->isChecked()) {
         accept();
         Q_EMIT resolveAllRequested(*kept);
-    } else if (kept == KeptVersion::Both && canSeparate(m_conflict)) {
-        accept();
-        Q_EMIT separationRequested(m_conflict.id);
     } else if (kept == KeptVersion::Both) {
         Q_EMIT resolveRequested(*makeResolution(m_conflict, *kept));
     } else {

@@ -38,8 +38,6 @@ public:
     void showError(const QString &text);
 
 Q_SIGNALS:
-    /// Requests EntryStore::separateTracker(). The dialog has closed.
-    void separationRequested(const daybook::RecordId &id);
     void resolveRequested(const daybook::ConflictResolution &resolution);
     /// Requests to keep the version \p kept in all conflicts. The dialog has already closed.
     void resolveAllRequested(daybook::KeptVersion kept);

@@ -12,8 +12,6 @@
 
 namespace daybook {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
 QLabel *createColumnHeader(const QString &text)
@@ -23,25 +21,6 @@ QLabel *createColumnHeader(const QString &text)
     font.setBold(true);
     label->setFont(font);
     return label;
-}
-
-/// Returns the lines that occur in both texts, or no lines if the texts differ only in their order.
-QStringList commonLines(const QString &first, const QString &second)
-{
-    QStringList lines = first.split(u'\n');
-    const QStringList others = second.split(u'\n');
-    const qsizetype removedCount =
-        lines.removeIf([&others](const QString &line) { return !others.contains(line); });
-    return removedCount == 0 && lines.size() == others.size() ? QStringList() : lines;
-}
-
-QString withoutLines(const QString &text, const QStringList &omitted)
-{
-    if (omitted.isEmpty())
-        return text;
-    QStringList lines = text.split(u'\n');
-    lines.removeIf([&omitted](const QString &line) { return omitted.contains(line); });
-    return lines.isEmpty() ? u"–"_s : lines.join(u'\n');
 }
 
 } // namespace
@@ -67,6 +46,7 @@ ConflictGrid::Row ConflictGrid::createRow()
     const Row row{
         new QLabel, new QLabel, new WrappingRadioButton, new WrappingRadioButton, new QButtonGroup(this), {}};
     row.name->setForegroundRole(QPalette::PlaceholderText);
+    row.name->setTextFormat(Qt::PlainText);
     row.base->setTextFormat(Qt::PlainText);
     row.base->setWordWrap(true);
     row.base->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -84,16 +64,16 @@ ConflictGrid::Row ConflictGrid::createRow()
     return row;
 }
 
-void ConflictGrid::createFieldRows()
+/// Appends a row for each of \p parts that has none.
+void ConflictGrid::addFieldRows(const QList<ConflictPart> &parts)
 {
-    QStringList covered;
-    QWidget *previous = m_deletionRow.server;
-    for (const Field &field : std::as_const(m_conflict.collection.fields)) {
-        if (covered.contains(field.name))
+    m_grid->setRowStretch(m_grid->rowCount() - 1, 0);
+    QWidget *previous = m_fieldRows.isEmpty() ? m_deletionRow.server : m_fieldRows.last().server;
+    for (const ConflictPart &part : parts) {
+        if (std::ranges::count(m_fieldRows, part, &Row::part) > 0)
             continue;
         Row &row = m_fieldRows.emplaceBack(createRow());
-        row.fields = conflictUnit(m_conflict.collection, field.name);
-        covered += row.fields;
+        row.part = part;
         // New widgets would follow the buttons of the dialog in the tab order.
         for (QWidget *button : {row.local, row.server})
             setTabOrder(std::exchange(previous, button), button);
@@ -105,8 +85,11 @@ void ConflictGrid::setConflict(const RecordConflict &conflict, const TrackerList
 {
     m_trackers = trackers;
     m_conflict = conflict;
-    if (m_fieldRows.isEmpty())
-        createFieldRows();
+    const auto merged = [&conflict](KeptVersion kept) {
+        return makeResolution(conflict, kept).value_or(ConflictResolution()).fields.value_or(Fields());
+    };
+    m_merged = {{Side::Local, merged(KeptVersion::Local)}, {Side::Server, merged(KeptVersion::Remote)}};
+    addFieldRows(ConflictPart::differencesIn(conflict));
     m_baseHeader->setVisible(conflict.base.has_value());
     if (isDeleteConflict())
         showDeletionRow();
@@ -121,45 +104,24 @@ void ConflictGrid::showFieldRows()
     const Fields &local = *m_conflict.local;
     const Fields &server = *m_conflict.remote;
     const std::optional<Fields> &base = m_conflict.base;
+    const QList<ConflictPart> parts = ConflictPart::differencesIn(m_conflict);
     for (Row &row : m_fieldRows) {
-        const auto differ = [&row](const Fields &a, const Fields &b) {
-            return std::ranges::any_of(differingFields(a, b),
-                                       [&row](const QString &field) { return row.fields.contains(field); });
+        const auto describe = [&](const Fields &side) {
+            return row.part.text(m_conflict, side, m_trackers, locale());
         };
-        QStringList titledFields = row.fields;
-        titledFields.removeIf([&](const QString &field) {
-            // The tracker of an entry shares its row with the values, but rarely differs.
-            return recordFieldTitle(m_conflict.collection, field).isEmpty() ||
-                   (field == u"category" && local.value(field) == server.value(field));
-        });
-        const auto describe = [&](const Fields &fields) {
-            QStringList values;
-            for (const QString &field : std::as_const(titledFields))
-                values += recordFieldText(m_conflict.collection, fields, field, m_trackers, locale());
-            return values.join(u'\n');
-        };
-        QStringList titles;
-        for (const QString &field : std::as_const(titledFields))
-            titles += recordFieldTitle(m_conflict.collection, field);
-        // The definition of a tracker has a line per field, and the equal lines would hide the differences.
-        const QStringList omitted = holdsEntries(m_conflict.collection)
-                                        ? QStringList()
-                                        : commonLines(describe(local), describe(server));
-        if (!omitted.isEmpty())
-            titles += tr("(differences only)");
-        const QString name = titles.join(u'\n');
-        const QString localText = withoutLines(describe(local), omitted);
-        const QString serverText = withoutLines(describe(server), omitted);
+        const QString name = row.part.title(m_conflict);
+        const QString localText = describe(local);
+        const QString serverText = describe(server);
         row.name->setText(name);
-        row.base->setText(base ? withoutLines(describe(*base), omitted) : QString());
+        row.base->setText(base ? describe(*base) : QString());
         row.local->setPlainText(localText, tr("%1 on this device: %2").arg(name, localText));
         row.server->setPlainText(serverText, tr("%1 on the server: %2").arg(name, serverText));
         std::optional<Side> changedSide;
-        if (base && !differ(*base, server))
+        if (base && !row.part.differs(*base, server))
             changedSide = Side::Local;
-        else if (base && !differ(*base, local))
+        else if (base && !row.part.differs(*base, local))
             changedSide = Side::Server;
-        setRowActive(row, differ(local, server), changedSide);
+        setRowActive(row, parts.contains(row.part), changedSide);
     }
 }
 
@@ -197,13 +159,10 @@ void ConflictGrid::setRowSelection(const Row &row, std::optional<Side> side)
 /// Returns the side whose values \p row has if the user keeps the side \p kept.
 ConflictGrid::Side ConflictGrid::sideOfRow(const Row &row, Side kept) const
 {
-    if (row.fields.isEmpty() || isDeleteConflict())
+    if (isDeleteConflict())
         return kept;
     const bool isLocal = kept == Side::Local;
-    const auto resolution = makeResolution(m_conflict, isLocal ? KeptVersion::Local : KeptVersion::Remote);
-    const QStringList merged =
-        differingFields(*resolution->fields, isLocal ? *m_conflict.local : *m_conflict.remote);
-    if (std::ranges::find_first_of(merged, row.fields) == merged.end())
+    if (!row.part.differs(m_merged[kept], isLocal ? *m_conflict.local : *m_conflict.remote))
         return kept;
     return isLocal ? Side::Server : Side::Local;
 }
@@ -240,23 +199,10 @@ std::optional<Fields> ConflictGrid::selectedFields() const
 {
     if (isDeleteConflict())
         return m_deletionRow.local->isChecked() ? m_conflict.local : m_conflict.remote;
-    Fields fields = *m_conflict.remote;
-    const QStringList conflicts = m_conflict.conflictingFields();
+    Fields fields = m_merged[Side::Server];
     for (const Row &row : m_fieldRows) {
-        if (!row.isActive)
-            continue;
-        // A row with a conflict can also have changes that merge, such as the fields that both sides have
-        // added.
-        const bool isLocal = row.local->isChecked();
-        const bool hasConflict = std::ranges::find_first_of(row.fields, conflicts) != row.fields.end();
-        const auto merged =
-            hasConflict ? makeResolution(m_conflict, isLocal ? KeptVersion::Local : KeptVersion::Remote)
-                        : std::nullopt;
-        const Fields chosen = merged && merged->fields ? *merged->fields
-                              : isLocal                ? *m_conflict.local
-                                                       : *m_conflict.remote;
-        for (const QString &field : row.fields)
-            fields.set(field, chosen.value(field));
+        if (row.isActive)
+            fields = row.part.copied(row.local->isChecked() ? *m_conflict.local : *m_conflict.remote, fields);
     }
     return fields;
 }

@@ -1,8 +1,6 @@
 #pragma once
 
-#include "models/tracker/trackerlist.h"
-
-#include <DaybookSync/RecordDetails>
+#include "ui/conflict/conflictpart.h"
 
 #include <QWidget>
 
@@ -16,7 +14,7 @@ class WrappingRadioButton;
 
 /// Shows the merge base, the local version and the server version of a record side by side.
 ///
-/// Each differing field or merge group has a row in which the user selects a side. If one side deleted the
+/// Each differing ConflictPart has a row in which the user selects a side. If one side deleted the
 /// record, a single row represents the whole record.
 class ConflictGrid final : public QWidget
 {
@@ -49,7 +47,7 @@ private:
         WrappingRadioButton *local = nullptr;
         WrappingRadioButton *server = nullptr;
         QButtonGroup *group = nullptr;
-        QStringList fields; ///< One field, or the fields of a merge group.
+        ConflictPart part;
         bool isActive = false;
 
         WrappingRadioButton *button(Side side) const { return side == Side::Local ? local : server; }
@@ -57,7 +55,7 @@ private:
 
     Row createRow();
     Side sideOfRow(const Row &row, Side kept) const;
-    void createFieldRows();
+    void addFieldRows(const QList<ConflictPart> &parts);
     void showFieldRows();
     void showDeletionRow();
     static void setRowActive(Row &row, bool isActive, std::optional<Side> initialSide = {});
@@ -65,6 +63,7 @@ private:
     bool isDeleteConflict() const { return !m_conflict.local || !m_conflict.remote; }
 
     RecordConflict m_conflict;
+    QMap<Side, Fields> m_merged; ///< The result of makeResolution() for each side.
     TrackerList m_trackers;
     QGridLayout *m_grid;
     QLabel *m_baseHeader;

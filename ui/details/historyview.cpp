@@ -76,7 +76,7 @@ HistoryView::HistoryView(const Clock &clock, QWidget *parent)
             &HistoryView::updateControls);
     connect(m_restoreButton, &QPushButton::clicked, this, [this] {
         if (const Revision *revision = selectedRevision())
-            Q_EMIT restoreRequested(revision->fields);
+            Q_EMIT restoreRequested(Revision(*revision)); // The receiver can replace m_revisions.
     });
     connect(m_copyButton, &QPushButton::clicked, this, [this] {
         const Revision *revision = selectedRevision();

@@ -29,7 +29,7 @@ public:
     void setRestoreEnabled(bool enabled);
 
 Q_SIGNALS:
-    void restoreRequested(const daybook::Fields &fields);
+    void restoreRequested(const daybook::Revision &revision);
 
 private:
     const Revision *selectedRevision() const;

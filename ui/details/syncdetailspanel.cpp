@@ -205,10 +205,9 @@ void SyncDetailsPanel::Private::connectButtons()
         QToolTip::showText(copyButton->mapToGlobal(copyButton->rect().bottomLeft()), tr("Copied"),
                            copyButton);
     });
-    connect(historyView, &HistoryView::restoreRequested, q, [this](const Fields &fields) {
-        const Record &entry = details->record;
-        const auto version = entry.server ? std::optional(entry.server->version) : std::nullopt;
-        Q_EMIT q->restoreRequested({entry.id, entry.fields, version, fields});
+    connect(historyView, &HistoryView::restoreRequested, q, [this](const Revision &revision) {
+        Q_EMIT q->restoreRequested(Record(details->record),
+                                   revision); // The receiver can replace the details.
     });
     connect(countdownTimer, &QTimer::timeout, q, [this] { refresh(); });
 }

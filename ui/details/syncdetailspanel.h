@@ -40,8 +40,8 @@ Q_SIGNALS:
     void resolveRequested(const daybook::RecordId &id);
     void undoDeletionRequested(const daybook::RecordId &id);
     void sendAsNewRequested(const daybook::RecordId &id);
-    void discardRequested(const daybook::RecordId &id);     ///< Not yet confirmed by the user.
-    void restoreRequested(const daybook::RecordEdit &edit); ///< \p edit restores an earlier revision.
+    void discardRequested(const daybook::RecordId &id); ///< Not yet confirmed by the user.
+    void restoreRequested(const daybook::Record &current, const daybook::Revision &revision);
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -34,7 +34,7 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const TrackerList &trackers
     m_inputs->setEntry(entry);
     addAdditionalEditors();
     m_time->setRecordedAt(entry.fields.recordedAt);
-    m_inputs->addInput(u"recordedAt"_s, tr("Ti&me"), m_time);
+    m_inputs->addInput(u"time"_s, tr("Ti&me"), m_time);
     m_note->setObjectName(u"noteEdit"_s);
     m_note->setAccessibleName(fieldTitle(u"note"_s));
     m_note->setTabChangesFocus(true);
@@ -122,9 +122,8 @@ void EntryEditDialog::save()
         if (current[name] != m_initialTexts[name])
             changed[name] = current[name];
     }
-    const auto baseVersion = m_entry.server ? std::optional(m_entry.server->version) : std::nullopt;
-    if (const auto fields = m_inputs->validate(m_time->recordedAt(), changed))
-        Q_EMIT saveRequested({m_entry.id, m_entry.fields, baseVersion, *fields});
+    if (const auto edited = m_inputs->validate(m_time->recordedAt(), changed))
+        Q_EMIT saveRequested(*edited);
 }
 
 } // namespace daybook

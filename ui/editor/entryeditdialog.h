@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/checkedentry.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QDialog>
@@ -32,7 +33,7 @@ public:
     bool hasUnsavedChanges() const;
 
 Q_SIGNALS:
-    void saveRequested(const daybook::RecordEdit &edit);
+    void saveRequested(const daybook::CheckedEntry &edited);
 
 protected:
     void hideEvent(QHideEvent *event) override;

@@ -24,7 +24,7 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
     m_inputs->addInput(u"note"_s, tr("&Note"), m_note, 5);
     m_time->setObjectName(u"quickEntryTime"_s);
     m_time->followClock();
-    m_inputs->addInput(u"recordedAt"_s, tr("Ti&me"), m_time);
+    m_inputs->addInput(u"time"_s, tr("Ti&me"), m_time);
     auto *addButton = new QPushButton(tr("A&dd"));
     addButton->setObjectName(u"quickEntrySaveButton"_s);
     addButton->setToolTip(tr("Save the entry (Enter)"));
@@ -49,14 +49,14 @@ void EntryForm::setTrackers(const TrackerList &trackers)
 
 void EntryForm::setTracker(const std::optional<Tracker> &tracker)
 {
-    const auto key = tracker ? std::optional(foldTrackerKey(tracker->key)) : std::nullopt;
+    const auto id = tracker ? std::optional(tracker->id) : std::nullopt;
     const Draft previous = draft();
     m_inputs->setTracker(tracker);
     setFocusProxy(tracker && tracker->isJournal ? static_cast<QWidget *>(m_note) : m_inputs);
-    if (key == m_key)
+    if (id == m_trackerId)
         return;
-    m_drafts[std::exchange(m_key, key)] = previous;
-    showDraft(m_drafts.take(key));
+    m_drafts[std::exchange(m_trackerId, id)] = previous;
+    showDraft(m_drafts.take(id));
 }
 
 EntryForm::Draft EntryForm::draft() const
@@ -77,7 +77,8 @@ void EntryForm::showDraft(const Draft &draft)
 
 void EntryForm::submit(const QString &values)
 {
-    showDraft({.texts = {{m_inputs->firstValueName(), values}}});
+    showDraft({});
+    m_inputs->setTexts({{m_inputs->firstValueName(), values}});
     save();
 }
 
@@ -85,7 +86,7 @@ std::optional<Tracker> EntryForm::trackerToSave() const { return m_inputs->track
 
 void EntryForm::clear()
 {
-    showDraft({.texts = {{u"category"_s, m_inputs->texts().value(u"category"_s)}},
+    showDraft({.texts = {{u"tracker"_s, m_inputs->texts().value(u"tracker"_s)}},
                .time = m_time->isKept() ? draft().time : std::nullopt});
     if (focusProxy() == m_note)
         m_note->setFocus();
@@ -104,12 +105,12 @@ void EntryForm::showError(const QString &text) { m_inputs->message().showError(t
 bool EntryForm::hasUnsavedChanges() const
 {
     const auto hasInput = [](Draft candidate) {
-        candidate.texts.remove(u"category"_s);
+        candidate.texts.remove(u"tracker"_s);
         return !candidate.texts.isEmpty() || !candidate.note.isEmpty();
     };
-    for (const auto &[key, stored] : m_drafts.asKeyValueRange()) {
+    for (const auto &[id, stored] : m_drafts.asKeyValueRange()) {
         // The user cannot return to the draft of a deleted tracker.
-        if (hasInput(stored) && (!key || m_trackers.forKey(*key).isListed()))
+        if (hasInput(stored) && (!id || m_trackers.forId(*id).isListed()))
             return true;
     }
     return hasInput(draft());

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/checkedentry.h"
 #include "models/tracker/trackerlist.h"
 #include "ui/editor/timestampedit.h"
 
@@ -17,7 +18,7 @@ class EntryLookup;
 ///
 /// Enter in any input emits saveRequested(). The input stays until the owner calls clear() after saving.
 ///
-/// The inputs have the object names `quickEntryCategory`, `quickEntryValue`, `quickEntryValue2` and so on,
+/// The inputs have the object names `quickEntryTracker`, `quickEntryValue`, `quickEntryValue2` and so on,
 /// `quickEntryLabel`, `quickEntryNote`, `quickEntryTime` and `quickEntrySaveButton`.
 class EntryForm final : public QWidget
 {
@@ -49,7 +50,7 @@ public:
     bool hasUnsavedChanges() const;
 
 Q_SIGNALS:
-    void saveRequested(const daybook::EntryFields &fields);
+    void saveRequested(const daybook::CheckedEntry &entry);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
@@ -69,8 +70,8 @@ private:
     EntryInputs *m_inputs;
     QLineEdit *m_note;
     TimestampEdit *m_time;
-    std::optional<QString> m_key;                 ///< the folded key of the tracker; empty for the chooser
-    QMap<std::optional<QString>, Draft> m_drafts; ///< the unsaved input for other values of m_key
+    std::optional<RecordId> m_trackerId;           ///< empty for the chooser
+    QMap<std::optional<RecordId>, Draft> m_drafts; ///< the unsaved input for other values of m_trackerId
     TrackerList m_trackers;
 };
 

@@ -1,9 +1,9 @@
 #include "ui/editor/entryinputs.h"
 
-#include "models/entry/entryorder.h"
 #include "models/entry/fieldtext.h"
 #include "models/tracker/valuetext.h"
 #include "sync/core/text.h"
+#include "sync/core/textsearch.h"
 #include "sync/widgets/support/flowlayout.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/widgetutils.h"
@@ -26,6 +26,10 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+QString valueInputName(const QString &fieldKey) { return "values."_L1 + fieldKey; }
+
+QString oldMeterInputName(const QString &fieldKey) { return "replacedReadings."_L1 + fieldKey; }
 
 void addHorizontalStretch(QWidget &widget, int stretch)
 {
@@ -52,9 +56,9 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     mainLayout->addWidget(m_message);
     m_layout->setSpacing(fontMetrics().height() / 2);
 
-    m_chooser->setObjectName(m_namePrefix + "Category"_L1);
+    m_chooser->setObjectName(m_namePrefix + "Tracker"_L1);
     m_chooser->setAccessibleName(tr("Tracker"));
-    m_chooser->setPlaceholderText(Tracker::forKey({}).title());
+    m_chooser->setPlaceholderText(defaultTracker().title());
     m_layout->addWidget(createCell(m_chooser, tr("Trac&ker"), 1));
     m_replacedCheckBox->setObjectName(m_namePrefix + "Replaced"_L1);
     m_replacedCheckBox->setMinimumHeight(m_chooser->sizeHint().height());
@@ -62,7 +66,7 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     m_label->setObjectName(m_namePrefix + "Label"_L1);
     m_label->setAccessibleName(fieldTitle(u"label"_s));
     m_layout->addWidget(createCell(m_label, tr("&Label"), 1));
-    m_inputs = {{u"category"_s, m_chooser}, {u"label"_s, m_label}};
+    m_inputs = {{u"tracker"_s, m_chooser}, {u"label"_s, m_label}};
     m_trailingRow->setContentsMargins(0, 0, 0, 0);
     m_trailingRow->setSpacing(m_layout->spacing());
     m_layout->addWidget(m_trailingRow->parentWidget());
@@ -127,26 +131,72 @@ void EntryInputs::createValueInputs(QList<ValueInput> &inputs, QWidget *predeces
     }
 }
 
-QString EntryInputs::inputName(const QString &fieldKey) const
+QString EntryInputs::BoundInput::name() const
 {
-    return fieldKey == m_tracker.fields.first().key ? u"value"_s : EntryOrder::valuesPrefix + fieldKey;
+    return isOldMeter ? oldMeterInputName(field.key) : valueInputName(field.key);
+}
+
+std::optional<Quantity> EntryInputs::BoundInput::valueIn(const EntryFields &entry) const
+{
+    return isOldMeter ? entry.replacedReading(field.key) : entry.value(field.key);
+}
+
+void EntryInputs::BoundInput::setValueIn(EntryFields &entry, const std::optional<Quantity> &value) const
+{
+    if (isOldMeter)
+        entry.setReplacedReading(field.key, value);
+    else
+        entry.setValue(field.key, value);
+}
+
+/// Returns m_tracker with a field that accepts each value of the edited entry. It must not be saved.
+Tracker EntryInputs::shownTracker() const
+{
+    Tracker tracker = m_tracker;
+    for (TrackerField &field : tracker.fields) {
+        if (const auto value = m_shownValues.value(field.key); value && !field.accepts(value->unit)) {
+            field.unit = value->unit;
+            field.type = field.isDuration() ? FieldType::Number : field.type;
+        }
+    }
+    if (const EntryValues undefined = tracker.undefinedValues(m_shownValues); !undefined.isEmpty())
+        tracker.fields += Tracker::placeholder({}, undefined).fields;
+    return tracker;
+}
+
+/// Returns the value that \p bound stands for while it is empty.
+std::optional<Quantity> EntryInputs::defaultValue(const BoundInput &bound) const
+{
+    const bool isFirstField = !bound.isOldMeter && bound.field.key == m_tracker.fields.first().key;
+    return isFirstField && !m_entry ? m_tracker.defaultValue : std::nullopt;
+}
+
+QString EntryInputs::placeholderText(const BoundInput &bound) const
+{
+    const TrackerField &field = bound.field;
+    if (const auto value = defaultValue(bound))
+        return formatValue(field, *value, locale());
+    if (field.type == FieldType::Rating)
+        return u"1–%L1"_s.arg(field.ratingWords.size());
+    if (field.isDuration())
+        return tr("h:mm");
+    return field.unit == stonesAndPounds ? u"12st8"_s : QString();
 }
 
 QList<EntryInputs::BoundInput> EntryInputs::boundInputs() const
 {
-
     QList<BoundInput> values;
     QList<BoundInput> oldMeterValues;
     for (qsizetype position = 0; position < m_fields.size(); ++position) {
         TrackerField field = m_fields[position];
+        field.name = m_tracker.uniqueNameOf(field);
         if (isMeter(field) && m_replacedCheckBox->isChecked()) {
             TrackerField oldMeter = field;
-            oldMeter.key = field.replacedMeterKey();
             oldMeter.name = tr("%1 (old meter)").arg(field.name);
-            oldMeterValues += {m_oldMeterInputs[position], oldMeter, EntryOrder::valuesPrefix + oldMeter.key};
+            oldMeterValues += {m_oldMeterInputs[position], oldMeter, true};
             field.name = tr("%1 (new meter)").arg(field.name);
         }
-        values += {m_valueInputs[position], field, inputName(field.key)};
+        values += {m_valueInputs[position], field};
     }
     return values + oldMeterValues;
 }
@@ -154,9 +204,10 @@ QList<EntryInputs::BoundInput> EntryInputs::boundInputs() const
 void EntryInputs::setTrackers(const TrackerList &trackers)
 {
     m_trackers = trackers;
-    if (m_newTracker && trackers.forKey(m_newTracker->key).record)
+    if (m_newTracker && trackers.forId(m_newTracker->id).record)
         m_newTracker.reset();
     m_chooser->setSuggestions(activeTrackerNames(trackers));
+    m_chooser->setPlaceholderText(trackers.forId(defaultTracker().id).title());
     updateTracker();
 }
 
@@ -171,11 +222,10 @@ void EntryInputs::setEntry(const Entry &entry)
 {
     m_entry = entry;
     m_sourceValues = m_shownValues = entry.fields;
-    const Tracker tracker = m_trackers.forKey(entry.fields.trackerKey);
-    m_initialTexts = {{u"category"_s, tracker.name.isEmpty() ? QString() : tracker.title()},
-                      {u"label"_s, entry.fields.label}};
+    const Tracker tracker = m_trackers.forId(entry.fields.trackerId);
+    m_initialTexts = {{u"tracker"_s, tracker.title()}, {u"label"_s, entry.fields.label}};
     m_tracker = tracker;
-    m_fields = tracker.visibleFields();
+    m_fields = shownTracker().visibleFields();
     updateInputs();
     setTexts(m_initialTexts);
     showEntryValues();
@@ -193,13 +243,13 @@ void EntryInputs::setEntry(const Entry &entry)
 void EntryInputs::showEntryValues()
 {
     const auto hasOldReading = [this](const TrackerField &field) {
-        return isMeter(field) && m_tracker.valueOf(m_shownValues, field.replacedMeterKey());
+        return isMeter(field) && m_shownValues.replacedReading(field.key);
     };
     m_replacedCheckBox->setChecked(std::ranges::any_of(m_fields, hasOldReading));
     QMap<QString, QString> texts;
     for (const BoundInput &bound : boundInputs()) {
-        if (const auto value = m_tracker.valueOf(m_shownValues, bound.field.key))
-            texts[bound.name] = formatValue(bound.field, *value, locale());
+        if (const auto value = bound.valueIn(m_shownValues))
+            texts[bound.name()] = formatValue(bound.field, *value, locale());
     }
     setValueTexts(texts);
     for (QList<ValueInput> *inputs : {&m_valueInputs, &m_oldMeterInputs}) {
@@ -212,45 +262,49 @@ Tracker EntryInputs::chosenTracker()
 {
     if (m_fixedTracker)
         return *m_fixedTracker;
-    if (m_entry && m_chooser->text() == m_initialTexts.value(u"category"_s))
-        return m_trackers.forKey(m_entry->fields.trackerKey);
+    if (m_entry && m_chooser->text() == m_initialTexts.value(u"tracker"_s))
+        return m_trackers.forId(m_entry->fields.trackerId);
     const QString name = removeUnstorableCharacters(m_chooser->text()).trimmed();
-    if (const auto titled = m_trackers.findByTitle(name); titled || name.isEmpty())
-        return titled.value_or(m_trackers.forKey({}));
+    if (const auto titled = m_trackers.findByTitle(name); titled)
+        return *titled;
+    // The default tracker is not listed before its first entry.
+    if (Tracker general = m_trackers.forId(defaultTracker().id);
+        name.isEmpty() || (general.isActive() && foldCase(name) == foldCase(general.name)))
+        return general;
     if (!m_newTracker || m_newTracker->name != name)
         m_newTracker =
             TrackerMapping::toNewTracker(
-                m_entry ? m_trackers.forKey(m_entry->fields.trackerKey) : Tracker::forKey({}), name)
+                m_entry ? m_trackers.forId(m_entry->fields.trackerId) : Tracker::placeholder({}), name)
                 .target;
     return *m_newTracker;
 }
 
 std::optional<Tracker> EntryInputs::trackerToSave() const
 {
-    return m_mapping || (m_newTracker && m_newTracker->key == m_tracker.key) ? std::optional(m_tracker)
-                                                                             : std::nullopt;
+    return m_mapping || (m_newTracker && m_newTracker->id == m_tracker.id) ? std::optional(m_tracker)
+                                                                           : std::nullopt;
 }
 
 /// Shows the edited entry as it will be in \p target, so that each value keeps its field and its quantity.
 void EntryInputs::moveEntry(const Tracker &target)
 {
-    const Tracker source = m_trackers.forKey(m_entry->fields.trackerKey);
-    const TrackerMapping back = m_mapping ? m_mapping->reversed() : TrackerMapping::identity(source, source);
-    for (const auto &[input, field, name] : boundInputs()) { // Keep what the user has typed so far.
-        const auto value = parseValue(field, input.edit->text(), locale());
-        const TrackerField &shown = *m_tracker.field(field.key);
-        const TrackerField *own = source.field(back.keys.value(shown.key));
-        if (own && input.edit->text() != input.initialText && (value || input.edit->text().isEmpty()))
-            std::ignore =
-                source.setValue(m_sourceValues, field.key == shown.key ? own->key : own->replacedMeterKey(),
-                                value ? std::optional(back.convert(shown, *value)) : std::nullopt);
+    const Tracker source = m_trackers.forId(m_entry->fields.trackerId);
+    const TrackerMapping back =
+        m_mapping ? m_mapping->reversed() : TrackerMapping::identity(shownTracker(), shownTracker());
+    for (const BoundInput &bound : boundInputs()) { // Keep the values that the user has typed so far.
+        const QString text = bound.input.edit->text();
+        const auto value = parseValue(bound.field, text, locale());
+        const TrackerField *own = back.target.field(back.keys.value(bound.field.key));
+        if (own && text != bound.input.initialText && (value || text.isEmpty()))
+            BoundInput{bound.input, *own, bound.isOldMeter}.setValueIn(
+                m_sourceValues, value ? std::optional(back.convert(bound.field, *value)) : std::nullopt);
     }
-    const TrackerMapping proposed = m_newTracker && m_newTracker->key == target.key
+    const TrackerMapping proposed = m_newTracker && m_newTracker->id == target.id
                                         ? TrackerMapping::identity(source, target)
                                         : TrackerMapping::propose(source, target);
     const TrackerMapping complete = proposed.completed();
     const auto moved = complete.apply(m_sourceValues);
-    const bool isMove = source.id() != target.id();
+    const bool isMove = source.id != target.id;
     const bool canMove = isMove && moved && !proposed.isAmbiguous && proposed.check();
     m_moveProblem = isMove && !canMove ? tr("The fields or units of “%1” differ. Use Edit > Move to Tracker "
                                             "to choose where each value goes.")
@@ -259,7 +313,7 @@ void EntryInputs::moveEntry(const Tracker &target)
     m_mapping = canMove ? std::optional(complete) : std::nullopt;
     m_tracker = canMove ? complete.target : source;
     m_shownValues = canMove ? *moved : m_sourceValues;
-    m_fields = m_tracker.visibleFields();
+    m_fields = shownTracker().visibleFields();
     updateInputs();
     showEntryValues();
 }
@@ -270,18 +324,18 @@ void EntryInputs::updateTracker()
 {
     const Tracker chosen = chosenTracker();
     if (m_entry) {
-        if (chosen.id() != m_tracker.id() || !m_moveProblem.isEmpty())
+        if (chosen.id != m_tracker.id || !m_moveProblem.isEmpty())
             moveEntry(chosen);
         return;
     }
     const QMap<QString, QString> shown = texts();
     QMap<QString, QString> typed = shown;
-    const bool isSameTracker = !m_fields.isEmpty() && chosen.id() == m_tracker.id();
+    const bool isSameTracker = !m_fields.isEmpty() && chosen.id == m_tracker.id;
     m_tracker = chosen;
     const QList<TrackerField> oldFields = std::exchange(m_fields, m_tracker.visibleFields());
     for (const TrackerField &field : isSameTracker ? oldFields : QList<TrackerField>()) {
         const auto current = std::ranges::find(std::as_const(m_fields), field.key, &TrackerField::key);
-        const auto text = typed.find(inputName(field.key));
+        const auto text = typed.find(valueInputName(field.key));
         if (text == typed.end())
             continue;
         if (current == m_fields.cend())
@@ -306,24 +360,19 @@ void EntryInputs::updateInputs()
     m_replacedCheckBox->parentWidget()->setVisible(hasMeter);
 
     QList<QWidget *> boundEdits;
-    for (const auto &[input, field, name] : boundInputs()) {
+    for (const BoundInput &bound : boundInputs()) {
+        const ValueInput &input = bound.input;
+        const TrackerField &field = bound.field;
         input.caption->setText(
             fontMetrics().elidedText(field.name, Qt::ElideMiddle, fontMetrics().averageCharWidth() * 30));
         input.edit->setAccessibleName(field.title());
-        input.edit->setUnit(field.unit);
+        input.edit->setUnit(unitSymbol(field.unit, locale()));
         QStringList choices;
         for (int point = 1; point <= (field.type == FieldType::CheckMark ? 1 : field.ratingWords.size());
              ++point)
             choices += formatValue(field, Rational(point), locale());
         input.edit->setChoices(choices);
-        if (name == u"value" && m_tracker.defaultValue)
-            input.edit->setPlaceholderText(formatValue(field, *m_tracker.defaultValue, locale()));
-        else if (field.type == FieldType::Rating)
-            input.edit->setPlaceholderText(u"1–%L1"_s.arg(choices.size()));
-        else
-            input.edit->setPlaceholderText(field.isDuration()              ? tr("h:mm")
-                                           : field.unit == stonesAndPounds ? u"12st8"_s
-                                                                           : QString());
+        input.edit->setPlaceholderText(placeholderText(bound));
         boundEdits += input.edit;
     }
     for (const ValueInput &input : m_valueInputs + m_oldMeterInputs)
@@ -343,10 +392,10 @@ void EntryInputs::startMeterReplacement(const QString &fieldKey)
 
 QMap<QString, QString> EntryInputs::texts() const
 {
-    QMap<QString, QString> texts{{u"category"_s, m_fixedTracker ? QString() : m_chooser->text()},
+    QMap<QString, QString> texts{{u"tracker"_s, m_fixedTracker ? QString() : m_chooser->text()},
                                  {u"label"_s, m_label->text()}};
     for (const BoundInput &bound : boundInputs())
-        texts[bound.name] = bound.input.edit->text();
+        texts[bound.name()] = bound.input.edit->text();
     texts.removeIf([](const QMap<QString, QString>::iterator &text) { return text.value().isEmpty(); });
     return texts;
 }
@@ -355,14 +404,14 @@ QMap<QString, QString> EntryInputs::texts() const
 void EntryInputs::setTexts(const QMap<QString, QString> &texts)
 {
     setValueTexts({});
-    m_chooser->setText(texts.value(u"category"_s));
+    m_chooser->setText(texts.value(u"tracker"_s));
     m_label->setText(texts.value(u"label"_s));
     updateTracker();
     m_replacedCheckBox->setChecked(std::ranges::any_of(m_fields, [&texts](const TrackerField &field) {
-        return texts.contains(EntryOrder::valuesPrefix + field.replacedMeterKey());
+        return texts.contains(oldMeterInputName(field.key));
     }));
     setValueTexts(texts);
-    m_questionedTexts.clear();
+    m_answered.reset();
     m_message->clear();
 }
 
@@ -371,7 +420,7 @@ void EntryInputs::setValueTexts(const QMap<QString, QString> &texts)
     for (const ValueInput &input : m_valueInputs + m_oldMeterInputs)
         input.edit->setText({});
     for (const BoundInput &bound : boundInputs())
-        bound.input.edit->setText(texts.value(bound.name));
+        bound.input.edit->setText(texts.value(bound.name()));
 }
 
 /// Returns the position of \p edit in m_valueInputs, or -1.
@@ -389,7 +438,7 @@ void EntryInputs::focusInEvent(QFocusEvent *event) { m_valueInputs.first().edit-
 bool EntryInputs::eventFilter(QObject *watched, QEvent *event)
 {
     if (watched == m_label && event->type() == QEvent::FocusIn)
-        m_label->setSuggestions(m_lookup ? m_lookup->labels(m_tracker.key) : QStringList());
+        m_label->setSuggestions(m_lookup ? m_lookup->labels(m_tracker.id) : QStringList());
     if (event->type() == QEvent::KeyPress)
         return handleSeparator(positionOf(watched), static_cast<QKeyEvent *>(event)->text());
     return false;
@@ -440,6 +489,8 @@ bool EntryInputs::distributeTexts()
     const auto isEdited = [](const ValueInput &input) { return input.edit->text() != input.initialText; };
     for (qsizetype position = 0; position < m_fields.size(); ++position) {
         const auto input = m_valueInputs.cbegin() + position;
+        if (!isEdited(*input))
+            continue;
         const auto inputCount =
             std::find_if(input + 1, m_valueInputs.cbegin() + m_fields.size(), isEdited) - input;
         const QStringList meanings = possibleMeanings(input->edit->text(), inputCount, locale());
@@ -463,8 +514,8 @@ void EntryInputs::showValueError(ValueEdit *edit, const FieldError &error)
     edit->setFocus();
 }
 
-std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &recordedAt,
-                                                 QMap<QString, QString> otherTexts)
+std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recordedAt,
+                                                  QMap<QString, QString> otherTexts)
 {
     const auto showError = [this](const QString &field, const QString &text) {
         m_message->showError(text);
@@ -472,65 +523,70 @@ std::optional<EntryFields> EntryInputs::validate(const Result<OffsetDateTime> &r
         return std::nullopt;
     };
     if (!m_moveProblem.isEmpty())
-        return showError(u"category"_s, m_moveProblem);
+        return showError(u"tracker"_s, m_moveProblem);
     EntryFields entry = m_shownValues;
-    if (!m_entry)
-        entry.trackerKey = m_tracker.key;
-    if (const auto name = validateTexts({}, {{u"category"_s, m_tracker.name}}, locale());
-        std::holds_alternative<FieldError>(name))
-        return showError(u"category"_s, std::get<FieldError>(name).text);
+    if (const QString problem = trackerNameProblem(m_tracker.name); !problem.isEmpty())
+        return showError(u"tracker"_s, problem);
     if (m_label->text() != m_initialTexts.value(u"label"_s))
         otherTexts[u"label"_s] = m_label->text().trimmed();
-    if (!distributeTexts() || !readValues(entry))
+    if (!distributeTexts() || !readValues(entry) || !hasBothMeterReadings(entry))
         return {};
     if (!recordedAt)
-        return showError(u"recordedAt"_s, recordedAt.error().detail);
+        return showError(u"time"_s, recordedAt.error().detail);
     entry.recordedAt = *recordedAt;
     const auto result = validateTexts(entry, otherTexts, locale());
     if (const auto *error = std::get_if<FieldError>(&result))
         return showError(error->field, error->text);
-    if (const auto &saved = std::get<EntryFields>(result);
-        !saved.value && saved.values.isEmpty() && saved.note.trimmed().isEmpty()) {
-        showValueError(m_valueInputs.first().edit,
-                       std::get<FieldError>(validateValue(m_fields.first(), {}, locale())));
+
+    const Tracker tracker = shownTracker();
+    const RecordId editedId = m_entry ? m_entry->id : RecordId();
+    const auto checked = checkEntry(std::get<EntryFields>(result), tracker,
+                                    m_lookup ? m_lookup->adjacentEntries(tracker, entry.recordedAt, editedId)
+                                             : AdjacentEntries(),
+                                    m_entry ? std::optional(m_entry->fields) : std::nullopt);
+    if (!checked)
+        return showError(u"values"_s, entryErrorText(checked.error()));
+    if (const auto &question = checked->question(); question && m_answered != std::pair(*question, texts())) {
+        ask(*question);
         return {};
     }
-    if (!confirmValues(entry))
-        return {};
     m_message->clear();
-    return std::get<EntryFields>(result);
+    return checked->confirmed();
 }
 
 /// Writes the changed values to \p entry. Shows an error and returns false if a value is invalid.
 bool EntryInputs::readValues(EntryFields &entry)
 {
-    // validateValue() has checked that the field can store each value.
-    const auto set = [&](const QString &key, const std::optional<Quantity> &value) {
-        std::ignore = m_tracker.setValue(entry, key, value);
-    };
     for (const TrackerField &field : std::as_const(m_fields)) {
         if (isMeter(field) && !m_replacedCheckBox->isChecked())
-            set(field.replacedMeterKey(), {});
+            entry.setReplacedReading(field.key, {});
     }
-    for (const auto &[input, field, name] : boundInputs()) {
+    for (const BoundInput &bound : boundInputs()) {
+        const ValueInput &input = bound.input;
         const QString text = input.edit->text();
         if (m_entry && text == input.initialText) // The text of a duration or a converted value is rounded.
             continue;
         if (text.trimmed().isEmpty()) {
-            set(field.key, name == u"value" && !m_entry ? m_tracker.defaultValue : std::nullopt);
+            bound.setValueIn(entry, defaultValue(bound));
             continue;
         }
-        const auto result = validateValue(field, text, locale());
+        const auto result = validateValue(bound.field, text, locale());
         if (const auto *error = std::get_if<FieldError>(&result)) {
             showValueError(input.edit, *error);
             return false;
         }
-        set(field.key, std::get<Quantity>(result));
+        bound.setValueIn(entry, std::get<Quantity>(result));
     }
+    return true;
+}
+
+/// Shows an error and returns false if the user has filled in only a part of a meter replacement.
+bool EntryInputs::hasBothMeterReadings(const EntryFields &entry)
+{
     if (!m_replacedCheckBox->isChecked() || m_replacedCheckBox->parentWidget()->isHidden())
         return true;
     const auto isReplaced = [&](const TrackerField &field) {
-        return m_tracker.valueOf(entry, field.replacedMeterKey()).has_value();
+        return entry.replacedReadings.contains(field.key);
     };
     if (std::ranges::none_of(m_fields, isReplaced)) {
         m_message->showError(tr("Enter the last reading of the old meter."));
@@ -538,7 +594,7 @@ bool EntryInputs::readValues(EntryFields &entry)
         return false;
     }
     for (qsizetype position = 0; position < m_fields.size(); ++position) {
-        if (isReplaced(m_fields[position]) && !m_tracker.valueOf(entry, m_fields[position].key)) {
+        if (isReplaced(m_fields[position]) && !entry.value(m_fields[position].key)) {
             m_message->showError(tr("Enter the first reading of the new meter."));
             m_valueInputs[position].edit->setFocus();
             return false;
@@ -547,34 +603,23 @@ bool EntryInputs::readValues(EntryFields &entry)
     return true;
 }
 
-/// Compares the new values of \p entry with the adjacent entries. Returns false after asking a question.
-bool EntryInputs::confirmValues(const EntryFields &entry)
+void EntryInputs::ask(const UnusualValue &question)
 {
-    const bool isUnchanged = m_entry && entry.value == m_entry->fields.value &&
-                             entry.values == m_entry->fields.values &&
-                             entry.recordedAt == m_entry->fields.recordedAt;
-    if (!m_lookup || isUnchanged || texts() == m_questionedTexts)
-        return true;
-    const auto unusual = findUnusualValue(
-        m_tracker, entry,
-        m_lookup->adjacentEntries(m_tracker, entry.recordedAt, m_entry ? m_entry->id : RecordId()));
-    if (!unusual)
-        return true;
-
     const bool mayBeReplacement =
-        unusual->reason == UnusualValue::Reason::BelowPreviousReading && !unusual->isOldMeter;
-    const QString key = unusual->isOldMeter ? unusual->field.replacedMeterKey() : unusual->field.key;
+        question.reason == UnusualValue::Reason::BelowPreviousReading && !question.isOldMeter;
     const QList<BoundInput> inputs = boundInputs();
-    const auto bound =
-        std::ranges::find(inputs, key, [](const BoundInput &input) { return input.field.key; });
+    const auto bound = std::ranges::find_if(inputs, [&question](const BoundInput &input) {
+        return input.field.key == question.field.key && input.isOldMeter == question.isOldMeter;
+    });
     ValueEdit *edit = bound->input.edit;
     const QString saveText = tr("Save Anyway");
+    const std::pair answered(question, texts());
     if (!mayBeReplacement) // Submitting the same input again confirms it.
-        m_questionedTexts = texts();
-    m_handleChoice = [this, edit, saveText, questioned = texts()](const QString &choice) {
+        m_answered = answered;
+    m_handleChoice = [this, edit, saveText, answered](const QString &choice) {
         edit->setFocus();
         if (choice == saveText) {
-            m_questionedTexts = questioned;
+            m_answered = answered;
             Q_EMIT submitRequested();
             return;
         }
@@ -584,10 +629,9 @@ bool EntryInputs::confirmValues(const EntryFields &entry)
     QStringList choices{saveText};
     if (mayBeReplacement)
         choices.prepend(tr("Yes, It Was Replaced"));
-    m_message->showQuestion(unusual->question(locale()), choices, edit);
+    m_message->showQuestion(question.question(locale()), choices, edit);
     // Enter must mean "yes", so focus the first button if the question is about a replacement.
     (mayBeReplacement ? edit->nextInFocusChain() : edit)->setFocus();
-    return false;
 }
 
 } // namespace daybook

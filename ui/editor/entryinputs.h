@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/checkedentry.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackermapping.h"
 
@@ -49,10 +50,12 @@ public:
     /// visible while it has text.
     void setTracker(const std::optional<Tracker> &tracker);
     /// Shows \p entry for editing. Call setTrackers() first.
+    ///
+    /// A value that the tracker cannot convert or does not define is edited in its own unit.
     void setEntry(const Entry &entry);
 
-    /// Returns the nonempty texts of the visible inputs. The keys are `category`, `value`, `label`, and
-    /// EntryOrder::valuesPrefix followed by the key of a further value.
+    /// Returns the nonempty texts of the visible inputs. The keys are `tracker`, `label`,
+    /// `values.FIELD` and `replacedReadings.FIELD`.
     QMap<QString, QString> texts() const;
     /// Replaces the contents of all inputs with \p texts, and hides the message.
     void setTexts(const QMap<QString, QString> &texts);
@@ -60,15 +63,15 @@ public:
     /// Returns the entry with the time \p recordedAt and the optional fields \p otherTexts. Inputs that are
     /// unchanged since setEntry() keep their stored values.
     ///
-    /// Shows an error and returns no value if an input is invalid. An unusual value causes a question
-    /// instead, and the next call accepts that value.
-    std::optional<EntryFields> validate(const Result<OffsetDateTime> &recordedAt,
-                                        QMap<QString, QString> otherTexts);
+    /// Shows the error or the question of checkEntry() and returns no value if there is one. Calling the
+    /// function again with the same input confirms the entry.
+    std::optional<CheckedEntry> validate(const Result<EntryTime> &recordedAt,
+                                         QMap<QString, QString> otherTexts);
     /// Returns the tracker that must be saved together with the result of validate(): a tracker whose name
     /// the user has typed, or one that needs further fields for the edited entry.
     std::optional<Tracker> trackerToSave() const;
     /// Returns the key in texts() of the first value.
-    QString firstValueName() const { return boundInputs().constFirst().name; }
+    QString firstValueName() const { return boundInputs().constFirst().name(); }
     /// Shows and focuses the inputs for the last readings of the old meter.
     void startMeterReplacement(const QString &fieldKey = {});
 
@@ -95,8 +98,12 @@ private:
     struct BoundInput
     {
         ValueInput input;
-        TrackerField field; ///< has the key TrackerField::replacedMeterKey() for an old meter
-        QString name;       ///< the key in texts()
+        TrackerField field;
+        bool isOldMeter = false; ///< the input is for EntryFields::replacedReadings
+
+        QString name() const; ///< the key in texts()
+        std::optional<Quantity> valueIn(const EntryFields &entry) const;
+        void setValueIn(EntryFields &entry, const std::optional<Quantity> &value) const;
     };
 
     QWidget *createCell(QWidget *input, const QString &text = {}, int stretch = 0);
@@ -106,7 +113,9 @@ private:
     void updateTracker();
     void moveEntry(const Tracker &target);
     void showEntryValues();
-    QString inputName(const QString &fieldKey) const;
+    Tracker shownTracker() const;
+    std::optional<Quantity> defaultValue(const BoundInput &bound) const;
+    QString placeholderText(const BoundInput &bound) const;
     bool isMeter(const TrackerField &field) const
     {
         return m_tracker.aggregationOf(field) == TrackerKind::Meter;
@@ -121,7 +130,8 @@ private:
     void showValueError(ValueEdit *edit, const FieldError &error);
 
     bool readValues(EntryFields &entry);
-    bool confirmValues(const EntryFields &entry);
+    bool hasBothMeterReadings(const EntryFields &entry);
+    void ask(const UnusualValue &question);
 
     QString m_namePrefix;
     FlowLayout *m_layout;
@@ -139,14 +149,15 @@ private:
     std::optional<Tracker> m_fixedTracker;
     Tracker m_tracker;                   ///< m_fixedTracker, or the tracker in the chooser
     QList<TrackerField> m_fields;        ///< the fields that have an input
-    std::optional<Tracker> m_newTracker; ///< for a typed name; keeps its key until m_trackers has it
+    std::optional<Tracker> m_newTracker; ///< for a typed name; keeps its id until m_trackers has it
     std::optional<Entry> m_entry;
     EntryFields m_sourceValues;              ///< the edited entry in its own tracker
     EntryFields m_shownValues;               ///< m_sourceValues in m_tracker
     std::optional<TrackerMapping> m_mapping; ///< set if the edited entry moves to m_tracker
     QString m_moveProblem;                   ///< explains why the entry cannot move to the chosen tracker
     QMap<QString, QString> m_initialTexts;
-    QMap<QString, QString> m_questionedTexts;            ///< the result of texts() at the last question
+    /// The question that the next validate() accepts, with the result of texts() at that question.
+    std::optional<std::pair<UnusualValue, QMap<QString, QString>>> m_answered;
     std::function<void(const QString &)> m_handleChoice; ///< handles the buttons of the current message
     QString m_lastTyped;                                 ///< the text of the last key press in a value
 };

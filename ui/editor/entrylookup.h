@@ -13,10 +13,10 @@ class EntryLookup
 public:
     virtual ~EntryLookup() = default;
 
-    /// Returns the labels to suggest for the tracker \p key, most frequent first.
-    virtual QStringList labels(const QString &key) const = 0;
+    /// Returns the labels to suggest for the tracker \p trackerId, most frequent first.
+    virtual QStringList labels(const RecordId &trackerId) const = 0;
     /// Returns the entries of \p tracker around \p time, except for \p excludedId, which may be null.
-    virtual AdjacentEntries adjacentEntries(const Tracker &tracker, const OffsetDateTime &time,
+    virtual AdjacentEntries adjacentEntries(const Tracker &tracker, const EntryTime &time,
                                             const RecordId &excludedId) const = 0;
 };
 

@@ -50,16 +50,25 @@ QString invalidNumberText(const QString &text, const QLocale &locale)
         .arg(excerpt, Decimal::fromThousandths(72'500)->toUserText(locale));
 }
 
+QString excessLengthText(const QString &fieldName, const QString &text, int maxCodePoints)
+{
+    return EntryValidation::tr("The field “%1” has %n character(s). Shorten it to %2 or fewer.", nullptr,
+                               static_cast<int>(text.toUcs4().size()))
+        .arg(fieldTitle(fieldName))
+        .arg(maxCodePoints);
+}
+
+/// Explains why parseValue() has rejected \p text.
 FieldError invalidValueError(const TrackerField &field, const QString &text, const QLocale &locale)
 {
     const QList<Decimal> candidates = Decimal::parseCandidates(text, locale);
     if (text.trimmed().isEmpty())
-        return {u"value"_s, EntryValidation::tr("Enter a value.")};
+        return {u"values"_s, EntryValidation::tr("Enter a value.")};
     if (field.type == FieldType::CheckMark)
-        return {u"value"_s, EntryValidation::tr("Type x to check “%1”, or leave it empty.").arg(field.name)};
+        return {u"values"_s, EntryValidation::tr("Type x to check “%1”, or leave it empty.").arg(field.name)};
     if (field.type == FieldType::Rating)
-        return {u"value"_s, EntryValidation::tr("Enter a whole number from 1 to %1 for “%2”.")
-                                .arg(locale.toString(field.ratingWords.size()), field.name)};
+        return {u"values"_s, EntryValidation::tr("Enter a whole number from 1 to %1 for “%2”.")
+                                 .arg(locale.toString(field.ratingWords.size()), field.name)};
     if (field.isDuration() && mayBeHoursAndMinutes(text, locale))
         return ambiguousValueError(
             text, {text.trimmed().replace(u'.', u':'), text.trimmed().replace(u'.', locale.decimalPoint())});
@@ -68,7 +77,7 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
                                    {candidates[0].toUserText(locale), candidates[1].toUserText(locale)});
     if (const auto commaValue = Decimal::parseWithDecimalComma(text)) {
         const QString suggestion = commaValue->toUserText(locale);
-        return {u"value"_s,
+        return {u"values"_s,
                 EntryValidation::tr("The decimal separator is “%1”. Did you mean %2?")
                     .arg(locale.decimalPoint(), suggestion),
                 {suggestion}};
@@ -79,33 +88,32 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
         const QString suggestion = unitless.first().toUserText(locale);
         // Dropping another unit would change the quantity.
         const QString typedUnit = QString(text).remove(withoutUnit(text)).trimmed();
-        if (const auto conversion = conversionBetween(typedUnit, field.unit);
-            !conversion || !conversion->isIdentity())
-            return {u"value"_s, EntryValidation::tr("“%1” cannot be converted to %2. Enter the value in %2.")
-                                    .arg(text.trimmed().left(40), field.unit)};
-        return {u"value"_s,
+        if (!field.unit.isEmpty() && !isSpellingOf(typedUnit, field.unit))
+            return {u"values"_s, EntryValidation::tr("“%1” cannot be converted to %2. Enter the value in %2.")
+                                     .arg(text.trimmed().left(40), unitSymbol(field.unit, locale))};
+        return {u"values"_s,
                 EntryValidation::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
                 {suggestion}};
     }
     if (text.contains(u'/'))
-        return {u"value"_s,
+        return {u"values"_s,
                 EntryValidation::tr(
                     "“%1” has more values than the tracker has fields. Enter one number in each field.")
                     .arg(text.trimmed().left(40))};
     if (field.isDuration())
         return {
-            u"value"_s,
+            u"values"_s,
             EntryValidation::tr(
                 "“%1” is not a duration. Enter hours and minutes, for example 1:30, 1h 30m or 23:15-6:45.")
                 .arg(text.trimmed().left(40))};
-    return {u"value"_s, invalidNumberText(text.trimmed(), locale)};
+    return {u"values"_s, invalidNumberText(text.trimmed(), locale)};
 }
 
 } // namespace
 
 FieldError ambiguousValueError(const QString &text, const QStringList &meanings)
 {
-    return {u"value"_s,
+    return {u"values"_s,
             EntryValidation::tr("“%1” can mean %2 or %3. Which one is correct?")
                 .arg(text.trimmed(), meanings.first(), meanings.last()),
             meanings};
@@ -131,15 +139,24 @@ validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, con
         if (!value && field.type == Field::Decimal)
             return FieldError{field.name, invalidNumberText(text, locale)};
         if (!value)
-            return FieldError{
-                field.name,
-                EntryValidation::tr("The field “%1” has %n character(s). Shorten it to %2 or fewer.", nullptr,
-                                    static_cast<int>(text.toUcs4().size()))
-                    .arg(fieldTitle(field.name))
-                    .arg(field.maximumCodePoints)};
+            return FieldError{field.name, excessLengthText(field.name, text, field.maximumCodePoints)};
         fields.set(field.name, *value);
     }
     return EntryFields::from(fields);
+}
+
+QString trackerNameProblem(const QString &name)
+{
+    return fitTrackerName(name) == name ? QString()
+                                        : excessLengthText(u"tracker"_s, name, maximumTrackerNameCodePoints);
+}
+
+QString entryErrorText(const Error &error)
+{
+    if (error.kind == ErrorKind::InvalidArgument) // The entry has neither a value nor a note.
+        return EntryValidation::tr("Enter a value.");
+    return EntryValidation::tr("The entry does not fit its tracker: %1. Correct the entry.")
+        .arg(error.detail);
 }
 
 } // namespace daybook

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/unusualvalue.h"
+#include "models/tracker/checkedentry.h"
 
 #include <variant>
 
@@ -27,5 +27,11 @@ std::variant<Quantity, FieldError> validateValue(const TrackerField &field, cons
 /// Characters that cannot be stored are removed. Text that is too long is rejected, not truncated.
 std::variant<EntryFields, FieldError>
 validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, const QLocale &locale);
+
+/// Explains why \p name is too long for a tracker. Returns an empty string if it is not.
+QString trackerNameProblem(const QString &name);
+
+/// Explains \p error, which is a result of checkEntry().
+QString entryErrorText(const Error &error);
 
 } // namespace daybook

@@ -1,6 +1,5 @@
 #include "ui/editor/timestampedit.h"
 
-#include "models/entry/entry.h"
 #include "models/items/datetimeformat.h"
 #include "sync/widgets/support/themedicon.h"
 #include "ui/editor/datetimeedit.h"
@@ -19,11 +18,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-TypedDateTime toEditorDateTime(const OffsetDateTime &recordedAt)
+TypedDateTime toEditorDateTime(const EntryTime &recordedAt)
 {
-    const QDateTime wallClock = recordedAt.wallClock();
-    const QTime time = wallClock.time();
-    return {wallClock.date(), hasTimeOfDay(recordedAt) ? QTime(time.hour(), time.minute()) : QTime()};
+    if (!recordedAt.time())
+        return {recordedAt.date()};
+    const QTime time = recordedAt.time()->wallClock().time();
+    return {recordedAt.date(), QTime(time.hour(), time.minute())};
 }
 
 } // namespace
@@ -122,8 +122,7 @@ void TimestampEdit::startEditing(int daysAgo)
 
 void TimestampEdit::setHasTime(bool hasTime)
 {
-    const QTime time =
-        toEditorDateTime(hasTimeOfDay(m_initial) ? m_initial : withLocalOffset(m_clock.now())).time;
+    const QTime time = toEditorDateTime(m_initial.time() ? m_initial : withLocalOffset(m_clock.now())).time;
     m_edit->setValue({m_edit->value().value_or(m_edit->previousValue()).date, hasTime ? time : QTime()});
 }
 
@@ -168,13 +167,13 @@ void TimestampEdit::setFollowingClock(bool isFollowing)
     updateCandidates();
 }
 
-void TimestampEdit::setRecordedAt(const OffsetDateTime &recordedAt)
+void TimestampEdit::setRecordedAt(const EntryTime &recordedAt)
 {
     display(recordedAt);
     setFollowingClock(false);
 }
 
-void TimestampEdit::display(const OffsetDateTime &recordedAt)
+void TimestampEdit::display(const EntryTime &recordedAt)
 {
     const QSignalBlocker blocker(m_edit);
     m_initial = recordedAt;
@@ -183,19 +182,27 @@ void TimestampEdit::display(const OffsetDateTime &recordedAt)
     m_occurrence->setCurrentIndex(static_cast<int>(m_candidates.indexOf(recordedAt)));
 }
 
-QList<OffsetDateTime> TimestampEdit::candidatesFor(const TypedDateTime &typed) const
+/// Returns true if the initial time was recorded in another time zone. Edits then keep its offset.
+bool TimestampEdit::hasForeignOffset() const
 {
-    const bool isUnchanged = typed == toEditorDateTime(m_initial);
+    return m_initial.time() && !hasLocalOffset(*m_initial.time());
+}
+
+QList<EntryTime> TimestampEdit::candidatesFor(const TypedDateTime &typed) const
+{
     if (typed.time.isNull())
-        return {isUnchanged ? m_initial : dateWithoutTime(typed.date)};
+        return {typed.date};
+    const bool isUnchanged = typed == toEditorDateTime(m_initial);
+    const OffsetDateTime initial = m_initial.time().value_or(OffsetDateTime());
     const QDateTime wallClock(typed.date, typed.time, utcZone);
-    const auto offset = typed.utcOffset.value_or(m_initial.utcOffset);
-    QList<OffsetDateTime> candidates{
+    const auto offset = typed.utcOffset.value_or(initial.utcOffset);
+    QList<OffsetDateTime> times{
         OffsetDateTime{fromEpochMilliseconds(wallClock.toMSecsSinceEpoch()) - offset, offset}};
-    if (!typed.utcOffset &&
-        (hasLocalOffset(m_initial) || !hasTimeOfDay(m_initial))) // An unedited time keeps its seconds.
-        candidates = resolveLocalTime(isUnchanged ? m_initial.wallClock() : wallClock);
-    return isUnchanged && candidates.size() < 2 ? QList{m_initial} : candidates;
+    if (!typed.utcOffset && !hasForeignOffset()) // An unedited time keeps its seconds.
+        times = resolveLocalTime(isUnchanged ? initial.wallClock() : wallClock);
+    if (isUnchanged && times.size() < 2)
+        return {m_initial};
+    return QList<EntryTime>(times.cbegin(), times.cend());
 }
 
 void TimestampEdit::updateCandidates()
@@ -203,7 +210,7 @@ void TimestampEdit::updateCandidates()
     const auto typed = m_edit->value();
     if (!typed) // The selected occurrence must survive the incomplete texts during an edit.
         return;
-    const bool isLocalZone = hasLocalOffset(m_initial) || !hasTimeOfDay(m_initial) || typed->time.isNull();
+    const bool isLocalZone = !hasForeignOffset() || typed->time.isNull();
     m_noTime->setChecked(typed->time.isNull());
     m_candidates = candidatesFor(*typed);
 
@@ -211,18 +218,18 @@ void TimestampEdit::updateCandidates()
     const int occurrence = m_occurrence->currentIndex();
     m_occurrence->clear();
     if (isAmbiguous)
-        m_occurrence->addItems({tr("%1 (first)").arg(offsetText(m_candidates.first())),
-                                tr("%1 (second)").arg(offsetText(m_candidates.last()))});
+        m_occurrence->addItems({tr("%1 (first)").arg(offsetText(*m_candidates.first().time())),
+                                tr("%1 (second)").arg(offsetText(*m_candidates.last().time()))});
     m_occurrence->setCurrentIndex(isAmbiguous ? std::max(occurrence, 0) : -1);
     m_occurrence->setVisible(isAmbiguous && !m_isFollowingClock);
-    m_offset->setText(isLocalZone ? tr("Does not exist") : offsetText(m_initial));
+    m_offset->setText(isLocalZone ? tr("Does not exist") : offsetText(*m_initial.time()));
     m_offset->setVisible((isLocalZone ? m_candidates.isEmpty() : !typed->utcOffset) && !m_isFollowingClock);
 }
 
-Result<OffsetDateTime> TimestampEdit::recordedAt() const
+Result<EntryTime> TimestampEdit::recordedAt() const
 {
     if (m_isFollowingClock)
-        return withLocalOffset(m_clock.now());
+        return EntryTime(withLocalOffset(m_clock.now()));
     if (!m_edit->value())
         return Error{ErrorKind::InvalidTime, m_edit->errorText()};
     if (m_candidates.isEmpty())

@@ -1,8 +1,7 @@
 #pragma once
 
+#include "models/entry/entrytime.h"
 #include "models/items/typeddatetime.h"
-
-#include <DaybookSync/OffsetDateTime>
 
 #include <QWidget>
 
@@ -19,7 +18,7 @@ class DateTimeEdit;
 ///
 /// The widget either follows the clock or shows a given time. An unedited time keeps
 /// its milliseconds and UTC offset. If a time occurs twice at the end of daylight saving time, the user can
-/// select the occurrence. The time can also be a dateWithoutTime().
+/// select the occurrence. The time of day is optional.
 class TimestampEdit final : public QWidget
 {
     Q_OBJECT
@@ -28,7 +27,7 @@ public:
     /// The input of the widget, which may be invalid.
     struct Draft
     {
-        OffsetDateTime initial;
+        EntryTime initial;
         TypedDateTime previous;
         QString text;
         int occurrence;
@@ -43,10 +42,10 @@ public:
     bool isFollowingClock() const { return m_isFollowingClock; }
     /// Returns true if the user wants the shown time for the next entry too.
     bool isKept() const;
-    void setRecordedAt(const OffsetDateTime &recordedAt);
+    void setRecordedAt(const EntryTime &recordedAt);
     /// Returns the time. Fails with InvalidTime and a message for the user if the text is invalid, or if the
     /// time is skipped at the start of daylight saving time.
-    Result<OffsetDateTime> recordedAt() const;
+    Result<EntryTime> recordedAt() const;
     Draft draft() const;
     void setDraft(const Draft &draft);
 
@@ -54,10 +53,11 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    void display(const OffsetDateTime &recordedAt);
+    void display(const EntryTime &recordedAt);
     void startEditing(int daysAgo);
     void setHasTime(bool hasTime);
-    QList<OffsetDateTime> candidatesFor(const TypedDateTime &typed) const;
+    QList<EntryTime> candidatesFor(const TypedDateTime &typed) const;
+    bool hasForeignOffset() const;
     void updateCandidates();
     void setFollowingClock(bool isFollowing);
 
@@ -71,8 +71,8 @@ private:
     QCheckBox *m_noTime;
     bool m_isFollowingClock = false;
     bool m_canFollowClock = false;
-    OffsetDateTime m_initial;
-    QList<OffsetDateTime> m_candidates; ///< The instants that match the wall-clock time: none, one or two.
+    EntryTime m_initial;
+    QList<EntryTime> m_candidates; ///< The times that match the wall-clock time: none, one or two.
 };
 
 } // namespace daybook

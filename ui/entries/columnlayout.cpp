@@ -23,7 +23,7 @@ using Column = EntryTableModel::Column;
 
 QList<int> defaultColumnOrder()
 {
-    QList<int> columns{Column::Day, Column::Time, Column::Category, Column::Value};
+    QList<int> columns{Column::Day, Column::Time, Column::TrackerName, Column::Value};
     for (int column = Column::FirstExtraColumn; column < EntryColumns::commonCount(); ++column)
         columns += column;
     return columns << Column::Note << Column::Badge;
@@ -188,7 +188,7 @@ void ColumnLayout::updateColumns()
         m_userWidths.removeIf(
             [](const QHash<int, int>::iterator &width) { return isValueColumn(width.key()); });
     }
-    m_visibilityActions[Column::Category]->setVisible(!m_columns.tracker());
+    m_visibilityActions[Column::TrackerName]->setVisible(!m_columns.tracker());
     applyOrder();
     updateWidths();
 }
@@ -258,7 +258,7 @@ void ColumnLayout::updateWidths()
     for (int column = Column::FirstExtraColumn; column < EntryColumns::commonCount(); ++column)
         shrink(column, 0);
     for (const int digitCount : {22, 14, 5}) {
-        for (const int column : {Column::Value, Column::Category}) {
+        for (const int column : {Column::Value, Column::TrackerName}) {
             if (!m_columns.isNumeric(column))
                 shrink(column, std::max(widths.value(column) + spare, digitCount * digitWidth));
         }
@@ -266,7 +266,7 @@ void ColumnLayout::updateWidths()
     if (spare < 0)
         widths = unshrunkWidths;
 
-    for (const int column : {Column::Note, Column::FirstExtraColumn, Column::Category, Column::Value}) {
+    for (const int column : {Column::Note, Column::FirstExtraColumn, Column::TrackerName, Column::Value}) {
         if (spare > 0 && widths.value(column) > 0 && m_userWidths.value(column) == 0)
             widths[column] += std::exchange(spare, 0);
     }

@@ -101,7 +101,8 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
 
     QStringList titles;
     int columnWidth = fontMetrics().averageCharWidth() * 17;
-    for (const TrackerField &field : std::as_const(m_fields)) {
+    for (TrackerField &field : m_fields) {
+        field.name = tracker.uniqueNameOf(field);
         titles += field.title();
         columnWidth = std::max(columnWidth, fontMetrics().horizontalAdvance(titles.last()) * 5 / 4 +
                                                 12); // The current title is bold.
@@ -236,8 +237,7 @@ void DayGridDialog::showCellError(QDate day, int column, const QString &text)
 std::optional<EntryFields> DayGridDialog::readDay(QDate day)
 {
     const QStringList texts = m_texts.value(day);
-    EntryFields entry{
-        .value = {}, .recordedAt = dateWithoutTime(day), .trackerKey = m_tracker.key, .note = {}};
+    EntryFields entry{m_tracker.id, day};
     if (const auto typed = m_time->value()) {
         // A time before the day start hour belongs to the end of the day.
         const QDate date = day.addDays(typed->time.hour() < m_calendar.dayStartHour() ? 1 : 0);
@@ -259,8 +259,7 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
             showCellError(day, column, error->text);
             return {};
         }
-        std::ignore =
-            m_tracker.setValue(entry, m_fields[column].key, std::get<Quantity>(value)); // It was validated.
+        entry.setValue(m_fields[column].key, std::get<Quantity>(value));
     }
     const auto result =
         validateTexts(entry, {{u"note"_s, texts.last()}, {u"label"_s, m_label->text().trimmed()}}, locale());
@@ -271,45 +270,57 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
     return std::get<EntryFields>(result);
 }
 
-/// Compares each of \p entries with its neighbors. Returns false after asking about the first one that is
-/// unusual or already recorded.
-bool DayGridDialog::confirmValues(const QList<EntryFields> &entries)
+/// Returns \p draft as a checked entry, or shows an error or a question. A draft is confirmed if the user
+/// submits it again after its question.
+std::optional<CheckedEntry> DayGridDialog::checkDay(const EntryFields &draft, const AdjacentEntries &adjacent)
 {
-    constexpr int contextDays = 60;
+    const QDate day = m_calendar.dayOf(draft.recordedAt);
+    const auto checked = checkEntry(draft, m_tracker, adjacent);
+    if (!checked) {
+        showCellError(day, 0, entryErrorText(checked.error()));
+        return {};
+    }
+    // A user who copies a paper log may type a day for the second time.
+    const bool isRecorded = std::ranges::any_of(adjacent.earlier + adjacent.later, [&](const Entry &other) {
+        return m_calendar.dayOf(other.fields.recordedAt) == day &&
+               readingsText(m_tracker, other.fields, locale()) == readingsText(m_tracker, draft, locale());
+    });
+    const std::optional<UnusualValue> &question = checked->question();
+    if ((!question && !isRecorded) || m_questioned.contains(draft))
+        return checked->confirmed();
+    m_questioned += draft;
+    const auto column =
+        question ? std::ranges::find(m_fields, question->field.key, &TrackerField::key) - m_fields.begin()
+                 : 0;
+    const QString text = question ? question->question(locale()) : tr("This day already has such an entry.");
+    showCellError(day, int(column), text + u' ' + tr("To keep the value, choose Add Entries again."));
+    return {};
+}
+
+/// Calls checkDay() for each of \p drafts, with its stored and its typed neighbors.
+std::optional<QList<CheckedEntry>> DayGridDialog::checkDays(const QList<EntryFields> &drafts)
+{
+    constexpr int neighborCount = 32;
+    constexpr int laterDays = 60;
     constexpr int maxEntries = 2000;
-    QList<Entry> all = m_readEntries(
-        {m_texts.firstKey().addDays(-contextDays), m_texts.lastKey().addDays(contextDays)}, maxEntries);
-    for (const EntryFields &entry : entries)
-        all.append({{}, entry, false, {}, {}});
-    std::ranges::stable_sort(all, {}, [](const Entry &entry) { return entry.fields.recordedAt.instant; });
+    // The previous reading of a meter can be a year old.
+    QList<Entry> all = m_readEntries({{}, m_texts.firstKey().addDays(-1)}, neighborCount);
+    all += m_readEntries({m_texts.firstKey(), m_texts.lastKey().addDays(laterDays)}, maxEntries);
+    for (const EntryFields &draft : drafts)
+        all.append({{}, draft});
+    std::ranges::stable_sort(all, {}, [](const Entry &entry) { return entry.fields.recordedAt.sortKey(); });
+    QList<CheckedEntry> entries;
     for (qsizetype i = 0; i < all.size(); ++i) {
-        if (!all[i].id.isNull() || m_questioned.contains(all[i].fields))
+        if (!all[i].id.isNull())
             continue;
-        constexpr qsizetype neighborCount = 32;
         AdjacentEntries adjacent{all.mid(i - neighborCount, neighborCount), all.mid(i + 1, neighborCount)};
         std::ranges::reverse(adjacent.earlier);
-        const QDate day = m_calendar.dayOf(all[i].fields.recordedAt);
-        const auto unusual = findUnusualValue(m_tracker, all[i].fields, adjacent);
-        const bool isRecorded =
-            std::ranges::any_of(adjacent.earlier + adjacent.later, [&](const Entry &other) {
-                return m_calendar.dayOf(other.fields.recordedAt) == day &&
-                       readingsText(m_tracker, other.fields, locale()) ==
-                           readingsText(m_tracker, all[i].fields, locale());
-            });
-        if (unusual || isRecorded) {
-            m_questioned += all[i].fields;
-            const auto column =
-                unusual
-                    ? std::ranges::find(m_fields, unusual->field.key, &TrackerField::key) - m_fields.begin()
-                    : 0;
-            showCellError(
-                day, int(column),
-                (unusual ? unusual->question(locale()) : tr("This day already has such an entry.")) + u' ' +
-                    tr("To keep the value, choose Add Entries again."));
-            return false;
-        }
+        const auto entry = checkDay(all[i].fields, adjacent);
+        if (!entry)
+            return {};
+        entries += *entry;
     }
-    return true;
+    return entries;
 }
 
 void DayGridDialog::save()
@@ -327,8 +338,8 @@ void DayGridDialog::save()
             return;
         entries += *entry;
     }
-    if (confirmValues(entries))
-        Q_EMIT saveRequested(entries);
+    if (const auto checked = checkDays(entries))
+        Q_EMIT saveRequested(*checked);
 }
 
 void DayGridDialog::reject()

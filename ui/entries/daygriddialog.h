@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/tracker/calendar.h"
-#include "models/tracker/tracker.h"
+#include "models/tracker/checkedentry.h"
 #include "ui/trackers/trackerdialog.h"
 
 #include <functional>
@@ -34,7 +34,7 @@ public:
 
 Q_SIGNALS:
     /// Emitted if the input is valid. \p entries is not empty, and is in chronological order.
-    void saveRequested(const QList<daybook::EntryFields> &entries);
+    void saveRequested(const QList<daybook::CheckedEntry> &entries);
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
@@ -46,7 +46,8 @@ private:
     void advance();
     void showCellError(QDate day, int column, const QString &text);
     std::optional<EntryFields> readDay(QDate day);
-    bool confirmValues(const QList<EntryFields> &entries);
+    std::optional<CheckedEntry> checkDay(const EntryFields &draft, const AdjacentEntries &adjacent);
+    std::optional<QList<CheckedEntry>> checkDays(const QList<EntryFields> &drafts);
     void save();
 
     Tracker m_tracker;
@@ -56,7 +57,7 @@ private:
     EntryReader m_readEntries;
     QDate m_firstDay;                 ///< of the first row
     QMap<QDate, QStringList> m_texts; ///< by column; only the days with input
-    QList<EntryFields> m_questioned;  ///< the entries at the last question
+    QList<EntryFields> m_questioned;  ///< the drafts about which the user was asked
     DateTimeEdit *m_from;
     DateTimeEdit *m_time;
     QLineEdit *m_label;

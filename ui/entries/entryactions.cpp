@@ -1,6 +1,6 @@
 #include "ui/entries/entryactions.h"
 
-#include "models/tracker/valuetext.h"
+#include "models/io/spreadsheetformatter.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/details/syncdetailspanel.h"
@@ -12,12 +12,11 @@
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/mappingeditor.h"
 #include "ui/trackers/trackerdialog.h"
+#include "ui/trackers/unitcorrectiondialog.h"
 #include "ui/widgets/prompts.h"
 
 #include <QAction>
 #include <QClipboard>
-#include <QComboBox>
-#include <QFormLayout>
 #include <QGuiApplication>
 #include <QLabel>
 #include <QLocale>
@@ -39,10 +38,10 @@ QString confirmationSummary(const Collection &collection, const Fields &fields, 
     return time.isEmpty() ? headline : headline + u", "_s + time;
 }
 
-/// Explains why \p text cannot be stored in the entry field \p name. Returns an empty string if it can.
-QString textProblem(const QString &name, const QString &text)
+/// Explains why \p text cannot be stored as a label. Returns an empty string if it can.
+QString labelProblem(const QString &text)
 {
-    const auto result = validateTexts({}, {{name, text}}, QLocale());
+    const auto result = validateTexts({}, {{u"label"_s, text}}, QLocale());
     const auto *error = std::get_if<FieldError>(&result);
     return error ? error->text : QString();
 }
@@ -71,6 +70,7 @@ EntryActions::EntryActions(const MainWindowActions &actions, EntryBrowser &brows
     connectAction(actions.discard, [this] { discard(); });
     connectAction(actions.copyDetails, [this] { copyDetails(); });
     connect(&browser.table(), &EntryTableView::openRequested, this, &EntryActions::edit);
+    connect(&browser, &EntryBrowser::correctRequested, this, &EntryActions::edit);
     const SyncDetailsPanel *panel = &browser.detailsPanel();
     connect(panel, &SyncDetailsPanel::editRequested, this, &EntryActions::edit);
     connect(panel, &SyncDetailsPanel::resolveRequested, this, &EntryActions::resolveConflict);
@@ -147,16 +147,16 @@ void EntryActions::moveToTracker()
     } else if (ids.size() > maxEntriesPerAction) {
         sources = trackers().listed();
     } else {
-        QSet<QString> trackerKeys;
+        QSet<RecordId> trackerIds;
         for (const Entry &entry : m_browser.selectedEntries())
-            trackerKeys += entry.fields.trackerKey;
-        for (const QString &trackerKey : std::as_const(trackerKeys))
-            sources += trackers().forKey(trackerKey);
+            trackerIds += entry.fields.trackerId;
+        for (const RecordId &trackerId : std::as_const(trackerIds))
+            sources += trackers().forId(trackerId);
     }
     std::ranges::sort(sources, {}, &Tracker::title);
     auto *editor = new MappingEditor;
     const auto submit = [this, ids, editor](const QString &name) {
-        QString problem = name.isEmpty() ? tr("Choose a tracker.") : textProblem(u"category"_s, name);
+        QString problem = name.isEmpty() ? tr("Choose a tracker.") : trackerNameProblem(name);
         if (!problem.isEmpty())
             return problem;
         const auto mappings = editor->mappings();
@@ -185,8 +185,7 @@ void EntryActions::moveToTracker()
             target = mappings.first().target;
         }
         for (const Tracker &source : sources) {
-            if (source.id() != target->id() &&
-                (mappings.isEmpty() || source.id() != mappings.first().source.id()))
+            if (source.id != target->id && (mappings.isEmpty() || source.id != mappings.first().source.id))
                 mappings += TrackerMapping::propose(source, *target);
         }
         editor->setMappings(name.isEmpty() ? QList<TrackerMapping>() : mappings);
@@ -198,64 +197,22 @@ void EntryActions::correctUnit()
 {
     const int count = m_browser.table().selectedCount();
     const QList<Entry> entries = count > maxEntriesPerAction ? QList<Entry>() : m_browser.selectedEntries();
-    const Tracker tracker = trackers().forKey(entries.value(0).fields.trackerKey);
-    QList<TrackerField> fields = tracker.visibleFields();
-    fields.removeIf(
-        [](const TrackerField &field) { return field.convertibleUnits().isEmpty() || field.isDuration(); });
-    const auto isInTracker = [&tracker](const Entry &entry) {
-        return foldTrackerKey(entry.fields.trackerKey) == foldTrackerKey(tracker.key);
-    };
-    if (entries.isEmpty() || fields.isEmpty() || !std::ranges::all_of(entries, isInTracker)) {
+    const Tracker tracker = trackers().forId(entries.value(0).fields.trackerId);
+    const auto isInTracker = [&tracker](const Entry &entry) { return entry.fields.trackerId == tracker.id; };
+    if (!std::ranges::all_of(entries, isInTracker) || !UnitCorrectionDialog::canCorrect(tracker, entries)) {
         Q_EMIT failed(tr("Select up to %L1 entries of one tracker whose unit can be converted. To correct "
                          "another unit, edit the tracker.")
                           .arg(maxEntriesPerAction));
         return;
     }
-    auto *dialog = new TrackerDialog(tr("Correct the Unit"), tr("C&orrect"), m_browser.window());
+    auto *dialog = new UnitCorrectionDialog(tracker, entries, m_browser.window());
     m_dialog.reset(dialog);
-    auto *fieldBox = new QComboBox;
-    auto *unitBox = new QComboBox;
-    unitBox->setObjectName(u"unitComboBox"_s);
-    QLabel *preview = createWrappingLabel();
-    preview->setObjectName(u"previewLabel"_s);
-    auto *contents = new QWidget;
-    auto *form = new QFormLayout(contents);
-    form->setContentsMargins({});
-    form->addRow(tr("&Field:"), fieldBox);
-    form->addRow(tr("The &numbers were meant as:"), unitBox);
-    form->addRow(preview);
-    form->setRowVisible(fieldBox, fields.size() > 1);
-    dialog->addWidget(contents);
-    connect(fieldBox, &QComboBox::currentIndexChanged, dialog, [unitBox, fields](int index) {
-        unitBox->clear();
-        unitBox->addItems(fields.at(index).convertibleUnits());
-        unitBox->setCurrentText(unitSymbol(fields.at(index).unit));
-    });
-    connect(unitBox, &QComboBox::currentTextChanged, dialog, [=](const QString &unit) {
-        constexpr qsizetype maxLines = 8;
-        const TrackerField &typed = fields.at(fieldBox->currentIndex());
-        QStringList lines{tr("%Ln entry(s) selected:", nullptr, count)};
-        for (qsizetype i = 0; i < entries.size() && lines.size() <= maxLines; ++i) {
-            if (const auto value = tracker.valueOf(entries[i].fields, typed.key)) {
-                const QString number = value->number.toUserText(QLocale());
-                lines += tr("%1 becomes %2")
-                             .arg(withUnit(number, value->unit.isEmpty() ? typed.storedUnit : value->unit),
-                                  number + u' ' + unit);
-            }
-        }
-        preview->setText(lines.join(u'\n') + (entries.size() > maxLines ? u"\n…"_s : QString()));
-    });
-    for (const TrackerField &field : std::as_const(fields))
-        fieldBox->addItem(field.name, field.key);
-    connect(dialog, &TrackerDialog::submitted, this, [=, this] {
-        QList<RecordId> ids;
-        for (const Entry &entry : entries)
-            ids += entry.id;
-        dialog->accept();
-        Q_EMIT unitCorrectionRequested(ids, tracker, fieldBox->currentData().toString(),
-                                       unitBox->currentText());
-    });
-    unitBox->setFocus();
+    connect(dialog, &UnitCorrectionDialog::correctionRequested, this,
+            [this, dialog, tracker,
+             ids = m_browser.table().selectedIds()](const QList<UnitCorrection> &corrections) {
+                dialog->accept();
+                Q_EMIT unitCorrectionRequested(ids, tracker, corrections);
+            });
     dialog->open();
 }
 
@@ -269,9 +226,9 @@ void EntryActions::changeLabel()
     askForText({tr("Change Label"), tr("C&hange"),
                 tr("&Label for %Ln entry(s):", nullptr, static_cast<int>(ids.size())),
                 tr("Leave the field empty to remove the label."),
-                m_lookup ? m_lookup->labels(first.trackerKey) : QStringList(), first.label},
+                m_lookup ? m_lookup->labels(first.trackerId) : QStringList(), first.label},
                [this, ids](const QString &label) {
-                   QString problem = textProblem(u"label"_s, label);
+                   QString problem = labelProblem(label);
                    if (problem.isEmpty())
                        Q_EMIT labelChangeRequested(ids, label);
                    return problem;
@@ -373,7 +330,8 @@ void EntryActions::copyEntries()
             tr("Cannot copy %Ln entry(s) at once. Select at most %1, or use File > Export.", nullptr, count)
                 .arg(locale.toString(maxEntriesPerAction)));
     else if (const QList<Entry> entries = selectedEntries(); !entries.isEmpty())
-        QGuiApplication::clipboard()->setText(clipboardText(entries, trackers(), locale));
+        QGuiApplication::clipboard()->setText(
+            SpreadsheetFormatter::clipboardText(entries, trackers(), locale));
 }
 
 void EntryActions::copyDetails()

@@ -2,6 +2,7 @@
 
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackermapping.h"
+#include "models/tracker/unitcorrection.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/RecordDetails>
@@ -39,9 +40,9 @@ public:
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::RecordId> &ids);
     void moveRequested(const QList<daybook::RecordId> &ids, const QList<daybook::TrackerMapping> &mappings);
-    /// Requests EntryStore::correctUnit().
+    /// Requests EntryStore::correctUnits().
     void unitCorrectionRequested(const QList<daybook::RecordId> &ids, const daybook::Tracker &tracker,
-                                 const QString &fieldKey, const QString &unit);
+                                 const QList<daybook::UnitCorrection> &corrections);
     void labelChangeRequested(const QList<daybook::RecordId> &ids, const QString &label);
     void retryRequested(const daybook::RecordId &id);
     void undoDeletionRequested(const daybook::RecordId &id);

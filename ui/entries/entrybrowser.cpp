@@ -44,6 +44,8 @@ EntryBrowser::EntryBrowser(const Clock &clock, const AccountState &state, QWidge
       m_proxyModel(new SyncBadgeProxyModel(clock, this)),
       m_busyLabel(new QLabel(tr("Loading…"))),
       m_otherMatchesButton(new QPushButton),
+      m_correctButton(new QPushButton(tr("Correct…"))),
+      m_keepButton(new QPushButton),
       m_searchField(new SearchField),
       m_failureSummary(new FailureSummary),
       m_recordList(new UnsyncedRecordList(clock)),
@@ -95,12 +97,15 @@ void EntryBrowser::setupUi()
     headerRow->addWidget(createSectionHeading(tr("Entries")));
     headerRow->addWidget(new SelectionSummary(*m_table), 1);
     headerRow->addWidget(m_busyLabel);
+    headerRow->addWidget(m_correctButton);
+    headerRow->addWidget(m_keepButton);
     m_otherMatchesButton->setObjectName(u"otherMatchesButton"_s);
     m_otherMatchesButton->setToolTip(tr("Search all periods"));
     connect(m_otherMatchesButton, &QPushButton::clicked, this, &EntryBrowser::allPeriodsRequested);
     headerRow->addWidget(m_otherMatchesButton);
     headerRow->addWidget(m_searchField);
 
+    setupUnlikelyButtons();
     setupDetailsPane();
     auto *lists = new QWidget;
     auto *listsLayout = new QVBoxLayout(lists);
@@ -124,6 +129,22 @@ void EntryBrowser::setupUi()
     m_otherMatchesButton->hide();
     m_failureSummary->hide();
     m_detailsPane->hide();
+}
+
+void EntryBrowser::setupUnlikelyButtons()
+{
+    m_correctButton->setObjectName(u"correctValueButton"_s);
+    m_correctButton->setToolTip(tr("Edit the selected entry"));
+    m_correctButton->hide();
+    m_keepButton->setObjectName(u"keepValuesButton"_s);
+    m_keepButton->setToolTip(tr("Confirm that the selected unlikely values are correct"));
+    m_keepButton->hide();
+    // Both buttons disappear with the mark, and must not pass the focus to an input field.
+    for (const QPushButton *button : {m_correctButton, m_keepButton})
+        connect(button, &QPushButton::clicked, m_table, qOverload<>(&QWidget::setFocus));
+    connect(m_correctButton, &QPushButton::clicked, this, &EntryBrowser::correctRequested);
+    connect(m_keepButton, &QPushButton::clicked, this,
+            [this] { Q_EMIT keepRequested(selectedUnlikelyIds()); });
 }
 
 void EntryBrowser::setupDetailsPane()
@@ -161,6 +182,7 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
     if (m_model)
         m_model->disconnect(this);
     m_model.clear();
+    setUnlikelyEntries({});
     countOtherMatches();
     resetSearch();
     m_failureSummary->setCauses({});
@@ -184,9 +206,10 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
 void EntryBrowser::updateTrackers(const TrackerList &trackers)
 {
     m_detailsPanel->setTrackers(trackers);
+    updateRecordList();
     if (m_model)
         m_model->setTrackers(trackers);
-    if (m_model && m_model->filter().trackerNames != filter().trackerNames)
+    if (m_model && m_model->filter().trackers != filter().trackers)
         applyFilter();
     updatePlaceholderText();
 }
@@ -219,7 +242,7 @@ EntryFilter EntryBrowser::filter() const
     EntryFilter result = m_scope;
     result.search = m_searchField->search();
     if (!result.search.isEmpty())
-        result.trackerNames = m_state.trackers().titles();
+        result.trackers = m_state.trackers();
     if (result.sync == EntryFilter::Sync::NeedsAttention)
         result.errorCode = m_failureSummary->selectedCause();
     if (result.from.isValid())
@@ -233,6 +256,31 @@ void EntryBrowser::setSuspectReadings(const QSet<std::pair<RecordId, QString>> &
 {
     if (m_model)
         m_model->setSuspectReadings(suspects);
+}
+
+void EntryBrowser::setUnlikelyEntries(const QList<UnlikelyEntry> &entries)
+{
+    m_unlikelyIds.clear();
+    for (const UnlikelyEntry &unlikely : entries)
+        m_unlikelyIds += unlikely.entry.id;
+    if (m_model)
+        m_model->setUnlikelyEntries(entries);
+    updateUnlikelyButtons();
+}
+
+QList<RecordId> EntryBrowser::selectedUnlikelyIds() const
+{
+    QList<RecordId> ids = m_unlikelyIds.isEmpty() ? QList<RecordId>() : m_table->selectedIds();
+    ids.removeIf([this](const RecordId &id) { return !m_unlikelyIds.contains(id); });
+    return ids;
+}
+
+void EntryBrowser::updateUnlikelyButtons()
+{
+    const auto count = static_cast<int>(selectedUnlikelyIds().size());
+    m_correctButton->setVisible(count == 1 && m_table->selectedCount() == 1);
+    m_keepButton->setText(tr("Keep %Ln Value(s)", nullptr, count));
+    m_keepButton->setVisible(count > 0);
 }
 
 void EntryBrowser::resetSearch()
@@ -402,7 +450,7 @@ void EntryBrowser::applyFilter()
         m_table->scrollToTop();
     if (m_model && m_model->filter() != filter()) {
         // Each page starts with the newest entry.
-        if (m_model->filter().trackerKey != filter().trackerKey || m_model->filter().sync != filter().sync)
+        if (m_model->filter().trackerId != filter().trackerId || m_model->filter().sync != filter().sync)
             m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
         m_model->setFilter(filter());
         startBusyState();
@@ -439,7 +487,7 @@ void EntryBrowser::countOtherMatches()
 
 void EntryBrowser::updateRecordList()
 {
-    m_recordList->setRecords(m_state.unsyncedRecords(), filter(), m_blocker);
+    m_recordList->setRecords(m_state.unsyncedRecords(), m_state.trackers(), filter(), m_blocker);
 }
 
 /// Indicates a query that the user has started. Reloads after background changes are not indicated.
@@ -459,6 +507,7 @@ void EntryBrowser::handleSelectionChange()
 {
     if (m_table->selectedCount() > 0)
         m_recordList->clearSelection();
+    updateUnlikelyButtons();
     const std::optional<Entry> entry = selectedEntry();
     const auto id = entry ? std::optional(entry->id) : m_recordList->selectedId();
     m_detailsPanel->setSelectedCount(id ? 1 : m_table->selectedCount());
@@ -490,10 +539,10 @@ QString EntryBrowser::placeholderText() const
     if (hasAccount && !status.hasPulled)
         text = (tr("The entries of this account have not been downloaded yet.") + u'\n' + m_blocker.advice)
                    .trimmed();
-    else if (!hasAccount && !m_scope.trackerKey)
+    else if (!hasAccount && !m_scope.trackerId)
         text = tr("No entries yet.\nType a value above and press Enter.\n\nSign in to sync your entries "
                   "with other devices.");
-    if (status.localEntryCount > 0 && !m_scope.trackerKey)
+    if (status.localEntryCount > 0 && !m_scope.trackerId)
         text += u"\n\n"_s + tr("This device has %Ln local entry(s) outside this account. To sync "
                                "local entries, choose Account > Move Local Entries to Account.",
                                nullptr, static_cast<int>(status.localEntryCount));
@@ -503,9 +552,9 @@ QString EntryBrowser::placeholderText() const
 /// Returns true if removing the search, the period and the sync filter can reveal entries.
 bool EntryBrowser::mayHideEntries() const
 {
-    if (m_scope.trackerKey && !m_state.trackers().forKey(*m_scope.trackerKey).latestEntryAt)
+    if (m_scope.trackerId && !m_state.trackers().forId(*m_scope.trackerId).latestEntryAt)
         return false;
-    return filter() != EntryFilter{.trackerKey = m_scope.trackerKey};
+    return filter() != EntryFilter{.trackerId = m_scope.trackerId};
 }
 
 void EntryBrowser::updatePlaceholderText()

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "models/entry/entryfilter.h"
+#include "models/tracker/entryfilter.h"
+#include "models/tracker/unusualvalue.h"
 #include "sync/widgets/support/jobqueue.h"
 #include "ui/actions/availableactions.h"
 #include "ui/presentation/accountstate.h"
@@ -50,6 +51,8 @@ public:
     void resetSearch();
     /// See EntryTableModel::setSuspectReadings().
     void setSuspectReadings(const QSet<std::pair<RecordId, QString>> &suspects);
+    /// Marks \p entries, and offers Correct and Keep while the selection includes one of them.
+    void setUnlikelyEntries(const QList<UnlikelyEntry> &entries);
     void focusSearch();
     /// Focuses the table, or selects a row in the list of trackers and settings if that is visible.
     void focusList();
@@ -93,6 +96,8 @@ Q_SIGNALS:
     /// Requests a wider scope, because the table is empty. The search is already cleared.
     void showAllRequested();
     void allPeriodsRequested(); ///< Requests to repeat the search without a period.
+    void keepRequested(const QList<daybook::RecordId> &ids); ///< Requests EntryStore::confirmEntries().
+    void correctRequested();                                 ///< Requests the editor for the selected entry.
     void conflictsRequested();
     void detailsCloseRequested();
 
@@ -107,6 +112,8 @@ private:
     void applyFilter();
     void updateFailureSummary();
     void handleSelectionChange();
+    QList<RecordId> selectedUnlikelyIds() const;
+    void updateUnlikelyButtons();
     void finishReveal();
     void updateRecordList();
     void countOtherMatches();
@@ -116,6 +123,7 @@ private:
     QString placeholderText() const;
     void updatePlaceholderText();
     void setupUi();
+    void setupUnlikelyButtons();
     void setupDetailsPane();
     void initSplitterSizes();
 
@@ -123,6 +131,8 @@ private:
     SyncBadgeProxyModel *m_proxyModel;
     QLabel *m_busyLabel;
     QPushButton *m_otherMatchesButton;
+    QPushButton *m_correctButton;
+    QPushButton *m_keepButton;
     SearchField *m_searchField;
     FailureSummary *m_failureSummary;
     UnsyncedRecordList *m_recordList;
@@ -132,6 +142,7 @@ private:
     QSplitter *m_detailsSplitter;
     QTimer m_busyTimer; ///< Delays m_busyLabel, so that fast queries do not flash it.
     EntryFilter m_scope;
+    QSet<RecordId> m_unlikelyIds;
     std::optional<RecordId> m_entryToReveal; ///< The entry to select once the model has its row.
     bool m_hasFailures = false;
     bool m_hasSplitterSizes = false;

@@ -16,6 +16,12 @@ namespace {
 /// Returns the horizontal margin that the delegate adds to the margin of the style.
 int cellMargin(const QFontMetrics &metrics) { return metrics.averageCharWidth() * 2 / 3; }
 
+bool isDoubtful(const QModelIndex &index)
+{
+    return index.data(EntryTableModel::SuspectRole).toBool() ||
+           index.data(EntryTableModel::UnlikelyRole).toBool();
+}
+
 bool isFocusedRow(const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
@@ -65,11 +71,11 @@ QString EntryDelegate::cellText(const QModelIndex &index)
 {
     QString text = index.data().toString();
     const int comparison = index.data(EntryTableModel::TargetRole).toInt();
-    const bool isSuspect = index.data(EntryTableModel::SuspectRole).toBool();
-    if (comparison == 0 && !isSuspect)
+    if (comparison == 0 && !isDoubtful(index))
         return text;
     // Place the symbol on the ragged side, so that the numbers stay aligned.
-    const QChar symbol = isSuspect ? u'⚠' : comparison < 0 ? u'▼' : u'▲';
+    const QChar arrow = comparison < 0 ? u'▼' : u'▲';
+    const QChar symbol = isDoubtful(index) ? QChar(u'⚠') : arrow;
     const bool isNumber = index.data(Qt::TextAlignmentRole).value<Qt::Alignment>().testFlag(Qt::AlignRight);
     return isNumber ? text.prepend(u' ').prepend(symbol) : text.append(u' ').append(symbol);
 }
@@ -83,8 +89,7 @@ int EntryDelegate::fractionWidth(const QString &number, const QFontMetrics &metr
 void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const
 {
     SyncBadgeDelegate::initStyleOption(option, index);
-    if (index.data(EntryTableModel::TargetRole).toInt() != 0 ||
-        index.data(EntryTableModel::SuspectRole).toBool()) {
+    if (index.data(EntryTableModel::TargetRole).toInt() != 0 || isDoubtful(index)) {
         option->text = cellText(index);
         option->palette.setColor(QPalette::Text, severityColor(Severity::Warning, option->palette));
     }

@@ -18,18 +18,18 @@ using namespace Qt::StringLiterals;
 
 QList<RecentlyDeletedDialog::Group> RecentlyDeletedDialog::groupByTracker(const QList<DeletedRecord> &entries)
 {
-    QStringList keys;
-    QHash<QString, QList<DeletedRecord>> byFoldedKey;
+    QStringList ids;
+    QHash<QString, QList<DeletedRecord>> byTracker;
     for (const DeletedRecord &entry : entries) {
-        const auto key = entry.revision.fields.get<QString>(u"category"_s);
-        QList<DeletedRecord> &members = byFoldedKey[foldTrackerKey(key)];
+        const auto id = entry.revision.fields.get<QString>(u"tracker"_s);
+        QList<DeletedRecord> &members = byTracker[id];
         if (members.isEmpty())
-            keys += key;
+            ids += id;
         members += entry;
     }
     QList<Group> groups{Group{{}, makeLargeList(entries)}};
-    for (const QString &key : std::as_const(keys))
-        groups += Group{key, makeLargeList(byFoldedKey.take(foldTrackerKey(key)))};
+    for (const QString &id : std::as_const(ids))
+        groups += Group{RecordId::fromString(id).value_or(RecordId()), makeLargeList(byTracker.take(id))};
     return groups;
 }
 
@@ -102,8 +102,7 @@ void RecentlyDeletedDialog::setEntries(const QList<Group> &groups, const Tracker
     m_filter->clear();
     m_filter->addItem(tr("All Trackers"));
     for (qsizetype i = 1; i < groups.size(); ++i)
-        m_filter->addItem(trackers.forKey(groups[i].trackerKey).title(),
-                          foldTrackerKey(groups[i].trackerKey));
+        m_filter->addItem(trackers.forId(groups[i].trackerId).title(), groups[i].trackerId.toString());
     m_filter->setCurrentIndex(std::max(m_filter->findData(chosen), 0));
     applyFilter();
     if (isFirstList) // After a restore, a double click must not restore the next entry too.

@@ -21,7 +21,7 @@ public:
     /// The entries for one choice of the tracker filter.
     struct Group
     {
-        QString trackerKey;
+        RecordId trackerId;
         LargeList<DeletedRecord> entries;
     };
 

@@ -50,6 +50,7 @@ void SelectionSummary::checkSelection()
     if (!isSameSelection)
         showSummary(false);
     m_readCount = 0;
+    m_leftOutCount = 0;
     m_tracker.reset();
     m_batchTimer.stop();
     if (!ids.isEmpty())
@@ -80,17 +81,19 @@ bool SelectionSummary::addEntries(const QList<Entry> &entries)
     if (entries.isEmpty())
         return true;
     if (!m_tracker) {
-        m_tracker = m_table.entryModel()->columns().trackers().forKey(entries.first().fields.trackerKey);
+        m_tracker = m_table.entryModel()->columns().trackers().forId(entries.first().fields.trackerId);
         m_totals = QList<FieldTotal>(m_tracker->visibleFields().size());
     }
     const QList<TrackerField> fields = m_tracker->visibleFields();
     for (const Entry &entry : entries) {
-        const QString &trackerKey = entry.fields.trackerKey;
-        if (trackerKey != m_tracker->key && foldTrackerKey(trackerKey) != foldTrackerKey(m_tracker->key))
+        if (entry.fields.trackerId != m_tracker->id)
             return false;
         for (qsizetype i = 0; i < fields.size(); ++i) {
-            if (const auto value = m_tracker->valueOf(entry.fields, fields[i].key))
-                m_totals[i] = {m_totals[i].sum + fields[i].toDisplay(*value), m_totals[i].count + 1};
+            const auto value = entry.fields.value(fields[i].key);
+            if (const auto number = fields[i].toDisplay(value))
+                m_totals[i] = {m_totals[i].sum + *number, m_totals[i].count + 1};
+            else if (value)
+                ++m_leftOutCount;
         }
     }
     return true;
@@ -102,7 +105,7 @@ void SelectionSummary::showSummary(bool hasTotals)
     QStringList parts;
     if (!m_ids.isEmpty())
         parts += tr("%L1 selected").arg(m_ids.size());
-    if (hasTotals) {
+    if (hasTotals && std::ranges::any_of(m_totals, [](const FieldTotal &total) { return total.count > 0; })) {
         const QList<TrackerField> fields = m_tracker->visibleFields();
         QStringList sums(fields.size());
         QStringList means(fields.size());
@@ -117,6 +120,8 @@ void SelectionSummary::showSummary(bool hasTotals)
         parts.insert(m_tracker->focusedOn().kind == TrackerKind::Amount ? 2 : 1,
                      tr("Mean %1").arg(joinValues(fields, means, locale())));
     }
+    if (hasTotals && m_leftOutCount > 0)
+        parts += tr("%Ln value(s) in other units left out", nullptr, m_leftOutCount);
     setText(parts.join(summarySeparator));
     setToolTip(plainToolTip(parts.join(u'\n')));
 }

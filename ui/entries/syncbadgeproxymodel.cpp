@@ -38,7 +38,7 @@ QVariant SyncBadgeProxyModel::data(const QModelIndex &index, int role) const
     const bool isBadgeRole = role == Qt::DisplayRole || role == Qt::ToolTipRole ||
                              role == Qt::AccessibleTextRole || role == HasCountdownRole;
     const bool isContentColumn = index.column() == EntryTableModel::Value ||
-                                 index.column() == EntryTableModel::Category ||
+                                 index.column() == EntryTableModel::TrackerName ||
                                  index.column() >= EntryTableModel::Note;
     if (isContentColumn && role == Qt::FontRole)
         return deletionFont(QIdentityProxyModel::data(index, EntryTableModel::EntryRole));

@@ -40,8 +40,8 @@ UnsyncedRecordList::UnsyncedRecordList(const Clock &clock, QWidget *parent)
     hide();
 }
 
-void UnsyncedRecordList::setRecords(const QList<Record> &records, const EntryFilter &filter,
-                                    const SyncBlocker &blocker)
+void UnsyncedRecordList::setRecords(const QList<Record> &records, const TrackerList &trackers,
+                                    const EntryFilter &filter, const SyncBlocker &blocker)
 {
     const int rowHeight = fontMetrics().height() * 7 / 4;
     QList<RecordId> ids;
@@ -56,7 +56,7 @@ void UnsyncedRecordList::setRecords(const QList<Record> &records, const EntryFil
         }
         const QString description = badgeToolTip(record.sync, m_clock.now(), blocker);
         row->setIcon(badgeIcon(record.sync.state));
-        row->setText(u"%1 · %2"_s.arg(recordTitle(record), badgeLabel(record.sync.state)));
+        row->setText(u"%1 · %2"_s.arg(recordTitle(record, trackers), badgeLabel(record.sync.state)));
         row->setToolTip(plainToolTip(description));
         row->setData(Qt::AccessibleDescriptionRole, description);
         row->setSizeHint({0, rowHeight});

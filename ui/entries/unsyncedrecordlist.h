@@ -1,6 +1,7 @@
 #pragma once
 
-#include "models/entry/entryfilter.h"
+#include "models/tracker/entryfilter.h"
+#include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/SyncBadgeDelegate>
 
@@ -21,7 +22,8 @@ public:
 
     /// Shows the \p records that match the sync state and the error code of \p filter. Shows none for
     /// EntryFilter::Sync::All. The selection is kept.
-    void setRecords(const QList<Record> &records, const EntryFilter &filter, const SyncBlocker &blocker);
+    void setRecords(const QList<Record> &records, const TrackerList &trackers, const EntryFilter &filter,
+                    const SyncBlocker &blocker);
     std::optional<RecordId> selectedId() const;
     void select(const RecordId &id);
 

@@ -64,8 +64,7 @@ ExportScopeDialog::ExportScopeDialog(const ExportScope &view, const QList<Record
 
 QString ExportScopeDialog::describeView(const EntryFilter &filter, const TrackerList &trackers) const
 {
-    QStringList parts = {filter.trackerKey ? trackers.forKey(*filter.trackerKey).title()
-                                           : tr("All trackers")};
+    QStringList parts = {filter.trackerId ? trackers.forId(*filter.trackerId).title() : tr("All trackers")};
     const auto dateText = [this](QDate day) {
         return day.isValid() ? locale().toString(day, QLocale::ShortFormat) : u"…"_s;
     };

@@ -62,7 +62,7 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
     resize(QSize(fontMetrics().averageCharWidth() * 150, fontMetrics().lineSpacing() * 44)
                .boundedTo(screen()->availableSize() * 9 / 10));
     connect(m_destination, &QLineEdit::textChanged, this, [this](const QString &text) {
-        m_options.preferredTrackerKey.clear();
+        m_options.preferredTrackerId = {};
         for (FieldChoice &choice : m_options.fields)
             choice.tracker.clear();
         chooseOption(u"tracker"_s, text.trimmed());
@@ -73,10 +73,20 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
         m_options.tables = numbers;
         m_options.skippedTables.clear();
         m_options.trackers.clear();
+        resetPairs();
+        requestPreview();
+    });
+    connect(m_result, &ImportResultView::pairsRejected, this, [this](const QList<qint64> &numbers) {
+        m_options.rejectedPairs = numbers;
+        if (m_options.confirmsPairs.has_value())
+            m_options.confirmsPairs = true;
         requestPreview();
     });
     for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedProfile})
-        connect(checkBox, &QCheckBox::clicked, this, &ImportDialog::requestPreview);
+        connect(checkBox, &QCheckBox::clicked, this, [this] {
+            resetPairs();
+            requestPreview();
+        });
     connect(m_message, &InlineMessage::suggestionChosen, this, [this](const QString &text) {
         const QList<ImportAnswer> answers = m_report.question.value_or(ImportQuestion()).answers;
         if (const auto answer = std::ranges::find(answers, text, &ImportAnswer::text);
@@ -184,15 +194,26 @@ void ImportDialog::chooseOption(const QString &name, const QString &value)
         m_options.receipts.clear();
         m_options.otherReceipts.reset();
     }
+    if (!QStringList{u"pairs"_s, u"income"_s, u"refund"_s, u"received"_s, u"allow"_s}.contains(name))
+        resetPairs();
     std::ignore = m_options.set(name, value); // After an empty name, the preview restores the text.
     requestPreview();
+}
+
+/// Discards the answers about pairs, because the next preview can have other pairs.
+void ImportDialog::resetPairs()
+{
+    m_options.confirmsPairs.reset();
+    m_options.rejectedPairs.clear();
 }
 
 void ImportDialog::requestPreview()
 {
     setState(State::Scanning);
-    if (const auto stamp = fileStamp(m_path); std::exchange(m_fileStamp, stamp) != stamp)
+    if (const auto stamp = fileStamp(m_path); std::exchange(m_fileStamp, stamp) != stamp) {
         m_report.source.reset();
+        resetPairs();
+    }
     Q_EMIT importRequested(makeRequest(false));
 }
 
@@ -276,7 +297,7 @@ void ImportDialog::showDestination()
     QStringList newTitles;
     DateRange days;
     for (const ImportSeries &series : std::as_const(m_report.series)) {
-        titles += series.tracker.name.isEmpty() ? QString() : series.tracker.title();
+        titles += series.tracker.title();
         if (series.isNewTracker)
             newTitles += tr("“%1”").arg(series.tracker.title());
         days = {days.from.isValid() ? std::min(days.from, series.days.from) : series.days.from,
@@ -314,7 +335,7 @@ QString ImportDialog::destinationText() const
 {
     QStringList titles;
     for (const ImportSeries &series : m_report.series) {
-        if (!series.tracker.name.isEmpty() && !titles.contains(tr("“%1”").arg(series.tracker.title())))
+        if (!titles.contains(tr("“%1”").arg(series.tracker.title())))
             titles += tr("“%1”").arg(series.tracker.title());
     }
     return locale().createSeparatedList(titles.size() > 5 ? titles.first(4) << u"…"_s : titles);
@@ -379,6 +400,8 @@ void ImportDialog::showQuestion(const ImportQuestion &question)
         sentences += tr("Confirm it, or choose another one under Advanced.");
     else if (question.topic == Topic::TimeColumn || question.topic == Topic::ValueColumn)
         sentences += tr("Choose the role of each column above its name.");
+    else if (question.topic == Topic::Pairs)
+        sentences += tr("Uncheck the pairs that are different payments.");
     QStringList answers;
     for (const ImportAnswer &answer : question.answers)
         answers += answer.text;

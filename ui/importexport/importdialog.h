@@ -32,8 +32,8 @@ public:
 
     /// Uses \p text as the data to import. The path passed to the constructor must be empty.
     void setText(const QString &text);
-    /// Presets the destination, if the tracker \p key fits the file.
-    void setPreferredTracker(const QString &key) { m_options.preferredTrackerKey = key; }
+    /// Presets the destination, if the tracker \p id fits the file.
+    void setPreferredTracker(const RecordId &id) { m_options.preferredTrackerId = id; }
     /// Shows the result of importRequested().
     void setReport(const ImportReport &report);
     void setProgress(qint64 added, double fraction);
@@ -55,6 +55,7 @@ private:
     void setupUi();
     ImportRequest makeRequest(bool writeEntries) const;
     void chooseOption(const QString &name, const QString &value);
+    void resetPairs();
     void startImport();
     void setState(State state);
     void showDestination();

@@ -47,7 +47,7 @@ void ImportEffectView::setSeries(const QList<ImportSeries> &series)
             Row &row = m_rows[index];
             row.field = field;
             row.series = described.name;
-            row.trackerTitle = described.tracker.name.isEmpty() ? QString() : described.tracker.title();
+            row.trackerTitle = described.tracker.title();
             row.isFirst = field.column == described.fields.first().column &&
                           field.name == described.fields.first().name;
             for (const auto &[edit, text] :
@@ -58,7 +58,7 @@ void ImportEffectView::setSeries(const QList<ImportSeries> &series)
             }
             row.tracker->setPlaceholderText(described.tracker.title());
             row.kind->setCurrentIndex(int(field.kind));
-            const bool isAdded = field.isNew && !described.isNewTracker && !row.trackerTitle.isEmpty();
+            const bool isAdded = field.isNew && !described.isNewTracker;
             const QString result = isAdded ? tr("%1, in a new field").arg(field.effect) : field.effect;
             QTreeWidgetItem *item = topLevelItem(int(index++));
             item->setText(SourceColumn, field.header.simplified());
@@ -145,7 +145,7 @@ void ImportEffectView::setEditable(bool isEditable)
     for (const Row &row : std::as_const(m_rows)) {
         for (QLineEdit *edit : {row.tracker, row.name, row.unit})
             edit->setEnabled(isEditable);
-        row.kind->setEnabled(isEditable && row.field.isNew && !row.trackerTitle.isEmpty());
+        row.kind->setEnabled(isEditable && row.field.isNew);
     }
 }
 

@@ -42,17 +42,16 @@ QStringList textFieldNames()
 /// Names the values if there are several. Includes those for which \p tracker has no field yet.
 QString previewValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
-    if (tracker.fields.size() == 1 && entry.values.isEmpty())
+    const EntryValues undefined = tracker.undefinedValues(entry);
+    if (tracker.fields.size() == 1 && undefined.isEmpty())
         return formatValues(tracker, entry, locale);
-    EntryValues remaining = entry.values;
     QStringList values;
     for (const TrackerField &field : tracker.fields) {
-        if (const auto value = tracker.valueOf(entry, field.key))
-            values += field.name + u' ' + withUnit(formatValue(field, *value, locale), field.unit, locale);
-        remaining.remove(field.key);
+        if (const auto value = entry.value(field.key))
+            values += field.name + u' ' + formatQuantity(field, *value, locale);
     }
-    for (const auto &[key, value] : remaining.asKeyValueRange())
-        values += key + u' ' + fieldText(value, locale);
+    for (const auto &[key, value] : undefined.asKeyValueRange())
+        values += key + u' ' + withUnit(value.number.toUserText(locale), value.unit, locale);
     return values.join(u" · "_s);
 }
 
@@ -63,12 +62,23 @@ ImportResultView::ImportResultView(const TrackerList &trackers, QWidget *parent)
       m_trackers(trackers)
 {
     setAccessibleName(tr("Result of the import"));
-    QStringList titles = {fieldTitle(u"recordedAt"_s), fieldTitle(u"category"_s), fieldTitle(u"value"_s)};
+    QStringList titles = {fieldTitle(u"time"_s), fieldTitle(u"tracker"_s), fieldTitle(u"values"_s)};
     for (const QString &name : textFieldNames())
         titles += fieldTitle(name);
     m_entryList = addList(tr("Entries"), u"entryList"_s, titles);
     m_tableList = addList(tr("Tables"), u"tableList"_s, {tr("Table"), tr("Rows")});
     m_skippedList = addList(tr("Skipped"), u"skippedList"_s, {tr("Line"), tr("Reason"), tr("Content")});
+    m_pairList = addList(tr("Pairs"), u"pairList"_s, {tr("Line"), tr("In the File"), tr("In Daybook")});
+    setTabVisible(indexOf(m_pairList), false);
+    connect(m_pairList, &QTreeWidget::itemChanged, this, [this] {
+        QList<qint64> numbers;
+        for (int i = 0; i < m_pairList->topLevelItemCount(); ++i) {
+            if (const QTreeWidgetItem *item = m_pairList->topLevelItem(i);
+                item->checkState(0) == Qt::Unchecked)
+                numbers += item->data(0, Qt::UserRole).toLongLong();
+        }
+        Q_EMIT pairsRejected(numbers);
+    });
     connect(m_tableList, &QTreeWidget::itemChanged, this, [this](QTreeWidgetItem *changed) {
         QStringList numbers;
         for (int i = 0; i < m_tableList->topLevelItemCount(); ++i) {
@@ -109,18 +119,23 @@ void ImportResultView::setReport(const ImportReport &report)
     showEntries(report);
     showTables(report.tables);
     showSkipped(report);
+    showPairs(report.pairs);
+    if (report.question && report.question->topic == ImportQuestion::Topic::Pairs)
+        setCurrentWidget(m_pairList);
     setTabText(indexOf(m_entryList),
                report.question ? tr("Entries") : tr("Entries (%L1)").arg(report.added + report.changed));
 }
 
 void ImportResultView::showEntries(const ImportReport &report)
 {
-    QHash<QString, Tracker> planned;
+    QHash<RecordId, Tracker> planned;
+    for (const Tracker &tracker : report.exportedTrackers)
+        planned.insert(tracker.id, tracker);
     for (const ImportSeries &series : report.series)
-        planned.insert(series.tracker.key, series.tracker);
+        planned.insert(series.tracker.id, series.tracker);
     m_entryList->clear();
     for (const EntryFields &entry : report.preview) {
-        const Tracker tracker = planned.value(entry.trackerKey, m_trackers.forKey(entry.trackerKey));
+        const Tracker tracker = planned.value(entry.trackerId, m_trackers.forId(entry.trackerId));
         const Fields fields = entry;
         QStringList cells = {recordedAtText(entryCollection(), fields, locale()), tracker.title(),
                              previewValues(tracker, entry, locale())};
@@ -149,6 +164,29 @@ void ImportResultView::showTables(const QList<ImportTable> &tables)
                         .arg(std::ranges::count(tables, true, &ImportTable::isSelected))
                         .arg(tables.size()));
     setTabVisible(tab, tables.size() > 1);
+}
+
+/// Reuses the items like showTables().
+void ImportResultView::showPairs(const QList<ImportPair> &pairs)
+{
+    const QSignalBlocker blocker(m_pairList);
+    if (m_pairList->topLevelItemCount() != pairs.size())
+        m_pairList->clear();
+    for (int i = 0; i < pairs.size(); ++i) {
+        const ImportPair &pair = pairs[i];
+        QTreeWidgetItem *item = i < m_pairList->topLevelItemCount() ? m_pairList->topLevelItem(i)
+                                                                    : new QTreeWidgetItem(m_pairList);
+        item->setText(0, QString::number(pair.line));
+        item->setText(1, pair.rowText);
+        item->setText(2, pair.isDueItem ? tr("Due: %1").arg(pair.entryText) : pair.entryText);
+        item->setData(0, Qt::UserRole, pair.number);
+        item->setCheckState(0, pair.isRejected ? Qt::Unchecked : Qt::Checked);
+    }
+    const int tab = indexOf(m_pairList);
+    setTabText(tab, tr("Pairs (%L1 of %L2)")
+                        .arg(std::ranges::count(pairs, false, &ImportPair::isRejected))
+                        .arg(pairs.size()));
+    setTabVisible(tab, !pairs.isEmpty());
 }
 
 void ImportResultView::showSkipped(const ImportReport &report)
@@ -210,6 +248,10 @@ QString ImportResultView::reasonText(const SkippedRow &row)
     return {};
 }
 
-void ImportResultView::setEditable(bool isEditable) { m_tableList->setEnabled(isEditable); }
+void ImportResultView::setEditable(bool isEditable)
+{
+    m_tableList->setEnabled(isEditable);
+    m_pairList->setEnabled(isEditable);
+}
 
 } // namespace daybook

@@ -10,7 +10,8 @@ class QTreeWidget;
 
 namespace daybook {
 
-/// Shows the entries, the tables and the skipped rows of an import, and lets the user select the tables.
+/// Shows the entries, the tables, the pairs and the skipped rows of an import, and lets the user select the
+/// tables and the pairs.
 class ImportResultView final : public QTabWidget
 {
     Q_OBJECT
@@ -19,18 +20,20 @@ public:
     explicit ImportResultView(const TrackerList &trackers, QWidget *parent = nullptr);
 
     void setReport(const ImportReport &report);
-    /// Enables or disables the selection of tables.
+    /// Enables or disables the selection of tables and pairs.
     void setEditable(bool isEditable);
     /// Returns the notices and the skipped rows as tab-separated lines.
     const QString &skippedText() const { return m_skippedText; }
 
 Q_SIGNALS:
-    void tablesChosen(const QStringList &numbers); ///< see ImportOptions::tables; never empty
+    void tablesChosen(const QStringList &numbers);    ///< see ImportOptions::tables; never empty
+    void pairsRejected(const QList<qint64> &numbers); ///< see ImportOptions::rejectedPairs
 
 private:
     QTreeWidget *addList(const QString &title, const QString &name, const QStringList &columns);
     void showEntries(const ImportReport &report);
     void showTables(const QList<ImportTable> &tables);
+    void showPairs(const QList<ImportPair> &pairs);
     void showSkipped(const ImportReport &report);
     static QString reasonText(const SkippedRow &row);
 
@@ -39,6 +42,7 @@ private:
     QTreeWidget *m_entryList;
     QTreeWidget *m_tableList;
     QTreeWidget *m_skippedList;
+    QTreeWidget *m_pairList;
     QLabel *m_entryPlaceholder;
     QLabel *m_skippedPlaceholder;
 };

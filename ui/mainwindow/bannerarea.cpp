@@ -51,8 +51,7 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
       m_problemButton(new QPushButton),
       m_faultBanner(new FaultBanner),
       m_invalidRecordsBanner(new InvalidRecordsBanner),
-      m_reminderLabel(createWrappingLabel()),
-      m_recurringLabel(createWrappingLabel())
+      m_reminderLabel(createWrappingLabel())
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -92,12 +91,8 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
     m_reminderBanner =
         addBanner("reminder", "waiting", m_reminderLabel,
                   createButtonRow({{"openReminderButton", tr("Add Entry"),
-                                    [this] { Q_EMIT trackerRequested(m_reminderKey); }},
+                                    [this] { Q_EMIT trackerRequested(m_reminderTrackerId); }},
                                    {"dismissReminderButton", tr("Dismiss"), dismissReminder}}));
-    m_recurringBanner = addBanner(
-        "recurring", "question", m_recurringLabel,
-        createButtonRow({{"createRecurringButton", tr("Create"), [this] { Q_EMIT recurringAnswered(true); }},
-                         {"skipRecurringButton", tr("Skip"), [this] { Q_EMIT recurringAnswered(false); }}}));
 
     connect(m_problemButton, &QPushButton::clicked, this, [this, &actions] {
         using enum Destination::Page;
@@ -129,14 +124,6 @@ Banner *BannerArea::addActionBanner(const char *name, const char *icon, const QS
     return addBanner(name, icon, label, button);
 }
 
-void BannerArea::setRecurringQuestion(const QString &text)
-{
-    if (!text.isEmpty() && text != m_recurringLabel->text())
-        announce(this, text);
-    m_recurringLabel->setText(text);
-    m_recurringBanner->setHidden(text.isEmpty());
-}
-
 void BannerArea::updateStatus(const ViewState &viewState)
 {
     m_signInBanner->setVisible(viewState.service.connection == ServiceStatus::Connection::SignInNeeded &&
@@ -158,9 +145,9 @@ void BannerArea::setCurrentPage(const Destination &destination)
     updateProblemBanner();
 }
 
-void BannerArea::setReminder(const QString &text, const QString &trackerKey)
+void BannerArea::setReminder(const QString &text, const RecordId &trackerId)
 {
-    m_reminderKey = trackerKey;
+    m_reminderTrackerId = trackerId;
     m_reminderLabel->setText(text);
     m_reminderBanner->setHidden(text.isEmpty());
     if (!text.isEmpty())

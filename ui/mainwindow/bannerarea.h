@@ -30,20 +30,17 @@ public:
 
     /// Hides the banner about errors and conflicts while \p destination is one of their pages.
     void setCurrentPage(const Destination &destination);
-    /// Shows a reminder whose button opens the tracker \p trackerKey, or hides it if \p text is empty.
-    void setReminder(const QString &text, const QString &trackerKey);
+    /// Shows a reminder whose button opens the tracker \p trackerId, or hides it if \p text is empty.
+    void setReminder(const QString &text, const RecordId &trackerId);
     /// Shows \p text, which explains that the window belongs to a temporary profile.
     void setProfileNotice(const QString &text);
-    /// Asks \p text about recurring entries, or hides the question if \p text is empty.
-    void setRecurringQuestion(const QString &text);
     BackupBanners &backupBanners() { return *m_backupBanners; }
 
 Q_SIGNALS:
     void inspectorResetRequested(); ///< See FaultBanner::resetRequested().
     void diagnosticsRequested();
     void reminderDismissed();
-    void recurringAnswered(bool creates);
-    void trackerRequested(const QString &key);
+    void trackerRequested(const daybook::RecordId &id);
 
 protected:
     bool event(QEvent *event) override;
@@ -71,9 +68,7 @@ private:
     BackupBanners *m_backupBanners = nullptr;
     Banner *m_reminderBanner = nullptr;
     QLabel *m_reminderLabel;
-    Banner *m_recurringBanner = nullptr;
-    QLabel *m_recurringLabel;
-    QString m_reminderKey;
+    RecordId m_reminderTrackerId;
     RecordCounts m_counts;
     bool m_isProblemPageOpen = false;
 };

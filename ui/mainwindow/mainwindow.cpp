@@ -15,6 +15,7 @@
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
 #include "ui/pages/entrypage.h"
+#include "ui/pages/omissionnotice.h"
 #include "ui/pages/pagearea.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/presentation/errortext.h"
@@ -108,7 +109,6 @@ void MainWindow::setEntryModel(EntryTableModel *model)
     dismissPrompt(*this);
     closeFileDialogs(*this);
     setReminder({}, {});
-    m_banners->setRecurringQuestion({});
     m_message->clear();
     if (!m_viewState.account.isLocalOnly())
         m_pages->entryPage().form().reset(); // The input belongs to the previous account.
@@ -131,9 +131,9 @@ void MainWindow::updateStatus(const ViewState &status)
     dismissOutdatedConfirmation();
 }
 
-void MainWindow::setReminder(const QString &text, const QString &trackerKey)
+void MainWindow::setReminder(const QString &text, const RecordId &trackerId)
 {
-    m_banners->setReminder(text, trackerKey);
+    m_banners->setReminder(text, trackerId);
     m_notificationPolicy->setReminder(text);
 }
 
@@ -354,7 +354,7 @@ void MainWindow::connectPages()
 {
     connect(m_pages, &PageArea::currentPageChanged, this, [this](const Destination &destination) {
         m_banners->setCurrentPage(destination);
-        m_trackerActions->setCurrentTracker(m_pages->currentTrackerKey());
+        m_trackerActions->setCurrentTracker(m_pages->currentTrackerId());
     });
     connect(&m_pages->sidebar(), &Sidebar::destinationChanged, this, &MainWindow::clearTransientMessage);
     connect(m_banners, &BannerArea::trackerRequested, this, &MainWindow::showTracker);
@@ -376,8 +376,15 @@ void MainWindow::connectTrackerActions()
     const TrackerNotice *notice = &m_pages->entryPage().notice();
     connect(notice, &TrackerNotice::mergeRequested, m_trackerActions, &TrackerActions::mergeInto);
     connect(notice, &TrackerNotice::saveRequested, m_trackerActions, &TrackerActions::saveAnswer);
-    connect(notice, &TrackerNotice::unitChangeRequested, m_trackerActions,
-            [this](const Tracker &edited) { m_trackerActions->saveEdited(edited, {}); });
+    connect(notice, &TrackerNotice::restoreRequested, m_trackerActions, &TrackerActions::restore);
+    connect(notice, &TrackerNotice::editRequested, m_trackerActions, &TrackerActions::edit);
+    connect(notice, &TrackerNotice::combineRequested, m_trackerActions, &TrackerActions::combineFields);
+    connect(notice, &TrackerNotice::currencyChoiceRequested, m_trackerActions,
+            &TrackerActions::chooseCurrency);
+    connect(notice, &TrackerNotice::unitCorrectionRequested, m_trackerActions,
+            &TrackerActions::correctUnitsOf);
+    connect(&m_pages->entryPage().omissionNotice(), &OmissionNotice::correctionRequested, m_trackerActions,
+            &TrackerActions::correctUnits);
     connect(m_trackerActions, &TrackerActions::showTrackerRequested, this, &MainWindow::showTracker);
     connect(m_trackerActions, &TrackerActions::succeeded, this, &MainWindow::showUndoable);
     connect(m_trackerActions, &TrackerActions::failed, m_message, &InlineMessage::showError);

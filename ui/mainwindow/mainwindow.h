@@ -66,12 +66,12 @@ public:
     ///
     /// \p model may be null. It must outlive the window or be replaced first.
     void setEntryModel(EntryTableModel *model);
-    /// Shows a reminder for the tracker \p trackerKey, or removes the reminder if \p text is empty.
-    void setReminder(const QString &text, const QString &trackerKey);
+    /// Shows a reminder for the tracker \p trackerId, or removes the reminder if \p text is empty.
+    void setReminder(const QString &text, const RecordId &trackerId);
     Destination currentPage() const;
     /// Opens \p destination and focuses its first input.
     void showPage(const Destination &destination);
-    void showTracker(const QString &key) { showPage(Destination::forTracker(key)); }
+    void showTracker(const RecordId &id) { showPage(Destination::forTracker(id)); }
     const QString &dataFolder() const { return m_dataFolder; }
     void setDataFolder(const QString &path) { m_dataFolder = path; }
     /// Stays hidden if the system tray has an icon for the window, and otherwise shows it minimized.

@@ -6,6 +6,7 @@
 #include "ui/overview/tilelayout.h"
 #include "ui/overview/trackercard.h"
 #include "ui/overview/welcomepage.h"
+#include "ui/presentation/errortext.h"
 #include "ui/widgets/painting.h"
 
 #include <QBoxLayout>
@@ -25,12 +26,13 @@ QList<const Tracker *> recentTrackers(const QList<Tracker> &listed)
 {
     QList<const Tracker *> recent;
     for (const Tracker &tracker : listed) {
-        if (!tracker.isArchived)
+        if (!tracker.isArchived())
             recent.append(&tracker);
     }
     // A tracker without entries was probably just created.
     std::ranges::stable_sort(recent, std::greater(), [](const Tracker *tracker) {
-        return tracker->latestEntryAt.value_or(Instant::max());
+        return tracker->latestEntryAt ? tracker->latestEntryAt->sortKey()
+                                      : std::numeric_limits<qint64>::max();
     });
     recent.resize(std::min<qsizetype>(recent.size(), OverviewPage::maxCards));
     std::ranges::sort(recent);
@@ -89,6 +91,11 @@ void OverviewPage::updateVisibleCards()
         updateCards(true);
 }
 
+void OverviewPage::addTopWidget(QWidget *widget)
+{
+    static_cast<QBoxLayout *>(m_cardPage->layout())->insertWidget(1, widget);
+}
+
 void OverviewPage::reset()
 {
     qDeleteAll(std::exchange(m_cards, {}));
@@ -136,22 +143,22 @@ void OverviewPage::updateCards(bool keepsPositions)
     QList<TrackerCard *> unused = m_cards;
     QList<TrackerCard *> cards;
     const auto place = [&](const Tracker &tracker) {
-        const auto hasTracker = [key = foldTrackerKey(tracker.key)](const TrackerCard *card) {
-            return foldTrackerKey(card->tracker().key) == key;
+        const auto hasTracker = [id = tracker.id](const TrackerCard *card) {
+            return card->tracker().id == id;
         };
         if (std::ranges::any_of(cards, hasTracker))
             return;
         const auto found = std::ranges::find_if(unused, hasTracker);
         cards.append(found == unused.end() ? createCard() : unused.takeAt(found - unused.begin()));
-        const auto summary = m_state.summaries().constFind(tracker.key);
+        const auto summary = m_state.summaries().constFind(tracker.id);
         cards.last()->setTracker(tracker, summary == m_state.summaries().cend() ? std::nullopt
                                                                                 : std::optional(*summary));
     };
     const auto placeExistingCards = [&] {
         for (const TrackerCard *card : std::as_const(m_cards)) {
-            const Tracker tracker = m_state.trackers().forKey(card->tracker().key);
+            const Tracker tracker = m_state.trackers().forId(card->tracker().id);
             const bool exists = (tracker.record || tracker.latestEntryAt) && tracker.isListed();
-            if (!card->text().isEmpty() || (keepsPositions && exists && !tracker.isArchived))
+            if (!card->text().isEmpty() || (keepsPositions && exists && !tracker.isArchived()))
                 place(tracker);
         }
     };
@@ -186,8 +193,7 @@ void OverviewPage::updateCards(bool keepsPositions)
 TrackerCard *OverviewPage::createCard()
 {
     auto *card = new TrackerCard(m_cardPage);
-    connect(card, &TrackerCard::clicked, this,
-            [this, card] { Q_EMIT trackerRequested(card->tracker().key); });
+    connect(card, &TrackerCard::clicked, this, [this, card] { Q_EMIT trackerRequested(card->tracker().id); });
     connect(card, &TrackerCard::addRequested, this,
             [this, card](const EntryFields &fields) { addEntry(card, fields); });
     return card;
@@ -198,14 +204,21 @@ void OverviewPage::addEntry(TrackerCard *card, EntryFields fields)
     fields.recordedAt = withLocalOffset(m_clock.now());
     const QString values = card->text();
     const Tracker &tracker = card->tracker();
-    if (m_lookup && !values.isEmpty() &&
-        findUnusualValue(tracker, fields, m_lookup->adjacentEntries(tracker, fields.recordedAt, {}))) {
+    const bool isTyped = !values.isEmpty();
+    const auto entry = checkEntry(
+        fields, tracker,
+        m_lookup && isTyped ? m_lookup->adjacentEntries(tracker, fields.recordedAt, {}) : AdjacentEntries());
+    if (!entry) {
+        card->showError(errorText(entry.error()));
+        return;
+    }
+    if (isTyped && entry->question()) {
         card->clear();
-        Q_EMIT entryFormRequested(fields.trackerKey, values);
+        Q_EMIT entryFormRequested(fields.trackerId, values);
         return;
     }
     m_pendingCard = card;
-    Q_EMIT addEntryRequested(fields);
+    Q_EMIT addEntryRequested(*entry);
 }
 
 } // namespace daybook

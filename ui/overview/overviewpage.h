@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/tracker/checkedentry.h"
 #include "ui/presentation/accountstate.h"
 
 #include <QPointer>
@@ -42,13 +43,16 @@ public:
     /// Focuses the input of the first card, or the first template.
     void focusFirstInput();
 
+    /// Places \p widget between the title and the cards, and takes ownership of it.
+    void addTopWidget(QWidget *widget);
+
 Q_SIGNALS:
-    void addEntryRequested(const daybook::EntryFields &fields);
-    /// Requests to open the page of the tracker \p key and to submit \p values in its form, because the form
-    /// must ask a question about them. The card is already cleared.
-    void entryFormRequested(const QString &key, const QString &values);
-    void trackerRequested(const QString &key); ///< The user wants to open the tracker's page.
-    void templateChosen(const QString &id);    ///< See TrackerActions::createFromTemplate().
+    void addEntryRequested(const daybook::CheckedEntry &entry);
+    /// Requests to open the page of the tracker \p trackerId and to submit \p values in its form, because the
+    /// form must ask a question about them. The card is already cleared.
+    void entryFormRequested(const daybook::RecordId &trackerId, const QString &values);
+    void trackerRequested(const daybook::RecordId &trackerId); ///< The user wants to open the tracker's page.
+    void templateChosen(const QString &id);                    ///< See TrackerActions::createFromTemplate().
     void importRequested();
     void signInRequested();
 

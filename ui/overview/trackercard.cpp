@@ -30,7 +30,7 @@ QString fieldNamesOf(const Tracker &tracker)
 {
     QStringList names;
     for (const TrackerField &field : tracker.visibleFields())
-        names += field.name.isEmpty() ? TrackerCard::tr("Value") : field.name;
+        names += field.name.isEmpty() ? TrackerCard::tr("Value") : tracker.uniqueNameOf(field);
     return names.join(u" / "_s);
 }
 
@@ -120,7 +120,7 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     m_streak->setText(texts.streak);
     m_sparklineArea->setVisible(m_summary.sparkline.size() > 1);
     const Tracker view = tracker.focusedOn();
-    const bool hasGoal = isAveraged(view.kind) && view.visibleFields().constFirst().goal;
+    const bool hasGoal = isAveraged(view.kind) && view.visibleFields().constFirst().goal();
     const bool hasTarget = targetFieldIndex(view) || hasGoal;
     m_target->setVisible(hasTarget);
     m_streak->setVisible(hasTarget && !texts.streak.isEmpty());
@@ -131,7 +131,7 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
 
 void TrackerCard::updateInput()
 {
-    if (text().isEmpty() || m_typedFor.key != m_tracker.key)
+    if (text().isEmpty() || m_typedFor.id != m_tracker.id)
         m_typedFor = m_tracker;
     const QList<TrackerField> fields = m_tracker.visibleFields();
     const TrackerField &primary = fields.first();
@@ -139,7 +139,7 @@ void TrackerCard::updateInput()
     m_input->setPlaceholderText(m_tracker.isJournal ? tr("Note")
                                 : fields.size() > 1 || primary.unit.isEmpty()
                                     ? names
-                                    : u"%1 (%2)"_s.arg(names, primary.unit));
+                                    : u"%1 (%2)"_s.arg(names, unitSymbol(primary.unit)));
     m_input->setAccessibleName(tr("New entry for %1").arg(m_tracker.title()));
     m_input->setAccessibleDescription(
         QStringList{m_value->text(), m_age->text(), m_target->text(), m_streak->text()}
@@ -178,16 +178,16 @@ QWidget *TrackerCard::appendToTabOrder(QWidget *previous)
 void TrackerCard::submit()
 {
     EntryFields fields{};
-    fields.trackerKey = m_tracker.key;
+    fields.trackerId = m_tracker.id;
     const bool addsDefault = text().isEmpty() && m_tracker.defaultValue;
     if (m_tracker.isJournal && !text().isEmpty()) {
         const auto entry = validateTexts(fields, {{u"note"_s, text()}}, locale());
         if (const auto *error = std::get_if<FieldError>(&entry))
             return showError(error->text);
         fields = std::get<EntryFields>(entry);
-    } else if (!(addsDefault
-                     ? m_tracker.setValue(fields, m_tracker.fields.first().key, m_tracker.defaultValue)
-                     : parseValues(m_typedFor, text(), fields, locale()))) {
+    } else if (addsDefault) {
+        fields.setValue(m_tracker.visibleFields().constFirst().key, m_tracker.defaultValue);
+    } else if (!parseValues(m_typedFor, text(), fields, locale())) {
         return showError(invalidInputText());
     }
     Q_EMIT addRequested(fields);

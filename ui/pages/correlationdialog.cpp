@@ -45,7 +45,7 @@ private:
 };
 
 CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &state,
-                                     const std::optional<QString> &trackerKey, QWidget *parent)
+                                     const std::optional<RecordId> &trackerId, QWidget *parent)
     : QDialog(parent),
       m_first(new QComboBox),
       m_second(new QComboBox),
@@ -62,7 +62,7 @@ CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &sta
         for (const CalculatedField &field : tracker.shownCalculatedFields())
             fields += field.toField();
         for (const TrackerField &field : std::as_const(fields)) {
-            m_sides.append({tracker.key, field.key});
+            m_sides.append({tracker.id, field.key});
             titles += DayValues::titleOf(tracker, field);
         }
     }
@@ -73,13 +73,13 @@ CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &sta
     }
     const auto indexWhere = [this](const auto &predicate, qsizetype fallback) {
         const auto found =
-            std::ranges::find_if(std::as_const(m_sides), predicate, &CorrelationRequest::Side::trackerKey);
+            std::ranges::find_if(std::as_const(m_sides), predicate, &CorrelationRequest::Side::trackerId);
         return static_cast<int>(found == m_sides.cend() ? fallback : found - m_sides.cbegin());
     };
-    m_first->setCurrentIndex(indexWhere([&](const QString &key) { return key == trackerKey; }, 0));
-    m_second->setCurrentIndex(indexWhere(
-        [this](const QString &key) { return key != m_sides.at(m_first->currentIndex()).trackerKey; },
-        m_sides.size() - 1));
+    m_first->setCurrentIndex(indexWhere([&](const RecordId &id) { return id == trackerId; }, 0));
+    m_second->setCurrentIndex(
+        indexWhere([this](const RecordId &id) { return id != m_sides.at(m_first->currentIndex()).trackerId; },
+                   m_sides.size() - 1));
     m_day->addItems({tr("on the same day"), tr("on the next day")});
     m_day->setAccessibleName(tr("Day of the second field"));
     m_period->setCalendar(state.calendar());

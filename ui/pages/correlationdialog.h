@@ -20,9 +20,9 @@ class CorrelationDialog final : public QDialog
     Q_OBJECT
 
 public:
-    /// Starts with the tracker \p trackerKey as the first field, if it is set. \p clock must outlive the
+    /// Starts with the tracker \p trackerId as the first field, if it is set. \p clock must outlive the
     /// dialog.
-    CorrelationDialog(const Clock &clock, const AccountState &state, const std::optional<QString> &trackerKey,
+    CorrelationDialog(const Clock &clock, const AccountState &state, const std::optional<RecordId> &trackerId,
                       QWidget *parent = nullptr);
 
     /// Returns no value if the account has fewer than two fields.

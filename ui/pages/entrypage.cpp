@@ -2,6 +2,7 @@
 
 #include "models/tracker/calculator.h"
 #include "models/tracker/unit.h"
+#include "sync/core/textsearch.h"
 #include "sync/widgets/support/elidedlabel.h"
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/themedicon.h"
@@ -12,6 +13,8 @@
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/overview/figuretiles.h"
+#include "ui/pages/dueitemlist.h"
+#include "ui/pages/omissionnotice.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/widgets/painting.h"
 
@@ -43,7 +46,7 @@ PeriodSelector::Length defaultLengthOf(const Tracker &tracker)
     const Tracker view = tracker.focusedOn();
     const QList<TrackerField> fields = view.visibleFields();
     if (isAveraged(view.kind)) // Reaching a goal takes months.
-        return fields.first().goal ? PeriodSelector::Last90Days : PeriodSelector::Last30Days;
+        return fields.first().goal() ? PeriodSelector::Last90Days : PeriodSelector::Last30Days;
     const bool isMonthly = view.targetPeriod == PeriodUnit::Month;
     if (fields.at(targetFieldIndex(view).value_or(0)).maximum && view.targetPeriod != PeriodUnit::Day)
         return isMonthly ? PeriodSelector::Month : PeriodSelector::Week;
@@ -108,6 +111,8 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_labelBox(new QComboBox),
       m_filters(new QWidget),
       m_notice(new TrackerNotice),
+      m_omissionNotice(new OmissionNotice),
+      m_dueItems(new DueItemList(clock, state)),
       m_form(new EntryForm(clock)),
       m_tiles(new FigureTiles),
       m_splitter(new QSplitter(Qt::Vertical)),
@@ -117,6 +122,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     setupUi();
     connectActions();
     connect(&state, &AccountState::trackersChanged, this, &EntryPage::updateTrackers);
+    connect(&state, &AccountState::dueItemsChanged, this, &EntryPage::updateSections);
     connect(&state, &AccountState::calendarChanged, this, &EntryPage::applyCalendar);
     connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryPage::updateHeader);
     connect(m_periodSelector, &PeriodSelector::periodChanged, this, &EntryPage::applyPeriod);
@@ -214,7 +220,9 @@ void EntryPage::setupUi()
     column->addLayout(m_header);
     column->addWidget(periodError);
     column->addWidget(m_form);
+    column->addWidget(m_dueItems);
     column->addWidget(m_notice);
+    column->addWidget(m_omissionNotice);
     column->addWidget(m_tiles);
     column->addWidget(m_splitter, 1);
 }
@@ -238,13 +246,16 @@ void EntryPage::setDestination(const Destination &destination)
     m_destination = destination;
     m_tracker.reset();
     if (destination.page == Destination::Page::Tracker)
-        m_tracker = m_state.trackers().forKey(destination.trackerKey);
+        m_tracker = m_state.trackers().forId(destination.trackerId);
     m_isChartReplacingTable = false;
     m_chart->clear();
+    m_browser->setUnlikelyEntries({});
     // Blank tiles reserve their space, so that the table does not move when the statistics arrive.
     m_tiles->setFigures(QList<Figure>(m_tracker ? 4 : 0));
     m_form->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, m_state.trackers());
+    m_omissionNotice->clear();
+    m_dueItems->setDestination(destination);
     m_fieldBox->clear();
     updateFieldBox();
     m_labelBox->clear();
@@ -268,7 +279,7 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
     m_form->setTrackers(trackers);
     if (!m_tracker)
         return;
-    m_tracker = trackers.forKey(m_tracker->key);
+    m_tracker = trackers.forId(m_tracker->id);
     m_form->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, trackers);
     m_actions.updateForTracker(m_tracker);
@@ -289,7 +300,7 @@ void EntryPage::updateFieldBox()
     const QVariant selected = m_fieldBox->currentData();
     m_fieldBox->clear();
     for (const TrackerField &field : std::as_const(fields))
-        m_fieldBox->addItem(field.name, field.key);
+        m_fieldBox->addItem(m_tracker->uniqueNameOf(field), field.key);
     m_fieldBox->setCurrentIndex(std::max(m_fieldBox->findData(selected), 0));
     m_fieldBox->setVisible(hasSeveralViews);
 }
@@ -300,8 +311,8 @@ void EntryPage::updateLabelBox(const QStringList &labels)
     const auto selected = labelFilter();
     QMap<QString, QString> spellings;
     for (const QString &label : selected ? QStringList(*selected) + labels : labels) {
-        if (!spellings.contains(foldTrackerKey(label)))
-            spellings.insert(foldTrackerKey(label), label);
+        if (!spellings.contains(foldCase(label)))
+            spellings.insert(foldCase(label), label);
     }
     const QStringList texts = QStringList(tr("All Labels")) + spellings.values();
     bool isCurrent = m_labelBox->count() == texts.size();
@@ -328,11 +339,12 @@ void EntryPage::applyCalendar()
 
 void EntryPage::setStatistics(const TrackerStatistics &statistics)
 {
-    if (!m_tracker || statistics.tracker.id() != m_tracker->id() || statistics.period != period())
+    if (!m_tracker || statistics.tracker.id != m_tracker->id || statistics.period != period())
         return;
     m_tiles->setFigures(summaryFigures(statistics));
     m_chart->setStatistics(statistics);
     m_notice->setStatistics(statistics);
+    m_omissionNotice->setOmissions(*m_tracker, statistics.omissions);
     if (statistics.tracker.kind == TrackerKind::Meter && labelFilter()) { // A meter needs all readings.
         m_labelBox->setCurrentIndex(0);
         applyPeriod();
@@ -344,6 +356,7 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
             suspects.insert({reading.id, statistics.tracker.visibleFields().at(field).key});
     }
     m_browser->setSuspectReadings(suspects);
+    m_browser->setUnlikelyEntries(statistics.unlikelyEntries);
     updateSections(); // The figures determine the height of the tiles.
 }
 
@@ -374,7 +387,7 @@ bool EntryPage::showPeriodOf(const QList<EntryFields> &entries)
 {
     QList<QDate> days;
     for (const EntryFields &entry : entries) {
-        if (!m_tracker || foldTrackerKey(entry.trackerKey) == foldTrackerKey(m_tracker->key))
+        if (!m_tracker || entry.trackerId == m_tracker->id)
             days += m_state.calendar().dayOf(entry.recordedAt);
     }
     if (days.isEmpty())
@@ -437,7 +450,7 @@ bool EntryPage::isSyncPage() const { return syncFilterOf(m_destination.page) != 
 QString EntryPage::lengthKey() const
 {
     return lengthKeyPrefix + QString::number(m_state.status().account.id.key()) + u'-' +
-           m_tracker->id().toString();
+           m_tracker->id.toString();
 }
 
 PeriodSelector::Length EntryPage::preferredLength() const
@@ -458,10 +471,10 @@ void EntryPage::showInitialPeriod()
     const Calendar &calendar = m_state.calendar();
     QDate day = calendar.dayAt(m_clock.now());
     // A traveler's date can be ahead of the account's. A habit stays on today, which the user wants to check.
-    if (const QDate ownToday = m_state.summaries().value(m_tracker->key).today; ownToday > day)
+    if (const QDate ownToday = m_state.summaries().value(m_tracker->id).today; ownToday > day)
         day = ownToday;
     else if (m_tracker->latestEntryAt && !m_tracker->focusedOn().isHabit())
-        day = std::min(day, calendar.dayAt(*m_tracker->latestEntryAt));
+        day = std::min(day, calendar.dayOf(*m_tracker->latestEntryAt));
     m_periodSelector->showDays({day, day});
 }
 
@@ -470,9 +483,8 @@ std::optional<Record> EntryPage::unsyncedTrackerRecord() const
     if (!m_tracker)
         return {};
     const auto record = std::ranges::find_if(m_state.unsyncedRecords(), [this](const Record &other) {
-        return other.id == m_tracker->id() ||
-               (other.collection.name == trackerSettingCollection().name &&
-                other.fields.get<QString>(u"tracker"_s) == foldTrackerKey(m_tracker->key));
+        return other.id == m_tracker->id ||
+               (other.fields.get<QString>(u"tracker"_s) == m_tracker->id.toString());
     });
     return record == m_state.unsyncedRecords().end() ? std::nullopt : std::optional(*record);
 }
@@ -480,7 +492,7 @@ std::optional<Record> EntryPage::unsyncedTrackerRecord() const
 void EntryPage::applyPeriod()
 {
     m_browser->setScope({.sync = syncFilterOf(m_destination.page),
-                         .trackerKey = m_tracker ? std::optional(m_tracker->key) : std::nullopt,
+                         .trackerId = m_tracker ? std::optional(m_tracker->id) : std::nullopt,
                          .from = period().range.from,
                          .to = period().range.to,
                          .label = labelFilter()});
@@ -489,10 +501,9 @@ void EntryPage::applyPeriod()
     m_actions.goToMonth->setEnabled(m_tracker || m_destination.page == Destination::Page::AllEntries);
     updateHeader();
     Q_EMIT statisticsRequested(
-        m_tracker
-            ? std::optional(StatisticsRequest{
-                  m_tracker->key, period(), {}, m_fieldBox->currentData().toString(), false, labelFilter()})
-            : std::nullopt);
+        m_tracker ? std::optional(StatisticsRequest{
+                        m_tracker->id, period(), {}, m_fieldBox->currentData().toString(), labelFilter()})
+                  : std::nullopt);
 }
 
 void EntryPage::updateHeader()
@@ -544,13 +555,16 @@ void EntryPage::updateSections()
     const QRect area = rect().marginsRemoved(layout()->contentsMargins());
     m_tiles->setCompact(area.height() < 36 * line);
     const int browserHeight = (m_actions.syncDetails->isChecked() ? 21 : 12) * line;
-    const int spareHeight = area.height() - m_periodSelector->sizeHint().height() -
-                            preferredHeight(*m_form, area.width()) - preferredHeight(*m_tiles, area.width()) -
-                            3 * spacing - browserHeight -
-                            (m_filters->isHidden() || m_header->indexOf(m_filters) >= 0
-                                 ? 0
-                                 : m_filters->sizeHint().height() + spacing) -
-                            (m_notice->isHidden() ? 0 : preferredHeight(*m_notice, area.width()) + spacing);
+    int spareHeight = area.height() - m_periodSelector->sizeHint().height() -
+                      preferredHeight(*m_form, area.width()) - preferredHeight(*m_tiles, area.width()) -
+                      3 * spacing - browserHeight -
+                      (m_filters->isHidden() || m_header->indexOf(m_filters) >= 0
+                           ? 0
+                           : m_filters->sizeHint().height() + spacing);
+    for (const QWidget *section : QWidgetList{m_dueItems, m_notice, m_omissionNotice}) {
+        if (!section->isHidden())
+            spareHeight -= preferredHeight(*section, area.width()) + spacing;
+    }
     m_hasRoomForBoth = spareHeight >= 11 * line;
     const bool showsChart = m_tracker && (m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable);
     m_tiles->setVisible(m_tracker && (showsChart || spareHeight >= 0));

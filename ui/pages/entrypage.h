@@ -15,9 +15,11 @@ class QToolButton;
 
 namespace daybook {
 
+class DueItemList;
 class EntryBrowser;
 class EntryForm;
 class FigureTiles;
+class OmissionNotice;
 class TrackerChart;
 class TrackerNotice;
 struct MainWindowActions;
@@ -54,6 +56,8 @@ public:
     /// Works like showPeriodOf(), and also clears the search and the label filter.
     void revealEntries(const QList<EntryFields> &entries);
     TrackerNotice &notice() { return *m_notice; }
+    OmissionNotice &omissionNotice() { return *m_omissionNotice; }
+    DueItemList &dueItems() { return *m_dueItems; }
     EntryForm &form() { return *m_form; }
     TrackerChart &chart() { return *m_chart; }
     std::optional<QString> labelFilter() const; ///< empty for all labels
@@ -111,6 +115,8 @@ private:
     QComboBox *m_labelBox; ///< filters the whole page
     QWidget *m_filters;    ///< holds both boxes, in the header or in a row of its own
     TrackerNotice *m_notice;
+    OmissionNotice *m_omissionNotice;
+    DueItemList *m_dueItems;
     EntryForm *m_form;
     FigureTiles *m_tiles;
     QSplitter *m_splitter;

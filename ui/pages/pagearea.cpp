@@ -79,6 +79,7 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
             showPage({Destination::Page::AllEntries});
         m_entryPage->focusSearch();
     });
+    connect(&m_entryPage->dueItems(), &DueItemList::commandChosen, this, &PageArea::dueCommandChosen);
     connect(m_entryPage, &EntryPage::trackerBadgeClicked, this, [this](const Record &record) {
         using enum Destination::Page;
         const SyncState syncState = record.sync.state;
@@ -89,9 +90,9 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
     });
 }
 
-std::optional<QString> PageArea::currentTrackerKey() const
+std::optional<RecordId> PageArea::currentTrackerId() const
 {
-    return m_destination.page == Destination::Page::Tracker ? std::optional(m_destination.trackerKey)
+    return m_destination.page == Destination::Page::Tracker ? std::optional(m_destination.trackerId)
                                                             : std::nullopt;
 }
 
@@ -101,10 +102,9 @@ void PageArea::showPage(const Destination &destination)
         openPage(destination);
     if (m_lastPageKey.isEmpty())
         return;
-    const auto key = currentTrackerKey();
+    const auto id = currentTrackerId();
     m_lastPages[m_lastPageKey] =
-        key ? m_state.trackers().forKey(*key).id().toString()
-            : QLatin1StringView(storedPageNames[static_cast<size_t>(m_destination.page)]);
+        id ? id->toString() : QLatin1StringView(storedPageNames[static_cast<size_t>(m_destination.page)]);
 }
 
 void PageArea::activatePage(const Destination &destination)
@@ -132,20 +132,13 @@ void PageArea::followStatus(const ViewState &status)
 /// Opens the Overview if the current tracker is no longer listed, unless the user is typing an entry for it.
 void PageArea::followTrackers(const TrackerList &trackers)
 {
-    const auto key = currentTrackerKey();
-    if (!key)
-        return;
+    const auto id = currentTrackerId();
     const QList<Tracker> listed = trackers.listed();
-    const auto tracker = std::ranges::find(listed, foldTrackerKey(*key),
-                                           [](const Tracker &other) { return foldTrackerKey(other.key); });
+    if (!id || std::ranges::find(listed, *id, &Tracker::id) != listed.end())
+        return;
     const EntryForm &form = m_entryPage->form();
-    if (tracker == listed.end()) {
-        if (!form.hasUnsavedChanges() || !form.isAncestorOf(QApplication::focusWidget()))
-            activatePage({});
-    } else if (tracker->key != *key) { // The spelling of a key can change when its record arrives.
-        m_destination.trackerKey = tracker->key;
-        m_sidebar->setDestination(m_destination);
-    }
+    if (!form.hasUnsavedChanges() || !form.isAncestorOf(QApplication::focusWidget()))
+        activatePage({});
 }
 
 void PageArea::setLookup(const EntryLookup *lookup)
@@ -219,8 +212,8 @@ void PageArea::restoreLastPage()
             showPage({static_cast<Destination::Page>(page)});
     }
     for (const Tracker &tracker : m_state.trackers().listed()) {
-        if (stored == tracker.id().toString())
-            showPage(Destination::forTracker(tracker.key));
+        if (stored == tracker.id.toString())
+            showPage(Destination::forTracker(tracker.id));
     }
 }
 
@@ -238,15 +231,19 @@ void PageArea::createOverviewPage()
     m_overviewPage = new OverviewPage(m_clock, m_state);
     m_overviewPage->setLookup(m_lookup);
     m_stack->addWidget(m_overviewPage);
+    auto *dueItems = new DueItemList(m_clock, m_state);
+    m_overviewPage->addTopWidget(dueItems);
+    dueItems->setDestination({Destination::Page::Overview});
+    connect(dueItems, &DueItemList::commandChosen, this, &PageArea::dueCommandChosen);
     connect(m_overviewPage, &OverviewPage::addEntryRequested, this, &PageArea::quickAddRequested);
     connect(m_overviewPage, &OverviewPage::templateChosen, this, &PageArea::templateChosen);
     connect(m_overviewPage, &OverviewPage::importRequested, m_actions.importEntries, &QAction::trigger);
     connect(m_overviewPage, &OverviewPage::signInRequested, m_actions.signIn, &QAction::trigger);
     connect(m_overviewPage, &OverviewPage::trackerRequested, this,
-            [this](const QString &key) { activatePage(Destination::forTracker(key)); });
+            [this](const RecordId &id) { activatePage(Destination::forTracker(id)); });
     connect(m_overviewPage, &OverviewPage::entryFormRequested, this,
-            [this](const QString &key, const QString &values) {
-                activatePage(Destination::forTracker(key));
+            [this](const RecordId &id, const QString &values) {
+                activatePage(Destination::forTracker(id));
                 m_entryPage->form().submit(values);
             });
 }

@@ -1,6 +1,8 @@
 #pragma once
 
+#include "models/tracker/checkedentry.h"
 #include "ui/actions/destination.h"
+#include "ui/pages/dueitemlist.h"
 #include "ui/presentation/accountstate.h"
 
 #include <QWidget>
@@ -28,8 +30,8 @@ public:
              QWidget *banners, QWidget *parent = nullptr);
 
     const Destination &currentPage() const { return m_destination; }
-    /// Returns the key of the tracker whose page is open.
-    std::optional<QString> currentTrackerKey() const;
+    /// Returns the id of the tracker whose page is open.
+    std::optional<RecordId> currentTrackerId() const;
     void showPage(const Destination &destination);
     /// Opens \p destination and focuses its first input.
     void activatePage(const Destination &destination);
@@ -56,7 +58,9 @@ Q_SIGNALS:
     void currentPageChanged(const daybook::Destination &destination);
     void sidebarCollapsedChanged(bool collapsed);
     /// Forwards OverviewPage::addEntryRequested().
-    void quickAddRequested(const daybook::EntryFields &fields);
+    void quickAddRequested(const daybook::CheckedEntry &entry);
+    /// Forwards DueItemList::commandChosen() of all pages.
+    void dueCommandChosen(daybook::DueItemList::Command command, const QList<daybook::DueItem> &items);
     void templateChosen(const QString &id);
 
 protected:

@@ -1,10 +1,10 @@
 #include "ui/pages/trackernotice.h"
 
 #include "models/items/datetimeformat.h"
-#include "models/tracker/trackermapping.h"
+#include "models/tracker/trackermerge.h"
 #include "models/tracker/valuetext.h"
-
-#include <QToolButton>
+#include "ui/pages/unlikelyentriesdialog.h"
+#include "ui/trackers/currencydialog.h"
 
 namespace daybook {
 
@@ -20,9 +20,10 @@ TrackerNotice::TrackerNotice(QWidget *parent) : InlineMessage(parent)
 
 void TrackerNotice::setTracker(const std::optional<Tracker> &tracker, const TrackerList &trackers)
 {
-    if (!tracker || tracker->key != m_tracker.key) {
+    if (!tracker || tracker->id != m_tracker.id) {
         m_statistics = {};
-        m_question.clear();
+        m_reviewDialog.reset();
+        m_shownTexts.clear();
     }
     m_hasTracker = tracker.has_value();
     m_tracker = tracker.value_or(Tracker());
@@ -44,58 +45,88 @@ void TrackerNotice::setSelectedEntry(const std::optional<RecordId> &id)
 
 void TrackerNotice::updateQuestion()
 {
-    if (m_hasTracker && (askAboutUnit() || askAboutLateEntries() || askAboutReading() || askAboutNamesake()))
+    if (m_hasTracker && (askAboutLateData() || askAboutUnlikelyEntry() || askAboutReading() ||
+                         askAboutNamesake() || askAboutFields() || askAboutCurrency()))
         return;
-    m_question.clear();
+    m_shownTexts.clear();
     clear();
 }
 
-/// Keeps the buttons and their focus if the question is unchanged, and does not show it again if it was
-/// closed.
+/// Keeps the buttons and their focus if the question is unchanged.
 bool TrackerNotice::ask(const QString &question, const Answers &answers)
 {
     m_answers = answers;
-    if (std::exchange(m_question, question) == question)
-        return true;
     QStringList texts;
     for (const auto &[text, handler] : answers)
         texts += text;
-    showQuestion(question, texts, findChild<QToolButton *>());
+    if (const QStringList shown = QStringList(question) + texts; std::exchange(m_shownTexts, shown) != shown)
+        showQuestion(question, texts, this);
     return true;
 }
 
-bool TrackerNotice::askAboutUnit()
+bool TrackerNotice::askAboutLateData()
 {
-    const auto found = std::ranges::find_if_not(std::as_const(m_tracker.fields), &QString::isEmpty,
-                                                &TrackerField::disputedUnit);
-    if (found == m_tracker.fields.cend())
+    if (!m_tracker.isRemoved() || !m_tracker.isListed())
         return false;
-    const qsizetype index = found - m_tracker.fields.cbegin();
-    Tracker kept = m_tracker;
-    kept.fields[index].disputedUnit.clear();
-    Tracker changed = kept;
-    changed.fields[index].unit = found->disputedUnit;
-    return ask(
-        tr("A device with Daybook 1.0 has changed the unit of “%1” from %2 to %3. All numbers still "
-           "count as %2. If that device has added numbers in %3, select those entries and choose Edit > "
-           "Correct the Unit.")
-            .arg(found->name, found->storedUnit, found->disputedUnit),
-        {{tr("Keep Counting as %1").arg(found->storedUnit), [this, kept] { Q_EMIT saveRequested(kept); }},
-         {tr("Change to %1…").arg(found->disputedUnit),
-          [this, changed] { Q_EMIT unitChangeRequested(changed); }}});
+    Tracker target = m_tracker;
+    for (QSet<RecordId> visited{target.id}; target.isMerged() && !visited.contains(target.mergedInto);
+         visited += target.id)
+        target = m_trackers.forId(target.mergedInto);
+    const auto merge = [this, sourceId = m_tracker.id,
+                        targetId = m_tracker.isMerged() ? target.id : RecordId()] {
+        Q_EMIT mergeRequested(sourceId, targetId);
+    };
+    const Answers answers{{m_tracker.latestEntryAt ? tr("Move Entries…") : tr("Move Settings…"), merge},
+                          {tr("Restore Tracker"), [this] { Q_EMIT restoreRequested(); }}};
+    if (!m_tracker.isMerged())
+        return ask(tr("This tracker was deleted, but it still has these entries."), answers);
+    const QString question =
+        m_tracker.latestEntryAt
+            ? tr("This tracker was merged into “%1”, but it still has these entries.")
+            : tr("This tracker was merged into “%1”, but another device has changed its settings.");
+    return ask(question.arg(target.title()), answers);
 }
 
-bool TrackerNotice::askAboutLateEntries()
+bool TrackerNotice::askAboutUnlikelyEntry()
 {
-    if (!m_tracker.mergedInto || !m_tracker.latestEntryAt)
+    // An irregular reading has its own question, because keeping it would not make it count.
+    QSet<RecordId> irregularIds;
+    for (const IrregularReading &irregular : std::as_const(m_statistics.irregularReadings))
+        irregularIds += irregular.reading.id;
+    QList<UnlikelyEntry> entries = m_statistics.unlikelyEntries;
+    entries.removeIf([&](const UnlikelyEntry &other) { return irregularIds.contains(other.entry.id); });
+    if (entries.isEmpty() || (m_selectedId && irregularIds.contains(*m_selectedId)))
         return false;
-    const Tracker target = m_trackers.forKey(*m_tracker.mergedInto);
-    Tracker separate = m_tracker;
-    separate.isHidden = false;
-    separate.distinctFrom += target.key;
-    return ask(tr("This tracker was merged into “%1”, but it still has these entries.").arg(target.title()),
-               {{tr("Move Entries…"), [this, key = target.key] { Q_EMIT mergeRequested(key); }},
-                {tr("Keep Separate"), [this, separate] { Q_EMIT saveRequested(separate); }}});
+    const auto selected = std::ranges::find_if(
+        entries, [this](const UnlikelyEntry &other) { return other.entry.id == m_selectedId; });
+    const UnlikelyEntry shown = selected == entries.end() ? entries.last() : *selected;
+    const RecordId id = shown.entry.id;
+    Answers answers{{tr("Correct…"), [this, id] { Q_EMIT entryAnswered(id, EntryAnswer::Correct); }},
+                    {tr("Keep"), [this, id] { Q_EMIT keepRequested({id}); }}};
+    if (shown.value.reason == UnusualValue::Reason::BelowPreviousReading)
+        answers.append(
+            {tr("Meter Was Replaced…"), [this, id] { Q_EMIT entryAnswered(id, EntryAnswer::ReplaceMeter); }});
+    if (shown.value.reason == UnusualValue::Reason::SamePayment)
+        answers.append({tr("Delete"), [this, id] { Q_EMIT entryAnswered(id, EntryAnswer::Delete); }});
+    if (entries.size() > 1)
+        answers.append({tr("Review All %L1…").arg(entries.size()), [this, entries] { review(entries); }});
+    //: A date and a question
+    return ask(
+        tr("Entry of %1: %2")
+            .arg(dateTimeText(shown.entry.fields.recordedAt, locale()), shown.value.question(locale())),
+        answers);
+}
+
+void TrackerNotice::review(const QList<UnlikelyEntry> &entries)
+{
+    auto *dialog = new UnlikelyEntriesDialog(m_tracker, entries, window());
+    m_reviewDialog.reset(dialog);
+    connect(dialog, &UnlikelyEntriesDialog::keepRequested, this, &TrackerNotice::keepRequested);
+    connect(dialog, &UnlikelyEntriesDialog::unitCorrectionRequested, this,
+            &TrackerNotice::unitCorrectionRequested);
+    connect(dialog, &UnlikelyEntriesDialog::editRequested, this,
+            [this](const RecordId &id) { Q_EMIT entryAnswered(id, EntryAnswer::Correct); });
+    dialog->open();
 }
 
 bool TrackerNotice::askAboutReading()
@@ -124,22 +155,52 @@ bool TrackerNotice::askAboutReading()
          {tr("Meter Was Replaced…"), answer(EntryAnswer::ReplaceMeter)}});
 }
 
+/// Suggests the older tracker as the target, so that two devices merge in the same direction.
 bool TrackerNotice::askAboutNamesake()
 {
     for (const Tracker &other : m_trackers.named(m_tracker.name)) {
-        const TrackerMapping mapping = TrackerMapping::propose(m_tracker, other);
-        if (m_tracker.distinctFrom.contains(other.key) || other.distinctFrom.contains(m_tracker.key) ||
-            other.mergedInto || mapping.isAmbiguous || !mapping.isPossible())
+        const TrackerMapping mapping = other.id < m_tracker.id ? TrackerMapping::propose(m_tracker, other)
+                                                               : TrackerMapping::propose(other, m_tracker);
+        if (m_tracker.distinctFrom.contains(other.id) || other.distinctFrom.contains(m_tracker.id) ||
+            other.isRemoved() || mapping.isAmbiguous || !mapping.isPossible())
             continue;
         Tracker separate = m_tracker;
-        separate.distinctFrom += other.key;
-        return ask(tr("“%1” has the same name. Merge the trackers if they record the same thing, or rename "
-                      "one of them.")
-                       .arg(other.title()),
-                   {{tr("Merge…"), [this, key = other.key] { Q_EMIT mergeRequested(key); }},
-                    {tr("Keep Separate"), [this, separate] { Q_EMIT saveRequested(separate); }}});
+        separate.distinctFrom += other.id;
+        return ask(
+            tr("“%1” has the same name. Merge the trackers if they record the same thing, or rename "
+               "one of them.")
+                .arg(other.title()),
+            {{tr("Merge…"), [this, mapping] { Q_EMIT mergeRequested(mapping.source.id, mapping.target.id); }},
+             {tr("Keep Separate"), [this, separate] { Q_EMIT saveRequested(separate); }}});
     }
     return false;
+}
+
+bool TrackerNotice::askAboutFields()
+{
+    const auto fields = m_tracker.namesakeFields();
+    if (!fields)
+        return false;
+    const QString toKey = fields->first.key;
+    const QString fromKey = fields->second.key;
+    const Answers::value_type rename{tr("Rename…"), [this] { Q_EMIT editRequested(); }};
+    if (!withCombinedFields(m_tracker, fromKey, toKey))
+        return ask(tr("Two fields are named “%1”, but their units or kinds differ. Rename one of them.")
+                       .arg(fields->first.name),
+                   {rename});
+    return ask(
+        tr("Two fields are named “%1”. Combine them if they record the same thing, or rename one of them.")
+            .arg(fields->first.name),
+        {{tr("Combine"), [this, fromKey, toKey] { Q_EMIT combineRequested(fromKey, toKey); }}, rename});
+}
+
+bool TrackerNotice::askAboutCurrency()
+{
+    const QString symbol = CurrencyDialog::ambiguousSymbol(m_tracker);
+    if (symbol.isEmpty() || !m_tracker.record)
+        return false;
+    return ask(tr("Which currency does “%1” mean in this tracker?").arg(symbol),
+               {{tr("Choose Currency…"), [this] { Q_EMIT currencyChoiceRequested(); }}});
 }
 
 } // namespace daybook

@@ -3,11 +3,13 @@
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
 #include "sync/widgets/support/inlinemessage.h"
+#include "ui/widgets/dialogpointer.h"
 
 namespace daybook {
 
-/// Asks the most important open question about a tracker: a unit that version 1.0 has changed, entries that
-/// have arrived after a merge, an irregular meter reading, or a namesake that it could be merged with.
+/// Asks the most important open question about a tracker: data that has arrived after its merge or deletion,
+/// an unlikely entry, an irregular meter reading, two fields or trackers with one name, or an ambiguous
+/// currency.
 class TrackerNotice final : public InlineMessage
 {
     Q_OBJECT
@@ -22,24 +24,32 @@ public:
     /// Shows the question for \p tracker, which is empty on other pages.
     void setTracker(const std::optional<Tracker> &tracker, const TrackerList &trackers);
     void setStatistics(const TrackerStatistics &statistics);
-    /// Prefers the entry \p id if it is one of several irregular readings.
+    /// Prefers the entry \p id if it is one of several unlikely or irregular entries.
     void setSelectedEntry(const std::optional<RecordId> &id);
 
 Q_SIGNALS:
-    void mergeRequested(const QString &targetKey);
+    /// \p targetId is null if there is no suggestion.
+    void mergeRequested(const daybook::RecordId &sourceId, const daybook::RecordId &targetId);
+    void restoreRequested();
+    void editRequested();
+    void currencyChoiceRequested();
+    void combineRequested(const QString &fromKey, const QString &toKey);
     void saveRequested(const daybook::Tracker &tracker);
-    /// Requests to ask what the display units of \p edited mean for the existing entries.
-    void unitChangeRequested(const daybook::Tracker &edited);
+    void keepRequested(const QList<daybook::RecordId> &ids); ///< requests EntryStore::confirmEntries()
+    void unitCorrectionRequested(const QList<daybook::Entry> &entries);
     void entryAnswered(const daybook::RecordId &id, daybook::TrackerNotice::EntryAnswer answer);
 
 private:
     using Answers = QList<std::pair<QString, std::function<void()>>>;
 
     void updateQuestion();
-    bool askAboutUnit();
-    bool askAboutLateEntries();
+    bool askAboutLateData();
+    bool askAboutUnlikelyEntry();
     bool askAboutReading();
     bool askAboutNamesake();
+    bool askAboutFields();
+    bool askAboutCurrency();
+    void review(const QList<UnlikelyEntry> &entries);
     bool ask(const QString &question, const Answers &answers);
 
     Tracker m_tracker;
@@ -48,7 +58,8 @@ private:
     TrackerStatistics m_statistics;
     std::optional<RecordId> m_selectedId;
     Answers m_answers;
-    QString m_question;
+    QStringList m_shownTexts; ///< the question and its answers
+    DialogPointer<QDialog> m_reviewDialog;
 };
 
 } // namespace daybook

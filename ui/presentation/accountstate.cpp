@@ -34,9 +34,16 @@ void AccountState::setUnsyncedRecords(const QList<Record> &records)
     Q_EMIT unsyncedRecordsChanged(records);
 }
 
+void AccountState::setDueItems(const QList<DueItem> &items)
+{
+    m_dueItems = items;
+    Q_EMIT dueItemsChanged();
+}
+
 void AccountState::reset()
 {
     Q_EMIT aboutToReset();
+    setDueItems({});
     setCalendar(Calendar());
     setTrackers({});
     setSummaries({});

@@ -2,6 +2,7 @@
 
 #include "models/statistics/statistics.h"
 #include "models/tracker/calendar.h"
+#include "models/tracker/dueitem.h"
 #include "models/tracker/trackerlist.h"
 #include "ui/presentation/viewstate.h"
 
@@ -23,6 +24,7 @@ class AccountState final : public QObject
     Q_PROPERTY(daybook::TrackerSummaries summaries READ summaries WRITE setSummaries NOTIFY summariesChanged)
     Q_PROPERTY(QList<daybook::Record> unsyncedRecords READ unsyncedRecords WRITE setUnsyncedRecords NOTIFY
                    unsyncedRecordsChanged)
+    Q_PROPERTY(QList<daybook::DueItem> dueItems READ dueItems WRITE setDueItems NOTIFY dueItemsChanged)
 
 public:
     using QObject::QObject;
@@ -38,6 +40,8 @@ public:
     /// Returns the records of trackers and settings that have unsynced changes.
     const QList<Record> &unsyncedRecords() const { return m_unsyncedRecords; }
     void setUnsyncedRecords(const QList<Record> &records);
+    const QList<DueItem> &dueItems() const { return m_dueItems; } ///< of all trackers, until today
+    void setDueItems(const QList<DueItem> &items);
 
     /// Removes the data of the previous account. The status stays until the next account replaces it.
     void reset();
@@ -48,6 +52,7 @@ Q_SIGNALS:
     void calendarChanged(const daybook::Calendar &calendar);
     void summariesChanged(const daybook::TrackerSummaries &summaries);
     void unsyncedRecordsChanged(const QList<daybook::Record> &records);
+    void dueItemsChanged();
     void aboutToReset();
 
 private:
@@ -56,6 +61,7 @@ private:
     Calendar m_calendar;
     TrackerSummaries m_summaries;
     QList<Record> m_unsyncedRecords;
+    QList<DueItem> m_dueItems;
 };
 
 } // namespace daybook

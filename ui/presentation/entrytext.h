@@ -1,10 +1,6 @@
 #pragma once
 
-#include "models/tracker/trackerlist.h"
-
-#include <QLocale>
-
-class QColor;
+#include "ui/presentation/trackerrecordtext.h"
 
 // These functions describe entries, and also the records of trackers and settings. The TrackerList provides
 // the names and units for entries.
@@ -13,14 +9,9 @@ namespace daybook {
 
 /// Returns false for all other collections, such as trackers and settings.
 bool holdsEntries(const Collection &collection);
-/// Returns the fields of \p collection for which the user chooses a side together with the field \p name.
-QStringList conflictUnit(const Collection &collection, const QString &name);
-QStringList trackerKindTexts(); ///< in the order of TrackerKind
 /// Returns the names of the trackers that the user can choose for an entry. Omits archived trackers.
 QStringList activeTrackerNames(const TrackerList &trackers);
 
-/// Names the color of a tracker by its hue.
-QString hueName(const QColor &color);
 /// Returns the display text of \p value, or a dash if it is absent.
 QString fieldText(const FieldValue &value, const QLocale &locale);
 /// Returns the title of the field \p name. It is empty if the recordFieldText() of another field in the same
@@ -30,8 +21,8 @@ QString recordFieldTitle(const Collection &collection, const QString &name);
 QString recordFieldText(const Collection &collection, const Fields &fields, const QString &name,
                         const TrackerList &trackers, const QLocale &locale);
 
-/// Names the record of a tracker or setting, for example "Tracker “Weight”".
-QString recordTitle(const Record &record);
+/// Names the record of a tracker, setting or rule, for example "Tracker “Weight”".
+QString recordTitle(const Record &record, const TrackerList &trackers);
 /// Returns the tracker and values of an entry, for example "Weight: 72.4 kg", or the title of another record.
 QString headlineText(const Collection &collection, const Fields &fields, const TrackerList &trackers,
                      const QLocale &locale);
@@ -44,8 +35,5 @@ QStringList detailLines(const Collection &collection, const Fields &fields, cons
 /// Returns the headline, the time and the detailLines() on separate lines.
 QString recordText(const Collection &collection, const Fields &fields, const TrackerList &trackers,
                    const QLocale &locale);
-
-/// Returns \p entries as tab-separated rows with a header row, for spreadsheets and for pasting into Daybook.
-QString clipboardText(const QList<Entry> &entries, const TrackerList &trackers, const QLocale &locale);
 
 } // namespace daybook

@@ -60,9 +60,8 @@ std::optional<QString> storageErrorText(const Error &error)
         return ErrorText::tr(
             "The disk reported an input/output error. Check the disk and its connection, then try again.");
     if (error.code == storecode::tooOld)
-        return ErrorText::tr(
-            "The data is from a version of Daybook before 1.0, and was not modified. To upgrade "
-            "it, open it with Daybook 1.0 first.");
+        return ErrorText::tr("The data is from an earlier major version of Daybook, and was not modified. "
+                             "Convert it, or open it with that version.");
     if (error.code == storecode::openedOnFullDisk)
         return ErrorText::tr(
             "Changes cannot be saved because the disk was full when Daybook started. You can export or back "

@@ -29,7 +29,7 @@ inline PaperSize defaultPaperSize()
 /// Selects the content and the format of a report.
 struct ReportRequest
 {
-    QStringList trackerKeys = {};
+    QList<RecordId> trackerIds = {};
     DateRange range = {};
     std::optional<QString> name = {}; ///< for the first page of each tracker; replaces Tracker::person
     bool includesNotes = true;

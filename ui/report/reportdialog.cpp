@@ -33,7 +33,7 @@ namespace {
 constexpr int maxPreviewPages = 10;
 /// Coalesces the changes while the user types.
 constexpr std::chrono::milliseconds previewDelay(150);
-constexpr int reportTrackerKeyRole = Qt::UserRole;
+constexpr int reportTrackerIdRole = Qt::UserRole;
 
 } // namespace
 
@@ -58,9 +58,9 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
     setupUi();
     for (const Tracker &tracker : trackers) {
         auto *item = new QListWidgetItem(tracker.title(), m_trackers);
-        item->setData(reportTrackerKeyRole, tracker.key);
-        m_persons.insert(tracker.key, tracker.person);
-        item->setCheckState(initial.trackerKeys.contains(tracker.key) ? Qt::Checked : Qt::Unchecked);
+        item->setData(reportTrackerIdRole, tracker.id.uuid());
+        m_persons.insert(tracker.id, tracker.person);
+        item->setCheckState(initial.trackerIds.contains(tracker.id) ? Qt::Checked : Qt::Unchecked);
         if (item->checkState() == Qt::Checked && !m_trackers->currentItem())
             m_trackers->setCurrentItem(item, QItemSelectionModel::NoUpdate);
     }
@@ -230,8 +230,8 @@ void ReportDialog::addLabels(const QStringList &labels)
 void ReportDialog::showPerson()
 {
     QStringList names;
-    for (const QStringList keys = request().trackerKeys; const QString &key : keys)
-        names += m_persons.value(key);
+    for (const QList<RecordId> ids = request().trackerIds; const RecordId &id : ids)
+        names += m_persons.value(id);
     names.removeDuplicates();
     const QSignalBlocker blocker(m_name);
     m_name->setPlaceholderText(names.size() > 1 && !m_name->isModified() ? tr("As saved for each tracker")
@@ -265,7 +265,7 @@ ReportRequest ReportDialog::request() const
         .comparison = m_comparison};
     for (int row = 0; row < m_trackers->count(); ++row) {
         if (const QListWidgetItem *item = m_trackers->item(row); item->checkState() == Qt::Checked)
-            result.trackerKeys += item->data(reportTrackerKeyRole).toString();
+            result.trackerIds += RecordId(item->data(reportTrackerIdRole).toUuid());
     }
     return result;
 }
@@ -274,7 +274,7 @@ void ReportDialog::scheduleRequest()
 {
     const ReportRequest current = request();
     const QString problem = m_trackers->count() == 0 ? tr("There are no trackers yet. Add an entry first.")
-                            : current.trackerKeys.isEmpty()           ? tr("Select at least one tracker.")
+                            : current.trackerIds.isEmpty()            ? tr("Select at least one tracker.")
                             : m_from->isEnabled() && !m_from->value() ? m_from->errorText()
                             : m_to->isEnabled() && !m_to->value()     ? m_to->errorText()
                             : current.range.from > current.range.to

@@ -82,6 +82,7 @@ ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportS
         addHeader(statistics.tracker.title(), subtitle, name, statistics);
         if (statistics.overall.count > 0 || !ChartData(statistics).items().isEmpty())
             addFigures(statistics);
+        addOmissions(statistics);
         addCharts(statistics);
         for (const PageTable &table : reportSummaryTables(statistics, m_locale))
             m_layout.addTable(table, progress);
@@ -166,6 +167,17 @@ void ReportDocument::addFigures(const TrackerStatistics &statistics)
         tile.translate(tile.width() + gap, 0);
     }
     m_layout.addSpacing(16);
+}
+
+void ReportDocument::addOmissions(const TrackerStatistics &statistics)
+{
+    const PageTextStyle style{11, false, severityColor(Severity::Warning, lightPalette())};
+    for (const Omission &omission : statistics.omissions) {
+        const QString text = omissionText(statistics.tracker, omission, m_locale);
+        for (const QString &line : style.wrap(text, m_layout.contentRect().width() - 4))
+            m_layout.addText(m_layout.allocate(16), line, style);
+        m_layout.addSpacing(8);
+    }
 }
 
 /// Adds a chart for each unit, because paper has no legend to click.

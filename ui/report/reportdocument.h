@@ -49,6 +49,7 @@ private:
                    const TrackerStatistics &statistics);
     void addCorrelation(const Correlation &correlation);
     void addFigures(const TrackerStatistics &statistics);
+    void addOmissions(const TrackerStatistics &statistics);
     void addCharts(const TrackerStatistics &statistics);
     void addChart(const ChartData &chart);
 

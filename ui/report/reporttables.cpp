@@ -69,7 +69,7 @@ int commonDecimals(const ReportSection &section, const TrackerField &field)
 {
     int decimals = 0;
     for (const EntryFields &entry : section.entries) {
-        if (const auto value = section.statistics.tracker.valueOf(entry, field.key))
+        if (const auto value = field.toDisplay(entry.value(field.key)))
             decimals =
                 std::max(decimals, int(formatValue(field, *value, QLocale::c()).section(u'.', 1).size()));
     }
@@ -90,7 +90,7 @@ PageTable fieldSummaryTable(const ChartData &chart, const QLocale &locale)
         table.columns.append({title, Qt::AlignRight});
     for (qsizetype i = 0; i < statistics.overall.fields.size(); ++i) {
         const FieldStatistics &values = statistics.overall.fields[i];
-        TrackerField field = chart.definition(i);
+        const TrackerField &field = chart.definition(i);
         if (!values.mean || !values.minimum || !values.maximum)
             continue;
         QList<PageTable::Cell> row{{chart.legendText(i)},
@@ -99,8 +99,7 @@ PageTable fieldSummaryTable(const ChartData &chart, const QLocale &locale)
                                    {formatExact(field, *values.minimum, locale)},
                                    {formatExact(field, *values.maximum, locale)}};
         if (field.hasTarget()) {
-            field.unit.clear(); // The first column has the unit.
-            row.append({targetText(field, locale)});
+            row.append({targetTextWithoutUnit(field, locale)}); // The first column has the unit.
             for (const int percentage : values.target.percentages())
                 row.append({formatPercentage(percentage, locale)});
         }
@@ -223,7 +222,7 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
     PageTable table{ReportTables::tr("Entries"), {{ReportTables::tr("Date")}, {ReportTables::tr("Time")}}};
     const QString dayFormat = dateFormat(locale);
     for (const EntryFields &entry : section.entries)
-        table.rows.append({{locale.toString(entry.recordedAt.wallClock().date(), dayFormat)},
+        table.rows.append({{locale.toString(entry.recordedAt.date(), dayFormat)},
                            {timeOfDayText(entry.recordedAt, locale)}});
     QList<TrackerField> fields = tracker.visibleFields();
     for (TrackerField &field : fields) {
@@ -232,24 +231,30 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
     }
     addFieldColumns(table, chart, [&](qsizetype row, qsizetype index) -> PageTable::Cell {
         const TrackerField &field = fields.at(index);
-        const auto value = tracker.valueOf(section.entries[row], field.key);
+        const auto value = section.entries[row].value(field.key);
         if (!value)
             return {};
-        const Rational number = field.toDisplay(*value);
+        const std::optional<Rational> converted = field.toDisplay(value);
+        if (!converted)
+            return {formatValue(field, *value, locale)};
+        const Rational &number = *converted;
         const QString text = field.type == FieldType::Number
                                  ? formatNumber(field, number, shownDecimals(field, number), locale)
                                  : formatValue(field, number, locale);
         const auto isSuspect = [&](const IrregularReading &irregular) {
             return irregular.verdict == MeterVerdict::Suspect && irregular.field == index &&
                    irregular.reading.recordedAt == section.entries[row].recordedAt &&
-                   irregular.reading.values[index] == FieldScale(field).steps(*value);
+                   irregular.reading.values[index] == FieldScale(field).steps(value);
         };
         if (std::ranges::any_of(section.statistics.irregularReadings, isSuspect))
             return {ReportTables::tr("%1 (suspect)").arg(text)};
-        const auto replaced = tracker.valueOf(section.entries[row], field.replacedMeterKey());
+        const auto replaced = section.entries[row].replacedReading(field.key);
+        const std::optional<Rational> oldReading = field.toDisplay(replaced);
         if (replaced && tracker.kind == TrackerKind::Meter)
             return {ReportTables::tr("%1, then new meter at %2")
-                        .arg(formatExact(field, field.toDisplay(*replaced), locale), text)};
+                        .arg(oldReading ? formatExact(field, *oldReading, locale)
+                                        : formatValue(field, *replaced, locale),
+                             text)};
         return markedCell(
             text, tracker.kind == TrackerKind::Measurement
                       ? field.asOf(section.statistics.calendar.dayOf(section.entries[row].recordedAt))

@@ -38,9 +38,6 @@ Sidebar::Sidebar(const Clock &clock, const AccountState &state, QWidget *parent)
 
 void Sidebar::updateTrackers(const TrackerList &trackers)
 {
-    // The key of a tracker without a record can change its case.
-    if (m_destination.page == Destination::Page::Tracker)
-        m_destination.trackerKey = trackers.forKey(m_destination.trackerKey).key;
     updateModel([&] {
         const bool wasArchived = m_model->isArchived(m_destination);
         m_model->setTrackers(trackers.ordered());

@@ -1,6 +1,7 @@
 #include "ui/sidebar/sidebarmodel.h"
 
 #include "models/statistics/figuretext.h"
+#include "sync/core/textsearch.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/presentation/syncblocker.h"
 
@@ -47,7 +48,7 @@ void SidebarModel::setArchiveExpanded(bool expanded)
 bool SidebarModel::isArchived(const Destination &destination) const
 {
     return std::ranges::any_of(m_trackers, [&destination](const Tracker &tracker) {
-        return tracker.isArchived && Destination::forTracker(tracker.key) == destination;
+        return tracker.isArchived() && Destination::forTracker(tracker.id) == destination;
     });
 }
 
@@ -116,12 +117,11 @@ void SidebarModel::updateRows(const QList<Tracker> &trackers)
         std::optional<QString> group;
         for (qsizetype i = 0; i < trackers.size(); ++i) {
             const Tracker &tracker = trackers.at(i);
-            if (tracker.isArchived != isArchived)
+            if (tracker.isArchived() != isArchived)
                 continue;
-            if (!isArchived &&
-                std::exchange(group, foldTrackerKey(tracker.group)) != foldTrackerKey(tracker.group))
+            if (!isArchived && std::exchange(group, foldCase(tracker.group)) != foldCase(tracker.group))
                 append({.type = Row::Type::Heading, .group = tracker.group});
-            append({.destination = Destination::forTracker(tracker.key)}, i);
+            append({.destination = Destination::forTracker(tracker.id)}, i);
         }
         if (!isArchived && !group)
             append({Row::Type::Heading});
@@ -191,13 +191,12 @@ QString SidebarModel::detail(const QModelIndex &index) const
         const qint64 count = countOf(rowAt(index).destination.page);
         return count > 0 ? QLocale().toString(count) : QString();
     }
-    if (const auto summary = m_summaries.constFind(tracker->key); summary != m_summaries.cend())
+    if (const auto summary = m_summaries.constFind(tracker->id); summary != m_summaries.cend())
         return summaryText(*tracker, *summary).line;
     // Only the most recently used trackers have a summary.
     if (m_summaries.isEmpty() || !tracker->latestEntryAt)
         return {};
-    return QLocale().toString(toUtcDateTime(*tracker->latestEntryAt).toLocalTime().date(),
-                              QLocale::ShortFormat);
+    return QLocale().toString(tracker->latestEntryAt->date(), QLocale::ShortFormat);
 }
 
 } // namespace daybook

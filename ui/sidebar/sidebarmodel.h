@@ -50,7 +50,7 @@ public:
     Row rowAt(const QModelIndex &index) const { return m_rows.at(index.row()); }
     /// Returns null if the row is not a tracker. The pointer is valid until the model changes.
     const Tracker *trackerAt(const QModelIndex &index) const;
-    QList<double> sparkline(const Tracker &tracker) const { return m_summaries.value(tracker.key).sparkline; }
+    QList<double> sparkline(const Tracker &tracker) const { return m_summaries.value(tracker.id).sparkline; }
 
     int rowCount(const QModelIndex &parent = {}) const override;
     QVariant data(const QModelIndex &index, int role) const override;

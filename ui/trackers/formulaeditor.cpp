@@ -5,7 +5,9 @@
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/valueedit.h"
+#include "ui/trackers/changedateedit.h"
 #include "ui/trackers/trackerdialog.h"
+#include "ui/trackers/unitinput.h"
 
 #include <QComboBox>
 #include <QGridLayout>
@@ -17,8 +19,9 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-FormulaEditor::FormulaEditor(const Tracker &tracker, QWidget *parent)
+FormulaEditor::FormulaEditor(const Tracker &tracker, QDate today, QWidget *parent)
     : QWidget(parent),
+      m_today(today),
       m_layout(new QVBoxLayout(this)),
       m_heading(new QLabel(tr("Calculated fields"))),
       m_addButton(createIconButton("add"_L1, tr("Add Ca&lculated Field"),
@@ -47,7 +50,7 @@ void FormulaEditor::showAllOptions()
 
 void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
 {
-    const QString text = Calculator::formulaText(tracker, field.formula, locale());
+    const QString text = Calculator::formulaText(tracker, field, locale());
     auto *removeButton = new QToolButton;
     const Row row{field,
                   text,
@@ -57,6 +60,7 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
                   new QLineEdit(field.unit),
                   new QComboBox,
                   removeButton,
+                  new ChangeDateEdit(m_today),
                   new InlineMessage};
     row.name->setPlaceholderText(tr("Name"));
     row.formula->setPlaceholderText(tr("Number or formula"));
@@ -75,7 +79,9 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
     grid->setContentsMargins({});
     grid->setVerticalSpacing(2);
     m_layout->insertWidget(m_layout->count() - 1, row.widget);
-    QWidget *previous = m_rows.isEmpty() ? m_addButton : m_rows.last().removeButton;
+    QWidget *previous = m_rows.isEmpty()
+                            ? m_addButton
+                            : m_rows.last().changeDate->appendToTabOrder(m_rows.last().removeButton);
     const auto addControl = [&](QWidget *control, const QString &objectName, const QString &accessibleName,
                                 int column, int stretch) {
         control->setObjectName(objectName);
@@ -92,13 +98,19 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
     addControl(row.decimals, u"formulaDecimalsComboBox"_s, tr("Decimals"), 4, 0);
     addControl(removeButton, u"removeFormulaButton"_s, removeButton->toolTip(), 5, 0);
     grid->addWidget(units, 1, 2, 1, 4);
-    grid->addWidget(row.error, 2, 0, 1, 6);
+    grid->addWidget(row.changeDate, 2, 0, 1, 6);
+    row.changeDate->appendToTabOrder(removeButton);
+    grid->addWidget(row.error, 3, 0, 1, 6);
     units->setHidden(units->text().isEmpty());
 
     for (const QLineEdit *edit : {row.name, row.formula, row.unit}) {
         connect(edit, &QLineEdit::textEdited, row.error, &InlineMessage::clear);
         connect(edit, &QLineEdit::textEdited, this, &FormulaEditor::edited);
+        if (tracker.latestEntryAt)
+            connect(edit, &QLineEdit::textChanged, this,
+                    [row] { row.changeDate->setVisible(isConstantChanged(row)); });
     }
+    connect(row.changeDate, &ChangeDateEdit::edited, row.error, &InlineMessage::clear);
     connect(row.decimals, &QComboBox::activated, this, &FormulaEditor::edited);
     connect(removeButton, &QToolButton::clicked, this, [this, widget = row.widget] {
         m_rows.removeIf([widget](const Row &other) { return other.widget == widget; });
@@ -123,6 +135,12 @@ void FormulaEditor::updateRows()
     }
 }
 
+bool FormulaEditor::isConstantChanged(const Row &row)
+{
+    return !row.field.constants.isEmpty() &&
+           (row.formula->text() != row.initialText || typedUnit(*row.unit, row.field.unit) != row.field.unit);
+}
+
 bool FormulaEditor::applyTo(Tracker &tracker)
 {
     const auto fail = [](const Row &row, QLineEdit *edit, const QString &text) {
@@ -136,29 +154,32 @@ bool FormulaEditor::applyTo(Tracker &tracker)
     tracker.calculatedFields.clear();
     for (const Row &row : std::as_const(m_rows)) {
         row.error->clear();
-        const CalculatedField field{row.field.key, TrackerDialog::cleanText(*row.name),
-                                    TrackerDialog::cleanText(*row.unit), row.decimals->currentIndex(),
-                                    row.field.formula};
+        const CalculatedField field{row.field.key,
+                                    TrackerDialog::cleanText(*row.name),
+                                    typedUnit(*row.unit, row.field.unit),
+                                    row.decimals->currentIndex(),
+                                    row.field.formula,
+                                    row.field.constants};
         if (const QString problem = TrackerDialog::nameProblem(field.name); !problem.isEmpty())
             return fail(row, row.name, problem);
         if (names.contains(field.name, Qt::CaseInsensitive))
             return fail(row, row.name, tr("Another field has this name. Choose a different name."));
-        if (field.unit.toUcs4().size() > maximumUnitCodePoints)
-            return fail(row, row.unit,
-                        tr("The unit is too long. Shorten it to %1 characters.").arg(maximumUnitCodePoints));
+        if (!checkTypedUnit(*row.unit, row.field.unit, *row.error))
+            return false;
         names += field.name;
         tracker.calculatedFields += field;
     }
     // An unchanged text can have the former name of a field, and is not parsed again.
-    for (qsizetype i = 0; i < m_rows.size(); ++i) {
-        const Row &row = m_rows.at(i);
-        const auto formula =
-            row.formula->text() == row.initialText
-                ? row.field.formula
-                : Calculator::parseFormula(tracker, row.field.key, row.formula->text(), locale());
-        if (!formula)
-            return fail(row, row.formula, formula.error().detail);
-        tracker.calculatedFields[i].formula = *formula;
+    for (const Row &row : std::as_const(m_rows)) {
+        if (row.formula->text() == row.initialText && !isConstantChanged(row))
+            continue;
+        const QDate previousStart = row.field.constants.isEmpty() ? QDate() : row.field.constants.last().from;
+        const auto from = row.changeDate->validate(previousStart, *row.error);
+        if (!from)
+            return false;
+        const auto set = Calculator::setFormula(tracker, row.field.key, row.formula->text(), locale(), *from);
+        if (!set)
+            return fail(row, row.formula, set.error().detail);
     }
     for (Row &row : m_rows) {
         if (const QString problem = Calculator(tracker, row.field.key).problem(); !problem.isEmpty()) {

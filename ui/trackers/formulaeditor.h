@@ -12,6 +12,7 @@ class QVBoxLayout;
 
 namespace daybook {
 
+class ChangeDateEdit;
 class InlineMessage;
 
 /// Edits the calculated fields of a tracker, with one row per field.
@@ -20,7 +21,7 @@ class FormulaEditor final : public QWidget
     Q_OBJECT
 
 public:
-    explicit FormulaEditor(const Tracker &tracker, QWidget *parent = nullptr);
+    FormulaEditor(const Tracker &tracker, QDate today, QWidget *parent = nullptr);
 
     /// Also shows the controls that add and remove fields, and set their decimals.
     void showAllOptions();
@@ -42,12 +43,15 @@ private:
         QLineEdit *unit;
         QComboBox *decimals;
         QWidget *removeButton;
+        ChangeDateEdit *changeDate;
         InlineMessage *error;
     };
 
     void addRow(const Tracker &tracker, const CalculatedField &field);
     void updateRows();
+    static bool isConstantChanged(const Row &row);
 
+    QDate m_today;
     QList<Row> m_rows;
     QVBoxLayout *m_layout;
     QLabel *m_heading;

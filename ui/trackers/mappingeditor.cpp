@@ -126,11 +126,11 @@ void MappingEditor::addSignRow(const Tracker &tracker)
     box->setCurrentIndex(-1);
     box->setAccessibleName(tr("Spending in “%1”:").arg(tracker.title()));
     m_form->addRow(createPlainLabel(box->accessibleName()), box);
-    connect(box, &QComboBox::currentIndexChanged, this, [this, box, keys, id = tracker.id()] {
+    connect(box, &QComboBox::currentIndexChanged, this, [this, box, keys, id = tracker.id] {
         for (TrackerMapping &mapping : m_mappings) {
-            Tracker &answered = mapping.source.id() == id ? mapping.source : mapping.target;
+            Tracker &answered = mapping.source.id == id ? mapping.source : mapping.target;
             for (TrackerField &field : answered.fields) {
-                if (answered.id() == id && keys.contains(field.key))
+                if (answered.id == id && keys.contains(field.key))
                     field.spendingSign = box->currentData().toInt();
             }
         }
@@ -152,6 +152,7 @@ void MappingEditor::updateEffects()
                             : before == after                      ? QString()
                                                                    : tr("%1 becomes %2").arg(before, after));
     }
+    Q_EMIT mappingsChanged();
 }
 
 Result<QList<TrackerMapping>> MappingEditor::mappings() const

@@ -23,6 +23,9 @@ public:
     /// Returns the mappings with the user's choices, or the first failure of TrackerMapping::check().
     Result<QList<TrackerMapping>> mappings() const;
 
+Q_SIGNALS:
+    void mappingsChanged();
+
 private:
     /// Identifies the source's field of one row.
     struct Row

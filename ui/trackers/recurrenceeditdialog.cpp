@@ -17,7 +17,7 @@ RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const Tracker
                                            const std::optional<Recurrence> &rule, QDate today,
                                            QWidget *parent)
     : TrackerDialog(rule ? tr("Edit Recurring Entry") : tr("New Recurring Entry"), tr("&Save"), parent),
-      m_rule(rule.value_or(Recurrence{.key = uniqueKey(u"rule"_s, systemRandom())})),
+      m_rule(rule.value_or(Recurrence())),
       m_term(rule ? rule->editableTerm(today)
                   : Recurrence::Term{.schedule = {.dayOfMonth = today.day()}, .from = today}),
       m_today(today),
@@ -29,8 +29,10 @@ RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const Tracker
 {
     m_inputs->setTrackers(trackers);
     m_inputs->setTracker(tracker);
+    m_term.entry.trackerId = tracker.id;
+    m_term.entry.recordedAt = today;
     if (rule)
-        m_inputs->setEntry({{}, m_term.entry, false, {}, {}});
+        m_inputs->setEntry({{}, m_term.entry});
     m_note->setObjectName(u"ruleNote"_s);
     m_inputs->addInput(u"note"_s, tr("&Note"), m_note, 5);
     Schedule shown = m_term.schedule;
@@ -86,15 +88,15 @@ void RecurrenceEditDialog::updatePreview()
     for (QDate day = rule ? rule->next(rule->terms.last().from) : QDate(); day.isValid() && days.size() < 4;
          day = rule->next(day.addDays(1)))
         days += days.size() == 3 ? u"…"_s : locale().toString(day, dateFormat(locale()));
-    m_preview->setText(days.isEmpty() ? QString() : tr("Entries on %1").arg(days.join(u", "_s)));
+    m_preview->setText(days.isEmpty() ? QString() : tr("Due on %1").arg(days.join(u", "_s)));
 }
 
 void RecurrenceEditDialog::save()
 {
-    const auto entry = m_inputs->validate(OffsetDateTime(), {{u"note"_s, m_note->text()}});
+    const auto entry = m_inputs->validate(EntryTime(m_today), {{u"note"_s, m_note->text()}});
     if (!entry)
         return;
-    const auto rule = scheduledRule(*entry);
+    const auto rule = scheduledRule(entry->fields());
     if (rule && rule->next(rule->start()).isValid()) {
         Q_EMIT saveRequested(*rule);
         return;

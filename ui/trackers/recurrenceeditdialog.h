@@ -17,7 +17,7 @@ class RecurrenceEditDialog final : public TrackerDialog
     Q_OBJECT
 
 public:
-    /// Edits \p rule, which belongs to \p tracker, or a new rule if it is empty.
+    /// Edits \p rule, which belongs to \p tracker, or a new rule without an id if it is empty.
     RecurrenceEditDialog(const Tracker &tracker, const TrackerList &trackers,
                          const std::optional<Recurrence> &rule, QDate today, QWidget *parent = nullptr);
 

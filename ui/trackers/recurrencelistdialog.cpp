@@ -22,13 +22,13 @@ RecurrenceListDialog::RecurrenceListDialog(QWidget *parent)
       m_list(new QTreeWidget),
       m_message(new InlineMessage),
       m_editButton(createIconButton("edit"_L1, tr("&Edit…"), tr("Change the selected recurring entry"))),
-      m_endButton(createIconButton("delete"_L1, tr("S&top"),
-                                   tr("Create no further entries, and keep the existing ones")))
+      m_endButton(
+          createIconButton("delete"_L1, tr("S&top"), tr("End the schedule, and keep the existing entries")))
 {
     setWindowTitle(tr("Recurring Entries"));
     QLabel *explanation = createWrappingLabel();
     explanation->setText(
-        tr("Daybook adds these entries when they are due. You can edit or delete each one afterward."));
+        tr("When one of these entries is due, the tracker and the Overview offer to add it."));
     QPushButton *addButton = createIconButton("add"_L1, tr("&Add…"), tr("Add a recurring entry"));
     addButton->setObjectName(u"addRuleButton"_s);
     m_editButton->setObjectName(u"editRuleButton"_s);
@@ -65,7 +65,7 @@ void RecurrenceListDialog::setRules(const Tracker &tracker, const QList<Recurren
     const int current = m_list->currentIndex().row();
     m_rules = rules;
     std::ranges::sort(m_rules, {}, [today](const Recurrence &rule) {
-        return std::pair(rule.next(today.addDays(1)), rule.key);
+        return std::pair(rule.next(today.addDays(1)), rule.id);
     });
     m_list->clear();
     for (const Recurrence &rule : std::as_const(m_rules)) {

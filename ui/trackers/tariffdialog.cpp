@@ -5,6 +5,8 @@
 #include "sync/widgets/support/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/valueedit.h"
+#include "ui/trackers/changedateedit.h"
+#include "ui/trackers/unitinput.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QComboBox>
@@ -22,7 +24,8 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
       m_tracker(tracker),
       m_today(today),
       m_meters(tracker.visibleFields()),
-      m_currency(new QLineEdit(locale().currencySymbol())),
+      m_currency(new QLineEdit(locale().currencySymbol(QLocale::CurrencyIsoCode))),
+      m_currencyMessage(new InlineMessage),
       m_grid(new QGridLayout)
 {
     m_meters.removeIf(
@@ -59,22 +62,25 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
     footerRow->addWidget(currencyLabel);
     footerRow->addWidget(m_currency);
     addWidget(footer);
+    addWidget(m_currencyMessage);
     for (const TrackerField &meter : std::as_const(m_meters)) {
         for (const Tariff &tariff : meter.tariffs) {
             addRow(meter.key, tariff);
+            m_storedCurrency = tariff.currency;
             m_currency->setText(tariff.currency);
         }
         if (meter.tariffs.isEmpty())
             addRow(meter.key, {});
     }
-    setTabOrder(m_rows.last().period, addButton);
+    setTabOrder(m_lastControl, addButton);
     setTabOrder(addButton, m_currency);
-    updateUnits();
+    updateRows();
     m_rows.last().price->setFocus();
     resize((QSize(m_meters.size() > 1 ? 44 : 38, 20) * fontMetrics().height())
                .boundedTo(availableClientArea(*this).size()));
 
-    connect(m_currency, &QLineEdit::textChanged, this, &TariffDialog::updateUnits);
+    connect(m_currency, &QLineEdit::textChanged, this, &TariffDialog::updateRows);
+    connect(m_currency, &QLineEdit::textEdited, m_currencyMessage, &InlineMessage::clear);
     connect(this, &TrackerDialog::submitted, this, &TariffDialog::save);
     connect(addButton, &QPushButton::clicked, this, [this] {
         const Row previous = m_rows.last();
@@ -86,19 +92,16 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
         row.from->show();
         row.from->selectAll();
         row.from->setFocus();
-        updateUnits();
+        updateRows();
     });
 }
 
 void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &tariff)
 {
-    const Row row{new QComboBox,
-                  new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; }),
-                  new ValueEdit,
-                  new ValueEdit,
-                  new QComboBox,
-                  new InlineMessage,
-                  tariff ? tariff->unit : QString()};
+    const Row row{new QComboBox,     new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; }),
+                  new ValueEdit,     new ValueEdit,
+                  new QComboBox,     new ChangeDateEdit(m_today),
+                  new InlineMessage, tariff};
     for (const TrackerField &meter : std::as_const(m_meters))
         row.field->addItem(meter.name, meter.key);
     row.field->setCurrentIndex(row.field->findData(fieldKey));
@@ -117,8 +120,7 @@ void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &
         row.charge->setText(tariff->standingCharge.sign() == 0 ? QString() : text(tariff->standingCharge));
         row.period->setCurrentIndex(tariff->period == PeriodUnit::Day ? 1 : 0);
     }
-    const int gridRow = static_cast<int>(1 + 2 * m_rows.size());
-    QWidget *previous = m_rows.isEmpty() ? nullptr : m_rows.last().period;
+    const int gridRow = static_cast<int>(1 + 3 * m_rows.size());
     const std::tuple<QWidget *, const char *, QString> controls[] = {
         {row.field, "meterComboBox", tr("Meter")},
         {row.from, "priceFromEdit", tr("From")},
@@ -129,40 +131,77 @@ void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &
         control->setObjectName(QLatin1StringView(name));
         control->setAccessibleName(title);
         m_grid->addWidget(control, gridRow, column++);
-        if (QWidget *before = std::exchange(previous, control))
+        if (QWidget *before = std::exchange(m_lastControl, control))
             setTabOrder(before, control);
-        if (const auto *edit = qobject_cast<QLineEdit *>(control))
+        if (const auto *edit = qobject_cast<QLineEdit *>(control)) {
             connect(edit, &QLineEdit::textEdited, row.error, &InlineMessage::clear);
+            connect(edit, &QLineEdit::textChanged, this, &TariffDialog::updateRows);
+        }
     }
-    m_grid->addWidget(row.error, gridRow + 1, 0, 1, 5);
+    m_grid->addWidget(row.changeDate, gridRow + 1, 0, 1, 5);
+    m_lastControl = row.changeDate->appendToTabOrder(m_lastControl);
+    m_grid->addWidget(row.error, gridRow + 2, 0, 1, 5);
     row.field->setVisible(m_meters.size() > 1);
-    connect(row.field, &QComboBox::currentIndexChanged, this, &TariffDialog::updateUnits);
+    connect(row.changeDate, &ChangeDateEdit::edited, row.error, &InlineMessage::clear);
+    for (const QComboBox *box : {row.field, row.period})
+        connect(box, &QComboBox::currentIndexChanged, this, &TariffDialog::updateRows);
     m_rows += row;
 }
 
 QString TariffDialog::unitOf(const Row &row) const
 {
     const TrackerField &meter = m_meters.at(row.field->currentIndex());
-    return row.unit.isEmpty() || !meter.accepts(row.unit) ? meter.displayUnit() : row.unit;
+    return row.stored && (meter.accepts(row.stored->unit) || !row.price->isModified()) ? row.stored->unit
+                                                                                       : meter.displayUnit();
 }
 
-void TariffDialog::updateUnits()
+QString TariffDialog::currencyOf(const Row &row) const
+{
+    const QString typed = typedUnit(*m_currency, m_storedCurrency);
+    return row.stored && typed == m_storedCurrency ? row.stored->currency : typed;
+}
+
+/// Returns no value if the price or the standing charge is invalid.
+std::optional<Tariff> TariffDialog::tariffOf(const Row &row) const
+{
+    const auto price = Rational::fromUserText(row.price->text(), locale());
+    const auto charge = row.charge->text().trimmed().isEmpty()
+                            ? Rational()
+                            : Rational::fromUserText(row.charge->text(), locale());
+    if (!price || !charge)
+        return {};
+    const PeriodUnit period = row.period->currentIndex() == 1 ? PeriodUnit::Day : PeriodUnit::Month;
+    return Tariff{row.from->date(), *price, *charge, period, unitOf(row), currencyOf(row)};
+}
+
+/// Returns true if the user has typed over a price that applies to past readings.
+bool TariffDialog::replacesPastPrice(const Row &row) const
+{
+    const auto typed = tariffOf(row);
+    if (!typed || !row.stored || !m_tracker.latestEntryAt || row.stored->from >= m_today)
+        return false;
+    return typed->price != row.stored->price || typed->standingCharge != row.stored->standingCharge ||
+           typed->period != row.stored->period;
+}
+
+void TariffDialog::updateRows()
 {
     for (const Row &row : std::as_const(m_rows)) {
-        row.price->setUnit(cleanText(*m_currency) + (unitOf(row).isEmpty() ? QString() : u'/' + unitOf(row)));
-        row.charge->setUnit(cleanText(*m_currency));
+        const QString currency = unitSymbol(currencyOf(row), locale());
+        row.price->setUnit(currency + (unitOf(row).isEmpty() ? QString() : u'/' + unitOf(row)));
+        row.charge->setUnit(currency);
         row.price->update();
+        row.changeDate->setVisible(replacesPastPrice(row));
     }
 }
 
 void TariffDialog::save()
 {
+    if (!checkTypedUnit(*m_currency, m_storedCurrency, *m_currencyMessage))
+        return;
     Tracker edited = m_tracker;
-    const auto tariffsOf = [&edited](const QString &key) -> QList<Tariff> & {
-        return std::ranges::find(edited.fields, key, &TrackerField::key)->tariffs;
-    };
     for (const TrackerField &meter : std::as_const(m_meters))
-        tariffsOf(meter.key).clear();
+        edited.field(meter.key)->tariffs.clear();
     for (const Row &row : std::as_const(m_rows)) {
         const auto fail = [&row](QLineEdit *edit, const QString &text) {
             row.error->showError(text);
@@ -170,22 +209,28 @@ void TariffDialog::save()
         };
         if (row.price->text().trimmed().isEmpty())
             continue;
-        const auto price = Rational::fromUserText(row.price->text(), locale());
-        const auto charge = row.charge->text().trimmed().isEmpty()
-                                ? Rational()
-                                : Rational::fromUserText(row.charge->text(), locale());
-        if (QLineEdit *edit = price ? row.charge : row.price; !price || !charge)
+        const auto typed = tariffOf(row);
+        if (QLineEdit *edit = Rational::fromUserText(row.price->text(), locale()) ? row.charge : row.price;
+            !typed)
             return fail(edit,
                         tr("“%1” is not a price. Enter a number with up to six decimals, for example %2.")
                             .arg(edit->text().left(40), locale().toString(0.3245)));
         if (!row.from->text().isEmpty() && !row.from->value())
             return fail(row.from, row.from->errorText());
-        QList<Tariff> &tariffs = tariffsOf(row.field->currentData().toString());
-        if (std::ranges::find(tariffs, row.from->date(), &Tariff::from) != tariffs.end())
-            return fail(row.from, tr("Another price starts on this day. Choose a different date."));
-        insertSetting(tariffs, {row.from->date(), *price, *charge,
-                                row.period->currentIndex() == 1 ? PeriodUnit::Day : PeriodUnit::Month,
-                                unitOf(row), cleanText(*m_currency)});
+        const auto changeDate = row.changeDate->validate(row.stored.value_or(Tariff()).from, *row.error);
+        if (!changeDate)
+            return;
+        QList<Tariff> added{*typed};
+        if (row.stored && changeDate->isValid()) {
+            added.first().from = *changeDate;
+            added += *row.stored;
+        }
+        QList<Tariff> &tariffs = edited.field(row.field->currentData().toString())->tariffs;
+        for (const Tariff &tariff : std::as_const(added)) {
+            if (std::ranges::find(tariffs, tariff.from, &Tariff::from) != tariffs.end())
+                return fail(row.from, tr("Another price starts on this day. Choose a different date."));
+            insertSetting(tariffs, tariff);
+        }
     }
     Q_EMIT saveRequested(edited);
 }

@@ -8,6 +8,7 @@ class QGridLayout;
 
 namespace daybook {
 
+class ChangeDateEdit;
 class DateTimeEdit;
 class ValueEdit;
 
@@ -32,20 +33,27 @@ private:
         ValueEdit *price;
         ValueEdit *charge;
         QComboBox *period;
+        ChangeDateEdit *changeDate;
         InlineMessage *error;
-        QString unit; ///< of the price; empty for the display unit of the field
+        std::optional<Tariff> stored; ///< empty for a new row
     };
 
     void addRow(const QString &fieldKey, const std::optional<Tariff> &tariff);
-    void updateUnits();
+    void updateRows();
     QString unitOf(const Row &row) const;
+    QString currencyOf(const Row &row) const;
+    std::optional<Tariff> tariffOf(const Row &row) const;
+    bool replacesPastPrice(const Row &row) const;
     void save();
 
     Tracker m_tracker;
     QDate m_today;
     QList<TrackerField> m_meters;
     QList<Row> m_rows;
+    QString m_storedCurrency; ///< of the last tariff, if there is one
     QLineEdit *m_currency;
+    InlineMessage *m_currencyMessage;
+    QWidget *m_lastControl = nullptr; ///< of the rows, in the tab order
     QGridLayout *m_grid;
 };
 

@@ -1,14 +1,15 @@
 #include "ui/trackers/trackeractions.h"
 
 #include "models/tracker/trackertemplates.h"
-#include "models/tracker/valuetext.h"
 #include "sync/widgets/support/themedicon.h"
 #include "sync/widgets/support/widgetutils.h"
+#include "ui/trackers/currencydialog.h"
 #include "ui/trackers/mappingeditor.h"
+#include "ui/trackers/mergequestionlist.h"
 #include "ui/trackers/tariffdialog.h"
 #include "ui/trackers/trackerchoicedialog.h"
 #include "ui/trackers/trackereditdialog.h"
-#include "ui/widgets/prompts.h"
+#include "ui/widgets/dialogsize.h"
 
 #include <QAction>
 #include <QLabel>
@@ -38,6 +39,31 @@ QString joinFirstNames(const QStringList &names)
 {
     constexpr qsizetype limit = 5;
     return names.mid(0, limit).join(u", ") + (names.size() > limit ? u", …"_s : QString());
+}
+
+QString storedUnitOf(const TrackerField &field)
+{
+    const auto value = field.normalized(field.displayed({}));
+    return value ? value->unit : field.unit;
+}
+
+/// Returns the corrections that would give the numbers of \p original the units of \p edited.
+QList<UnitCorrection> changedUnits(const Tracker &original, const Tracker &edited)
+{
+    QList<UnitCorrection> changes;
+    for (const TrackerField &field : edited.fields) {
+        const TrackerField *old = original.field(field.key);
+        if (!old)
+            continue;
+        const QString from = storedUnitOf(*old);
+        const auto conversion = conversionBetween(from, storedUnitOf(field));
+        const bool isSameUnit =
+            old->displayUnit() == field.displayUnit() || (conversion && conversion->isIdentity());
+        const bool staysTime = old->isDuration() && conversion;
+        if (!isSameUnit && !staysTime)
+            changes.append({field.key, from, field.displayUnit()});
+    }
+    return changes;
 }
 
 } // namespace
@@ -84,22 +110,25 @@ QList<QAction *> TrackerActions::currentTrackerActions() const
             m_separator,  m_mergeAction,  m_archiveAction, m_deleteAction};
 }
 
-void TrackerActions::setCurrentTracker(const std::optional<QString> &key)
+void TrackerActions::setCurrentTracker(const std::optional<RecordId> &id)
 {
-    m_currentKey = key;
+    m_currentId = id;
     updateActions();
 }
 
+QDate TrackerActions::today() const { return m_state.calendar().dayAt(m_clock.now()); }
+
 Tracker TrackerActions::currentTracker() const
 {
-    return m_state.trackers().forKey(m_currentKey.value_or(QString()));
+    return m_state.trackers().forId(m_currentId.value_or(RecordId()));
 }
 
 void TrackerActions::updateActions()
 {
     for (QAction *action : currentTrackerActions())
-        action->setEnabled(m_currentKey.has_value());
-    m_archiveAction->setText(m_currentKey && currentTracker().isArchived ? tr("Un&archive") : tr("&Archive"));
+        action->setEnabled(m_currentId.has_value());
+    m_archiveAction->setText(m_currentId && currentTracker().isArchived() ? tr("Un&archive")
+                                                                          : tr("&Archive"));
 }
 
 bool TrackerActions::hasUnsavedChanges() const
@@ -110,24 +139,27 @@ bool TrackerActions::hasUnsavedChanges() const
 
 void TrackerActions::openDialog(QDialog *dialog)
 {
+    m_onCounted = {};
     m_dialog.reset(dialog);
     dialog->open();
 }
 
 void TrackerActions::closeDialogs()
 {
+    m_unitQuestion.reset();
     m_dialog.reset();
     m_completion.reset();
+    m_onCounted = {};
 }
 
-void TrackerActions::requestSucceeded(const std::optional<QString> &keyToShow)
+void TrackerActions::requestSucceeded()
 {
     const std::optional<Completion> completion = std::exchange(m_completion, std::nullopt);
     if (!completion)
         return;
-    m_dialog.reset();
-    if (const auto key = keyToShow ? keyToShow : completion->keyToShow)
-        Q_EMIT showTrackerRequested(*key);
+    closeDialogs();
+    if (completion->idToShow)
+        Q_EMIT showTrackerRequested(*completion->idToShow);
     if (!completion->text.isEmpty())
         Q_EMIT succeeded(completion->text);
 }
@@ -135,6 +167,7 @@ void TrackerActions::requestSucceeded(const std::optional<QString> &keyToShow)
 void TrackerActions::requestFailed(const Error &error)
 {
     m_completion.reset();
+    m_unitQuestion.reset();
     if (auto *dialog = qobject_cast<TrackerDialog *>(m_dialog.get()); dialog && dialog->isVisible())
         dialog->showError(error);
     else
@@ -168,27 +201,25 @@ void TrackerActions::editTemplate(const QString &templateId, Tracker definition)
         definition.name.clear();
         definition.color = trackerColors()[m_state.trackers().listed().size() % trackerColors().size()];
     }
-    auto *dialog = new TrackerEditDialog(definition, true, m_state.calendar().dayAt(m_clock.now()), m_window);
-    connect(dialog, &TrackerEditDialog::saveRequested, this, &TrackerActions::create);
+    auto *dialog = new TrackerEditDialog(definition, true, m_state.calendar(), today(), m_window);
+    connect(dialog, &TrackerEditDialog::saveRequested, this,
+            [this, definition](const Tracker &edited, QDate targetStart) {
+                create(definition, edited, targetStart);
+            });
     openDialog(dialog);
 }
 
 void TrackerActions::edit()
 {
-    auto *dialog =
-        new TrackerEditDialog(currentTracker(), false, m_state.calendar().dayAt(m_clock.now()), m_window);
+    auto *dialog = new TrackerEditDialog(currentTracker(), false, m_state.calendar(), today(), m_window);
     connect(dialog, &TrackerEditDialog::saveRequested, this, &TrackerActions::saveEdited);
     openDialog(dialog);
 }
 
 void TrackerActions::editPrices()
 {
-    const Tracker original = currentTracker();
-    auto *dialog = new TariffDialog(original, m_state.calendar().dayAt(m_clock.now()), m_window);
-    connect(dialog, &TariffDialog::saveRequested, this, [this, original](const Tracker &edited) {
-        m_completion = Completion();
-        Q_EMIT settingsSaveRequested(original, edited);
-    });
+    auto *dialog = new TariffDialog(currentTracker(), today(), m_window);
+    connect(dialog, &TariffDialog::saveRequested, this, &TrackerActions::saveAnswer);
     openDialog(dialog);
 }
 
@@ -198,70 +229,106 @@ void TrackerActions::move(int step)
         save(*moved, {});
 }
 
+/// Requests to save \p edited. If it changes a unit, first asks what that means for the existing entries.
 void TrackerActions::saveEdited(const Tracker &edited, QDate targetStart)
 {
-    const Tracker stored = m_state.trackers().forKey(edited.key);
-    const Tracker original = edited.record ? *Tracker::from(edited.record->fields) : stored;
-    const Reading latest = m_state.summaries().value(stored.key).latest.value_or(Reading());
-    QStringList converted;
-    QStringList corrected;
-    bool canConvert = true;
-    for (const TrackerField &field : edited.fields) {
-        const TrackerField *old = original.field(field.key);
-        const auto conversion =
-            old && !field.unit.isEmpty() ? conversionBetween(old->unit, field.unit) : std::nullopt;
-        if (!old || old->storedUnit.isEmpty() || (conversion && conversion->isIdentity()) ||
-            (field.isDuration() && field.unit.isEmpty()))
-            continue;
-        canConvert = canConvert && !field.unit.isEmpty() && field.accepts(field.unit);
-        const bool isLeading = field.key == stored.visibleFields().constFirst().key && latest.values.value(0);
-        const auto number = Decimal::fromJsonNumber(
-            fromSteps(*old, isLeading ? latest.values.value(0).value_or(0) : 0).toString().toStdString());
-        const Quantity example(isLeading && number ? *number : *Decimal::fromThousandths(10'000),
-                               old->storedUnit);
-        TrackerField typed = *old;
-        typed.unit = typed.storedUnit;
-        const Quantity shown = old->displayed(example.number);
-        const auto inStoredUnit = old->toStored(shown);
-        const Decimal storedNumber = inStoredUnit ? *inStoredUnit : example.number;
-        converted += tr("%1 is shown as %2").arg(formatQuantity(*old, shown), formatQuantity(field, shown));
-        corrected += tr("%1 becomes %2")
-                         .arg(formatQuantity(typed, storedNumber),
-                              withUnit(formatValue(typed, storedNumber), field.unit));
-    }
-    const auto correct = [this, edited] {
-        m_completion = Completion();
-        Q_EMIT unitCorrectionRequested(edited);
-    };
-    if (corrected.isEmpty() || (!stored.latestEntryAt && canConvert))
+    const Tracker original =
+        edited.record ? Tracker::from(*edited.record) : m_state.trackers().forId(edited.id);
+    if (!edited.record && edited == original) // Do not store a placeholder.
+        return closeDialogs();
+    const QList<UnitCorrection> changes = changedUnits(original, edited);
+    if (changes.isEmpty())
         return save(edited, {}, targetStart);
-    if (!stored.latestEntryAt)
-        return correct();
+    countUnits(edited.id, changes, [=, this](const UnitCorrectionDialog::Counts &counts) {
+        askAboutChangedUnits(edited, changes, counts, targetStart);
+    });
+}
 
-    QWidget *parent = m_dialog && m_dialog->isVisible() ? m_dialog.get() : m_window;
-    auto *box = new QMessageBox(QMessageBox::Question, tr("Change Unit"),
-                                tr("What does the new unit mean for the existing entries?"),
-                                QMessageBox::Cancel, parent);
-    const QString correction =
-        tr("Correct the Unit keeps the numbers of all existing entries: %1.").arg(corrected.join(u", "_s));
-    box->setInformativeText(canConvert
-                                ? tr("Convert keeps the quantities: %1.").arg(converted.join(u", "_s)) +
-                                      u"\n\n"_s + correction
-                                : correction + u"\n\n"_s +
-                                      tr("Daybook cannot convert these units. To record both, cancel and add "
-                                         "a field or a tracker."));
-    if (canConvert) {
-        QPushButton *convertButton = box->addButton(tr("Con&vert"), QMessageBox::AcceptRole);
-        convertButton->setObjectName(u"convertButton"_s);
-        box->setDefaultButton(convertButton);
-        connect(convertButton, &QPushButton::clicked, this, [=, this] { save(edited, {}, targetStart); });
-    } else {
-        box->setDefaultButton(QMessageBox::Cancel);
-    }
-    QPushButton *correctButton = box->addButton(tr("C&orrect the Unit"), QMessageBox::DestructiveRole);
-    correctButton->setObjectName(u"correctButton"_s);
-    connect(correctButton, &QPushButton::clicked, this, correct);
-    openPrompt(box);
+void TrackerActions::countUnits(const RecordId &trackerId, const QList<UnitCorrection> &corrections,
+                                const CountsHandler &onCounted)
+{
+    QStringList keys;
+    for (const UnitCorrection &correction : corrections)
+        keys += correction.fieldKey;
+    keys.removeDuplicates();
+    m_onCounted = onCounted;
+    Q_EMIT unitCountsRequested(trackerId, keys);
+}
+
+void TrackerActions::setUnitCounts(const UnitCorrectionDialog::Counts &counts)
+{
+    if (const CountsHandler onCounted = std::exchange(m_onCounted, {}))
+        onCounted(counts);
+}
+
+void TrackerActions::askAboutChangedUnits(const Tracker &edited, QList<UnitCorrection> changes,
+                                          const UnitCorrectionDialog::Counts &counts, QDate targetStart)
+{
+    if (!m_dialog || !m_dialog->isVisible()) // The user has closed the editor meanwhile.
+        return;
+    changes.removeIf([&](const UnitCorrection &change) {
+        const bool losesTargets =
+            !edited.field(change.fieldKey)->accepts(change.from) && change.affectsTargets(edited);
+        return counts.value(change.fieldKey).value(change.from) == 0 && !losesTargets &&
+               change.affectedSensors(edited).isEmpty();
+    });
+    if (changes.isEmpty())
+        return save(edited, {}, targetStart);
+    m_unitQuestion.reset(new UnitCorrectionDialog(edited, changes, counts,
+                                                  UnitCorrectionDialog::Reason::ChangedUnit, m_dialog.get()));
+    connect(m_unitQuestion.get(), &UnitCorrectionDialog::keepRequested, this,
+            [=, this] { save(edited, {}, targetStart); });
+    connect(m_unitQuestion.get(), &UnitCorrectionDialog::correctionRequested, this,
+            [=, this](const QList<UnitCorrection> &chosen) { correct(edited, chosen, {}, targetStart); });
+    m_unitQuestion->open();
+}
+
+void TrackerActions::correctUnits(const QList<UnitCorrection> &corrections)
+{
+    const Tracker tracker = currentTracker();
+    countUnits(
+        tracker.id, corrections, [this, tracker, corrections](const UnitCorrectionDialog::Counts &counts) {
+            auto *dialog = new UnitCorrectionDialog(tracker, corrections, counts,
+                                                    UnitCorrectionDialog::Reason::LeftOutValues, m_window);
+            connect(dialog, &UnitCorrectionDialog::correctionRequested, this,
+                    [this, tracker](const QList<UnitCorrection> &chosen) { correct(tracker, chosen); });
+            openDialog(dialog);
+        });
+}
+
+void TrackerActions::correctUnitsOf(const QList<Entry> &entries)
+{
+    const Tracker tracker = currentTracker();
+    QList<RecordId> ids;
+    for (const Entry &entry : entries)
+        ids += entry.id;
+    auto *dialog = new UnitCorrectionDialog(tracker, entries, m_window);
+    connect(dialog, &UnitCorrectionDialog::correctionRequested, this,
+            [this, tracker, ids](const QList<UnitCorrection> &chosen) { correct(tracker, chosen, ids); });
+    openDialog(dialog);
+}
+
+void TrackerActions::chooseCurrency()
+{
+    auto *dialog = new CurrencyDialog(currentTracker(), m_window);
+    connect(dialog, &CurrencyDialog::correctionRequested, this,
+            [this](const Tracker &edited, const QList<UnitCorrection> &corrections) {
+                correct(edited, corrections);
+            });
+    openDialog(dialog);
+}
+
+void TrackerActions::correct(const Tracker &edited, const QList<UnitCorrection> &corrections,
+                             const std::optional<QList<RecordId>> &ids, QDate targetStart)
+{
+    m_completion = {tr("The unit was corrected.")};
+    Q_EMIT unitCorrectionRequested(edited, corrections, ids, targetStart);
+}
+
+void TrackerActions::combineFields(const QString &fromKey, const QString &toKey)
+{
+    m_completion = {tr("The fields were combined.")};
+    Q_EMIT combineRequested(currentTracker(), fromKey, toKey);
 }
 
 void TrackerActions::rename()
@@ -277,8 +344,8 @@ void TrackerActions::rename()
     dialog->addWidget(label);
     dialog->addWidget(nameEdit);
     nameEdit->setFocus();
-    connect(dialog, &TrackerDialog::submitted, this, [this, dialog, nameEdit, key = tracker.key] {
-        Tracker renamed = m_state.trackers().forKey(key);
+    connect(dialog, &TrackerDialog::submitted, this, [this, dialog, nameEdit, id = tracker.id] {
+        Tracker renamed = m_state.trackers().forId(id);
         renamed.name = TrackerDialog::cleanText(*nameEdit);
         nameEdit->setFocus();
         if (const QString problem = TrackerDialog::nameProblem(renamed.name); !problem.isEmpty())
@@ -289,31 +356,40 @@ void TrackerActions::rename()
     openDialog(dialog);
 }
 
-void TrackerActions::mergeInto(const std::optional<QString> &targetKey)
+void TrackerActions::mergeInto(const RecordId &sourceId, const RecordId &targetId)
 {
-    const Tracker source = currentTracker();
-    QList<Tracker> targets = m_state.trackers().listed();
-    if (targetKey) { // The target of an earlier merge can be hidden.
-        targets.removeIf(
-            [&](const Tracker &target) { return foldTrackerKey(target.key) == foldTrackerKey(*targetKey); });
-        targets.prepend(m_state.trackers().forKey(*targetKey));
+    const Tracker source = m_state.trackers().forId(sourceId);
+    QList<Tracker> targets = m_state.trackers().named(source.name);
+    std::ranges::sort(targets, std::less(), &Tracker::id);
+    for (const Tracker &other : m_state.trackers().listed()) {
+        if (!targets.contains(other))
+            targets += other;
     }
+    targets.removeIf([&](const Tracker &target) { return target.id == targetId || target.isRemoved(); });
+    if (!targetId.isNull()) // The target of an earlier merge can be deleted.
+        targets.prepend(m_state.trackers().forId(targetId));
     QList<TrackerChoiceDialog::Choice> choices;
     QStringList incompatible;
     for (const Tracker &target : std::as_const(targets)) {
-        if (TrackerMapping::propose(source, target).isPossible() || (targetKey && choices.isEmpty()))
-            choices.append({target.key, target, fieldsWithUnits(target)});
-        else if (target.id() != source.id())
+        if (TrackerMapping::propose(source, target).isPossible() || target.id == targetId)
+            choices.append({target.id.toString(), target, fieldsWithUnits(target)});
+        else if (target.id != source.id)
             incompatible += target.title();
     }
-    const QString prompt =
-        choices.isEmpty()
-            ? tr("No other tracker has fields and units that suit “%1”.")
-            : tr("Choose the tracker that receives all entries of “%1”. You can undo the merge.");
+    const QString prompt = choices.isEmpty() ? tr("No other tracker has fields and units that suit “%1”.")
+                                             : tr("Choose the tracker that receives all entries and settings "
+                                                  "of “%1”. You can undo the merge.");
     auto *dialog = new TrackerChoiceDialog(tr("Merge Tracker"), tr("&Merge"), prompt.arg(source.title()),
                                            choices, m_window);
     auto *editor = new MappingEditor;
     dialog->addWidget(editor);
+    auto *questions = new MergeQuestionList;
+    dialog->addWidget(questions, 1);
+    connect(editor, &MappingEditor::mappingsChanged, questions, [dialog, editor, questions] {
+        const auto mappings = editor->mappings();
+        questions->setMapping(mappings ? std::optional(mappings->first()) : std::nullopt);
+        growToFit(*dialog);
+    });
     if (!incompatible.isEmpty())
         dialog->addNote(
             tr("Not offered because the kinds or units differ: %1").arg(joinFirstNames(incompatible)));
@@ -323,31 +399,45 @@ void TrackerActions::mergeInto(const std::optional<QString> &targetKey)
     connect(dialog, &TrackerChoiceDialog::choiceChanged, editor, showMapping);
     if (!choices.isEmpty())
         showMapping();
-    connect(dialog, &TrackerDialog::submitted, this, [this, dialog, editor] {
+    connect(dialog, &TrackerDialog::submitted, this, [this, dialog, editor, questions] {
         const auto mappings = editor->mappings();
         if (!mappings)
             return dialog->showError(mappings.error());
+        if (questions->focusOpenQuestion())
+            return dialog->showMessage(tr("The trackers have different settings. Choose which to keep."));
         const TrackerMapping &mapping = mappings->first();
         m_completion = {tr("“%1” was merged into “%2”.").arg(mapping.source.title(), mapping.target.title()),
-                        mapping.target.key};
-        Q_EMIT mergeRequested(mapping);
+                        mapping.target.id};
+        Q_EMIT mergeRequested(mapping, questions->answers());
     });
     openDialog(dialog);
 }
 
 void TrackerActions::toggleArchived()
 {
+    const Tracker tracker = currentTracker();
+    if (tracker.isArchived()) {
+        m_completion = {tr("“%1” is no longer archived.").arg(tracker.title())};
+        Q_EMIT restoreRequested(tracker);
+    } else {
+        m_completion = {tr("“%1” was archived. Its entries are kept.").arg(tracker.title())};
+        Q_EMIT archiveRequested(tracker);
+    }
+}
+
+void TrackerActions::restore()
+{
     Tracker tracker = currentTracker();
-    tracker.isArchived = !tracker.isArchived;
-    const QString text = tracker.isArchived ? tr("“%1” was archived. Its entries are kept.")
-                                            : tr("“%1” is no longer archived.");
-    save(tracker, {text.arg(tracker.title())});
+    if (tracker.isMerged()) // Do not suggest the same merge again.
+        tracker.distinctFrom += tracker.mergedInto;
+    m_completion = {tr("“%1” was restored.").arg(tracker.title())};
+    Q_EMIT restoreRequested(tracker);
 }
 
 void TrackerActions::confirmDeletion()
 {
     const Tracker tracker = currentTracker();
-    const auto count = m_countEntries ? m_countEntries(tracker.key) : std::nullopt;
+    const auto count = m_countEntries ? m_countEntries(tracker.id) : std::nullopt;
     const QString question = !count        ? tr("Delete the tracker “%1” and all of its entries?")
                              : *count == 0 ? tr("Delete the tracker “%1”? It has no entries.")
                                            : tr("Delete the tracker “%1” and its %Ln entry(s)?", nullptr,
@@ -362,20 +452,28 @@ void TrackerActions::confirmDeletion()
     box->setDefaultButton(box->addButton(QMessageBox::Cancel));
     disableRichText(*box);
     connect(box, &QMessageBox::buttonClicked, this,
-            [this, deleteButton, key = tracker.key](QAbstractButton *button) {
+            [this, deleteButton, id = tracker.id](QAbstractButton *button) {
                 if (button != deleteButton)
                     return;
-                const Tracker deleted = m_state.trackers().forKey(key);
+                const Tracker deleted = m_state.trackers().forId(id);
                 m_completion = {tr("“%1” was deleted.").arg(deleted.title())};
                 Q_EMIT deleteRequested(deleted);
             });
     openDialog(box);
 }
 
-void TrackerActions::create(const Tracker &definition)
+/// Creates the tracker that the user has \p edited from the template \p definition.
+void TrackerActions::create(const Tracker &definition, const Tracker &edited, QDate targetStart)
 {
-    const Tracker tracker = newTracker(definition);
-    save(tracker, {.keyToShow = tracker.key});
+    Tracker tracker = newTracker(edited, m_clock.now());
+    // The goal and the default value of a template take the unit that the user has typed.
+    for (const UnitCorrection &change : changedUnits(definition, edited)) {
+        if (edited.field(change.fieldKey)->accepts(change.from))
+            continue;
+        if (const auto corrected = change.applyTo(tracker); !corrected)
+            return requestFailed(corrected.error());
+    }
+    save(tracker, {.idToShow = tracker.id}, targetStart);
 }
 
 void TrackerActions::save(const Tracker &tracker, const Completion &completion, QDate targetStart)

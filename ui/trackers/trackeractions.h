@@ -1,7 +1,8 @@
 #pragma once
 
-#include "models/tracker/trackermapping.h"
+#include "models/tracker/trackermerge.h"
 #include "ui/presentation/accountstate.h"
+#include "ui/trackers/unitcorrectiondialog.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <QObject>
@@ -27,22 +28,29 @@ public:
     /// Returns the actions that apply to the current tracker, in menu order and with separators.
     QList<QAction *> currentTrackerActions() const;
 
-    /// Selects the tracker to which the actions apply. Without \p key, only newAction() is enabled.
-    void setCurrentTracker(const std::optional<QString> &key);
+    /// Selects the tracker to which the actions apply. Without \p id, only newAction() is enabled.
+    void setCurrentTracker(const std::optional<RecordId> &id);
 
     /// Opens the editor for a new tracker from the template \p templateId.
     void createFromTemplate(const QString &templateId);
     void edit();       ///< opens the editor for the current tracker
     void editPrices(); ///< opens the dialog for the tariffs of the current tracker
     /// Sets the function that returns the number of entries of a tracker. It may be empty.
-    void setEntryCounter(const std::function<std::optional<qint64>(const QString &key)> &counter)
+    void setEntryCounter(const std::function<std::optional<qint64>(const RecordId &id)> &counter)
     {
         m_countEntries = counter;
     }
-    /// Opens the dialog that merges the current tracker, with the tracker \p targetKey selected.
-    void mergeInto(const std::optional<QString> &targetKey);
-    /// Requests to save \p edited. If it changes a unit, first asks what that means for the existing entries.
-    void saveEdited(const Tracker &edited, QDate targetStart);
+    /// Opens the dialog that merges the tracker \p sourceId. It suggests \p targetId, or the oldest namesake
+    /// if that id is null.
+    void mergeInto(const RecordId &sourceId, const RecordId &targetId);
+    /// Opens the dialog that proposes \p corrections for all entries of the current tracker.
+    void correctUnits(const QList<UnitCorrection> &corrections);
+    /// Opens the dialog that corrects the unit of \p entries, which belong to the current tracker.
+    void correctUnitsOf(const QList<Entry> &entries);
+    void chooseCurrency(); ///< opens the CurrencyDialog for the current tracker
+    /// Requests to move the values of the current tracker's field \p fromKey to \p toKey.
+    void combineFields(const QString &fromKey, const QString &toKey);
+    void restore(); ///< requests to make the current tracker active after its deletion or merge
     void saveAnswer(const Tracker &tracker) { save(tracker, {}); } ///< requests to save without a dialog
 
     /// Returns true if the editor is open and has input that has not been saved.
@@ -52,22 +60,31 @@ public:
 
 public Q_SLOTS:
     /// Closes the dialog that made the request, and emits showTrackerRequested() and succeeded() as needed.
-    /// Update AccountState::trackers() first. \p keyToShow replaces the tracker that the request has named.
-    void requestSucceeded(const std::optional<QString> &keyToShow = {});
+    /// Update AccountState::trackers() first.
+    void requestSucceeded();
     /// Shows \p error in the dialog that made the request. Emits failed() if no dialog is open.
     void requestFailed(const daybook::Error &error);
 
-Q_SIGNALS:
-    /// Requests EntryStore::saveTracker(). A new tracker already has its key.
-    void saveRequested(const daybook::Tracker &tracker, QDate targetStart);
-    void unitCorrectionRequested(const daybook::Tracker &edited); ///< requests EntryStore::correctUnits()
-    void mergeRequested(const daybook::TrackerMapping &mapping);
-    /// Requests EntryStore::saveTrackerSettings().
-    void settingsSaveRequested(const daybook::Tracker &original, const daybook::Tracker &edited);
-    void deleteRequested(const daybook::Tracker &tracker); ///< already confirmed by the user
+    /// Completes unitCountsRequested().
+    void setUnitCounts(const daybook::UnitCorrectionDialog::Counts &counts);
 
-    /// Emitted after the tracker \p key was created, or another tracker was merged into it.
-    void showTrackerRequested(const QString &key);
+Q_SIGNALS:
+    /// Requests EntryStore::saveTracker(). A new tracker already has its id.
+    void saveRequested(const daybook::Tracker &tracker, QDate targetStart);
+    /// Requests setUnitCounts() or requestFailed(). See EntryStore::unitCounts().
+    void unitCountsRequested(const daybook::RecordId &trackerId, const QStringList &fieldKeys);
+    /// Requests EntryStore::correctUnits().
+    void unitCorrectionRequested(const daybook::Tracker &edited,
+                                 const QList<daybook::UnitCorrection> &corrections,
+                                 const std::optional<QList<daybook::RecordId>> &ids, QDate targetStart);
+    void combineRequested(const daybook::Tracker &tracker, const QString &fromKey, const QString &toKey);
+    void mergeRequested(const daybook::TrackerMapping &mapping, const daybook::MergeAnswers &answers);
+    void archiveRequested(const daybook::Tracker &tracker);
+    void restoreRequested(const daybook::Tracker &tracker); ///< also for an archived tracker
+    void deleteRequested(const daybook::Tracker &tracker);  ///< already confirmed by the user
+
+    /// Emitted after the tracker \p id was created, or another tracker was merged into it.
+    void showTrackerRequested(const RecordId &id);
     void succeeded(const QString &text); ///< confirms a change that the user can undo
     void failed(const QString &text);    ///< an error to show in the window
 
@@ -76,9 +93,12 @@ private:
     struct Completion
     {
         QString text = {};
-        std::optional<QString> keyToShow = {};
+        std::optional<RecordId> idToShow = {};
     };
 
+    using CountsHandler = std::function<void(const UnitCorrectionDialog::Counts &)>;
+
+    QDate today() const;
     Tracker currentTracker() const;
     void updateActions();
     void openDialog(QDialog *dialog);
@@ -88,10 +108,17 @@ private:
     void moveDown() { move(1); }
     void move(int step);
     void rename();
-    void merge() { mergeInto({}); }
+    void merge() { mergeInto(currentTracker().id, {}); }
     void toggleArchived();
     void confirmDeletion();
-    void create(const Tracker &definition);
+    void create(const Tracker &definition, const Tracker &edited, QDate targetStart);
+    void saveEdited(const Tracker &edited, QDate targetStart);
+    void countUnits(const RecordId &trackerId, const QList<UnitCorrection> &corrections,
+                    const CountsHandler &onCounted);
+    void askAboutChangedUnits(const Tracker &edited, QList<UnitCorrection> changes,
+                              const UnitCorrectionDialog::Counts &counts, QDate targetStart);
+    void correct(const Tracker &edited, const QList<UnitCorrection> &corrections,
+                 const std::optional<QList<RecordId>> &ids = {}, QDate targetStart = {});
     void save(const Tracker &tracker, const Completion &completion, QDate targetStart = {});
 
     QWidget *m_window;
@@ -107,10 +134,12 @@ private:
 
     const Clock &m_clock;
     const AccountState &m_state;
-    std::optional<QString> m_currentKey;
-    std::function<std::optional<qint64>(const QString &)> m_countEntries;
+    std::optional<RecordId> m_currentId;
+    std::function<std::optional<qint64>(const RecordId &)> m_countEntries;
     DialogPointer<QDialog> m_dialog;
-    std::optional<Completion> m_completion; ///< set while a request is pending
+    DialogPointer<UnitCorrectionDialog> m_unitQuestion; ///< on top of the editor
+    CountsHandler m_onCounted;                          ///< set while unitCountsRequested() is pending
+    std::optional<Completion> m_completion;             ///< set while a request is pending
 };
 
 } // namespace daybook

@@ -63,6 +63,8 @@ QString TrackerDialog::describe(const Error &error)
         return tr("Another tracker has this name. Choose a different name, or merge the two trackers.");
     if (error.code == incompatibleTrackers)
         return error.detail;
+    if (error.kind == ErrorKind::InvalidValue)
+        return tr("A value does not fit the tracker (%1). Correct it and try again.").arg(error.detail);
     if (error.kind == ErrorKind::Stale || error.kind == ErrorKind::NotFound)
         return tr("The tracker has changed or has a conflict. Resolve any conflict, then try again.");
     return errorText(error);

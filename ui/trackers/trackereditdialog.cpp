@@ -69,10 +69,12 @@ QLabel *createBuddyLabel(const QString &text, QWidget *buddy)
 
 } // namespace
 
-TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, QDate today, QWidget *parent)
+TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, Calendar calendar, QDate today,
+                                     QWidget *parent)
     : TrackerDialog(isNew ? tr("New Tracker") : tr("Edit Tracker"), isNew ? tr("C&reate") : tr("&Save"),
                     parent),
       m_tracker(tracker),
+      m_calendar(std::move(calendar)),
       m_today(today),
       m_scrollArea(new QScrollArea)
 {
@@ -98,8 +100,7 @@ TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, QDate t
         connect(edit, &QLineEdit::textEdited, this, onEdited);
     for (const QComboBox *box : {m_color, m_kind, m_targetPeriod})
         connect(box, &QComboBox::currentIndexChanged, this, onEdited);
-    for (const QCheckBox *box : {m_appliesToPast, m_reminder})
-        connect(box, &QCheckBox::toggled, this, onEdited);
+    connect(m_reminder, &QCheckBox::toggled, this, onEdited);
     for (const ScheduleEdit *edit : {m_targetDays, m_reminderDays})
         connect(edit, &ScheduleEdit::edited, this, onEdited);
     connect(m_monthStart, &QSpinBox::valueChanged, this, onEdited);
@@ -108,6 +109,7 @@ TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, QDate t
     connect(this, &TrackerDialog::submitted, this, &TrackerEditDialog::save);
 
     updateRows();
+    m_hadTargetDaysRow = !m_targetDays->isHidden();
     resize(620, 0);
     fitContents();
     contents->installEventFilter(this);
@@ -165,13 +167,14 @@ void TrackerEditDialog::addNameAndKind()
 void TrackerEditDialog::addGoal()
 {
     const TrackerField field = m_tracker.visibleFields().constFirst();
-    m_goal = new ValueEdit(field.goal ? formatValue(field, field.goal->value, locale()) : QString());
+    const Goal goal = field.goal().value_or(Goal{m_today});
+    m_goal = new ValueEdit(goal.value ? formatValue(field, *goal.value, locale()) : QString());
     m_goal->setObjectName(u"goalEdit"_s);
     m_goal->setPlaceholderText(tr("None"));
     m_goalStart = new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; });
     m_goalStart->setObjectName(u"goalStartEdit"_s);
     m_goalStart->setPlaceholderText(tr("First reading"));
-    m_goalStart->setDate(field.goal ? field.goal->since : QDate());
+    m_goalStart->setDate(goal.from);
     m_goalRow = new QWidget;
     auto *row = new QHBoxLayout(m_goalRow);
     row->setContentsMargins({});
@@ -182,6 +185,12 @@ void TrackerEditDialog::addGoal()
     m_goalError = addMessageRow(u"goalMessage"_s);
     for (const QLineEdit *edit : std::initializer_list<QLineEdit *>{m_goal, m_goalStart})
         connect(edit, &QLineEdit::textEdited, m_goalError, &InlineMessage::clear);
+    // Another goal starts today, unless the user has typed a date.
+    connect(m_goal, &QLineEdit::textEdited, this, [this, goal] {
+        const auto typed = TrackerFieldsEditor::parseOptional(*m_goal, m_fields->leadingField(), goal.value);
+        if (!m_goalStart->isModified())
+            m_goalStart->setDate(typed && *typed == goal.value ? goal.from : m_today);
+    });
 }
 
 void TrackerEditDialog::addFieldsAndTarget(bool isNew)
@@ -194,10 +203,10 @@ void TrackerEditDialog::addFieldsAndTarget(bool isNew)
     m_form->addRow(m_targetNote);
     connect(m_fields, &TrackerFieldsEditor::primaryFieldChanged, this,
             [this](const TrackerField &before, const TrackerField &after) {
-                if (const auto &goal = m_tracker.fields.first().goal; goal && !before.isHidden)
+                if (const auto goal = m_tracker.fields.first().goal(); goal && !before.isHidden)
                     TrackerFieldsEditor::followField(*m_goal, goal->value, before, after);
             });
-    m_formulas = new FormulaEditor(m_tracker);
+    m_formulas = new FormulaEditor(m_tracker, m_today);
     m_formulas->setContentsMargins(0, 0, 0, 10);
     m_form->addRow(m_formulas);
 
@@ -221,7 +230,7 @@ void TrackerEditDialog::addFieldsAndTarget(bool isNew)
 
     m_appliesToPast = new QCheckBox(tr("Apply the change to past periods too"));
     m_appliesToPast->setObjectName(u"pastTargetCheckBox"_s);
-    m_appliesToPast->setChecked(std::ranges::none_of(m_tracker.fields, &TrackerField::hasHadTarget));
+    connect(m_appliesToPast, &QCheckBox::clicked, this, [this] { m_isPastChosen = true; });
     m_form->addRow(QString(), m_appliesToPast);
 }
 
@@ -331,6 +340,10 @@ void TrackerEditDialog::updateRows()
         period != m_tracker.targetPeriod || m_targetDays->schedule() != m_tracker.targetDays;
     m_form->setRowVisible(m_appliesToPast,
                           m_tracker.latestEntryAt && (isPeriodChanged || m_fields->isTargetChanged()));
+    const bool hasPastTarget =
+        m_tracker.latestEntryAt && std::ranges::any_of(m_tracker.fields, &TrackerField::hasHadTarget);
+    if (!m_isPastChosen)
+        m_appliesToPast->setChecked(!hasPastTarget && !m_fields->hasOnlyBudgets());
     m_targetNote->setText(
         isMeasurement && kind == TrackerKind::DailyTotal
             ? tr("The range is optional. A day whose total is outside it is marked.")
@@ -339,10 +352,10 @@ void TrackerEditDialog::updateRows()
     const TrackerField leading = m_fields->leadingField();
     const bool suitsGoal = kind == TrackerKind::Measurement && leading.type == FieldType::Number &&
                            m_tracker.visibleFields().size() == 1;
-    m_goal->setUnit(leading.unit);
-    m_form->setRowVisible(m_goalRow,
-                          isAveraged(Tracker{.kind = kind}.aggregationOf(leading)) &&
-                              (suitsGoal || m_showsAllOptions || leading.goal || !m_goal->text().isEmpty()));
+    m_goal->setUnit(unitSymbol(leading.unit, locale()));
+    m_form->setRowVisible(
+        m_goalRow, isAveraged(Tracker{.kind = kind}.aggregationOf(leading)) &&
+                       (suitsGoal || m_showsAllOptions || leading.goal() || !m_goal->text().isEmpty()));
     m_form->setRowVisible(m_formulas, m_showsAllOptions || !m_tracker.calculatedFields.isEmpty());
     m_form->setRowVisible(m_targetPeriod, !isMeasurement);
     m_form->setRowVisible(m_targetDays,
@@ -400,13 +413,20 @@ bool TrackerEditDialog::applyGoal(Tracker &tracker)
     if (m_goalRow->isHidden())
         return true;
     TrackerField &field = *std::ranges::find(tracker.fields, false, &TrackerField::isHidden);
-    const auto value = TrackerFieldsEditor::parseOptional(
-        *m_goal, field, field.goal ? std::optional(field.goal->value) : std::nullopt);
+    const TrackerField *initial = m_tracker.field(field.key);
+    const Goal stored = (initial ? initial->goal() : std::nullopt).value_or(Goal());
+    const auto value = TrackerFieldsEditor::parseOptional(*m_goal, field, stored.value);
     if (!value)
         return fail(m_goalError, m_goal, value.error().detail);
     if (!m_goalStart->text().isEmpty() && !m_goalStart->value())
         return fail(m_goalError, m_goalStart, m_goalStart->errorText());
-    field.goal = *value ? std::optional(Goal{**value, m_goalStart->date()}) : std::nullopt;
+    const QDate from = m_goalStart->date();
+    if (*value != stored.value) {
+        field.setGoal(*value, from);
+    } else if (stored.value && from != stored.from) {
+        field.goals.removeIf([&](const Goal &goal) { return goal.from >= std::min(from, stored.from); });
+        field.goals.append({from, stored.value});
+    }
     return true;
 }
 
@@ -433,14 +453,21 @@ bool TrackerEditDialog::applyReminder(Tracker &tracker)
     return true;
 }
 
+QDate TrackerEditDialog::targetStart(const Tracker &edited) const
+{
+    if (m_appliesToPast->isChecked())
+        return {};
+    if (!m_fields->hasOnlyBudgets())
+        return m_today;
+    return m_calendar.withMonthStart(edited.monthStartDay).period(edited.targetPeriod, m_today).range.from;
+}
+
 void TrackerEditDialog::save()
 {
     Tracker tracker = m_tracker;
     if (m_name->text() != m_tracker.name)
         tracker.name = cleanText(*m_name);
-    // The tracker of the entries without a category may stay unnamed.
-    const bool staysUnnamed = tracker.name.isEmpty() && m_tracker.name.isEmpty() && m_tracker.latestEntryAt;
-    if (const QString problem = nameProblem(tracker.name); !problem.isEmpty() && !staysUnnamed) {
+    if (const QString problem = nameProblem(tracker.name); !problem.isEmpty()) {
         fail(m_nameError, m_name, problem);
         return;
     }
@@ -456,7 +483,10 @@ void TrackerEditDialog::save()
         fail(m_targetDaysError, m_targetDays, tr("Select at least one day."));
         return;
     }
-    tracker.targetDays = m_targetDays->isHidden() ? Schedule() : *m_targetDays->schedule();
+    if (!m_targetDays->isHidden())
+        tracker.targetDays = *m_targetDays->schedule();
+    else if (m_hadTargetDaysRow)
+        tracker.targetDays = {};
     const auto defaultValue =
         TrackerFieldsEditor::parseOptional(*m_defaultValue, tracker.fields.first(), m_tracker.defaultValue);
     if (!defaultValue) {
@@ -464,8 +494,7 @@ void TrackerEditDialog::save()
         return;
     }
     tracker.defaultValue = *defaultValue;
-    Q_EMIT saveRequested(tracker,
-                         m_appliesToPast->isChecked() || !m_tracker.latestEntryAt ? QDate() : m_today);
+    Q_EMIT saveRequested(tracker, targetStart(tracker));
 }
 
 } // namespace daybook

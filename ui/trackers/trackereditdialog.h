@@ -25,14 +25,16 @@ class TrackerEditDialog final : public TrackerDialog
     Q_OBJECT
 
 public:
-    /// A changed target starts on \p today, unless the user applies it to the past.
-    TrackerEditDialog(const Tracker &tracker, bool isNew, QDate today, QWidget *parent = nullptr);
+    /// A changed target starts on \p today, and a budget with its period in \p calendar, unless the user
+    /// applies it to the past.
+    TrackerEditDialog(const Tracker &tracker, bool isNew, Calendar calendar, QDate today,
+                      QWidget *parent = nullptr);
 
     bool hasUnsavedChanges() const { return m_isEdited; }
     void showError(const Error &error) override;
 
 Q_SIGNALS:
-    /// Emitted if the input is valid. \p tracker has the key and the record of the initial tracker.
+    /// Emitted if the input is valid. \p tracker has the id and the record of the initial tracker.
     void saveRequested(const daybook::Tracker &tracker, QDate targetStart);
 
 protected:
@@ -52,11 +54,15 @@ private:
     InlineMessage *addMessageRow(const QString &objectName);
     void updateRows();
     void fitContents();
+    QDate targetStart(const Tracker &edited) const;
     void save();
 
     Tracker m_tracker;
+    Calendar m_calendar;
     QDate m_today;
     bool m_isEdited = false;
+    bool m_hadTargetDaysRow = false;
+    bool m_isPastChosen = false; ///< the user has clicked `m_appliesToPast`
     bool m_showsAllOptions = false;
     QScrollArea *m_scrollArea;
     QFormLayout *m_form = nullptr;

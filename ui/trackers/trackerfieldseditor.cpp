@@ -10,6 +10,7 @@
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/trackers/trackerdialog.h"
+#include "ui/trackers/unitinput.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -261,6 +262,16 @@ bool TrackerFieldsEditor::hasMinimum() const
         m_rows, [](const Row &row) { return !row.field.isHidden && !row.minimum->text().isEmpty(); });
 }
 
+bool TrackerFieldsEditor::hasOnlyBudgets() const
+{
+    QList<TrackerKind> kinds;
+    for (const Row &row : m_rows) {
+        if (!row.field.isHidden && !row.maximum->text().isEmpty())
+            kinds += Tracker{.kind = m_kind}.aggregationOf(row.shown);
+    }
+    return !hasMinimum() && !kinds.isEmpty() && std::ranges::none_of(kinds, isAveraged);
+}
+
 bool TrackerFieldsEditor::isTargetChanged() const
 {
     return std::ranges::any_of(m_rows, [this](const Row &row) {
@@ -332,15 +343,13 @@ TrackerField TrackerFieldsEditor::withFormat(const Row &row)
     field.setFormat(format != ratingFormat ? format
                     : scale.contains(u',') ? format + u'=' + scale
                                            : format + scale);
-    field.unit = TrackerDialog::cleanText(*row.unit);
+    field.unit = typedUnit(*row.unit, row.field.unit);
     const int kind = row.kind->currentIndex() - 1;
     field.aggregation = kind < 0 ? std::nullopt : std::optional(static_cast<TrackerKind>(kind));
     field.canRunBackward = row.canRunBackward->isChecked();
     field.isIncome = row.spendingSign->currentData().toInt() == incomeChoice;
     if (!field.isIncome)
         field.spendingSign = row.spendingSign->currentData().toInt();
-    if (field.unit != row.field.unit)
-        field.disputedUnit.clear();
     return field;
 }
 
@@ -352,13 +361,11 @@ Result<std::optional<Quantity>> TrackerFieldsEditor::parseOptional(const QLineEd
     const QLocale locale = edit.locale();
     if (text.isEmpty())
         return std::optional<Quantity>();
-    if (stored && text == formatValue(field, *stored, locale))
+    // A number without a unit looks unchanged if the user types it again for a field with a unit.
+    const bool isRetyped = edit.isModified() && !field.toDisplay(stored);
+    if (stored && !isRetyped && text == formatValue(field, *stored, locale))
         return stored;
-    // If the unit cannot be converted, the user is about to correct it, and the numbers stay.
-    TrackerField typed = field;
-    if (!field.accepts(field.unit))
-        typed.storedUnit.clear();
-    const auto value = validateValue(typed, text, locale);
+    const auto value = validateValue(field, text, locale);
     if (const auto *error = std::get_if<FieldError>(&value))
         return Error{ErrorKind::InvalidValue, error->text};
     return std::optional(std::get<Quantity>(value));
@@ -392,9 +399,8 @@ std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row) const
     };
     if (isRenamed && std::ranges::any_of(m_rows, hasName))
         return fail(row.name, tr("Another field has this name. Choose a different name."));
-    if (field.unit.toUcs4().size() > maximumUnitCodePoints)
-        return fail(row.unit,
-                    tr("The unit is too long. Shorten it to %1 characters.").arg(maximumUnitCodePoints));
+    if (!checkTypedUnit(*row.unit, row.field.unit, *row.error))
+        return {};
     for (const auto &[edit, limit] :
          {std::pair(row.minimum, &field.minimum), std::pair(row.maximum, &field.maximum)}) {
         const auto value = parseOptional(*edit, asLimit(field), *limit);
@@ -402,7 +408,7 @@ std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row) const
             return fail(edit, value.error().detail);
         *limit = *value;
     }
-    if (field.minimum && field.maximum && field.toDisplay(*field.minimum) > field.toDisplay(*field.maximum))
+    if (field.upperLimit() && field.lowerLimit() > field.upperLimit())
         return fail(row.minimum, tr("The minimum is above the maximum. Correct or clear one of them."));
     return field;
 }

@@ -34,14 +34,15 @@ public:
     bool isTargetChanged() const;
     /// Returns the first visible field with its edited unit and format.
     TrackerField leadingField() const;
-    bool hasMinimum() const; ///< true if a visible field has a lower limit
+    bool hasMinimum() const;     ///< true if a visible field has a lower limit
+    bool hasOnlyBudgets() const; ///< true if there are limits, and each is the upper limit of a total
     /// Replaces the fields of \p tracker. If the input is invalid, shows an error, focuses its control and
     /// returns false.
     bool applyTo(Tracker &tracker);
 
     /// Parses the text of \p edit in the format of \p field. Empty text yields no value. The \p stored value
-    /// is kept if its text is unchanged, because durations are displayed rounded. The error's detail is a
-    /// message for the user.
+    /// is kept if its text is unchanged, because the text can be converted and rounded. The error's detail is
+    /// a message for the user.
     static Result<std::optional<Quantity>> parseOptional(const QLineEdit &edit, const TrackerField &field,
                                                          const std::optional<Quantity> &stored);
 

@@ -33,7 +33,6 @@ void AccountController::startMaintenance()
     m_removal.resume();
     m_transfer.purgeExpiredData();
     resumeMove();
-    warnAboutPreviousAddress();
 }
 
 void AccountController::reload()
@@ -90,12 +89,11 @@ void AccountController::finishSignIn(const SignInResult &result, bool isSignUp)
                    "could not be removed from this device.")
                     .arg(origin));
     }
-    if (result.duplicate)
-        moveLocalEntries({*result.duplicate});
 }
 
 void AccountController::connectSignOut()
 {
+    connect(&m_removal, &DataRemovalController::removalEnded, this, &AccountController::removalEnded);
     connect(&m_removal, &DataRemovalController::removalEnded, this,
             &AccountController::updateLocalEntryCount);
     connect(&m_database.accounts(), &AccountManager::sessionEnded, this, [this](const EndedSession &session) {
@@ -200,7 +198,6 @@ void AccountController::promptAboutLocalData(bool isNewAccount)
         if (summary.isReplaced && !summary.transferCommand.isEmpty())
             warnAboutOrphanedAccount(summary);
     }
-    warnAboutPreviousAddress();
 }
 
 void AccountController::askAboutLocalEntries(bool movesByDefault)
@@ -253,20 +250,6 @@ void AccountController::warnAboutOrphanedAccount(const SignedOutAccount &summary
     m_window.message().showError(tr("This device has data of an earlier account “%1” at %2. Choose Account > "
                                     "Switch Account to see how to upload or export it.")
                                      .arg(summary.account.username, summary.account.serverOrigin));
-}
-
-/// Warns about unsynced changes that an older release left behind when the user signed in at a new address.
-void AccountController::warnAboutPreviousAddress()
-{
-    for (const SignedOutAccount &summary : std::as_const(m_signedOutAccounts)) {
-        if (summary.account.serverAccountId == account().serverAccountId && summary.unsyncedCount > 0)
-            m_window.message().showError(
-                tr("This device has %Ln unsynced entry(s) for the address %1. If the server has "
-                   "moved from there, choose Account > Change Server Address and confirm the current "
-                   "address.",
-                   nullptr, static_cast<int>(summary.unsyncedCount))
-                    .arg(summary.account.serverOrigin));
-    }
 }
 
 void AccountController::moveLocalEntries(const QList<AccountId> &sources)

@@ -66,6 +66,7 @@ public:
 
 Q_SIGNALS:
     void localEntryCountUpdated();
+    void removalEnded(); ///< See DataRemovalController::removalEnded().
     /// Emitted if signing out, the export before it, or moving local entries fails.
     void signOutFailed(const daybook::Error &error);
     void failed(const daybook::Error &error); ///< Emitted for other errors.
@@ -80,7 +81,6 @@ private:
     void offerToReplaceAccounts(AccountId previous);
     void askAboutReplacedAccount(const SignedOutAccount &summary);
     void warnAboutOrphanedAccount(const SignedOutAccount &summary);
-    void warnAboutPreviousAddress();
     void moveLocalEntries(const QList<AccountId> &sources);
     bool resumeMove();
     void showMoveProgress();

@@ -190,7 +190,7 @@ void CredentialController::requestCredentials(const ListHandler &onSuccess, cons
 }
 
 /// Reloads the credentials, and offers to revoke the affected tokens that are still valid. These include
-/// read-only tokens if the server has version 1.0, or if the device has signed itself out in the meantime.
+/// read-only tokens if the device has signed itself out in the meantime.
 void CredentialController::offerRevocation(const TokenFilter &affectedTokens)
 {
     const auto onSuccess = [this, affectedTokens](const QList<Credential> &devices,

@@ -4,6 +4,7 @@
 #include "models/io/csvformat.h"
 #include "models/io/planning/profilesuggester.h"
 #include "sync/core/text.h"
+#include "sync/core/textsearch.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>
@@ -23,28 +24,26 @@ quint64 seedOf(const QByteArray &content)
 /// them. Values without a unit are in its display unit.
 std::optional<QString> unitIn(const TrackerField &source, const TrackerField &field)
 {
-    const QString own = source.storageUnit();
+    const QString own = source.displayUnit();
     const qsizetype points = source.type == FieldType::Rating ? source.ratingWords.size() : scoreMaximum(own);
     if (field.type == FieldType::Rating && points > 0 && points != field.ratingWords.size())
         return {};
-    if (field.storageUnit().isEmpty() || isSpellingOf(own, field.storageUnit()))
-        return QString();
-    if (own.isEmpty() || isSpellingOf(own, field.displayUnit()))
-        return field.displayed({}).unit;
+    if (own.isEmpty() || field.displayUnit().isEmpty() || meansUnit(own, field.displayUnit()))
+        return field.displayUnit();
     return field.accepts(own) ? std::optional(own) : std::nullopt;
 }
 
 bool hasNameOf(const Tracker &tracker, const SourceSeries &series, const TrackerField &primary)
 {
-    const QString name = foldTrackerKey(tracker.name);
-    return name == foldTrackerKey(series.name) ||
-           name == foldTrackerKey(fitTrackerName(series.name, u" (%1)"_s.arg(primary.unit)));
+    const QString name = foldCase(tracker.name);
+    return name == foldCase(series.name) ||
+           name == foldCase(fitTrackerName(series.name, u" (%1)"_s.arg(primary.unit)));
 }
 
 /// A duration is displayed in hours, even if the file counts seconds.
 TrackerField newField(TrackerField source)
 {
-    source.unit = source.isDuration() ? QString() : source.unit;
+    source.unit = source.isDuration() ? QString() : canonicalUnit(source.unit);
     return source;
 }
 
@@ -60,7 +59,7 @@ DestinationPlanner::DestinationPlanner(const TrackerList &trackers, const Import
 }
 
 SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const ImportProfile &profile,
-                                           const QString &columnTracker, const QStringList &earlierKeys)
+                                           const QString &columnTracker, const QList<RecordId> &earlierIds)
 {
     const auto filled = std::ranges::find_if(series.fields, &SeriesField::count);
     const SeriesField &primary =
@@ -90,14 +89,7 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Imp
                         .arg(m_soleName, series.name),
                     destination.name);
     std::optional<Tracker> tracker =
-        chosen.isEmpty() ? suggest(series, fields, earlierKeys, destination) : resolve(chosen);
-    if (tracker && tracker->key.isEmpty()) { // Entries without a tracker have no definition.
-        if (fields.size() == 1 && fields.first().definition.unit.isEmpty()) {
-            destination.fields[fields.first().index].key = tracker->fields.first().key;
-            return destination;
-        }
-        tracker.reset();
-    }
+        chosen.isEmpty() ? suggest(series, fields, earlierIds, destination) : resolve(chosen);
     if (!tracker) {
         chosen = unusedName(series.name.isEmpty() ? destination.name : series.name, fields);
         tracker = resolve(chosen);
@@ -106,8 +98,8 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Imp
     if (fields.first().values == series.fields.data() && isCurrency(fields.first().definition.unit))
         fields.first().definition.spendingSign =
             profile.spendingSign * (profile.invertsSigns == true ? -1 : 1);
-    const bool isDefined = m_planned.contains(tracker->key) || (tracker->record && tracker->isInUse());
-    if (!assign(fields, isDefined ? *tracker : define(fields, *tracker, chosen), destination)) {
+    if (!assign(fields, isDefined(*tracker) ? *tracker : define(fields, chosen, series.latestIdentityTime),
+                destination)) {
         if (fields.size() > maximumTrackerFields)
             m_report.ask(
                 {ImportQuestion::Topic::ValueColumn,
@@ -115,8 +107,9 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Imp
         askForOther(tr("The fields or units of “%1” do not match the tracker “%2”.")
                         .arg(destination.name, tracker->title()),
                     unusedName(tracker->name, fields));
-        destination.trackerKey = tracker->key;
+        destination.trackerId = tracker->id;
     }
+    checkUnits(fields, destination, earlierIds.contains(destination.trackerId));
     // The last reading of a replaced meter has no field of its own.
     for (qsizetype i = 0; i < series.fields.size(); ++i) {
         const QString &name = profile.columns[series.fields[i].rule].field;
@@ -127,25 +120,60 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Imp
         });
         SeriesDestination::Target &target = destination.fields[i] =
             destination.fields[(meter == fields.end() ? fields.first() : *meter).index];
-        target.key = TrackerField{target.key}.replacedMeterKey();
+        target.isReplacedReading = true;
     }
 
     return destination;
 }
 
-Tracker DestinationPlanner::tracker(const QString &key) const
+Tracker DestinationPlanner::tracker(const RecordId &id) const
 {
-    return m_planned.value(key, m_trackers.forKey(key));
+    return m_planned.value(id, m_trackers.forId(id));
 }
 
-QHash<QString, RecordChange> DestinationPlanner::changes() const
+/// Returns true if \p candidate can receive entries. A placeholder cannot, because its record may still
+/// arrive.
+bool DestinationPlanner::isDefined(const Tracker &candidate) const
 {
-    QHash<QString, RecordChange> result;
-    for (const Tracker &planned : m_planned) {
-        if (!planned.isInUse() || planned.toFields() != m_trackers.forKey(planned.key).toFields())
-            result.insert(planned.key, planned.toChanges().constFirst());
+    if (m_planned.contains(candidate.id))
+        return true;
+    return candidate.record ? candidate.isInUse() : candidate.id == defaultTracker().id;
+}
+
+/// Asks if a new field would get an ambiguous currency, or if values would lose their unit. \p isEarlier is
+/// true if the destination has received a file with this header.
+void DestinationPlanner::checkUnits(const SourceFields &fields, const SeriesDestination &destination,
+                                    bool isEarlier)
+{
+    const Tracker planned = tracker(destination.trackerId);
+    for (const SourceField &source : fields) {
+        const SeriesDestination::Target &target = destination.fields[source.index];
+        const TrackerField *field = planned.field(target.key);
+        const QString unit = source.definition.displayUnit();
+        if (!field || unit.isEmpty())
+            continue;
+        const QStringList codes = currencyCandidates(target.unit);
+        if (target.isNew && !codes.isEmpty() && !m_options.currencies.contains(unit)) {
+            ImportQuestion question{ImportQuestion::Topic::Unit,
+                                    tr("Which currency does “%1” stand for?").arg(unit)};
+            for (const QString &code : codes)
+                question.answers.append({code, u"currency"_s, code});
+            if (codes.size() == 1) // The symbol is also the abbreviation of another unit.
+                question.answers.append({tr("Keep “%1”").arg(unit), u"currency"_s, unit});
+            m_report.ask(question);
+        }
+        // Files with one header can have different currencies, whose amounts must not be added.
+        const bool isAllowed = (m_options.overruledChecks & ImportOptions::NoUnit) != 0 ||
+                               ((isEarlier || target.isNew) && !isCurrency(unit));
+        if (!target.unit.isEmpty() || scoreMaximum(unit) > 0 || isAllowed)
+            continue;
+        const QString other = fitTrackerName(planned.name, u" (%1)"_s.arg(unit));
+        m_report.ask({ImportQuestion::Topic::Unit,
+                      tr("The file has values in %1, but the field “%2” of the tracker “%3” has no unit.")
+                          .arg(unit, field->name, planned.title()),
+                      {{tr("Import Into “%1”").arg(other), u"map"_s, destination.name + u'=' + other},
+                       {tr("Import Without Unit"), u"allow"_s, u"no-unit"_s}}});
     }
-    return result;
 }
 
 DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries &series,
@@ -164,6 +192,8 @@ DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries
                                 removeUnstorableCharacters(values.unit)};
         definition.setFormat(values.isDuration ? u"duration"_s : rule.format);
         definition.unit = values.isDuration ? QString() : definition.unit;
+        for (const QString &code : m_options.currencies)
+            definition.unit = isSpellingOf(definition.unit, code) ? code : definition.unit;
         const bool isGeneric = isGenericFieldName(rule.field);
         definition.aggregation = fields.isEmpty() && m_options.kinds.contains(name) ? m_options.kinds[name]
                                  : rule.kind                                        ? *rule.kind
@@ -176,32 +206,31 @@ DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries
         fields.append({i, definition, &values, isGeneric});
     }
     if (fields.isEmpty()) { // The entries have only notes.
-        TrackerField definition{{}, fieldTitle(u"value"_s)};
+        TrackerField definition{{}, fieldTitle(u"values"_s)};
         definition.aggregation = TrackerKind::Measurement;
         fields.append({0, definition, series.fields.data(), true});
     }
     return fields;
 }
 
-/// Returns the tracker that has the title or the key \p name, or else a tracker that is not in use.
+/// Returns the tracker that has the title or the id \p name, or else a tracker without an id.
 Tracker DestinationPlanner::resolve(const QString &name) const
 {
-    if (const auto planned = m_plannedKeys.constFind(foldTrackerKey(name)); planned != m_plannedKeys.cend())
+    if (const auto planned = m_plannedIds.constFind(foldCase(name)); planned != m_plannedIds.cend())
         return tracker(*planned);
     const QList<Tracker> candidates = m_trackers.candidatesFor(name);
-    const auto titled = m_trackers.findByTitle(name);
-    if (!titled &&
-        (candidates.size() != 1 || !(name.contains(randomKeySeparator) || candidates.first().mergedInto)))
-        return Tracker::forKey(name);
-    return successorOf(titled.value_or(candidates.value(0)));
+    if (const auto titled = m_trackers.findByTitle(name))
+        return successorOf(*titled);
+    if (candidates.size() == 1)
+        return successorOf(candidates.first());
+    const Tracker general = tracker(defaultTracker().id);
+    return foldCase(name) == foldCase(general.name) ? general : Tracker{.name = name};
 }
 
 /// Returns the tracker into which \p merged was merged. After opposite merges, that is the tracker itself.
 Tracker DestinationPlanner::successorOf(const Tracker &merged) const
 {
-    return tracker(
-        m_trackers.followMerges({.value = Decimal(), .recordedAt = {}, .trackerKey = merged.key, .note = {}})
-            .trackerKey);
+    return tracker(m_trackers.followMerges({.trackerId = merged.id}).trackerId);
 }
 
 /// Returns true if \p candidate can take the first of \p fields as its primary field, or as any field.
@@ -221,35 +250,38 @@ bool DestinationPlanner::fits(const SourceFields &fields, const Tracker &candida
     const bool isMeter = candidate.aggregationOf(field) == TrackerKind::Meter;
     return (!isMeter || source.definition.aggregation == TrackerKind::Meter ||
             (source.values->falls == 0 && source.values->minimum >= 100'000)) &&
-           (!field.isDuration() || !source.definition.storageUnit().isEmpty() ||
+           (!field.isDuration() || !source.definition.displayUnit().isEmpty() ||
             source.values->maximum <= 24'000);
 }
 
 /// Returns the existing tracker that suits \p series, if there is one.
 std::optional<Tracker> DestinationPlanner::suggest(const SourceSeries &series, const SourceFields &fields,
-                                                   const QStringList &earlierKeys,
+                                                   const QList<RecordId> &earlierIds,
                                                    SeriesDestination &destination)
 {
     const SourceField &primary = fields.first();
     const auto hasField = [&](const Tracker &candidate) {
         return std::ranges::any_of(candidate.visibleFields(), [&](const TrackerField &field) {
-            return foldTrackerKey(field.name) == foldTrackerKey(primary.definition.name) ||
+            return foldCase(field.name) == foldCase(primary.definition.name) ||
                    (!standardFieldKey(primary.definition.name).isEmpty() &&
                     standardFieldKey(primary.definition.name) == standardFieldKey(field.name)) ||
                    (!primary.isGeneric && field.key == primary.definition.key);
         });
     };
-    const Tracker preferred = tracker(m_options.preferredTrackerKey);
+    const Tracker preferred = tracker(m_options.preferredTrackerId);
     const bool isSameKind =
         preferred.aggregationOf(preferred.fields.first()) == primary.definition.aggregation;
-    if (!preferred.key.isEmpty() && !series.isNamedByFile && !series.name.endsWith(u')') &&
+    if (isDefined(preferred) && !series.isNamedByFile && !series.name.endsWith(u')') &&
         fits(fields, preferred, true) &&
-        (hasField(preferred) ||
-         (!m_planned.contains(preferred.key) && (isSameKind || series.name.isEmpty()))))
+        (hasField(preferred) || (!m_planned.contains(preferred.id) && (isSameKind || series.name.isEmpty()))))
         return preferred;
-    if (series.name.isEmpty() && (earlierKeys.isEmpty() || series.isNamedByFile))
-        return Tracker::forKey({});
-    if (m_plannedKeys.contains(foldTrackerKey(destination.name)))
+    std::optional<Tracker> general = successorOf(defaultTracker());
+    if (fields.size() > 1 || !primary.definition.unit.isEmpty() || !isDefined(*general) ||
+        !fits(fields, *general, false))
+        general.reset();
+    if (series.name.isEmpty() && (earlierIds.isEmpty() || series.isNamedByFile))
+        return general;
+    if (m_plannedIds.contains(foldCase(destination.name)))
         return {};
     QList<Tracker> candidates =
         series.isNamedByFile ? m_trackers.named(destination.name) : m_trackers.listed();
@@ -257,12 +289,12 @@ std::optional<Tracker> DestinationPlanner::suggest(const SourceSeries &series, c
         // A name such as "Weight (Sample)" restricts the tracker to certain entries.
         const bool isSimilar = hasField(candidate) && !primary.isGeneric && !candidate.name.endsWith(u')') &&
                                !series.name.endsWith(u')');
-        const bool isEarlier = earlierKeys.contains(candidate.key) &&
+        const bool isEarlier = earlierIds.contains(candidate.id) &&
                                (hasField(candidate) || primary.isGeneric) &&
-                               !m_planned.contains(candidate.key);
+                               !m_planned.contains(candidate.id);
         const bool isNamed = hasNameOf(candidate, series, primary.definition);
-        return candidate.key.isEmpty() || successorOf(candidate).key != candidate.key ||
-               !(isNamed || ((isSimilar || isEarlier) && !candidate.isArchived)) ||
+        return !isDefined(candidate) || successorOf(candidate).id != candidate.id ||
+               !(isNamed || ((isSimilar || isEarlier) && !candidate.isArchived())) ||
                !fits(fields, candidate, isNamed || isEarlier);
     });
     if (candidates.size() > 1) {
@@ -274,9 +306,9 @@ std::optional<Tracker> DestinationPlanner::suggest(const SourceSeries &series, c
         m_report.ask(question);
     }
     if (candidates.isEmpty())
-        return series.name.isEmpty() ? std::optional(Tracker::forKey({})) : std::nullopt;
+        return series.name.isEmpty() ? general : std::nullopt;
     destination.isGuessed = !hasNameOf(candidates.first(), series, primary.definition);
-    return tracker(candidates.first().key);
+    return tracker(candidates.first().id);
 }
 
 /// Returns \p name, with a suffix if it belongs to a tracker that does not suit \p fields.
@@ -288,9 +320,8 @@ QString DestinationPlanner::unusedName(const QString &name, const SourceFields &
             counter == 0 ? QString() : u" (%1)"_s.arg(counter == 1 ? unit : QString::number(counter));
         const QString candidate = fitTrackerName(name, suffix);
         const Tracker current = resolve(candidate);
-        const bool isPlanned = m_planned.contains(current.key);
         if ((counter != 1 || !unit.isEmpty()) &&
-            ((!current.isInUse() && !isPlanned) ||
+            (!isDefined(current) ||
              (fits(fields, current, true) &&
               current.visibleFields().size() + matchFields(fields, current).count(-1) <=
                   maximumTrackerFields)))
@@ -311,9 +342,7 @@ QList<qsizetype> DestinationPlanner::matchFields(const SourceFields &fields, con
             }
         }
     };
-    match([](const TrackerField &a, const TrackerField &b) {
-        return foldTrackerKey(a.name) == foldTrackerKey(b.name);
-    });
+    match([](const TrackerField &a, const TrackerField &b) { return foldCase(a.name) == foldCase(b.name); });
     match([](const TrackerField &a, const TrackerField &b) {
         return !a.key.isEmpty() && (a.key == b.key || a.key == standardFieldKey(b.name));
     });
@@ -322,12 +351,12 @@ QList<qsizetype> DestinationPlanner::matchFields(const SourceFields &fields, con
     const TrackerField &primary = tracker.fields.first();
     const bool isVague =
         fields.first().isGeneric || isGenericFieldName(primary.name) ||
-        foldTrackerKey(own.name) == foldTrackerKey(tracker.name) ||
+        foldCase(own.name) == foldCase(tracker.name) ||
         QStringList{u"reading"_s, u"count"_s, u"duration"_s}.contains(primary.key) ||
         (fields.size() == 1 && tracker.visibleFields().size() == (tracker.hasIncome() ? 2 : 1) &&
          (standardFieldKey(own.name).isEmpty() || standardFieldKey(primary.name).isEmpty()));
     if (!positions.contains(0) && positions.first() < 0 && isVague && !primary.isHidden &&
-        m_primaryNames.value(tracker.key, own.name) == own.name)
+        m_primaryNames.value(tracker.id, own.name) == own.name)
         positions.first() = 0;
     return positions;
 }
@@ -335,7 +364,7 @@ QList<qsizetype> DestinationPlanner::matchFields(const SourceFields &fields, con
 /// Plans to add the missing \p fields to \p tracker. Returns false if it does not suit them.
 bool DestinationPlanner::assign(const SourceFields &fields, Tracker tracker, SeriesDestination &destination)
 {
-    const Tracker stored = m_trackers.forKey(tracker.key);
+    const Tracker stored = m_trackers.forId(tracker.id);
     const QList<qsizetype> positions = matchFields(fields, tracker);
     for (qsizetype i = 0; i < fields.size(); ++i) {
         TrackerField added = newField(fields[i].definition);
@@ -347,7 +376,7 @@ bool DestinationPlanner::assign(const SourceFields &fields, Tracker tracker, Ser
                     ? std::nullopt
                     : added.aggregation;
             // Devices that add the same field must choose the same key.
-            SeededRandom random(seedOf((tracker.key + added.name + added.unit).toUtf8()));
+            SeededRandom random(seedOf((tracker.id.toString() + added.name + added.unit).toUtf8()));
             if (!tracker.isInUse() && !added.key.isEmpty() && added.key == standardFieldKey(added.name) &&
                 !tracker.field(added.key))
                 tracker.fields += added;
@@ -360,28 +389,25 @@ bool DestinationPlanner::assign(const SourceFields &fields, Tracker tracker, Ser
         if (!unit)
             return false;
         destination.fields[fields[i].index] = {field.key, *unit, 1,
-                                               !stored.isInUse() || !stored.field(field.key)};
+                                               (!stored.isInUse() && stored.id != defaultTracker().id) ||
+                                                   !stored.field(field.key)};
     }
     if (tracker.visibleFields().size() > maximumTrackerFields)
         return false;
     if (positions.contains(0))
-        m_primaryNames.insert(tracker.key, fields[positions.indexOf(0)].definition.name);
-    destination.trackerKey = tracker.key;
-    m_planned.insert(tracker.key, tracker);
-    m_plannedKeys.insert(foldTrackerKey(tracker.title()), tracker.key);
+        m_primaryNames.insert(tracker.id, fields[positions.indexOf(0)].definition.name);
+    destination.trackerId = tracker.id;
+    m_planned.insert(tracker.id, tracker);
+    m_plannedIds.insert(foldCase(tracker.title()), tracker.id);
     return true;
 }
 
-/// Returns a tracker with the first of \p fields, for a new name or a category without a definition.
-Tracker DestinationPlanner::define(const SourceFields &fields, const Tracker &current,
-                                   const QString &name) const
+/// Returns a new tracker with the first of \p fields. Its id starts with \p time, which must come from the
+/// file, so that all devices derive the same id.
+Tracker DestinationPlanner::define(const SourceFields &fields, const QString &name, Instant time) const
 {
     TrackerField primary = newField(fields.first().definition);
-    Tracker tracker{.key = current.key,
-                    .name = current.isInUse() ? current.name : name,
-                    .color = current.color,
-                    .kind = current.isInUse() && !m_options.kinds.contains(name) ? current.kind
-                                                                                 : *primary.aggregation};
+    Tracker tracker{.name = name, .kind = *primary.aggregation};
     primary.aggregation.reset();
     if (tracker.kind == TrackerKind::Meter || (tracker.kind == TrackerKind::Amount && primary.decimals))
         tracker.targetPeriod = PeriodUnit::Month;
@@ -389,14 +415,11 @@ Tracker DestinationPlanner::define(const SourceFields &fields, const Tracker &cu
         tracker.fields += primary;
     else
         tracker.addField(primary);
-    // Other devices know the values of existing entries by the key of the implicit field.
-    if (current.isInUse() || Phrase(primary.name).has(Term::Value))
-        tracker.fields.first().key = current.fields.first().key;
+    if (Phrase(primary.name).has(Term::Value))
+        tracker.fields.first().key = defaultTracker().fields.first().key;
     SeededRandom random(seedOf(m_seed + name.toUtf8() + encodeFields(tracker.toFields())));
-    while (!current.isInUse() && (!tracker.key.contains(randomKeySeparator) || tracker.key == current.key ||
-                                  m_trackers.forKey(tracker.key).record))
-        tracker = newTracker(tracker, random);
-    tracker.latestEntryAt = current.latestEntryAt;
+    while (tracker.id.isNull() || m_trackers.forId(tracker.id).record)
+        tracker = newTracker(tracker, time, random);
     return tracker;
 }
 

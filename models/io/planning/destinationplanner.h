@@ -15,10 +15,11 @@ struct SeriesDestination
         QString unit = {}; ///< the Quantity::unit of the values
         int sign = 1;
         bool isNew = false;
+        bool isReplacedReading = false; ///< the values belong in EntryFields::replacedReadings
     };
 
     QString name; ///< see ImportSeries::name
-    QString trackerKey = {};
+    RecordId trackerId = {};
     QList<Target> fields = {};
     bool isGuessed = false; ///< neither the user nor the name of the series has selected the tracker
 };
@@ -34,15 +35,13 @@ public:
     DestinationPlanner(const TrackerList &trackers, const ImportOptions &options, QByteArray seed,
                        ImportReport &report);
 
-    /// Plans \p series, which must have entries, or adds a question to the report. \p earlierKeys are the
+    /// Plans \p series, which must have entries, or adds a question to the report. \p earlierIds are the
     /// trackers that have received files with the same header. \p columnTracker is the FieldChoice::tracker
     /// of its first value.
     SeriesDestination plan(const SourceSeries &series, const ImportProfile &profile,
-                           const QString &columnTracker, const QStringList &earlierKeys);
-    /// Returns the tracker \p key with the planned changes.
-    Tracker tracker(const QString &key) const;
-    /// Returns the changes that create or extend trackers, by category.
-    QHash<QString, RecordChange> changes() const;
+                           const QString &columnTracker, const QList<RecordId> &earlierIds);
+    /// Returns the tracker \p id with the planned changes.
+    Tracker tracker(const RecordId &id) const;
 
 private:
     /// A field of a series, as a new tracker would define it.
@@ -61,19 +60,21 @@ private:
     Tracker successorOf(const Tracker &merged) const;
     bool fits(const SourceFields &fields, const Tracker &candidate, bool acceptsAnyField) const;
     std::optional<Tracker> suggest(const SourceSeries &series, const SourceFields &fields,
-                                   const QStringList &earlierKeys, SeriesDestination &destination);
+                                   const QList<RecordId> &earlierIds, SeriesDestination &destination);
     QString unusedName(const QString &name, const SourceFields &fields) const;
     QList<qsizetype> matchFields(const SourceFields &fields, const Tracker &tracker) const;
     bool assign(const SourceFields &fields, Tracker tracker, SeriesDestination &destination);
-    Tracker define(const SourceFields &fields, const Tracker &current, const QString &name) const;
+    Tracker define(const SourceFields &fields, const QString &name, Instant time) const;
+    bool isDefined(const Tracker &candidate) const;
+    void checkUnits(const SourceFields &fields, const SeriesDestination &destination, bool isEarlier);
 
     const TrackerList &m_trackers;
     const ImportOptions &m_options;
     QByteArray m_seed;
     ImportReport &m_report;
-    QMap<QString, Tracker> m_planned;      ///< by key
-    QHash<QString, QString> m_plannedKeys; ///< by folded title
-    QHash<QString, QString>
+    QMap<RecordId, Tracker> m_planned;
+    QHash<QString, RecordId> m_plannedIds; ///< by folded title
+    QHash<RecordId, QString>
         m_primaryNames;                   ///< the field of the file that fills the primary field, by tracker
     QHash<QString, QString> m_firstUnits; ///< by the name of the series
     QString m_soleName;                   ///< the series that ImportOptions::tracker has received

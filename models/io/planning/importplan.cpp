@@ -1,6 +1,5 @@
 #include "models/io/planning/importplan.h"
 
-#include "models/io/csvformat.h"
 #include "models/io/planning/profilebinding.h"
 #include "models/io/planning/profilesuggester.h"
 #include "models/tracker/valuetext.h"
@@ -42,7 +41,6 @@ QString effectOf(const SeriesField &values, const TrackerField &field, TrackerKi
     const QLocale locale;
     TrackerField shown = field;
     shown.unit = values.isDuration ? QString() : values.unit.isEmpty() ? field.unit : values.unit;
-    shown.storedUnit.clear();
     shown.type = field.isDuration() ? FieldType::Duration : FieldType::Number;
     const UnitConversion toHours =
         conversionBetween(field.isDuration() ? std::exchange(shown.unit, {}) : QString(), u"h"_s)
@@ -147,8 +145,8 @@ Result<void> ImportPlan::build(const Progress &progress)
     for (const Part &part : m_parts) {
         for (qsizetype i = 0; i < part.destinations.size(); ++i) {
             if (part.reader->series()[i].entryCount > 0)
-                m_trackers.insert(m_report.series.emplaceBack(describe(part, i)).tracker.key,
-                                  m_planner.tracker(part.destinations[i].trackerKey));
+                m_trackers.insert(m_report.series.emplaceBack(describe(part, i)).tracker.id,
+                                  m_planner.tracker(part.destinations[i].trackerId));
         }
     }
     m_report.profileJson = encodeProfiles(m_profiles);
@@ -225,23 +223,24 @@ ImportPlan::Choice ImportPlan::chooseBase(const Table &table) const
             [variant = variantOf(table)](const ConfirmedProfile &other) { return other.variant != variant; });
     QStringList chosenNames = m_options.trackers.values();
     chosenNames += m_options.tracker;
-    const auto isChosen = [&](const QString &key) {
-        return !key.isEmpty() &&
-               (key == m_options.preferredTrackerKey || chosenNames.contains(key) ||
-                chosenNames.contains(m_context.trackers.forKey(key).title(), Qt::CaseInsensitive));
+    const auto isChosen = [&](const RecordId &id) {
+        return id == m_options.preferredTrackerId || chosenNames.contains(id.toString()) ||
+               chosenNames.contains(m_context.trackers.forId(id).title(), Qt::CaseInsensitive);
     };
     const auto others =
         std::stable_partition(confirmed.begin(), confirmed.end(), [&](const ConfirmedProfile &other) {
-            return std::ranges::any_of(other.trackerKeys, isChosen);
+            return std::ranges::any_of(other.trackerIds, isChosen);
         });
     if (auto bound = confirmed.isEmpty() ? std::nullopt : bindProfile(confirmed.first().profile, table)) {
         if (others == confirmed.begin() && !chosenNames.join(QString()).isEmpty())
             bound->invertsSigns.reset(); // That answer belongs to another destination.
-        return {*bound, Origin::Confirmed};
+        return {.profile = *bound,
+                .origin = Origin::Confirmed,
+                .confirmedTrackerIds = confirmed.first().trackerIds};
     }
     if (const auto shipped = firstBound(m_context.shippedProfiles))
         return {*shipped, Origin::Shipped};
-    return {{.format = m_context.fallbackFormat}};
+    return {};
 }
 
 /// Returns no value if the table \p index is not imported.
@@ -279,6 +278,7 @@ std::optional<ImportPlan::Choice> ImportPlan::chooseProfile(int index)
         options.format.decimalPoint =
             options.format.decimalPoint ? options.format.decimalPoint : choice.profile.format.decimalPoint;
     }
+    reviewSavedUnits(index, options, choice);
     auto suggestion = ProfileSuggester(table, index, options, m_context.trackers)
                           .suggest(choice.profile, m_source.hasSeveralParts, m_context.today);
     // Sheets for two people or accounts must not share a tracker.
@@ -323,19 +323,63 @@ std::optional<ImportPlan::Choice> ImportPlan::chooseProfile(int index)
     return Choice{suggestion.profile, choice.origin, suggestion.isChanged || !hasBase, options.fields};
 }
 
+/// Finds the units that only the saved profile of the table \p index states, and that no stored value has any
+/// more, because the user has corrected them. Drops such a unit if its field cannot convert it, and otherwise
+/// asks.
+void ImportPlan::reviewSavedUnits(int index, const ImportOptions &options, Choice &choice)
+{
+    const Table &table = m_source.tables[index];
+    for (ColumnRule &rule : choice.profile.columns) {
+        const ColumnIndex column{index, rule.column};
+        const QString saved = rule.unit.value_or(QString());
+        const bool isStated = options.fields.value(column).unit || !table.unit.isEmpty() ||
+                              !ColumnName::parse(table.header.value(rule.column)).unit.isEmpty();
+        if (saved.isEmpty() || isStated || !m_context.storedUnits)
+            continue;
+        QStringList units;
+        bool isConvertible = false;
+        for (const RecordId &id : std::as_const(choice.confirmedTrackerIds)) {
+            const Tracker tracker = m_context.trackers.forId(id);
+            // Durations and stones are always stored in a smaller unit.
+            if (const TrackerField *field = tracker.field(rule.key);
+                field && !field->isDuration() && saved != stonesAndPounds) {
+                units += m_context.storedUnits(id, rule.key);
+                isConvertible |= field->accepts(standardUnit(saved));
+            }
+        }
+        units.removeAll(QString());
+        if (units.isEmpty() ||
+            std::ranges::any_of(units, [&saved](const QString &unit) { return meansUnit(saved, unit); }))
+            continue;
+        if (!isConvertible) {
+            rule.unit.reset(); // The changed profile needs a confirmation.
+            continue;
+        }
+        ImportQuestion question{ImportQuestion::Topic::Unit,
+                                tr("The column “%1” was last imported in %2, but no entry has that unit now.")
+                                    .arg(table.titleOf(rule.column), saved),
+                                {},
+                                index};
+        for (const QString &unit : {units.first(), saved})
+            question.answers.append(
+                {tr("The File Has %1").arg(unit), u"unit"_s, column.toString() + u'=' + unit});
+        m_report.ask(question);
+    }
+}
+
 void ImportPlan::planTable(Part &part, const Choice &choice)
 {
     const ProfileReader &reader = *part.reader;
     ConfirmedProfile result{reader.table().signature(), variantOf(reader.table()), {}, reader.profile()};
-    QStringList earlierKeys;
-    QStringList confirmedKeys;
+    QList<RecordId> earlierIds;
+    QList<RecordId> confirmedIds;
     for (const ConfirmedProfile &other : m_context.confirmedProfiles) {
         if (other.signature != result.signature || other.variant != result.variant)
             continue;
-        earlierKeys += other.trackerKeys;
+        earlierIds += other.trackerIds;
         if (other.profile.columns == choice.profile.columns &&
             other.profile.invertsSigns == choice.profile.invertsSigns)
-            confirmedKeys += other.trackerKeys;
+            confirmedIds += other.trackerIds;
     }
     bool isCertain = !choice.isChanged;
     for (const SourceSeries &series : reader.series()) {
@@ -347,17 +391,19 @@ void ImportPlan::planTable(Part &part, const Choice &choice)
                                      .value({reader.index(),
                                              reader.profile().columns[series.fields.first().rule].column})
                                      .tracker,
-                                 earlierKeys));
+                                 earlierIds));
         if (series.entryCount == 0)
             continue;
-        const Tracker tracker = m_planner.tracker(destination.trackerKey);
-        const bool isConfirmed = confirmedKeys.contains(tracker.key) && tracker.isInUse();
+        const Tracker tracker = m_planner.tracker(destination.trackerId);
+        const bool isConfirmed = confirmedIds.contains(tracker.id) && tracker.isInUse();
         checkSign(series, reader.profile(), isConfirmed, destination);
-        result.trackerKeys += tracker.key;
+        if (!result.trackerIds.contains(tracker.id))
+            result.trackerIds += tracker.id;
         isCertain &= !destination.isGuessed && (choice.origin == Origin::Shipped || isConfirmed);
         // The saved profile records what the destination has contributed.
         for (qsizetype i = 0; i < series.fields.size(); ++i) {
-            const TrackerField *field = tracker.field(destination.fields[i].key);
+            const TrackerField *field =
+                destination.fields[i].isReplacedReading ? nullptr : tracker.field(destination.fields[i].key);
             ColumnRule &rule = result.profile.columns[series.fields[i].rule];
             const bool lacksUnit = series.fields[i].unit.isEmpty() && !series.fields[i].isDuration;
             isCertain &=
@@ -375,9 +421,8 @@ void ImportPlan::planTable(Part &part, const Choice &choice)
     result.profile.format.separator = m_source.chosenFormat.separator;
     if (!m_profiles.contains(result.profile))
         m_profiles += result.profile;
-    result.trackerKeys.removeDuplicates();
-    result.trackerKeys.sort();
-    if (!result.signature.isEmpty() && !result.trackerKeys.isEmpty() && !m_profilesToSave.contains(result) &&
+    std::sort(result.trackerIds.begin(), result.trackerIds.end());
+    if (!result.signature.isEmpty() && !result.trackerIds.isEmpty() && !m_profilesToSave.contains(result) &&
         !m_context.confirmedProfiles.contains(result))
         m_profilesToSave += result;
 }
@@ -388,7 +433,7 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
 {
     for (SeriesDestination::Target &target : destination.fields)
         target.sign = profile.invertsSigns == true ? -1 : 1;
-    const Tracker tracker = m_context.trackers.forKey(destination.trackerKey);
+    const Tracker tracker = m_context.trackers.forId(destination.trackerId);
     SeriesDestination::Target &target = destination.fields.first();
     const TrackerField *field = target.isNew ? nullptr : tracker.field(target.key);
     const SeriesField &values = series.fields.first();
@@ -406,7 +451,7 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
                                                                    : 1;
     const int trackerSign = field->spendingSign != 0 ? field->spendingSign
                             : m_context.usualSign && field == tracker.fields.constData()
-                                ? m_context.usualSign(tracker.key)
+                                ? m_context.usualSign(tracker)
                                 : 0;
     if (values.count == 0 || fileSign * trackerSign >= 0 ||
         (isKnown && isConfirmed && field->spendingSign == 0))
@@ -433,14 +478,15 @@ ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
     const SourceSeries &series = part.reader->series()[index];
     const ImportProfile &profile = part.reader->profile();
     const SeriesDestination &destination = part.destinations[index];
-    const Tracker tracker = m_planner.tracker(destination.trackerKey);
-    ImportSeries described{destination.name,  tracker, !tracker.isInUse() && !tracker.key.isEmpty(),
-                           series.entryCount, {},      series.days};
+    const Tracker tracker = m_planner.tracker(destination.trackerId);
+    ImportSeries described{
+        destination.name,  tracker, !tracker.isInUse() && tracker.id != defaultTracker().id,
+        series.entryCount, {},      series.days};
     for (qsizetype i = 0; i < series.fields.size(); ++i) {
         const SeriesField &values = series.fields[i];
         const ColumnRule &rule = profile.columns[values.rule];
         const SeriesDestination::Target &target = destination.fields[i];
-        if (values.count == 0 || (!described.fields.isEmpty() && rule.field.endsWith(replacedMeterSuffix)))
+        if (values.count == 0 || target.isReplacedReading)
             continue;
         const TrackerField field =
             tracker.field(target.key) ? *tracker.field(target.key) : TrackerField{{}, rule.field};
@@ -462,29 +508,25 @@ ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
     return described;
 }
 
-Result<Fields> ImportPlan::fieldsOf(const Part &part, const RowEntry &entry, const RowContent &content) const
+EntryFields ImportPlan::draftOf(const Part &part, const RowEntry &entry, const RowContent &content) const
 {
     const SeriesDestination &destination = part.destinations[entry.series];
-    const Tracker &definition = tracker(destination.trackerKey);
-    EntryFields values{
-        .value = {}, .recordedAt = entry.recordedAt(), .trackerKey = definition.key, .note = {}};
+    EntryFields draft = EntryFields::from(content.texts);
+    draft.trackerId = destination.trackerId;
+    draft.recordedAt = entry.recordedAt();
     for (qsizetype i = 0; i < content.values.size(); ++i) {
         const SeriesDestination::Target &target = destination.fields[i];
-        if (!content.values[i])
+        const std::optional<CellValue> &cell = content.values[i];
+        if (!cell)
             continue;
-        const Decimal number =
-            *Decimal::fromThousandths(content.values[i]->number.thousandths() * target.sign);
-        if (!target.unit.isEmpty())
-            TRY(definition.setValue(values, target.key, Quantity(number, target.unit)));
-        else if (target.key == definition.fields.first().key)
-            values.value = number;
-        else
-            values.values[target.key] = number;
+        const bool isExact = cell->exactDuration && cell->number >= Decimal() &&
+                             tracker(draft.trackerId).field(target.key)->isDuration();
+        const qint64 thousandths = isExact ? cell->exactDuration->count() : cell->number.thousandths();
+        EntryValues &values = target.isReplacedReading ? draft.replacedReadings : draft.values;
+        values.insert(target.key,
+                      {*Decimal::fromThousandths(thousandths * target.sign), isExact ? u"s"_s : target.unit});
     }
-    Fields fields = values;
-    for (const auto &[name, value] : content.texts)
-        fields.set(name, value);
-    return fields;
+    return draft;
 }
 
 } // namespace daybook

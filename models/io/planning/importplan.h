@@ -12,7 +12,7 @@ struct ConfirmedProfile
     /// Distinguishes tables with one header, by their account or their name. A profile for another variant is
     /// only a suggestion.
     QString variant;
-    QStringList trackerKeys;
+    QList<RecordId> trackerIds; ///< in ascending order
     ImportProfile profile;
 
     bool operator==(const ConfirmedProfile &) const = default;
@@ -25,11 +25,12 @@ struct ImportContext
     QList<ImportProfile> givenProfiles = {};        ///< if not empty, no other profile applies
     QList<ConfirmedProfile> confirmedProfiles = {}; ///< newest first
     QList<ImportProfile> shippedProfiles = {};
-    CsvFormat fallbackFormat = {}; ///< the decimal point and the date order for an ambiguous table
-    QByteArray fingerprint = {};   ///< of the file
+    QByteArray fingerprint = {}; ///< of the file
     QDate today = QDate::currentDate();
-    /// Returns the sign of most recent values of the given category, or 0. Can be null.
-    std::function<int(const QString &)> usualSign = {};
+    /// Returns the sign of most recent values of the given tracker, or 0. Can be null.
+    std::function<int(const Tracker &)> usualSign = {};
+    /// Returns the units of the stored values of the given tracker and field key. Can be null.
+    std::function<QStringList(const RecordId &, const QString &)> storedUnits = {};
 };
 
 /// Converts the tables of a file to entries and trackers without accessing the database. See import.md.
@@ -58,12 +59,14 @@ public:
 
     const std::vector<Part> &parts() const { return m_parts; }
     const ImportOptions &options() const { return m_options; }
-    const Tracker &tracker(const QString &key) const { return *m_trackers.constFind(key); } ///< a destination
-    /// Returns the fields of \p entry, whose \p content comes from the reader of \p part. Fails if a
-    /// converted value is out of range.
-    Result<Fields> fieldsOf(const Part &part, const RowEntry &entry, const RowContent &content) const;
-    /// Returns the changes that the trackers need before they receive entries, by category.
-    QHash<QString, RecordChange> trackerChanges() const { return m_planner.changes(); }
+    /// Returns the destinations, with the changes that they need before they receive entries.
+    const QHash<RecordId, Tracker> &trackers() const { return m_trackers; }
+    const Tracker &tracker(const RecordId &id) const
+    {
+        return *m_trackers.constFind(id);
+    } ///< one of trackers()
+    /// Returns \p entry as a draft for checkEntry(). \p content comes from the reader of \p part.
+    EntryFields draftOf(const Part &part, const RowEntry &entry, const RowContent &content) const;
     /// Returns the profiles that the account lacks. Save them once the user has confirmed the import.
     const QList<ConfirmedProfile> &profilesToSave() const { return m_profilesToSave; }
 
@@ -75,6 +78,7 @@ private:
         Origin origin = Origin::Suggested;
         bool isChanged = true;
         QMap<ColumnIndex, FieldChoice> fields = {};
+        QList<RecordId> confirmedTrackerIds = {};
     };
 
     Result<void> checkTableNames() const;
@@ -82,6 +86,7 @@ private:
     QString variantOf(const Table &table) const;
     Choice chooseBase(const Table &table) const;
     std::optional<Choice> chooseProfile(int index);
+    void reviewSavedUnits(int index, const ImportOptions &options, Choice &choice);
     void planTable(Part &part, const Choice &choice);
     void checkSign(const SourceSeries &series, const ImportProfile &profile, bool isConfirmed,
                    SeriesDestination &destination);
@@ -93,7 +98,7 @@ private:
     const ImportSource &m_source;
     DestinationPlanner m_planner;
     std::vector<Part> m_parts;
-    QHash<QString, Tracker> m_trackers;
+    QHash<RecordId, Tracker> m_trackers;
     QList<ImportProfile> m_profiles;
     QList<ConfirmedProfile> m_profilesToSave;
     QList<ImportQuestion> m_unusableTables;

@@ -36,7 +36,7 @@ bool isNewestFirst(const Table &table, const ImportProfile &profile)
     QDate first;
     for (qsizetype i = 0; i < table.rowCount(); ++i) {
         const auto time = reader.read(table.row(i));
-        const QDate day = time ? entryDay(time->recordedAt, 0) : first;
+        const QDate day = time ? EntryTime(time->recordedAt).date() : first;
         if (first.isValid() && day != first)
             return day < first;
         first = day;
@@ -128,7 +128,7 @@ void ProfileSuggester::addRules(bool usesTableName)
         const auto sibling = std::ranges::find_if(m_profile.columns, isValueRole, &ColumnRule::role);
         if (usesTableName && Phrase(series).has(Term::Value))
             series = tablePlaceholder;
-        else if (series == fieldTitle(u"value"_s) && values.size() == 1 && m_columns[i].unit.isEmpty() &&
+        else if (series == fieldTitle(u"values"_s) && values.size() == 1 && m_columns[i].unit.isEmpty() &&
                  m_columns[i].durations == 0 && m_columns[i].numbersPerCell == 1 &&
                  !m_roles.contains(ColumnRole::Unit))
             series.clear();
@@ -197,7 +197,7 @@ QString ProfileSuggester::seriesFor(int index, QHash<int, QString> &seriesNames)
     enum Topic { Pressure, Weight, Sums, Others, Count };
     const ColumnSummary &column = m_columns[index];
     QString name = m_roles[index] != ColumnRole::Value ? tr("Amount")
-                   : column.name.name.isEmpty()        ? fieldTitle(u"value"_s)
+                   : column.name.name.isEmpty()        ? fieldTitle(u"values"_s)
                                                        : column.name.name;
     name.replace(u'_', u' ');
     name.front() = name.isLower() ? name.front().toUpper() : name.front();
@@ -245,7 +245,7 @@ void ProfileSuggester::addValueRules(int index, const QString &series)
                     .role = *m_roles[index],
                     .group = column.group,
                     .field = isSide                       ? tr("Amount")
-                             : column.name.name.isEmpty() ? fieldTitle(u"value"_s)
+                             : column.name.name.isEmpty() ? fieldTitle(u"values"_s)
                                                           : column.name.name,
                     .series = series,
                     .unit = column.unit.isEmpty() && isFirst ? m_table.unit : column.unit};

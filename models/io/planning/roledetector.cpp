@@ -421,7 +421,7 @@ void RoleDetector::detectTexts()
             return isGeneric && hasNames(column) && column.isNamed({term});
         });
     if (!m_table.hasHeader() && !hasMoney && std::ranges::count_if(m_columns, isFreeText) > 1)
-        assignWhere(Tracker, hasNames); // The layout of version 0.1.
+        assignWhere(Tracker, hasNames); // The first of several texts names the series.
     // The data of one user needs no name, but a file per sensor does.
     for (const bool isVaried : {true, false})
         assignWhere(Tracker, [&](const ColumnSummary &column) {

@@ -24,7 +24,7 @@ struct ColumnRule
     QString field = {};
 
     // These members apply only to isValueRole().
-    QString series = {};              ///< the suggested name of the tracker; empty for entries without one
+    QString series = {};              ///< the suggested name of the tracker; empty for defaultTracker()
     QString key = {};                 ///< the TrackerField::key, if it is known
     std::optional<QString> unit = {}; ///< for cells without a unit; unset if the file does not state it
     QString format = {};              ///< see TrackerField::format()

@@ -57,6 +57,22 @@ bool SeriesField::canBeMeter() const
     return rises >= falls * 10 && (rises >= 8 || (minimum >= 100'000 && maximum < minimum * 2));
 }
 
+EntryTime RowEntry::recordedAt() const
+{
+    const EntryTime time(OffsetDateTime{instant, std::chrono::minutes(utcOffset)});
+    return hasTimeOfDay ? time : EntryTime(time.date());
+}
+
+Instant RowEntry::identityTime() const
+{
+    // The ids of stored entries contain this constant, so it must not change.
+    constexpr Milliseconds offsetOfDate = std::chrono::days(1) - Milliseconds(2);
+    if (!hasTimeOfDay)
+        return std::chrono::floor<std::chrono::days>(clockTime()) + offsetOfDate;
+    // Apple Health writes each time with the offset that applies on the day of the export.
+    return isOffsetWritten ? instant : clockTime();
+}
+
 ProfileReader::ProfileReader(const Table &table, int index, ImportProfile profile)
     : m_table(table),
       m_index(index),
@@ -155,11 +171,12 @@ void ProfileReader::readRow(qint32 index)
         const RowTime &time = *times[i];
         m_entries.append({time.recordedAt.instant, index, seriesFor(row, m_parser.layouts()[i], values[i]),
                           qint16(i), qint16(time.recordedAt.utcOffset.count()),
-                          qint16(time.writtenOffset.count()), time.isOffsetWritten, i == 0 && *isNegated});
+                          qint16(time.writtenOffset.count()), time.isOffsetWritten, i == 0 && *isNegated,
+                          time.hasTimeOfDay});
         if (time.laterTime) {
             // Rows for different measurements can have the same time without being in different hours.
             QString key =
-                u"%1 %2 "_s.arg(m_entries.last().series).arg(entryDay(time.recordedAt, 0).toJulianDay());
+                u"%1 %2 "_s.arg(m_entries.last().series).arg(EntryTime(time.recordedAt).date().toJulianDay());
             for (const auto &value : std::as_const(values[i]))
                 key += value ? u'1' : u'0';
             m_repeatedHours[key].emplaceBack(m_entries.size() - 1, *time.laterTime);
@@ -398,7 +415,8 @@ void ProfileReader::summarize()
         const CsvRow row = m_table.row(entry.row);
         const CellValues values = valuesOf(entry, row);
         SourceSeries &series = m_series[entry.series];
-        const QDate day = entryDay(entry.recordedAt(), 0);
+        const QDate day = entry.recordedAt().date();
+        series.latestIdentityTime = std::max(series.latestIdentityTime, entry.identityTime());
         series.days = {series.entryCount++ == 0 ? day : std::min(series.days.from, day),
                        std::max(series.days.to, day)};
         for (qsizetype i = 0; i < values.size(); ++i) {

@@ -41,6 +41,7 @@ struct SourceSeries
     QList<SeriesField> fields = {}; ///< in the order of EntryLayout::fields; some may have no values
     qint64 entryCount = 0;
     DateRange days = {};
+    Instant latestIdentityTime = {}; ///< see RowEntry::identityTime()
 };
 
 /// Locates the part of a row that becomes one entry. It is small, because a table can have millions of them.
@@ -54,8 +55,11 @@ struct RowEntry
     qint16 writtenOffset = 0; ///< see RowTime
     bool isOffsetWritten = false;
     bool isNegated = false; ///< another column or row shows that the first value is outgoing money
+    bool hasTimeOfDay = true;
 
-    OffsetDateTime recordedAt() const { return {instant, std::chrono::minutes(utcOffset)}; }
+    EntryTime recordedAt() const;
+    /// Returns the time with which the id of the entry starts. It does not depend on the device's time zone.
+    Instant identityTime() const;
     Instant clockTime() const { return instant + std::chrono::minutes(writtenOffset); } ///< as written
 };
 

@@ -100,6 +100,8 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
                                : isInHours || rule.durationUnit == u"h" ? 3'600'000
                                                                         : 60'000;
         value = {*Decimal::fromThousandths((milliseconds * 1000 + perUnit / 2) / perUnit), {}, isInHours};
+        if (isInHours || rule.unit == rule.durationUnit)
+            value->exactDuration = Milliseconds(milliseconds);
         return true;
     }
     if (rule.part > 0) {
@@ -114,7 +116,7 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
     if (!rule.words.isEmpty() && lookUp(quantity->value.toString())) // "-1" also stands for "-1.0".
         return true;
     QString unit = quantity->unit.toString();
-    if (!unit.isEmpty() && isSameUnit(unit, rule.unit.value_or(QString())))
+    if (!unit.isEmpty() && meansUnit(unit, rule.unit.value_or(QString())))
         unit.clear();
     const auto number = scaled(quantity->value, rule.scale);
     if (!number || (!unit.isEmpty() && !isUnit(unit)))
@@ -145,6 +147,9 @@ std::optional<RowParser::CellError> RowParser::readValues(const CsvRow &row, con
             if (!total || (value->unit != sum->unit && value->number != Decimal()))
                 return CellError{SkippedRow::Reason::InvalidValue, &rule};
             sum->number = *total;
+            sum->exactDuration = sum->exactDuration && value->exactDuration
+                                     ? std::optional(*sum->exactDuration + *value->exactDuration)
+                                     : std::nullopt;
         }
         for (qsizetype i = 0; sum && sum->unit.isEmpty() && !sum->isDuration && i < m_profile.columns.size();
              ++i) {
@@ -166,6 +171,7 @@ std::optional<RowParser::CellError> RowParser::readTexts(const CsvRow &row, cons
     if (std::ranges::any_of(layout.group, [](QChar c) { return c.isLetter(); }) &&
         !ParsedDateTime::parse(layout.group))
         fields.set(u"label"_s, fitTrackerName(removeUnstorableCharacters(layout.group)));
+    static const Field &noteField = *entryCollection().field(u"note"_s);
     QStringList notes;
     for (const ColumnRule &rule : m_profile.columns) {
         const Field *field = additionalFieldOf(rule.role);
@@ -185,7 +191,7 @@ std::optional<RowParser::CellError> RowParser::readTexts(const CsvRow &row, cons
                    !notes.contains(note)) {
             notes += note;
             const QString joined = notes.join(u" · "_s);
-            if (joined.size() > maximumNoteCodePoints && !checkText(joined, maximumNoteCodePoints, "note"))
+            if (!noteField.check(joined))
                 return CellError{invalidText, &rule};
             fields.set(u"note"_s, joined);
         }

@@ -24,6 +24,7 @@ struct CellValue
     bool isDuration = false; ///< the number is in hours
     bool isRounded = false;
     bool isMarkedAsCredit = false;
+    std::optional<Milliseconds> exactDuration = {}; ///< of a cell such as `7:20`, whose `number` is rounded
 };
 using CellValues = QVarLengthArray<std::optional<CellValue>, 4>;
 

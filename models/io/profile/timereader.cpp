@@ -126,7 +126,8 @@ std::optional<RowTime> TimeReader::read(const CsvRow &row)
     const Instant clockTime = clockTimeOf(m_lastDate, parsed->timeOfDay.value_or(12h)) + shift;
     if (!parsed->timeOfDay) {
         const auto offset = m_localZone.at(clockTime).utcOffset;
-        return RowTime{dateWithoutTime(m_lastDate, offset), offset};
+        return RowTime{
+            .recordedAt = {clockTime - offset, offset}, .writtenOffset = offset, .hasTimeOfDay = false};
     }
     const QString rowZone = cell(row, m_zone).toString();
     const QString &writtenZone = m_profile.format.timeZone.isEmpty() ? rowZone : m_profile.format.timeZone;

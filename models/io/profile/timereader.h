@@ -16,6 +16,7 @@ struct RowTime
     bool isOffsetWritten = false;
     /// Set if the clock time occurs twice on that day. `recordedAt` is then the earlier time.
     std::optional<OffsetDateTime> laterTime = {};
+    bool hasTimeOfDay = true; ///< if false, only the date of `recordedAt` is meaningful
 };
 
 /// Reads the times of one group of columns, in the order of the rows. See "Times" in import.md.

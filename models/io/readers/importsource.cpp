@@ -8,7 +8,6 @@
 #include "models/io/readers/ziparchive.h"
 #include "models/io/textencoding.h"
 
-#include <QCryptographicHash>
 #include <QFileInfo>
 #include <QIODevice>
 #include <QRegularExpression>
@@ -64,21 +63,6 @@ std::pair<FileFormat, QString> identifyFormat(const QByteArray &head)
     if (head.contains("BkToCstmrStmt"))
         return {Camt, {}};
     return {Unsupported, matches(u"<html"_s) ? u"HTML"_s : u"XML"_s};
-}
-
-/// Hashes the undecoded header lines as version 1.0 did.
-QByteArray hashHeaderLines(const QByteArray &bytes, const QList<qint64> &headerLines)
-{
-    const char lineBreak = bytes.contains('\n') ? '\n' : '\r';
-    QByteArray headers;
-    qint64 line = 1;
-    qsizetype start = 0;
-    for (const qint64 headerLine : headerLines) {
-        for (; line < headerLine; ++line)
-            start = bytes.indexOf(lineBreak, start) + 1;
-        headers += bytes.mid(start, bytes.indexOf(lineBreak, start) - start).trimmed();
-    }
-    return QCryptographicHash::hash(headers, QCryptographicHash::Sha256).toHex().left(32);
 }
 
 Result<QByteArray> readWholeFile(QIODevice &device)
@@ -229,10 +213,8 @@ private:
             m_source.notices +=
                 ImportSource::tr("Some characters are invalid in the encoding %1 and are replaced.")
                     .arg(name);
-        if (m_source.format.encoding.isEmpty()) {
+        if (m_source.format.encoding.isEmpty())
             m_source.format = {encoding.name, separator};
-            m_source.version1Signature = hashHeaderLines(bytes, layout.headerLines);
-        }
         return m_progress.check();
     }
 

@@ -25,7 +25,6 @@ public:
     CsvFormat format;       ///< the encoding and the separator of the first text file
     std::optional<ImportQuestion> question;
     bool hasSeveralParts = false; ///< the line numbers of the tables refer to different files or sheets
-    QByteArray version1Signature; ///< the key under which version 1.0 has saved the options for this header
 
     /// Reads \p device, which must be open and seekable, in any thread. The content determines the format;
     /// see "Formats" in import.md. \p path is the path of \p device, or empty if it is not a file.

@@ -250,7 +250,6 @@ public:
                 continue;
             }
             TRY_ASSIGN(layout.tables.emplaceBack(), toTable(table, rowAt, separator, progress));
-            layout.headerLines += table.headerRow ? rowAt(*table.headerRow).line : 0;
         }
         std::ranges::sort(m_otherRows);
         for (const qint32 index : m_otherRows.mid(0, ImportReport::maxListedRows)) {

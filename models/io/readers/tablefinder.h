@@ -10,8 +10,7 @@ struct CsvLayout
 {
     QList<Table> tables;
     QList<SkippedRow> otherRows = {}; ///< titles, comments and summaries outside the tables
-    QList<qint64> headerLines = {};
-    qsizetype entryRowCount = 0; ///< the number of rows that have a time and a number
+    qsizetype entryRowCount = 0;      ///< the number of rows that have a time and a number
 };
 
 /// Finds the tables in \p document, whose cells are divided by \p separator. A document that has any rows has

@@ -60,12 +60,11 @@ ServerResponse batchFullResponse()
                             u"The earlier results fill the response. Send this operation again."_s});
 }
 
-/// Returns the problem for \p operation if an earlier operation on its record has failed.
-Problem dependencyFailedProblem(const RecordOperation &operation)
+/// Returns the problem for an operation if an earlier operation on its record has failed.
+Problem dependencyFailedProblem()
 {
     return {ProblemCode::DependencyFailed,
-            u"An earlier operation on the same %1 in this batch failed."_s.arg(
-                QLatin1StringView(operation.collection.flatEndpoint ? "entry" : "record"))};
+            u"An earlier operation on the same record in this batch failed."_s};
 }
 
 } // namespace
@@ -76,7 +75,7 @@ Decoded<Batch> Batch::parse(const Schema &schema, const ServerRequest &request)
         return *problem;
     if (request.body.size() > maximumBatchBytes)
         return Problem{ProblemCode::PayloadTooLarge, u"A batch must not exceed 1 MiB."_s};
-    const Decoded<std::vector<BatchElement>> elements = decodeBatch(schema, request.body);
+    const Decoded<std::vector<BatchElement>> elements = decodeBatch(request.body);
     if (const auto *problem = std::get_if<Problem>(&elements))
         return *problem;
     Batch batch;
@@ -162,7 +161,7 @@ Batch::executeElements(const std::vector<std::optional<ServerResponse>> &rejecti
         else if (operation == nullptr)
             outcomes.push_back({std::get<ServerResponse>(element.operation)});
         else if (failedRecords.contains(element.recordId))
-            outcomes.push_back(run(*operation, dependencyFailedProblem(*operation)));
+            outcomes.push_back(run(*operation, dependencyFailedProblem()));
         else
             outcomes.push_back(run(*operation, std::nullopt));
         if (outcomes.back().response.status >= 400)
@@ -180,7 +179,7 @@ BatchResult Batch::toResult(const Element &element, const OperationResult &resul
     return {.operationId = element.operationId,
             .status = result.response.status,
             .confirmation = BatchConfirmation{result.version, result.changeNumber,
-                                              fingerprint.first(shortFingerprintBytes), result.serverId}};
+                                              fingerprint.first(shortFingerprintBytes)}};
 }
 
 ServerResponse Batch::respondToAll(const ServerResponse &response) const

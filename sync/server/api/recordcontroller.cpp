@@ -35,6 +35,31 @@ QByteArray contentHash(const Fields &fields)
     return QCryptographicHash::hash(encodeFields(fields), QCryptographicHash::Sha256);
 }
 
+/// Returns the operation for \p draft, without its fields.
+RecordOperation draftOperation(const Actor &actor, const QByteArray &key, const RecordDraft &draft)
+{
+    RecordOperation operation{.id = key,
+                              .collection = draft.collection,
+                              .request = {.id = draft.id},
+                              .fingerprint = contentHash(draft.requested)};
+    switch (draft.origin) {
+    case RecordDraft::Origin::Device: break;
+    case RecordDraft::Origin::Sensor:
+        // Two sensors may both use the date as their key. The separator is not a valid character in a key, so
+        // a token cannot address the operations of devices either.
+        operation.id = shortHash(actor.sessionName.toUtf8()) + '#' + key;
+        // If the server loses the record in a rollback, a device uploads it again. A retry must get the same
+        // ID.
+        operation.request.id = RecordId(QUuid::createUuidV5(QUuid(actor.account.accountId), operation.id));
+        break;
+    case RecordDraft::Origin::Phone:
+        operation.id = phoneKeyPrefix + key;
+        operation.request.id = recordIdForPhone(actor, draft.id);
+        break;
+    }
+    return operation;
+}
+
 /// Returns the reason why a phone cannot delete \p record, if any. The problem does not reveal the record.
 std::optional<Problem> checkPhoneDeletion(const std::optional<StoredRecord> &record,
                                           const QByteArray &expectedHash)
@@ -187,14 +212,11 @@ void RecordController::handleDraft(const DraftDecoder &decode, AccessRule rule, 
             return problemResponse(*problem);
         const auto &draft = std::get<RecordDraft>(decoded);
         ServerResponse response = executeDraft(transaction, actor, key, draft);
-        auto record = decodeRecord(draft.collection, response.body);
-        if (record && !draft.phoneId.isNull())
+        const auto record = decodeRecord(draft.collection, response.body);
+        if (record && draft.origin == RecordDraft::Origin::Phone)
             response.headers.emplaceBack(header::contentHash, contentHash(record->fields).toHex());
-        if (record &&
-            draft.redact) { // This also covers replays of the responses that version 1.0 has stored.
-            record->fields = draft.redact(record->fields);
-            response.body = encodeRecord(draft.collection, *record);
-        }
+        if (record)
+            response.body = draft.encodeResponse(*record);
         return response;
     };
     submitKeyedWrite(OperationType::Create, rule, request, execute, std::move(respond));
@@ -207,7 +229,7 @@ void RecordController::handleDefinitions(const DefinitionLister &list, const Ser
         return respond(unknownPathResponse());
     const auto handler = [this, list](Transaction &transaction, const Actor &actor) {
         const RecordRepository records(transaction, m_schema, actor.id);
-        const Decoded<QByteArray> body = list(draftContext(records, actor, {}));
+        const Decoded<QByteArray> body = list(draftContext(records, actor));
         const auto *problem = std::get_if<Problem>(&body);
         return problem ? problemResponse(*problem) : jsonResponse(200, std::get<QByteArray>(body));
     };
@@ -256,66 +278,65 @@ void RecordController::submitKeyedWrite(OperationType type, AccessRule rule, con
     submitWrite(request, m_authenticator.withAuthAndRateLimit(request, rule, execute), onCommitted);
 }
 
-DraftContext RecordController::draftContext(const RecordRepository &records, const Actor &actor,
-                                            const QString &collection) const
+DraftContext RecordController::draftContext(const RecordRepository &records, const Actor &actor) const
 {
-    return {m_clock.now(),
-            actor.timeZone,
-            [&records](const QString &name) { return records.all(name); },
-            actor.account.accountId,
-            actor.sessionName,
-            [&records, collection](const QString &field, const QString &text) {
-                return records.containsText(collection, field, text);
-            },
-            actor.scope == AccessScope::Phone ? std::optional(actor.grants) : std::nullopt};
+    const auto find = [&records](const RecordId &id) {
+        const std::optional<StoredRecord> stored = records.find(id);
+        return stored && !stored->deleted ? std::optional(stored->toRecord()) : std::nullopt;
+    };
+    return {.now = m_clock.now(),
+            .timeZone = actor.timeZone,
+            .records = [&records](const QString &name) { return records.all(name); },
+            .record = find,
+            .accountId = actor.account.accountId,
+            .sender = actor.sessionName,
+            .isApiToken = actor.scope == AccessScope::AddOnly,
+            .grants = actor.scope == AccessScope::Phone ? std::optional(actor.grants) : std::nullopt};
 }
 
 ServerResponse RecordController::executeDraft(Transaction &transaction, const Actor &actor,
                                               const QByteArray &key, const RecordDraft &draft) const
 {
-    const bool isFromPhone = !draft.phoneId.isNull();
-    // Two sensors may both use the date as their key. The separator is not a valid character in a key, so a
-    // token cannot address the operations of devices either.
-    const QByteArray operationId = isFromPhone
-                                       ? QByteArray(phoneKeyPrefix + key)
-                                       : QByteArray(shortHash(actor.sessionName.toUtf8()) + '#' + key);
-    // If the server loses the record in a rollback, a device uploads it again. A retry must get the same ID.
-    const RecordId recordId =
-        isFromPhone ? recordIdForPhone(actor, draft.phoneId)
-                    : RecordId(QUuid::createUuidV5(QUuid(actor.account.accountId), operationId));
-    RecordOperation operation{.id = operationId,
-                              .collection = draft.collection,
-                              .request = {.id = recordId},
-                              .fingerprint = contentHash(draft.requested)};
+    RecordOperation operation = draftOperation(actor, key, draft);
     RecordRepository records(transaction, m_schema, actor.id);
     records.lock();
     // Unless the gate replays the response, this problem avoids a conflict that would reveal the record.
-    if (records.find(recordId))
+    if (draft.origin != RecordDraft::Origin::Device && records.find(operation.request.id))
         return gate(transaction, actor)
             .execute(operation, Problem{ProblemCode::OperationResultExpired,
                                         u"A reading with this Idempotency-Key was already "
                                         "added. Use a new key for a new reading."_s})
             .response;
-    const Decoded<CompletedDraft> completed =
-        draft.complete(draftContext(records, actor, draft.collection.name));
+    // A full account gets a replay or an error, so reading its definitions would be wasted.
+    if (quotaOf(actor) > 0 && records.storedBytes() >= quotaOf(actor))
+        return gate(transaction, actor).execute(operation).response;
+    const Decoded<CompletedDraft> completed = draft.complete(draftContext(records, actor));
     // A retry is replayed even if the draft can no longer be completed.
     if (const auto *problem = std::get_if<Problem>(&completed))
         return gate(transaction, actor).execute(operation, *problem).response;
     operation.request.fields = std::get<CompletedDraft>(completed).fields;
-    const ServerResponse response =
-        gate(transaction, actor)
-            .execute(operation, checkRecordRequest(draft.collection, operation.request))
-            .response;
-    for (const Record &companion : std::get<CompletedDraft>(completed).companions) {
-        // No quota applies, because the record has no meaning without its companions.
-        if (records.find(recordId) && !records.find(companion.id))
-            IdempotencyGate(transaction, m_schema, actor.id, m_clock.now(), m_retention, 0)
-                .execute({.id = operationId + '#' + companion.id.toString().toLatin1(),
-                          .collection = companion.collection,
-                          .request = {.id = companion.id, .fields = companion.fields},
-                          .fingerprint = operation.fingerprint});
+    const OperationResult result =
+        gate(transaction, actor).execute(operation, checkRecordRequest(draft.collection, operation.request));
+    if (result.changeNumber != 0) {
+        for (const Record &companion : std::get<CompletedDraft>(completed).companions)
+            writeCompanion(transaction, actor, operation, companion);
     }
-    return response;
+    return result.response;
+}
+
+void RecordController::writeCompanion(Transaction &transaction, const Actor &actor,
+                                      const RecordOperation &cause, const Record &companion) const
+{
+    RecordOperation operation{.id = cause.id + '#' + companion.id.toString().toLatin1(),
+                              .collection = companion.collection,
+                              .request = {.id = companion.id, .fields = companion.fields},
+                              .fingerprint = cause.fingerprint};
+    if (const auto stored = RecordRepository(transaction, m_schema, actor.id).find(companion.id)) {
+        operation.request.type = OperationType::Update;
+        operation.expectedVersion = stored->resource.version;
+    }
+    // No quota applies, because the record that was just added is incomplete without its companions.
+    IdempotencyGate(transaction, m_schema, actor.id, m_clock.now(), m_retention, 0).execute(operation);
 }
 
 /// Queues \p handler so that writes with the same access token run in arrival order.

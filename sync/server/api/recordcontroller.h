@@ -30,7 +30,7 @@ public:
                      ResponseCallback respond);
     void handleDefinitions(const DefinitionLister &list, const ServerRequest &request,
                            ResponseCallback respond);
-    /// Deletes the record with the RecordDraft::phoneId \p phoneId, unless another device has changed it.
+    /// Deletes the record with the RecordDraft::id \p phoneId, unless another device has changed it.
     void handlePhoneDeletion(const RecordId &phoneId, const ServerRequest &request, ResponseCallback respond);
     void handleRead(const Route &route, const ServerRequest &request, ResponseCallback respond);
     void handleReceipt(const ServerRequest &request, ResponseCallback respond);
@@ -46,8 +46,9 @@ private:
                                 ResponseCallback respond);
     ServerResponse executeDraft(Transaction &transaction, const Actor &actor, const QByteArray &key,
                                 const RecordDraft &draft) const;
-    DraftContext draftContext(const RecordRepository &records, const Actor &actor,
-                              const QString &collection) const;
+    void writeCompanion(Transaction &transaction, const Actor &actor, const RecordOperation &cause,
+                        const Record &companion) const;
+    DraftContext draftContext(const RecordRepository &records, const Actor &actor) const;
     /// Runs \p handler with the idempotency key of \p request, and wakes the long polls of its account.
     void submitKeyedWrite(OperationType type, AccessRule rule, const ServerRequest &request,
                           KeyedHandler handler, ResponseCallback respond);
@@ -65,9 +66,9 @@ private:
                                  ResponseCallback respond);
     IdempotencyGate gate(Transaction &transaction, const Actor &actor) const
     {
-        return {transaction,   m_schema,    actor.id,
-                m_clock.now(), m_retention, actor.quotaBytes.value_or(m_quotaBytes)};
+        return {transaction, m_schema, actor.id, m_clock.now(), m_retention, quotaOf(actor)};
     }
+    qint64 quotaOf(const Actor &actor) const { return actor.quotaBytes.value_or(m_quotaBytes); }
 
     TransactionExecutor &m_executor;
     const Schema &m_schema;

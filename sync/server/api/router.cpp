@@ -1,7 +1,6 @@
 #include "sync/server/api/router.h"
 
 #include "sync/protocol/endpoints.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/server/common/response.h"
 #include "sync/server/records/recordrepository.h"
 
@@ -37,6 +36,7 @@ constexpr std::array routeTable = {
     RouteDefinition{"GET", path::tokens, NoParameter, Endpoint::ListApiTokens},
     RouteDefinition{"POST", path::tokens, NoParameter, Endpoint::CreateApiToken},
     RouteDefinition{"DELETE", path::tokens, CredentialParameter, Endpoint::RevokeApiToken},
+    RouteDefinition{"POST", path::entries, NoParameter, Endpoint::AddEntry},
     RouteDefinition{"POST", path::readings, NoParameter, Endpoint::AddReading},
     RouteDefinition{"POST", path::pairings, NoParameter, Endpoint::CreatePairing},
     RouteDefinition{"POST", path::phoneSession, NoParameter, Endpoint::PairPhone},
@@ -76,22 +76,16 @@ PathParameter parameterKind(const QByteArray &parent, const QByteArray &segment)
 /// Returns the collection whose records are at \p path, or one without a name if there is none.
 Decoded<Collection> collectionAt(const Schema &schema, const QByteArray &path)
 {
-    const Collection *flat = flatCollection(schema);
-    if (flat && path == flat->flatEndpoint->path)
-        return *flat;
     const QByteArray segment = path.split('/').value(3);
     if (path != QByteArray(path::collections) + '/' + segment + "/records")
         return Collection();
     const QString name = QString::fromLatin1(segment);
     if (!isValidCollectionName(name))
         return invalidCollectionProblem();
-    if (flat && name == flat->name)
-        return Problem{ProblemCode::InvalidCollection,
-                       u"Use %1 for this collection."_s.arg(QLatin1StringView(flat->flatEndpoint->path))};
     return collectionNamed(schema, name);
 }
 
-QByteArray routeName(const RouteDefinition &definition, const Collection &collection)
+QByteArray routeName(const RouteDefinition &definition)
 {
     const QByteArray method = QByteArray(definition.method) + ' ';
     const bool hasId = definition.parameter != NoParameter;
@@ -99,10 +93,7 @@ QByteArray routeName(const RouteDefinition &definition, const Collection &collec
         return method + definition.path + "/{file}";
     if (definition.path != nullptr)
         return method + definition.path + (hasId ? "/{id}" : "");
-    const auto &flat = collection.flatEndpoint;
-    const QByteArray records = flat ? flat->path : QByteArray(path::collections) + "/{name}/records";
-    return method + records +
-           (hasId ? "/{" + idMember(collection).toString().toLatin1() + '}' : QByteArray());
+    return method + path::collections + "/{name}/records" + (hasId ? "/{id}" : "");
 }
 
 } // namespace
@@ -149,18 +140,14 @@ std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequ
 
 QByteArray name(const Route &route)
 {
-    return routeName(*std::ranges::find(routeTable, route.endpoint, &RouteDefinition::endpoint),
-                     route.collection);
+    return routeName(*std::ranges::find(routeTable, route.endpoint, &RouteDefinition::endpoint));
 }
 
-QByteArrayList allRouteNames(const Schema &schema)
+QByteArrayList allRouteNames()
 {
     QByteArrayList names;
-    for (const RouteDefinition &definition : routeTable) {
-        names.append(routeName(definition, {}));
-        if (definition.path == nullptr && flatCollection(schema))
-            names.append(routeName(definition, *flatCollection(schema)));
-    }
+    for (const RouteDefinition &definition : routeTable)
+        names.append(routeName(definition));
     return names;
 }
 

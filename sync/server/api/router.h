@@ -21,6 +21,7 @@ enum class Endpoint {
     ListApiTokens,
     CreateApiToken,
     RevokeApiToken,
+    AddEntry,
     AddReading,
     CreatePairing,
     PairPhone,
@@ -64,6 +65,6 @@ std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequ
 /// Returns the method and path as in openapi.json, such as `PUT /v1/collections/{name}/records/{id}`.
 QByteArray name(const Route &route);
 /// Returns the name() of every route.
-QByteArrayList allRouteNames(const Schema &schema);
+QByteArrayList allRouteNames();
 
 } // namespace daybook::server

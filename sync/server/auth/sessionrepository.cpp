@@ -30,13 +30,8 @@ constexpr QLatin1StringView apiTokenPrefix("daybook_");
 QString newCredentialId() { return QString::fromLatin1(tokenHash(newToken()).left(8).toHex()); }
 
 /// Returns the secret that all refresh tokens of a session share. A token has the form
-/// `FAMILY.NUMBER.RANDOM`. A token from before version 1.0 has no periods. Its family is derived from it, and
-/// does not reveal it.
-QString familyOf(const QString &refreshToken)
-{
-    return refreshToken.contains(u'.') ? refreshToken.section(u'.', 0, 0)
-                                       : QString::fromLatin1(tokenHash(u'.' + refreshToken).toHex());
-}
+/// `FAMILY.NUMBER.RANDOM`.
+QString familyOf(const QString &refreshToken) { return refreshToken.section(u'.', 0, 0); }
 
 void logRefreshTokenReuse() { qCWarning(lcServer, "An old refresh token was reused; revoking its session"); }
 

@@ -61,11 +61,10 @@ Result<QList<TableLayout>> currentTableLayouts()
     const auto database = Database::open(path);
     if (!database || !migrate(**database, path))
         return failure;
-    // serial_number is an unused row ID that only SQLite has.
     const auto rows = (*database)->query(
         "SELECT t.name, c.name, c.type, c.pk FROM sqlite_schema t, pragma_table_info(t.name) c"
         " WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite%'"
-        " AND (t.name, c.name) <> ('idempotency_records', 'serial_number') ORDER BY t.rowid, c.cid",
+        " ORDER BY t.rowid, c.cid",
         {});
     QList<TableLayout> tables;
     while (rows->next()) {

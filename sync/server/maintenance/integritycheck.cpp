@@ -47,7 +47,7 @@ constexpr std::array integrityRules = {
     IntegrityRule{"Completed operations whose record is missing or outdated: %1",
                   "SELECT count(*) FROM idempotency_records o LEFT JOIN records r USING (actor_id, record_id)"
                   " WHERE response_status < 300"
-                  " AND (r.version IS NULL OR r.server_id <> o.server_id OR r.version < o.record_version)"},
+                  " AND (r.version IS NULL OR r.version < o.record_version)"},
     IntegrityRule{"Records that do not match their last operation: %1",
                   "SELECT count(*) FROM records r JOIN idempotency_records o"
                   " ON o.actor_id = r.actor_id AND o.operation_id = r.last_operation_id"
@@ -80,9 +80,9 @@ QStringList checkSqliteIntegrity(Transaction &transaction)
     return violations;
 }
 
-/// Returns the number of records that RecordRepository cannot read. Reads in batches, because libpq keeps a
-/// whole result in memory.
-qint64 countUnreadableRecords(Transaction &transaction, const Schema &schema)
+/// Returns the number of records that are malformed or violate \p schema. Reads in batches, because libpq
+/// keeps a whole result in memory.
+qint64 countInvalidRecords(Transaction &transaction, const Schema &schema)
 {
     qint64 count = 0;
     qint64 actorId = 0;
@@ -97,7 +97,11 @@ qint64 countUnreadableRecords(Transaction &transaction, const Schema &schema)
             hasMore = true;
             actorId = rows.integer(0);
             changeNumber = rows.integer(1);
-            if (!rows.flag(3) && !decodeStoredFields(collectionNamed(schema, rows.text(2)), rows.bytes(4)))
+            if (rows.flag(3))
+                continue;
+            const Collection collection = collectionNamed(schema, rows.text(2));
+            const Result<Fields> fields = decodeFields(collection, rows.bytes(4));
+            if (!fields || checkRecordRequest(collection, {.id = {}, .fields = *fields}))
                 ++count;
         }
     }
@@ -120,7 +124,7 @@ Result<QStringList> checkIntegrity(const QString &location, const Schema &schema
         if (rows.next() && rows.integer(0) > 0)
             violations.append(QString::fromLatin1(rule.message).arg(rows.integer(0)));
     }
-    if (const qint64 count = countUnreadableRecords(transaction, schema); count > 0)
+    if (const qint64 count = countInvalidRecords(transaction, schema); count > 0)
         violations.append(u"Records with invalid fields: %1"_s.arg(count));
     if (transaction.hasFailed() || !database->run("COMMIT"))
         return unreadable;

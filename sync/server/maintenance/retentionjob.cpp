@@ -1,6 +1,5 @@
 #include "sync/server/maintenance/retentionjob.h"
 
-#include "sync/protocol/flatformat.h"
 #include "sync/server/common/timerthread.h"
 #include "sync/server/records/recordrepository.h"
 #include "sync/testhooks/failpoint.h"
@@ -80,25 +79,11 @@ void purgeExpiredResponses(Transaction &transaction, const OperationRange &range
                         {range.actorId, range.after, range.last, now});
 }
 
-/// Returns only the times among the top-level fields, because clients require a valid time in a response.
-Fields redactedFields(const Collection &collection, const Fields &fields)
-{
-    const Fields flat = flatFields(collection, fields);
-    Fields redacted;
-    for (const auto &[name, value] : flat) {
-        if (std::holds_alternative<OffsetDateTime>(value))
-            redacted.set(name, value);
-        else if (std::holds_alternative<Decimal>(value))
-            redacted.set(name, Decimal());
-    }
-    return redacted;
-}
-
 QByteArray redactedBody(const Collection &collection, const QByteArray &body, int status)
 {
     if (auto record = decodeRecord(collection, body)) {
-        record->fields = redactedFields(collection, record->fields);
-        return encodeRecord(collection, *record);
+        record->fields = Fields();
+        return encodeRecord(*record);
     }
     auto problem = decodeProblem(body, status, collection);
     if (!problem || !problem->current)

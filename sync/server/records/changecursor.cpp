@@ -1,6 +1,5 @@
 #include "sync/server/records/changecursor.h"
 
-#include "sync/protocol/flatformat.h"
 #include "sync/server/auth/accounthistory.h"
 #include "sync/server/common/crypto.h"
 #include "sync/server/records/recordrepository.h"
@@ -29,20 +28,17 @@ bool isRolledBack(const ChangeCursor &cursor, const AccountHistory &history, qin
 // The checksum prevents a corrupted cursor from being mistaken for evidence of a restore.
 QString ChangeCursor::toString() const
 {
-    QStringList parts = {epoch, accountHash, checkpoint, QString::number(number)};
-    if (!collectionsHash.isEmpty())
-        parts.prepend(collectionsHash);
+    const QStringList parts = {collectionsHash, epoch, accountHash, checkpoint, QString::number(number)};
     const QString position = parts.join(QLatin1Char('.'));
     return position + QLatin1Char('.') + shortHashString(position.toLatin1());
 }
 
 std::optional<ChangeCursor> ChangeCursor::fromString(const QString &text)
 {
-    QStringList parts = text.split(QLatin1Char('.'));
-    const QString collectionsHash = parts.size() == 6 ? parts.takeFirst() : QString();
-    if (parts.size() != 5)
+    const QStringList parts = text.split(QLatin1Char('.'));
+    if (parts.size() != 6)
         return std::nullopt;
-    const ChangeCursor cursor{collectionsHash, parts[0], parts[1], parts[2], parts[3].toLongLong()};
+    const ChangeCursor cursor{parts[0], parts[1], parts[2], parts[3], parts[4].toLongLong()};
     return cursor.number >= 0 && cursor.toString() == text ? std::optional(cursor) : std::nullopt;
 }
 
@@ -56,10 +52,11 @@ Decoded<ChangePage> findChanges(Transaction &transaction, const Schema &schema, 
         start.epoch = rows.text(0) + QLatin1Char('-') + QString::number(state.lowestVersion);
     start.accountHash = shortHashString(actor.account.accountId.toLatin1());
     QStringList collections = query.collections;
-    if (!collections.isEmpty())
-        start.collectionsHash = shortHashString(collections.join(QLatin1Char(',')).toLatin1());
-    else if (const Collection *flat = flatCollection(schema))
-        collections.append(flat->name);
+    if (collections.isEmpty()) {
+        for (const Collection &collection : schema.collections)
+            collections += collection.name;
+    }
+    start.collectionsHash = shortHashString(collections.join(QLatin1Char(',')).toLatin1());
     AccountHistory history(transaction, actor.id);
     const ChangeCursor after = query.cursor.value_or(start);
     const bool isCurrentEpoch = after.epoch == start.epoch;

@@ -9,11 +9,10 @@ namespace daybook::server {
 /// database is restored from a backup.
 struct ChangeCursor
 {
-    QString collectionsHash; ///< identifies ChangeQuery::collections; empty if that is empty
+    QString collectionsHash; ///< identifies the selected collections
     QString epoch;
     QString accountHash;
-    /// Covers `number`, so that clients that send no checkpoints also notice a rollback. Cursors from older
-    /// servers have other text here.
+    /// Covers `number`, so that clients that send no checkpoints also notice a rollback.
     QString checkpoint;
     qint64 number = 0;
 
@@ -24,7 +23,7 @@ struct ChangeCursor
 /// Selects a page of the change feed.
 struct ChangeQuery
 {
-    /// Sorted and without duplicates. If empty, selects the collection with a FlatEndpoint.
+    /// Sorted and without duplicates. If empty, selects the collections of the schema.
     QStringList collections;
     std::optional<ChangeCursor> cursor; ///< empty to read from the start
     ChangeRange skipped;                ///< changes that the client already has

@@ -1,7 +1,6 @@
 #include "sync/server/records/idempotencygate.h"
 
 #include "sync/protocol/endpoints.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/record/merge.h"
 #include "sync/server/common/response.h"
 #include "sync/server/storage/storedids.h"
@@ -253,9 +252,8 @@ void IdempotencyGate::complete(const RecordOperation &operation, const Operation
 {
     m_records.addStoredBytes(operationOverheadBytes + result.response.body.size());
     appendClaim(m_completedRows, operation);
-    m_completedRows.insert(m_completedRows.end(),
-                           {result.response.status, serializeHeaders(result.response), result.response.body,
-                            packKey(result.serverId.toLatin1()), result.version});
+    m_completedRows.insert(m_completedRows.end(), {result.response.status, serializeHeaders(result.response),
+                                                   result.response.body, result.version});
     if (!m_isBatch)
         writeCompletedRows();
 }
@@ -265,12 +263,12 @@ void IdempotencyGate::writeCompletedRows()
     m_transaction.executeForRows(
         {.prefix = "INSERT INTO idempotency_records (actor_id, operation_id, operation_type, fingerprint,"
                    " record_id, created_at, response_expires_at, tombstone_expires_at, response_status,"
-                   " response_headers, response_body, server_id, record_version) VALUES ",
-         .row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                   " response_headers, response_body, record_version) VALUES ",
+         .row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
          .suffix = " ON CONFLICT (actor_id, operation_id) DO UPDATE"
                    " SET response_status = excluded.response_status,"
                    " response_headers = excluded.response_headers, response_body = excluded.response_body,"
-                   " server_id = excluded.server_id, record_version = excluded.record_version"},
+                   " record_version = excluded.record_version"},
         std::exchange(m_completedRows, {}));
 }
 
@@ -295,13 +293,7 @@ QStringList IdempotencyGate::differingFields(const RecordOperation &operation,
     const std::optional<RecordResource> stored = decodeRecord(collection, record.response.body);
     if (!stored || operation.fingerprintWith(stored->fields) != record.fingerprint)
         return {};
-    const QStringList differing = daybook::differingFields(operation.request.fields, stored->fields);
-    QStringList names = flatFieldNames(collection);
-    names.removeIf([&differing](const QString &name) { return !differing.contains(name); });
-    if (operation.request.schemaVersion != flatSchemaVersion)
-        names += differing;
-    names.removeDuplicates();
-    return names;
+    return daybook::differingFields(operation.request.fields, stored->fields);
 }
 
 /// Builds the response to a retry after the stored response has expired, without executing it again. A

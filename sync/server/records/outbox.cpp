@@ -21,18 +21,15 @@ constexpr int maxEventsPerBatch = 256;
 
 QByteArray eventPayload(const QString &accountId, const StoredRecord &record)
 {
-    const bool isFlat = record.collection.flatEndpoint.has_value();
-    const QLatin1StringView subject = isFlat ? "entry"_L1 : "record"_L1;
-    const QLatin1StringView action = record.deleted             ? ".deleted"_L1
-                                     : record.changeNumber == 0 ? ".created"_L1
-                                                                : ".updated"_L1;
+    QString type = record.changeNumber == 0 ? u"record.created"_s : u"record.updated"_s;
+    if (record.deleted)
+        type = u"record.deleted"_s;
     JsonWriter data;
     data.text("accountId"_L1, accountId);
-    if (!isFlat)
-        data.text("collection"_L1, record.collection.name);
-    data.rawJson(subject, encodeChange({record.collection, record.resource, record.deleted}));
+    data.text("collection"_L1, record.collection.name);
+    data.rawJson("record"_L1, encodeChange({record.collection, record.resource, record.deleted}));
     return JsonWriter()
-        .text("type"_L1, QString(subject) + action)
+        .text("type"_L1, type)
         .time("timestamp"_L1, record.resource.updatedAt)
         .rawJson("data"_L1, data.object())
         .object();

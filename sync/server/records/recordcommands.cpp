@@ -1,11 +1,8 @@
 #include "sync/server/records/recordcommands.h"
 
 #include "sync/protocol/endpoints.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/server/common/response.h"
 #include "sync/testhooks/failpoint.h"
-
-#include <QUuid>
 
 namespace daybook::server {
 
@@ -15,27 +12,25 @@ namespace {
 
 OperationResult acceptedResult(int status, const StoredRecord &record)
 {
-    ServerResponse response = jsonResponse(status, encodeRecord(record.collection, record.resource));
+    ServerResponse response = jsonResponse(status, encodeRecord(record.resource));
     if (status == 201)
         response.headers.emplaceBack("Location", path::record(record.collection, record.resource.id));
     response.headers.emplaceBack("ETag", entityTag(record.resource.version));
-    return {response, record.resource.serverId, record.resource.version};
+    return {response, record.resource.version};
 }
 
 OperationResult deletedResult(const StoredRecord &tombstone)
 {
-    return {{204, {}, {{"ETag", entityTag(tombstone.resource.version)}}, {}},
-            tombstone.resource.serverId,
-            tombstone.resource.version};
+    return {{204, {}, {{"ETag", entityTag(tombstone.resource.version)}}, {}}, tombstone.resource.version};
 }
 
 OperationResult rejectedResult(ProblemCode code, const QString &detail, const StoredRecord &record)
 {
     const RecordResource &resource = record.resource;
     Problem problem{code, detail};
-    problem.current = {resource.serverId, resource.id,        resource.version,   record.deleted,
-                       resource.fields,   resource.createdAt, resource.updatedAt, record.collection};
-    return {problemResponse(problem), resource.serverId, resource.version};
+    problem.current = {resource.id,     resource.version,   record.deleted,
+                       resource.fields, resource.createdAt, resource.updatedAt};
+    return {problemResponse(problem), resource.version};
 }
 
 void writeRecord(RecordRepository &records, StoredRecord &record)
@@ -54,10 +49,7 @@ Decoded<OperationResult> createRecord(RecordRepository &records, const RecordOpe
             u"An account can have at most %1 collections. Use one of its existing collections."_s.arg(
                 maximumCollections)};
     StoredRecord record{.collection = collection,
-                        .resource = {.serverId = collection.flatEndpoint
-                                                     ? QUuid::createUuid().toString(QUuid::WithoutBraces)
-                                                     : QString(),
-                                     .id = operation.request.id,
+                        .resource = {.id = operation.request.id,
                                      .version = 1,
                                      .fields = operation.request.fields,
                                      .createdAt = now,
@@ -74,16 +66,13 @@ OperationResult changeRecord(RecordRepository &records, StoredRecord record, con
                              Instant now)
 {
     record.deleted = operation.request.type == OperationType::Delete;
-    Fields fields = operation.request.fields; // empty in a deletion, so tombstones keep no user data
-    if (!record.deleted && operation.request.schemaVersion == flatSchemaVersion)
-        fields = afterFlatRequest(record.collection, fields, record.resource.fields);
-    record.resource.fields = fields;
+    record.resource.fields = operation.request.fields; // empty in a deletion, so tombstones keep no user data
     record.resource.version += 1;
     record.resource.updatedAt = now;
     record.lastOperationId = operation.id;
     writeRecord(records, record);
     OperationResult result = confirmOperation(record);
-    if (!record.deleted && fields == operation.request.fields)
+    if (!record.deleted)
         result.changeNumber = record.changeNumber;
     return result;
 }
@@ -101,16 +90,14 @@ Decoded<OperationResult> executeOperation(RecordRepository &records, const Recor
     if (!existing || existing->collection.name != collection.name) {
         if (type != OperationType::Create)
             return rejectOperation(collection, type, existing);
-        return validationFailed(
-            {{u'/' + idMember(collection).toString(), u"is the ID of a record in another collection"_s}});
+        return validationFailed({{u"/id"_s, u"is the ID of a record in another collection"_s}});
     }
 
     const bool isDelete = type == OperationType::Delete;
     const bool isLastWriter = existing->lastOperationId == operation.id;
     if (isLastWriter || type == OperationType::Create) {
-        // The fingerprint of flatSchemaVersion ignores nested fields.
-        if (existing->deleted == isDelete &&
-            operation.fingerprintWith(existing->resource.fields) == operation.fingerprint)
+        if (existing->deleted == isDelete && operation.fingerprintWith(existing->resource.fields) ==
+                                                 operation.fingerprintWith(operation.request.fields))
             return confirmOperation(*existing);
         if (isLastWriter)
             return keyReusedProblem();
@@ -119,9 +106,6 @@ Decoded<OperationResult> executeOperation(RecordRepository &records, const Recor
     if (existing->resource.version != std::get<qint64>(operation.expectedVersion) ||
         (isDelete && existing->deleted))
         return rejectOperation(collection, type, existing);
-    if (operation.request.ifNoFields && hasNestedFields(collection, existing->resource.fields))
-        return rejectedResult(ProblemCode::VersionConflict,
-                              u"The entry has nested fields, but the request has ifNoFields."_s, *existing);
     return changeRecord(records, *existing, operation, now);
 }
 
@@ -130,22 +114,17 @@ OperationResult confirmOperation(const StoredRecord &record)
     return record.deleted ? deletedResult(record) : acceptedResult(200, record);
 }
 
-// The protocol calls the records of a FlatEndpoint entries.
 OperationResult rejectOperation(const Collection &collection, OperationType type,
                                 const std::optional<StoredRecord> &record)
 {
-    const bool isFlat = collection.flatEndpoint.has_value();
-    const QString subject = isFlat ? u"The entry"_s : u"The record"_s;
     if (!record || record->collection.name != collection.name)
-        return {problemResponse({ProblemCode::EntryNotFound, subject + " does not exist."_L1})};
+        return {problemResponse({ProblemCode::EntryNotFound, u"The record does not exist."_s})};
     if (record->deleted)
-        return rejectedResult(ProblemCode::EntryDeleted, subject + " has been deleted."_L1, *record);
+        return rejectedResult(ProblemCode::EntryDeleted, u"The record has been deleted."_s, *record);
     if (type == OperationType::Create)
         return rejectedResult(ProblemCode::ClientEntryIdTaken,
-                              (isFlat ? u"An entry"_s : u"A record"_s) +
-                                  " with this ID and different content already exists."_L1,
-                              *record);
-    return rejectedResult(ProblemCode::VersionConflict, subject + " has been changed on the server."_L1,
+                              u"A record with this ID and different content already exists."_s, *record);
+    return rejectedResult(ProblemCode::VersionConflict, u"The record has been changed on the server."_s,
                           *record);
 }
 

@@ -9,9 +9,8 @@ namespace daybook::server {
 struct OperationResult
 {
     ServerResponse response;
-    QString serverId = {}; ///< empty if the record does not exist or has no server ID
     qint64 version = 0;
-    /// The change number if the operation has stored its content exactly as sent, otherwise 0.
+    /// The change number if the operation has just stored its fields, otherwise 0.
     qint64 changeNumber = 0;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/protocol/problem.h"
+#include "sync/protocol/messages.h"
 #include "sync/record/record.h"
 
 #include <functional>
@@ -12,14 +12,13 @@ struct DraftContext
 {
     Instant now;
     QString timeZone; ///< the IANA ID that was stored with the API token; may be empty or unknown
-    /// Returns the ID and fields of the account's records in a collection without a FlatEndpoint, or nothing
-    /// if the collection is too large for one request.
+    /// Returns the account's records in a collection, or nothing if it is too large for one request.
     std::function<std::optional<QList<Record>>(const QString &collection)> records;
+    /// Returns the record with an ID, unless it is missing or deleted.
+    std::function<std::optional<Record>(const RecordId &)> record;
     QString accountId;
-    QString sender; ///< the name of the API token or device, which outlives a change of the secret
-    /// Returns true if a record of the draft's collection has \p text in \p field, ignoring the case of ASCII
-    /// letters. Reads all records of the account.
-    std::function<bool(const QString &field, const QString &text)> isTextInUse;
+    QString sender;          ///< the name of the API token or device, which outlives a change of the secret
+    bool isApiToken = false; ///< the sender is neither a signed-in device nor a phone
     std::optional<QStringList> grants; ///< see PairingRequest::grants; only phones are restricted
 };
 
@@ -27,26 +26,34 @@ struct DraftContext
 struct CompletedDraft
 {
     Fields fields;
-    /// Records of other collections, which are added in the same transaction unless their IDs are in use.
+    /// Records of other collections, which are added or replaced in the same transaction.
     QList<Record> companions = {};
 };
 
-/// A request to add a record whose ID and remaining fields the server fills in. It lets a client without a
+/// A request to add a record whose fields the server fills in. It lets a client without a
 /// local database, such as a sensor, add records.
 struct RecordDraft
 {
+    /// Determines the ID of the record, and the scope of the idempotency key.
+    enum class Origin {
+        Device, ///< `id` and the key are used as they are
+        Sensor, ///< the ID follows from the key, which is scoped to DraftContext::sender
+        Phone,  ///< the ID is a hash of `id`, and the phones of an account share their keys
+    };
+
+    Origin origin = Origin::Device;
+    RecordId id = {}; ///< from the request; null for a sensor
     Collection collection;
     /// The content of the request. The fingerprint covers only this content, so that a retry is recognized
     /// although it would get another ID and time.
     Fields requested;
     /// Returns the new records, or a 422 problem. Runs on a database thread.
     std::function<Decoded<CompletedDraft>(const DraftContext &)> complete;
-    RecordId phoneId = {}; ///< the ID that a phone has given to the record; null for other clients
-    /// Returns the fields that the response shows instead of the \p stored fields. Optional.
-    std::function<Fields(const Fields &stored)> redact = {};
+    /// Returns the body of a successful response. The fields are empty in a replay for a deleted record.
+    std::function<QByteArray(const RecordResource &)> encodeResponse;
 };
 
-/// Decodes the body of `POST /v1/readings` or `POST /v1/phone/entries`.
+/// Decodes the body of `POST /v1/entries`, `POST /v1/readings` or `POST /v1/phone/entries`.
 using DraftDecoder = std::function<Decoded<RecordDraft>(const QByteArray &body)>;
 
 /// Returns the JSON body for `GET /v1/phone/definitions`, or a 422 problem. Runs on a database thread.

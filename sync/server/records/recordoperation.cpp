@@ -49,7 +49,7 @@ Decoded<RecordRequest> parseRecordBody(const Collection &collection, OperationTy
     if (type == OperationType::Delete) {
         if (!request.body.isEmpty())
             return makeProblem(ProblemCode::MalformedRequest, "A DELETE request must not have a body.");
-        return makeRecordRequest(collection, type, {});
+        return RecordRequest{type, {}};
     }
     if (const auto problem = checkJsonContent(request))
         return *problem;
@@ -64,7 +64,7 @@ Decoded<RecordRequest> parseRecordBody(const Collection &collection, OperationTy
 
 QByteArray RecordOperation::fingerprintWith(const Fields &fields) const
 {
-    return daybook::fingerprint(collection, {request.type, request.id, fields, request.schemaVersion});
+    return daybook::fingerprint(collection, {request.type, request.id, fields});
 }
 
 Decoded<RecordOperation> parseRecordOperation(const Collection &collection, OperationType type,

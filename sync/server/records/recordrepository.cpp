@@ -1,7 +1,6 @@
 #include "sync/server/records/recordrepository.h"
 
 #include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/flatformat.h"
 #include "sync/server/common/responsebudget.h"
 #include "sync/server/records/outbox.h"
 #include "sync/server/storage/storedids.h"
@@ -13,7 +12,7 @@ namespace daybook::server {
 namespace {
 
 constexpr const char *findRecordSql =
-    "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
+    "SELECT fields, collection, record_id, version, deleted, created_at, updated_at,"
     " last_operation_id, change_number FROM records WHERE actor_id = ? AND record_id = ?";
 
 qint64 storedBytesOf(bool isDeleted, const QByteArray &fields)
@@ -45,20 +44,18 @@ void RecordRepository::lock()
 StoredRecord RecordRepository::recordFromRow(const Rows &rows) const
 {
     const Collection collection = collectionNamed(m_schema, rows.text(1));
-    const bool isDeleted = rows.flag(5);
+    const bool isDeleted = rows.flag(4);
     const QByteArray fields = rows.bytes(0);
-    return {
-        .collection = collection,
-        .resource = {.serverId = QString::fromLatin1(unpackKey(rows.bytes(2))),
-                     .id = rows.required(unpackRecordId(rows.bytes(3))),
-                     .version = rows.integer(4),
-                     .fields = isDeleted ? Fields() : rows.required(decodeStoredFields(collection, fields)),
-                     .createdAt = fromEpochMilliseconds(rows.integer(6)),
-                     .updatedAt = fromEpochMilliseconds(rows.integer(7))},
-        .deleted = isDeleted,
-        .lastOperationId = unpackKey(rows.bytes(8)),
-        .changeNumber = rows.integer(9),
-        .storedBytes = storedBytesOf(isDeleted, fields)};
+    return {.collection = collection,
+            .resource = {.id = rows.required(unpackRecordId(rows.bytes(2))),
+                         .version = rows.integer(3),
+                         .fields = isDeleted ? Fields() : rows.required(decodeFields(collection, fields)),
+                         .createdAt = fromEpochMilliseconds(rows.integer(5)),
+                         .updatedAt = fromEpochMilliseconds(rows.integer(6))},
+            .deleted = isDeleted,
+            .lastOperationId = unpackKey(rows.bytes(7)),
+            .changeNumber = rows.integer(8),
+            .storedBytes = storedBytesOf(isDeleted, fields)};
 }
 
 void RecordRepository::prefetch(const QList<RecordId> &ids)
@@ -89,37 +86,21 @@ std::optional<QList<Record>> RecordRepository::all(const QString &collection) co
 {
     constexpr int maxRecords = 5000;
     constexpr int maxCharacters = 2'000'000;
-    // The condition on server_id selects the partial index records_by_collection.
-    Rows size = m_transaction.execute(
-        "SELECT count(*), sum(size) FROM (SELECT length(fields) AS size FROM records"
-        " WHERE actor_id = ? AND collection = ? AND length(server_id) = 0 LIMIT ?) AS sizes",
-        {m_actorId, collection, maxRecords + 1});
+    Rows size =
+        m_transaction.execute("SELECT count(*), sum(size) FROM (SELECT length(fields) AS size FROM records"
+                              " WHERE actor_id = ? AND collection = ? LIMIT ?) AS sizes",
+                              {m_actorId, collection, maxRecords + 1});
     if (!size.next() || size.integer(0) > maxRecords || size.integer(1) > maxCharacters)
         return std::nullopt;
     Rows rows = m_transaction.execute(
-        "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
+        "SELECT fields, collection, record_id, version, deleted, created_at, updated_at,"
         " last_operation_id, change_number FROM records"
-        " WHERE actor_id = ? AND collection = ? AND length(server_id) = 0 AND deleted = 0",
+        " WHERE actor_id = ? AND collection = ? AND deleted = 0",
         {m_actorId, collection});
     QList<Record> records;
-    while (rows.next()) {
-        const RecordResource resource = recordFromRow(rows).resource;
-        Record &record = records.emplaceBack();
-        record.id = resource.id;
-        record.fields = resource.fields;
-    }
+    while (rows.next())
+        records += recordFromRow(rows).toRecord();
     return records;
-}
-
-bool RecordRepository::containsText(const QString &collection, const QString &field,
-                                    const QString &text) const
-{
-    const QString member = QString::fromUtf8(encodeFieldValue(field) + ':' + encodeFieldValue(text));
-    return m_transaction
-        .execute("SELECT 1 FROM records WHERE actor_id = ? AND collection = ? AND deleted = 0"
-                 " AND replace(lower(fields), lower(?), '') <> lower(fields) LIMIT 1",
-                 {m_actorId, collection, member})
-        .next();
 }
 
 ChangedRecords RecordRepository::changedAfter(qint64 number, ChangeRange skipped,
@@ -130,7 +111,7 @@ ChangedRecords RecordRepository::changedAfter(qint64 number, ChangeRange skipped
     if (skipped.first <= number + 1) // Avoids a scan of the skipped rows.
         number = std::max(number, skipped.last);
     Rows rows = m_transaction.execute(
-        "SELECT fields, collection, server_id, record_id, version, deleted, created_at, updated_at,"
+        "SELECT fields, collection, record_id, version, deleted, created_at, updated_at,"
         " last_operation_id, change_number FROM records WHERE actor_id = ? AND change_number > ?"
         " AND change_number NOT BETWEEN ? AND ?"
         " AND replace(?, ',' || collection || ',', '') <> ? ORDER BY change_number LIMIT ?",
@@ -149,11 +130,15 @@ ChangedRecords RecordRepository::changedAfter(qint64 number, ChangeRange skipped
 
 bool RecordRepository::addCollection(const Collection &collection)
 {
-    if (collection.flatEndpoint || m_transaction
-                                       .execute("SELECT 1 FROM collections WHERE actor_id = ? AND name = ?",
-                                                {m_actorId, collection.name})
-                                       .next())
+    if (m_knownCollections.contains(collection.name))
         return true;
+    if (m_transaction
+            .execute("SELECT 1 FROM collections WHERE actor_id = ? AND name = ?",
+                     {m_actorId, collection.name})
+            .next()) {
+        m_knownCollections += collection.name;
+        return true;
+    }
     Rows count = m_transaction.execute("SELECT count(*) FROM collections WHERE actor_id = ?", {m_actorId});
     return count.next() && count.integer(0) < maximumCollections &&
            m_transaction.execute("INSERT INTO collections VALUES (?, ?)", {m_actorId, collection.name})
@@ -173,10 +158,10 @@ void RecordRepository::write(StoredRecord &record)
     const qint64 bytes = storedBytesOf(record.deleted, fields);
     m_addedBytes += bytes - std::exchange(record.storedBytes, bytes);
     m_postponedRows.insert(m_postponedRows.end(),
-                           {m_actorId, packRecordId(resource.id), record.collection.name,
-                            packKey(resource.serverId.toLatin1()), resource.version, record.deleted,
-                            toEpochMilliseconds(resource.createdAt), toEpochMilliseconds(resource.updatedAt),
-                            changeNumber, packKey(record.lastOperationId), SqlValue::fromUtf8(fields)});
+                           {m_actorId, packRecordId(resource.id), record.collection.name, resource.version,
+                            record.deleted, toEpochMilliseconds(resource.createdAt),
+                            toEpochMilliseconds(resource.updatedAt), changeNumber,
+                            packKey(record.lastOperationId), SqlValue::fromUtf8(fields)});
     if (!m_prefetched.contains(resource.id))
         writePostponedRows();
     Outbox(m_transaction).add(m_actorId, m_subscribers, record);
@@ -186,9 +171,9 @@ void RecordRepository::write(StoredRecord &record)
 void RecordRepository::writePostponedRows()
 {
     m_transaction.executeForRows(
-        {.prefix = "INSERT INTO records (actor_id, record_id, collection, server_id, version, deleted,"
+        {.prefix = "INSERT INTO records (actor_id, record_id, collection, version, deleted,"
                    " created_at, updated_at, change_number, last_operation_id, fields) VALUES ",
-         .row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+         .row = "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
          .suffix = " ON CONFLICT (actor_id, record_id) DO UPDATE SET version = excluded.version,"
                    " deleted = excluded.deleted, updated_at = excluded.updated_at,"
                    " change_number = excluded.change_number,"
@@ -200,14 +185,6 @@ Collection collectionNamed(const Schema &schema, const QString &name)
 {
     const Collection *described = schema.find(name);
     return described ? *described : Collection{name};
-}
-
-Result<Fields> decodeStoredFields(const Collection &collection, const QByteArray &json)
-{
-    TRY_ASSIGN(const Fields fields, decodeFields(collection, json));
-    for (const QString &name : flatFieldNames(collection))
-        TRY(collection.field(name)->check(fields.value(name)));
-    return fields;
 }
 
 } // namespace daybook::server

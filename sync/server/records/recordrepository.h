@@ -17,6 +17,8 @@ struct StoredRecord
     QByteArray lastOperationId; ///< the operation that wrote this state
     qint64 changeNumber = 0;    ///< position in the change feed; 0 for a new record
     qint64 storedBytes = 0;     ///< the share of the stored row in AccountState::storedBytes
+
+    Record toRecord() const { return {collection, resource.id, resource.fields, deleted}; }
 };
 
 /// The records that follow a position in the change feed.
@@ -59,20 +61,16 @@ public:
     void prefetch(const QList<RecordId> &ids);
     /// Returns the record \p id, which may belong to any collection.
     std::optional<StoredRecord> find(const RecordId &id) const;
-    /// Returns the ID and fields of the records in \p collection that are not deleted. The collection must
-    /// not have a FlatEndpoint. Returns nothing if it exceeds 5,000 records, including tombstones, or 2
-    /// million characters.
+    /// Returns the records in \p collection that are not deleted. Returns nothing if it exceeds 5,000
+    /// records, including tombstones, or 2 million characters.
     std::optional<QList<Record>> all(const QString &collection) const;
-    /// Returns true if a record of \p collection has \p text in \p field. Ignores the case of ASCII letters,
-    /// and reads all records of the account.
-    bool containsText(const QString &collection, const QString &field, const QString &text) const;
     /// Returns the records of \p collections whose change number is greater than \p number and not in
     /// \p skipped: at most \p limit, and no more than fit into a ResponseBudget.
     ChangedRecords changedAfter(qint64 number, ChangeRange skipped, const QStringList &collections,
                                 int limit) const;
 
     /// Registers \p collection for the account. Returns false if it is new and the account already has
-    /// maximumCollections. A collection with a FlatEndpoint does not count. Call lock() first.
+    /// maximumCollections. Call lock() first.
     bool addCollection(const Collection &collection);
     /// Inserts or replaces \p record and queues its webhook events. Raises the version of \p record to at
     /// least the account's `lowest_version`, which a restore increases so that no version is issued twice.
@@ -94,16 +92,13 @@ private:
     std::optional<AccountState> m_account; ///< set by lock()
     qint64 m_writeCount = 0;
     qint64 m_addedBytes = 0;
-    Subscribers m_subscribers; ///< set by the first write
+    Subscribers m_subscribers;      ///< set by the first write
+    QStringList m_knownCollections; ///< saves one query for each record of a batch
     std::map<RecordId, std::optional<StoredRecord>> m_prefetched;
     std::vector<SqlValue> m_postponedRows;
 };
 
 /// Returns the descriptor of \p name in \p schema, or one without fields if the schema has none.
 Collection collectionNamed(const Schema &schema, const QString &name);
-
-/// Decodes the column `fields` of a record that is not deleted. Fails if it is malformed or if a top-level
-/// field is invalid. Nested fields are not validated, because they may be older than their description.
-Result<Fields> decodeStoredFields(const Collection &collection, const QByteArray &json);
 
 } // namespace daybook::server

@@ -141,8 +141,7 @@ TransactionExecutor::Outcome TransactionExecutor::toOutcome(std::optional<Failur
 Result<std::unique_ptr<TransactionExecutor>> TransactionExecutor::open(const QString &location,
                                                                        TimeLimit timeLimit)
 {
-    TRY_ASSIGN(auto database, Database::open(location));
-    TRY(migrate(*database, location));
+    TRY_ASSIGN(auto database, openAndMigrate(location));
     return std::unique_ptr<TransactionExecutor>(new TransactionExecutor(location, *database, timeLimit));
 }
 

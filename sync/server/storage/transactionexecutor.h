@@ -49,7 +49,7 @@ public:
         QByteArray retainedKey = {};
     };
 
-    /// Opens and migrates the database at \p location (see Database::open() and migrate()), and starts the
+    /// Opens and migrates the database at \p location (see openAndMigrate()), and starts the
     /// threads. \p timeLimit applies to the tasks, but not to the migration.
     static Result<std::unique_ptr<TransactionExecutor>> open(const QString &location,
                                                              TimeLimit timeLimit = TimeLimit::PerStatement);

@@ -91,7 +91,7 @@ void TestBulkEdits::cleanup()
     m_holdsJobs = false;
     m_application.reset();
     const auto store =
-        openDatabase(m_folder->filePath(QStringLiteral("data/daybook.sqlite")), daybookSchema());
+        openDatabase(m_folder->filePath(QStringLiteral("data/daybook3.sqlite")), daybookSchema());
     QVERIFY(store && checkIntegrity(**store, daybookSchema()).value().isClean());
 }
 
@@ -122,7 +122,7 @@ void TestBulkEdits::importAndWait(int count)
 void TestBulkEdits::deleteHalfAndAwaitCancellation(int count)
 {
     m_application->workspace().entries().applyEdit(
-        count, [count, ids = store().entryIds().value()](EntryStore &target) {
+        count, [count, ids = store().entryIds().value()](RecordStore &target) {
             return target.applyInBatches(MutationKind::Delete, {}, ids, [&](const Record &record) {
                 while (record.id == ids[count / 2] && !target.progress().isCanceled())
                     QThread::msleep(1);
@@ -227,7 +227,7 @@ void TestBulkEdits::undoesLatestQueuedDeletionFirst()
     {
         // The write lock keeps the first deletion pending, so the rows do not move before the second one.
         const auto otherConnection =
-            openDatabase(m_folder->filePath(QStringLiteral("data/daybook.sqlite")), daybookSchema());
+            openDatabase(m_folder->filePath(QStringLiteral("data/daybook3.sqlite")), daybookSchema());
         QVERIFY(otherConnection);
         const auto lock = Transaction::begin(**otherConnection);
         QVERIFY(lock);

@@ -23,7 +23,7 @@ private Q_SLOTS:
         connect(
             m_loader.get(), &StatisticsLoader::overviewLoaded, this,
             [this](const TrackerOverview &overview) { m_summaryCounts.append(overview.summaries.size()); });
-        m_loader->setRequest(StatisticsRequest());
+        m_loader->setRequest(StatisticsRequest{defaultTracker().id});
     }
 
     void cleanup() { m_loader.reset(); }
@@ -31,7 +31,8 @@ private Q_SLOTS:
     void dropsResultOfPreviousRequest()
     {
         QThread::msleep(50); // Lets the load finish without delivering its result.
-        m_loader->setRequest(StatisticsRequest{{}, {{QDate(2001, 1, 1), QDate(2001, 1, 31)}}});
+        m_loader->setRequest(
+            StatisticsRequest{defaultTracker().id, {{QDate(2001, 1, 1), QDate(2001, 1, 31)}}});
         WAIT_VERIFY(!m_counts.isEmpty());
         QCOMPARE(m_counts, QList<qint64>{0});
     }
@@ -60,7 +61,8 @@ private Q_SLOTS:
     {
         WAIT_VERIFY(m_counts.size() == 1 && m_summaryCounts.size() == 1);
         // The period is empty, so a new entry changes only the overview.
-        m_loader->setRequest(StatisticsRequest{{}, {{QDate(2001, 1, 1), QDate(2001, 1, 31)}}});
+        m_loader->setRequest(
+            StatisticsRequest{defaultTracker().id, {{QDate(2001, 1, 1), QDate(2001, 1, 31)}}});
         WAIT_COMPARE(m_counts.size(), 2);
         for (int change = 1; change <= 3; ++change) {
             m_fixture->add(change + 1);
@@ -73,12 +75,30 @@ private Q_SLOTS:
         WAIT_VERIFY(m_counts.size() == 3 && m_summaryCounts.size() == 5);
     }
 
+    void reportsUnlikelyEntryUntilItIsKept()
+    {
+        const RecordId trackerId = testtrackers::idOf("Weight");
+        RecordId last;
+        for (int day = 0; const int value : {72, 73, 72, 71, 72, 728})
+            last = m_fixture->add(fieldsWith(value, {}, trackerId, std::chrono::days(day++)));
+        QList<UnlikelyEntry> unlikely;
+        connect(m_loader.get(), &StatisticsLoader::statisticsLoaded, this,
+                [&](const TrackerStatistics &statistics) { unlikely = statistics.unlikelyEntries; });
+        m_loader->setRequest(StatisticsRequest{trackerId});
+        WAIT_COMPARE(unlikely.size(), 1);
+        QCOMPARE(unlikely.first().entry.id, last);
+        unwrap(m_fixture->store->confirmEntries({last}));
+        m_loader->reload();
+        WAIT_VERIFY(unlikely.isEmpty());
+    }
+
     void reportsFailure()
     {
         std::optional<ErrorKind> failure;
         connect(m_loader.get(), &StatisticsLoader::loadFailed, this,
                 [&](const Error &error) { failure = error.kind; });
-        m_loader->setRequest(StatisticsRequest{{}, {{QDate(2026, 2, 1), QDate(2026, 1, 1)}}});
+        m_loader->setRequest(
+            StatisticsRequest{defaultTracker().id, {{QDate(2026, 2, 1), QDate(2026, 1, 1)}}});
         WAIT_VERIFY(failure == ErrorKind::InvalidArgument);
         QVERIFY(m_counts.isEmpty());
     }

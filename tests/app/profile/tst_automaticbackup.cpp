@@ -4,6 +4,7 @@
 #include "tests/support/filesearch.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 
 namespace daybook::tst_automaticbackup {
 
@@ -18,7 +19,7 @@ private Q_SLOTS:
     {
         m_fixture.emplace();
         m_drive.emplace();
-        m_id = unwrap(m_fixture->store->addEntry(fieldsWith(1, u"precious"_s)));
+        m_id = unwrap(m_fixture->store->addEntry(testtrackers::checked(fieldsWith(1, u"precious"_s))));
         unwrap(backup().setFolder(m_drive->path()));
         unwrap(backup().update(day(0)));
         QCOMPARE(files().size(), 1);
@@ -78,7 +79,7 @@ private Q_SLOTS:
     {
         const Account other = m_fixture->signIn(u"a-2"_s);
         const auto store = unwrap(EntryStore::open(m_fixture->handle().withAccount(other.id)));
-        unwrap(store->addEntry(fieldsWith(2, u"confidential"_s)));
+        unwrap(store->addEntry(testtrackers::checked(fieldsWith(2, u"confidential"_s))));
         unwrap(AutomaticBackup(paths(), other).update(day(1)));
         unwrap(backup().update(day(1)));
         QCOMPARE(files("confidential"), QStringList());

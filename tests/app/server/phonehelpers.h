@@ -1,9 +1,9 @@
 #pragma once
 
-#include "models/tracker/tracker.h"
 #include "sync/protocol/credentialmessages.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
+#include "tests/support/testtrackers.h"
 #include "tests/sync/server/servicefixture.h"
 
 #include <QJsonDocument>
@@ -19,15 +19,73 @@ inline ServerRequest keyedRequest(const TestAccount &account, const QByteArray &
     return request;
 }
 
-/// Creates the record of \p tracker and returns the status.
+/// Creates or replaces \p record, and returns the status.
+inline int storeRecord(ServiceFixture &fixture, const TestAccount &account, const Record &record)
+{
+    const QByteArray target = path::record(record.collection, record.id);
+    const QByteArray version =
+        headerValue(fixture.send(authenticated(jsonRequest("GET", target, {}), account)), "ETag");
+    const bool isNew = version.isEmpty();
+    ServerRequest request =
+        keyedRequest(account, QUuid::createUuid().toByteArray(QUuid::WithoutBraces), isNew ? "POST" : "PUT",
+                     isNew ? path::records(record.collection) : target,
+                     encodeRecordRequest(
+                         {isNew ? OperationType::Create : OperationType::Update, record.id, record.fields}));
+    request.headers.emplaceBack("If-Match", version);
+    return fixture.send(request).status;
+}
+
+/// Creates or replaces the record of \p tracker, without its settings, and returns the status.
 inline int storeTracker(ServiceFixture &fixture, const TestAccount &account, const Tracker &tracker)
 {
-    return fixture
-        .send(keyedRequest(account, tracker.id().toString().toLatin1(), "POST",
-                           path::records(trackerCollection()),
-                           encodeRecordRequest(trackerCollection(),
-                                               {OperationType::Create, tracker.id(), tracker.toFields()})))
-        .status;
+    return storeRecord(fixture, account, {trackerCollection(), tracker.id, tracker.toFields()});
+}
+
+/// Returns the trackers on the server with their settings.
+inline TrackerList storedTrackers(const ServiceFixture &fixture)
+{
+    QList<Record> records;
+    for (const OwnedRecord &owned : fixture.records()) {
+        const QString &name = owned.record.collection.name;
+        if (name == trackerCollection().name || name == trackerSettingCollection().name)
+            records += owned.record.toRecord();
+    }
+    return TrackerList(records);
+}
+
+/// Returns the entries on the server in the order of their changes.
+inline QList<EntryFields> storedEntries(const ServiceFixture &fixture)
+{
+    QMap<qint64, EntryFields> entries;
+    for (const auto &[username, record] : fixture.records()) {
+        if (record.collection.name == entryCollection().name && !record.deleted)
+            entries.insert(record.changeNumber, EntryFields::from(record.resource.fields));
+    }
+    return entries.values();
+}
+
+/// Returns the tracker and the values of \p entry, such as `Weight mass=72 kg`.
+inline QString describeEntry(const ServiceFixture &fixture, const EntryFields &entry)
+{
+    QString text = storedTrackers(fixture).forId(entry.trackerId).title();
+    for (const auto &[key, value] : entry.values.asKeyValueRange())
+        text += u' ' + key + u'=' + value.toString();
+    return text;
+}
+
+/// Describes the entry that the latest request has added, or returns the pointer of the error in \p response.
+inline QString outcomeOf(const ServiceFixture &fixture, const ServerResponse &response)
+{
+    if (response.status == 201)
+        return describeEntry(fixture, storedEntries(fixture).constLast());
+    return QJsonDocument::fromJson(response.body)[u"errors"][0][u"pointer"].toString(problemCode(response));
+}
+
+/// Returns the body of `POST /v1/entries`.
+inline QByteArray simpleEntryJson(const QByteArray &id, const QByteArray &value = "120")
+{
+    return R"({"schemaVersion":1,"clientEntryId":")" + id + R"(","value":)" + value +
+           R"(,"recordedAt":"2026-01-13T09:10:00+09:00","note":"n"})";
 }
 
 inline Pairing createPairing(ServiceFixture &fixture, const TestAccount &account,
@@ -54,14 +112,15 @@ inline TestAccount pairPhone(ServiceFixture &fixture, const Pairing &pairing)
 }
 
 /// Returns the body of `POST /v1/phone/entries`. \p content has the form `TRACKER FIELD NUMBER [UNIT
-/// [SCALE]]`.
+/// [SCALE]]`, where TRACKER is the argument for testtrackers::idOf().
 inline QByteArray phoneEntryJson(const QByteArray &id, const QByteArray &content = "bp systolic 120 mmHg")
 {
     const QByteArrayList parts = content.split(' ');
     return R"({"id":")" + id +
-           R"(","recordedAt":"2026-01-13T09:10:00+09:00","label":"l","note":"n","tracker":")" + parts[0] +
-           R"(","values":[{"field":")" + parts[1] + R"(","number":)" + parts[2] + R"(,"unit":")" +
-           parts.value(3) + R"(","scale":)" + parts.value(4, "0") + "}]}";
+           R"(","recordedAt":"2026-01-13T09:10:00+09:00","label":"l","note":"n","tracker":")" +
+           testtrackers::idOf(parts[0].constData()).toString().toLatin1() + R"(","values":[{"field":")" +
+           parts[1] + R"(","number":)" + parts[2] + R"(,"unit":")" + parts.value(3) + R"(","scale":)" +
+           parts.value(4, "0") + "}]}";
 }
 
 } // namespace daybook::server

@@ -33,10 +33,7 @@ const QByteArray newId = "33333333-3333-4333-8333-333333333333";
 
 const QList<RouteRow> matrix = {
     // clang-format off
-    {"POST /v1/entries",                           "201 401 401 401 401 403 403 403 201 403 403 401", createJson(newId, "1")},
-    {"GET /v1/entries/{clientEntryId}",            "200 401 401 401 401 403 200 403 404 403 403 401"},
-    {"PUT /v1/entries/{clientEntryId}",            "200 401 401 401 401 403 403 403 404 403 403 401", update({}, {}, "2").body},
-    {"DELETE /v1/entries/{clientEntryId}",         "204 401 401 401 401 403 403 403 404 403 403 401"},
+    {"POST /v1/entries",                           "201 401 401 401 401 403 403 403 201 403 403 401", simpleEntryJson(newId)},
     {"POST /v1/collections/{name}/records",        "201 401 401 401 401 403 403 403 201 403 403 401", createNote({}, noteFields, newId).body},
     {"GET /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 200 403 404 403 403 401"},
     {"PUT /v1/collections/{name}/records/{id}",    "200 401 401 401 401 403 403 403 404 403 403 401", updateNote({}, {}, noteFields).body},
@@ -142,7 +139,7 @@ private Q_SLOTS:
         QByteArrayList covered;
         for (const RouteRow &row : matrix)
             covered.append(row.route);
-        QByteArrayList routes = allRouteNames({{entryCollection()}});
+        QByteArrayList routes = allRouteNames();
         std::ranges::sort(covered);
         std::ranges::sort(routes);
         QCOMPARE(covered, routes);
@@ -180,7 +177,6 @@ private Q_SLOTS:
         const QByteArray target =
             route.split(' ')
                 .last()
-                .replace("{clientEntryId}", entryOne)
                 .replace("{name}/records/{id}", QByteArray("{name}/records/" + entryTwo))
                 .replace("{name}", "notes")
                 .replace("{file}", "")

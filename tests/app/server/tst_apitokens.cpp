@@ -33,15 +33,15 @@ private Q_SLOTS:
     void revokesAffectedReadOnlyTokens_data()
     {
         QTest::addColumn<QString>("revoked");
-        QTest::newRow("remote sign-out") << u"laptop old"_s;
-        QTest::newRow("operator sign-out") << u"laptop old"_s;
-        QTest::newRow("stolen session") << u"laptop old"_s;
-        QTest::newRow("long stolen session") << u"laptop old"_s;
-        QTest::newRow("password change") << u"laptop old phone"_s;
-        QTest::newRow("password reset") << u"desktop laptop old phone"_s;
+        QTest::newRow("remote sign-out") << u"laptop"_s;
+        QTest::newRow("operator sign-out") << u"laptop"_s;
+        QTest::newRow("stolen session") << u"laptop"_s;
+        QTest::newRow("long stolen session") << u"laptop"_s;
+        QTest::newRow("password change") << u"laptop phone"_s;
+        QTest::newRow("password reset") << u"desktop laptop phone"_s;
         QTest::newRow("own sign-out") << QString();
-        QTest::newRow("own sign-out,password change") << u"laptop old phone"_s;
-        QTest::newRow("own sign-out,sign-in,remote sign-out") << u"old"_s;
+        QTest::newRow("own sign-out,password change") << u"laptop phone"_s;
+        QTest::newRow("own sign-out,sign-in,remote sign-out") << QString();
         QTest::newRow("idle timeout") << QString();
         QTest::newRow("token revocation") << u"phone"_s;
     }
@@ -53,9 +53,7 @@ private Q_SLOTS:
             createToken(device, name, AccessScope::ReadOnly);
             createToken(device, name + "-sensor"_L1, AccessScope::AddOnly);
         };
-        createBoth(m_laptop, u"old"_s);
         createBoth(signUp(*m_fixture, u"bob"_s), u"bob"_s);
-        upgradeFromVersion1();
         createBoth(m_desktop, u"desktop"_s);
         createBoth(m_laptop, u"laptop"_s);
         createBoth(signIn(*m_fixture, u"ann"_s, password), u"phone"_s);
@@ -175,25 +173,6 @@ private Q_SLOTS:
     }
 
 private:
-    /// Reverts the database to the schema of Daybook 1.0, and lets the service upgrade it.
-    void upgradeFromVersion1()
-    {
-        m_fixture->stop();
-        QString script = u"ALTER TABLE sessions DROP device_id; ALTER TABLE sessions DROP device_name;"
-                         "ALTER TABLE sessions DROP grants; DROP TABLE pairings; DROP TABLE invitations;"
-                         "DROP TABLE account_state; ALTER TABLE accounts DROP quota_bytes;"
-                         "ALTER TABLE accounts ADD last_change INTEGER DEFAULT 0;"
-                         "ALTER TABLE accounts ADD lowest_version INTEGER DEFAULT 1;"_s;
-        script += isPostgres(m_fixture->options.databaseLocation)
-                      ? "ALTER TABLE idempotency_records DROP CONSTRAINT idempotency_records_pkey,"
-                        " ADD serial_number BIGINT PRIMARY KEY, ADD UNIQUE (actor_id, operation_id);"
-                        "UPDATE schema_version SET version = 7"_L1
-                      : "PRAGMA user_version = 7"_L1;
-        for (const QString &statement : script.split(u';'))
-            m_fixture->executeSql(statement);
-        m_fixture->start();
-    }
-
     TestAccount caller(const NewApiToken &token) const
     {
         return {m_desktop.accountId, token.secret.toLatin1(), {}};

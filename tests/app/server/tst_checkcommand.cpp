@@ -23,7 +23,7 @@ private Q_SLOTS:
         QTest::newRow("empty") << false << QByteArray() << 1;
         QTest::newRow("unrelated") << false << "CREATE TABLE recipes (name TEXT)"_ba << 1;
         QTest::newRow("unrelated with version") << false << "PRAGMA user_version = 4"_ba << 1;
-        QTest::newRow("older") << true << "PRAGMA user_version = 7"_ba << 1;
+        QTest::newRow("older") << true << "PRAGMA user_version = 8"_ba << 1;
         QTest::newRow("newer") << true << "PRAGMA user_version = 999"_ba << 1;
         QTest::newRow("current") << true << "PRAGMA journal_mode = WAL"_ba << 0;
         QTest::newRow("current without WAL") << true << "PRAGMA journal_mode = DELETE"_ba << 0;
@@ -65,9 +65,10 @@ private Q_SLOTS:
         QVERIFY(prepare(url, false, "DROP SCHEMA public;CREATE SCHEMA public"));
         QVERIFY(prepare(url, true, "SELECT 1"));
         QCOMPARE(check(), 0);
-        QVERIFY(prepare(url, false, "UPDATE schema_version SET version = 7"));
+        QVERIFY(prepare(url, false, "UPDATE schema_version SET version = 8"));
         QCOMPARE(check(), 1);
-        QVERIFY(prepare(url, false, "SELECT 1 / (8 - max(version)) FROM schema_version")); // Still 7
+        QCOMPARE(ServerProcess(url).run({u"serve"_s}), 1);
+        QVERIFY(prepare(url, false, "SELECT 1 / (9 - max(version)) FROM schema_version")); // Still 8
         QVERIFY(prepare(url, false, "UPDATE schema_version SET version = 999"));
         QCOMPARE(check(), 1);
     }

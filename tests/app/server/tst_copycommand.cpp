@@ -54,7 +54,8 @@ private Q_SLOTS:
                 ->send(keyedRequest(m_ann, "t", "POST", "/v1/tokens", encodeApiTokenRequest({u"scale"_s})))
                 .body);
         const TestAccount sensor{m_ann.accountId, token->secret.toLatin1(), {}};
-        const TestAccount phone = pairPhone(*m_fixture, createPairing(*m_fixture, m_ann, {u"tracker:x"_s}));
+        const TestAccount phone = pairPhone(*m_fixture, createPairing(*m_fixture, m_ann));
+        QCOMPARE(storeTracker(*m_fixture, m_ann, testtrackers::simple("x")), 201);
         const Pairing unused = createPairing(*m_fixture, m_ann);
         const QByteArray reading = R"({"tracker":"Weight","value":72.4})";
         const QList<ServerRequest> requests = {
@@ -202,12 +203,12 @@ private Q_SLOTS:
         QVERIFY2(error.contains("Cannot connect"_L1) && !error.contains("hunter2"_L1), qPrintable(error));
     }
 
-    void doesNotUpgradeSource()
+    void refusesSourceOfVersion2()
     {
         m_source = m_fixture->databasePath() + ".old"_L1;
-        const QString original = QFINDTESTDATA("../../compatibility/sqlite/server.sqlite");
+        const QString original = QFINDTESTDATA("../../compatibility/data/server.sqlite");
         QVERIFY(QFile::copy(original, m_source));
-        QVERIFY(copy().contains("Run \"serve\""_L1));
+        QVERIFY(copy().contains("2.0 or earlier"_L1));
         QVERIFY(fileContents(m_source) == fileContents(original));
     }
 

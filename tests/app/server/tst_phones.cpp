@@ -27,17 +27,19 @@ private Q_SLOTS:
         weight.fields = {{u"mass"_s, u"Mass"_s, u"kg"_s}};
         Tracker merged = testtrackers::simple("scale");
         merged.fields.first().unit = u"lb"_s;
-        merged.isHidden = true;
-        merged.mergedInto = weight.key;
+        merged.state = TrackerState::Merged;
+        merged.mergedInto = weight.id;
         merged.mergedFields = {{u"value"_s, u"mass"_s}};
         Tracker mood = testtrackers::simple("mood");
         mood.fields.first().setFormat(u"rating5"_s);
-        for (const Tracker &tracker :
-             {testtrackers::bloodPressure(), weight, merged, mood, testtrackers::simple("secret")})
+        for (const Tracker &tracker : {testtrackers::bloodPressure(), weight, merged, mood,
+                                       testtrackers::simple("secret"), testtrackers::simple("plain")})
             QCOMPARE(storeTracker(*m_fixture, m_ann, tracker), 201);
         m_phone = pairPhone(*m_fixture, createPairing(*m_fixture, m_ann,
-                                                      {u"tracker:bp"_s, u"tracker:scale"_s, u"tracker:mood"_s,
-                                                       u"tracker:plain"_s, u"tracker:unsynced~01234567"_s}));
+                                                      phoneGrants({testtrackers::bloodPressure(), merged,
+                                                                   mood, testtrackers::simple("plain"),
+                                                                   testtrackers::simple("unsynced")},
+                                                                  false)));
     }
 
     void cleanup() { QCOMPARE(m_fixture->service().checkIntegrity().value(), QStringList()); }
@@ -98,32 +100,53 @@ private Q_SLOTS:
 
     void listsGrantedTrackers()
     {
-        QCOMPARE(listedKeys(m_phone), u"bp mood plain weight"_s);
-        QCOMPARE(listedKeys(pairPhone(*m_fixture, createPairing(*m_fixture, m_ann))),
-                 u"bp mood secret weight"_s);
+        QCOMPARE(listedNames(m_phone), u"Blood Pressure mood plain weight"_s);
+        QCOMPARE(listedNames(pairPhone(*m_fixture, createPairing(*m_fixture, m_ann))),
+                 u"Blood Pressure mood plain secret weight"_s);
     }
 
     void keepsMeaningOfValue_data()
     {
         QTest::addColumn<QString>("expected"); // The stored tracker and value, or the pointer of the error.
-        QTest::newRow("bp systolic 120 mmHg") << u"bp 120"_s;
-        QTest::newRow("weight mass 100 lb") << u"weight 45.359"_s;
-        QTest::newRow("scale value 100 lb") << u"weight 45.359"_s;
-        QTest::newRow("plain value 3") << u"plain 3"_s;
-        QTest::newRow("mood value 4  5") << u"mood 4"_s;
-        for (const char *content : {"mood value 4  10", "mood value 6  5", "mood value 4", "weight mass 1 km",
-                                    "weight none 1 kg", "plain value 3 kg", "plain value 1.0001"})
+        QTest::newRow("bp systolic 120 mmHg") << u"Blood Pressure systolic=120 mmHg"_s;
+        QTest::newRow("weight mass 100 lb") << u"weight mass=100 lb"_s;
+        QTest::newRow("scale value 100 lb") << u"weight mass=100 lb"_s;
+        QTest::newRow("plain value 3") << u"plain value=3"_s;
+        QTest::newRow("mood value 4  5") << u"mood value=4"_s;
+        // The tracker has changed since the phone showed its form.
+        QTest::newRow("mood value 7  10") << u"mood value=7 /10"_s;
+        QTest::newRow("weight mass 1 EUR") << u"weight mass=1 EUR"_s;
+        QTest::newRow("weight mass 1") << u"weight mass=1"_s;
+        QTest::newRow("weight none 1 kg") << u"weight none=1 kg"_s;
+        QTest::newRow("bp old 97") << u"Blood Pressure old=97"_s;
+        QTest::newRow("plain value 3 kg") << u"plain value=3 kg"_s;
+        for (const char *content : {"mood value 7  5", "mood value 4  3", "mood value 2.5  5",
+                                    "plain value 2  1", "plain value 1.0001"})
             QTest::newRow(content) << u"/values"_s;
-        for (const char *content : {"secret value 1", "unknown value 1", "unsynced~01234567 value 1"})
+        for (const char *content : {"secret value 1", "unknown value 1", "unsynced value 1"})
             QTest::newRow(content) << u"/tracker"_s;
     }
 
     void keepsMeaningOfValue()
     {
-        const auto json = QJsonDocument::fromJson(add("k", QTest::currentDataTag()).body);
-        const QString stored =
-            json[u"category"].toString() + u' ' + QString::number(json[u"value"].toDouble());
-        QTEST(json[u"errors"][0][u"pointer"].toString(stored), "expected");
+        QTEST(outcomeOf(*m_fixture, add("k", QTest::currentDataTag())), "expected");
+    }
+
+    void acceptsEntryOfInactiveTracker_data()
+    {
+        QTest::addColumn<TrackerState>("state");
+        QTest::newRow("archived") << TrackerState::Archived;
+        QTest::newRow("deleted") << TrackerState::Deleted;
+    }
+
+    void acceptsEntryOfInactiveTracker()
+    {
+        QFETCH(const TrackerState, state);
+        Tracker plain = testtrackers::simple("plain");
+        plain.state = state;
+        QCOMPARE(storeTracker(*m_fixture, m_ann, plain), 200);
+        QCOMPARE(listedNames(m_phone), u"Blood Pressure mood weight"_s);
+        QCOMPARE(outcomeOf(*m_fixture, add("k")), u"plain value=1"_s);
     }
 
     void cannotAddressEntriesByTheirServerIds()
@@ -154,7 +177,7 @@ private Q_SLOTS:
 private:
     static QByteArray idOf(const ServerResponse &response)
     {
-        return QJsonDocument::fromJson(response.body)[u"clientEntryId"].toString().toLatin1();
+        return QJsonDocument::fromJson(response.body)[u"id"].toString().toLatin1();
     }
 
     ServerResponse add(const QByteArray &key, const QByteArray &content = "plain value 1")
@@ -170,14 +193,14 @@ private:
         return m_fixture->send(request);
     }
 
-    QString listedKeys(const TestAccount &phone)
+    QString listedNames(const TestAccount &phone)
     {
         const ServerResponse response =
             m_fixture->send(authenticated(jsonRequest("GET", "/v1/phone/definitions", {}), phone));
-        QStringList keys;
+        QStringList names;
         for (const QJsonValue &tracker : QJsonDocument::fromJson(response.body)[u"trackers"].toArray())
-            keys += tracker[u"key"].toString();
-        return keys.join(u' ');
+            names += tracker[u"name"].toString();
+        return names.join(u' ');
     }
 
     std::optional<ServiceFixture> m_fixture;

@@ -138,7 +138,7 @@ private Q_SLOTS:
         QVERIFY(QFile::remove(m_backup));
         QCOMPARE(runQuietly({u"backup"_s, m_backup}), 0);
         QCOMPARE(postReading("after"), 201);
-        QCOMPARE(storeTracker(fixture, ana, Tracker::forKey(u"b"_s)), 201);
+        QCOMPARE(storeTracker(fixture, ana, testtrackers::simple("b")), 201);
         signUp(fixture, u"bob"_s);
         fixture.stop();
 
@@ -168,42 +168,10 @@ private Q_SLOTS:
         QVERIFY(filesIn(*m_folder).values().contains("damaged"));
     }
 
-    void upgradesOlderSchemaOnlyWhenRestoring()
+    void refusesDatabaseOfVersion2()
     {
-        const QString older = m_folder->filePath(u"older.sqlite"_s);
-        QVERIFY(copyVersion1Database(older));
-        QVERIFY(QFile::remove(m_backup));
-        QCOMPARE(ServerProcess(older).run({u"backup"_s, m_backup}), 0);
-        QCOMPARE(m_server->run({u"restore"_s, m_backup}), 0);
-        QCOMPARE(m_server->run({u"check"_s}), 0);
-        QCOMPARE(query(m_database, countAccounts), query(older, countAccounts));
-        QCOMPARE(query(m_backup, "PRAGMA user_version"), "7");
-    }
-
-    void snapshotPrecedesUpgrade()
-    {
-        m_database = m_folder->filePath(u"older.sqlite"_s);
-        QVERIFY(copyVersion1Database(m_database));
-        const QString snapshot = m_database + ".before-schema-8"_L1;
-        QCOMPARE(runQuietly({u"account"_s, u"list"_s}), 1); // An older server may be running.
-        QVERIFY(QDir().mkdir(snapshot));                    // The snapshot cannot replace a folder.
-        QCOMPARE(runQuietly({u"restored"_s}), 1);
-        QVERIFY2(m_errorOutput.contains(snapshot.toUtf8()), m_errorOutput);
-        QCOMPARE(query(m_database, "PRAGMA user_version"), "7");
-
-        QVERIFY(QDir().rmdir(snapshot));
-        QCOMPARE(runQuietly({u"restored"_s}), 0);
-        QCOMPARE(filesIn(*m_folder).keys().filter(u"before"_s), QStringList{QFileInfo(snapshot).fileName()});
-        QVERIFY(isPrivate(snapshot));
-        QCOMPARE(query(snapshot, "PRAGMA user_version"), "7");
-        QCOMPARE(query(snapshot, "SELECT count(*) FROM records"),
-                 query(m_database, "SELECT count(*) FROM records"));
-    }
-
-    void refusesDatabaseFromBeforeVersion1()
-    {
-        for (const QString &path : {m_database, m_backup})
-            QVERIFY(Database::open(path).value()->run("PRAGMA user_version = 6"));
+        const QByteArray old = fileContents(QFINDTESTDATA("../../compatibility/data/server.sqlite"));
+        QVERIFY(overwriteFile(m_database, old) && overwriteFile(m_backup, old));
         const QByteArray before = fileContents(m_database) + fileContents(m_backup);
         for (const QStringList &command : {QStringList{u"serve"_s},
                                            {u"restored"_s},
@@ -211,7 +179,7 @@ private Q_SLOTS:
                                            {u"backup"_s, m_folder->filePath(u"second"_s)},
                                            {u"restore"_s, m_backup}}) {
             QCOMPARE(runQuietly(command), 1);
-            QVERIFY2(m_errorOutput.contains("open it with daybook-server 1.0 first"), m_errorOutput);
+            QVERIFY2(m_errorOutput.contains("2.0 or earlier"), m_errorOutput);
             QVERIFY(fileContents(m_database) + fileContents(m_backup) == before);
         }
     }
@@ -227,11 +195,6 @@ private Q_SLOTS:
 
 private:
     static constexpr auto countAccounts = "SELECT count(*) FROM accounts";
-
-    static bool copyVersion1Database(const QString &path)
-    {
-        return QFile::copy(QFINDTESTDATA("../../compatibility/sqlite/server.sqlite"), path);
-    }
 
     /// Returns the first value that \p sql selects from the database \p path.
     static QByteArray query(const QString &path, const char *sql)

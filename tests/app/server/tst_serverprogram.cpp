@@ -6,6 +6,7 @@
 #include "tests/support/testing.h"
 #include "tests/sync/server/rawclient.h"
 #include "tests/sync/server/selfsignedcertificate.h"
+#include "tests/sync/server/twouserservice.h"
 
 #include <QFile>
 #include <QJsonDocument>
@@ -68,7 +69,7 @@ int statusOf(const QUrl &server, const QByteArray &path)
 /// Signs in and returns the raw HTTP response.
 QByteArray signInResponse(const QUrl &server, const QByteArray &password)
 {
-    const QByteArray body = "{\"username\":\"ann\",\"password\":\"" + password + "\",\"deviceName\":\"\"}";
+    const QByteArray body = "{\"username\":\"ann\",\"password\":\"" + password + "\"}";
     return exchange(server, "POST /v1/sessions HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
                             "Content-Type: application/json\r\nContent-Length: " +
                                 QByteArray::number(body.size()) + "\r\n\r\n" + body);
@@ -91,14 +92,12 @@ QByteArray authHeaders(const QUrl &server, const QByteArray &password)
            text(object[QLatin1StringView("account")][QLatin1StringView("accountId")]) + "\r\n";
 }
 
-const QByteArray entryPath = "/v1/entries/11111111-1111-4111-8111-111111111111";
+const QByteArray entryPath = "/v1/collections/entries/records/11111111-1111-4111-8111-111111111111";
 
 QByteArray createRequest(const QByteArray &headers, const QByteArray &value)
 {
-    const QByteArray body = "{\"schemaVersion\":1,\"clientEntryId\":\"11111111-1111-4111-8111-111111111111\","
-                            "\"value\":" +
-                            value + ",\"recordedAt\":\"2026-01-13T09:10:00+09:00\"}";
-    return "POST /v1/entries HTTP/1.1\r\nHost: a\r\nIdempotency-Key: one-key\r\n"
+    const QByteArray body = createJson(entryOne, value);
+    return "POST /v1/collections/entries/records HTTP/1.1\r\nHost: a\r\nIdempotency-Key: one-key\r\n"
            "Content-Type: application/json\r\nContent-Length: " +
            QByteArray::number(body.size()) + "\r\n" + headers + "\r\n" + body;
 }
@@ -394,7 +393,7 @@ private Q_SLOTS:
             bodies.append(response.body);
             replayed.append(response.header("Idempotent-Replayed"));
         }
-        QVERIFY(bodies.front().contains("\"value\":1.5"));
+        QVERIFY(bodies.front().contains("\"number\":1.5"));
         QCOMPARE(bodies.count(bodies.front()), copies);
         QCOMPARE(replayed.count("false"), 1);
         QCOMPARE(replayed.count("true"), copies - 1);

@@ -35,8 +35,8 @@ QString queryEntries(const server::ServiceFixture &server, const QString &sql)
         QStringLiteral(
             "WITH entries AS (SELECT lower(format('%s-%s-%s-%s-%s', substr(hex, 1, 8), substr(hex, 9, 4), "
             "substr(hex, 13, 4), substr(hex, 17, 4), substr(hex, 21))) AS id, version, deleted, "
-            "CAST(round(1000 * ifnull(fields ->> 'value', 0)) AS INTEGER) AS value, "
-            "fields ->> 'recordedAt' AS recorded_at, ifnull(fields ->> 'note', '') AS note "
+            "CAST(round(1000 * ifnull(fields ->> '$.values.value.number', 0)) AS INTEGER) AS value, "
+            "fields ->> 'time' AS recorded_at, ifnull(fields ->> 'note', '') AS note "
             "FROM (SELECT hex(record_id) AS hex, * FROM records WHERE collection = 'entries')) ") +
         sql);
 }
@@ -222,7 +222,7 @@ QStringList InProcessSystem::entryViolations() const
             syncedRows += QStringLiteral("%1 %2 %3")
                               .arg(entry.id.toString())
                               .arg(entry.server->version)
-                              .arg(entry.fields.value->thousandths());
+                              .arg(storedValue(entry.fields).thousandths());
     }
     const QStringList serverRows =
         queryEntries(server, QStringLiteral("SELECT id, version, value FROM entries WHERE NOT deleted"))

@@ -78,8 +78,9 @@ private Q_SLOTS:
             }
             QCOMPARE(system.client.summary().unfinished(), 0);
             const auto entry = store.entry(id);
-            const QString local =
-                entry && !entry->deleted ? QString::number(entry->fields.value->thousandths()) : QString();
+            const QString local = entry && !entry->deleted
+                                      ? QString::number(storedValue(entry->fields).thousandths())
+                                      : QString();
             const QString query = QStringLiteral("SELECT value FROM entries WHERE NOT deleted AND id = '%1'");
             QCOMPARE(local, queryEntries(system.server, query.arg(id.toString())));
             QVERIFY(system.client.passesIntegrityCheck());
@@ -92,8 +93,8 @@ private Q_SLOTS:
 
         const Entry original = store.entry(ids[1]).value();
         EntryFields edited = original.fields;
-        edited.value = Decimal::fromThousandths(71'000).value();
-        QVERIFY(store.update({ids[1], original.fields, original.server->version, edited}));
+        edited.values = valuesInThousandths(71'000);
+        QVERIFY(system.client.records().update({ids[1], original.fields, original.server->version, edited}));
         verifyConvergence(ids[1]);
 
         verifyConvergence(system.client.addEntries(1).first());

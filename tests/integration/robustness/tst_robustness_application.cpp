@@ -37,7 +37,7 @@ private Q_SLOTS:
     void r26_offersRecoveryOnReadError();
     void explainsUnusableDatabase_data();
     void explainsUnusableDatabase();
-    void explainsDatabaseFromBeforeVersion1();
+    void explainsDatabaseOfEarlierMajorVersion();
     void quitNeverHangs_data();
     void quitNeverHangs();
 
@@ -280,15 +280,15 @@ void TestRobustnessApplication::explainsUnusableDatabase()
     QVERIFY(QFile::setPermissions(path, readable | QFile::WriteOwner));
 }
 
-void TestRobustnessApplication::explainsDatabaseFromBeforeVersion1()
+void TestRobustnessApplication::explainsDatabaseOfEarlierMajorVersion()
 {
     const QString path = paths().databasePath();
-    QVERIFY(openDatabase(path, daybookSchema()).value()->setUserVersion(8));
+    QVERIFY(openDatabase(path, daybookSchema()).value()->setUserVersion(12));
     const MessageBoxResponder messageBoxes({QMessageBox::RejectRole});
     QVERIFY(!handleDatabaseError(openDatabase(path, daybookSchema()).error(), paths()));
     QVERIFY(messageBoxes.texts().first().contains(QCoreApplication::translate(
-        "ErrorText", "The data is from a version of Daybook before 1.0, and was not modified. To upgrade "
-                     "it, open it with Daybook 1.0 first.")));
+        "ErrorText", "The data is from an earlier major version of Daybook, and was not modified. Convert "
+                     "it, or open it with that version.")));
 }
 
 void TestRobustnessApplication::quitNeverHangs_data()

@@ -12,8 +12,7 @@ namespace daybook::tst_robustness_collections {
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
-/// Tests syncing a second collection and nested fields, with a current server and with a server that supports
-/// neither.
+/// Tests syncing several collections with all field types.
 class TestRobustnessCollections : public QObject
 {
     Q_OBJECT
@@ -132,7 +131,7 @@ private Q_SLOTS:
         const RecordId id = unwrap(store().create(u"types"_s, {{field, values[0]}}));
         sync();
         sync(*laptop);
-        unwrap(laptop->store->update(unwrap(laptop->store->record(id)), {{field, values[1]}}));
+        unwrap(laptop->records().update(unwrap(laptop->store->record(id)), {{field, values[1]}}));
         unwrap(store().update(unwrap(store().record(id)), {{field, values[2]}}));
         sync(*laptop);
         sync();
@@ -165,8 +164,8 @@ private Q_SLOTS:
         sync();
         sync(*laptop);
         const Record opened = unwrap(store().record(id));
-        unwrap(laptop->store->update(unwrap(laptop->store->record(id)),
-                                     {{u"title"_s, u"Theirs"_s}, {u"done"_s, true}, {u"maxHours"_s, 6}}));
+        unwrap(laptop->records().update(unwrap(laptop->store->record(id)),
+                                        {{u"title"_s, u"Theirs"_s}, {u"done"_s, true}, {u"maxHours"_s, 6}}));
         sync(*laptop);
         sync();
         unwrap(store().update(opened,
@@ -193,7 +192,7 @@ private Q_SLOTS:
         const RecordId id = RecordId::derived({}, "rent");
         const InsertPolicy adopt{.ifOnServer = InsertPolicy::IfOnServer::Adopt};
         unwrap(store().create(u"tasks"_s, id, {{u"title"_s, u"First"_s}}, adopt));
-        unwrap(laptop->store->create(u"tasks"_s, id, {{u"title"_s, u"Second"_s}}, adopt));
+        unwrap(laptop->records().create(u"tasks"_s, id, {{u"title"_s, u"Second"_s}}, adopt));
         const RecordId generated = unwrap(store().create(u"tasks"_s, {{u"title"_s, u"Other"_s}}));
         QVERIFY(unwrap(store().isCreatedHere(generated)));
         QVERIFY(!unwrap(store().isCreatedHere(id)));
@@ -234,7 +233,7 @@ private Q_SLOTS:
         sync();
         sync(*laptop);
         setField(*laptop->store, invalid, "done", false);
-        const RecordId valid = laptop->store->create(taskCollection().name, taskFields(u"Cook"_s)).value();
+        const RecordId valid = laptop->records().create(taskCollection().name, taskFields(u"Cook"_s)).value();
         sync(*laptop);
         sync();
         QCOMPARE(m_system->client.syncState(valid), SyncState::Synced);
@@ -266,7 +265,7 @@ private Q_SLOTS:
         };
         const Fields largest = withField(taskFields(u"a"_s), "tags", JsonText{tags});
         for (int i = 0; i <= maximumBatchOperations; ++i)
-            QVERIFY(laptop->store->create(taskCollection().name, largest));
+            QVERIFY(laptop->records().create(taskCollection().name, largest));
         laptop->start();
         laptop->transport->isBatchingEnabled = true;
         laptop->serve();
@@ -276,91 +275,28 @@ private Q_SLOTS:
         QCOMPARE(store().records(taskCollection().name).value().size(), maximumBatchOperations + 1);
     }
 
-    void waitsForOldServer_data()
+    void keepsQueueAndSessionWhileServerHasOtherMajorVersion()
     {
-        QTest::addColumn<QString>("collection");
-        QTest::addColumn<Fields>("fields");
-        QTest::newRow("nested field") << entryCollection().name << labeledEntry();
-        QTest::newRow("collection") << taskCollection().name << taskFields(u"Shop"_s);
-    }
-
-    void waitsForOldServer()
-    {
-        QFETCH(const QString, collection);
-        QFETCH(const Fields, fields);
-        useOldServer();
-        QList<RecordId> waiting; // So many failures in a row would otherwise indicate an outage.
-        for (int i = 0; i < 6; ++i)
-            waiting.append(store().create(collection, fields).value());
-        const RecordId supported = m_system->client.addEntries(1).first();
+        m_system->network = [](const TransportRequest &) {
+            TransportReply reply = problemReply(401, "UNAUTHENTICATED");
+            reply.headers = {{header::protocol, "1"}};
+            return reply;
+        };
+        m_system->client.addEntries(3);
         sync();
-        QCOMPARE(m_system->client.syncState(supported), SyncState::Synced);
         m_system->run(10min);
-        QCOMPARE(m_system->client.summary().retryWaiting, 6);
-        QVERIFY(!m_system->client.summary().throttledUntil);
-        QCOMPARE(m_system->client.status.connection, ServiceStatus::Connection::Online);
-        QCOMPARE(store().record(waiting.first()).value().sync.errorCode, clientcode::serverTooOld);
-        const int attemptCount = m_system->client.operation(waiting.first()).attemptCount;
-        QVERIFY2(attemptCount > 5 && attemptCount < 20, QByteArray::number(attemptCount));
+        QCOMPARE(m_system->client.summary().unfinished(), 3);
+        QCOMPARE(m_system->client.status.lastErrorCode, clientcode::incompatibleServer);
+        QVERIFY(m_system->exchanges().size() < 60);
 
         m_system->network = [this](const TransportRequest &request) { return m_system->forward(request); };
         m_system->run(1h);
         QCOMPARE(m_system->client.summary().unfinished(), 0);
     }
 
-    void removingLabelSyncsWithOldServer_data()
-    {
-        QTest::addColumn<bool>("isSynced");
-        QTest::addColumn<QString>("moment");
-        for (const bool isSynced : {false, true})
-            for (const char *moment : {"while waiting", "in flight", "after a lost response"})
-                QTest::addRow("%s, %s", isSynced ? "update" : "create", moment)
-                    << isSynced << QString::fromLatin1(moment);
-    }
-
-    void removingLabelSyncsWithOldServer()
-    {
-        QFETCH(const bool, isSynced);
-        QFETCH(const QString, moment);
-        useOldServer();
-        const RecordId id = m_system->client.addEntries(1).first();
-        if (isSynced)
-            sync();
-        setField(store(), id, "label", u"fasting"_s);
-        setField(store(), id, "note", u"kept"_s);
-        if (moment == "after a lost response"_L1) {
-            m_system->network = [](const TransportRequest &) { return TransportReply(); };
-            sync();
-            useOldServer();
-        }
-        m_system->start();
-        if (moment != "in flight"_L1)
-            m_system->run(30min); // The backoff grows to several minutes.
-        setField(store(), id, "label");
-        m_system->client.worker->wake(AttemptTrigger::NewOperation);
-        m_system->run(1s);
-        QCOMPARE(m_system->client.syncState(id), SyncState::Synced);
-        QCOMPARE(queryEntries(m_system->server, u"SELECT version, note FROM entries"_s),
-                 isSynced ? u"2 kept"_s : u"1 kept"_s);
-    }
-
-    void waitingChangeIsDiscardedWithoutRequest()
-    {
-        useOldServer();
-        const RecordId id = store().create(entryCollection().name, labeledEntry()).value();
-        sync();
-        QVERIFY(store().discardChange(id));
-        QCOMPARE(m_system->client.summary().unfinished(), 0);
-        QVERIFY(!store().record(id));
-    }
-
 private:
     static Schema schemaWithTypes() { return {entryAndTaskSchema().collections + QList{typeCollection()}}; }
-    EntryStore &store() { return *m_system->client.store; }
-    static Fields labeledEntry()
-    {
-        return EntryFields{Decimal(), {FakeClock().now(), {}}, {}, {}, u"fasting"_s};
-    }
+    RecordStore &store() { return *m_system->client.store; }
 
     static void setField(RecordStore &records, const RecordId &id, const char *name,
                          const FieldValue &value = {})
@@ -369,18 +305,6 @@ private:
         QVERIFY(records.update({id, record.fields,
                                 record.server ? std::optional(record.server->version) : std::nullopt,
                                 withField(record.fields, name, value)}));
-    }
-
-    /// Makes the server respond like a version that has neither `schemaVersion` 2 nor collections.
-    void useOldServer()
-    {
-        m_system->network = [this](const TransportRequest &request) {
-            if (request.url.path().startsWith(QLatin1StringView(path::collections)))
-                return problemReply(404, "NOT_FOUND");
-            return request.body.contains("\"schemaVersion\":2")
-                       ? problemReply(422, "SCHEMA_VERSION_UNSUPPORTED")
-                       : m_system->forward(request);
-        };
     }
 
     /// Returns another device of the same account.

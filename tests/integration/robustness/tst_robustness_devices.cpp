@@ -55,7 +55,7 @@ private:
 
     static EntryFields fieldsOf(int value, Instant at)
     {
-        return {Decimal::fromThousandths(1000 * value).value(), withLocalOffset(at), {}, {}};
+        return {defaultTracker().id, withLocalOffset(at), valuesInThousandths(1000 * value)};
     }
 
     void syncDesktop()
@@ -72,15 +72,15 @@ private:
     /// Saves \p fields like an editor that was opened on the state \p base.
     static void save(const SyncFixture &device, const Entry &base, const EntryFields &fields)
     {
-        QVERIFY(
-            device.store->update({base.id, base.fields,
-                                  base.server ? std::optional(base.server->version) : std::nullopt, fields}));
+        QVERIFY(device.records().update({base.id, base.fields,
+                                         base.server ? std::optional(base.server->version) : std::nullopt,
+                                         fields}));
     }
     static void setValue(const SyncFixture &device, const RecordId &id, int value)
     {
         const Entry base = device.store->entry(id).value();
         EntryFields fields = base.fields;
-        fields.value = Decimal::fromThousandths(1000 * value).value();
+        fields.values = valuesInThousandths(1000 * value);
         save(device, base, fields);
     }
 
@@ -90,17 +90,18 @@ private:
         QStringList values;
         const QList<Entry> entries = allEntries(*device.store);
         for (const Entry &entry : entries)
-            values.append(entry.fields.value->toString());
+            values.append(storedValue(entry.fields).toString());
         return values;
     }
 
     /// Returns true if any stored revision has \p value.
     static bool isInHistory(const SyncFixture &device, int value)
     {
-        const auto count =
-            selectFirst(*openDatabase(device.path(), daybookSchema()).value(),
-                        QStringLiteral("SELECT count(*) FROM record_history WHERE fields ->> 'value' = ?"),
-                        readNumber, value);
+        const auto count = selectFirst(
+            *openDatabase(device.path(), daybookSchema()).value(),
+            QStringLiteral(
+                "SELECT count(*) FROM record_history WHERE fields ->> '$.values.value.number' = ?"),
+            readNumber, value);
         return count.value().value() > 0;
     }
 
@@ -115,9 +116,10 @@ void TestRobustnessDevices::r12_recordedTimesDoNotMove()
 {
     const Instant summer = fromEpochMilliseconds(1'781'510'400'000); // 15 June 2026, 08:00 UTC
     const Instant winter = fromEpochMilliseconds(1'768'467'600'000); // 15 January 2026, 09:00 UTC
-    const RecordId january = m_system->client.store->addEntry(fieldsOf(1, winter)).value();
+    const RecordId january =
+        m_system->client.records().create(entryCollection().name, fieldsOf(1, winter)).value();
     m_system->client.clock.setNow(summer);
-    QVERIFY(m_system->client.store->addEntry(fieldsOf(2, summer)));
+    QVERIFY(m_system->client.records().create(entryCollection().name, fieldsOf(2, summer)));
     const Entry base = m_system->client.store->entry(january).value();
     EntryFields withNote = base.fields;
     withNote.note = QStringLiteral("in June");
@@ -132,10 +134,10 @@ void TestRobustnessDevices::r12_recordedTimesDoNotMove()
         for (const SyncFixture *device : {&m_system->client, m_laptop.get()}) {
             const QList<Entry> entries = allEntries(*device->store);
             QCOMPARE(entries.size(), 2);
-            QCOMPARE(entries[0].fields.recordedAt.instant, summer);
-            QCOMPARE(entries[1].fields.recordedAt.instant, winter);
-            QCOMPARE(entryDay(entries[0].fields.recordedAt, 0), QDate(2026, 6, 15));
-            QCOMPARE(entryDay(entries[1].fields.recordedAt, 0), QDate(2026, 1, 15));
+            QCOMPARE(entries[0].fields.recordedAt.time()->instant, summer);
+            QCOMPARE(entries[1].fields.recordedAt.time()->instant, winter);
+            QCOMPARE(entries[0].fields.recordedAt.date(), QDate(2026, 6, 15));
+            QCOMPARE(entries[1].fields.recordedAt.date(), QDate(2026, 1, 15));
             for (const Entry &entry : entries)
                 QVERIFY(
                     timeOfDayText(entry.fields.recordedAt, QLocale::c()).startsWith(QLatin1String("09:00")));
@@ -161,7 +163,9 @@ void TestRobustnessDevices::r20_concurrentEditsConflict()
 {
     QFETCH(const bool, isEditorOpen);
     QFETCH(const bool, keepsLocal);
-    const RecordId id = m_system->client.store->addEntry(fieldsOf(70, m_system->client.clock.now())).value();
+    const RecordId id = m_system->client.records()
+                            .create(entryCollection().name, fieldsOf(70, m_system->client.clock.now()))
+                            .value();
     syncDesktop();
     syncLaptop();
     QCOMPARE(valuesOn(*m_laptop), QStringList{QStringLiteral("70")});
@@ -173,12 +177,12 @@ void TestRobustnessDevices::r20_concurrentEditsConflict()
         syncLaptop();
         QCOMPARE(valuesOn(*m_laptop), QStringList{QStringLiteral("71")});
     }
-    save(*m_laptop, base, fieldsOf(72, base.fields.recordedAt.instant));
+    save(*m_laptop, base, fieldsOf(72, base.fields.recordedAt.time()->instant));
     syncLaptop();
     QCOMPARE(m_laptop->syncState(id), SyncState::Conflict);
     const Entry conflicting = m_laptop->store->entry(id).value();
-    QCOMPARE(conflicting.fields.value->toString(), QStringLiteral("72"));
-    QCOMPARE(EntryFields::from(conflicting.server->fields).value->toString(), QStringLiteral("71"));
+    QCOMPARE(storedValue(conflicting.fields).toString(), QStringLiteral("72"));
+    QCOMPARE(storedValue(conflicting.server->fields).toString(), QStringLiteral("71"));
 
     QVERIFY(keepsLocal ? m_laptop->store->sendAsNew(id) : m_laptop->store->discardChange(id));
     syncLaptop();
@@ -191,7 +195,9 @@ void TestRobustnessDevices::r20_concurrentEditsConflict()
 
 void TestRobustnessDevices::r20_mergesEditsOfDifferentFields()
 {
-    const RecordId id = m_system->client.store->addEntry(fieldsOf(70, m_system->client.clock.now())).value();
+    const RecordId id = m_system->client.records()
+                            .create(entryCollection().name, fieldsOf(70, m_system->client.clock.now()))
+                            .value();
     syncDesktop();
     syncLaptop();
     setValue(m_system->client, id, 71);
@@ -205,7 +211,7 @@ void TestRobustnessDevices::r20_mergesEditsOfDifferentFields()
     for (const SyncFixture *device : {&m_system->client, m_laptop.get()}) {
         const Entry entry = device->store->entry(id).value();
         QCOMPARE(entry.sync.state, SyncState::Synced);
-        QCOMPARE(entry.fields.value->toString(), QStringLiteral("71"));
+        QCOMPARE(storedValue(entry.fields).toString(), QStringLiteral("71"));
         QCOMPARE(entry.fields.note, QStringLiteral("after breakfast"));
     }
 }

@@ -148,7 +148,7 @@ void TestRobustnessHttp::r02_recognizesRetryAfterKeyExpiry()
     const EntryFields current = m_system->client.store->entry(id).value().fields;
     EntryFields edited = current;
     edited.note = QStringLiteral("edited after the retry");
-    QVERIFY(m_system->client.store->update({id, current, 1, edited}));
+    QVERIFY(m_system->client.records().update({id, current, 1, edited}));
     m_system->client.worker->wake(AttemptTrigger::NewOperation);
     QVERIFY(m_system->runUntilSynced());
     QCOMPARE(queryEntries(m_system->server, QStringLiteral("SELECT value, version, note FROM entries")),
@@ -267,7 +267,8 @@ void TestRobustnessHttp::r08_redirectsAreNotFollowed_data()
     QTest::addColumn<int>("status");
     QTest::addColumn<QString>("to"); // %1 is the port of another server.
     for (const int status : {301, 302, 303, 307, 308}) {
-        for (const char *to : {"https://127.0.0.1:%1/v1/entries", "/v1/entries/", "http://localhost:%1/"})
+        for (const char *to : {"https://127.0.0.1:%1/v1/collections/entries/records",
+                               "/v1/collections/entries/records/", "http://localhost:%1/"})
             QTest::addRow("%d to %s", status, to) << status << QString::fromLatin1(to);
     }
 }
@@ -288,7 +289,7 @@ void TestRobustnessHttp::r08_redirectsAreNotFollowed()
     QVERIFY(m_system->runUntilSynced());
     QCOMPARE(serverCount(), 1);
     for (const QByteArray &request : m_system->proxy.requests())
-        QVERIFY(request.startsWith("POST /v1/entries HTTP/1.1\r\n"));
+        QVERIFY(request.startsWith("POST /v1/collections/entries/records HTTP/1.1\r\n"));
     QCOMPARE(otherServer.requests(), QList<QByteArray>());
 }
 

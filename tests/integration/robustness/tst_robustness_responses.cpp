@@ -168,7 +168,7 @@ void TestRobustnessResponses::addForeignResponseRows()
 
 void TestRobustnessResponses::addMalformedResponseRows()
 {
-    const QByteArray head = "HTTP/1.1 201 Created\r\nDaybook-Protocol: 1\r\nETag: \"1\"\r\n";
+    const QByteArray head = "HTTP/1.1 201 Created\r\nDaybook-Protocol: 3\r\nETag: \"1\"\r\n";
     const auto cut = [](const QByteArray &bytes) {
         return ResponseStep{.bytes = bytes, .closeConnection = true};
     };
@@ -349,9 +349,9 @@ void TestRobustnessResponses::applyLocalChange(OperationType type, const RecordI
     EntryFields fields = current.fields;
     fields.note = note;
     if (note.isEmpty())
-        fields.value = Decimal::fromThousandths(71'000).value();
+        fields.values = valuesInThousandths(71'000);
     if (type == OperationType::Update)
-        QVERIFY(m_system->client.store->update({id, current.fields, current.server->version, fields}));
+        QVERIFY(m_system->client.records().update({id, current.fields, current.server->version, fields}));
     else
         QVERIFY(m_system->client.store->remove({id}));
 }

@@ -31,7 +31,7 @@ private:
     /// Copies the files that a killed process left behind into \p folder, and returns the database path.
     QString copyCrashedDatabase(const QTemporaryDir &folder) const
     {
-        const QString path = folder.filePath(QStringLiteral("daybook.sqlite"));
+        const QString path = folder.filePath(QStringLiteral("daybook3.sqlite"));
         for (const QString &suffix : {QString(), QStringLiteral("-wal"), QStringLiteral("-shm")})
             QFile::copy(m_crashedFolder.filePath(QStringLiteral("left") + suffix), path + suffix);
         return path;
@@ -69,7 +69,8 @@ void TestRobustnessStore::initTestCase()
     unwrap(selectFirst(*fixture.connection, QStringLiteral("PRAGMA wal_checkpoint(TRUNCATE)"), readNumber));
     QList<RecordId> ids;
     for (int i = 0; i < unsentCount; ++i)
-        ids += unwrap(fixture.store->addEntry(fieldsWith(i, QStringLiteral("unsent"))));
+        ids +=
+            unwrap(fixture.records().create(entryCollection().name, fieldsWith(i, QStringLiteral("unsent"))));
     unwrap(fixture.syncStore->recordRetry(fixture.lease(), attemptOutcome(AttemptResult::Unknown), 1h));
     for (const RecordId &id : ids)
         m_unsent += unwrap(fixture.store->details(id));

@@ -29,10 +29,7 @@ bool isForEntry(const TransportRequest &request)
 
 EntryFields fieldsAt(qint64 thousandths, Instant at)
 {
-    EntryFields fields;
-    fields.value = Decimal::fromThousandths(thousandths).value();
-    fields.recordedAt = {at, 9h};
-    return fields;
+    return {defaultTracker().id, OffsetDateTime{at, 9h}, valuesInThousandths(thousandths)};
 }
 
 /// Counts the bytes logged during its lifetime, with all of Daybook's logging categories enabled.
@@ -123,8 +120,8 @@ private:
         RecordEdit edit{id, current.fields, {}, current.fields};
         if (current.server)
             edit.baseVersion = current.server->version;
-        edit.fields.set(QStringLiteral("value"), Decimal::fromThousandths(thousandths).value());
-        QVERIFY(m_system->client.store->update(edit));
+        edit.fields.set(QStringLiteral("values"), encodeEntryValues(valuesInThousandths(thousandths)));
+        QVERIFY(m_system->client.records().update(edit));
         m_system->client.worker->wake(AttemptTrigger::NewOperation);
     }
 
@@ -346,7 +343,7 @@ void TestRobustnessTime::r11_syncsDespiteClockSkew()
     const Instant correctTime = m_system->server.clock.now();
     m_system->client.clock.setNow(correctTime + skew);
     const EntryFields breakfast = fieldsAt(70'000, correctTime - 30min);
-    const RecordId id = m_system->client.store->addEntry(breakfast).value();
+    const RecordId id = m_system->client.records().create(entryCollection().name, breakfast).value();
     m_system->start();
     m_system->run(1s);
     QCOMPARE(m_system->client.syncState(id), SyncState::Synced);
@@ -372,7 +369,7 @@ void TestRobustnessTime::r11_syncsDespiteClockSkew()
     QCOMPARE(m_system->client.tokens->storeCount, 1); // Exactly one token refresh.
 
     QCOMPARE(queryEntries(m_system->server, QStringLiteral("SELECT value, recorded_at FROM entries")),
-             QStringLiteral("73000 ") + breakfast.recordedAt.toRfc3339());
+             QStringLiteral("73000 ") + breakfast.recordedAt.toString());
     QCOMPARE(m_system->client.store->entry(id).value().fields.recordedAt, breakfast.recordedAt);
 }
 
@@ -397,8 +394,9 @@ void TestRobustnessTime::r22_editWhileInFlightIsSent()
         return isFirst && isResponseLost ? failedReply(End::NoReply) : reply;
     };
     m_system->delay = 6s;
-    const RecordId id =
-        m_system->client.store->addEntry(fieldsAt(70'000, m_system->client.clock.now())).value();
+    const RecordId id = m_system->client.records()
+                            .create(entryCollection().name, fieldsAt(70'000, m_system->client.clock.now()))
+                            .value();
     m_system->start();
     m_system->run(1s);
     QCOMPARE(m_system->client.syncState(id), SyncState::Sending);
@@ -415,7 +413,7 @@ void TestRobustnessTime::r22_editWhileInFlightIsSent()
     QCOMPARE(lastExchange.reply.status, 200);
     QVERIFY(m_system->client.clock.now() - lastExchange.respondedAt <
             100ms); // Synced only after the last response.
-    QCOMPARE(m_system->client.store->entry(id).value().fields.value->thousandths(), 72'000);
+    QCOMPARE(storedValue(m_system->client.store->entry(id).value().fields).thousandths(), 72'000);
     QCOMPARE(m_system->client.summary().unfinished(), 0);
 }
 
@@ -434,7 +432,9 @@ void TestRobustnessTime::r25_continuousEditingWhileSyncing()
     std::map<RecordId, qint64> savedValues;
     for (int save = 0; save < testSize(1, 10) * 1min / 300ms; ++save) {
         if (save % 20 == 0) {
-            ids += m_system->client.store->addEntry(fieldsAt(save, m_system->client.clock.now())).value();
+            ids += m_system->client.records()
+                       .create(entryCollection().name, fieldsAt(save, m_system->client.clock.now()))
+                       .value();
             m_system->client.worker->wake(AttemptTrigger::NewOperation);
             savedValues[ids.last()] = save;
         } else {

@@ -109,7 +109,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
 
     for (const char *note : {"", "after a run"}) { // Save unchanged, then with an edited note.
         const Entry storedEntry = allEntries(*m_fixture->store).value(0);
-        QCOMPARE(storedEntry.fields.value->thousandths(), 93'500);
+        QCOMPARE(storedValue(storedEntry.fields).thousandths(), 93'500);
         QCOMPARE(m_model->index(0, EntryTableModel::Value).data().toString(), QStringLiteral("93,5"));
         table().setFocus();
         select(0);
@@ -124,7 +124,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
         activate();
     }
     const Entry finalEntry = allEntries(*m_fixture->store).value(0);
-    QCOMPARE(finalEntry.fields.value->thousandths(), 93'500);
+    QCOMPARE(storedValue(finalEntry.fields).thousandths(), 93'500);
     QCOMPARE(finalEntry.fields.note, QStringLiteral("after a run"));
     QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates));
 }

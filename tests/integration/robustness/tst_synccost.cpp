@@ -131,7 +131,7 @@ private Q_SLOTS:
         const Cost downloadCost = CostMeter::take(CostMeter::Client);
         VERIFY_BETWEEN(downloadCost.statements / double(entryCount), 0.01, 0.12);
         QCOMPARE(downloadCost.commits, 3); // One for each page.
-        VERIFY_BETWEEN(downloadCost.pages / double(entryCount), 0.01, 0.08);
+        VERIFY_BETWEEN(downloadCost.pages / double(entryCount), 0.01, 0.09);
     }
 
     void housekeepingAfterSyncIsBatched()
@@ -286,9 +286,11 @@ private:
         device.random = SeededRandom(otherRandom.next64());
         for (int i = 0; i < count; ++i) {
             device.clock.advance(1ms);
-            QVERIFY(
-                device.store->addEntry({Decimal(), {device.clock.now(), {}}, QStringLiteral("Weight"), note})
-                    .has_value());
+            QVERIFY(device.records()
+                        .create(entryCollection().name,
+                                EntryFields{defaultTracker().id, OffsetDateTime{device.clock.now(), {}},
+                                            valuesInThousandths(0), note})
+                        .has_value());
         }
     }
 

@@ -59,23 +59,23 @@ QString describeEntry(const Tracker &tracker, const EntryFields &entry)
 {
     QStringList values;
     for (const TrackerField &field : tracker.fields) {
-        if (const auto value = tracker.valueOf(entry, field.key))
-            values +=
-                u"%1 %2 %3"_s
-                    .arg(tracker.fields.size() > 1 ? field.name : QString(),
-                         field.isDuration() ? unwrap(field.toStored(*value)).toString() : value->toString(),
-                         field.isDuration() && field.unit.isEmpty() ? u"hours"_s : field.unit)
-                    .trimmed();
+        const auto value = entry.value(field.key);
+        if (!value)
+            continue;
+        // The unit of the field follows if the value has another one.
+        QString text = value->toString() + u' ' + (value->unit == field.unit ? QString() : field.unit);
+        if (field.isDuration())
+            text =
+                field.toDisplay(value)->toString() + u' ' + (field.unit.isEmpty() ? u"hours"_s : field.unit);
+        values += u"%1 %2"_s.arg(tracker.fields.size() > 1 ? field.name : QString(), text).trimmed();
     }
     // The usual year, midnight and the offset of the winter in Berlin are omitted, like a missing time.
-    const QString time = entry.recordedAt.toRfc3339()
-                             .remove(u"T23:59:59.998"_s)
-                             .remove(u"2026-"_s)
-                             .remove(u"+01:00"_s)
-                             .remove(u"T00:00:00"_s);
+    const QString time =
+        entry.recordedAt.toString().remove(u"2026-"_s).remove(u"+01:00"_s).remove(u"T00:00:00"_s);
     const QString kind =
         tracker.kind == TrackerKind::Measurement ? QString() : u" (%1)"_s.arg(trackerKindName(tracker.kind));
-    return u"%1 %2%3: %4"_s.arg(time, tracker.name, kind, values.join(", "_L1)) +
+    return u"%1 %2%3: %4"_s.arg(time, tracker.id == defaultTracker().id ? QString() : tracker.name, kind,
+                                values.join(", "_L1)) +
            (entry.label.isEmpty() ? QString() : u" #"_s + entry.label) +
            (entry.note.isEmpty() ? QString() : u" | "_s + entry.note.simplified());
 }
@@ -85,15 +85,17 @@ QStringList describe(const PlannedFile &file)
 {
     const ImportReport &report = file.report;
     const QStringList topics =
-        u"encoding decimal dates time value role direction word balance sign tracker"_s.split(u' ');
+        u"encoding decimal dates time value role direction word balance sign tracker far copies similar income table year scale unit"_s
+            .split(u' ');
     if (report.error || report.question)
         return {report.error ? u"error"_s : u"question: "_s + topics.value(int(report.question->topic))};
     QStringList lines;
     for (const ImportPlan::Part &part : file.plan->parts()) {
         for (const RowEntry &row : part.reader->entries()) {
-            const auto entry =
-                EntryFields::from(unwrap(file.plan->fieldsOf(part, row, part.reader->contentOf(row))));
-            lines += describeEntry(file.plan->tracker(entry.trackerKey), entry);
+            const EntryFields draft = file.plan->draftOf(part, row, part.reader->contentOf(row));
+            const Tracker &tracker = file.plan->tracker(draft.trackerId);
+            const auto checked = checkEntry(draft, tracker);
+            lines += checked ? describeEntry(tracker, checked->fields()) : checked.error().detail;
         }
     }
     for (const SkippedRow &row : report.invalidRows)
@@ -113,16 +115,15 @@ TrackerList trackersWith(const QList<std::pair<QString, QList<TrackerField>>> &d
 {
     QList<Record> records;
     for (const auto &[name, fields] : definitions) {
-        Tracker tracker = Tracker::forKey(name);
-        tracker.fields = fields;
-        records += {trackerCollection(), tracker.id(), tracker.toFields()};
+        Tracker tracker = newTracker({.name = name, .fields = fields});
+        records += tracker.toRecords();
     }
     for (const TrackerTemplate &predefined : trackerTemplates(QLocale::c())) {
         const Tracker tracker = newTracker(predefined.tracker);
         if (QStringList{u"gas"_s, u"sleep"_s, u"expenses"_s}.contains(predefined.id))
-            records += {trackerCollection(), tracker.id(), tracker.toFields()};
+            records += tracker.toRecords();
     }
-    return {records, {}};
+    return TrackerList(records);
 }
 
 } // namespace
@@ -178,7 +179,8 @@ void TestImportPlan::readsSampleFiles()
     const QString name = QString::fromUtf8(QTest::currentDataTag());
     const QString path = QFINDTESTDATA(u"samples/"_s + name);
     QFETCH(QStringList, lines);
-    QCOMPARE(describe(PlannedFile(fileContents(path), {}, {}, path)).join(u'\n'), lines.join(u'\n'));
+    QCOMPARE(describe(PlannedFile(fileContents(path), u"currency=USD"_s, {}, path)).join(u'\n'),
+             lines.join(u'\n'));
 }
 
 void TestImportPlan::shippedProfilesHaveSamples()
@@ -274,7 +276,7 @@ void TestImportPlan::appliesRule_data()
     };
     // Formats
     row("R-30", "Date;Value\n03/04/2026;45,85\n13/01/2026;1.234,56\n29-Jan-2022;7\n31/02/2026;8\n",
-        "04-03+02:00 : 45.85; 01-13 : 1234.56; 2022-01-29 : 7; invalid: line 5");
+        "04-03 : 45.85; 01-13 : 1234.56; 2022-01-29 : 7; invalid: line 5");
     row("month first", "1.5,01/03/2026\n2,01/13/2026\n", "01-03 : 1.5; 01-13 : 2");
     row("ambiguous dates", "1.5,03/04/2026\n2,05/06/2026\n", "question: dates");
     row("date order in the header", "Date (MM/DD/YYYY),Value\n02/03/2026,1\n", "02-03 : 1");
@@ -520,12 +522,15 @@ void TestImportPlan::appliesOptions_data()
     row("dates without a year", "Date,Glucose\n30-Dec,90\n2-Jan,95\n", "year=2025",
         "2025-12-30 Glucose: 90; 01-02 Glucose: 95");
     row("gap between dates without a year", "Date,Weight\n14 Jan,80\n20 Feb,81\n15 Oct,82\n3 Mar,83\n",
-        "year=2025",
-        "2025-01-14 Weight: 80; 2025-02-20 Weight: 81; 2025-10-15+02:00 Weight: 82; 03-03 Weight: 83");
+        "year=2025", "2025-01-14 Weight: 80; 2025-02-20 Weight: 81; 2025-10-15 Weight: 82; 03-03 Weight: 83");
     row("numeric dates without a year", "Datum;Gewicht\n03.02.;70\n", "year=2026", "02-03 Gewicht: 70");
     row("reversed signs", "Date,Amount\n2026-02-03,-5\n", "invert", "02-03 Amount (amount): 5");
     row("one of two amount columns", "Pvm,Aa,Bb\n2026-02-03,5.25,\n2026-02-04,,7\n", "role=2=debit",
         "02-03 Amount (amount): -5.25; 02-04 Amount (amount): 7");
+    row("ambiguous currency", "Date,Amount\n2026-02-03,-$5\n", "", "question: unit");
+    row("chosen currency", "Date,Amount\n2026-02-03,-$5\n", "currency=CAD", "02-03 Amount (amount): -5 CAD");
+    row("symbol of the currency in the header", "Date,Amount (CAD)\n2026-02-03,-$5\n", "",
+        "02-03 Amount (amount): -5 CAD");
     row("missing series", twoSeries, "map=Other=Back", "error");
     row("directions", "Date,Amount,Irány\n2026-02-03,5,T\n2026-02-04,7,J\n2026-02-05,1,T\n",
         "outgoing=T neutral=J", "02-03 Amount (amount): -5; 02-05 Amount (amount): -1");
@@ -550,11 +555,8 @@ void TestImportPlan::usesExistingTrackers_data()
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("tracker");
     QTest::addColumn<QString>("result");
-    QTest::addColumn<QLocale>("locale");
-    const auto row = [](const char *name, const char *text, const char *tracker, const char *result,
-                        QStringView locale = u"C") {
-        QTest::newRow(name) << QByteArray(text) << QString::fromUtf8(tracker) << QString::fromUtf8(result)
-                            << QLocale(locale);
+    const auto row = [](const char *name, const char *text, const char *tracker, const char *result) {
+        QTest::newRow(name) << QByteArray(text) << QString::fromUtf8(tracker) << QString::fromUtf8(result);
     };
     row("same meaning and unit", "Datum;Gewicht (kg);Fett\n03.02.2026;80;20\n", "",
         "02-03 Scale: Weight 80 kg, Fett 20");
@@ -572,10 +574,11 @@ void TestImportPlan::usesExistingTrackers_data()
         "question: tracker");
     row("score with the scale of a rating", "Date,Energy\n2026-02-03,3/5\n", "Energy", "02-03 Energy: 3");
     row("score with another scale", "Date,Energy\n2026-02-03,3/10\n", "Energy", "question: tracker");
-    row("yen and their symbol", "Date,Amount (JPY)\n2026-02-03,5\n", "Cash", "02-03 Cash: 5 ¥");
-    row("yuan outside China", "Date,Amount (CNY)\n2026-02-03,5\n", "Cash", "question: tracker");
-    row("yuan in China", "Date,Amount (CNY)\n2026-02-03,5\n", "Cash", "02-03 Cash: 5 ¥", u"zh_CN");
-    row("yen in China", "Date,Amount (JPY)\n2026-02-03,5\n", "Cash", "question: tracker", u"zh_CN");
+    row("code of the currency", "Date,Amount (JPY)\n2026-02-03,5\n", "Cash", "02-03 Cash: 5 JPY");
+    row("symbol of the currency", "Date,Amount (¥)\n2026-02-03,5\n", "Cash", "02-03 Cash: 5 JPY");
+    row("other currency with that symbol", "Date,Amount (CNY)\n2026-02-03,5\n", "Cash", "question: tracker");
+    row("currency for a field without a unit", "Date,Amount (EUR)\n2026-02-03,-5\n", "Expenses",
+        "question: unit");
     row("pulse alone", "Date,Pulse\n2026-02-03,60\n", "혈압", "02-03 혈압: 맥박 60");
     row("another measurement in the chosen tracker", "Date,Pulse\n2026-02-03,60\n", "Scale",
         "02-03 Scale: Pulse 60");
@@ -591,16 +594,13 @@ void TestImportPlan::usesExistingTrackers()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, tracker);
-    QFETCH(QLocale, locale);
-    const auto restoreLocale = qScopeGuard([previous = QLocale()] { QLocale::setDefault(previous); });
-    QLocale::setDefault(locale);
     TrackerField rating{u"energy"_s, u"Energy"_s};
     QVERIFY(rating.setFormat(u"rating=A,B,C,D,E"_s));
     const TrackerList trackers = trackersWith(
         {{u"Scale"_s, {{u"weight"_s, u"Weight"_s, u"kg"_s}}},
          {u"Mood (Sample)"_s, {{u"mood"_s, u"Mood"_s}}},
          {u"Energy"_s, {rating}},
-         {u"Cash"_s, {{u"amount"_s, u"Amount"_s, u"¥"_s}}},
+         {u"Cash"_s, {{u"amount"_s, u"Amount"_s, u"JPY"_s}}},
          {u"혈압"_s,
           {{u"systolic"_s, u"수축기"_s}, {u"diastolic"_s, u"이완기"_s}, {u"pulse"_s, u"맥박"_s}}}});
     QTEST(describeImport(text, u"tracker="_s + tracker, {trackers}).join("; "_L1), "result");
@@ -615,7 +615,7 @@ void TestImportPlan::usesLocalZone()
     QVERIFY(describeImport(sampleFile(u"scale-utc-times.csv"_s)).first().startsWith(u"02-14T07:10:00+09:00"));
     setLocalTimeZone("America/Santiago"); // Daylight saving time starts at midnight.
     QCOMPARE(describeImport("2026-09-06,1\n2026-09-06 00:00:00,1\n"),
-             (QStringList{u"09-06-03:00 : 1"_s, u"09-06T01:00:00-03:00 : 1"_s}));
+             (QStringList{u"09-06 : 1"_s, u"09-06T01:00:00-03:00 : 1"_s}));
 #endif
 }
 
@@ -639,10 +639,6 @@ void TestImportPlan::derivedIdNeverChanges()
 {
     const PlannedFile file("Date,Payee,Amount\n2026-02-14,Bakery,-4.20\n");
     QCOMPARE(file.rowIds().first().toString(), u"019c5e98-d3fe-8a64-9403-8d959a13c5ba"_s);
-    const ProfileReader &reader = *file.plan->parts().at(0).reader;
-    const RowEntry &entry = reader.entries().first();
-    QCOMPARE(Version1Ids(reader).next(entry, reader.contentOf(entry)).toString(),
-             u"019c5972-7800-8439-ad4c-a9200ab93c2a"_s);
 }
 
 void TestImportPlan::derivedIdIgnoresColumnOrder()
@@ -680,5 +676,4 @@ DAYBOOK_TEST(TestImportPlan)
 
 } // namespace daybook::tst_importplan
 
-#include "tests/support/storefixture.h"
 #include "tst_importplan.moc"

@@ -135,8 +135,9 @@ private Q_SLOTS:
         QCOMPARE(unwrap(writer()->add(file)), 3);
         for (const Entry &entry : unwrap(m_fixture->store->entries({}, {}, 10)))
             for (const char *note : {"once", "and again"})
-                unwrap(m_fixture->edit(entry.id, fieldsWith(entry.fields.value == fieldsWith(1).value ? 1 : 2,
-                                                            QString::fromLatin1(note))));
+                unwrap(
+                    m_fixture->edit(entry.id, fieldsWith(entry.fields.values == fieldsWith(1).values ? 1 : 2,
+                                                         QString::fromLatin1(note))));
         QCOMPARE(unwrap(writer()->add(file)), 0);
         QCOMPARE(unwrap(writer()->add({{fieldsWith(1)}, {fieldsWith(1)}, {fieldsWith(1)}})), 1);
     }
@@ -168,7 +169,7 @@ private Q_SLOTS:
     {
         EntryFields labeled = fieldsWith(1);
         labeled.label = QStringLiteral("fasting");
-        const RecordId id = unwrap(m_fixture->store->addEntry(labeled));
+        const RecordId id = m_fixture->add(labeled);
         const auto countWithoutLabel = [this] {
             const auto importer = writer();
             importer->ignoreField(QStringLiteral("label"));
@@ -187,7 +188,9 @@ private Q_SLOTS:
     {
         const RecordId id = m_fixture->add(1);
         EntryFields shifted = fieldsWith(1);
-        shifted.recordedAt.utcOffset += std::chrono::minutes(60);
+        OffsetDateTime time = *shifted.recordedAt.time();
+        time.utcOffset += std::chrono::minutes(60);
+        shifted.recordedAt = time;
         QCOMPARE(unwrap(writer()->count({{shifted}})), 0);
         unwrap(m_fixture->edit(id, fieldsWith(2)));
         QCOMPARE(unwrap(writer()->count({{shifted}})), 0);

@@ -127,7 +127,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, recordedAt);
         QFETCH(QDate, day);
-        QCOMPARE(entryDay(*OffsetDateTime::fromRfc3339(recordedAt.toStdString()), 0), day);
+        QCOMPARE(EntryTime::fromString(recordedAt)->day(0), day);
     }
 
     void showsOffsetOnlyIfNotLocal()

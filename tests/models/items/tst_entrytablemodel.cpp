@@ -28,6 +28,7 @@ struct TableFixture
 {
     explicit TableFixture(int entries) : source(entries), model(source, clock)
     {
+        model.setTrackers(listOf({SyntheticEntrySource::tracker()}));
         waitUntilLoaded();
         inserted.clear();
         updated.clear();
@@ -80,11 +81,16 @@ struct TableFixture
     QSignalSpy reset{&model, &QAbstractItemModel::modelReset};
 };
 
+void shiftTime(Entry &entry, Milliseconds distance)
+{
+    entry.fields.recordedAt = OffsetDateTime{entry.fields.recordedAt.time()->instant + distance, {}};
+}
+
 Entry newEntry(int minutesAfterNewest)
 {
     Entry entry = SyntheticEntrySource::entry(0);
     entry.id = RecordId(QUuid::createUuid());
-    entry.fields.recordedAt.instant += std::chrono::minutes(minutesAfterNewest);
+    shiftTime(entry, std::chrono::minutes(minutesAfterNewest));
     return entry;
 }
 
@@ -95,7 +101,7 @@ RecordId applyRandomChange(SyntheticEntrySource &source, int entries, QRandomGen
     switch (random.bounded(4)) {
     case 0: source.remove(entry.id); return entry.id;
     case 1: entry.id = RecordId(QUuid::createUuid()); break;
-    case 2: entry.fields.recordedAt.instant -= std::chrono::seconds(random.bounded(60 * entries)); break;
+    case 2: shiftTime(entry, -std::chrono::seconds(random.bounded(60 * entries))); break;
     default: entry.sync.state = SyncState::Synced; break;
     }
     source.put(entry);
@@ -123,7 +129,7 @@ private Q_SLOTS:
         TableFixture table(3);
         QCOMPARE(table.rows(), 3);
         QCOMPARE(table.textAt(1, EntryTableModel::Value), QStringLiteral("1"));
-        QCOMPARE(table.textAt(1, EntryTableModel::Category), QStringLiteral("Weight (kg)"));
+        QCOMPARE(table.textAt(1, EntryTableModel::TrackerName), QStringLiteral("Weight (kg)"));
         QCOMPARE(table.textAt(1, EntryTableModel::Note), QStringLiteral("note 1"));
         QCOMPARE(table.textAt(1, EntryTableModel::Day), todayText());
         QCOMPARE(table.textAt(1, EntryTableModel::Time), QStringLiteral("07:59"));
@@ -136,17 +142,15 @@ private Q_SLOTS:
     {
         TableFixture table(3);
         Entry entry = newEntry(1);
-        entry.fields.trackerKey = u"BP"_s;
-        entry.fields.value = number("138");
-        entry.fields.values = {
-            {u"diastolic"_s, number("80")}, {u"old"_s, number("98")}, {u"pulse"_s, number("64")}};
+        entry.fields = entryOf(bloodPressure(), entry.fields.recordedAt, {"138", "80", "64"});
+        entry.fields.setValue(u"old"_s, quantity("98"));
         table.putEntry(entry);
         table.model.setTrackers(listOf({bloodPressure()}));
-        QCOMPARE(table.textAt(0, EntryTableModel::Category), u"Blood Pressure"_s);
+        QCOMPARE(table.textAt(0, EntryTableModel::TrackerName), u"Blood Pressure"_s);
         QCOMPARE(table.textAt(0, EntryTableModel::Value), u"138/80 mmHg, 64 bpm"_s);
         const int commonCount = table.model.columnCount();
 
-        table.model.setFilter({.trackerKey = u"bp"_s});
+        table.model.setFilter({.trackerId = idOf("bp")});
         QCOMPARE(table.textAt(1, EntryTableModel::Value), QString()); // A weight is no systolic pressure.
         table.model.sort(commonCount + 1);
         table.waitUntilLoaded();
@@ -168,27 +172,61 @@ private Q_SLOTS:
         TableFixture table(0);
         Tracker meter = simple("Weight (kg)", TrackerKind::Meter);
         meter.fields.first().decimals = 2;
-        meter.fields.first().maximum = number("1"); // Applies to the consumption, not to a reading.
+        meter.fields.first().maximum = quantity("1"); // Applies to the consumption, not to a reading.
         table.model.setTrackers(listOf({meter}));
         Entry entry = newEntry(0);
-        entry.fields.value = number("12.5");
-        entry.fields.values[meter.fields.first().replacedMeterKey()] = number("5550");
+        entry.fields.values[u"value"_s] = quantity("12.5");
+        entry.fields.replacedReadings[u"value"_s] = quantity("5550");
         table.putEntry(entry);
         QCOMPARE(table.textAt(0, EntryTableModel::Value), u"5550.00 → 12.50"_s);
         QCOMPARE(table.model.index(0, EntryTableModel::Value).data(EntryTableModel::TargetRole).toInt(), 0);
+    }
+
+    void inconvertibleValueKeepsItsUnit()
+    {
+        TableFixture table(0);
+        Tracker body = simple("Body");
+        body.fields = {{u"a"_s, u"Fat"_s, u"kg"_s}, {u"b"_s, u"Fat"_s, u"kg"_s}};
+        table.model.setTrackers(listOf({body}));
+        Entry entry = newEntry(0);
+        entry.fields = {
+            body.id, QDate(2026, 1, 13), {{u"a"_s, quantity("3", "bags")}, {u"b"_s, quantity("500", "g")}}};
+        table.putEntry(entry);
+        QCOMPARE(table.textAt(0, EntryTableModel::Value), u"3 bags, 0.5 kg"_s);
+        QCOMPARE(table.textAt(0, EntryTableModel::Time), QString());
+        table.model.setFilter({.trackerId = body.id});
+        QCOMPARE(table.textAt(0, EntryTableModel::Value), u"3 bags"_s);
+        QCOMPARE(table.model.columns().title(EntryColumns::commonCount()), u"Fat (2)"_s);
+    }
+
+    void marksUnlikelyValueUntilItIsEdited()
+    {
+        TableFixture table(3);
+        Entry entry = SyntheticEntrySource::entry(1);
+        const UnusualValue value{UnusualValue::Reason::FarFromPreviousValues,
+                                 SyntheticEntrySource::tracker().fields[0], false, quantity("1"),
+                                 quantity("72")};
+        table.model.setUnlikelyEntries({{entry, value}});
+        const QModelIndex cell = table.model.index(1, EntryTableModel::Value);
+        QVERIFY(cell.data(EntryTableModel::UnlikelyRole).toBool());
+        QVERIFY(cell.data(Qt::ToolTipRole).toString().contains(value.question(QLocale())));
+        QVERIFY(!cell.siblingAtRow(0).data(EntryTableModel::UnlikelyRole).toBool());
+        entry.fields.isConfirmed = true;
+        table.putEntry(entry);
+        QVERIFY(!cell.data(EntryTableModel::UnlikelyRole).toBool());
     }
 
     void sortsTrackersByCurrentName()
     {
         TableFixture table(1);
         Entry entry = newEntry(1);
-        entry.fields.trackerKey = u"bp"_s;
+        entry.fields.trackerId = idOf("bp");
         table.putEntry(entry);
-        table.model.sort(EntryTableModel::Category);
+        table.model.sort(EntryTableModel::TrackerName);
         Tracker renamed = bloodPressure();
         renamed.name = u"Zeta"_s;
-        table.model.setTrackers(listOf({renamed}));
-        table.model.recordsChanged({renamed.id()}); // The id of a tracker gets no row.
+        table.model.setTrackers(listOf({renamed, SyntheticEntrySource::tracker()}));
+        table.model.recordsChanged({renamed.id}); // The id of a tracker gets no row.
         table.waitUntilLoaded();
         QCOMPARE(table.rows(), 2);
         QCOMPARE(table.idAt(1), entry.id);
@@ -231,7 +269,7 @@ private Q_SLOTS:
         QTest::newRow("oldest first") << int(EntryTableModel::Day) << Qt::AscendingOrder << 300;
         QTest::newRow("value") << int(EntryTableModel::Value) << Qt::DescendingOrder << 1000;
         QTest::newRow("note") << int(EntryTableModel::Note) << Qt::AscendingOrder << 1;
-        QTest::newRow("equal categories") << int(EntryTableModel::Category) << Qt::AscendingOrder << 700;
+        QTest::newRow("equal trackers") << int(EntryTableModel::TrackerName) << Qt::AscendingOrder << 700;
         QTest::newRow("equal sync states") << int(EntryTableModel::Badge) << Qt::DescendingOrder << 700;
     }
 
@@ -288,7 +326,7 @@ private Q_SLOTS:
         TableFixture table(1000);
         const QPersistentModelIndex selected = table.model.index(40, 0);
         Entry entry = SyntheticEntrySource::entry(40);
-        entry.fields.recordedAt.instant += std::chrono::minutes(minutesNewer) + (minutesNewer ? 30s : 0s);
+        shiftTime(entry, std::chrono::minutes(minutesNewer) + (minutesNewer ? 30s : 0s));
         table.putEntry(entry);
         QCOMPARE(selected.row(), expectedRow);
         QCOMPARE(table.moved.size(), expectedRow == 40 ? 0 : 1);
@@ -533,7 +571,7 @@ private Q_SLOTS:
             QCOMPARE(cellText(EntryTableModel::Day, role), QStringLiteral("Tuesday, 13 January 2026"));
             QVERIFY(cellText(EntryTableModel::Time, role).endsWith(QStringLiteral("2026 08:00")));
             QCOMPARE(cellText(EntryTableModel::Note, role), entry.fields.note);
-            QCOMPARE(cellText(EntryTableModel::Category, role), entry.fields.trackerKey);
+            QCOMPARE(cellText(EntryTableModel::TrackerName, role), u"Weight (kg)"_s);
         }
         QCOMPARE(cellText(EntryTableModel::Note, Qt::DisplayRole), QStringLiteral("one ↵ two"));
     }
@@ -542,11 +580,11 @@ private Q_SLOTS:
     {
         TableFixture table(0);
         Entry entry = newEntry(0);
-        entry.fields.recordedAt.utcOffset = 9h;
+        entry.fields.recordedAt = OffsetDateTime{SyntheticEntrySource::newest(), 9h};
         table.putEntry(entry);
         QVERIFY(table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("17:00")));
         QVERIFY(table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("UTC+09:00")));
-        entry.fields.recordedAt.utcOffset = 0h;
+        entry.fields.recordedAt = OffsetDateTime{SyntheticEntrySource::newest(), 0h};
         table.putEntry(entry);
         QVERIFY(!table.textAt(0, EntryTableModel::Time).contains(QStringLiteral("UTC")));
     }

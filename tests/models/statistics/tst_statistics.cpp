@@ -3,10 +3,12 @@
 #include "models/tracker/valuetext.h"
 #include "tests/support/readinglist.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 
 namespace daybook::tst_statistics {
 
 using namespace Qt::StringLiterals;
+using testtrackers::quantity;
 
 const QLocale english(QLocale::English, QLocale::UnitedStates);
 
@@ -48,17 +50,22 @@ struct Scenario
             add(entry);
     }
 
-    /// Adds `TIME VALUES [LABEL]`. `OLD>NEW` is a meter replacement.
+    /// Adds `TIME VALUES [LABEL]`. `OLD>NEW` is a meter replacement. A day that ends in `*` has no time.
     void add(const QString &entry)
     {
         const QString values = entry.section(u' ', 1, 1);
-        EntryFields fields{{}, timeOf(entry.section(u' ', 0, 0)), {}, {}, entry.section(u' ', 2)};
+        const QString time = entry.section(u' ', 0, 0);
+        EntryFields fields{.recordedAt = time.endsWith(u'*') ? EntryTime(day(time.chopped(1)))
+                                                             : EntryTime(timeOf(time)),
+                           .label = entry.section(u' ', 2)};
         QVERIFY(parseValues(tracker, values.section(u'>', -1), fields, QLocale::c()));
         if (values.contains(u'>'))
-            QVERIFY(tracker.setValue(fields, tracker.fields[0].replacedMeterKey(),
-                                     decimal(qPrintable(values.section(u'>', 0, 0)))));
+            fields.setReplacedReading(tracker.fields[0].key, shown(qPrintable(values.section(u'>', 0, 0))));
         entries.append({{}, fields, false, {}, {}});
     }
+
+    /// Returns \p number in the unit of the first field.
+    Quantity shown(const char *number) const { return tracker.fields[0].displayed(decimal(number)); }
 
     Result<TrackerStatistics> compute(const Period &period, std::optional<PeriodUnit> unit = {}) const
     {
@@ -150,8 +157,8 @@ private Q_SLOTS:
     {
         Scenario glucose(u"glucose-mmol"_s,
                          u"03-01 3.8, 03-02 3.9, 03-03 5.5, 03-04 7.2, 03-05 10, 03-06 10.1"_s);
-        glucose.tracker.fields[0].minimum = decimal("3.9");
-        glucose.tracker.fields[0].maximum = decimal("10");
+        glucose.tracker.fields[0].minimum = glucose.shown("3.9");
+        glucose.tracker.fields[0].maximum = glucose.shown("10");
         const TargetCounts counts = glucose.month(3).overall.fields[0].target;
         QCOMPARE(counts, (TargetCounts{1, 4, 1}));
         QCOMPARE(counts.percentages(), QList({17, 67, 16}));
@@ -251,7 +258,7 @@ private Q_SLOTS:
     {
         const Scenario meter(u"gas"_s, u"01-01 10, 02-10 50, 03-10 5, 05-01 9"_s);
         QCOMPARE(meter.month(1).irregularReadings.size(), 0);
-        QCOMPARE(meter.month(2).irregularReadings.value(0).reading.recordedAt, timeOf(u"03-10"_s));
+        QCOMPARE(meter.month(2).irregularReadings.value(0).reading.recordedAt, EntryTime(timeOf(u"03-10"_s)));
         QCOMPARE(meter.month(3).irregularReadings.size(), 1);
         QCOMPARE(meter.month(4).irregularReadings.size(), 0);
     }
@@ -316,14 +323,126 @@ private Q_SLOTS:
         QVERIFY(meter.month(3).irregularReadings.isEmpty());
     }
 
+    void meterReadingWithoutTimeFitsByValue_data()
+    {
+        QTest::addColumn<QString>("readings"); // after 100 at the start of March
+        QTest::addColumn<QString>("consumption");
+        QTest::addColumn<int>("irregularCount");
+        const auto row = [](const char *readings, const char *consumption, int irregularCount = 0) {
+            QTest::newRow(readings) << QString::fromLatin1(readings) << QString::fromLatin1(consumption)
+                                    << irregularCount;
+        };
+        row("03-02T08:00 1100, 03-02* 1105", "1005");
+        row("03-02* 200, 03-02T18:00 205", "105");
+        row("03-02* 205, 03-02T18:00 205", "105");
+        row("03-02T08:00 110, 03-02T09:00 110, 03-02T18:00 130, 03-02* 140, 03-02* 120, 03-02* 105", "40");
+        row("03-31T23:59 110, 03-31* 120", "20");
+        row("03-02T12:00 150>3, 03-02* 140, 03-02* 5", "52");
+        row("03-02* 150>3, 03-02T18:00 5", "52");
+        row("03-02* 150>3, 03-02T08:00 140, 03-02T18:00 5", "52");
+        row("03-02* 900, 03-03T08:00 120, 03-04 130", "30", 1);
+    }
+
+    void meterReadingWithoutTimeFitsByValue()
+    {
+        QFETCH(QString, readings);
+        const TrackerStatistics march = Scenario(u"gas"_s, u"03-01 100, "_s + readings).month(3);
+        QTEST(text(march.overall.fields[0].total), "consumption");
+        QTEST(int(march.irregularReadings.size()), "irregularCount");
+    }
+
+    void convertsUnitsExactly()
+    {
+        using enum Dimension;
+        for (const Dimension dimension : {Mass, Length, Volume, Temperature, Energy, Glucose, Time}) {
+            for (const QString &to : unitsOf(dimension)) {
+                const FieldScale scale({.key = u"glucose"_s, .unit = to});
+                for (const QString &from : unitsOf(dimension)) {
+                    for (const char *number :
+                         {"0", "0.001", "-0.5", "32", "50", "176.4", "999999999999.999"}) {
+                        const Quantity value(decimal(number), from);
+                        const Rational exact =
+                            *scale.field().toDisplay(value) * Rational(scale.stepsPerUnit());
+                        const qint64 steps = scale.steps(value).value();
+                        QCOMPARE(FieldScale::fits(steps), exact < Rational(1'000'000'000'000'000'000));
+                        if (FieldScale::fits(steps))
+                            QCOMPARE(QString::number(steps), exact.toString(0));
+                    }
+                }
+            }
+        }
+    }
+
+    void reportsInconvertibleValues()
+    {
+        using enum TrackerKind;
+        for (const TrackerKind kind : {Measurement, Amount, Meter, DailyTotal}) {
+            Scenario scenario(u"expenses"_s, u"02-01 1, 03-02 1, 03-02 1, 03-03 1, 03-01 10, 03-09 30"_s);
+            scenario.tracker.kind = kind;
+            for (int index = 0; index < 4; ++index)
+                scenario.entries[index].fields.setValue(u"amount"_s, quantity("500", index < 3 ? "EUR" : ""));
+            const TrackerStatistics march = scenario.month(3);
+            const FieldStatistics &field = march.overall.fields[0];
+            QCOMPARE(text(kind == Meter ? field.total : field.mean), u"20");
+            QCOMPARE(march.omissions, (QList<Omission>{{Omission::Kind::Values, u"amount"_s, u"EUR"_s, 2},
+                                                       {Omission::Kind::Values, u"amount"_s, {}, 1}}));
+            const QString sentence = omissionText(march.tracker, march.omissions[0], english);
+            QVERIFY2(sentence.contains(u"2") && sentence.contains(u"Amount") && sentence.contains(u"€"),
+                     qPrintable(sentence));
+        }
+    }
+
+    void reportsBudgetAndIncomeInAnotherCurrency()
+    {
+        Scenario money(u"budget"_s);
+        money.tracker.fields[0].maximum = quantity("5", "GBP");
+        money.tracker.fields[1].unit = u"EUR"_s;
+        money.add(u"03-01 10/900"_s);
+        const TrackerStatistics march = money.month(3);
+        QVERIFY(figures(march).startsWith(u"total=$10.00, income=$0.00, balance=−$10.00"));
+        QCOMPARE(march.omissions, (QList<Omission>{{Omission::Kind::Target, u"amount"_s, u"GBP"_s},
+                                                   {Omission::Kind::Income, u"income"_s, u"EUR"_s}}));
+    }
+
+    void priceKeepsItsUnit()
+    {
+        Scenario meter(u"electricity"_s);
+        TrackerField &field = meter.tracker.fields[0];
+        field.unit = u"Wh"_s;
+        meter.add(u"01-01 0"_s);
+        meter.add(u"02-01 310000"_s);
+        field.tariffs = {{.price = Rational(3, 10), .unit = u"kWh"_s, .currency = u"EUR"_s}};
+        QCOMPARE(meter.month(1).overall.cost, (Cost{Rational(93), u"EUR"_s}));
+        QVERIFY(meter.month(1).omissions.isEmpty());
+
+        field.tariffs +=
+            Tariff{.from = day("01-11"), .price = Rational(2), .unit = u"m³"_s, .currency = u"USD"_s};
+        field.tariffs +=
+            Tariff{.from = day("01-31"), .price = Rational(1), .unit = u"kWh"_s, .currency = u"USD"_s};
+        QCOMPARE(meter.month(1).overall.cost, (Cost{Rational(10), u"USD"_s, true}));
+        QCOMPARE(meter.month(1).omissions, (QList<Omission>{{Omission::Kind::Currency, field.key, u"EUR"_s},
+                                                            {Omission::Kind::Price, field.key, u"m³"_s}}));
+        QVERIFY(meter.month(2).omissions.isEmpty());
+    }
+
+    void pastPeriodsKeepTheirGoal()
+    {
+        Scenario weight(u"weight"_s, u"01-10 70, 03-01 85, 03-20 84, 04-01 84, 04-20 82"_s);
+        weight.tracker.fields[0].goals = {
+            {day("03-01"), weight.shown("78")}, {day("04-01"), weight.shown("80")}, {day("05-01"), {}}};
+        QVERIFY(!weight.month(1).goal);
+        QCOMPARE(weight.month(3).goal.value().percentage(), 14);
+        QCOMPARE(weight.month(3).tracker.fields[0].goal().value().from, day("03-01"));
+        QCOMPARE(weight.month(4).goal.value().percentage(), 50);
+        QVERIFY(!weight.month(5).goal && !weight.compute({})->goal && !weight.summary().goal);
+    }
+
     void dateWithoutTimeHasNoTimeOfDay()
     {
         for (const QString &id : {u"gas"_s, u"weight"_s}) {
-            Scenario scenario(id, u"03-01 100, 04-01 131"_s);
+            Scenario scenario(id, u"03-01* 100, 04-01* 131"_s);
             scenario.calendar = Calendar({Qt::Monday, 4, "America/New_York"});
-            for (Entry &entry : scenario.entries)
-                entry.fields.recordedAt =
-                    dateWithoutTime(entryDay(entry.fields.recordedAt, 0), std::chrono::hours(9));
+
             const TrackerStatistics march = scenario.month(3);
             QCOMPARE(text(id == u"gas" ? march.overall.fields[0].total : march.overall.fields[0].mean),
                      id == u"gas" ? u"31" : u"100");
@@ -334,7 +453,7 @@ private Q_SLOTS:
     void averagesDailyTotals()
     {
         Scenario sleep(u"sleep"_s, u"03-01 7:30, 03-02 8:00, 03-04T07:00 6:30, 03-04T15:00 1:30"_s);
-        sleep.tracker.fields[0].minimum = decimal("7.75");
+        sleep.tracker.fields[0].minimum = sleep.shown("7.75");
         const TrackerStatistics march = sleep.month(3);
         QCOMPARE(summaryFigures(march, english).first().value, u"7:50");
         QCOMPARE(march.readingsInTarget, (TargetCounts{1, 2, 0}));
@@ -363,8 +482,8 @@ private Q_SLOTS:
         for (int date = 10; date < 20; ++date)
             habit.add(u"03-%1 5"_s.arg(date));
         TrackerField &field = habit.tracker.fields[0];
-        field.minimum = decimal("10");
-        field.targetHistory = {{{}, decimal("5")}, {day("03-20"), field.minimum}};
+        field.minimum = quantity("10");
+        field.targetHistory = {{{}, quantity("5")}, {day("03-20"), field.minimum}};
         habit.now = u"03-20T12:00"_s;
         QCOMPARE(habit.month(3).streak, (Streak{10, 10}));
         habit.now = u"03-21T12:00"_s;
@@ -374,7 +493,7 @@ private Q_SLOTS:
     void exceededMaximumEndsStreakAtOnce()
     {
         Scenario habit(u"habit"_s, u"03-01 1, 03-02 2, 03-03 3"_s);
-        habit.tracker.fields[0].maximum = decimal("2");
+        habit.tracker.fields[0].maximum = habit.shown("2");
         habit.now = u"03-03T12:00"_s;
         QCOMPARE(habit.month(3).streak, (Streak{0, 2}));
         QCOMPARE(habit.summary().streak, 0);
@@ -390,14 +509,14 @@ private Q_SLOTS:
     void displayUnitChangesNoResult()
     {
         Scenario water(u"habit"_s);
+        water.tracker.fields[0].unit = u"mL"_s;
         for (int glass = 0; glass < 8; ++glass)
             water.add(u"03-01 250"_s);
         for (const QString &unit : unitsOf(Dimension::Volume)) {
             water.tracker.fields[0] = {.key = u"count"_s,
                                        .unit = unit,
-                                       .minimum = decimal("2000"),
-                                       .maximum = decimal("2000"),
-                                       .storedUnit = u"mL"_s};
+                                       .minimum = quantity("2000", "mL"),
+                                       .maximum = quantity("2000", "mL")};
             QCOMPARE(water.month(3).streak->best, 1);
         }
     }
@@ -429,9 +548,9 @@ private Q_SLOTS:
     {
         Scenario practice(u"sleep"_s, u"03-01 0:20, 03-01 0:20, 03-01 0:20"_s);
         practice.tracker.kind = TrackerKind::Amount;
-        practice.tracker.fields[0].minimum = decimal("1");
+        practice.tracker.fields[0].minimum = practice.shown("1");
         const TrackerStatistics march = practice.month(3);
-        QCOMPARE(text(march.overall.fields[0].total), u"1"); // The stored values add up to 0.999.
+        QCOMPARE(text(march.overall.fields[0].total), u"1");
         QCOMPARE(march.streak->best, 1);
     }
 
@@ -499,7 +618,7 @@ private Q_SLOTS:
     void budgetCountsOnlyDecidedPeriods()
     {
         Scenario expenses(u"expenses"_s, u"02-10 101, 03-10 100, 05-10 1"_s);
-        expenses.tracker.fields[0].maximum = decimal("100");
+        expenses.tracker.fields[0].maximum = expenses.shown("100");
         expenses.now = u"05-20"_s;
         const auto year = *expenses.compute(expenses.calendar.period(PeriodUnit::Year, day("01-01")));
         QCOMPARE(year.periodsInTarget, (TargetCounts{0, 2, 1}));
@@ -521,13 +640,15 @@ private Q_SLOTS:
     void downsamplesOnlyThePoints()
     {
         constexpr int count = 5000;
+        const OffsetDateTime start = timeOf(u"03-01"_s);
         for (const Milliseconds interval : {Milliseconds(60'000), Milliseconds(0)}) {
             Scenario pressure(u"blood-pressure"_s, u"03-01 100/50"_s);
             pressure.entries.fill(pressure.entries.first(), count);
             for (int index = 0; index < count; ++index)
-                pressure.entries[index].fields.recordedAt.instant += index * interval;
-            pressure.entries[1111].fields.value = decimal("5100");
-            pressure.entries[3333].fields.values[u"diastolic"_s] = decimal("-5");
+                pressure.entries[index].fields.recordedAt =
+                    OffsetDateTime{start.instant + index * interval, start.utcOffset};
+            pressure.entries[1111].fields.values[u"systolic"_s] = pressure.shown("5100");
+            pressure.entries[3333].fields.values[u"diastolic"_s] = pressure.shown("-5");
             const TrackerStatistics march = pressure.month(3);
             QCOMPARE(text(march.overall.fields[0].mean), u"101");
             QList<qint64> keys;
@@ -583,7 +704,7 @@ private Q_SLOTS:
         Scenario scenario(templateId, entries);
         scenario.now = u"03-10T22:00"_s;
         if (!maximum.isEmpty())
-            scenario.tracker.fields[0].maximum = decimal(maximum.constData());
+            scenario.tracker.fields[0].maximum = scenario.shown(maximum.constData());
         QTEST(figures(scenario.month(3)), "expectedFigures");
         QTEST(summaryText(scenario.tracker, scenario.summary(), english).line, "expectedLine");
     }
@@ -617,7 +738,7 @@ private Q_SLOTS:
         QCOMPARE(formatExact(duration, Rational(1935, 3600), english), u"0:32:15");
         QCOMPARE(formatExact(duration, Rational(), english), u"0:00");
         const TrackerField weight{.key = {}, .unit = u"kg"_s, .decimals = 1};
-        QCOMPARE(formatExact(weight, weight.toDisplay({decimal("151.1"), u"lb"_s}), english), u"68.5");
+        QCOMPARE(formatExact(weight, *weight.toDisplay(quantity("151.1", "lb")), english), u"68.5");
 
         const Calendar calendar({Qt::Monday});
         QCOMPARE(periodText(calendar.period(PeriodUnit::Month, day("12-27")), english), u"December 2026");

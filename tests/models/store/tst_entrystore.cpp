@@ -1,13 +1,15 @@
 #include "tests/support/storefixture.h"
 
-#include "models/store/recurringentries.h"
 #include "sync/protocol/fingerprint.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 
 #include <QSignalSpy>
 
 namespace daybook::tst_entrystore {
+
+using testtrackers::checked;
 
 /// Tests the basic EntryStore functions. Every test ends with an integrity check.
 class TestEntryStore : public QObject
@@ -31,8 +33,6 @@ private Q_SLOTS:
     void openFailsForUnknownAccount();
     void emitsSignalsAfterSave();
     void deletesMultipleEntries();
-    void restoresOccurrenceAmongManyEntries();
-    void delayedDeletionByRuleYieldsToRestoredOccurrence();
     void keepsCommittedBatchesAfterError();
 
 private:
@@ -43,8 +43,8 @@ private:
 
 void TestEntryStore::addsEntryAndOperationAtomically()
 {
-    const EntryFields fields = fieldsWith(120, QStringLiteral("after lunch"), QStringLiteral("Glucose"));
-    const RecordId id = unwrap(fixture().store->addEntry(fields));
+    const EntryFields fields = fieldsWith(120, QStringLiteral("after lunch"), testtrackers::idOf("Glucose"));
+    const RecordId id = unwrap(fixture().store->addEntry(checked(fields)));
 
     const Entry entry = unwrap(fixture().store->entry(id));
     QVERIFY(entry.fields == fields);
@@ -57,10 +57,10 @@ void TestEntryStore::addsEntryAndOperationAtomically()
     QCOMPARE(operation.type, OperationType::Create);
     QCOMPARE(operation.state, OperationState::Pending);
     QCOMPARE(operation.recordId, id);
-    const RecordRequest request{OperationType::Create, id, fields, flatSchemaVersion};
-    QCOMPARE(operation.payload, encodeRecordRequest(entryCollection(), request));
+    const RecordRequest request{OperationType::Create, id, fields};
+    QCOMPARE(operation.payload, encodeRecordRequest(request));
     QCOMPARE(operation.fingerprint, fingerprint(entryCollection(), request));
-    QCOMPARE(operation.payloadVersion, flatSchemaVersion);
+    QCOMPARE(operation.payloadVersion, recordSchemaVersion);
     QCOMPARE(operation.fields.value(), fields);
     QCOMPARE(operation.createdAt, fixture().clock.now());
     QVERIFY(!operation.baseVersion && !operation.base && !operation.firstAttemptAt);
@@ -75,6 +75,8 @@ void TestEntryStore::storesFieldsLosslessly_data()
                              << "x";
     QTest::newRow("smallest") << -Decimal::maximumThousandths << "0001-01-01T00:00:00Z"
                               << "";
+    QTest::newRow("no time") << qint64(1) << "2026-06-15"
+                             << "kg";
     QTest::newRow("negative UTC offset") << qint64(1) << "2026-06-15T09:00:00.007-09:30"
                                          << " spaces kept ";
     QTest::newRow("emoji, right-to-left text and line breaks")
@@ -87,9 +89,13 @@ void TestEntryStore::storesFieldsLosslessly()
     QFETCH(qint64, thousandths);
     QFETCH(QString, time);
     QFETCH(QString, text);
-    const EntryFields fields{unwrap(Decimal::fromThousandths(thousandths)),
-                             unwrap(OffsetDateTime::fromRfc3339(time.toStdString())), text, text, text};
-    const RecordId id = unwrap(fixture().store->addEntry(fields));
+    const EntryFields fields{
+        defaultTracker().id,
+        unwrap(EntryTime::fromString(time)),
+        {{QStringLiteral("value"), {unwrap(Decimal::fromThousandths(thousandths)), text}}},
+        text,
+        text};
+    const RecordId id = unwrap(fixture().store->addEntry(checked(fields)));
     QVERIFY(unwrap(fixture().store->entry(id)).fields == fields);
     fixture().acknowledge(fixture().lease(), makeServerState(1, fields));
     QVERIFY(unwrap(fixture().store->entry(id)).server == makeServerState(1, fields));
@@ -103,7 +109,7 @@ void TestEntryStore::rejectsInvalidText()
 {
     EntryFields fields = fieldsWith(1);
     fields.note = QString(QChar(0));
-    QCOMPARE(fixture().store->addEntry(fields).error().kind, ErrorKind::InvalidText);
+    QCOMPARE(checkEntry(fields, defaultTracker()).error().kind, ErrorKind::InvalidText);
     const RecordId id = fixture().add(1);
     QCOMPARE(fixture().edit(id, fields).error().kind, ErrorKind::InvalidText);
     QCOMPARE(unwrap(fixture().store->entryIds()).size(), 1);
@@ -130,7 +136,7 @@ void TestEntryStore::detailsIncludeOperationsAndAttempts()
     }
     QCOMPARE(details.operations[1].attempts.size(), 2);
     QCOMPARE(fixture().store->details(RecordId::random(fixture().random)).error().kind, ErrorKind::NotFound);
-    unwrap(fixture().store->addEntry(fieldsWith(2))); // Fails if details() left a transaction open.
+    unwrap(fixture().store->addEntry(checked(fieldsWith(2)))); // Fails if details() left a transaction open.
 }
 
 void TestEntryStore::reportsNotFoundForDeletedEntry()
@@ -148,8 +154,8 @@ void TestEntryStore::localOnlyAccountQueuesNoOperations()
     const auto store = unwrap(EntryStore::open(fixture().handle().withAccount(local.id)));
     QSignalSpy queuedSpy(store.get(), &EntryStore::operationQueued);
     QSignalSpy changedSpy(store.get(), &EntryStore::recordsChanged);
-    const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
-    unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));
+    const RecordId id = unwrap(store->addEntry(checked(fieldsWith(1))));
+    unwrap(store->editEntry({id, fieldsWith(1)}, checked(fieldsWith(2))));
     QCOMPARE(unwrap(store->entry(id)).sync.state, SyncState::LocalOnly);
     QVERIFY(unwrap(store->operations(id)).isEmpty());
     unwrap(store->remove({id}));
@@ -189,12 +195,12 @@ void TestEntryStore::failedSaveIsRolledBack()
                                                          "SELECT raise(ABORT, 'no'); END")
                                               .arg(trigger)));
     QSignalSpy changedSpy(fixture().store.get(), &EntryStore::recordsChanged);
-    QVERIFY(!fixture().store->addEntry(fieldsWith(1)).has_value());
+    QVERIFY(!fixture().store->addEntry(checked(fieldsWith(1))).has_value());
     QVERIFY(changedSpy.isEmpty());
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries")), 0);
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM offline_operations")), 0);
     unwrap(execute(*fixture().connection, QStringLiteral("DROP TRIGGER fail_write")));
-    QVERIFY(fixture().store->addEntry(fieldsWith(1)).has_value());
+    QVERIFY(fixture().store->addEntry(checked(fieldsWith(1))).has_value());
 }
 
 void TestEntryStore::openFailsForUnknownAccount()
@@ -249,53 +255,6 @@ void TestEntryStore::keepsCommittedBatchesAfterError()
     QVERIFY(!deletedEntryIds.isEmpty());
     QCOMPARE(unwrap(fixture().store->entryIds()).size(),
              ids.size() - deletedEntryIds.size()); // Each batch is atomic.
-}
-
-void TestEntryStore::restoresOccurrenceAmongManyEntries()
-{
-    EntryStore &store = *fixture().store;
-    RecurringEntries recurring = unwrap(RecurringEntries::open(store));
-    const EntryFields fare = fieldsWith(3, {}, QStringLiteral("Bus"));
-    unwrap(
-        recurring.save({QStringLiteral("fare"), {{fare, {.weekdays = 0x7f}, recurring.today()}}}, nullptr));
-    unwrap(store.addEntries(QList<EntryFields>(1000, fare)));
-    const QList<RecordId> ids = unwrap(store.entryIds());
-
-    unwrap(RecurringEntries::remove(store, ids));
-    QCOMPARE(liveEntryCount(store), 0);
-    unwrap(RecurringEntries::undoDeletions(store, ids));
-    QCOMPARE(liveEntryCount(store), 1001);
-}
-
-void TestEntryStore::delayedDeletionByRuleYieldsToRestoredOccurrence()
-{
-    EntryStore &store = *fixture().store;
-    const auto recurring = [&store] { return unwrap(RecurringEntries::open(store)); };
-    const EntryFields fare = fieldsWith(3, {}, QStringLiteral("Bus"));
-    const Recurrence rule{QStringLiteral("fare"), {{fare, {.weekdays = 0x7f}, recurring().today()}}};
-    unwrap(store.saveTracker(Tracker::forKey(fare.trackerKey)));
-    unwrap(recurring().save(rule, nullptr));
-    while (unwrap(store.queueSummary()).unfinished() > 0) {
-        const Lease lease = fixture().lease();
-        fixture().acknowledge(lease, makeServerState(1, *lease.operation.fields));
-    }
-    const Entry occurrence = allEntries(store).constFirst();
-
-    // While the rule's deletion is in flight, another device restores the occurrence and clears the cause.
-    unwrap(store.remove({occurrence.id}));
-    const Lease deletion = fixture().lease();
-    for (const DeletionCause cause : {DeletionCause::Rule, DeletionCause::None}) {
-        unwrap(store.apply(MutationKind::Edit,
-                           {RecurringEntries::causeChange(store, fare.trackerKey, occurrence.id, cause)}));
-    }
-    unwrap(recurring().update());
-    unwrap(fixture().syncStore->recordConflict(deletion, attemptOutcome(AttemptResult::Conflict),
-                                               makeServerState(3, asUntouched(occurrence.fields, 2))));
-    unwrap(recurring().update());
-
-    QCOMPARE(liveEntryCount(store), 1);
-    QCOMPARE(unwrap(store.entry(occurrence.id)).sync.state, SyncState::Synced);
-    QCOMPARE(unwrap(store.trackers()).recurrences().constFirst().deletedDays, QStringList());
 }
 
 DAYBOOK_TEST(TestEntryStore)

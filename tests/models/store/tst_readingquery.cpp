@@ -1,3 +1,4 @@
+#include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
 #include "tests/support/inspectedreader.h"
 #include "tests/support/readinglist.h"
@@ -7,6 +8,7 @@ namespace daybook::tst_readingquery {
 
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
+using namespace testtrackers;
 
 class TestReadingQuery : public QObject
 {
@@ -26,34 +28,36 @@ private Q_SLOTS:
     {
         QFETCH(QString, kind);
         EntryStore &store = *m_fixture->store;
-        Tracker tracker = Tracker::forKey(u"Café"_s);
+        Tracker tracker = simple("Café");
         tracker.kind = *trackerKindFromName(kind);
         tracker.fields << TrackerField{.key = u"hidden"_s, .name = u"Hidden"_s, .isHidden = true}
-                       << TrackerField{u"b"_s, u"B"_s} << TrackerField{u"맥박"_s, u"Pulse"_s};
+                       << TrackerField{u"b"_s, u"B"_s, u"kg"_s} << TrackerField{u"맥박"_s, u"Pulse"_s};
         unwrap(store.saveTracker(tracker));
         unwrap(store.saveSettings({Qt::Sunday, 4, "Asia/Seoul"}));
         const QList<qint64> thousandths{-1, 50, 12'500, 999'999'999'999'999, -7'000, 0};
         for (int index = 0; index < 12; ++index) {
-            EntryFields fields =
-                fieldsWith(index, u"note"_s, index % 3 == 0 ? u"CAFÉ"_s : u"café"_s, index * 100h);
+            EntryFields fields = fieldsWith(index, u"note"_s, tracker.id, index * 100h);
             if (index == 1) // Before the epoch, and west of UTC.
-                fields.recordedAt = {fromEpochMilliseconds(-1), -1439min};
+                fields.recordedAt = OffsetDateTime{fromEpochMilliseconds(-1), -1439min};
+            if (index == 6)
+                fields.recordedAt = fields.recordedAt.date();
             fields.label = QString::number(index % 2);
-            const Decimal value = *Decimal::fromThousandths(thousandths[index % 6]);
-            fields.values = {{u"a\\\":1,\"b"_s, value},
-                             {u"hidden"_s, value},
-                             {index % 4 == 0 ? u"b"_s : u"맥박"_s, value}};
+            const Quantity value(*Decimal::fromThousandths(thousandths[index % 6]), {});
+            const QStringList units{u"kg"_s, u"lb"_s, u"g"_s, u"\"cups\""_s, {}};
+            fields.setValue(u"b"_s, Quantity(value.number, units[index % 5]));
+            fields.setValue(u"hidden"_s, value);
+            fields.setValue(index % 4 == 0 ? u"a\\\":1,\"b"_s : u"맥박"_s, value);
             if (index == 5)
-                fields.values.insert(tracker.fields[0].replacedMeterKey(), value);
-            unwrap(store.addEntry(fields));
+                fields.setReplacedReading(u"value"_s, value);
+            m_fixture->add(fields);
         }
         const QList<Entry> entries = allEntries(store);
-        unwrap(store.addEntry(fieldsWith(1, {}, u"other"_s)));
-        unwrap(store.remove({unwrap(store.addEntry(fieldsWith(1, {}, u"café"_s)))}));
+        m_fixture->add(1);
+        unwrap(store.remove({m_fixture->add(fieldsWith(1, {}, tracker.id))}));
 
         const Calendar calendar(unwrap(store.settings()));
         for (const Period &period : {Period(), calendar.period(PeriodUnit::Month, QDate(2026, 2, 1))}) {
-            TrackerStatistics stored = unwrap(query().statistics({u"café"_s, period}, now()));
+            TrackerStatistics stored = unwrap(query().statistics({tracker.id, period}, now()));
             // Only the query reads the notes and the labels.
             QCOMPARE(std::exchange(stored.notes, {}).size(), stored.overall.count);
             QCOMPARE(std::exchange(stored.usedLabels, {}).size(), tracker.kind == TrackerKind::Meter ? 0 : 2);
@@ -63,9 +67,70 @@ private Q_SLOTS:
                      withoutKeys(unwrap(computeStatistics(source, stored.tracker, period, calendar, now()))));
         }
         const TrackerOverview overview = unwrap(query().overview(now()));
-        QCOMPARE(overview.summaries.value(tracker.key).latest.value().id, entries.first().id);
+        QCOMPARE(overview.summaries.value(tracker.id).latest.value().id, entries.first().id);
         QCOMPARE(overview.settings, calendar.settings());
         QCOMPARE(overview.unsyncedRecords.size(), 4);
+    }
+
+    void formulaUsesDatedConstantsAndReportsOmissions()
+    {
+        Tracker child = simple("Child");
+        child.fields[0].unit = u"kg"_s;
+        child.calculatedFields = {
+            {.key = u"height"_s,
+             .name = u"Height"_s,
+             .unit = u"m"_s,
+             .constants = {{{}, Rational(1), u"m"_s}, {QDate(2026, 2, 1), Rational(2), u"m"_s}}},
+            {u"bmi"_s, u"BMI"_s, {}, 1, u"{value@kg} / {height@m}^2"_s}};
+        unwrap(m_fixture->store->saveTracker(child));
+        m_fixture->add(entryOf(child, QDate(2026, 1, 31), {"16"}));
+        m_fixture->add(entryOf(child, QDate(2026, 2, 1), {"80"}));
+        m_fixture->add(fieldsWith(500, {}, child.id));
+        QCOMPARE(unwrap(query().statistics({child.id}, now())).calculated, Rational(18));
+        for (const QString &key : {u"value"_s, u"bmi"_s})
+            QCOMPARE(unwrap(query().statistics({.trackerId = child.id, .fieldKey = key}, now())).omissions,
+                     (QList<Omission>{{Omission::Kind::Values, u"value"_s}}));
+
+        child = unwrap(m_fixture->store->trackers()).forId(child.id);
+        child.fields[0].unit = u"bags"_s;
+        unwrap(m_fixture->records().apply(MutationKind::Edit, child.toChanges()));
+        QVERIFY(unwrap(query().statistics({child.id}, now()))
+                    .omissions.contains({Omission::Kind::Formula, u"bmi"_s}));
+    }
+
+    void distinguishesFieldsWithOneName()
+    {
+        Tracker body = simple("Body");
+        body.fields = {{u"fat~a"_s, u"Fat"_s}, {u"fat~b"_s, u"Fat"_s}};
+        unwrap(m_fixture->records().apply(MutationKind::Edit, body.toChanges()));
+        const auto second = unwrap(query().statistics({.trackerId = body.id, .fieldKey = u"fat~b"_s}, now()));
+        QCOMPARE(second.tracker.visibleFields().constFirst().name, u"Fat (2)"_s);
+    }
+
+    void budgetCountsDueItemsOfItsPeriod()
+    {
+        Tracker money = simple("Money", TrackerKind::Amount);
+        money.fields[0].unit = u"EUR"_s;
+        money.fields[0].maximum = quantity("1000", "EUR");
+        money.targetPeriod = PeriodUnit::Month;
+        for (const auto &[amount, start] :
+             {std::pair("900", QDate(2026, 3, 1)), std::pair("30", QDate(2026, 4, 20))})
+            money.recurrences.append(
+                {idOf(amount), {{entryOf(money, start, {amount}), {.dayOfMonth = start.day()}, start}}});
+        unwrap(m_fixture->store->saveTracker(money));
+        const Period april = Calendar().period(PeriodUnit::Month, QDate(2026, 4, 6)); // contains now()
+        // The second entry is similar to the due rent, so the rent counts once.
+        for (const char *amount : {"50", "900"}) {
+            m_fixture->add(entryOf(money, april.range.from, {amount}));
+            const TrackerOverview overview = unwrap(query().overview(now()));
+            QCOMPARE(overview.dueItems.size(), 2);
+            const QLocale english(QLocale::English);
+            QCOMPARE(summaryText(money, overview.summaries[money.id], english).target,
+                     u"€20 left after due items"_s);
+            QCOMPARE(
+                summaryFigures(unwrap(query().statistics({money.id, april}, now())), english).at(1).detail,
+                u"€20 left after due items"_s);
+        }
     }
 
     void excludesOtherAccounts()
@@ -74,7 +139,7 @@ private Q_SLOTS:
         const auto reader = unwrap(
             RecordReader::open(m_fixture->store->handle().withAccount(m_fixture->signIn(u"a-2"_s).id)));
         const ReadingQuery other(*reader);
-        QCOMPARE(unwrap(other.statistics({}, now())).overall.count, 0);
+        QCOMPARE(unwrap(other.statistics({defaultTracker().id}, now())).overall.count, 0);
         QVERIFY(unwrap(other.overview(now())).summaries.isEmpty());
     }
 
@@ -82,36 +147,37 @@ private Q_SLOTS:
     {
         m_fixture->add(1);
         const ReadingQuery canceled(*m_fixture->store, {.shouldCancel = [] { return true; }});
-        QCOMPARE(canceled.statistics({}, now()).error().kind, ErrorKind::Canceled);
+        QCOMPARE(canceled.statistics({defaultTracker().id}, now()).error().kind, ErrorKind::Canceled);
         QCOMPARE(canceled.overview(now()).error().kind, ErrorKind::Canceled);
     }
 
     void limitsSummaries()
     {
         constexpr int count = TrackerOverview::maxSummaries + 5;
+        const auto idAt = [](int index) { return idOf(QByteArray::number(index).constData()); };
         for (int index = 0; index < count; ++index)
-            unwrap(m_fixture->store->addEntry(fieldsWith(1, {}, QString::number(index), index * 1h)));
-        Tracker reminded = Tracker::forKey(u"0"_s);
+            m_fixture->add(fieldsWith(1, {}, idAt(index), index * 1h));
+        Tracker reminded = simple("0");
         reminded.reminder = Reminder{{QTime(8, 0)}};
         unwrap(m_fixture->store->saveTracker(reminded));
         const TrackerOverview overview = unwrap(query().overview(now()));
         QCOMPARE(overview.trackers.listed().size(), count);
         QCOMPARE(overview.summaries.size(), TrackerOverview::maxSummaries);
-        QVERIFY(overview.summaries.contains(u"0"_s));
-        QVERIFY(!overview.summaries.contains(u"1"_s));
-        QVERIFY(overview.summaries.contains(QString::number(count - 1)));
+        QVERIFY(overview.summaries.contains(idAt(0)));
+        QVERIFY(!overview.summaries.contains(idAt(1)));
+        QVERIFY(overview.summaries.contains(idAt(count - 1)));
     }
 
     void readsEntriesThroughIndexes()
     {
         m_fixture->add(1);
         const InspectedReader reader(m_fixture->store->handle());
-        unwrap(ReadingQuery(reader).statistics({}, now()));
+        unwrap(ReadingQuery(reader).statistics({defaultTracker().id}, now()));
         QMap<QString, QString> plans = reader.queryPlans();
         plans.removeIf([](const auto &plan) { return !plan.key().startsWith(u"SELECT record_key"); });
         QVERIFY(plans.size() >= 2);
         for (const QString &plan : std::as_const(plans)) {
-            QVERIFY2(plan.contains(u"by:category:recordedAt") || plan.contains(u"INTEGER PRIMARY KEY"),
+            QVERIFY2(plan.contains(u"by:tracker:sortKey") || plan.contains(u"INTEGER PRIMARY KEY"),
                      qPrintable(plan));
             QVERIFY2(!plan.contains(u"TEMP B-TREE"), qPrintable(plan));
         }
@@ -119,7 +185,7 @@ private Q_SLOTS:
 
 private:
     ReadingQuery query() const { return ReadingQuery(*m_fixture->store); }
-    static Instant now() { return fieldsWith(0).recordedAt.instant + 2000h; }
+    static Instant now() { return fieldsWith(0).recordedAt.time()->instant + 2000h; }
     static TrackerStatistics withoutKeys(TrackerStatistics statistics)
     {
         for (Reading &reading : statistics.points)

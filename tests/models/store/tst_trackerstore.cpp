@@ -1,11 +1,15 @@
+#include "models/entry/importedid.h"
 #include "models/tracker/trackertemplates.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 
 using namespace Qt::StringLiterals;
 
 namespace daybook::tst_trackerstore {
+
+using namespace testtrackers;
 
 namespace {
 
@@ -17,12 +21,30 @@ Tracker definition(const QString &templateId, const QString &name)
     return tracker;
 }
 
+Tracker pricedMeter(const QString &name, int cents)
+{
+    Tracker meter = definition(u"electricity"_s, name);
+    meter.fields[0].tariffs = {{.price = Rational(cents, 100), .unit = u"kWh"_s, .currency = u"EUR"_s}};
+    meter.fields[0].maximum = quantity("250", "kWh");
+    meter.reminder = Reminder{{QTime(19, 0)}};
+    return meter;
+}
+
+QString settingsText(const Tracker &meter)
+{
+    QStringList parts;
+    for (const Tariff &tariff : meter.fields[0].tariffs)
+        parts += tariff.price.toString();
+    if (meter.fields[0].maximum)
+        parts += meter.fields[0].maximum->toString();
+    if (meter.reminder)
+        parts += meter.reminder->times.first().toString(u"HH:mm");
+    return parts.join(u", "_s);
+}
+
 struct Fixture : StoreFixture
 {
-    Tracker tracker(const QString &name) const
-    {
-        return unwrap(store->trackers()).candidatesFor(name).value(0, Tracker::forKey(name));
-    }
+    Tracker tracker(const QString &name) const { return unwrap(store->trackers()).candidatesFor(name).at(0); }
 
     TrackerMapping mapping(const QString &from, const QString &to) const
     {
@@ -33,15 +55,14 @@ struct Fixture : StoreFixture
     {
         const Tracker prepared = newTracker(definition);
         unwrap(store->saveTracker(prepared));
-        return unwrap(store->trackers()).forKey(prepared.key);
+        return unwrap(store->trackers()).forId(prepared.id);
     }
 
     RecordId addValues(const QString &name, const QString &text)
     {
-        EntryFields fields =
-            fieldsWith(0, {}, tracker(name).record ? tracker(name).key : name, Milliseconds(++entryCount));
+        EntryFields fields{.recordedAt = fieldsWith(0, {}, {}, Milliseconds(++entryCount)).recordedAt};
         unwrap(parseValues(tracker(name), text, fields, QLocale::c()));
-        return unwrap(store->addEntry(fields));
+        return unwrap(store->addEntry(unwrap(checkEntry(fields, tracker(name)))));
     }
 
     /// Returns each listed tracker with its entries, oldest first.
@@ -50,7 +71,7 @@ struct Fixture : StoreFixture
         QStringList parts;
         for (const Tracker &listed : unwrap(store->trackers()).listed()) {
             QStringList values;
-            for (const Entry &entry : unwrap(store->entries({.trackerKey = listed.key})))
+            for (const Entry &entry : unwrap(store->entries({.trackerId = listed.id})))
                 values.prepend(formatValues(listed, entry.fields, QLocale::c()));
             parts += u"%1[%2]"_s.arg(listed.title(), values.join(u"; "_s));
         }
@@ -75,36 +96,32 @@ class TestTrackerStore : public QObject
     Q_OBJECT
 
 private Q_SLOTS:
-    void listsCategoriesAsTrackersIgnoringCase()
+    void showsEntryWhoseTrackerHasNotArrived()
     {
         Fixture f;
-        f.addValues(u"Größe"_s, u"1"_s);
-        f.addValues(u"GRO\u0308ßE"_s, u"2"_s);
-        f.addValues(u"Große"_s, u"3"_s);
-        QCOMPARE(unwrap(f.store->trackers()).listed().size(), 2);
-        QCOMPARE(unwrap(f.store->entries({.trackerKey = u"größe"_s})).size(), 2);
+        const EntryFields entry{idOf("late"), QDate(2026, 1, 1), {{u"weight"_s, quantity("80", "kg")}}};
+        const RecordId id = f.add(entry);
+        QCOMPARE(f.summary(), u"Unknown Tracker[80 kg]"_s);
+        unwrap(f.store->editEntry({id, entry}, checked(entry), f.tracker(u"Unknown Tracker"_s)));
         QVERIFY(unwrap(f.store->records(trackerCollection().name)).isEmpty());
     }
 
-    void renamingTouchesNoEntryAndKeepsKeyReserved()
+    void renamingTouchesNoEntry()
     {
         Fixture f;
+        f.create(simple("Weight"));
         const RecordId id = f.addValues(u"Weight"_s, u"70"_s);
         Tracker renamed = f.tracker(u"Weight"_s);
         renamed.name = u"Dog"_s;
         unwrap(f.store->saveTracker(renamed));
         QCOMPARE(f.operations(id), u"C:pending"_s);
-        QVERIFY(f.create(definition(u"weight"_s, u"weight"_s)).key.startsWith(u"weight~"));
+        f.create(definition(u"weight"_s, u"weight"_s));
         QCOMPARE(f.summary(), u"Dog[70] weight[]"_s);
 
         const auto duplicate = f.store->saveTracker(newTracker(definition(u"gas"_s, u"DOG"_s)));
         QVERIFY(!duplicate);
         QCOMPARE(duplicate.error().code, duplicateTrackerName);
 
-        unwrap(f.store->undo());
-        unwrap(f.store->addEntry(
-            fieldsWith(9, {}, u"dog"_s))); // An older client does not know the tracker's name.
-        QCOMPARE(f.summary(), u"dog[9] Dog (2)[70]"_s);
         unwrap(f.store->undo());
         unwrap(f.store->undo());
         QCOMPARE(f.summary(), u"Weight[70]"_s);
@@ -142,12 +159,12 @@ private Q_SLOTS:
         QCOMPARE(f.integrityViolations(), QString());
     }
 
-    void hiddenTrackerReappearsWithItsDefinition()
+    void deletedTrackerReappearsWithItsDefinition()
     {
         Fixture f;
         const Tracker pressure = f.create(definition(u"blood-pressure"_s, u"Pressure"_s));
         unwrap(f.store->deleteTracker(pressure));
-        f.addValues(pressure.key, u"120/80"_s);
+        f.addValues(pressure.id.toString(), u"120/80"_s);
         QCOMPARE(f.summary(), u"Pressure[120/80 mmHg]"_s);
     }
 
@@ -162,11 +179,11 @@ private Q_SLOTS:
         unwrap(
             f.store->moveEntries(ids, {TrackerMapping::toNewTracker(f.tracker(u"Pressure"_s), u"Other"_s)}));
         unwrap(f.store->setLabel(ids, u"left"_s));
-        QCOMPARE(unwrap(recentLabels(*f.store, f.tracker(u"Other"_s).key, 5)), QStringList{u"left"_s});
+        QCOMPARE(unwrap(recentLabels(*f.store, f.tracker(u"Other"_s).id, 5)), QStringList{u"left"_s});
         QCOMPARE(unwrap(f.store->entry(ids.last())).fields.values, values);
         unwrap(f.store->undo());
         unwrap(f.store->undo());
-        QCOMPARE(unwrap(f.store->entryIds({.trackerKey = f.tracker(u"Pressure"_s).key})).size(), ids.size());
+        QCOMPARE(unwrap(f.store->entryIds({.trackerId = f.tracker(u"Pressure"_s).id})).size(), ids.size());
     }
 
     void movesValuesByName_data()
@@ -186,7 +203,8 @@ private Q_SLOTS:
         row("empty first field", "Fat:%", "20", "Weight:kg Fat:%", "20 %");
         row("undescribed source", "Value:", "80", "Weight:kg", "80 kg");
         row("other name", "Mass:kg", "80", "Weight:kg", "?80 kg");
-        row("unit would be lost", "Weight:kg", "80", "Weight:", "?80");
+        row("target has no unit", "Weight:kg", "80", "Weight:", "refused");
+        row("source has no unit", "Weight:", "80", "Weight:kg", "?80 kg");
         row("other currency", "Amount:USD:1", "5", "Amount:EUR:1", "refused");
         row("other quantity", "Weight:kg", "80", "Distance:km", "refused");
         row("other sign of spending", "Amount:EUR:-1", "-5", "Amount:€:1", "€5");
@@ -229,28 +247,24 @@ private Q_SLOTS:
     {
         Fixture f;
         Tracker weight = definition(u"weight"_s, u"Weight"_s);
-        weight.fields[0].maximum = *Decimal::fromThousandths(75'000);
+        weight.fields[0].maximum = quantity("75", "kg");
         weight = f.create(weight);
         const RecordId id = f.addValues(u"Weight"_s, u"80"_s);
         f.addValues(u"Weight"_s, u"176.4"_s);
         weight = f.tracker(u"Weight"_s);
         const QString before = f.summary();
-        unwrap(f.store->correctUnit({id}, weight, u"weight"_s, u"g"_s));
+        unwrap(f.store->correctUnits(weight, {{u"weight"_s, u"kg"_s, u"g"_s, false, false}}, QList{id}));
         QCOMPARE(f.summary(), u"Weight[0.08 kg; 176.4 kg]"_s);
         unwrap(f.store->undo());
 
-        for (const auto &[unit, expected] :
-             {std::pair(u"lb"_s, u"Weight[80.0 lb; 176.4 lb; 2.2 lb]"_s),
-              std::pair(u"cm"_s, u"Weight[80.0 cm; 176.4 cm] Weight (2)[1.0 kg]"_s)}) {
+        for (const auto &[unit, expected] : {std::pair(u"lb"_s, u"Weight[80.0 lb; 176.4 lb; 2.2 lb]"_s),
+                                             std::pair(u"cm"_s, u"Weight[80.0 cm; 176.4 cm; 1.0 kg]"_s)}) {
             Tracker edited = weight;
             edited.fields[0].unit = unit;
-            const QString key = unwrap(f.store->correctUnits(edited));
-            const TrackerField field = f.tracker(key).fields.first();
+            unwrap(f.store->correctUnits(edited, {{u"weight"_s, u"kg"_s, unit}}));
+            const TrackerField field = f.tracker(u"Weight"_s).fields.first();
             QCOMPARE(formatQuantity(field, *field.maximum, QLocale::c()), "75.0 "_L1 + unit);
-            unwrap(f.store->addEntry({*Decimal::fromThousandths(1000),
-                                      {f.clock.now() + std::chrono::hours(24)},
-                                      weight.key,
-                                      {}})); // From another device.
+            f.add(entryOf(weight, QDate(2030, 1, 1), {"1"})); // From another device.
             QCOMPARE(f.summary(), expected);
             unwrap(f.store->undo());
             unwrap(f.store->undo());
@@ -263,13 +277,13 @@ private Q_SLOTS:
         Fixture f;
         const Tracker weight = f.create(definition(u"weight"_s, u"Weight"_s));
         constexpr int count = 120; // Several batches.
-        const EntryFields entry{*Decimal::fromThousandths(80'000), {f.clock.now()}, weight.key, {}};
-        unwrap(f.store->addEntries(QList<EntryFields>(count, entry)));
+        const CheckedEntry entry = checked(entryOf(weight, QDate(2026, 1, 1), {"80"}));
+        unwrap(f.store->addEntries(QList<CheckedEntry>(count, entry)));
         const auto correct = [&f](const QString &group = {}) {
             Tracker edited = f.tracker(u"Weight"_s);
             edited.group = group;
             edited.fields[0].unit = u"lb"_s;
-            return f.store->correctUnits(edited).has_value();
+            return f.store->correctUnits(edited, {{u"weight"_s, u"kg"_s, u"lb"_s}}).has_value();
         };
         QVERIFY(!correct(QString(1000, u'x'))); // An invalid tracker changes no entry.
         QCOMPARE(f.summary().count(u"80.0 kg"), count);
@@ -303,7 +317,7 @@ private Q_SLOTS:
         f.create(definition(u"habit"_s, u"Habit"_s));
         const auto change = [&f](int minimum, QDate start) {
             Tracker habit = f.tracker(u"Habit"_s);
-            habit.fields[0].minimum = *Decimal::fromThousandths(minimum * 1000);
+            habit.fields[0].minimum = Quantity(*Decimal::fromThousandths(minimum * 1000), {});
             unwrap(f.store->saveTracker(habit, start));
         };
         const auto minimums = [&f] {
@@ -321,19 +335,93 @@ private Q_SLOTS:
         QCOMPARE(minimums(), u"1223"_s);
     }
 
-    void unitChangeOfVersion1IsDisputed()
+    void mergeKeepsSettingsOfBothTrackers_data()
+    {
+        QTest::addColumn<bool>("isIntoConfigured");
+        QTest::newRow("into the configured tracker") << true;
+        QTest::newRow("into the template") << false;
+    }
+
+    void mergeKeepsSettingsOfBothTrackers()
+    {
+        QFETCH(bool, isIntoConfigured);
+        Fixture f;
+        f.create(pricedMeter(u"A"_s, 30));
+        f.create(definition(u"electricity"_s, u"B"_s));
+        unwrap(
+            f.store->mergeTracker(isIntoConfigured ? f.mapping(u"B"_s, u"A"_s) : f.mapping(u"A"_s, u"B"_s)));
+        const QList<Tracker> listed = unwrap(f.store->trackers()).listed();
+        QCOMPARE(listed.size(), 1);
+        QCOMPARE(settingsText(listed.first()), u"0.3, 250 kWh, 19:00"_s);
+        unwrap(f.store->undo());
+        QCOMPARE(settingsText(f.tracker(u"A"_s)), u"0.3, 250 kWh, 19:00"_s);
+        QCOMPARE(settingsText(f.tracker(u"B"_s)), QString());
+    }
+
+    void mergeAsksAboutContradictions()
     {
         Fixture f;
-        const Tracker weight = f.create(definition(u"weight"_s, u"Weight"_s));
-        f.addValues(u"Weight"_s, u"80"_s);
-        const Fields stored = weight.record->fields;
-        const JsonText relabeled{stored.get<JsonText>(u"fields"_s).json.replace("kg", "lb")};
-        unwrap(f.store->update({weight.id(), stored, {}, Fields(stored).set(u"fields"_s, relabeled)}));
-        QCOMPARE(f.summary(), u"Weight[80.0 kg]"_s);
-        Tracker disputed = f.tracker(u"Weight"_s);
-        QCOMPARE(std::exchange(disputed.fields[0].disputedUnit, {}), u"lb"_s);
-        unwrap(f.store->saveTracker(disputed));
-        QCOMPARE(f.tracker(u"Weight"_s).record->fields, stored);
+        f.create(pricedMeter(u"A"_s, 30));
+        f.create(pricedMeter(u"B"_s, 35));
+        const TrackerMapping mapping = f.mapping(u"B"_s, u"A"_s);
+        const QList<MergeQuestion> questions =
+            TrackerMerge::of(mapping, {}, QLocale(QLocale::English)).openQuestions;
+        QCOMPARE(questions.size(), 1);
+        QCOMPARE(questions.first().sourceText, u"€0.35/kWh"_s);
+        QVERIFY(!f.store->mergeTracker(mapping));
+        QCOMPARE(f.summary(), u"A[] B[]"_s);
+        unwrap(f.store->mergeTracker(mapping, {{questions.first().key, MergeAnswer::Source}}));
+        QCOMPARE(settingsText(f.tracker(u"A"_s)), u"0.35, 250 kWh, 19:00"_s);
+    }
+
+    void settingThatArrivesAfterMergeCanBeMoved()
+    {
+        Fixture f;
+        f.create(pricedMeter(u"A"_s, 30));
+        Tracker offline = f.create(pricedMeter(u"B"_s, 30));
+        unwrap(f.store->mergeTracker(f.mapping(u"B"_s, u"A"_s)));
+        offline.fields[0].tariffs.append({.from = {2026, 7, 1}, .price = Rational(2, 5), .unit = u"kWh"_s});
+        unwrap(f.store->saveTracker(offline));
+        QCOMPARE(f.summary(), u"A[] B[]"_s);
+        unwrap(
+            f.store->mergeTracker(f.mapping(u"B"_s, u"A"_s), {{u"prices:reading"_s, MergeAnswer::Source}}));
+        QCOMPARE(f.summary(), u"A[]"_s);
+        QCOMPARE(settingsText(f.tracker(u"A"_s)), u"0.3, 0.4, 250 kWh, 19:00"_s);
+    }
+
+    void mergeFindsCopyOfPairedRow()
+    {
+        Fixture f;
+        const Tracker first = f.create(simple("A"));
+        const Tracker second = f.create(simple("B"));
+        const RecordId row = RecordId::derived({}, "row");
+        EntryFields typed = entryOf(first, QDate(2026, 1, 1), {"5"});
+        typed.importedRow = IdScope(first.id).apply(row);
+        f.add(typed);
+        const RecordId copy = IdScope(second.id).apply(row);
+        unwrap(
+            f.records().insert(entryCollection().name, {{copy, entryOf(second, QDate(2026, 1, 3), {"5"})}}));
+        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"A"_s, u"B"_s))), QList{copy});
+        QCOMPARE(unwrap(f.store->findDuplicates(f.mapping(u"B"_s, u"A"_s))), QList{copy});
+    }
+
+    void combinesFieldsThatTwoDevicesHaveAdded()
+    {
+        Fixture f;
+        for (Tracker copy : QList<Tracker>(2, f.create(definition(u"weight"_s, u"Weight"_s)))) {
+            copy.addField({.key = {}, .name = u"Fat"_s, .unit = u"%"_s});
+            unwrap(f.store->saveTracker(copy));
+        }
+        f.addValues(u"Weight"_s, u"80/20"_s);
+        const RecordId second = f.addValues(u"Weight"_s, u"80//21"_s);
+        const RecordId both = f.addValues(u"Weight"_s, u"80/22/23"_s);
+        const auto [kept, removed] = f.tracker(u"Weight"_s).namesakeFields().value();
+        QVERIFY(!f.store->combineFields(f.tracker(u"Weight"_s), removed.key, kept.key));
+        QVERIFY(unwrap(f.store->entry(second)).fields.value(removed.key));
+        unwrap(f.store->remove({both}));
+        unwrap(f.store->combineFields(f.tracker(u"Weight"_s), removed.key, kept.key));
+        QCOMPARE(f.tracker(u"Weight"_s).visibleFields().size(), 2);
+        QCOMPARE(f.summary(), u"Weight[80.0 kg, 20 %; 80.0 kg, 21 %]"_s);
     }
 
     void sortsByFurtherValueAndFiltersByDayStart()
@@ -348,37 +436,35 @@ private Q_SLOTS:
         QCOMPARE(unwrap(f.store->entryIds({.from = day, .to = day, .dayStartHour = 18})).size(), 0);
     }
 
-    void mergesDefinitionsOfCategoryAgainstItsDefault_data()
+    void mergesFirstEditsOfDefaultTracker_data()
     {
         QTest::addColumn<Fields>("remote");
         QTest::addColumn<SyncState>("state");
         QTest::addColumn<QString>("definition");
         const auto row = [](const char *name, SyncState state, const char *definition,
                             void (*change)(Tracker &)) {
-            Tracker remote = Tracker::forKey(u"Weight"_s);
-            remote.latestEntryAt = Instant();
+            Tracker remote = defaultTracker();
             change(remote);
             QTest::newRow(name) << remote.toFields() << state << QString::fromLatin1(definition);
         };
         row("renamed", SyncState::Pending, "Mine: Value (kg)", [](Tracker &t) { t.name = u"Mine"_s; });
-        row("further field", SyncState::Pending, "Weight: Value (kg), Fat",
+        row("further field", SyncState::Pending, "General: Value (kg), Fat",
             [](Tracker &t) { t.addField({.key = {}, .name = u"Fat"_s}); });
-        row("same unit", SyncState::Synced, "Weight: Value (kg)",
+        row("same unit", SyncState::Synced, "General: Value (kg)",
             [](Tracker &t) { t.fields[0].unit = u"kg"_s; });
-        row("other unit", SyncState::Conflict, "Weight: Value (kg)",
+        row("other unit", SyncState::Conflict, "General: Value (kg)",
             [](Tracker &t) { t.fields[0].unit = u"lb"_s; });
     }
 
-    void mergesDefinitionsOfCategoryAgainstItsDefault()
+    void mergesFirstEditsOfDefaultTracker()
     {
         QFETCH(Fields, remote);
         Fixture f;
-        Tracker local = Tracker::forKey(u"Weight"_s);
-        local.latestEntryAt = Instant();
+        Tracker local = defaultTracker();
         local.fields[0].unit = u"kg"_s;
         unwrap(f.store->saveTracker(local));
         f.respondWithConflict(remote);
-        const Tracker merged = unwrap(f.store->trackers()).forKey(local.key);
+        const Tracker merged = unwrap(f.store->trackers()).forId(local.id);
         QStringList fields;
         for (const TrackerField &field : merged.visibleFields())
             fields += field.title();
@@ -392,13 +478,13 @@ private Q_SLOTS:
         Fixture f;
         const Tracker tracker = f.create(definition(u"gas"_s, u"Gas"_s));
         f.acknowledge(f.lease(), makeServerState(1, tracker.toFields()));
-        unwrap(f.store->remove({tracker.id()}));
+        unwrap(f.store->remove({tracker.id}));
         f.acknowledge(f.lease(), makeServerState(2, {}, true));
         Tracker again = tracker;
         again.record.reset();
         unwrap(f.store->saveTracker(again));
         QCOMPARE(f.summary(), u"Gas[]"_s);
-        QCOMPARE(f.lastOperation(tracker.id()).baseVersion, 2);
+        QCOMPARE(f.lastOperation(tracker.id).baseVersion, 2);
         QCOMPARE(f.integrityViolations(), QString());
     }
 

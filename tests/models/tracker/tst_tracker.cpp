@@ -1,13 +1,18 @@
+#include "models/tracker/calculator.h"
+#include "models/tracker/paymentmatcher.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackertemplates.h"
 #include "models/tracker/unusualvalue.h"
 #include "models/tracker/valuetext.h"
 #include "sync/record/merge.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 
 using namespace Qt::StringLiterals;
 
 namespace daybook::tst_tracker {
+
+using namespace testtrackers;
 
 namespace {
 
@@ -26,15 +31,13 @@ class TestTracker : public QObject
 private Q_SLOTS:
     void lateEntryOfDeletedTrackerKeepsTitleOfReplacement()
     {
-        QList<Record> records;
-        for (const QString &key : {u"Weight~00000000"_s, u"Weight~11111111"_s}) {
-            Tracker tracker = Tracker::forKey(key);
-            tracker.isHidden = records.isEmpty();
-            records += Record{trackerCollection(), tracker.id(), tracker.toFields()};
-        }
-        const TrackerList trackers(records, {{u"Weight~00000000"_s, Instant()}});
-        QCOMPARE(trackers.forKey(u"Weight~11111111"_s).title(), u"Weight"_s);
-        QCOMPARE(trackers.forKey(u"Weight~00000000"_s).title(), u"Weight (2)"_s);
+        Tracker deleted = newTracker(simple("Weight"), Instant());
+        deleted.state = TrackerState::Deleted;
+        const Tracker replacement = newTracker(simple("Weight"));
+        const TrackerList trackers(deleted.toRecords() + replacement.toRecords(),
+                                   {entryOf(deleted, QDate(2026, 1, 1), {"1"})});
+        QCOMPARE(trackers.forId(replacement.id).title(), u"Weight"_s);
+        QCOMPARE(trackers.forId(deleted.id).title(), u"Weight (2)"_s);
     }
 
     /// At the full size, a quadratic algorithm exceeds the test's timeout.
@@ -43,13 +46,13 @@ private Q_SLOTS:
         const int count = testSize(1000, 30'000);
         QList<Record> records;
         for (int i = 0; i < count; ++i) {
-            Tracker tracker = Tracker::forKey(QString::number(count + i));
+            Tracker tracker = newTracker(simple("Weight"), fromEpochMilliseconds(i));
             tracker.name = i == 1 ? u"Weight (2)"_s : u"Weight"_s;
-            records.append(Record{trackerCollection(), tracker.id(), tracker.toFields()});
+            records.append(Record{trackerCollection(), tracker.id, tracker.toFields()});
         }
         const TrackerList trackers(records, {});
         for (int i = 0; i < count; ++i) {
-            const Tracker tracker = trackers.forKey(QString::number(count + i));
+            const Tracker tracker = trackers.forId(records.at(i).id);
             QCOMPARE(tracker.title(), i == 0 ? u"Weight"_s : u"Weight (%1)"_s.arg(i + 1));
             QCOMPARE(tracker.toFields(), records.at(i).fields);
         }
@@ -61,42 +64,47 @@ private Q_SLOTS:
             Tracker tracker = fromTemplate(item.id);
             tracker.reminder = Reminder{{QTime(7, 5), QTime(19, 0)}, {0b101}};
             QVERIFY(trackerCollection().check(tracker.toFields()));
-            Tracker decoded = *Tracker::from(tracker.toFields());
-            for (TrackerField &field : decoded.fields) {
-                QCOMPARE(std::exchange(field.storedUnit, {}), field.unit);
+            QVERIFY(tracker.checkEdit());
+            Tracker decoded = listOf({tracker}).forId(tracker.id);
+            QVERIFY(decoded.toChanges().isEmpty());
+            for (TrackerField &field : decoded.fields)
                 field.targetHistory.clear();
-            }
-            QVERIFY(decoded == tracker);
+            decoded.record.reset();
+            decoded.storedSettings.clear();
+            QVERIFY2(decoded == tracker, qPrintable(item.id));
         }
     }
 
-    void idIsStable()
+    void suggestsSimilarName()
     {
-        QCOMPARE(Tracker::forKey(u"WEIGHT"_s).id().toString(), u"fc6c9daf-5d2d-5b0f-9db8-f53e6a665fb0"_s);
+        const TrackerList trackers = listOf({simple("Weight"), simple("Height"), simple("Gas")});
+        QCOMPARE(trackers.similarName(u"Wieght"_s), u"Weight"_s);
+        QCOMPARE(trackers.similarName(u"hei"_s), u"Height"_s);
+        QCOMPARE(trackers.similarName(u"Car"_s), QString());
     }
 
     void rejectsInvalidDefinition_data()
     {
-        QTest::addColumn<Fields>("fields");
+        QTest::addColumn<Tracker>("tracker");
         const auto row = [](const char *name, void (*change)(Tracker &)) {
             Tracker tracker = fromTemplate(u"habit"_s);
             change(tracker);
-            QTest::newRow(name) << tracker.toFields();
+            QTest::newRow(name) << tracker;
         };
         row("no name", [](Tracker &t) { t.name.clear(); });
         row("color", [](Tracker &t) { t.color = u"red"_s; });
         row("no fields", [](Tracker &t) { t.fields.clear(); });
 
         row("duplicate key", [](Tracker &t) { t.fields += t.fields.first(); });
-        row("empty target", [](Tracker &t) { t.fields[0].maximum = Decimal(); });
+        row("empty target", [](Tracker &t) { t.fields[0].maximum = Quantity(); });
         row("decimals", [](Tracker &t) { t.fields[0].decimals = 4; });
         row("no weekday", [](Tracker &t) { t.reminder = Reminder{{QTime(7, 0)}, {0}}; });
     }
 
     void rejectsInvalidDefinition()
     {
-        QFETCH(Fields, fields);
-        QVERIFY(!trackerCollection().check(fields));
+        QFETCH(Tracker, tracker);
+        QVERIFY(!tracker.checkEdit());
     }
 
     void neverReusesFieldKey()
@@ -117,19 +125,58 @@ private Q_SLOTS:
         }
     }
 
-    void ignoresMalformedOptionsOfFields()
+    void malformedDefinitionHidesNoValue_data()
     {
-        const Fields fields =
-            fromTemplate(u"weight"_s)
-                .toFields()
-                .set(u"displayUnits"_s, JsonText{R"({"weight":"km"})"})
-                .set(u"fieldFormats"_s, JsonText{R"({"weight":"hologram"})"})
-                .set(u"fieldStates"_s, JsonText{R"({"weight":"hidden"})"})
-                .set(u"addedFields"_s, JsonText{R"({"a":1,"b":{},"weight":{"name":"Other"}})"});
-        const auto tracker = Tracker::from(fields);
-        QVERIFY(tracker);
-        QCOMPARE(formatValues(*tracker, {*Decimal::fromThousandths(80'000), {}, {}, {}}, QLocale::c()),
-                 u"80.0 kg"_s);
+        QTest::addColumn<QByteArray>("fields");
+        QTest::newRow("unknown format") << R"({"weight":{"format":"hologram","unit":"kg"}})"_ba;
+        QTest::newRow("other quantity") << R"({"weight":{"unit":"km"}})"_ba;
+        QTest::newRow("unknown unit") << R"({"weight":{"unit":"firkin"}})"_ba;
+        QTest::newRow("last field removed") << R"({"weight":{"removed":true}})"_ba;
+        QTest::newRow("no objects") << R"({"a":1,"weight":[]})"_ba;
+        QTest::newRow("field is missing") << R"({"b":{}})"_ba;
+    }
+
+    void malformedDefinitionHidesNoValue()
+    {
+        QFETCH(QByteArray, fields);
+        const Fields stored{{u"fields"_s, JsonText{fields}}, {u"kind"_s, u"new"_s}, {u"state"_s, u"new"_s}};
+        const Tracker tracker = Tracker::from({trackerCollection(), idOf("Weight"), stored});
+        QVERIFY(tracker.isListed());
+        QCOMPARE(formatValues(tracker, {.values = {{u"weight"_s, quantity("80", "kg")}}}, QLocale::c()),
+                 u"80 kg"_s);
+        QCOMPARE(tracker.toFields().get<QString>(u"kind"_s), u"new"_s);
+    }
+
+    void propertiesOfFieldMergeSeparately()
+    {
+        const Tracker base = listOf({fromTemplate(u"weight"_s)}).listed().first();
+        Tracker local = base;
+        local.fields[0].name = u"Mass"_s;
+        Tracker remote = base;
+        remote.fields[0].unit = u"lb"_s;
+        const auto merge = [&] {
+            return mergeFields(trackerCollection(), base.toFields(), local.toFields(), remote.toFields());
+        };
+        QVERIFY(merge().isConflictFree());
+        remote.fields[0].name = u"Heft"_s;
+        QVERIFY(!merge().isConflictFree());
+        QCOMPARE(Tracker::from({trackerCollection(), base.id, merge().fields}).fields[0].title(),
+                 u"Mass (lb)"_s);
+    }
+
+    void newHeightChangesNoEarlierResult()
+    {
+        Tracker tracker = fromTemplate(u"bmi"_s);
+        const auto results = [&](const QString &height, QDate from) {
+            if (!Calculator::setFormula(tracker, u"height"_s, height, QLocale::c(), from))
+                return QString();
+            const Calculator bmi(listOf({tracker}).forId(tracker.id), u"bmi"_s);
+            return bmi.valueOf(entryOf(tracker, QDate(2020, 1, 1), {"36"})).value().toString() + u' ' +
+                   bmi.valueOf(entryOf(tracker, QDate(2026, 6, 1), {"36"})).value().toString();
+        };
+        QCOMPARE(results(u"1.2"_s, {2026, 1, 1}), u"25 25"_s);
+        QCOMPARE(results(u"2"_s, {2026, 6, 1}), u"25 9"_s);
+        QCOMPARE(results(u"1.5"_s, {}), u"25 16"_s);
     }
 
     void displaysTypedValuesAsTyped_data()
@@ -138,42 +185,44 @@ private Q_SLOTS:
         QTest::addColumn<QString>("typed");
         QTest::addColumn<QString>("stored"); // empty if the input is invalid
         QTest::addColumn<QString>("shown");
-        const auto row = [](const char *format, const char *storedUnit, const char *unit, const char *typed,
-                            const char *stored, const char *shown) {
-            TrackerField field{.key = u"glucose"_s,
-                               .unit = QString::fromUtf8(unit),
-                               .storedUnit = QString::fromUtf8(storedUnit)};
+        const auto row = [](const char *format, const char *unit, const char *typed, const char *stored,
+                            const char *shown) {
+            TrackerField field{.key = u"glucose"_s, .unit = QString::fromUtf8(unit)};
             field.setFormat(QString::fromUtf8(format));
-            QTest::addRow("%s in %s, stored in %s, as %s", typed, unit, storedUnit, format)
+            QTest::addRow("%s in %s, as %s", typed, unit, format)
                 << field << QString::fromUtf8(typed) << QString::fromUtf8(stored) << QString::fromUtf8(shown);
         };
-        row("1", "kg", "lb", "176.4", "80.014", "176.4");
-        row("1", "kg", "lb", "176.405", "80.016", "176.405");
-        row("1", "kg", "lb", "80 kg", "80", "176.4");
-        row("1", "kg", "kg", "176.4lbs", "80.014", "80.0");
-        row("1", "kg", "st lb", "12 st 8.5", "80.059", "12 st 8.5");
-        row("1", "kg", "st lb", "12st14", "", "");
-        row("1", "kg", "kg", "80 km", "", "");
-        row("auto", "km", "ft", "1.5", "0", "1.5");
-        row("auto", "km", "mi", "26.2", "42.165", "26.2");
-        row("auto", "m³", "L", "1.5", "0.002", "1.5");
-        row("auto", "L", "US gal", "10", "37.854", "10");
-        row("auto", "°C", "°F", "98.6", "37", "98.6");
-        row("auto", "°C", "°F", "-40 °C", "-40", "-40");
-        row("auto", "kWh", "MJ", "1 kWh", "1", "3.6");
-        row("1", "mmol/L", "mg/dL", "100", "5.551", "100.0");
-        row("0", "mg/dL", "mmol/L", "100 mg/dL", "100", "5.55");
-        row("auto", "lb", "kg", "999999999999", "", "");
-        row("2", "$", "$", "5 €", "", "");
-        row("duration", "", "", "0:32:15", "0.538", "0:32:15");
-        row("duration", "", "", "0:20", "0.333", "0:20");
-        row("duration", "", "", "90 min", "1.5", "1:30");
-        row("duration", "min", "h", "1:30", "90", "1:30");
-        row("check", "", "", "x", "1", "✓");
-        row("check", "", "", "2", "", "");
-        row("rating5", "", "", "5", "5", "5");
-        row("rating5", "", "", "6", "", "");
-        row("rating=Bad,So so,Good", "", "", "so so", "2", "2 So so");
+        row("1", "lb", "176.4", "176.4 lb", "176.4");
+        row("1", "lb", "176.405", "176.405 lb", "176.405");
+        row("1", "lb", "80 kg", "80 kg", "176.4");
+        row("1", "kg", "176.4lbs", "176.4 lb", "80.0");
+        row("1", "st lb", "12 st 8.5", "176.5 lb", "12 st 8.5");
+        row("1", "st lb", "12", "168 lb", "12 st 0");
+        row("1", "st lb", "12st14", "", "");
+        row("1", "kg", "80 km", "", "");
+        row("auto", "", "80 kg", "", "");
+        row("auto", "cups", "2 Cups", "2 cups", "2");
+        row("auto", "km", "26.2 mi", "26.2 mi", "42.16");
+        row("auto", "L", "1.5 m3", "1.5 m³", "1500");
+        row("auto", "L", "10 US gal", "10 US gal", "37.85");
+        row("auto", "°C", "98.6 °F", "98.6 °F", "37");
+        row("auto", "°F", "-40 °C", "-40 °C", "-40");
+        row("auto", "MJ", "1 kWh", "1 kWh", "3.6");
+        row("1", "mg/dL", "100", "100 mg/dL", "100.0");
+        row("0", "mmol/L", "100 mg/dL", "100 mg/dL", "5.55");
+        row("2", "USD", "5 €", "", "");
+        row("2", "CAD", "$5", "5 CAD", "5.00");
+        row("2", "EUR", "5 €", "5 EUR", "5.00");
+        row("duration", "", "999999999999", "", "");
+        row("duration", "", "0:32:15", "1935 s", "0:32:15");
+        row("duration", "", "0:20", "1200 s", "0:20");
+        row("duration", "", "90 min", "5400 s", "1:30");
+        row("duration", "min", "1:30", "90 s", "1:30");
+        row("check", "", "x", "1", "✓");
+        row("check", "", "2", "", "");
+        row("rating5", "", "5", "5", "5");
+        row("rating5", "", "6", "", "");
+        row("rating=Bad,So so,Good", "", "so so", "2", "2 So so");
     }
 
     void displaysTypedValuesAsTyped()
@@ -183,20 +232,10 @@ private Q_SLOTS:
         const Tracker tracker{.fields = {field}};
         EntryFields entry;
         const bool isValid = bool(parseValues(tracker, typed, entry, QLocale::c()));
-        QTEST(isValid ? entry.value->toString() : QString(), "stored");
-        const QString shown =
-            isValid ? formatValue(field, *tracker.valueOf(entry, field.key), QLocale::c()) : QString();
+        QTEST(isValid ? entry.value(field.key)->toString() : QString(), "stored");
+        const QString shown = isValid ? formatValue(field, *entry.value(field.key), QLocale::c()) : QString();
         QTEST(shown, "shown");
         QVERIFY(!isValid || parseValue(field, shown, QLocale::c()));
-    }
-
-    void editByVersion1ReplacesTypedNumber()
-    {
-        const Tracker tracker{.fields = {{.key = u"weight"_s, .unit = u"lb"_s, .storedUnit = u"kg"_s}}};
-        EntryFields entry;
-        QVERIFY(parseValues(tracker, u"176.4"_s, entry, QLocale::c()));
-        entry.value = *Decimal::fromThousandths(100'000);
-        QCOMPARE(formatValues(tracker, entry, QLocale::c()), u"220.46 lb"_s);
     }
 
     void convertsConcentrationsOnlyForGlucose()
@@ -207,17 +246,165 @@ private Q_SLOTS:
 
     void dateWithoutTimeStaysOnItsDate()
     {
-        using namespace std::chrono_literals;
         const QDate date(2026, 3, 29);
-        for (const auto offset : {-12h, 0h, 14h}) {
-            for (int dayStartHour = 0; dayStartHour < 24; ++dayStartHour)
-                QCOMPARE(entryDay(dateWithoutTime(date, offset), dayStartHour), date);
-            QVERIFY(!hasTimeOfDay(dateWithoutTime(date, offset)));
-        }
-        QVERIFY(hasTimeOfDay(*OffsetDateTime::fromRfc3339("2026-03-29T23:59:59.999Z")));
+        for (int dayStartHour = 0; dayStartHour < 24; ++dayStartHour)
+            QCOMPARE(EntryTime(date).day(dayStartHour), date);
     }
 
-    /// The rows with a question include C14.
+    void ordersEntriesByDateFirst()
+    {
+        const QStringList texts{u"0001-01-01"_s,
+                                u"2026-10-24T23:00:00-12:00"_s,
+                                u"2026-10-24"_s,
+                                u"2026-10-25T00:00:00+14:00"_s,
+                                u"2026-10-25T02:30:00+02:00"_s,
+                                u"2026-10-25T02:15:00+01:00"_s,
+                                u"2026-10-25T23:59:59.998Z"_s,
+                                u"2026-10-25"_s,
+                                u"9999-12-31"_s};
+        for (qsizetype i = 1; i < texts.size(); ++i) {
+            QCOMPARE(EntryTime::fromString(texts[i])->toString(), texts[i]);
+            QVERIFY2(*EntryTime::fromString(texts[i - 1]) < *EntryTime::fromString(texts[i]),
+                     qPrintable(texts[i]));
+        }
+    }
+
+    void meterReadingWithoutTimeFitsByValue()
+    {
+        const Tracker meter = fromTemplate(u"electricity"_s);
+        const auto reading = [&](const QString &time, const char *value) {
+            return Entry{{}, entryOf(meter, *EntryTime::fromString(time), {value})};
+        };
+        const Entry dated = reading(u"2026-03-02"_s, "100");
+        const Entry evening = reading(u"2026-03-02T18:00:00Z"_s, "105");
+        QVERIFY(!checkEntry(evening.fields, meter, {.later = {dated}})->question());
+        QVERIFY(!checkEntry(dated.fields, meter, {.earlier = {evening}})->question());
+        QVERIFY(checkEntry(reading(u"2026-03-03"_s, "103").fields, meter, {.earlier = {dated, evening}})
+                    ->question());
+    }
+
+    void marksUnlikelyEntries_data()
+    {
+        QTest::addColumn<QString>("templateId");
+        QTest::addColumn<QString>("dailyValues"); // `?` follows the expected marks, and `!` a confirmed value
+        const auto row = [](const char *id, const char *values) { QTest::newRow(values) << id << values; };
+        row("weight", "72.5 728? 72.6 727?");
+        row("weight", "728? 72.6");
+        row("weight", "72 728? 731?");
+        row("weight", "7.2? 72 72.6 72.4");
+        row("weight", "80 79.9 176? 176.2? 176.1?");
+        row("weight", "72.5 130! 131");
+        row("electricity", "1410 1422 14260? 1431");
+        row("electricity", "1410 1422 3! 12");
+    }
+
+    void marksUnlikelyEntries()
+    {
+        QFETCH(QString, templateId);
+        QFETCH(QString, dailyValues);
+        const Tracker tracker = fromTemplate(templateId);
+        QStringList texts = QString(dailyValues).remove(u'?').split(u' ');
+        QList<Entry> entries;
+        for (const QString &text : std::as_const(texts)) {
+            EntryFields entry{.recordedAt = QDate(2026, 1, 1).addDays(entries.size()),
+                              .isConfirmed = text.endsWith(u'!')};
+            QVERIFY(parseValues(tracker, text.section(u'!', 0, 0), entry, QLocale::c()));
+            entries.append({{}, entry});
+        }
+        for (const UnlikelyEntry &unlikely : findUnlikelyEntries(tracker, entries))
+            texts[entries.indexOf(unlikely.entry)] += u'?';
+        QCOMPARE(texts.join(u' '), dailyValues);
+    }
+
+    void marksPaymentThatTwoDevicesHaveRecorded_data()
+    {
+        QTest::addColumn<QString>("first"); // the origin of each entry
+        QTest::addColumn<QString>("second");
+        QTest::addColumn<bool>("isFirstMarked");
+        const auto row = [](const char *first, const char *second, bool isMarked) {
+            QTest::addRow("%s, %s", first, second) << first << second << isMarked;
+        };
+        row("typed", "row", true);
+        row("typed", "due", true);
+        row("due", "row", true);
+        row("due", "due row", true);
+        row("typed", "typed", false);
+        row("row", "row", false);
+        row("typed", "kept row", false);
+        row("kept", "row", false);
+    }
+
+    void marksPaymentThatTwoDevicesHaveRecorded()
+    {
+        QFETCH(QString, first);
+        QFETCH(QString, second);
+        QFETCH(bool, isFirstMarked);
+        Tracker tracker = fromTemplate(u"expenses"_s);
+        tracker.recurrences = {
+            {idOf("rule"), {{entryOf(tracker, {}, {"900"}), {.dayOfMonth = 1}, {2026, 3, 1}}}}};
+        QList<Entry> entries;
+        for (const QString &origin : {first, second}) {
+            EntryFields rent = entryOf(tracker, QDate(2026, 3, 1).addDays(entries.size()), {"900"});
+            rent.isConfirmed = origin.contains(u"kept");
+            if (origin.contains(u"due"))
+                rent.occurrence = {idOf("rule"), u"2026-03"_s};
+            const RecordId rowId = RecordId::derived({}, encodeFields(rent));
+            entries.append({origin.contains(u"row") ? rowId : RecordId::random(systemRandom()), rent});
+        }
+        const QList<UnlikelyEntry> marked = findUnlikelyEntries(tracker, entries);
+        QCOMPARE(marked.size(), int(isFirstMarked));
+        QVERIFY(marked.isEmpty() || marked.first().entry == entries.first());
+    }
+
+    void pairsPayments_data()
+    {
+        QTest::addColumn<QString>("typed"); // each payment has a day of March, an amount and a note
+        QTest::addColumn<QString>("booked");
+        QTest::addColumn<QString>("pairs");
+        const auto row = [](const char *name, const char *typed, const char *booked, const char *pairs) {
+            QTest::newRow(name) << typed << booked << pairs;
+        };
+        row("a week late", "2 12.5 lunch", "9 12.5 CARD", "00");
+        row("too late", "2 12.5 lunch", "10 12.5 lunch", "");
+        row("before the purchase", "4 12.5 lunch", "2 12.5 lunch", "");
+        row("second coffee was not typed", "2 3 coffee", "3 3 CAFE,3 3 CAFE", "00");
+        row("second coffee was paid in cash", "2 3 coffee,2 3 coffee", "3 3 CAFE", "00");
+        row("booked in order", "2 3 coffee,4 3 coffee", "4 3 CAFE,10 3 CAFE", "00 11");
+        row("text decides", "2 20 bakery,2 20 cinema", "3 20 CINEMA,4 20 BAKERY", "01 10");
+        row("tip", "2 40 trattoria", "3 44 TRATTORIA", "00");
+        row("other amount and text", "2 40 dinner", "3 44 FUEL", "");
+        row("refund", "2 40 shoes", "3 -40 shoes", "");
+    }
+
+    void pairsPayments()
+    {
+        QFETCH(QString, typed);
+        QFETCH(QString, booked);
+        const Tracker tracker = fromTemplate(u"expenses"_s);
+        const auto payments = [&](const QString &texts, const RecordId &id) {
+            QList<Entry> entries;
+            for (const QString &text : texts.split(u',')) {
+                const QStringList parts = text.split(u' ');
+                entries.append(
+                    {id, entryOf(tracker, QDate(2026, 3, parts[0].toInt()), {qPrintable(parts[1])})});
+                entries.last().fields.note = parts[2];
+            }
+            return entries;
+        };
+        QList<Entry> expected = payments(typed, {});
+        const QList<Entry> rows = payments(booked, RecordId::derived({}, "row"));
+        QStringList pairs;
+        for (const PaymentPair &pair : matchPayments(tracker, expected, rows)) {
+            pairs += u"%1%2"_s.arg(pair.expected).arg(pair.actual);
+            const EntryFields &original = expected[pair.expected].fields;
+            const EntryFields paired = pairedWithRow(tracker, original, rows[pair.actual]);
+            QCOMPARE(paired.values, rows[pair.actual].fields.values);
+            QVERIFY(paired.note == original.note && paired.recordedAt == original.recordedAt);
+            QVERIFY(matchPayments(tracker, {{{}, paired}}, rows).isEmpty());
+        }
+        QTEST(pairs.join(u' '), "pairs");
+    }
+
     void questionsImplausibleValues_data()
     {
         using enum UnusualValue::Reason;
@@ -247,7 +434,7 @@ private Q_SLOTS:
         AdjacentEntries adjacent;
         for (const QString &text : dailyValues.split(u' ')) {
             Entry entry;
-            entry.fields.recordedAt.instant = Instant(std::chrono::days(adjacent.earlier.size()));
+            entry.fields.recordedAt = QDate(2026, 1, 1).addDays(adjacent.earlier.size());
             QVERIFY(parseValues(tracker, text, entry.fields, QLocale::c()));
             adjacent.earlier.prepend(entry);
         }
@@ -258,12 +445,11 @@ private Q_SLOTS:
 
     void valuesOfEntryMergeAsUnit()
     {
-        const Decimal one = *Decimal::fromThousandths(1000);
-        const EntryFields base;
+        const EntryFields base = entryOf(bloodPressure(), QDate(2026, 1, 1), {"120"});
         EntryFields local = base;
-        local.value = one;
+        local.trackerId = idOf("other");
         EntryFields remote = base;
-        remote.values.insert(u"pulse"_s, one);
+        remote.values.insert(u"pulse"_s, quantity("64", "bpm"));
         QVERIFY(!mergeFields(entryCollection(), base, local, remote).isConflictFree());
         QVERIFY(EntryFields::from(remote) == remote);
         QVERIFY(!entryCollection().check(Fields(base).set(u"values"_s, JsonText{"[1]"})));
@@ -374,17 +560,20 @@ private Q_SLOTS:
     {
         QFETCH(int, day);
         QFETCH(int, night);
-        const auto number = [](qint64 value) { return *Decimal::fromThousandths(value * 1000); };
+        const auto number = [](qint64 value) {
+            return Quantity(*Decimal::fromThousandths(value * 1000), {});
+        };
         const auto entry = [&](int dayReading, int nightReading) {
             Entry result;
-            result.fields.value = number(dayReading);
+            result.fields.recordedAt = OffsetDateTime();
+            result.fields.values.insert(u"day"_s, number(dayReading));
             result.fields.values.insert(u"night"_s, number(nightReading));
             return result;
         };
         Tracker meter = fromTemplate(u"electricity"_s);
         meter.fields = {{.key = u"day"_s}, {.key = u"night"_s}};
         Entry replacement = entry(3, 200);
-        replacement.fields.values.insert(meter.fields[0].replacedMeterKey(), number(9000));
+        replacement.fields.replacedReadings.insert(u"day"_s, number(9000));
 
         const auto unusual =
             findUnusualValue(meter, entry(day, night).fields, {{entry(1000, 100)}, {replacement}});

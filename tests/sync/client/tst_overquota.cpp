@@ -93,7 +93,7 @@ private Q_SLOTS:
         QFETCH(bool, isEdit);
         QFETCH(bool, isInFlight);
         QFETCH(bool, mayHaveArrived);
-        EntryStore &store = *m_fixture->store;
+        RecordStore &store = *m_fixture->store;
         const RecordId id = isEdit ? m_syncedId : m_fixture->addEntries(1).first();
         if (isEdit)
             unwrap(store.update({id, unwrap(store.record(id)).fields, 1, fieldsWith(7)}));

@@ -57,13 +57,11 @@ private Q_SLOTS:
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after");
-        QTest::newRow("wrong type") << QByteArray("\"value\":0") << QByteArray("\"value\":\"zero\"");
-        QTest::newRow("nested field too long")
-            << QByteArray("\"value\":0")
-            << "\"value\":0,\"fields\":{\"label\":\"" + QByteArray(65, 'x') + "\"}";
-        QTest::newRow("unknown collection")
-            << QByteArray("\"value\":0") << QByteArray("\"value\":0,\"collection\":\"x\"");
-        QTest::newRow("no id") << QByteArray("clientEntryId") << QByteArray("other");
+        QTest::newRow("wrong type") << QByteArray("\"number\":0") << QByteArray("\"number\":\"zero\"");
+        QTest::newRow("field too long")
+            << QByteArray("\"date\"") << "\"label\":\"" + QByteArray(65, 'x') + "\",\"date\"";
+        QTest::newRow("unknown collection") << QByteArray("entries") << QByteArray("x");
+        QTest::newRow("no id") << QByteArray("\"id\"") << QByteArray("\"other\"");
     }
 
     void setsInvalidChangeAside()
@@ -145,7 +143,7 @@ private Q_SLOTS:
         QTest::newRow("no reply") << failedReply(Completion::NoReply) << ConnectionState::NotResponding;
         QTest::newRow("captive portal") << foreignReply(200, "<html>") << ConnectionState::NotResponding;
         QTest::newRow("truncated page")
-            << serverReply(200, R"({"changes":[{"clientEntryId":)") << ConnectionState::NotResponding;
+            << serverReply(200, R"({"changes":[{"id":)") << ConnectionState::NotResponding;
         QTest::newRow("empty page with hasMore")
             << serverReply(200, R"({"changes":[],"nextCursor":"a","hasMore":true})")
             << ConnectionState::NotResponding;
@@ -337,19 +335,18 @@ private Q_SLOTS:
                         .fields;
                 ++entry.version;
                 return serverReply(
-                    200, encodeRecord(entryCollection(), entry),
+                    200, encodeRecord(entry),
                     {{"ETag", versionTag(entry.version)}, {header::idempotentReplayed, "false"}});
             }
             Problem problem{ProblemCode::VersionConflict};
-            problem.current = CurrentRecord{
-                entry.serverId, entry.id, entry.version, false, entry.fields, {}, {}, entryCollection()};
+            problem.current = CurrentRecord{entry.id, entry.version, false, entry.fields, {}, {}};
             return ++rejectionCount < 100 ? serverReply(412, encodeProblem(problem))
                                           : failedReply(Completion::NotConnected);
         };
         const Entry localEntry = fixture().store->entry(entry.id).value();
         EntryFields corrected = localEntry.fields;
         corrected.note = QStringLiteral("corrected");
-        QVERIFY(fixture().store->update({localEntry.id, localEntry.fields, 5, corrected}));
+        QVERIFY(fixture().records().update({localEntry.id, localEntry.fields, 5, corrected}));
         fixture().worker->wake(AttemptTrigger::NewOperation);
         fixture().serve();
         QCOMPARE(rejectionCount, 1);
@@ -366,10 +363,9 @@ private:
     {
         for (; count > 0; --count) {
             RecordResource entry;
-            entry.serverId = QStringLiteral("there");
             entry.id = RecordId::random(fixture().random);
             entry.version = 1;
-            entry.fields = EntryFields{Decimal(), {fixture().clock.now(), {}}, {}, {}};
+            entry.fields = fieldsWith(0);
             m_changes.append({entryCollection(), entry});
         }
     }

@@ -218,13 +218,11 @@ private Q_SLOTS:
 
     void largestEntriesFitInBatch()
     {
-        EntryFields largest;
-        largest.value = Decimal::fromThousandths(-999'999'999'999'999).value();
-        largest.recordedAt.instant = fixture().clock.now();
-        largest.trackerKey = largest.label = QString(64, QChar(1));
+        EntryFields largest = fieldsWith(-999'999'999'999);
+        largest.label = QString(64, QChar(1));
         largest.note = QString(2000, QChar(1));
         for (int i = 0; i <= maximumBatchOperations; ++i)
-            QVERIFY(fixture().store->addEntry(largest).has_value());
+            QVERIFY(fixture().records().create(entryCollection().name, largest).has_value());
         m_respondToBatch = [this](const TransportRequest &batch) {
             const TransportReply reply = batchReply(batch, m_respondToOperation);
             if (batch.body.size() > maximumBatchBytes || reply.body.size() > maximumReplyBytes)
@@ -250,26 +248,6 @@ private Q_SLOTS:
         QCOMPARE(fixture().transport->inFlightCount(), size_t(1));
         fixture().serve();
         QCOMPARE(fixture().summary().unfinished(), 0);
-    }
-
-    void unsupportedOperationDoesNotBlockBatch()
-    {
-        fixture().addEntries(10);
-        const RecordId labeled =
-            fixture()
-                .store->addEntry({Decimal(), {fixture().clock.now(), {}}, {}, {}, QStringLiteral("fasting")})
-                .value();
-        fixture().addEntries(10);
-        m_respondToOperation = [this](const TransportRequest &request) {
-            return request.body.contains("fasting") ? problemReply(422, "SCHEMA_VERSION_UNSUPPORTED")
-                                                    : fixture().server.handleCreate(request);
-        };
-        start();
-        fixture().serve();
-        QCOMPARE(m_requestSizes, (QList<qsizetype>{1, 20}));
-        QCOMPARE(fixture().summary().unfinished(), 1);
-        QCOMPARE(fixture().syncState(labeled), SyncState::RetryWaiting);
-        QCOMPARE(fixture().status.lastErrorCode, clientcode::serverTooOld);
     }
 
     void stepsOneRequestAtATime()

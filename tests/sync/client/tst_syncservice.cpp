@@ -7,6 +7,7 @@
 #include "sync/tables/accountrepository.h"
 #include "tests/support/memorytokenstore.h"
 #include "tests/support/scriptedserver.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 
 #include <QDeadlineTimer>
@@ -152,7 +153,7 @@ private Q_SLOTS:
         QCOMPARE(service.status().connection, ConnectionState::WorkingOffline);
         QVERIFY(server.requests().isEmpty());
         service.setWorkingOffline(false);
-        WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/entries"));
+        WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/collections/entries/records"));
     }
 
     void busyThreadDoesNotSendEntrySavedOffline()
@@ -165,7 +166,7 @@ private Q_SLOTS:
         SyncService::Configuration blocking = configuration();
         blocking.transportFactory = [&] {
             return std::make_unique<NetworkTransport>(TrustedCertificates(), [&](QNetworkRequest &request) {
-                if (request.url().path() == u"/v1/entries")
+                if (request.url().path() == u"/v1/collections/entries/records")
                     ++pushCount;
                 else if (++pullCount == 1)
                     mayContinue.tryAcquire(1, testTimeoutMs);
@@ -177,7 +178,7 @@ private Q_SLOTS:
 
         service.wake(AttemptTrigger::NewOperation); // The thread handles this first.
         service.setWorkingOffline(true);
-        QVERIFY(m_store->addEntry({Decimal(), {m_clock.now()}, {}, {}}));
+        QVERIFY(m_store->addEntry(testtrackers::checked(fieldsWith(0))));
         mayContinue.release();
         WAIT_COMPARE(service.status().connection, ConnectionState::WorkingOffline);
         QCOMPARE(pushCount.load(), 0);
@@ -204,7 +205,7 @@ private Q_SLOTS:
         const auto isSent = [&server] {
             const QList<QByteArray> requests = server.requests();
             return std::any_of(requests.begin(), requests.end(), [](const QByteArray &request) {
-                return request.startsWith("POST /v1/entries");
+                return request.startsWith("POST /v1/collections/entries/records");
             });
         };
         QVERIFY(!isSent());
@@ -234,7 +235,7 @@ private Q_SLOTS:
         service.start();
         WAIT_COMPARE(hits.size(), 1);
         QCOMPARE(hits[0].fault, QStringLiteral("status=422"));
-        QCOMPARE(hits[0].request, QStringLiteral("POST /v1/entries"));
+        QCOMPARE(hits[0].request, QStringLiteral("POST /v1/collections/entries/records"));
         QCOMPARE(hits[0].operationId, onlyOperation().id.toString());
         QVERIFY(qAbs((m_clock.now() - hits[0].at).count()) < 60'000);
         QCOMPARE(injector.faults(), QList{Fault::fromText(QStringLiteral("status=422,times=1")).value()});
@@ -303,7 +304,7 @@ private Q_SLOTS:
             return !error;
         };
         QVERIFY(QTest::qWaitFor(replaceFile, testTimeoutMs));
-        WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/entries"));
+        WAIT_VERIFY(server.requests().value(0).startsWith("POST /v1/collections/entries/records"));
     }
 
 private:
@@ -327,7 +328,7 @@ private:
     RecordId addEntry(const ScriptedServer &server)
     {
         openStore(server);
-        return m_store->addEntry({Decimal(), {m_clock.now()}, {}, {}}).value();
+        return m_store->addEntry(testtrackers::checked(fieldsWith(0))).value();
     }
 
     SyncService::Configuration configuration() const

@@ -253,7 +253,7 @@ private Q_SLOTS:
         const Entry localEntry = m_fixture->store->entry(ids[0]).value();
         EntryFields corrected = localEntry.fields;
         corrected.note = QStringLiteral("corrected");
-        QVERIFY(m_fixture->store->update({ids[0], localEntry.fields, {}, corrected}));
+        QVERIFY(m_fixture->records().update({ids[0], localEntry.fields, {}, corrected}));
         m_fixture->transport->respond(0, problemReply(410, "OPERATION_RESULT_EXPIRED"));
         QCOMPARE(m_fixture->transport->requestCount(), size_t(2));
         QCOMPARE(m_fixture->transport->lastRequest().url.path(), QStringLiteral("/v1/receipts"));

@@ -30,27 +30,24 @@ private Q_SLOTS:
     {
         // A snapshot from before the transfer has this entry in the local-only account.
         const auto localStore = openStore(unwrap(m_accounts->localOnly()));
-        unwrap(localStore->addEntry(fieldsWith(1, u"secret transferred"_s)));
+        unwrap(localStore->create(entryCollection().name, fieldsWith(1, u"secret transferred"_s)));
         takeSnapshot();
         unwrap(unwrap(AccountTransfer::open(m_fixture->handle()))->transferBatch(localStore->account().id));
         const auto otherStore = openStore(m_fixture->signIn(u"b-1"_s));
         for (int i = 0; i < 40; ++i) {
             const QString text = u"secret %1 "_s.arg(i).repeated(i + 1);
-            const RecordId id = unwrap(m_fixture->store->addEntry(fieldsWith(i, text)));
+            const RecordId id =
+                unwrap(m_fixture->records().create(entryCollection().name, fieldsWith(i, text)));
             unwrap(m_fixture->edit(id, fieldsWith(i, u"secret edit"_s)));
-            unwrap(m_fixture->store->create(taskCollection().name, taskFields(u"secret task"_s)));
-            unwrap(otherStore->addEntry(fieldsWith(i, u"public"_s)));
+            unwrap(m_fixture->records().create(taskCollection().name, taskFields(u"secret task"_s)));
+            unwrap(otherStore->create(entryCollection().name, fieldsWith(i, u"public"_s)));
         }
         takeSnapshot();
         const QString newest = listSnapshots(m_fixture->path).first().path;
-        // Version 1.0 leaves such a snapshot when it upgrades a database of 0.1.
-        takeSnapshot();
-        unwrap(unwrap(openDatabaseCopy(listSnapshots(m_fixture->path).first().path, m_fixture->schema))
-                   ->setUserVersion(8));
         takeSnapshot();
         QVERIFY(overwriteFile(listSnapshots(m_fixture->path).first().path, "damaged secret"));
         for (const QString &path : {newest + ".part-abcdef"_L1, m_fixture->path + ".new-abcdef"_L1,
-                                    m_fixture->folder.filePath(u"daybook-damaged-2026.sqlite-wal"_s)})
+                                    m_fixture->folder.filePath(u"daybook3-damaged-2026.sqlite-wal"_s)})
             QVERIFY(overwriteFile(path, "secret"));
 
         unwrap(schedule(m_fixture->account, true));
@@ -74,7 +71,8 @@ private Q_SLOTS:
 
     void erasesReplacedAccountAfterTransfer()
     {
-        const RecordId id = unwrap(m_fixture->store->addEntry(fieldsWith(1, u"secret"_s)));
+        const RecordId id =
+            unwrap(m_fixture->records().create(entryCollection().name, fieldsWith(1, u"secret"_s)));
         unwrap(m_fixture->store->remove({id})); // Leaves a revision in the replaced account.
         unwrap(schedule(m_fixture->signIn(u"a-2"_s), true));
         unwrap(finishPendingRemovals(m_fixture->handle()));
@@ -89,7 +87,7 @@ private Q_SLOTS:
 
         QVERIFY(m_fixture->signIn(u"a-1"_s).id != m_fixture->account.id);
         QVERIFY(unwrap(m_accounts->pendingRevocations()).isEmpty());
-        QVERIFY(!m_fixture->store->addEntry(fieldsWith(1)));
+        QVERIFY(!m_fixture->records().create(entryCollection().name, fieldsWith(1)));
     }
 
     void keepsUnsyncedChangesWithoutConfirmation()
@@ -110,7 +108,7 @@ private Q_SLOTS:
 
     void staysScheduledWhileReaderBlocksTruncation()
     {
-        unwrap(m_fixture->store->addEntry(fieldsWith(1, u"secret"_s)));
+        unwrap(m_fixture->records().create(entryCollection().name, fieldsWith(1, u"secret"_s)));
         unwrap(schedule(m_fixture->account, true));
         {
             const auto reader = unwrap(ReadTransaction::begin(*m_fixture->connection));
@@ -131,7 +129,7 @@ private:
         });
     }
 
-    std::unique_ptr<EntryStore> openStore(const Account &account) const
+    std::unique_ptr<RecordStore> openStore(const Account &account) const
     {
         return unwrap(EntryStore::open(m_fixture->handle().withAccount(account.id)));
     }

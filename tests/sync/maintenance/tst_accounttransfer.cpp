@@ -30,15 +30,16 @@ private Q_SLOTS:
 
     void transfersLocalEntries()
     {
-        const RecordId first = unwrap(m_local->addEntry(fieldsWith(1, QStringLiteral("early bird"))));
+        const RecordId first =
+            unwrap(m_local->create(entryCollection().name, fieldsWith(1, QStringLiteral("early bird"))));
         unwrap(m_local->update({first, fieldsWith(1, QStringLiteral("early bird")), {}, fieldsWith(2)}));
         m_fixture->clock.advance(Milliseconds(1)); // Ids of the same millisecond have no defined order.
-        const RecordId second = unwrap(m_local->addEntry(fieldsWith(3)));
+        const RecordId second = unwrap(m_local->create(entryCollection().name, fieldsWith(3)));
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 2);
         QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 2);
         QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 0);
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 0);
-        QCOMPARE(m_local->entry(first).error().kind, ErrorKind::NotFound);
+        QCOMPARE(m_local->record(first).error().kind, ErrorKind::NotFound);
         QCOMPARE(describeEntry(*m_fixture, first), QStringLiteral("2 waiting"));
         QCOMPARE(m_fixture->history(first).size(), 1);
         for (const RecordId &id : {first, second}) {
@@ -53,7 +54,7 @@ private Q_SLOTS:
         const RecordId task =
             unwrap(m_local->create(taskCollection().name, taskFields(QStringLiteral("first"))));
         unwrap(m_local->update({task, taskFields(QStringLiteral("first")), {}, fields}));
-        unwrap(m_local->addEntry(fieldsWith(1)));
+        unwrap(m_local->create(entryCollection().name, fieldsWith(1)));
         QCOMPARE(unwrap(accounts().transferableRecordCount(m_fixture->schema)), 2);
         while (unwrap(m_transfer->transferBatch(localId())) > 0) {
         }
@@ -78,7 +79,7 @@ private Q_SLOTS:
 
     void transfersLargeCollectionLast()
     {
-        unwrap(m_local->addEntries(QList<EntryFields>(501, fieldsWith(1))));
+        unwrap(m_local->insert(entryCollection().name, QList<NewRecord>(501, {{}, fieldsWith(1)})));
         const RecordId task = unwrap(m_local->create(taskCollection().name, taskFields(QStringLiteral("a"))));
         QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 1);
         QCOMPARE(m_fixture->operations(task), QStringLiteral("C:pending"));
@@ -88,7 +89,7 @@ private Q_SLOTS:
     {
         constexpr int count = 120;
         for (int i = 0; i < count; ++i)
-            unwrap(m_local->addEntry(fieldsWith(i)));
+            unwrap(m_local->create(entryCollection().name, fieldsWith(i)));
         qint64 moved = 0;
         while (const qint64 batchSize = unwrap(m_transfer->transferBatch(localId()))) {
             moved += batchSize;
@@ -103,18 +104,18 @@ private Q_SLOTS:
 
     void transfersNothingAfterSignOut()
     {
-        const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        const RecordId id = unwrap(m_local->create(entryCollection().name, fieldsWith(1)));
         auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
         unwrap(accounts().signOut(transaction, m_fixture->account.id));
         unwrap(transaction.commit());
         QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 0);
-        QVERIFY(m_local->entry(id).has_value());
+        QVERIFY(m_local->record(id).has_value());
     }
 
     /// A restored data folder can contain local entries that have already been transferred.
     void transferKeepsPendingChangeWithSameId()
     {
-        const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        const RecordId id = unwrap(m_local->create(entryCollection().name, fieldsWith(1)));
         unwrap(m_transfer->transferBatch(localId()));
         auto transaction = unwrap(Transaction::begin(*m_fixture->connection));
         const AccountId local = unwrap(accounts().localOnly()).id;
@@ -132,7 +133,7 @@ private Q_SLOTS:
 
     void transferConflictsWithSyncedEntryWithSameId()
     {
-        const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        const RecordId id = unwrap(m_local->create(entryCollection().name, fieldsWith(1)));
         unwrap(m_fixture->syncStore->applyChanges(
             unwrap(m_fixture->syncStore->pullPosition()),
             {{entryCollection(), id, makeServerState(5, fieldsWith(7))}}, QStringLiteral("next"), true));
@@ -146,7 +147,7 @@ private Q_SLOTS:
 
     void deletionOfTransferredEntryIsQueued()
     {
-        const RecordId id = unwrap(m_local->addEntry(fieldsWith(1)));
+        const RecordId id = unwrap(m_local->create(entryCollection().name, fieldsWith(1)));
         unwrap(m_transfer->transferBatch(localId()));
         play(*m_fixture, id, QStringLiteral("delete"));
         QCOMPARE(m_fixture->operations(id), QStringLiteral("C:pending D:pending"));
@@ -155,7 +156,7 @@ private Q_SLOTS:
     /// The data folder was restored, and the account's copy of the entry was pulled from the server.
     void repeatedTransferCreatesNoDuplicate()
     {
-        const RecordId id = unwrap(m_local->addEntry(fieldsWith(2)));
+        const RecordId id = unwrap(m_local->create(entryCollection().name, fieldsWith(2)));
         unwrap(m_local->update({id, fieldsWith(2), {}, fieldsWith(1)}));
         unwrap(m_fixture->syncStore->applyChanges(
             unwrap(m_fixture->syncStore->pullPosition()),
@@ -216,7 +217,7 @@ private Q_SLOTS:
     /// With a table scan per entry, 10,000 entries would take minutes.
     void deletionsUseIndex()
     {
-        unwrap(m_local->addEntry(fieldsWith(1)));
+        unwrap(m_local->create(entryCollection().name, fieldsWith(1)));
         QCOMPARE(unwrap(m_transfer->transferBatch(localId())), 1);
         const auto erase = unwrap(SecureErase::open(m_fixture->handle()));
         QCOMPARE(unwrap(erase->discard(unwrap(erase->unsyncedRecords()))), 1);
@@ -236,7 +237,7 @@ private:
     AccountId localId() const { return m_local->account().id; }
 
     std::unique_ptr<StoreFixture> m_fixture;
-    std::unique_ptr<EntryStore> m_local;
+    std::unique_ptr<RecordStore> m_local;
     std::unique_ptr<AccountTransfer> m_transfer;
 };
 

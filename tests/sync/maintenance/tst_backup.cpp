@@ -34,7 +34,12 @@ private Q_SLOTS:
         const RecordId id = m_fixture->add(100);
         backUp();
         play(*m_fixture, id, "lease ack "_L1 + steps);
-        unwrap(restore({backupPath(), false}));
+        const QString before = m_fixture->operations(id);
+        const RestoreReport unselected = unwrap(restore({backupPath(), false}));
+        QCOMPARE(unselected.differences.size() + unselected.skipped, 1);
+        QCOMPARE(m_fixture->operations(id), before);
+
+        unwrap(restore({.path = backupPath(), .isPreview = false, .selectedIds = {id}}));
         QTEST(m_fixture->operations(id), "operations");
         QTEST(describeEntry(*m_fixture, id), "localState");
     }
@@ -43,16 +48,16 @@ private Q_SLOTS:
     {
         m_fixture->addSynced(1);
         const RecordId edited = m_fixture->addSynced(2);
-        const RecordId task = unwrap(m_fixture->store->create(u"tasks"_s, fullTaskFields(u"Mow"_s)));
+        const RecordId task = unwrap(m_fixture->records().create(u"tasks"_s, fullTaskFields(u"Mow"_s)));
         QCOMPARE(backUp(), 3);
         unwrap(m_fixture->edit(edited, fieldsWith(20)));
         unwrap(m_fixture->store->remove({task}));
         m_fixture->add(4);
 
-        const QList<qint64> expected = {1, 1, 1, 1};
-        QCOMPARE(counts(restore({backupPath()})), expected);
+        const QList<qint64> expected = {0, 2, 1, 1};
+        QCOMPARE(counts(restore({.path = backupPath(), .selectsAll = true})), expected);
         QCOMPARE(describeEntry(*m_fixture, edited), u"20 waiting"_s);
-        QCOMPARE(counts(restore({backupPath(), false})), expected);
+        QCOMPARE(counts(restore({.path = backupPath(), .isPreview = false, .selectsAll = true})), expected);
         QVERIFY(unwrap(m_fixture->store->record(task)).fields == fullTaskFields(u"Mow"_s));
         QVERIFY(m_fixture->history(edited).last().fields == fieldsWith(20));
         QCOMPARE(counts(restore({backupPath(), false})), (QList<qint64>{0, 0, 3, 1}));
@@ -60,7 +65,7 @@ private Q_SLOTS:
 
     void readsOtherAccountOfSnapshotOnlyForSameUsername()
     {
-        unwrap(m_fixture->store->addEntry(fieldsWith(1, u"confidential"_s)));
+        unwrap(m_fixture->records().create(entryCollection().name, fieldsWith(1, u"confidential"_s)));
         unwrap(createDailySnapshot(m_fixture->handle(), m_fixture->clock.now()));
         m_fixture->account = m_fixture->signIn(u"a-2"_s);
         const QString snapshot = listSnapshots(m_fixture->path).first().path;
@@ -89,7 +94,7 @@ private Q_SLOTS:
     void migratesCopyOfOlderBackup()
     {
         StoreFixture older(olderEntryAndTaskSchema());
-        const RecordId id = unwrap(older.store->create(u"tasks"_s, taskFields(u"Mow"_s)));
+        const RecordId id = unwrap(older.records().create(u"tasks"_s, taskFields(u"Mow"_s)));
         unwrap(writeBackup(older.handle(), backupPath(), {}));
         const QByteArray original = fileContents(backupPath());
         QCOMPARE(unwrap(restore({backupPath(), false})).added, 1);
@@ -113,10 +118,12 @@ private Q_SLOTS:
             {good.chopped(4096), backupcode::invalid},
             {patched(4096 * 3, QByteArray(4096, 'x')), backupcode::invalid},
             {patched(68, "Othr"), backupcode::invalid}, // application_id
+            {patched(63, "\x0c"), storecode::tooOld},
             {patched(62, "\x7f"), backupcode::tooNew}}; // user_version
         for (const auto &[content, code] : files) {
             QVERIFY(overwriteFile(backupPath(), content));
             QCOMPARE(restore({backupPath(), false}).error().code, code);
+            QCOMPARE(fileContents(backupPath()), content);
         }
         QCOMPARE(restore({m_fixture->path, false}).error().code, backupcode::invalid);
         QCOMPARE(restore({backupPath() + u'x', false}).error().code, backupcode::unreadable);

@@ -129,7 +129,7 @@ private:
         return opened ? *std::move(opened) : nullptr;
     }
 
-    const QString m_fileName = QStringLiteral("daybook.sqlite");
+    const QString m_fileName = QStringLiteral("daybook3.sqlite");
     QTemporaryDir m_template;
     std::unique_ptr<QTemporaryDir> m_folder;
 };
@@ -161,9 +161,9 @@ void TestIntegrityCheck::reportsViolation_data()
         "trigger, started_at) VALUES (77, 1, 2, 0, 1)");
 
     row("synced with a pending operation", 1, entry(12),
-        "UPDATE entries SET sync_state = 0 WHERE category = 'waiting'");
+        "UPDATE entries SET sync_state = 0 WHERE label = 'waiting'");
     row("waiting without operation", 1, entry(11),
-        "UPDATE entries SET sync_state = 1 WHERE category = 'synced'");
+        "UPDATE entries SET sync_state = 1 WHERE label = 'synced'");
     row("waiting task without operation", 1, entry(0x20), "UPDATE tasks SET sync_state = 1");
     row("operation in local-only account", 1, operation(1, 1),
         "UPDATE operation_attempts SET account_id = 1 WHERE operation_seq = 1; UPDATE offline_operations SET "
@@ -185,7 +185,7 @@ void TestIntegrityCheck::reportsViolation_data()
         "UPDATE offline_operations SET completed_at = 2 WHERE seq = 3");
     row("unknown collection", 3, operation(10),
         "UPDATE offline_operations SET collection = 'other', state = 8, completed_at = 2 WHERE seq = 10; "
-        "DELETE FROM entries WHERE category = 'quarantined'");
+        "DELETE FROM entries WHERE label = 'quarantined'");
     row("unknown state", 3, operation(1), "UPDATE offline_operations SET state = 9 WHERE seq = 1");
     row("successor of another entry", 3, operation(2),
         "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
@@ -238,49 +238,48 @@ void TestIntegrityCheck::reportsViolation_data()
         "UPDATE operation_attempts SET result = NULL WHERE operation_seq = 7");
 
     row("synced with different local value", 7, entry(11),
-        "UPDATE entries SET server_fields = '{}' WHERE category = 'synced'");
+        "UPDATE entries SET server_fields = '{}' WHERE label = 'synced'");
     row("synced, unknown to the server", 7, entry(11),
-        "UPDATE entries SET version = NULL WHERE category = 'synced'");
+        "UPDATE entries SET version = NULL WHERE label = 'synced'");
     row("synced but deleted on the server", 7, entry(11),
-        "UPDATE entries SET server_deleted = 1 WHERE category = 'synced'");
-    row("synced but locally deleted", 7, entry(11),
-        "UPDATE entries SET deleted = 1 WHERE category = 'synced'");
+        "UPDATE entries SET server_deleted = 1 WHERE label = 'synced'");
+    row("synced but locally deleted", 7, entry(11), "UPDATE entries SET deleted = 1 WHERE label = 'synced'");
     row("synced, with an error", 7, entry(11),
-        "UPDATE entries SET sync_error = 'FORBIDDEN' WHERE category = 'synced'");
+        "UPDATE entries SET sync_error = 'FORBIDDEN' WHERE label = 'synced'");
     row("local value differs from payload", 7, entry(12),
-        "UPDATE entries SET value = value + 1 WHERE category = 'waiting'");
+        "UPDATE entries SET [values] = replace([values], '72', '73') WHERE label = 'waiting'");
     row("local offset differs from payload", 7, entry(12),
-        "UPDATE entries SET recorded_at_offset = 0 WHERE category = 'waiting'");
+        "UPDATE entries SET time_offset = 0 WHERE label = 'waiting'");
     row("conflict with server value as local value", 7, entry(16),
-        "UPDATE entries SET value = 1 WHERE category = 'conflict'");
+        "UPDATE entries SET [values] = server_fields -> 'values' WHERE label = 'conflict'");
     row("locally deleted without deletion", 7, entry(12),
-        "UPDATE entries SET deleted = 1 WHERE category = 'waiting'");
+        "UPDATE entries SET deleted = 1 WHERE label = 'waiting'");
     row("pending deletion without deleted flag", 7, entry(17),
-        "UPDATE entries SET deleted = 0 WHERE category = 'deleted'");
-    row("wrong sync state", 7, entry(16), "UPDATE entries SET sync_state = 5 WHERE category = 'conflict'");
-    row("wrong sync error", 7, entry(14), "UPDATE entries SET sync_error = '' WHERE category = 'retry'");
+        "UPDATE entries SET deleted = 0 WHERE label = 'deleted'");
+    row("wrong sync state", 7, entry(16), "UPDATE entries SET sync_state = 5 WHERE label = 'conflict'");
+    row("wrong sync error", 7, entry(14), "UPDATE entries SET sync_error = '' WHERE label = 'retry'");
     row("wrong next attempt time", 7, entry(14),
-        "UPDATE entries SET next_attempt_at = 16 WHERE category = 'retry'");
+        "UPDATE entries SET next_attempt_at = 16 WHERE label = 'retry'");
     row("local-only entry marked as synced", 7, entry(1, 1),
-        "UPDATE entries SET sync_state = 0 WHERE category = 'local'");
+        "UPDATE entries SET sync_state = 0 WHERE label = 'local'");
     row("local label differs from payload", 7, entry(12),
-        "UPDATE entries SET label = 'secret' WHERE category = 'waiting'");
+        "UPDATE entries SET label = 'secret' WHERE label = 'waiting'");
     row("canceled update still in the local state", 7, entry(13),
         "DELETE FROM offline_operations WHERE seq = 5; UPDATE offline_operations SET discard_wanted = 1 "
-        "WHERE seq = 4; UPDATE entries SET server_fields = '{}', sync_error = 'GIVEN_UP' WHERE category = "
+        "WHERE seq = 4; UPDATE entries SET server_fields = '{}', sync_error = 'GIVEN_UP' WHERE label = "
         "'sending'");
     row("task that differs from the server", 7, entry(0x20), "UPDATE tasks SET server_fields = '{}'");
     row("invalid extra fields", 7, entry(0x20), "UPDATE tasks SET extra_fields = '{'");
     row("invalid revision", 7, entry(11), "UPDATE record_history SET fields = 'secret'");
     row("id in two collections", 7, entry(11),
-        "UPDATE tasks SET local_id = (SELECT local_id FROM entries WHERE category = 'synced')");
+        "UPDATE tasks SET local_id = (SELECT local_id FROM entries WHERE label = 'synced')");
     row("operation of another collection", 7, operation(10),
         "UPDATE offline_operations SET collection = 'tasks' WHERE seq = 10");
-    row("missing entry", 7, operation(3), "DELETE FROM entries WHERE category = 'waiting'");
+    row("missing entry", 7, operation(3), "DELETE FROM entries WHERE label = 'waiting'");
 
     row("operation for entry of another account", 8, operation(9, 3),
         "UPDATE offline_operations SET account_id = 3 WHERE seq = 9; "
-        "UPDATE entries SET deleted = 0, sync_state = 0 WHERE category = 'deleted'");
+        "UPDATE entries SET deleted = 0, sync_state = 0 WHERE label = 'deleted'");
     row("superseded by another account", 8, operation(2),
         "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
         "WHERE seq = 12) WHERE seq = 2");

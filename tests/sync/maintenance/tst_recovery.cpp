@@ -37,13 +37,13 @@ private Q_SLOTS:
             StoreFixture fixture(m_schema, path);
             for (int i = 0; i < recordsPerCollection; ++i) {
                 const QString title = QString::number(i).leftJustified(100, u'.'); // Fills several pages.
-                unwrap(fixture.store->create(u"tasks"_s, fullTaskFields(title)));
-                unwrap(fixture.store->create(u"notes"_s, taskFields("note "_L1 + title)));
-                unwrap(fixture.store->create(u"quotes"_s, taskFields("quote "_L1 + title)));
+                unwrap(fixture.records().create(u"tasks"_s, fullTaskFields(title)));
+                unwrap(fixture.records().create(u"notes"_s, taskFields("note "_L1 + title)));
+                unwrap(fixture.records().create(u"quotes"_s, taskFields("quote "_L1 + title)));
             }
             for (int i = 0; i < 30; ++i) {
                 const Lease lease = fixture.lease();
-                fixture.acknowledge(lease, {{}, 1, *lease.operation.fields});
+                fixture.acknowledge(lease, {1, *lease.operation.fields});
             }
             m_records = allRecords(fixture);
             const auto read = [](const Statement &row) -> Result<std::pair<QString, qint64>> {
@@ -109,7 +109,8 @@ private Q_SLOTS:
         {
             const StoreFixture fixture(schema, path);
             for (int i = 0; i < 200; ++i) // Fills several pages. Every other number is whole.
-                unwrap(fixture.store->create(sites.name, unwrap(sites.toFields({{u"latitude"_s, i / 2.0}}))));
+                unwrap(
+                    fixture.records().create(sites.name, unwrap(sites.toFields({{u"latitude"_s, i / 2.0}}))));
             // Without operations, only the rows can restore the records.
             unwrap(execute(*fixture.connection, u"DELETE FROM offline_operations"_s));
             records = unwrap(fixture.store->records(sites.name));

@@ -97,13 +97,14 @@ private Q_SLOTS:
     void erasesDiscardedTextOfEveryCollection()
     {
         const QString tasks = taskCollection().name;
-        const RecordId synced = unwrap(m_fixture->store->create(tasks, taskFields(QStringLiteral("public"))));
-        m_fixture->acknowledge(m_fixture->lease(), {{}, 1, taskFields(QStringLiteral("public"))});
+        const RecordId synced =
+            unwrap(m_fixture->records().create(tasks, taskFields(QStringLiteral("public"))));
+        m_fixture->acknowledge(m_fixture->lease(), {1, taskFields(QStringLiteral("public"))});
         for (int i = 0; i < 50; ++i) {
             const QString text = QStringLiteral("confidential %1").arg(i);
             unwrap(m_fixture->edit(synced, taskFields(text)));
-            unwrap(m_fixture->store->create(tasks, taskFields(text)));
-            unwrap(m_fixture->store->addEntry(fieldsWith(i, text.repeated(i + 1))));
+            unwrap(m_fixture->records().create(tasks, taskFields(text)));
+            unwrap(m_fixture->records().create(entryCollection().name, fieldsWith(i, text.repeated(i + 1))));
         }
         QVERIFY(fileContains("confidential"));
         QCOMPARE(unwrap(m_erase->discard(unwrap(m_erase->unsyncedRecords()))), 101);
@@ -114,7 +115,8 @@ private Q_SLOTS:
     /// A reader prevents truncating the WAL.
     void erasesDiscardedTextAfterReaderFinishes()
     {
-        unwrap(m_fixture->store->addEntry(fieldsWith(1, QStringLiteral("confidential"))));
+        unwrap(m_fixture->records().create(entryCollection().name,
+                                           fieldsWith(1, QStringLiteral("confidential"))));
         QSemaphore isReading;
         const std::unique_ptr<QThread> reading(QThread::create([&] {
             const auto reader = unwrap(openDatabase(m_fixture->path, m_fixture->schema));

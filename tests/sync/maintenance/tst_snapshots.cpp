@@ -38,18 +38,6 @@ private Q_SLOTS:
         QCOMPARE(snapshots().size(), maxSnapshotsPerReason);
     }
 
-    void rotatesSnapshotsOfVersion1()
-    {
-        m_fixture->add(1);
-        unwrap(createOnDay(0));
-        const QString path = snapshotFolder(m_fixture->path) + "/2099-01-01T120000Z-daily.daybook"_L1;
-        QVERIFY(QFile::rename(snapshots().first().path, path));
-        createOnDays(1, 6);
-        QCOMPARE(snapshots().last().path, path);
-        unwrap(createOnDay(7));
-        QVERIFY(!QFile::exists(path));
-    }
-
     void migrationSnapshotExpiresOnlyAfterDailySnapshots()
     {
         m_fixture->add(1);
@@ -126,11 +114,12 @@ private Q_SLOTS:
 
     void discardAtSignOutErasesChangesFromSnapshots()
     {
-        const RecordId kept = unwrap(m_fixture->store->addEntry(fieldsWith(1, u"harmless"_s)));
+        const RecordId kept =
+            unwrap(m_fixture->records().create(entryCollection().name, fieldsWith(1, u"harmless"_s)));
         m_fixture->acknowledge(m_fixture->lease(),
                                makeServerState(1, unwrap(m_fixture->store->record(kept)).fields));
         unwrap(m_fixture->edit(m_fixture->addSynced(2), fieldsWith(2, u"confidential edit"_s)));
-        unwrap(m_fixture->store->addEntry(fieldsWith(3, u"confidential entry"_s)));
+        unwrap(m_fixture->records().create(entryCollection().name, fieldsWith(3, u"confidential entry"_s)));
         unwrap(createOnDay(0));
         unwrap(createOnDay(1));
         QVERIFY(overwriteFile(snapshots().last().path, "damaged, but confidential"));

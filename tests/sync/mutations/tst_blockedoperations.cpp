@@ -64,7 +64,7 @@ private Q_SLOTS:
         restart();
         QCOMPARE(fixture().operations(id), u"C:quarantined"_s);
 
-        updateHead(u"payload_version = 1"_s);
+        updateHead(u"payload_version = 2"_s);
         restart();
         QCOMPARE(describeEntry(fixture(), id), u"100 waiting"_s);
         QCOMPARE(fixture().lease().operation.id, operation);

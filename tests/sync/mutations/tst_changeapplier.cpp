@@ -23,14 +23,14 @@ private Q_SLOTS:
         const auto id = RecordId::random(fixture().random);
         const auto deleted = RecordId::random(fixture().random);
         const PullResult result =
-            pull({remoteEntry(id, makeServerState(3, fieldsWith(5, {}, QStringLiteral("from afar")))),
+            pull({remoteEntry(id, makeServerState(3, fieldsWith(5, QStringLiteral("from afar")))),
                   remoteEntry(deleted, makeServerState(2, fieldsWith(6), true))});
         QCOMPARE(result.changed, ChangedRecords{id});
         QVERIFY(result.isUpToDate);
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("5 synced"));
         QCOMPARE(unwrap(fixture().store->entry(id)).server->version, 3);
         QCOMPARE(describeEntry(fixture(), deleted), QStringLiteral("gone"));
-        QCOMPARE(unwrap(fixture().store->entry(id)).fields.trackerKey, QStringLiteral("from afar"));
+        QCOMPARE(unwrap(fixture().store->entry(id)).fields.note, QStringLiteral("from afar"));
     }
 
     /// The cursor advances atomically with its page, so that two processes cannot apply the same page.

@@ -93,7 +93,7 @@ void TestConflictResolution::resolvesConflict()
     QTEST(describeEntry(fixture(), id), "localState");
     QList<qint64> values;
     for (const Revision &revision : fixture().history(id))
-        values.append(EntryFields::from(revision.fields).value->thousandths() / 1000);
+        values.append(storedValue(revision.fields).thousandths() / 1000);
     QCOMPARE(values, revisionValues);
 }
 
@@ -167,7 +167,7 @@ void TestConflictResolution::editDoesNotResolveConflict_data()
 void TestConflictResolution::editDoesNotResolveConflict()
 {
     QFETCH(EntryFields, editedFields);
-    const ServerState remoteState = makeServerState(2, fieldsWith(900, {}, QStringLiteral("theirs")));
+    const ServerState remoteState = makeServerState(2, fieldsWith(900, {}, testtrackers::idOf("theirs")));
     const AttemptOutcome conflictOutcome = attemptOutcome(AttemptResult::Conflict);
     const RecordId id = fixture().addSynced(500);
     unwrap(fixture().edit(id, fieldsWith(901)));
@@ -177,7 +177,7 @@ void TestConflictResolution::editDoesNotResolveConflict()
     const Entry openedEntry = unwrap(fixture().store->entry(id));
     QCOMPARE(openedEntry.server, std::optional(remoteState));
     unwrap(fixture().syncStore->recordConflict(lease, conflictOutcome, remoteState));
-    unwrap(fixture().store->update({id, openedEntry.fields, openedEntry.server->version, editedFields}));
+    unwrap(fixture().records().update({id, openedEntry.fields, openedEntry.server->version, editedFields}));
 
     QCOMPARE(unwrap(fixture().store->entry(id)).sync.state, SyncState::Conflict);
     QCOMPARE(currentConflict(id),
@@ -209,7 +209,7 @@ void TestConflictResolution::editOfMergedFieldConflicts()
     QCOMPARE(unwrap(fixture().store->entry(id)).fields, fieldsWith(101, QStringLiteral("from elsewhere")));
 
     const EntryFields editedFields = fieldsWith(101, QStringLiteral("typed"));
-    unwrap(fixture().store->update({id, openedEntry.fields, openedEntry.server->version, editedFields}));
+    unwrap(fixture().records().update({id, openedEntry.fields, openedEntry.server->version, editedFields}));
     steps.play(after + QStringLiteral(" lease"));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(0)); // causes a conflict response
     steps.play(QStringLiteral("merge"));

@@ -104,7 +104,7 @@ void TestMutationWriter::unchangedEditQueuesNothing()
     const RecordId id = fixture().addSynced(70);
     unwrap(fixture().edit(id, fieldsWith(70)));
     // Another writer stored the same value while the editor was open.
-    unwrap(fixture().store->update({id, fieldsWith(69), 1, fieldsWith(70)}));
+    unwrap(fixture().records().update({id, fieldsWith(69), 1, fieldsWith(70)}));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done"));
     QVERIFY(fixture().history(id).isEmpty());
 }
@@ -114,7 +114,7 @@ void TestMutationWriter::editOpenedBeforeAcknowledgmentUsesNewVersion()
     const RecordId id = fixture().add(70);
     const RecordEdit staleEdit{id, fieldsWith(70), std::nullopt, fieldsWith(71)};
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(70)));
-    unwrap(fixture().store->update(staleEdit));
+    unwrap(fixture().records().update(staleEdit));
     QCOMPARE(fixture().lastOperation(id).baseVersion, std::optional<qint64>(1));
 }
 
@@ -124,7 +124,7 @@ void TestMutationWriter::editOfOutdatedValueConflicts()
     const RecordEdit staleEdit{id, fieldsWith(70), std::nullopt, fieldsWith(72)};
     unwrap(fixture().edit(id, fieldsWith(71)));
     fixture().acknowledge(fixture().lease(), makeServerState(1, fieldsWith(71)));
-    unwrap(fixture().store->update(staleEdit));
+    unwrap(fixture().records().update(staleEdit));
     const Lease lease = fixture().lease();
     QCOMPARE(lease.operation.baseVersion, std::optional<qint64>(0)); // causes a conflict response
     unwrap(fixture().syncStore->recordConflict(lease, attemptOutcome(AttemptResult::Conflict),
@@ -151,7 +151,7 @@ void TestMutationWriter::editKeepsUntouchedFields()
     EntryFields expected = unwrap(fixture().store->entry(id)).fields;
     QVERIFY(!expected.note.isEmpty());
     expected.label = labeled.label;
-    unwrap(fixture().store->update(staleEdit));
+    unwrap(fixture().records().update(staleEdit));
     QVERIFY(unwrap(fixture().store->entry(id)).fields == expected);
     QVERIFY(fixture().lastOperation(id).fields.value() == expected);
 }
@@ -164,7 +164,7 @@ void TestMutationWriter::mergeBaseIsChosenPerField()
     play(fixture(), id, QStringLiteral("edit lease merge lease"));
     const QString note = unwrap(fixture().store->entry(id)).fields.note;
     QVERIFY(!note.isEmpty());
-    unwrap(fixture().store->update(staleEdit));
+    unwrap(fixture().records().update(staleEdit));
     QVERIFY(fixture().lastOperation(id).base == fieldsWith(70, note));
     QVERIFY(fixture().lastOperation(id).fields.value() == fieldsWith(80, note));
 }
@@ -203,7 +203,7 @@ void TestMutationWriter::unchangedSaveKeepsConflict()
     const RecordEdit staleEdit{id, fieldsWith(71), 1, fieldsWith(71)};
     unwrap(fixture().syncStore->recordConflict(fixture().lease(), attemptOutcome(AttemptResult::Conflict),
                                                makeServerState(2, fieldsWith(72))));
-    unwrap(fixture().store->update(staleEdit));
+    unwrap(fixture().records().update(staleEdit));
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done U:conflict"));
 }
 
@@ -218,9 +218,7 @@ void TestMutationWriter::coalescedOperationHasNewIdAndOriginalBase()
     QVERIFY(operations[1].id != operations[2].id);
     QCOMPARE(operations[2].baseVersion, std::optional<qint64>(1));
     QVERIFY(operations[2].base == fieldsWith(70));
-    QCOMPARE(operations[2].payload,
-             encodeRecordRequest(entryCollection(),
-                                 {OperationType::Update, id, fieldsWith(72), flatSchemaVersion}));
+    QCOMPARE(operations[2].payload, encodeRecordRequest({OperationType::Update, id, fieldsWith(72)}));
 }
 
 void TestMutationWriter::deletingUnsentEntrySavesRevision()
@@ -255,9 +253,7 @@ void TestMutationWriter::editSupersedesRejectedCreate()
     play(fixture(), id, QStringLiteral("lease reject edit"));
     const QList<Operation> operations = unwrap(fixture().store->operations(id));
     QCOMPARE(operations[0].supersededBy, std::optional(operations[1].id));
-    QCOMPARE(operations[1].payload,
-             encodeRecordRequest(entryCollection(),
-                                 {OperationType::Create, id, fieldsWith(101), flatSchemaVersion}));
+    QCOMPARE(operations[1].payload, encodeRecordRequest({OperationType::Create, id, fieldsWith(101)}));
     QCOMPARE(fixture().lease().operation.id, operations[1].id);
 }
 

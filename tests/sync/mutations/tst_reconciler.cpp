@@ -30,7 +30,6 @@ private Q_SLOTS:
     void acknowledgmentAppliesInAnyState_data();
     void acknowledgmentAppliesInAnyState();
     void versionNeverDecreases();
-    void receiptKeepsServerId();
     void duplicateReceiptDoesNotResurrectEntry();
     void nextOperationUsesAcknowledgedVersion();
     void acknowledgesDeletionOfUnknownEntry();
@@ -135,17 +134,6 @@ void TestReconciler::versionNeverDecreases()
     QVERIFY(entry(id).fields == fieldsWith(4));
 }
 
-void TestReconciler::receiptKeepsServerId()
-{
-    const RecordId id = fixture().addSynced(1);
-    unwrap(fixture().edit(id, fieldsWith(2)));
-    fixture().acknowledge(fixture().lease(), {{}, 2, fieldsWith(2), false});
-    QCOMPARE(entry(id).server, std::optional(makeServerState(2, fieldsWith(2))));
-    unwrap(fixture().edit(id, fieldsWith(3))); // Here the server state differs from the payload.
-    fixture().acknowledge(fixture().lease(), {{}, 3, fieldsWith(4), false});
-    QCOMPARE(entry(id).server, std::optional(makeServerState(3, fieldsWith(4))));
-}
-
 /// Two processes receive the receipt of the same canceled operation.
 void TestReconciler::duplicateReceiptDoesNotResurrectEntry()
 {
@@ -189,7 +177,7 @@ void TestReconciler::acknowledgesDeletionOfUnknownEntry()
 {
     const RecordId id = fixture().addSynced(1);
     unwrap(fixture().store->remove({id}));
-    fixture().acknowledge(fixture().lease(), {{}, 0, {}, true});
+    fixture().acknowledge(fixture().lease(), {0, {}, true});
     QCOMPARE(fixture().store->entry(id).error().kind, ErrorKind::NotFound);
     QCOMPARE(fixture().operations(id), QStringLiteral("C:done D:done"));
 }

@@ -171,6 +171,43 @@ private Q_SLOTS:
         QCOMPARE(describeEntry(*m_fixture, m_id), u"2 synced"_s);
     }
 
+    void keptServerVersionIsNotOverwrittenByOtherRepair_data()
+    {
+        QTest::addColumn<QString>("decision");
+        QTest::addColumn<bool>("isSentFirst");
+        for (const char *decision : {"theirs", "discard"}) {
+            QTest::addRow("%s, before the other repair", decision) << decision << true;
+            QTest::addRow("%s, after the other repair", decision) << decision << false;
+        }
+    }
+
+    /// Both devices have the lost value 2. Only the other device can prove that the server's value 1 is
+    /// older.
+    void keptServerVersionIsNotOverwrittenByOtherRepair()
+    {
+        QFETCH(const QString, decision);
+        QFETCH(const bool, isSentFirst);
+        pull(page(u"2@2"_s), lost);
+        rollBack(page(u"1@1#5"_s));
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"2 conflict"_s);
+        play(*m_fixture, m_id, decision);
+        QCOMPARE(describeQueue(), u"U1 on 1"_s);
+        if (!isSentFirst) {
+            unwrap(store().recordConflict(m_fixture->lease(), attemptOutcome(AttemptResult::Conflict),
+                                          makeServerState(2, fieldsWith(2))));
+            QCOMPARE(describeEntry(*m_fixture, m_id), u"1 conflict"_s);
+            return;
+        }
+        m_fixture->acknowledge(m_fixture->lease(), makeServerState(2, fieldsWith(1)));
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"1 synced"_s);
+
+        m_fixture = std::make_unique<StoreFixture>(); // the other device
+        pull(page(u"1@1"_s), shared);
+        pull(page(u"2@2"_s), lost);
+        rollBack(page(u"1@2#12"_s));
+        QCOMPARE(describeEntry(*m_fixture, m_id), u"2 conflict"_s);
+    }
+
     void lostDeletionKeepsEditAsRevision()
     {
         pull(page(u"1@1"_s), shared);
@@ -199,7 +236,7 @@ private Q_SLOTS:
         const RecordEdit edit{m_id, fieldsWith(1), 1, fieldsWith(9)};
         pull(page(u"2@2"_s), lost);
         rollBack({});
-        unwrap(m_fixture->store->update(edit));
+        unwrap(m_fixture->records().update(edit));
         QCOMPARE(describeQueue(), u"C2, U9 on 0"_s);
     }
 
@@ -226,17 +263,18 @@ private Q_SLOTS:
     }
 
     /// The lost state has removed the label that another device uploads first.
-    void uploadConflictsInNestedField()
+    void uploadConflictsInAddedField()
     {
         pull(page(u"1@2"_s), lost);
         rollBack({});
         EntryFields labeled = fieldsWith(1);
         labeled.label = u"removed"_s;
-        m_fixture->acknowledge(m_fixture->lease(), makeServerState(1, labeled));
+        unwrap(store().recordConflict(m_fixture->lease(), attemptOutcome(AttemptResult::Conflict),
+                                      makeServerState(1, labeled)));
         QCOMPARE(describeEntry(*m_fixture, m_id), u"1 conflict"_s);
     }
 
-    void reusedVersionWithNestedFieldIsNotKnownState()
+    void reusedVersionWithAddedFieldIsNotKnownState()
     {
         pull(page(u"2@2"_s), lost);
         QList<RemoteRecord> feed = page(u"2@2#12"_s);
@@ -660,7 +698,7 @@ private:
         for (const Operation &operation : unwrap(m_fixture->store->operations(m_id))) {
             QString part(name(operation.type)[0]);
             if (operation.fields)
-                part += operation.fields->get<Decimal>(u"value"_s).toString();
+                part += storedValue(*operation.fields).toString();
             if (operation.baseVersion)
                 part += u" on %1"_s.arg(*operation.baseVersion);
             if (isUnfinished(operation.state))

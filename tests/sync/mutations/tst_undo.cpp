@@ -289,15 +289,15 @@ void TestUndo::neverOverwritesOtherProcess()
     const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack ") + mutation);
     // Simulates another process, such as the CLI.
-    const auto otherStore = unwrap(EntryStore::open(fixture().handle()));
-    const EntryFields fields = unwrap(otherStore->entry(id)).fields;
+    const auto otherStore = unwrap(RecordStore::open(fixture().handle()));
+    const Fields fields = unwrap(otherStore->record(id)).fields;
     unwrap(otherStore->update({id, fields, 1, fieldsWith(7)}));
     QVERIFY(!otherStore->undoState().redo);
     const QString before = fixture().operations(id);
     const UndoState undoStateBefore = fixture().store->undoState();
     play(fixture(), id, undo);
     QCOMPARE(fixture().operations(id), before);
-    QCOMPARE(unwrap(fixture().store->entry(id)).fields.value->toString(), QStringLiteral("7"));
+    QCOMPARE(storedValue(unwrap(fixture().store->entry(id)).fields).toString(), QStringLiteral("7"));
     QVERIFY(fixture().store->undoState() != undoStateBefore); // The mutation was dropped from the history.
 }
 
@@ -316,7 +316,7 @@ void TestUndo::keepsDeletionByOtherProcess()
     const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack delete"));
     unwrap(fixture().store->discardChange(id));
-    const auto otherStore = unwrap(EntryStore::open(fixture().handle()));
+    const auto otherStore = unwrap(RecordStore::open(fixture().handle()));
     unwrap(otherStore->update({id, fieldsWith(100), 1, fieldsWith(7)}));
     unwrap(otherStore->remove({id}));
     play(fixture(), id, QStringLiteral("undo!"));
@@ -378,8 +378,9 @@ void TestUndo::undoesBulkDeletion()
     QCOMPARE(visibleCount(), ids.size());
     fixture().acknowledge(lease, makeServerState(2, fieldsWith(7), true));
     QCOMPARE(visibleCount(), ids.size());
-    QCOMPARE(
-        fixture().queryNumber(QStringLiteral("SELECT count(*) FROM entries WHERE value IN (7000, 8000)")), 4);
+    QCOMPARE(fixture().queryNumber(QStringLiteral(
+                 "SELECT count(*) FROM entries WHERE [values] ->> '$.value.number' IN (7, 8)")),
+             4);
     unwrap(fixture().store->redo());
     QCOMPARE(visibleCount(), 0);
     // The restored entries leave nothing to send.
@@ -424,12 +425,12 @@ void TestUndo::failedBatchRemainsUndoable()
 void TestUndo::worksInLocalOnlyAccount()
 {
     const Account local = unwrap(AccountRepository(*fixture().connection).localOnly());
-    const auto store = unwrap(EntryStore::open(fixture().handle().withAccount(local.id)));
+    const auto store = unwrap(RecordStore::open(fixture().handle().withAccount(local.id)));
     const auto value = [&](const RecordId &id) {
-        const auto entry = store->entry(id);
-        return entry ? entry->fields.value->toString() : QStringLiteral("gone");
+        const auto entry = store->record(id);
+        return entry ? storedValue(entry->fields).toString() : QStringLiteral("gone");
     };
-    const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
+    const RecordId id = unwrap(store->create(entryCollection().name, fieldsWith(1)));
     unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));
     unwrap(store->remove({id}));
     QStringList values;

@@ -106,7 +106,7 @@ public:
     {
         SortedValues values;
         for (const Entry &entry : unwrap(fixture.store->entries({}, {}, 1000)))
-            values.push_back(entry.fields.value->thousandths());
+            values.push_back(storedValue(entry.fields).thousandths());
         std::sort(values.begin(), values.end());
         return values;
     }

@@ -76,10 +76,10 @@ void TestFaultInjection::truncatedReplyMatchesRealNetwork_data()
 {
     QTest::addColumn<QByteArray>("truncated"); // The bytes sent before the connection closes.
     QTest::addColumn<TransportReply>("complete");
-    const QByteArray head = "HTTP/1.1 201 Created\r\nDaybook-Protocol: 1\r\nContent-Length: 100\r\n\r\n";
+    const QByteArray head = "HTTP/1.1 201 Created\r\nDaybook-Protocol: 3\r\nContent-Length: 100\r\n\r\n";
     QTest::newRow("in the body") << head + "{\"entry"
                                  << foreignReply(201, QByteArray(100, 'x'),
-                                                 {{"Daybook-Protocol", "1"}, {"Content-Length", "100"}});
+                                                 {{"Daybook-Protocol", "3"}, {"Content-Length", "100"}});
     QTest::newRow("in the headers") << QByteArray("HTTP/1.1 204 No Content\r\nETag: \"")
                                     << foreignReply(204, {}, {{"ETag", "\"5\""}});
 }

@@ -186,13 +186,13 @@ void TestHttpJob::sendsRequestUnchanged()
 void TestHttpJob::returnsHeadersAndBody()
 {
     ScriptedServer server(
-        {Step{.bytes = ScriptedServer::reply(200, "{\"a\":1}", "ETag: \"7\"\r\nDaybook-Protocol: 1\r\n")}});
+        {Step{.bytes = ScriptedServer::reply(200, "{\"a\":1}", "ETag: \"7\"\r\nDaybook-Protocol: 3\r\n")}});
     NetworkTransport transport;
     SentRequest sentRequest(transport, requestTo(server.url()));
     WAIT_COMPARE(sentRequest.completionCount, 1);
     QCOMPARE(sentRequest.reply.body, QByteArray("{\"a\":1}"));
     QCOMPARE(sentRequest.reply.header("etag"), QByteArray("\"7\""));
-    QCOMPARE(sentRequest.reply.header("daybook-protocol"), QByteArray("1"));
+    QCOMPARE(sentRequest.reply.header("daybook-protocol"), QByteArray("3"));
     QVERIFY(!sentRequest.reply.header("Retry-After"));
 }
 

@@ -59,12 +59,15 @@ void TestRequestBuilder::buildsOperationRequests_data()
     QTest::addColumn<QByteArray>("path");
     QTest::addColumn<QByteArray>("ifMatch");
     QTest::addColumn<QByteArray>("contentType");
-    QTest::newRow("create") << OperationType::Create << QByteArray("POST") << QByteArray("/v1/entries")
-                            << QByteArray() << QByteArray("application/json");
-    QTest::newRow("update") << OperationType::Update << QByteArray("PUT") << "/v1/entries/" + entryId
-                            << QByteArray("\"3\"") << QByteArray("application/json");
-    QTest::newRow("delete") << OperationType::Delete << QByteArray("DELETE") << "/v1/entries/" + entryId
-                            << QByteArray("\"3\"") << QByteArray();
+    QTest::newRow("create") << OperationType::Create << QByteArray("POST")
+                            << QByteArray("/v1/collections/entries/records") << QByteArray()
+                            << QByteArray("application/json");
+    QTest::newRow("update") << OperationType::Update << QByteArray("PUT")
+                            << "/v1/collections/entries/records/" + entryId << QByteArray("\"3\"")
+                            << QByteArray("application/json");
+    QTest::newRow("delete") << OperationType::Delete << QByteArray("DELETE")
+                            << "/v1/collections/entries/records/" + entryId << QByteArray("\"3\"")
+                            << QByteArray();
 }
 
 void TestRequestBuilder::buildsOperationRequests()

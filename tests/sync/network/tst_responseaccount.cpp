@@ -45,10 +45,9 @@ private Q_SLOTS:
     {
         SyncFixture fixture;
         RecordResource entry;
-        entry.serverId = QStringLiteral("e1");
         entry.id = RecordId::random(fixture.random);
         entry.version = 1;
-        entry.fields = EntryFields{Decimal(), {}, {}, {}};
+        entry.fields = fieldsWith(0);
         fixture.changesHandler = [&](const TransportRequest &) {
             return withAccountHeader(serverReply(
                 200, encodeChangePage({{{entryCollection(), entry}}, QStringLiteral("epoch.1"), false})));

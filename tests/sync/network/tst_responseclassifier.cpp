@@ -1,9 +1,9 @@
 #include "sync/network/responseclassifier.h"
 
-#include "models/entry/entry.h"
 #include "sync/protocol/messages.h"
 #include "sync/queue/payload.h"
 #include "tests/support/faketransport.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_responseclassifier {
@@ -24,7 +24,7 @@ const RecordId otherId = *RecordId::fromString(u"22222222-2222-4222-8222-2222222
 Operation makeTestOperation(OperationType type)
 {
     SeededRandom random(1);
-    const std::optional<Fields> fields = EntryFields{Decimal(), {}, {}, {}};
+    const std::optional<Fields> fields = fieldsWith(0);
     return makeOperation(entryCollection(), type, entryId, type == deletion ? std::nullopt : fields,
                          type == create ? std::nullopt : std::optional<qint64>(3),
                          type == create ? std::nullopt : fields, random, now);
@@ -33,11 +33,10 @@ Operation makeTestOperation(OperationType type)
 QByteArray entryBody(const RecordId &id, qint64 version)
 {
     RecordResource entry;
-    entry.serverId = QStringLiteral("e1");
     entry.id = id;
     entry.version = version;
-    entry.fields = EntryFields{Decimal(), {}, {}, {}};
-    return encodeRecord(entryCollection(), entry);
+    entry.fields = fieldsWith(0);
+    return encodeRecord(entry);
 }
 
 TransportReply entryReply(int status, qint64 version, const char *tag, Headers headers = {})
@@ -50,9 +49,7 @@ TransportReply withCurrent(ProblemCode code, qint64 version, bool deleted, const
 {
     Problem problem;
     problem.code = code;
-    problem.current =
-        CurrentRecord{QStringLiteral("e1"), id, version, deleted, EntryFields{Decimal(), {}, {}, {}}, {}, {},
-                      entryCollection()};
+    problem.current = CurrentRecord{id, version, deleted, fieldsWith(0), {}, {}};
     return serverReply(problem.status(), encodeProblem(problem));
 }
 
@@ -244,6 +241,20 @@ void TestResponseClassifier::addUnexpectedResponseRows()
     addRow("truncated rejection", update, serverReply(403, "{\"type\":\"urn:daybook:problem:FORBID"),
            unexpected);
 
+    for (const char *version : {"1", "4"}) {
+        for (const TransportReply &original :
+             {entryReply(201, 1, "\"1\""), problemReply(401, "UNAUTHENTICATED"),
+              problemReply(422, "VALIDATION_FAILED")}) {
+            TransportReply reply = withoutProtocol(original);
+            reply.headers.emplaceBack("Daybook-Protocol", version);
+            addRow(
+                qPrintable(
+                    QStringLiteral("%1 of version %2").arg(reply.status).arg(QLatin1StringView(version))),
+                create, reply,
+                {Kind::NotReachable, AttemptResult::Unexpected, code(clientcode::incompatibleServer), false});
+        }
+    }
+
     using Completion = TransportReply::Completion;
     addRow("no connection", create, incompleteReply(Completion::NotConnected), notReachable);
     Expected proxy = notReachable;
@@ -397,15 +408,13 @@ void TestResponseClassifier::classifiesOperationResponse()
 /// After an entry is deleted, the server clears the entry's values in its stored responses.
 void TestResponseClassifier::blankedReplayKeepsSentFields()
 {
-    EntryFields sentFields;
-    sentFields.value = *Decimal::fromThousandths(70'000);
-    sentFields.note = QStringLiteral("typed here");
+    const EntryFields sentFields = fieldsWith(70, QStringLiteral("typed here"));
     SeededRandom random(1);
     const Operation operation = makeOperation(entryCollection(), update, entryId, Fields(sentFields), 3,
-                                              Fields(EntryFields{Decimal(), {}, {}, {}}), random, now);
-    const Headers replayHeaders = {{"Idempotent-Replayed", "true"}};
-    const ClassifiedResponse response =
-        classifyResponse(operation, entryReply(200, 4, "\"4\"", replayHeaders), now);
+                                              Fields(fieldsWith(0)), random, now);
+    const TransportReply reply = serverReply(200, encodeRecord({entryId, 4, {}, now, now}),
+                                             {{"Idempotent-Replayed", "true"}, {"ETag", "\"4\""}});
+    const ClassifiedResponse response = classifyResponse(operation, reply, now);
     QCOMPARE(response.kind, Kind::Acknowledged);
     QCOMPARE(response.serverState->fields, Fields(sentFields));
 }

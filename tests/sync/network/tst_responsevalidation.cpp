@@ -4,6 +4,7 @@
 #include "sync/queue/payload.h"
 #include "tests/support/batchreply.h"
 #include "tests/support/testcollections.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_responsevalidation {
@@ -24,11 +25,7 @@ constexpr qint64 restoredVersion = 1'768'291'200;
 const RecordId entryId = *RecordId::fromString(u"11111111-1111-4111-8111-111111111111");
 const RecordId otherId = *RecordId::fromString(u"22222222-2222-4222-8222-222222222222");
 
-EntryFields sentFields()
-{
-    return {
-        *Decimal::fromThousandths(70'000), {now, 60min}, QStringLiteral("Weight"), QStringLiteral("note")};
-}
+EntryFields sentFields() { return fieldsWith(70, QStringLiteral("note")); }
 
 Operation sentOperation(OperationType type, quint64 seed = 1)
 {
@@ -38,8 +35,7 @@ Operation sentOperation(OperationType type, quint64 seed = 1)
                          type == create ? std::nullopt : std::optional(baseVersion), {}, random, now);
 }
 
-/// Returns an operation of schemaVersion 2.
-Operation nestedOperation(const Collection &collection, OperationType type, const Fields &fields)
+Operation operationFor(const Collection &collection, OperationType type, const Fields &fields)
 {
     SeededRandom random(1);
     return makeOperation(collection, type, entryId, type == deletion ? std::nullopt : std::optional(fields),
@@ -57,7 +53,7 @@ struct Success
 {
     int status = 200;
     qint64 version = baseVersion + 1;
-    EntryFields fields = sentFields();
+    Fields fields = sentFields();
     RecordId id = entryId;
     bool isReplay = false;
     QByteArray tagPrefix = {};
@@ -65,10 +61,8 @@ struct Success
 
 TransportReply success(const Success &response)
 {
-    const RecordResource entry{QStringLiteral("e1"), response.id, response.version,
-                               response.fields,      now,         now};
-    return serverReply(response.status,
-                       response.status == 204 ? QByteArray() : encodeRecord(entryCollection(), entry),
+    const RecordResource entry{response.id, response.version, response.fields, now, now};
+    return serverReply(response.status, response.status == 204 ? QByteArray() : encodeRecord(entry),
                        {{"ETag", response.tagPrefix + versionTag(response.version)},
                         {header::idempotentReplayed, response.isReplay ? "true" : "false"}});
 }
@@ -76,8 +70,7 @@ TransportReply success(const Success &response)
 TransportReply rejection(ProblemCode code, qint64 version, bool isDeleted)
 {
     Problem problem{code};
-    problem.current = CurrentRecord{QStringLiteral("e1"), entryId, version, isDeleted,
-                                    sentFields(),         now,     now,     entryCollection()};
+    problem.current = CurrentRecord{entryId, version, isDeleted, sentFields(), now, now};
     return serverReply(problem.status(), encodeProblem(problem));
 }
 
@@ -140,15 +133,14 @@ private Q_SLOTS:
         const Operation operation = sentOperation(update);
         const QByteArray fingerprint = operation.fingerprint.first(shortFingerprintBytes);
         const auto classify = [&](int status, qint64 version, const QByteArray &echoed) {
-            const BatchConfirmation confirmation{version, 42, echoed, QStringLiteral("e1")};
+            const BatchConfirmation confirmation{version, 42, echoed};
             const QByteArray body =
                 encodeBatchResults({{operation.id.toString(), status, {}, {}, confirmation}});
             return classifyBatch({{operation}}, serverReply(200, body), now).first();
         };
         const ClassifiedResponse valid = classify(200, baseVersion + 1, fingerprint);
         QCOMPARE(valid.kind, Kind::Acknowledged);
-        QCOMPARE(valid.serverState,
-                 (ServerState{QStringLiteral("e1"), baseVersion + 1, sentFields(), false}));
+        QCOMPARE(valid.serverState, (ServerState{baseVersion + 1, sentFields(), false}));
         QCOMPARE(valid.changeNumber, 42);
         for (const ClassifiedResponse &invalid :
              {classify(201, baseVersion + 1, fingerprint), classify(200, baseVersion, fingerprint),
@@ -171,9 +163,9 @@ private Q_SLOTS:
         row("201", update, success({.status = 201}));
 
         QList<EntryFields> changed(4, sentFields());
-        changed[0].value = {};
-        changed[1].recordedAt.instant += 1ms;
-        changed[2].trackerKey.clear();
+        changed[0].values = {};
+        changed[1].recordedAt = OffsetDateTime{now + 1ms, 9h};
+        changed[2].trackerId = otherId;
         changed[3].note.clear();
         TransportReply deleted = success({});
         deleted.body.insert(1, "\"deleted\":true,");
@@ -181,7 +173,7 @@ private Q_SLOTS:
             row("202", type, success({.status = 202}));
             row("other entry", type, success({.id = otherId}));
             row("deleted", type, deleted);
-            row("blank but not replayed", type, success({.fields = {{}, {now, 60min}, {}, {}}}));
+            row("blank but not replayed", type, success({.fields = {}}));
             for (int i = 0; i < changed.size(); ++i) {
                 row("field " + QByteArray::number(i), type, success({.fields = changed[i]}));
                 row("replayed field " + QByteArray::number(i), type,
@@ -199,11 +191,10 @@ private Q_SLOTS:
     {
         addColumns();
         EntryFields inUtc = sentFields();
-        inUtc.recordedAt.utcOffset = {};
+        inUtc.recordedAt = OffsetDateTime{now, {}};
         addRow("exists with another offset", create, success({.fields = inUtc}), Kind::Acknowledged);
         addRow("replay", update, success({.isReplay = true}), Kind::Acknowledged);
-        addRow("blank replay", update, success({.fields = {{}, {now, 60min}, {}, {}}, .isReplay = true}),
-               Kind::Acknowledged);
+        addRow("blank replay", update, success({.fields = {}, .isReplay = true}), Kind::Acknowledged);
         addRow("restored", create, success({.status = 201, .version = restoredVersion}), Kind::Acknowledged);
         addRow("restored", update, success({.version = restoredVersion}), Kind::Acknowledged);
         addRow("restored", deletion, success({.status = 204, .version = restoredVersion}),
@@ -215,38 +206,21 @@ private Q_SLOTS:
     }
     void acceptsReplaysAndRestoredVersions() { verifyClassification(); }
 
-    void version1RequestAdoptsNestedFields_data()
-    {
-        addColumns();
-        addRow("200", update, success({.fields = labeledFields("fasting")}), Kind::Acknowledged);
-        addRow("replay", update, success({.fields = labeledFields("fasting"), .isReplay = true}),
-               Kind::Acknowledged);
-        addRow("exists", create, success({.fields = labeledFields("fasting")}), Kind::Acknowledged);
-    }
-    void version1RequestAdoptsNestedFields()
-    {
-        verifyClassification();
-        QFETCH(const OperationType, type);
-        QFETCH(const TransportReply, reply);
-        QCOMPARE(classifyResponse(sentOperation(type), reply, now).serverState.value().fields,
-                 Fields(labeledFields("fasting")));
-    }
-
-    void classifiesVersion2Response_data()
+    void comparesReturnedFields_data()
     {
         QTest::addColumn<Operation>("operation");
         QTest::addColumn<TransportReply>("reply");
         QTest::addColumn<Kind>("kind");
-        const Operation labeled = nestedOperation(entryCollection(), update, labeledFields("fasting"));
+        const Operation labeled = operationFor(entryCollection(), update, labeledFields("fasting"));
         QTest::newRow("same label") << labeled << success({.fields = labeledFields("fasting")})
                                     << Kind::Acknowledged;
         QTest::newRow("other label") << labeled << success({.fields = labeledFields("late")})
                                      << Kind::Unexpected;
         QTest::newRow("label dropped") << labeled << success({}) << Kind::Unexpected;
         const Fields fields = fullTaskFields(QStringLiteral("Shop"));
-        const Operation task = nestedOperation(taskCollection(), update, fields);
+        const Operation task = operationFor(taskCollection(), update, fields);
         const auto taskReply = [](const Fields &content, const char *replayed) {
-            return serverReply(200, encodeRecord(taskCollection(), {{}, entryId, 4, content, now, now}),
+            return serverReply(200, encodeRecord({entryId, 4, content, now, now}),
                                {{"ETag", "\"4\""}, {header::idempotentReplayed, replayed}});
         };
         QTest::newRow("same task") << task << taskReply(fields, "false") << Kind::Acknowledged;
@@ -255,16 +229,10 @@ private Q_SLOTS:
         QTest::newRow("erased task") << task << taskReply({}, "true") << Kind::Acknowledged;
         QTest::newRow("empty task") << task << taskReply({}, "false") << Kind::Unexpected;
 
-        const TransportReply unsupported = problemReply(422, "SCHEMA_VERSION_UNSUPPORTED");
-        const TransportReply notFound = problemReply(404, "NOT_FOUND");
-        QTest::newRow("version 2 unsupported") << labeled << unsupported << Kind::ServerTooOld;
-        QTest::newRow("version 1 unsupported") << sentOperation(update) << unsupported << Kind::Rejected;
-        QTest::newRow("flat endpoint not found") << labeled << notFound << Kind::Rejected;
-        for (const OperationType type : {create, update, deletion})
-            QTest::addRow("collection not found, %s", name(type).latin1())
-                << nestedOperation(taskCollection(), type, fields) << notFound << Kind::ServerTooOld;
+        QTest::newRow("label added") << sentOperation(update) << success({.fields = labeledFields("fasting")})
+                                     << Kind::Unexpected;
     }
-    void classifiesVersion2Response()
+    void comparesReturnedFields()
     {
         QFETCH(const Operation, operation);
         verifyClassification(operation);

@@ -12,7 +12,6 @@ class TestBatchMessages : public QObject
 
 private Q_SLOTS:
     void batchRoundTrips();
-    void extractsRecordIdFromInvalidBody_data();
     void extractsRecordIdFromInvalidBody();
     void resultsRoundTrip();
     void changePageRoundTrips();
@@ -23,11 +22,11 @@ void TestBatchMessages::batchRoundTrips()
     const std::vector<BatchOperation> sentOperations = {
         {QStringLiteral("k1"),
          "POST",
-         "/v1/entries",
+         "/v1/collections/tasks/records",
          {},
          R"({"value":0.10000000000000000001,"note":"\u0007\"ä"})"},
-        {QStringLiteral("k2"), "DELETE", "/v1/entries/1", "\"3\"", {}}};
-    const auto decodedBatch = decodeBatch(entryAndTaskSchema(), encodeBatch(sentOperations));
+        {QStringLiteral("k2"), "DELETE", "/v1/collections/tasks/records/1", "\"3\"", {}}};
+    const auto decodedBatch = decodeBatch(encodeBatch(sentOperations));
     const auto *elements = std::get_if<std::vector<BatchElement>>(&decodedBatch);
     QVERIFY(elements);
     QCOMPARE(elements->size(), sentOperations.size());
@@ -37,22 +36,11 @@ void TestBatchMessages::batchRoundTrips()
     }
 }
 
-void TestBatchMessages::extractsRecordIdFromInvalidBody_data()
-{
-    QTest::addColumn<QByteArray>("path");
-    QTest::addColumn<QByteArray>("idMember");
-    QTest::newRow("entry") << QByteArray("/v1/entries") << QByteArray("clientEntryId");
-    QTest::newRow("task") << QByteArray("/v1/collections/tasks/records") << QByteArray("id");
-}
-
 void TestBatchMessages::extractsRecordIdFromInvalidBody()
 {
-    QFETCH(const QByteArray, path);
-    QFETCH(const QByteArray, idMember);
-    const QByteArray body =
-        "{\"" + idMember + R"(":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","nonsense":[null,true]})";
-    const auto decodedBatch =
-        decodeBatch(entryAndTaskSchema(), encodeBatch({{QStringLiteral("k"), "POST", path, {}, body}}));
+    const QByteArray path = "/v1/collections/tasks/records";
+    const QByteArray body = R"({"id":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","nonsense":[null,true]})";
+    const auto decodedBatch = decodeBatch(encodeBatch({{QStringLiteral("k"), "POST", path, {}, body}}));
     const BatchElement &element = std::get<std::vector<BatchElement>>(decodedBatch).front();
     QCOMPARE(element.recordId.toString(), QStringLiteral("4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
     QCOMPARE(element.operation.body, body);
@@ -76,15 +64,15 @@ void TestBatchMessages::changePageRoundTrips()
 {
     const auto id = RecordId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12").value();
     const Instant now = fromEpochMilliseconds(1'768'291'200'000);
-    const EntryFields fields{Decimal(), {now, std::chrono::hours(9)}, {}, QStringLiteral("a note")};
-    const ChangePage sentPage{{{entryCollection(), {QStringLiteral("e1"), id, 3, fields, now, now}, false},
-                               {entryCollection(), {{}, id, 4, {}, {}, {}}, true}},
-                              QStringLiteral("a.b.4"),
-                              true};
+    const Fields fields = taskFields(QStringLiteral("a"));
+    const ChangePage sentPage{
+        {{taskCollection(), {id, 3, fields, now, now}, false}, {taskCollection(), {id, 4, {}, {}, {}}, true}},
+        QStringLiteral("a.b.4"),
+        true};
     const QByteArray body = encodeChangePage(sentPage);
     QVERIFY(decodeChangePage(entryAndTaskSchema(), body) == sentPage);
     QVERIFY(body.contains(
-        R"({"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":4,"deleted":true})"));
+        R"({"collection":"tasks","id":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":4,"deleted":true})"));
     QVERIFY(!decodeChangePage(entryAndTaskSchema(), QByteArray(body).replace("hasMore", "more")));
 }
 

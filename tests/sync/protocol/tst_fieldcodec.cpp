@@ -77,9 +77,6 @@ private Q_SLOTS:
         };
         row("fields", taskCollection(), maximumFieldCount,
             [](qsizetype count) { return withNumberedFields({}, count); });
-        // A version 1 update can add the category and the note without sending the nested fields.
-        row("fields with absent top-level fields", entryCollection(), maximumFieldCount,
-            [](qsizetype count) { return withNumberedFields(EntryFields(), count - 4); });
         row("name", taskCollection(), 64, [](qsizetype length) {
             return Fields{{u"a"_s.repeated(length), true}};
         });

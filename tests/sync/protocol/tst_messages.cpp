@@ -1,5 +1,5 @@
-#include "models/entry/entry.h"
 #include "sync/protocol/messages.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_messages {
@@ -14,46 +14,51 @@ constexpr auto id = "4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12";
 RecordId entryId() { return *RecordId::fromString(QString::fromLatin1(id)); }
 Instant instant(std::string_view text) { return OffsetDateTime::fromRfc3339(text)->instant; }
 
-EntryFields sampleFields()
+Fields sampleFields()
 {
-    return {*Decimal::fromJsonNumber("-0.25"), *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00.5+09:00"),
-            u"weight"_s, u"line\n\"two\" 😀"_s};
+    return sampleOf("-0.25", "2026-01-13T09:10:00.5+09:00", u"weight"_s, u"line\n\"two\" 😀"_s);
 }
 
 RecordResource sampleEntry()
 {
-    return {u"7"_s,
-            entryId(),
-            3,
-            sampleFields(),
-            instant("2026-01-13T00:10:01Z"),
+    return {entryId(), 3, sampleFields(), instant("2026-01-13T00:10:01Z"),
             instant("2026-01-13T00:10:02.007Z")};
 }
 
+/// Decodes and checks \p body like the server.
 Decoded<RecordRequest> decodeCreate(const QByteArray &body)
 {
-    return decodeRecordRequest(entryCollection(), OperationType::Create, body);
+    auto decoded = decodeRecordRequest(sampleCollection(), OperationType::Create, body);
+    if (const auto *request = std::get_if<RecordRequest>(&decoded)) {
+        if (const auto problem = checkRecordRequest(sampleCollection(), *request))
+            return *problem;
+    }
+    return decoded;
 }
 
 Decoded<RecordRequest> decodeUpdate(const QByteArray &body)
 {
-    return decodeRecordRequest(entryCollection(), OperationType::Update, body);
+    return decodeRecordRequest(sampleCollection(), OperationType::Update, body);
 }
 
-QByteArray encodeSample(OperationType type)
+QByteArray encodeSample(OperationType type) { return encodeRecordRequest({type, entryId(), sampleFields()}); }
+
+/// Returns the body of a create with the comma-separated \p fields, followed by \p otherMembers.
+QByteArray createBody(const QByteArray &fields, const QByteArray &otherMembers = {})
 {
-    return encodeRecordRequest(entryCollection(),
-                               makeRecordRequest(entryCollection(), type, entryId(), sampleFields()));
+    return "{\"schemaVersion\":2,\"id\":\"" + QByteArray(id) + "\",\"fields\":{" + fields + '}' +
+           otherMembers + '}';
 }
-
-/// Returns a request body with schemaVersion 1 and the comma-separated \p members.
-QByteArray createBody(const QByteArray &members) { return R"({"schemaVersion":1,)" + members + '}'; }
 
 QByteArray sampleMembers(const QByteArray &value = "120",
                          const QByteArray &recordedAt = "2026-01-13T09:10:00+09:00")
 {
-    return "\"clientEntryId\":\"" + QByteArray(id) + "\",\"value\":" + value + ",\"recordedAt\":\"" +
-           recordedAt + "\"";
+    return "\"value\":" + value + ",\"recordedAt\":\"" + recordedAt + "\"";
+}
+
+QByteArray bodyWithVersion(const QByteArray &version)
+{
+    return createBody(sampleMembers()).replace("Version\":2", "Version\":" + version);
 }
 
 template<typename T>
@@ -75,7 +80,7 @@ std::optional<ProblemCode> problemCode(const Decoded<T> &decoded)
 
 } // namespace
 
-/// Tests the messages of schema version 1. See also tst_nestedmessages.cpp.
+/// Tests requests and responses. See also tst_recordmessages.cpp.
 class TestMessages : public QObject
 {
     Q_OBJECT
@@ -89,7 +94,7 @@ private Q_SLOTS:
     void rejectsInvalidEntryRequests();
     void reportsAllValidationErrors();
     void limitsValidationErrorCount();
-    void updateRejectsClientEntryId();
+    void updateRejectsId();
     void encodesEntries();
     void entriesRoundTrip();
     void rejectsInvalidEntryResponses_data();
@@ -102,6 +107,8 @@ private Q_SLOTS:
     void validatesSignUp();
     void signInChecksOnlyMaximumLengths();
     void rejectsInvalidSessionRequests();
+    void refusesOtherMajorVersion_data();
+    void refusesOtherMajorVersion();
     void sessionsRoundTrip();
     void rejectsInvalidSessions_data();
     void rejectsInvalidSessions();
@@ -111,11 +118,10 @@ private Q_SLOTS:
 
 void TestMessages::encodesEntryRequests()
 {
-    const QByteArray fields = R"("value":-0.25,"recordedAt":"2026-01-13T09:10:00.500+09:00",)"
-                              R"("category":"weight","note":"line\n\"two\" 😀"})";
-    const QByteArray createStart =
-        R"({"schemaVersion":1,"clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12",)";
-    const QByteArray updateStart = R"({"schemaVersion":1,)";
+    const QByteArray fields = R"("fields":{"category":"weight","note":"line\n\"two\" 😀",)"
+                              R"("recordedAt":"2026-01-13T09:10:00.500+09:00","value":-0.25}})";
+    const QByteArray createStart = R"({"schemaVersion":2,"id":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12",)";
+    const QByteArray updateStart = R"({"schemaVersion":2,)";
     QCOMPARE(encodeSample(OperationType::Create), createStart + fields);
     QCOMPARE(encodeSample(OperationType::Update), updateStart + fields);
 }
@@ -125,11 +131,10 @@ void TestMessages::entryRequestsRoundTrip()
     const auto create = decodeCreate(encodeSample(OperationType::Create));
     QVERIFY(std::holds_alternative<RecordRequest>(create));
     QCOMPARE(std::get<RecordRequest>(create),
-             (RecordRequest{OperationType::Create, entryId(), sampleFields(), flatSchemaVersion}));
+             (RecordRequest{OperationType::Create, entryId(), sampleFields()}));
     const auto update = decodeUpdate(encodeSample(OperationType::Update));
     QVERIFY(std::holds_alternative<RecordRequest>(update));
-    QCOMPARE(std::get<RecordRequest>(update),
-             (RecordRequest{OperationType::Update, {}, sampleFields(), flatSchemaVersion}));
+    QCOMPARE(std::get<RecordRequest>(update), (RecordRequest{OperationType::Update, {}, sampleFields()}));
 }
 
 void TestMessages::absentAndNullStringsAreEmpty()
@@ -139,7 +144,7 @@ void TestMessages::absentAndNullStringsAreEmpty()
         const auto *request = std::get_if<RecordRequest>(&decodedRequest);
         QVERIFY(request);
         QCOMPARE(request->fields.names(), QStringList({u"recordedAt"_s, u"value"_s}));
-        QCOMPARE(EntryFields::from(request->fields).value->thousandths(), 120'000);
+        QCOMPARE(request->fields.get<Decimal>(u"value"_s).thousandths(), 120'000);
     }
 }
 
@@ -155,8 +160,7 @@ void TestMessages::acceptsValuesAtLimits()
     const QByteArray texts = ",\"category\":\"" + QByteArray("😀").repeated(64) + "\",\"note\":\"" +
                              QByteArray("日").repeated(2000) + '"';
     QVERIFY(!problemCode(decodeCreate(createBody(sampleMembers() + texts))));
-    const QByteArray decimalSchemaVersion = R"({"schemaVersion":1.0,)" + sampleMembers() + '}';
-    QVERIFY(!problemCode(decodeCreate(decimalSchemaVersion)));
+    QVERIFY(!problemCode(decodeCreate(bodyWithVersion("2.0"))));
 }
 
 void TestMessages::rejectsInvalidEntryRequests_data()
@@ -167,21 +171,24 @@ void TestMessages::rejectsInvalidEntryRequests_data()
     const auto row = [](const char *name, const QByteArray &body, const QStringList &pointers) {
         QTest::newRow(name) << body << ProblemCode::ValidationFailed << pointers;
     };
-    const auto value = [row](const char *text) { row(text, createBody(sampleMembers(text)), {u"/value"_s}); };
+    const auto value = [row](const char *text) {
+        row(text, createBody(sampleMembers(text)), {u"/fields/value"_s});
+    };
     const auto time = [row](const char *text) {
-        row(text, createBody(sampleMembers("1", text)), {u"/recordedAt"_s});
+        row(text, createBody(sampleMembers("1", text)), {u"/fields/recordedAt"_s});
     };
     const auto otherSchema = [](const char *version) {
         QTest::addRow("schema %s", version)
-            << R"({"schemaVersion":)" + QByteArray(version) + ',' + sampleMembers() + '}'
-            << ProblemCode::SchemaVersionUnsupported << QStringList(u"/schemaVersion"_s);
+            << bodyWithVersion(version) << ProblemCode::SchemaVersionUnsupported
+            << QStringList(u"/schemaVersion"_s);
     };
 
     QTest::newRow("not JSON") << QByteArray("{") << ProblemCode::MalformedJson << QStringList();
     QTest::newRow("duplicate member")
         << createBody(sampleMembers() + R"(,"value":120)") << ProblemCode::MalformedJson << QStringList();
     otherSchema("0");
-    otherSchema("4");
+    otherSchema("1");
+    otherSchema("3");
     otherSchema("1.5");
     otherSchema("-1");
     otherSchema("1e300");
@@ -191,62 +198,48 @@ void TestMessages::rejectsInvalidEntryRequests_data()
 
     for (const char *json : {"[]", "null", "1", "\"x\"", "true"})
         row(QByteArray("body ").append(json).constData(), json, {QString()});
-    row("no schemaVersion", '{' + sampleMembers() + '}', {u"/schemaVersion"_s});
-    row("schemaVersion is a string", R"({"schemaVersion":"1",)" + sampleMembers() + '}',
+    row("no schemaVersion", createBody(sampleMembers()).replace("\"schemaVersion\":2,", ""),
         {u"/schemaVersion"_s});
-    row("schemaVersion is null", R"({"schemaVersion":null,)" + sampleMembers() + '}', {u"/schemaVersion"_s});
+    row("schemaVersion is a string", bodyWithVersion("\"2\""), {u"/schemaVersion"_s});
+    row("schemaVersion is null", bodyWithVersion("null"), {u"/schemaVersion"_s});
 
-    row("no value",
-        createBody(R"("clientEntryId":")" + QByteArray(id) + R"(","recordedAt":"2026-01-13T09:10:00Z")"),
-        {u"/value"_s});
+    row("no value", createBody(R"("recordedAt":"2026-01-13T09:10:00Z")"), {u"/fields/value"_s});
     for (const char *text : {"null", "\"120\"", "true", "[120]", "{}", "0.0001", "1.2345", "1000000000000",
                              "-999999999999.9991", "1e12", "1e-4", "1e400", "1e99999999999"})
         value(text);
 
-    row("no recordedAt", createBody(R"("clientEntryId":")" + QByteArray(id) + R"(","value":1)"),
-        {u"/recordedAt"_s});
-    row("recordedAt is a number",
-        createBody(R"("clientEntryId":")" + QByteArray(id) + R"(","value":1,"recordedAt":1)"),
-        {u"/recordedAt"_s});
+    row("no recordedAt", createBody(R"("value":1)"), {u"/fields/recordedAt"_s});
+    row("recordedAt is a number", createBody(R"("value":1,"recordedAt":1)"), {u"/fields/recordedAt"_s});
     for (const char *text :
          {"", "yesterday", "2026-01-13", "2026-01-13T09:10:00", "2026-01-13 09:10:00Z",
           "2026-02-29T00:00:00Z", "2026-01-13T24:00:00Z", "2026-06-30T23:59:60Z", "0001-01-01T00:00:00+00:01",
           "9999-12-31T23:59:59-00:01", "2026-01-13T09:10:00+24:00"})
         time(text);
 
-    row("id is not a UUID",
-        createBody(R"("clientEntryId":"1","value":1,"recordedAt":"2026-01-13T09:10:00Z")"),
-        {u"/clientEntryId"_s});
-    row("id in braces",
-        createBody(R"("clientEntryId":"{4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12}","value":1,)"
-                   R"("recordedAt":"2026-01-13T09:10:00Z")"),
-        {u"/clientEntryId"_s});
-    row("nil id",
-        createBody(R"("clientEntryId":"00000000-0000-0000-0000-000000000000","value":1,)"
-                   R"("recordedAt":"2026-01-13T09:10:00Z")"),
-        {u"/clientEntryId"_s});
-
+    for (const char *invalidId :
+         {"1", "{4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12}", "00000000-0000-0000-0000-000000000000"})
+        row(invalidId, createBody(sampleMembers()).replace(id, invalidId), {u"/id"_s});
     row("category too long",
         createBody(sampleMembers() + ",\"category\":\"" + QByteArray("😀").repeated(65) + '"'),
-        {u"/category"_s});
+        {u"/fields/category"_s});
     row("note too long", createBody(sampleMembers() + ",\"note\":\"" + QByteArray("a").repeated(2001) + '"'),
-        {u"/note"_s});
-    row("U+0000 in note", createBody(sampleMembers() + R"(,"note":"a\u0000")"), {u"/note"_s});
-    row("U+FFFE in note", createBody(sampleMembers() + R"(,"note":"a\uFFFE")"), {u"/note"_s});
+        {u"/fields/note"_s});
+    row("U+0000 in note", createBody(sampleMembers() + R"(,"note":"a\u0000")"), {u"/fields/note"_s});
+    row("U+FFFE in note", createBody(sampleMembers() + R"(,"note":"a\uFFFE")"), {u"/fields/note"_s});
     row("U+FFFF in category", createBody(sampleMembers() + ",\"category\":\"\xEF\xBF\xBF\""),
-        {u"/category"_s});
-    row("U+0000 in category", createBody(sampleMembers() + R"(,"category":"\u0000")"), {u"/category"_s});
-    row("note is a number", createBody(sampleMembers() + R"(,"note":1)"), {u"/note"_s});
-    row("category is an object", createBody(sampleMembers() + R"(,"category":{})"), {u"/category"_s});
+        {u"/fields/category"_s});
+    row("U+0000 in category", createBody(sampleMembers() + R"(,"category":"\u0000")"),
+        {u"/fields/category"_s});
+    row("note is a number", createBody(sampleMembers() + R"(,"note":1)"), {u"/fields/note"_s});
+    row("category is an object", createBody(sampleMembers() + R"(,"category":{})"), {u"/fields/category"_s});
 
-    row("unknown member", createBody(sampleMembers() + R"(,"colour":"red")"), {u"/colour"_s});
-    row("unknown member, null", createBody(sampleMembers() + R"(,"colour":null)"), {u"/colour"_s});
-    row("member in another case", createBody(sampleMembers() + R"(,"Note":"")"), {u"/Note"_s});
-    row("name needs JSON Pointer escaping", createBody(sampleMembers() + R"(,"a/b~c":1)"), {u"/a~1b~0c"_s});
-    row("empty name", createBody(sampleMembers() + R"(,"":1)"), {u"/"_s});
-    row("fields in version 1", createBody(sampleMembers() + R"(,"fields":{"label":"a"})"), {u"/fields"_s});
-    row("nested field at the top level", createBody(sampleMembers() + R"(,"label":"a")"), {u"/label"_s});
-    row("server-assigned version", createBody(sampleMembers() + R"(,"version":1)"), {u"/version"_s});
+    row("unknown member", createBody(sampleMembers(), R"(,"colour":"red")"), {u"/colour"_s});
+    row("unknown member, null", createBody(sampleMembers(), R"(,"colour":null)"), {u"/colour"_s});
+    row("member in another case", createBody(sampleMembers(), R"(,"Note":"")"), {u"/Note"_s});
+    row("name needs JSON Pointer escaping", createBody(sampleMembers(), R"(,"a/b~c":1)"), {u"/a~1b~0c"_s});
+    row("empty name", createBody(sampleMembers(), R"(,"":1)"), {u"/"_s});
+    row("field at the top level", createBody(sampleMembers(), R"(,"label":"a")"), {u"/label"_s});
+    row("server-assigned version", createBody(sampleMembers(), R"(,"version":1)"), {u"/version"_s});
 }
 
 void TestMessages::rejectsInvalidEntryRequests()
@@ -261,39 +254,36 @@ void TestMessages::rejectsInvalidEntryRequests()
 
 void TestMessages::reportsAllValidationErrors()
 {
-    const auto decodeResult =
-        decodeCreate(R"({"schemaVersion":1,"value":"x","recordedAt":1,"note":2,"more":3})");
-    QCOMPARE(errorPointers(decodeResult),
-             QStringList({u"/clientEntryId"_s, u"/value"_s, u"/recordedAt"_s, u"/note"_s, u"/more"_s}));
+    const auto decodeResult = decodeCreate(R"({"schemaVersion":2,"fields":2,"more":3})");
+    QCOMPARE(errorPointers(decodeResult), QStringList({u"/id"_s, u"/fields"_s, u"/more"_s}));
 }
 
 void TestMessages::limitsValidationErrorCount()
 {
-    QByteArray members = sampleMembers();
+    QByteArray members;
     for (int i = 0; i < 50; ++i)
         members += ",\"m" + QByteArray::number(i) + "\":0";
-    QCOMPARE(errorPointers(decodeCreate(createBody(members))).size(), 32);
+    QCOMPARE(errorPointers(decodeCreate(createBody(sampleMembers(), members))).size(), 32);
 }
 
-void TestMessages::updateRejectsClientEntryId()
+void TestMessages::updateRejectsId()
 {
-    QCOMPARE(errorPointers(decodeUpdate(createBody(sampleMembers()))), QStringList(u"/clientEntryId"_s));
+    QCOMPARE(errorPointers(decodeUpdate(createBody(sampleMembers()))), QStringList(u"/id"_s));
 }
 
 void TestMessages::encodesEntries()
 {
     const QByteArray expected =
-        R"({"entryId":"7","clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":3,)"
-        R"("value":-0.25,"recordedAt":"2026-01-13T09:10:00.500+09:00","category":"weight",)"
-        R"("note":"line\n\"two\" 😀","createdAt":"2026-01-13T00:10:01Z",)"
+        R"({"id":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","version":3,)"
+        R"("fields":{"category":"weight","note":"line\n\"two\" 😀",)"
+        R"("recordedAt":"2026-01-13T09:10:00.500+09:00","value":-0.25},"createdAt":"2026-01-13T00:10:01Z",)"
         R"("updatedAt":"2026-01-13T00:10:02.007Z"})";
-    QCOMPARE(encodeRecord(entryCollection(), sampleEntry()), expected);
+    QCOMPARE(encodeRecord(sampleEntry()), expected);
 }
 
 void TestMessages::entriesRoundTrip()
 {
-    QCOMPARE(decodeRecord(entryCollection(), encodeRecord(entryCollection(), sampleEntry())),
-             std::optional(sampleEntry()));
+    QCOMPARE(decodeRecord(sampleCollection(), encodeRecord(sampleEntry())), std::optional(sampleEntry()));
 }
 
 void TestMessages::rejectsInvalidEntryResponses_data()
@@ -303,9 +293,8 @@ void TestMessages::rejectsInvalidEntryResponses_data()
     const auto row = [](const char *from, const char *to) {
         QTest::addRow("%s -> %s", from, to) << QByteArray(from) << QByteArray(to);
     };
-    row(R"("entryId":"7",)", "");
-    row(R"("entryId":"7")", R"("entryId":7)");
     row(id, "4dd2eacd");
+    row("fields", "content");
     row(R"("version":3)", R"("version":0)");
     row(R"("version":3)", R"("version":-3)");
     row(R"("version":3)", R"("version":3.5)");
@@ -327,10 +316,11 @@ void TestMessages::rejectsInvalidEntryResponses()
 {
     QFETCH(QByteArray, from);
     QFETCH(QByteArray, to);
-    QByteArray body = encodeRecord(entryCollection(), sampleEntry());
+    QByteArray body = encodeRecord(sampleEntry());
     QVERIFY(body.contains(from));
     body.replace(from, to);
-    QCOMPARE(decodeRecord(entryCollection(), body), std::nullopt);
+    const auto record = decodeRecord(sampleCollection(), body);
+    QVERIFY(!record || !sampleCollection().check(record->fields));
 }
 
 void TestMessages::receiptsRoundTrip()
@@ -443,6 +433,27 @@ void TestMessages::rejectsInvalidSessionRequests()
              QStringList(u"/refreshToken"_s));
 }
 
+void TestMessages::refusesOtherMajorVersion_data()
+{
+    QTest::addColumn<QByteArray>("members");
+    QTest::addColumn<bool>("isAccepted");
+    QTest::newRow("script") << QByteArray() << true;
+    QTest::newRow("same version") << ",\"protocolVersion\":3"_ba << true;
+    QTest::newRow("device without a version") << ",\"deviceName\":\"\""_ba << false;
+    QTest::newRow("earlier version") << ",\"protocolVersion\":2"_ba << false;
+    QTest::newRow("later version with a new member") << ",\"protocolVersion\":4,\"new\":1"_ba << false;
+}
+
+void TestMessages::refusesOtherMajorVersion()
+{
+    QFETCH(const QByteArray, members);
+    QFETCH(const bool, isAccepted);
+    const QByteArray body = "{\"username\":\"a\",\"password\":\"12345678\"" + members + '}';
+    const auto expected = isAccepted ? std::nullopt : std::optional(ProblemCode::SchemaVersionUnsupported);
+    QCOMPARE(problemCode(decodeSignIn(body)), expected);
+    QCOMPARE(problemCode(decodeSignUp(body)), expected);
+}
+
 void TestMessages::sessionsRoundTrip()
 {
     const SessionResource session{u"access"_s, 3600s, u"refresh"_s, {u"12"_s, u"zoe"_s, u"Zoë"_s}};
@@ -481,11 +492,9 @@ void TestMessages::rejectsInvalidSessions()
 
 void TestMessages::encodesConfig()
 {
-    const ServerConfig config{
-        720h, 9600h, 65536, {{u"category"_s, 64}, {u"note"_s, 2000}}, {1, 2}, instant("2026-01-13T00:10:01Z"),
-        true, 100,   32};
+    const ServerConfig config{720h, 9600h, 65536, {1, 2}, instant("2026-01-13T00:10:01Z"), true, 100, 32};
     const QByteArray body = encodeConfig(config);
-    QVERIFY(body.contains("\"maximumCategoryCodePoints\":64,\"maximumNoteCodePoints\":2000"));
+    QVERIFY(body.contains("\"maximumCollections\":32"));
     QVERIFY(body.contains("\"schemaVersions\":[1,2]"));
 }
 
@@ -494,8 +503,7 @@ void TestMessages::responsesMayContainUnknownMembers()
     const auto withUnknownMember = [](QByteArray body) {
         return body.replace(0, 1, R"({"new":[{"x":1.23456789}],)");
     };
-    QVERIFY(
-        decodeRecord(entryCollection(), withUnknownMember(encodeRecord(entryCollection(), sampleEntry()))));
+    QVERIFY(decodeRecord(sampleCollection(), withUnknownMember(encodeRecord(sampleEntry()))));
     QVERIFY(decodeAccount(withUnknownMember(encodeAccount({u"1"_s, u"a"_s, {}}))));
     QVERIFY(decodeSession(withUnknownMember(encodeSession({u"a"_s, 1s, u"b"_s, {u"1"_s, u"a"_s, {}}}))));
     QVERIFY(decodeReceipt(

@@ -1,5 +1,5 @@
-#include "models/entry/entry.h"
 #include "sync/protocol/problem.h"
+#include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 
 #include <QSet>
@@ -69,16 +69,12 @@ constexpr Row rows[] = {
 
 CurrentRecord liveEntry()
 {
-    return {u"e-1"_s,
-            *RecordId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"_s),
+    return {*RecordId::fromString(u"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"_s),
             4,
             false,
-            EntryFields{*Decimal::fromJsonNumber("120.5"),
-                        *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"), u"weight"_s,
-                        u"\"morning\"\n"_s},
+            taskFields(u"\"morning\"\n"_s),
             Instant(1'768'291'200s),
-            Instant(1'768'291'260s),
-            entryCollection()};
+            Instant(1'768'291'260s)};
 }
 
 } // namespace
@@ -146,9 +142,8 @@ void TestProblem::encodesProblemDetails()
     const QByteArray expected =
         R"({"type":"urn:daybook:problem:VERSION_CONFLICT","title":"The entry version does not match",)"
         R"("status":412,"detail":"It is 4 now.","code":"VERSION_CONFLICT","retryable":false,)"
-        R"("current":{"entryId":"e-1","clientEntryId":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12",)"
-        R"("version":4,"value":120.5,"recordedAt":"2026-01-13T09:10:00+09:00",)"
-        R"("category":"weight","note":"\"morning\"\n","createdAt":"2026-01-13T08:00:00Z",)"
+        R"("current":{"id":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12",)"
+        R"("version":4,"fields":{"title":"\"morning\"\n"},"createdAt":"2026-01-13T08:00:00Z",)"
         R"("updatedAt":"2026-01-13T08:01:00Z","deleted":false}})";
     QCOMPARE(encodeProblem(problem), expected);
 }
@@ -169,9 +164,8 @@ void TestProblem::roundTrips_data()
     QTest::newRow("members") << validationFailed(
         {{u"/value"_s, u"is required"_s}, {u"/a~1b"_s, u"is not known"_s}});
     QTest::newRow("current") << Problem{.code = ProblemCode::ClientEntryIdTaken, .current = liveEntry()};
-    QTest::newRow("tombstone") << Problem{
-        .code = ProblemCode::EntryDeleted,
-        .current = CurrentRecord{.version = 5, .deleted = true, .collection = entryCollection()}};
+    QTest::newRow("tombstone") << Problem{.code = ProblemCode::EntryDeleted,
+                                          .current = CurrentRecord{.version = 5, .deleted = true}};
     QTest::newRow("fields") << Problem{.code = ProblemCode::IdempotencyKeyReused,
                                        .differingFields = {u"value"_s, u"note"_s}};
     QTest::newRow("text") << Problem{.code = ProblemCode::InternalError,
@@ -181,7 +175,7 @@ void TestProblem::roundTrips_data()
 void TestProblem::roundTrips()
 {
     QFETCH(Problem, problem);
-    QCOMPARE(decodeProblem(encodeProblem(problem), problem.status(), entryCollection()),
+    QCOMPARE(decodeProblem(encodeProblem(problem), problem.status(), taskCollection()),
              std::optional(problem));
 }
 
@@ -226,7 +220,7 @@ void TestProblem::rejectsMalformedProblem_data()
 void TestProblem::rejectsMalformedProblem()
 {
     QFETCH(QByteArray, body);
-    QCOMPARE(decodeProblem(body, 412, entryCollection()), std::nullopt);
+    QCOMPARE(decodeProblem(body, 412, taskCollection()), std::nullopt);
 }
 
 DAYBOOK_TEST(TestProblem)

@@ -14,48 +14,33 @@ QByteArray escapedJsonString(const QString &text)
     return json + '"';
 }
 
-/// Encodes \p fields differently from Daybook's encoder: with an exponent, another UTC offset and fully
+/// Encodes \p fields differently from Daybook's encoder: with an exponent, another order and fully
 /// escaped strings.
-QByteArray alternativeEncoding(const EntryFields &fields, int exponent, int offset)
+QByteArray alternativeEncoding(const EntryFields &fields, int exponent)
 {
-    const OffsetDateTime recordedAt{fields.recordedAt.instant, std::chrono::minutes(offset)};
-    const qint64 thousandths = fields.value->thousandths();
+    const qint64 thousandths = fields.values.first().number.thousandths();
     QByteArray digits = QByteArray::number(thousandths);
     if (thousandths != 0) // JSON does not allow leading zeros.
         digits +=
             exponent < 0 ? QByteArray(-exponent, '0') + 'e' + QByteArray::number(exponent - 3) : ".0E-03";
-    return "{ \"note\" : " + escapedJsonString(fields.note) +
-           ",\"recordedAt\":" + escapedJsonString(recordedAt.toRfc3339()) + ",\n\"category\":\t" +
-           escapedJsonString(fields.trackerKey) + ",\"value\":" + digits +
-           ",\"\\u0073chemaVersion\":1e0 }\r\n";
+    return "{ \"fields\":{ \"note\" : " + escapedJsonString(fields.note) +
+           ",\"time\":" + escapedJsonString(fields.recordedAt.toString()) +
+           ",\"date\":" + escapedJsonString(fields.recordedAt.date().toString(Qt::ISODate)) +
+           ",\n\"tracker\":\t" + escapedJsonString(fields.trackerId.toString()) +
+           ",\"label\":" + escapedJsonString(fields.label) + ",\"values\":{\"value\":{ \"number\":" + digits +
+           "}}},\"\\u0073chemaVersion\":2e0 }\r\n";
 }
 
 RecordRequest entryRequest(OperationType type, const RecordId &id, const Fields &fields)
 {
-    return makeRecordRequest(entryCollection(), type, id, type == OperationType::Delete ? Fields() : fields);
+    return {type, id, type == OperationType::Delete ? Fields() : fields};
 }
 
-QByteArray encode(const RecordRequest &request) { return encodeRecordRequest(entryCollection(), request); }
+QByteArray encode(const RecordRequest &request) { return encodeRecordRequest(request); }
 
 Decoded<RecordRequest> decodeUpdate(const QByteArray &body)
 {
     return decodeRecordRequest(entryCollection(), OperationType::Update, body);
-}
-
-/// Generates entries of both schema versions.
-rc::Gen<EntryFields> withOptionalLabel(rc::Gen<EntryFields> entries, rc::Gen<QString> labels)
-{
-    return gen::apply(
-        [](EntryFields fields, const QString &label) {
-            fields.label = label;
-            return fields;
-        },
-        std::move(entries), gen::oneOf(gen::just(QString()), std::move(labels)));
-}
-
-rc::Gen<EntryFields> arbitraryEntries()
-{
-    return withOptionalLabel(arbitraryFields(), arbitraryText(maximumLabelCodePoints));
 }
 
 /// The inputs of a fingerprint.
@@ -73,7 +58,7 @@ struct Request
     bool isEquivalentTo(const Request &other) const
     {
         return type == other.type && id == other.id &&
-               (type == OperationType::Delete || isSameContent(fields, other.fields));
+               (type == OperationType::Delete || fields == other.fields);
     }
 };
 
@@ -93,7 +78,7 @@ rc::Gen<Request> requests()
             return Request{type, entry, fields};
         },
         gen::element(OperationType::Create, OperationType::Update, OperationType::Delete), id,
-        withOptionalLabel(similarFields(), gen::element(QStringLiteral("a"), QStringLiteral("b"))));
+        similarFields());
 }
 
 } // namespace
@@ -114,7 +99,7 @@ void TestProtocolProperties::requestsRoundTrip()
 {
     const bool holds = rc::check("a create request round-trips", [] {
         const auto id = *arbitraryEntryId();
-        const RecordRequest request = entryRequest(OperationType::Create, id, *arbitraryEntries());
+        const RecordRequest request = entryRequest(OperationType::Create, id, *arbitraryFields());
         const auto decodedRequest =
             decodeRecordRequest(entryCollection(), OperationType::Create, encode(request));
         RC_ASSERT(std::holds_alternative<RecordRequest>(decodedRequest));
@@ -128,13 +113,12 @@ void TestProtocolProperties::entriesRoundTrip()
 {
     const bool holds = rc::check("an entry response round-trips", [] {
         RecordResource entry;
-        entry.serverId = QStringLiteral("e");
         entry.id = *arbitraryEntryId();
         entry.version = *gen::inRange<qint64>(1, 1'000'000'000'000);
-        entry.fields = *arbitraryEntries();
+        entry.fields = *arbitraryFields();
         entry.createdAt = (*arbitraryTime()).instant;
         entry.updatedAt = (*arbitraryTime()).instant;
-        RC_ASSERT(decodeRecord(entryCollection(), encodeRecord(entryCollection(), entry)) == entry);
+        RC_ASSERT(decodeRecord(entryCollection(), encodeRecord(entry)) == entry);
     });
     QVERIFY(holds);
 }
@@ -158,12 +142,12 @@ void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
     const bool holds = rc::check("JSON formatting does not change the fingerprint", [] {
         const auto id = *arbitraryEntryId();
         const auto fields = *arbitraryFields();
-        const auto body = alternativeEncoding(fields, *gen::inRange(-9, 1), *gen::inRange(-1439, 1440));
+        const auto body = alternativeEncoding(fields, *gen::inRange(-9, 1));
         const auto decodedRequest = decodeUpdate(body);
         RC_LOG() << body.toStdString();
         RC_ASSERT(std::holds_alternative<RecordRequest>(decodedRequest));
         const auto &decodedFields = std::get<RecordRequest>(decodedRequest).fields;
-        RC_ASSERT(isSameContent(EntryFields::from(decodedFields), fields));
+        RC_ASSERT(EntryFields::from(decodedFields) == fields);
         RC_ASSERT(fingerprint(entryCollection(), entryRequest(OperationType::Update, id, decodedFields)) ==
                   fingerprint(entryCollection(), entryRequest(OperationType::Update, id, fields)));
     });
@@ -173,7 +157,7 @@ void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
 void TestProtocolProperties::corruptedBodyIsRejectedOrRoundTrips()
 {
     const bool holds = rc::check("a body with one changed byte is rejected or round-trips", [] {
-        QByteArray body = encode(entryRequest(OperationType::Update, {}, *arbitraryEntries()));
+        QByteArray body = encode(entryRequest(OperationType::Update, {}, *arbitraryFields()));
         body[*gen::inRange<qsizetype>(0, body.size())] = *gen::arbitrary<char>();
         const auto decodeResult = decodeUpdate(body);
         if (const auto *problem = std::get_if<Problem>(&decodeResult)) {

@@ -1,23 +1,18 @@
 #include "sync/queue/coalescing.h"
 
-#include "models/entry/entry.h"
 #include "sync/queue/payload.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_coalescing {
 
 namespace {
 
-Fields fieldsWithValue(qint64 thousandths)
-{
-    EntryFields fields;
-    fields.value = Decimal::fromThousandths(thousandths).value();
-    return fields;
-}
+Fields fieldsWithValue(qint64 value) { return fieldsWith(value); }
 
 ServerState serverState(qint64 version, bool deleted = false)
 {
-    return {QStringLiteral("s"), version, fieldsWithValue(version), deleted};
+    return {version, fieldsWithValue(version), deleted};
 }
 
 QByteArray rowName(const char *text, OperationState state)

@@ -35,12 +35,15 @@ private Q_SLOTS:
 
     void entryConversionIsLossless()
     {
-        const EntryFields entry{*Decimal::fromThousandths(1500),
-                                {{}, std::chrono::hours(9)},
-                                u"c"_s,
+        const EntryFields entry{RecordId::derived({}, "tracker"),
+                                OffsetDateTime{{}, std::chrono::hours(9)},
+                                {{u"k"_s, Quantity(*Decimal::fromThousandths(1500), u"kg"_s)}},
                                 u"n"_s,
                                 u"l"_s,
-                                {{u"k"_s, Decimal()}}};
+                                {{u"k"_s, Quantity()}},
+                                Occurrence{RecordId::derived({}, "rule"), u"2027-01"_s},
+                                RecordId::derived({}, "row"),
+                                true};
         QCOMPARE(Fields(entry).names().size(), entryCollection().fields.size());
         QCOMPARE(EntryFields::from(withField(entry, "unknown", true)), entry);
     }
@@ -124,17 +127,9 @@ private Q_SLOTS:
         row("too many fields", {wide}, "\"wide\", field \"f65\"");
         row("index of an unknown field", {{u"tasks"_s, {}, {{u"due"_s}}}}, "\"tasks\", field \"due\"");
         row("empty index", {{u"tasks"_s, {}, {QStringList()}}}, "at least one field");
-        row("unknown top-level field", {withoutFields(entryCollection(), {u"note"_s})},
-            "\"entries\", field \"note\"");
-        Collection flat = entryCollection();
-        flat.fields[1].isRequired = false;
-        row("optional top-level time", {flat}, "\"entries\", field \"recordedAt\"");
 
         row("invalid collection name", {{u"Tasks"_s}}, "\"Tasks\"");
         row("duplicate collection", {taskCollection(), taskCollection()}, "\"tasks\"");
-        flat = entryCollection();
-        flat.name = u"second"_s;
-        row("two flat endpoints", {entryCollection(), flat}, "\"second\"");
         row("no collection", {}, "1 to 32");
         QList<Collection> many;
         for (int i = 0; i <= maximumCollections; ++i)

@@ -8,13 +8,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-EntryFields fields(qint64 thousandths, const char *trackerKey, const char *note, int minute = 0)
+Fields fields(qint64 thousandths, const char *category, const char *note, int minute = 0)
 {
-    const auto value = Decimal::fromThousandths(thousandths);
-    return {*value,
-            {fromEpochMilliseconds(minute * 60000LL), {}},
-            QString::fromLatin1(trackerKey),
-            QString::fromLatin1(note)};
+    return {{u"value"_s, *Decimal::fromThousandths(thousandths)},
+            {u"recordedAt"_s, OffsetDateTime{fromEpochMilliseconds(minute * 60000LL), {}}},
+            {u"category"_s, QString::fromLatin1(category)},
+            {u"note"_s, QString::fromLatin1(note)}};
 }
 
 } // namespace
@@ -34,11 +33,11 @@ private Q_SLOTS:
 
 void TestMerge::mergesFieldByField_data()
 {
-    QTest::addColumn<EntryFields>("local");
-    QTest::addColumn<EntryFields>("remote");
-    QTest::addColumn<EntryFields>("merged");
+    QTest::addColumn<Fields>("local");
+    QTest::addColumn<Fields>("remote");
+    QTest::addColumn<Fields>("merged");
     QTest::addColumn<QStringList>("conflicts");
-    const EntryFields base = fields(70000, "Weight", "");
+    const Fields base = fields(70000, "Weight", "");
     QTest::newRow("no change") << base << base << base << QStringList();
     QTest::newRow("local change") << fields(71000, "Weight", "") << base << fields(71000, "Weight", "")
                                   << QStringList();
@@ -58,11 +57,11 @@ void TestMerge::mergesFieldByField_data()
 
 void TestMerge::mergesFieldByField()
 {
-    QFETCH(EntryFields, local);
-    QFETCH(EntryFields, remote);
-    QFETCH(EntryFields, merged);
+    QFETCH(Fields, local);
+    QFETCH(Fields, remote);
+    QFETCH(Fields, merged);
     QFETCH(QStringList, conflicts);
-    const MergeResult result = mergeFields(entryCollection(), fields(70000, "Weight", ""), local, remote);
+    const MergeResult result = mergeFields(sampleCollection(), fields(70000, "Weight", ""), local, remote);
     QCOMPARE(result.fields, merged);
     QCOMPARE(result.conflicts, conflicts);
     QCOMPARE(result.isConflictFree(), conflicts.isEmpty());
@@ -70,12 +69,10 @@ void TestMerge::mergesFieldByField()
 
 void TestMerge::ignoresUtcOffsetChange()
 {
-    const EntryFields base = fields(70000, "", "");
-    EntryFields local = base;
-    local.recordedAt.utcOffset = std::chrono::minutes(540);
-    EntryFields remote = base;
-    remote.recordedAt.utcOffset = std::chrono::minutes(-60);
-    const MergeResult result = mergeFields(entryCollection(), base, local, remote);
+    const Fields base = fields(70000, "", "");
+    const Fields local = withField(base, "recordedAt", OffsetDateTime{{}, std::chrono::minutes(540)});
+    const Fields remote = withField(base, "recordedAt", OffsetDateTime{{}, std::chrono::minutes(-60)});
+    const MergeResult result = mergeFields(sampleCollection(), base, local, remote);
     QVERIFY(result.isConflictFree());
     QCOMPARE(result.fields, local);
 }

@@ -1,3 +1,4 @@
+#include "sync/maintenance/snapshots.h"
 #include "sync/protocol/fieldcodec.h"
 #include "sync/schema/migrator.h"
 #include "sync/tables/recordtable.h"
@@ -30,6 +31,18 @@ Collection withType(Collection collection, const QString &name, Field::Type type
             field.type = type;
     return collection;
 }
+
+Result<void> addColor(Connection &connection, Transaction &)
+{
+    return execute(connection, u"ALTER TABLE accounts ADD color TEXT"_s);
+}
+
+Result<void> fillColor(Connection &connection, Transaction &)
+{
+    return execute(connection, u"UPDATE accounts SET color = 'red'"_s);
+}
+
+constexpr std::array<SchemaMigration, 2> testMigrations = {addColor, fillColor};
 
 } // namespace
 
@@ -149,14 +162,52 @@ private Q_SLOTS:
         QCOMPARE(cursors(tasks), QStringList({u"first"_s, u"second"_s}));
         tasks.fields.first().maximumCodePoints += 1;
         QCOMPARE(cursors(tasks), QStringList({QString(), u"second"_s}));
+    }
 
-        // Version 1.0 did not store the fields, so only the feed can show whether they are valid now.
-        for (const auto connection = open(tasks);
-             const QString &sql :
-             {u"UPDATE accounts SET change_cursor = 'first' WHERE account_id = 2"_s,
-              u"ALTER TABLE invalid_records DROP fields"_s, u"PRAGMA user_version = 11"_s})
-            unwrap(execute(*connection, sql));
-        QCOMPARE(cursors(tasks), QStringList({QString(), u"second"_s}));
+    void runsEachMigrationOnce()
+    {
+        const auto connection = open(taskCollection());
+        int upgradeCount = 0;
+        for (const size_t count : {1U, 2U, 2U})
+            unwrap(migrate(
+                *connection, {{taskCollection()}}, [&] { ++upgradeCount; },
+                std::span(testMigrations).first(count)));
+        QCOMPARE(upgradeCount, 2);
+        QCOMPARE(unwrap(selectOne(*connection, u"SELECT color FROM accounts"_s, readText)), u"red"_s);
+    }
+
+    void refusesOtherFormatWithoutModifyingFiles_data()
+    {
+        QTest::addColumn<QString>("pragma");
+        QTest::addColumn<ErrorKind>("kind");
+        QTest::newRow("earlier major version") << u"user_version = 12"_s << ErrorKind::StoreUnavailable;
+        QTest::newRow("later version") << u"user_version = 99"_s << ErrorKind::StoreTooNew;
+        QTest::newRow("other application") << u"application_id = 7"_s << ErrorKind::StoreCorrupt;
+    }
+
+    void refusesOtherFormatWithoutModifyingFiles()
+    {
+        QFETCH(const QString, pragma);
+        QFETCH(const ErrorKind, kind);
+        const QString crashed = m_folder->filePath(u"crashed.sqlite"_s);
+        {
+            const auto connection = open(taskCollection());
+            unwrap(execute(*connection, "PRAGMA "_L1 + pragma));
+            for (const auto suffix : {""_L1, "-wal"_L1})
+                QVERIFY(QFile::copy(m_path + suffix, crashed + suffix));
+        }
+        const Schema schema{{taskCollection()}};
+        for (const QString &path : {m_path, crashed}) {
+            const auto contents = [&path] {
+                return QByteArrayList{fileContents(path), fileContents(path + "-wal"_L1)};
+            };
+            const QByteArrayList before = contents();
+            QCOMPARE(openDatabase(path, schema).error().kind, kind);
+            QCOMPARE(openDatabaseCopy(path, schema).error().kind, kind);
+            if (kind != ErrorKind::StoreCorrupt)
+                QCOMPARE(recoverDatabase({path, schema}).error().kind, kind);
+            QCOMPARE(contents(), before);
+        }
     }
 
     void failedMigrationChangesNothing_data()
@@ -172,29 +223,25 @@ private Q_SLOTS:
         const auto connection = open(withoutFields(taskCollection(), {u"done"_s}));
         const Fields fields = withField(taskFields(u"kept"_s), "done", true);
         insertTasks(*connection, {fields}, withoutFields(taskCollection(), {u"done"_s}));
-        for (const QString &sql :
-             {u"INSERT INTO accounts (account_id, server_origin, server_account_id, username, "
-              "display_name, signed_in, change_cursor) VALUES (2, 'o', 'a', '', '', 1, 'first')"_s,
-              u"INSERT INTO invalid_records VALUES (2, x'01', 'tasks', 1, '', NULL)"_s,
-              u"ALTER TABLE invalid_records DROP fields"_s, u"PRAGMA user_version = 11"_s,
-              u"CREATE TRIGGER fault BEFORE %1 BEGIN SELECT RAISE(ABORT, 'injected'); END"_s.arg(event)})
-            unwrap(execute(*connection, sql));
+        unwrap(execute(
+            *connection,
+            u"CREATE TRIGGER fault BEFORE %1 BEGIN SELECT RAISE(ABORT, 'injected'); END"_s.arg(event)));
         const auto fileContentsAfterCheckpoint = [&] {
             unwrap(execute(*connection, u"PRAGMA wal_checkpoint(TRUNCATE)"_s));
             return fileContents(m_path);
         };
         const QByteArray before = fileContentsAfterCheckpoint();
 
-        const auto opened = openDatabase(m_path, {{taskCollection()}});
-        QVERIFY(!opened);
-        QVERIFY2(opened.error().detail.contains("injected"_L1), qPrintable(opened.error().detail));
-        QCOMPARE(unwrap(connection->userVersion()), 11);
+        const auto migrated = migrate(*connection, {{taskCollection()}}, {}, testMigrations);
+        QVERIFY(!migrated);
+        QVERIFY2(migrated.error().detail.contains("injected"_L1), qPrintable(migrated.error().detail));
+        QCOMPARE(unwrap(connection->userVersion()), oldestSchemaVersion);
         QCOMPARE(fileContentsAfterCheckpoint(), before);
 
         unwrap(execute(*connection, u"DROP TRIGGER fault"_s));
-        const auto migrated = open(taskCollection());
-        QCOMPARE(unwrap(migrated->userVersion()), latestSchemaVersion);
-        QCOMPARE(storedRecords(*migrated, taskCollection(), localAccount).value(0).fields, fields);
+        unwrap(migrate(*connection, {{taskCollection()}}, {}, testMigrations));
+        QCOMPARE(unwrap(connection->userVersion()), oldestSchemaVersion + 2);
+        QCOMPARE(storedRecords(*connection, taskCollection(), localAccount).value(0).fields, fields);
     }
 
     void fieldsCanHaveNamesOfCommonColumns()
@@ -203,7 +250,7 @@ private Q_SLOTS:
             u"releases"_s, {{u"version"_s}, {u"deleted"_s, Field::Boolean}, {u"rowid"_s}}, {{u"version"_s}}};
         const Fields fields{{u"version"_s, u"2.0"_s}, {u"deleted"_s, true}, {u"rowid"_s, u"x"_s}};
         StoreFixture fixture({{entryCollection(), releases}});
-        const RecordId id = unwrap(fixture.store->create(releases.name, fields));
+        const RecordId id = unwrap(fixture.records().create(releases.name, fields));
         fixture.acknowledge(fixture.lease(), makeServerState(7, fields));
         const Record record = unwrap(fixture.store->record(id));
         QCOMPARE(record.fields, fields);
@@ -212,20 +259,11 @@ private Q_SLOTS:
         QCOMPARE(fixture.integrityViolations(), QString());
     }
 
-    void reservedNameIsRejectedOnlyForNewCollection()
-    {
-        const Collection entries{u"entries"_s, {{u"note"_s}}};
-        open(taskCollection());
-        QVERIFY(!openDatabase(m_path, {{taskCollection(), entries}}));
-        unwrap(openDatabase(m_path, entryAndTaskSchema()));
-        QVERIFY(openDatabase(m_path, {{taskCollection(), entries}}));
-    }
-
     void retiredCollectionSendsUnsentChanges()
     {
         const Fields fields = fullTaskFields(u"unsent"_s);
         const RecordId id =
-            unwrap(StoreFixture(entryAndTaskSchema(), m_path).store->create(u"tasks"_s, fields));
+            unwrap(StoreFixture(entryAndTaskSchema(), m_path).records().create(u"tasks"_s, fields));
         QVERIFY(openDatabase(m_path, {{entryCollection()}}).error().detail.contains("To retire"_L1));
 
         StoreFixture fixture({{entryCollection(), Collection{u"tasks"_s}}}, m_path);

@@ -1,4 +1,3 @@
-#include "sync/protocol/flatformat.h"
 #include "sync/protocol/messages.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"
@@ -8,7 +7,7 @@ namespace daybook::tst_schemaevolution {
 
 using namespace Qt::StringLiterals;
 
-/// Tests that a client never erases a field that it does not describe or has not received yet.
+/// Tests that a client never erases a field that it does not describe.
 class TestSchemaEvolution : public QObject
 {
     Q_OBJECT
@@ -23,64 +22,33 @@ private Q_SLOTS:
         const auto row = [](const char *steps, const QStringList &expected) {
             QTest::newRow(steps) << QString::fromLatin1(steps) << expected;
         };
-        row("edit", {u"2 - a"_s});
-        row("edit edit", {u"3 - a"_s});
-        row("relabel edit", {u"2 - b"_s});
-        row("unlabel edit", {u"2 - -"_s});
-        row("edit relabel pull edit", {u"3 - b"_s});
-        row("open relabel pull save", {u"2 - b"_s});
-        row("relabel change edit push mine", {u"2 - b"_s});
-        row("unlabel change edit push mine", {u"2 - -"_s});
-        row("relabel change edit push theirs", {u"9 - b"_s});
-        row("relabel change edit push both", {u"2 - a"_s, u"9 - b"_s});
-        row("relabel change edit push resend", {u"2 - b"_s});
-        row("change edit push relabel pull mine", {u"2 - b"_s});
-        row("relabel delete push theirs", {u"1 - b"_s});
-        row("remote-delete edit push mine", {u"2 - a"_s});
-        row("edit push undo", {u"1 - a"_s});
-        row("edit push relabel pull undo", {u"1 - b"_s});
-        row("edit push relabel undo push redo", {u"2 - b"_s});
-        row("delete undo edit", {u"2 - a"_s});
-        row("edit delete undelete", {u"2 - a"_s});
-        row("delete push undo", {u"1 - a"_s});
-        row("edit lose relabel discard", {u"1 - b"_s});
+        row("edit", {u"2 a"_s});
+        row("edit edit", {u"3 a"_s});
+        row("relabel edit", {u"2 b"_s});
+        row("unlabel edit", {u"2 -"_s});
+        row("edit relabel pull edit", {u"3 b"_s});
+        row("open relabel pull save", {u"2 b"_s});
+        row("relabel change edit push mine", {u"2 b"_s});
+        row("unlabel change edit push mine", {u"2 -"_s});
+        row("relabel change edit push theirs", {u"9 b"_s});
+        row("relabel change edit push both", {u"2 a"_s, u"9 b"_s});
+        row("relabel change edit push resend", {u"2 b"_s});
+        row("change edit push relabel pull mine", {u"2 b"_s});
+        row("relabel delete push theirs", {u"1 b"_s});
+        row("remote-delete edit push mine", {u"2 a"_s});
+        row("edit push undo", {u"1 a"_s});
+        row("edit push relabel pull undo", {u"1 b"_s});
+        row("edit push relabel undo push redo", {u"2 b"_s});
+        row("delete undo edit", {u"2 a"_s});
+        row("edit delete undelete", {u"2 a"_s});
+        row("delete push undo", {u"1 a"_s});
+        row("edit lose relabel discard", {u"1 b"_s});
     }
     /// The client does not describe `label`.
     void keepsUnknownField()
     {
         start(olderEntryAndTaskSchema());
         pull(m_server);
-        playRow();
-    }
-
-    void keepsUndeliveredField_data()
-    {
-        QTest::addColumn<QString>("steps");
-        QTest::addColumn<QStringList>("expected");
-        const auto row = [](const char *steps, const QStringList &expected) {
-            QTest::newRow(steps) << QString::fromLatin1(steps) << expected;
-        };
-        row("pull", {u"1 - a"_s});
-        row("edit", {u"2 - a"_s});
-        row("edit pull edit", {u"3 - a"_s});
-        row("open pull save", {u"2 - a"_s});
-        row("color", {u"1 red a"_s});
-        row("color pull", {u"1 red a"_s});
-        row("edit pull color", {u"2 red a"_s});
-        row("edit lose color", {u"2 red a"_s});
-        row("edit lose discard", {u"1 - a"_s});
-        row("edit lose pull discard", {u"1 - a"_s});
-        row("edit push undo", {u"1 - a"_s});
-        row("delete pull undo", {u"1 - a"_s});
-        row("edit push delete push undo", {u"2 - a"_s});
-    }
-    /// The client has the current version without its label, as after an upgrade from schema version 1.
-    void keepsUndeliveredField()
-    {
-        Schema schema{{entryCollection()}};
-        schema.collections.first().fields.append({u"color"_s});
-        start(schema);
-        pull({{m_id, makeServerState(1, fieldsWith(1))}});
         playRow();
     }
 
@@ -94,7 +62,7 @@ private:
         m_value = 1;
     }
 
-    /// Plays the steps and syncs. Expects "value color label" of each entry on both the client and the
+    /// Plays the steps and syncs. Expects "value label" of each entry on both the client and the
     /// server.
     void playRow()
     {
@@ -108,11 +76,8 @@ private:
         for (const Record &record : unwrap(m_fixture->store->records(u"entries"_s))) {
             QCOMPARE(record.sync.state, SyncState::Synced);
             QCOMPARE(record.fields, m_server.value(record.id).fields);
-            const auto text = [&record](const QString &name) {
-                return record.fields.contains(name) ? record.fields.get<QString>(name) : u"-"_s;
-            };
-            entries.append(u"%1 %2 %3"_s.arg(EntryFields::from(record.fields).value->toString(),
-                                             text(u"color"_s), text(u"label"_s)));
+            const auto label = record.fields.get<QString>(u"label"_s);
+            entries.append(storedValue(record.fields).toString() + u' ' + (label.isEmpty() ? u"-"_s : label));
         }
         entries.sort();
         QTEST(entries, "expected");
@@ -122,12 +87,10 @@ private:
     bool playUserStep(const QString &step)
     {
         RecordStore &store = *m_fixture->store;
-        if (step == u"open" || step == u"edit" || step == u"color")
+        if (step == u"open" || step == u"edit")
             m_opened = unwrap(store.record(m_id));
         if (step == u"edit" || step == u"save")
-            save("value", *fieldsWith(++m_value).value);
-        else if (step == u"color")
-            save("color", u"red"_s);
+            save("values", encodeEntryValues(fieldsWith(++m_value).values));
         else if (step == u"delete")
             unwrap(store.remove({m_id}));
         else if (step == u"undelete")
@@ -157,8 +120,8 @@ private:
             state = makeServerState(
                 state.version + 1, withField(state.fields, "label", step == u"relabel" ? u"b"_s : QString()));
         } else if (step == u"change") {
-            state =
-                makeServerState(state.version + 1, withField(state.fields, "value", *fieldsWith(9).value));
+            state = makeServerState(state.version + 1, withField(state.fields, "values",
+                                                                 encodeEntryValues(fieldsWith(9).values)));
         } else if (step == u"remote-delete") {
             state = makeServerState(state.version + 1, {}, true);
         } else if (step == u"lose") {
@@ -182,8 +145,8 @@ private:
     void save(const char *name, const FieldValue &value)
     {
         const Fields base = described(m_opened.fields);
-        unwrap(
-            m_fixture->store->update({m_id, base, m_opened.server->version, withField(base, name, value)}));
+        unwrap(m_fixture->records().update(
+            {m_id, base, m_opened.server->version, withField(base, name, value)}));
     }
 
     void resolveConflict(const QString &step)
@@ -205,14 +168,9 @@ private:
         const RecordRequest request = isDeletion ? RecordRequest()
                                                  : std::get<RecordRequest>(decodeRecordRequest(
                                                        collection(), operation.type, operation.payload));
-        const Fields nested = nestedFields(collection(), state.fields);
-        if (operation.baseVersion.value_or(0) != state.version || (request.ifNoFields && !nested.isEmpty()))
+        if (operation.baseVersion.value_or(0) != state.version)
             return {};
-        Fields fields = request.fields;
-        if (request.schemaVersion == flatSchemaVersion)
-            for (const auto &[name, value] : nested)
-                fields.set(name, value);
-        state = makeServerState(state.version + 1, fields, isDeletion);
+        state = makeServerState(state.version + 1, request.fields, isDeletion);
         return m_responses[operation.id] = state;
     }
 

@@ -282,7 +282,7 @@ void TestService::reportsConfiguration()
     QCOMPARE(config[u"tombstoneRetentionSeconds"].toInt() * 1s, m_service->options.tombstoneRetention);
     QCOMPARE(config[u"maximumBodyBytes"].toInt(), 64 * 1024);
     QCOMPARE(config[u"maximumBatchOperations"].toInt(), 100);
-    QCOMPARE(config[u"schemaVersions"].toArray(), QJsonArray({1, 2, 3}));
+    QCOMPARE(config[u"schemaVersions"].toArray(), QJsonArray{2});
     QCOMPARE(config[u"maximumCollections"].toInt(), 32);
     QCOMPARE(QDateTime::fromString(config[u"serverTime"].toString(), Qt::ISODateWithMs),
              toUtcDateTime(m_service->clock.now()));
@@ -305,14 +305,16 @@ void TestService::routesByMethodAndPath_data()
     QTest::addColumn<int>("status");
     QTest::addColumn<QByteArray>("allow");
 
-    const QByteArray entryPath = "/v1/entries/" + entryOne;
+    const QByteArray entryPath = "/v1/collections/entries/records/" + entryOne;
     QTest::newRow("unknown path") << QByteArray("GET") << QByteArray("/v2/entries") << 404 << QByteArray();
     QTest::newRow("root") << QByteArray("GET") << QByteArray("/") << 404 << QByteArray();
-    QTest::newRow("trailing slash") << QByteArray("POST") << QByteArray("/v1/entries/") << 404
-                                    << QByteArray();
-    QTest::newRow("invalid ID") << QByteArray("GET") << QByteArray("/v1/entries/abc") << 404 << QByteArray();
+    QTest::newRow("trailing slash") << QByteArray("POST") << QByteArray("/v1/collections/entries/records/")
+                                    << 404 << QByteArray();
+    QTest::newRow("invalid ID") << QByteArray("GET") << QByteArray("/v1/collections/entries/records/abc")
+                                << 404 << QByteArray();
     QTest::newRow("path below an ID") << QByteArray("GET") << entryPath + "/x" << 404 << QByteArray();
-    QTest::newRow("entries") << QByteArray("GET") << QByteArray("/v1/entries") << 405 << QByteArray("POST");
+    QTest::newRow("entries") << QByteArray("GET") << QByteArray("/v1/collections/entries/records") << 405
+                             << QByteArray("POST");
     QTest::newRow("entry") << QByteArray("POST") << entryPath << 405 << QByteArray("GET, HEAD, PUT, DELETE");
     QTest::newRow("lowercase method")
         << QByteArray("get") << QByteArray("/livez") << 405 << QByteArray("GET, HEAD");

@@ -7,8 +7,9 @@ namespace {
 
 QByteArray fieldsJson(const QByteArray &value, const QByteArray &note)
 {
-    return "\"schemaVersion\":1,\"value\":" + value +
-           ",\"recordedAt\":\"2026-01-13T09:10:00+09:00\",\"category\":\"\",\"note\":\"" + note + "\"}";
+    return R"("schemaVersion":2,"fields":{"tracker":"019bb6a1-52c0-7d3e-9a41-6f0c2d9e7a11",)"
+           R"("date":"2026-01-13","time":"2026-01-13T09:10:00+09:00","values":{"value":{"number":)" +
+           value + R"(}},"label":"","note":")" + note + "\"}}";
 }
 
 void verifyResponse(const Step &step, const ServerResponse &response, const QByteArray &context)
@@ -38,13 +39,6 @@ Step Step::in(const QByteArray &name) const
     return step;
 }
 
-Step Step::withFields(const QByteArray &fields) const
-{
-    Step step = *this;
-    step.body.replace("\"schemaVersion\":1", "\"schemaVersion\":2,\"fields\":" + fields);
-    return step;
-}
-
 Step Step::expect(int expectedStatus, const QByteArray &expectedTagOrCode,
                   const QByteArray &expectedReplayed) const
 {
@@ -57,18 +51,21 @@ Step Step::expect(int expectedStatus, const QByteArray &expectedTagOrCode,
 
 QByteArray createJson(const QByteArray &id, const QByteArray &value, const QByteArray &note)
 {
-    return "{\"clientEntryId\":\"" + id + "\"," + fieldsJson(value, note);
+    return "{\"id\":\"" + id + "\"," + fieldsJson(value, note);
 }
 
 Step create(const QByteArray &key, const QByteArray &value, const QByteArray &id)
 {
-    return {.method = "POST", .target = "/v1/entries", .key = key, .body = createJson(id, value)};
+    return {.method = "POST",
+            .target = "/v1/collections/entries/records",
+            .key = key,
+            .body = createJson(id, value)};
 }
 
 Step update(const QByteArray &key, const QByteArray &ifMatch, const QByteArray &value, const QByteArray &id)
 {
     return {.method = "PUT",
-            .target = "/v1/entries/" + id,
+            .target = "/v1/collections/entries/records/" + id,
             .key = key,
             .ifMatch = ifMatch,
             .body = '{' + fieldsJson(value, {})};
@@ -76,10 +73,16 @@ Step update(const QByteArray &key, const QByteArray &ifMatch, const QByteArray &
 
 Step remove(const QByteArray &key, const QByteArray &ifMatch, const QByteArray &id)
 {
-    return {.method = "DELETE", .target = "/v1/entries/" + id, .key = key, .ifMatch = ifMatch};
+    return {.method = "DELETE",
+            .target = "/v1/collections/entries/records/" + id,
+            .key = key,
+            .ifMatch = ifMatch};
 }
 
-Step read(const QByteArray &id) { return {.method = "GET", .target = "/v1/entries/" + id}; }
+Step read(const QByteArray &id)
+{
+    return {.method = "GET", .target = "/v1/collections/entries/records/" + id};
+}
 
 Step createNote(const QByteArray &key, const QByteArray &fields, const QByteArray &id)
 {
@@ -177,12 +180,13 @@ QString TwoUserService::entries() const
 {
     QStringList lines;
     for (const auto &[username, record] : records())
-        lines.append(
-            QStringLiteral("%1 %2 %3%4")
-                .arg(username)
-                .arg(record.resource.version)
-                .arg(EntryFields::from(record.resource.fields).value.value_or(Decimal()).thousandths())
-                .arg(QLatin1StringView(record.deleted ? " deleted" : "")));
+        lines.append(QStringLiteral("%1 %2 %3%4")
+                         .arg(username)
+                         .arg(record.resource.version)
+                         .arg(EntryFields::from(record.resource.fields)
+                                  .values.value(QStringLiteral("value"))
+                                  .number.thousandths())
+                         .arg(QLatin1StringView(record.deleted ? " deleted" : "")));
     return lines.join(QStringLiteral("; "));
 }
 

@@ -26,8 +26,6 @@ struct Step
     Step by(UserIndex otherUser) const;
     /// Returns this step with the path of the collection \p name.
     Step in(const QByteArray &name) const;
-    /// Returns this entry operation in schema version 2, with the JSON object \p fields.
-    Step withFields(const QByteArray &fields) const;
     Step expect(int expectedStatus, const QByteArray &expectedTagOrCode,
                 const QByteArray &expectedReplayed = {}) const;
 };

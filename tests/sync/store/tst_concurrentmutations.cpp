@@ -158,7 +158,7 @@ void TestConcurrentMutations::lastMutationWins()
         QCOMPARE(localValue(id), value);
     SortedValues localValues;
     for (const Entry &entry : unwrap(m_fixture.store->entries({}, {}, 10'000)))
-        localValues.push_back(entry.fields.value->thousandths());
+        localValues.push_back(storedValue(entry.fields).thousandths());
     std::sort(localValues.begin(), localValues.end());
     QCOMPARE(m_server.liveValues(), localValues);
 }
@@ -173,7 +173,7 @@ void TestConcurrentMutations::mutateRandomly()
     const auto action = existing.size() < 4 ? 0 : m_random.next64() % 16;
     if (action == 0) {
         const RecordId id = m_fixture.add(++m_value);
-        m_expected[id] = fieldsWith(m_value).value;
+        m_expected[id] = storedValue(fieldsWith(m_value));
         return;
     }
     const RecordId id = existing[m_random.next64() % existing.size()];
@@ -200,9 +200,9 @@ void TestConcurrentMutations::edit(const RecordId &id)
 {
     const Entry entry = unwrap(m_fixture.store->entry(id));
     EntryFields fields = entry.fields;
-    fields.value = fieldsWith(++m_value).value;
+    fields.values = fieldsWith(++m_value).values;
     unwrap(m_fixture.edit(id, fields));
-    m_expected[id] = fields.value;
+    m_expected[id] = storedValue(fields);
 }
 
 void TestConcurrentMutations::revert(Step step)
@@ -239,7 +239,7 @@ void TestConcurrentMutations::drainQueue()
 std::optional<Decimal> TestConcurrentMutations::localValue(const RecordId &id) const
 {
     const auto entry = m_fixture.store->entry(id);
-    return entry && !entry->deleted ? std::optional(entry->fields.value) : std::nullopt;
+    return entry && !entry->deleted ? std::optional(storedValue(entry->fields)) : std::nullopt;
 }
 
 DAYBOOK_TEST(TestConcurrentMutations)

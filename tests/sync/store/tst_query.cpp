@@ -5,6 +5,8 @@ namespace daybook::tst_query {
 
 using namespace Qt::StringLiterals;
 
+qint64 siteLength(const Fields &fields) { return fields.get<QString>(u"site"_s).size(); }
+
 const Collection visits{.name = u"visits"_s,
                         .fields = {{u"name"_s},
                                    {u"site"_s},
@@ -15,7 +17,8 @@ const Collection visits{.name = u"visits"_s,
                                    {u"due"_s, Field::Date},
                                    {u"at"_s, Field::DateTime},
                                    {u"tags"_s, Field::TextSet}},
-                        .indexes = {{u"site"_s, u"at"_s}}};
+                        .indexes = {{u"site"_s, u"at"_s}, {u"site"_s}, {u"siteLength"_s}},
+                        .derivedFields = {{u"siteLength"_s, siteLength}}};
 const Query all(visits.name);
 constexpr qint64 large = qint64(1) << 60; // A double cannot distinguish it from its successor.
 
@@ -98,18 +101,33 @@ private Q_SLOTS:
         row("decimal", all.where(u"price"_s, Query::LessOrEqual, 2.5), "bd");
         row("date", all.where(u"due"_s, Query::GreaterOrEqual, QDate(2027, 3, 1)), "a");
         row("instant", all.where(u"at"_s, Query::Equal, timeOf("2027-02-28T15:30:00Z")), "a");
-        row("local time", all.whereLocalTime(u"at"_s, timeOf("2027-03-01T00:00:00"), {}), "a");
+        row("lower text includes empty", all.where(u"site"_s, Query::Less, u"O"_s), "ac");
+        row("derived", all.where(u"siteLength"_s, Query::Greater, 3), "ad");
+        row("by derived", all.orderBy(u"siteLength"_s), "cbad");
+        row("by derived in memory", all.orderBy(u"siteLength"_s).orderBy(u"serial"_s), "cbda");
+        const auto latitudeIfDone = [](Query::Values values) {
+            return values[0] == FieldValue(true) ? values[1] : FieldValue();
+        };
+        row("by key",
+            all.orderBy({u"done"_s, u"latitude"_s}, Qt::DescendingOrder, latitudeIfDone)
+                .orderBy(u"name"_s, Qt::DescendingOrder),
+            "adcb");
         row("tag", all.where(u"tags"_s, Query::Contains, u"roof"_s), "a");
         row("two conditions", all.where(u"price"_s, Query::Less, 10).where(u"latitude"_s, Query::Greater, 0),
             "d");
         row("search", all.search(u"ILE b"_s), "b");
-        const auto region = [](const QString &site) { return site == u"Île" ? u"Paris"_s : QString(); };
-        row("search in mapped text", all.search(u"paris"_s, {{u"site"_s, region}}), "b");
-        row("search in replaced text", all.search(u"north"_s, {{u"site"_s, region}}), "");
-        const auto price = [](const QString &json) { return json.isEmpty() ? u"unknown"_s : u'$' + json; };
+        const auto region = [](Query::Values site) {
+            return site[0] == FieldValue(u"Île"_s) ? u"Paris"_s : QString();
+        };
+        row("search in mapped text", all.search(u"paris"_s, {u"site"_s}, region), "b");
+        row("search in replaced text", all.search(u"north"_s, {u"site"_s}, region), "");
+        const auto price = [](Query::Values values) {
+            const auto *number = std::get_if<Decimal>(&values.front());
+            return number ? u'$' + number->toString() : u"unknown"_s;
+        };
         row("numbers are not searched", all.search(u"2.5"_s), "");
-        row("search in a mapped number", all.search(u"$2.5"_s, {{u"price"_s, price}}), "b");
-        row("search in an absent number", all.search(u"unknown"_s, {{u"price"_s, price}}), "c");
+        row("search in a mapped number", all.search(u"$2.5"_s, {u"price"_s}, price), "b");
+        row("search in an absent number", all.search(u"unknown"_s, {u"price"_s}, price), "c");
         row("sync state", all.whereSyncState({SyncState::Synced, SyncState::Conflict}), "");
         row("by decimal", all.orderBy(u"price"_s), "cdba");
         row("by date", all.orderBy(u"due"_s, Qt::DescendingOrder).limit(2), "ab");
@@ -148,7 +166,7 @@ private Q_SLOTS:
         QTest::newRow("no value") << all.where(u"price"_s, Query::Less, {}) << "price";
         QTest::newRow("no list") << all.where(u"serial"_s, Query::In, 1) << "serial";
         QTest::newRow("wrong operator") << all.where(u"site"_s, Query::Contains, u"N"_s) << "site";
-        QTest::newRow("no time") << all.whereLocalTime(u"due"_s, {}, {}) << "due";
+        QTest::newRow("unknown searched field") << all.search(u"red"_s, {u"color"_s}, {}) << "color";
     }
 
     void errorNamesField()
@@ -183,6 +201,38 @@ private Q_SLOTS:
         QVERIFY(unwrap(cursor.next()));
         QCOMPARE(cursor.id(), records.last().id);
         QVERIFY(store().cursor(all.orderBy(u"site"_s)).error().detail.contains(u"site"));
+    }
+
+    void derivedFieldFollowsEditsAndIsNotSynced()
+    {
+        const RecordId id = unwrap(store().create(visits.name, {{u"site"_s, u"Far North"_s}}));
+        unwrap(m_fixture.edit(id, {{u"site"_s, u"Far Northeast"_s}}));
+        {
+            RecordCursor cursor =
+                unwrap(store().cursor(all.orderBy(u"siteLength"_s, Qt::DescendingOrder), {u"siteLength"_s}));
+            QVERIFY(unwrap(cursor.next()));
+            QCOMPARE(cursor.derivedValue(0), 13);
+        }
+        QCOMPARE(unwrap(store().record(id)).fields.names(), QStringList{u"site"_s});
+        QCOMPARE(m_fixture.lastOperation(id).fields.value().names(), QStringList{u"site"_s});
+        unwrap(store().remove({id}));
+    }
+
+    void changedDescriptorFillsDerivedField()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"visits.sqlite"_s);
+        const Collection plain{visits.name, visits.fields};
+        Collection extended = visits;
+        extended.fields.append({u"color"_s});
+        unwrap(StoreFixture(Schema{{entryCollection(), plain}}, path)
+                   .records()
+                   .create(visits.name, {{u"site"_s, u"West"_s}}));
+        for (const Collection &descriptor : {visits, extended, plain, visits}) {
+            const StoreFixture fixture(Schema{{entryCollection(), descriptor}}, path);
+            if (!descriptor.derivedFields.isEmpty())
+                QCOMPARE(unwrap(fixture.store->count(all.where(u"siteLength"_s, Query::Equal, 4))), 1);
+        }
     }
 
     void readerKeepsSnapshot()

@@ -43,7 +43,6 @@ private Q_SLOTS:
             row(field);
         QTest::newRow("reserved table") << Collection{u"accounts"_s} << u"accounts"_s;
         QTest::newRow("reserved prefix") << Collection{u"sqlite_notes"_s} << u"sqlite_notes"_s;
-        QTest::newRow("reserved by the protocol") << Collection{u"entries"_s} << u"entries"_s;
     }
     void openNamesConflictingColumn()
     {
@@ -329,14 +328,15 @@ private Q_SLOTS:
                  full);
     }
 
-    void readsBothPayloadVersions()
+    void storedPayloadKeepsFieldsNamedLikeId()
     {
-        const QList<Fields> states{fieldsWith(1), withField(fieldsWith(2), "label", u"a"_s)};
-        for (const int version : {1, 2}) {
-            unwrap(store().create(u"entries"_s, states[version - 1]));
+        const RecordId id = RecordId::derived({}, "task");
+        const Fields fields = withField(taskFields(u"a"_s), "tags",
+                                        JsonText{"{\"a\":1,\"id\":\"" + id.toString().toLatin1() + "\"}"});
+        unwrap(store().insert(u"tasks"_s, {{id, fields}, {{}, fields}}));
+        for (int i = 0; i < 2; ++i) {
             const Operation operation = fixture().lease().operation;
-            QCOMPARE(operation.payloadVersion, version);
-            QCOMPARE(operation.fields.value(), states[version - 1]);
+            QCOMPARE(operation.fields.value(), fields);
             QCOMPARE(operation.fingerprint, expectedFingerprint(operation));
         }
     }

@@ -300,10 +300,10 @@ void TestRetention::countsAndPurgesEveryCollection()
 {
     const RecordId entry = fixture().addSynced(1);
     const RecordId task =
-        unwrap(fixture().store->create(taskCollection().name, taskFields(QStringLiteral("a"))));
+        unwrap(fixture().records().create(taskCollection().name, taskFields(QStringLiteral("a"))));
     unwrap(fixture().edit(task, taskFields(QStringLiteral("b"))));
     fixture().clock.advance(1h);
-    fixture().acknowledge(fixture().lease(), {{}, 1, taskFields(QStringLiteral("b"))});
+    fixture().acknowledge(fixture().lease(), {1, taskFields(QStringLiteral("b"))});
     QCOMPARE(unwrap(fixture().store->metrics()).operations,
              (QMap<OperationState, qint64>{{OperationState::Done, 2}, {OperationState::Superseded, 1}}));
 
@@ -315,7 +315,7 @@ void TestRetention::countsAndPurgesEveryCollection()
     QCOMPARE(fixture().history(task).size(), 1);
 
     unwrap(fixture().store->remove({task}));
-    fixture().acknowledge(fixture().lease(), {{}, 2, {}, true});
+    fixture().acknowledge(fixture().lease(), {2, {}, true});
     for (int day = 0; day < 31; ++day) {
         fixture().clock.advance(24h);
         purge();

@@ -94,10 +94,10 @@ private Q_SLOTS:
         FakeClock clock;
         SeededRandom random{1};
         const QString path = m_folder->filePath(QStringLiteral("daybook.sqlite"));
-        const auto store = unwrap(EntryStore::open({path, daybookSchema(), ada.id, &clock, &random}));
-        const RecordId id = unwrap(store->addEntry(fieldsWith(1)));
+        const auto store = unwrap(RecordStore::open({path, daybookSchema(), ada.id, &clock, &random}));
+        const RecordId id = unwrap(store->create(entryCollection().name, fieldsWith(1)));
         unwrap(store->update({id, fieldsWith(1), {}, fieldsWith(2)}));
-        unwrap(store->addEntry(fieldsWith(3)));
+        unwrap(store->create(entryCollection().name, fieldsWith(3)));
         QVERIFY(unwrap(m_accounts->signedOutSummaries(daybookSchema()))
                     .isEmpty()); // The account is still signed in.
         signIn(account(QStringLiteral("b-2")));

@@ -68,8 +68,8 @@ private Q_SLOTS:
         QCOMPARE(find(id).server, server);
         QCOMPARE(storedCopies(), 0);
 
-        EntryFields local = fieldsWith(2, {}, u"mine"_s, std::chrono::hours(1));
-        local.recordedAt.utcOffset = std::chrono::minutes(30);
+        EntryFields local = fieldsWith(2, {}, testtrackers::idOf("mine"));
+        local.recordedAt = OffsetDateTime{{}, std::chrono::minutes(30)};
         for (const bool deleted : {true, false, true}) {
             updateLocalState(id, local, deleted);
             QCOMPARE(find(id).server, server);
@@ -86,30 +86,21 @@ private Q_SLOTS:
         QCOMPARE(storedCopies(), 0);
     }
 
-    void replacesServerStateIfNewerOrMoreComplete_data()
+    void replacesServerStateIfNewer_data()
     {
         QTest::addColumn<ServerState>("known");
         QTest::addColumn<ServerState>("received");
         QTest::addColumn<bool>("isStored");
         const ServerState plain = makeServerState(2, fieldsWith(1));
-        const auto labeled = [](qint64 version, const QString &label, qint64 value = 1) {
-            return makeServerState(version, withField(fieldsWith(value), "label", label));
+        const auto labeled = [](qint64 version, const QString &label) {
+            return makeServerState(version, withField(fieldsWith(1), "label", label));
         };
         QTest::newRow("newer") << labeled(1, u"a"_s) << plain << true;
         QTest::newRow("older") << plain << labeled(1, u"a"_s) << false;
         QTest::newRow("identical") << plain << plain << false;
-        QTest::newRow("equal version adds nested fields") << plain << labeled(2, u"a"_s) << true;
-        // A state that is derived from a receipt has the UTC offset of the request, not that of the server.
-        EntryFields inUtc = fieldsWith(1);
-        inUtc.recordedAt.utcOffset = {};
-        QTest::newRow("equal version has another UTC offset")
-            << makeServerState(2, inUtc) << labeled(2, u"a"_s) << true;
-        QTest::newRow("equal version lacks nested fields") << labeled(2, u"a"_s) << plain << false;
-        QTest::newRow("equal version has other nested fields")
-            << labeled(2, u"a"_s) << labeled(2, u"b"_s) << false;
-        QTest::newRow("equal version has other top-level fields") << plain << labeled(2, u"a"_s, 7) << false;
+        QTest::newRow("equal version with other fields") << plain << labeled(2, u"a"_s) << false;
     }
-    void replacesServerStateIfNewerOrMoreComplete()
+    void replacesServerStateIfNewer()
     {
         QFETCH(const ServerState, known);
         QFETCH(const ServerState, received);

@@ -33,7 +33,7 @@ private Q_SLOTS:
         const RecordId id = fixture().add(100);
         play(fixture(), id, QStringLiteral("lease ack edit lease ack"));
         const RecordDetails details = unwrap(fixture().store->details(id));
-        unwrap(fixture().store->update(
+        unwrap(fixture().records().update(
             {id, details.record.fields, details.record.server->version, details.revisions.first().fields}));
         QCOMPARE(describeEntry(fixture(), id), QStringLiteral("100 waiting"));
         play(fixture(), id, QStringLiteral("undo"));

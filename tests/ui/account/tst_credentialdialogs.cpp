@@ -2,6 +2,7 @@
 #include "sync/widgets/support/text/timetext.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/account/addphonedialog.h"
@@ -44,13 +45,15 @@ private Q_SLOTS:
     void grantsOnlyCheckedTrackersAndHidesExpiredCode()
     {
         AddPhoneDialog dialog(
-            {}, {Tracker::forKey({}), Tracker::forKey(u"Diary"_s), Tracker::forKey(u"Weight"_s)});
+            {}, testtrackers::listOf({testtrackers::simple("Diary"), testtrackers::simple("Weight")}).listed()
+                    << Tracker::placeholder({}));
         dialog.show();
         const QSignalSpy requests(&dialog, &AddPhoneDialog::pairingRequested);
         dialog.findChild<QListWidget *>()->item(0)->setCheckState(Qt::Unchecked);
         auto *button = childNamed<QPushButton>(dialog, "showCodeButton");
         button->click();
-        QCOMPARE(requests.value(0).value(1).toStringList(), QStringList{u"tracker:Weight"_s});
+        QCOMPARE(requests.value(0).value(1).toStringList(),
+                 QStringList{u"tracker:"_s + testtrackers::idOf("Weight").toString()});
         dialog.showPairing({{}, u"CODE"_s, std::chrono::seconds(0)});
         QVERIFY(childNamed<QLineEdit>(dialog, "codeEdit")->isVisible());
         QTRY_VERIFY(button->isVisible() && button->isEnabled());

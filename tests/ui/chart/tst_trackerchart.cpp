@@ -77,10 +77,11 @@ private Q_SLOTS:
         for (const auto kind : {TrackerKind::Measurement, TrackerKind::Amount, TrackerKind::Meter}) {
             Tracker definition = tracker(kind);
             definition.fields[0].type = kind == TrackerKind::Amount ? FieldType::Duration : FieldType::Number;
-            definition.fields[0].maximum = *Decimal::fromThousandths(1000);
+            definition.fields[0].maximum = definition.fields[0].displayed(*Decimal::fromThousandths(1000));
             ChartView view;
             view.resize(400, 150);
-            view.setChartData(ChartData(statistics(definition, entries(values))));
+            view.setChartData(
+                ChartData(statistics(definition, entries(values, definition.fields[0].displayUnit()))));
             view.grab(); // Invalid coordinates would cause warnings.
             QVERIFY(!view.accessibleDescription().isEmpty());
             const ChartRenderer renderer(view.chartData(), view.rect(), {}, {}, {});
@@ -130,12 +131,12 @@ private Q_SLOTS:
     void legendTogglesFields()
     {
         Tracker pressure = tracker(TrackerKind::Measurement);
-        pressure.fields = {{.key = u"a"_s, .unit = u"mmHg"_s},
+        pressure.fields = {{.key = u"value"_s, .unit = u"mmHg"_s},
                            {.key = u"b"_s, .unit = u"mmHg"_s},
                            {.key = u"c"_s, .unit = u"bpm"_s}};
         TrackerChart chart;
         const ChartData &shown = childNamed<ChartView>(chart, "chartView")->chartData();
-        chart.setStatistics(statistics(pressure, entries({120'000})));
+        chart.setStatistics(statistics(pressure, entries({120'000}, u"mmHg"_s)));
         QCOMPARE(shown.fields(), (QList<qsizetype>{0, 1}));
         const auto buttons = chart.findChildren<QCheckBox *>();
         QCOMPARE(buttons.size(), 3);
@@ -151,7 +152,7 @@ private Q_SLOTS:
     {
         Tracker expenses = tracker(TrackerKind::Amount);
         expenses.fields[0].decimals = 2;
-        expenses.fields[0].maximum = *Decimal::fromThousandths(100'000);
+        expenses.fields[0].maximum = expenses.fields[0].displayed(*Decimal::fromThousandths(100'000));
         expenses.targetPeriod = PeriodUnit::Month;
         QList<Entry> all = entries({12'500, 37'500});
         TrackerChart chart;
@@ -173,13 +174,13 @@ private Q_SLOTS:
         constexpr int count = 1200; // The model has not loaded most rows.
         WindowFixture fixture(std::make_unique<SyntheticEntrySource>(count), {1200, 900});
         const Entry entry = SyntheticEntrySource::entry(4);
-        fixture.setTrackers({entry.fields.trackerKey});
+        fixture.setTrackers({SyntheticEntrySource::tracker().name});
         QSignalSpy requests(&fixture.window.pages().entryPage(), &EntryPage::statisticsRequested);
-        fixture.window.showTracker(entry.fields.trackerKey);
+        fixture.window.showTracker(entry.fields.trackerId);
         const auto request = requests.last().first().value<std::optional<StatisticsRequest>>();
         QVERIFY(request);
         fixture.window.pages().entryPage().setStatistics(
-            statistics(Tracker::forKey(entry.fields.trackerKey), {entry}, request->period));
+            statistics(SyntheticEntrySource::tracker(), {entry}, request->period));
         WAIT_COMPARE(fixture.model.rowCount(), count);
 
         auto *view = childNamed<ChartView>(fixture.window, "chartView");
@@ -210,21 +211,18 @@ private:
         return texts.join(separator);
     }
 
-    static Tracker tracker(TrackerKind kind)
-    {
-        Tracker result = Tracker::forKey(u"Test"_s);
-        result.kind = kind;
-        return result;
-    }
+    static Tracker tracker(TrackerKind kind) { return testtrackers::simple("Test", kind); }
 
     /// Returns one entry per day from January 1, 2026.
-    static QList<Entry> entries(const QList<qint64> &thousandths)
+    static QList<Entry> entries(const QList<qint64> &thousandths, const QString &unit = {})
     {
         QList<Entry> result;
         for (int day = 0; day < thousandths.size(); ++day) {
             result += SyntheticEntrySource::entry(day);
-            result.last().fields.value = *Decimal::fromThousandths(thousandths[day]);
-            result.last().fields.recordedAt.instant = SyntheticEntrySource::newest() + 24h * (day - 12);
+            result.last().fields.setValue(u"value"_s,
+                                          Quantity(*Decimal::fromThousandths(thousandths[day]), unit));
+            result.last().fields.recordedAt =
+                OffsetDateTime{SyntheticEntrySource::newest() + 24h * (day - 12), {}};
         }
         return result;
     }

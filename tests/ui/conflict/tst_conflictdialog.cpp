@@ -13,6 +13,7 @@
 #include <QAccessible>
 #include <QLabel>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -20,6 +21,7 @@
 namespace daybook::tst_conflictdialog {
 
 using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 class TestConflictDialog : public QObject
 {
@@ -35,8 +37,8 @@ private Q_SLOTS:
         QCOMPARE(optionTexts(), (QStringList{QStringLiteral("72.4"), QStringLiteral("73"),
                                              QStringLiteral("tired"), QStringLiteral("–")}));
         QVERIFY(labels().contains(QStringLiteral("72"))); // The merge base.
-        QVERIFY(labels().contains(fieldTitle(u"value"_s)));
-        QVERIFY(!labels().contains(fieldTitle(u"category"_s)));
+        QVERIFY(labels().contains(fieldTitle(u"values"_s)));
+        QVERIFY(!labels().contains(fieldTitle(u"tracker"_s)));
     }
 
     void showsDateOfEntry()
@@ -109,7 +111,7 @@ private Q_SLOTS:
     {
         RecordConflict conflict = editConflict();
         for (Field &field : conflict.collection.fields)
-            field.mergeGroup = field.name == u"value" || field.name == u"note" ? 1 : 0;
+            field.mergeGroup = field.name == u"values" || field.name == u"note" ? 1 : 0;
         conflict.local = fields(72'000, "tired");
         open(conflict);
         QCOMPARE(optionTexts(), (QStringList{u"72\ntired"_s, u"73\n–"_s}));
@@ -120,12 +122,11 @@ private Q_SLOTS:
 
     void selectsAllValuesOfEntryAsUnit()
     {
-        using testtrackers::number;
-        EntryFields base{number("120"), {}, u"bp"_s, {}, {}, {{u"diastolic"_s, number("80")}}};
+        const EntryFields base = entryOf(bloodPressure(), QDate(2026, 1, 13), {"120", "80"});
         EntryFields local = base;
-        local.values[u"old"_s] = number("98");
+        local.values[u"old"_s] = quantity("98");
         EntryFields remote = base;
-        remote.value = number("125");
+        remote.values[u"systolic"_s] = quantity("125", "mmHg");
         open({SyntheticEntrySource::idAt(1), base, local, remote, 4, entryCollection()});
         VERIFY_CONTAINS(visibleText(*m_dialog, "headlineLabel"), "Blood Pressure");
         QCOMPARE(optionTexts(), (QStringList{u"120/80 mmHg\nOxygen: 98"_s, u"125/80 mmHg"_s}));
@@ -135,17 +136,15 @@ private Q_SLOTS:
 
     void resolvesTrackerAndSettingWithoutDuplicate()
     {
-        const Tracker base = testtrackers::bloodPressure();
+        const Tracker base = bloodPressure();
         Tracker local = base;
         local.fields.first().unit = u"kPa"_s;
         Tracker remote = base;
-        remote.kind = TrackerKind::Amount;
-        open({base.id(), base.toFields(), local.toFields(), remote.toFields(), 4, trackerCollection()});
+        remote.fields.first().unit = u"bar"_s;
+        open({base.id, base.toFields(), local.toFields(), remote.toFields(), 4, trackerCollection()});
         VERIFY_CONTAINS(visibleText(*m_dialog, "headlineLabel"), "Blood Pressure");
-        QCOMPARE(optionTexts().size(), 2);
-        VERIFY_CONTAINS(optionTexts().first(), "Systolic", "kPa", "135");
-        QVERIFY(!optionTexts().first().contains(u'{'));
-        QVERIFY(!optionTexts().join(u' ').contains(u"Diastolic")); // It is equal on both sides.
+        QCOMPARE(optionTexts(), (QStringList{u"kPa"_s, u"bar"_s}));
+        QVERIFY(labels().contains(u"Systolic: Unit"_s));
         QVERIFY(button("keepBothButton")->isHidden());
         QTest::mouseClick(visibleOptions().first(), Qt::LeftButton);
         QCOMPARE(save().fields, std::optional(local.toFields()));
@@ -153,9 +152,113 @@ private Q_SLOTS:
         const auto weekStart = [](const QString &day) {
             return Fields{{u"name"_s, u"weekStart"_s}, {u"value"_s, day}};
         };
-        open({base.id(), {}, weekStart(u"1"_s), weekStart(u"7"_s), 4, settingCollection()});
+        open({base.id, {}, weekStart(u"1"_s), weekStart(u"7"_s), 4, settingCollection()});
         QCOMPARE(optionTexts(), (QStringList{u"Monday"_s, u"Sunday"_s}));
         QVERIFY(button("keepBothButton")->isHidden());
+    }
+
+    void resolvesEachPropertyAndKeepsOtherChanges()
+    {
+        const Tracker base = bloodPressure();
+        Tracker local = base;
+        local.fields[0].name = u"Upper"_s;
+        local.fields[3].name = u"Heart"_s;
+        local.fields[1].decimals = 1;
+        local.distinctFrom = {idOf("one")};
+        Tracker remote = base;
+        remote.fields[0].name = u"SYS"_s;
+        remote.fields[3].name = u"Rate"_s;
+        remote.fields[0].unit = u"kPa"_s;
+        remote.addField({.key = {}, .name = u"Cuff"_s, .unit = u"cm"_s});
+        remote.distinctFrom = {idOf("two")};
+        open({base.id, base.toFields(), local.toFields(), remote.toFields(), 4, trackerCollection()});
+        QVERIFY(checkedTexts().contains(u"kPa"_s) && checkedTexts().contains(u"Cuff (cm)"_s));
+        findOption("Upper")->click();
+        QVERIFY(!button("saveButton")->isEnabled());
+        findOption("Rate")->click();
+
+        Tracker expected = remote;
+        expected.fields[0].name = u"Upper"_s;
+        expected.fields[1].decimals = 1;
+        expected.distinctFrom += local.distinctFrom;
+        QCOMPARE(save().fields.value_or(Fields()), expected.toFields());
+    }
+
+    void describesRecordsInWords_data()
+    {
+        QTest::addColumn<Record>("local");
+        QTest::addColumn<Record>("remote");
+        QTest::addColumn<QString>("title");
+        QTest::addColumn<QString>("localText");
+        static const QDate day(2026, 3, 1);
+        // The side is 1 for this device, and 2 for the server.
+        const auto add = [](const char *name, const char *title, const char *text, const auto &edit) {
+            const auto recordOf = [&edit](int side) {
+                Tracker tracker = bloodPressure();
+                tracker.fields[0].minimum = tracker.fields[0].maximum = std::nullopt;
+                edit(tracker, side);
+                return tracker.toRecords().constLast();
+            };
+            QTest::newRow(name) << recordOf(1) << recordOf(2) << title << text;
+        };
+        static const auto pulse = [](int side) { return quantity(side == 1 ? "60" : "70", "bpm"); };
+        add("state", "Tracker", "Merged into “General”", [](Tracker &tracker, int side) {
+            tracker.setState(side == 1 ? TrackerState::Merged : TrackerState::Archived, day);
+            tracker.mergedInto = defaultTracker().id;
+        });
+        add("reminder", "Tracker", "1:30",
+            [](Tracker &tracker, int side) { tracker.reminder = Reminder{{QTime(side, 30)}}; });
+        add("default value", "Tracker", "60 bpm",
+            [](Tracker &tracker, int side) { tracker.defaultValue = pulse(side); });
+        add("target", "Target", "Pulse: at most 60 bpm",
+            [](Tracker &tracker, int side) { tracker.fields[3].maximum = pulse(side); });
+        add("target in another unit", "Target", "Systolic: at most 60 bpm",
+            [](Tracker &tracker, int side) { tracker.fields[0].maximum = pulse(side); });
+        add("goal", "Goal", "Pulse: 60 bpm",
+            [](Tracker &tracker, int side) { tracker.fields[3].setGoal(pulse(side), day); });
+        add("price", "Price", "€0.1 per kWh, €9 per month", [](Tracker &tracker, int side) {
+            tracker.fields[0].tariffs = {
+                {day, Rational(side, 10), Rational(9), PeriodUnit::Month, u"kWh"_s, u"EUR"_s}};
+        });
+        add("constant", "Constant", "171 cm", [](Tracker &tracker, int side) {
+            tracker.calculatedFields = {
+                {.key = u"height"_s, .constants = {{day, Rational(170 + side), u"cm"_s}}}};
+        });
+        add("sensor", "Sensor", "Systolic: Cuff, kPa", [](Tracker &tracker, int side) {
+            tracker.fields[0].sensors[idOf("token").toString()] = {u"Cuff"_s,
+                                                                   side == 1 ? u"kPa"_s : u"bar"_s};
+        });
+        add("rule", "Recurring entry", "60 bpm", [](Tracker &tracker, int side) {
+            const Recurrence::Term term{{.values = {{u"pulse"_s, pulse(side)}}}, {.dayOfMonth = 1}, day};
+            tracker.recurrences += Recurrence{idOf("rule"), {term}};
+        });
+        const auto entryAt = [](const EntryTime &time) {
+            return Entry{idOf("entry"), entryOf(bloodPressure(), time, {"120"})}.toRecord();
+        };
+        QTest::newRow("date and time")
+            << entryAt(*EntryTime::fromString(u"2026-03-02T09:15:00Z"_s)) << entryAt(day) << "120 mmHg"
+            << "3/2/2026 9:15";
+    }
+
+    void describesRecordsInWords()
+    {
+        QFETCH(Record, local);
+        QFETCH(Record, remote);
+        QFETCH(QString, title);
+        QFETCH(QString, localText);
+        open({local.id, {}, local.fields, remote.fields, 4, local.collection});
+        VERIFY_CONTAINS(visibleText(*m_dialog, "headlineLabel"), "Blood Pressure", title);
+        QCOMPARE(optionTexts().size(), 2);
+        QVERIFY(areDistinct(optionTexts()));
+        VERIFY_CONTAINS(optionTexts().first(), localText);
+        button("keepLocalButton")->click();
+        QCOMPARE(save().fields, local.fields);
+
+        // The history and the details show this text.
+        const QString text = recordText(local.collection, local.fields, listOf({bloodPressure()}), QLocale());
+        VERIFY_CONTAINS(text, localText);
+        static const QRegularExpression jsonOrId(uR"([{]|[0-9a-f]{8}-)"_s);
+        QVERIFY2(!text.contains(jsonOrId), qPrintable(text));
     }
 
     void optionsPrecedeButtonsInTabOrder()
@@ -236,7 +339,7 @@ private Q_SLOTS:
         open(editConflict());
         QTest::mouseClick(findOption("72.4"), Qt::LeftButton);
         RecordConflict updated = m_conflict;
-        updated.remote->set(u"value"_s, *Decimal::fromThousandths(74'000));
+        updated.remote = fields(74'000, "");
         updated.remote->set(u"label"_s, u"fasting"_s);
         updated.serverVersion = 5;
         m_dialog->setConflict(updated);
@@ -334,8 +437,10 @@ private Q_SLOTS:
 private:
     static Fields fields(qint64 thousandths, const char *note)
     {
-        return EntryFields{*Decimal::fromThousandths(thousandths), withLocalOffset(fromEpochMilliseconds(0)),
-                           QStringLiteral("Weight (kg)"), QString::fromLatin1(note)};
+        return EntryFields{defaultTracker().id,
+                           withLocalOffset(fromEpochMilliseconds(0)),
+                           {{u"value"_s, Quantity(*Decimal::fromThousandths(thousandths), {})}},
+                           QString::fromLatin1(note)};
     }
 
     /// Returns a conflict in which both sides changed the value and only the local side changed the note.
@@ -352,8 +457,7 @@ private:
     void open(const RecordConflict &conflict)
     {
         m_conflict = conflict;
-        m_dialog =
-            std::make_unique<ConflictDialog>(conflict, testtrackers::listOf({testtrackers::bloodPressure()}));
+        m_dialog = std::make_unique<ConflictDialog>(conflict, listOf({bloodPressure()}));
         m_dialog->show();
         m_dialog->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_dialog.get()));

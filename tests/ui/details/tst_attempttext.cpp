@@ -186,7 +186,7 @@ private Q_SLOTS:
     {
         RecordDetails details;
         details.record.id = *RecordId::fromString(QStringLiteral("11111111-1111-4111-8111-111111111111"));
-        details.record.fields.set(QStringLiteral("category"), QStringLiteral("Secret category"));
+        details.record.fields.set(QStringLiteral("label"), QStringLiteral("Secret label"));
         details.record.fields.set(QStringLiteral("note"), QStringLiteral("Secret note"));
         Operation operation;
         operation.id = *OperationId::fromString(QStringLiteral("22222222-2222-4222-8222-222222222222"));

@@ -62,7 +62,8 @@ private Q_SLOTS:
         m_details.record.id = entryId(1);
         m_details.record.collection = entryCollection();
         m_details.record.fields =
-            EntryFields{*Decimal::fromThousandths(72'500), {}, QStringLiteral("Weight (kg)"), {}};
+            testtrackers::entryOf(testtrackers::simple("Weight (kg)"), QDate(2026, 1, 13), {"72.5"});
+        m_panel->setTrackers(testtrackers::listOf({testtrackers::simple("Weight (kg)")}));
         m_details.record.sync = {SyncState::Synced, {}, {}};
     }
 
@@ -97,7 +98,7 @@ private Q_SLOTS:
     void followsTrackerNameAndShowsTrackerRecord()
     {
         const Tracker tracker = testtrackers::bloodPressure();
-        m_details.record.fields.set(QStringLiteral("category"), tracker.key);
+        m_details.record.fields = testtrackers::entryOf(tracker, QDate(2026, 1, 13), {"72.5"});
         addRejectedOperation();
         m_panel->setDetails(m_details);
         m_panel->setTrackers(testtrackers::listOf({tracker}));
@@ -266,9 +267,8 @@ private Q_SLOTS:
         QSignalSpy restoreSpy(m_panel.get(), &SyncDetailsPanel::restoreRequested);
         QTest::mouseClick(button("restoreButton"), Qt::LeftButton);
         QCOMPARE(restoreSpy.size(), 1);
-        const auto edit = restoreSpy.first().first().value<RecordEdit>();
-        QCOMPARE(edit.base, entry.fields);
-        QCOMPARE(edit.fields, previous);
+        QCOMPARE(restoreSpy[0][0].value<Record>().fields, entry.fields);
+        QCOMPARE(restoreSpy[0][1].value<Revision>().fields, previous);
         QTest::mouseClick(button("copyRevisionButton"), Qt::LeftButton);
         QVERIFY(QGuiApplication::clipboard()->text().endsWith(
             QStringLiteral("\n%1: as it was\n%2: fasting")

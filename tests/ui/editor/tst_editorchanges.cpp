@@ -1,7 +1,9 @@
 #include "tests/support/fakeclock.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryeditdialog.h"
+#include "ui/editor/entryinputs.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
 
@@ -21,38 +23,38 @@ class TestEditorChanges : public QObject
 private Q_SLOTS:
     void init()
     {
-        m_initial = {*Decimal::fromThousandths(1000),
-                     *OffsetDateTime::fromRfc3339("2026-06-15T09:00:30.250+01:00"), u" Glucose "_s,
-                     u"first\r\nsecond"_s};
+        m_initial = fieldsWith(1, u"first\r\nsecond"_s);
+        m_initial.recordedAt = *OffsetDateTime::fromRfc3339("2026-06-15T09:00:30.250+01:00");
         Entry entry;
         entry.fields = m_initial;
         m_saved = {};
         m_editor = std::make_unique<EntryEditDialog>(entry, TrackerList(), nullptr, m_clock);
         connect(m_editor.get(), &EntryEditDialog::saveRequested, this,
-                [this](const RecordEdit &edit) { m_saved = EntryFields::from(edit.fields); });
+                [this](const CheckedEntry &edited) { m_saved = edited.fields(); });
         QVERIFY(!m_editor->hasUnsavedChanges());
     }
 
     void cleanup() { m_editor.reset(); }
 
-    void savesSuggestedCategory()
+    void savesSuggestedTracker()
     {
-        auto *trackerKey = m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s);
+        auto *chooser = m_editor->findChild<SuggestionEdit *>(u"editorTracker"_s);
         m_editor->show();
         m_editor->activateWindow();
-        trackerKey->setFocus(); // QLineEdit connects to its completer when it receives focus.
-        WAIT_VERIFY(trackerKey->hasFocus());
-        Q_EMIT trackerKey->completer()->activated(u"Weight"_s);
-        QCOMPARE(trackerKey->text(), u"Weight"_s);
+        chooser->setFocus(); // QLineEdit connects to its completer when it receives focus.
+        WAIT_VERIFY(chooser->hasFocus());
+        Q_EMIT chooser->completer()->activated(u"Weight"_s);
+        QCOMPARE(chooser->text(), u"Weight"_s);
         save();
-        QVERIFY(m_saved.trackerKey.startsWith(u"Weight~"));
+        QCOMPARE(m_saved.trackerId, m_editor->inputs().trackerToSave()->id);
+        QCOMPARE(m_editor->inputs().trackerToSave()->name, u"Weight"_s);
         QVERIFY(m_editor->hasUnsavedChanges());
     }
 
     void detectsChangeWithoutTyping_data()
     {
         QTest::addColumn<QByteArray>("field");
-        for (const char *field : {"value", "time", "category", "note"})
+        for (const char *field : {"value", "time", "tracker", "note"})
             QTest::newRow(field) << QByteArray(field);
     }
 
@@ -63,22 +65,22 @@ private Q_SLOTS:
             m_editor->findChild<ValueEdit *>()->setText(u"2"_s);
         else if (field == "time")
             m_editor->findChild<DateTimeEdit *>()->setText(u"10:00"_s);
-        else if (field == "category")
-            m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s)->setText(u"Weight"_s);
+        else if (field == "tracker")
+            m_editor->findChild<SuggestionEdit *>(u"editorTracker"_s)->setText(u"Weight"_s);
         else
             m_editor->findChild<QPlainTextEdit *>()->setPlainText(u"changed"_s);
         QVERIFY(m_editor->hasUnsavedChanges());
         save();
-        QCOMPARE(m_saved.value != m_initial.value, field == "value");
+        QCOMPARE(m_saved.values != m_initial.values, field == "value");
         QCOMPARE(m_saved.recordedAt != m_initial.recordedAt, field == "time");
-        QCOMPARE(m_saved.trackerKey != m_initial.trackerKey, field == "category");
+        QCOMPARE(m_saved.trackerId != m_initial.trackerId, field == "tracker");
         QCOMPARE(m_saved.note != m_initial.note, field == "note");
     }
 
     void revertedTypingKeepsOriginalText()
     {
-        auto *trackerKey = m_editor->findChild<SuggestionEdit *>(u"editorCategory"_s);
-        for (QWidget *field : QWidgetList{trackerKey, m_editor->findChild<QPlainTextEdit *>()}) {
+        auto *chooser = m_editor->findChild<SuggestionEdit *>(u"editorTracker"_s);
+        for (QWidget *field : QWidgetList{chooser, m_editor->findChild<QPlainTextEdit *>()}) {
             QTest::keyClick(field, Qt::Key_X);
             QTest::keyClick(field, Qt::Key_Backspace);
         }

@@ -8,7 +8,9 @@
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/editor/datetimeedit.h"
+#include "ui/editor/entryinputs.h"
 #include "ui/editor/timestampedit.h"
+#include "ui/editor/valueedit.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -16,7 +18,6 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QSignalSpy>
 
 namespace daybook::tst_entryeditdialog {
 
@@ -39,27 +40,24 @@ private Q_SLOTS:
     {
         m_entry = {};
         m_entry.id = RecordId(QUuid::createUuid());
-        m_entry.fields.value = *Decimal::fromThousandths(1234);
+        m_entry.fields.setValue(u"value"_s, Quantity(*Decimal::fromThousandths(1234), {}));
         m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339("2026-06-15T09:00:30.250+01:00");
-        m_entry.fields.trackerKey = QStringLiteral("Weight (kg)");
+        m_entry.fields.trackerId = idOf("Weight (kg)");
         m_entry.fields.note = QStringLiteral("no-break\u00a0space\r\nand a line");
-        m_entry.server = ServerState{QStringLiteral("7"), 3, m_entry.fields, false};
+        m_entry.server = ServerState{3, m_entry.fields, false};
         open();
     }
 
     void cleanup()
     {
-        m_saved.reset();
+        m_saved.clear();
         m_editor.reset();
     }
 
     void savesUnchangedEntry()
     {
         save();
-        QVERIFY(edit().id == m_entry.id);
-        QVERIFY(edit().base == m_entry.fields);
-        QVERIFY(edit().fields == m_entry.fields);
-        QCOMPARE(edit().baseVersion, std::optional<qint64>(3));
+        QCOMPARE(savedFields(), m_entry.fields);
     }
 
     void editingNoteKeepsTimestamp_data()
@@ -68,6 +66,7 @@ private Q_SLOTS:
         QTest::newRow("local summer time") << QByteArray("2026-06-15T09:00:30.250+01:00");
         QTest::newRow("local winter time") << QByteArray("2026-01-15T09:00:00Z");
         QTest::newRow("other time zone") << QByteArray("2026-01-15T09:00:00.001+09:00");
+        QTest::newRow("no time") << QByteArray("2026-01-15");
         QTest::newRow("year 1600") << QByteArray("1600-02-29T12:00:00Z");
         QTest::newRow("first year") << QByteArray("0001-01-01T00:00:00Z");
     }
@@ -75,7 +74,7 @@ private Q_SLOTS:
     void editingNoteKeepsTimestamp()
     {
         QFETCH(QByteArray, recordedAt);
-        m_entry.fields.recordedAt = *OffsetDateTime::fromRfc3339(recordedAt.toStdString());
+        m_entry.fields.recordedAt = *EntryTime::fromString(QString::fromLatin1(recordedAt));
         open();
         m_editor->findChild<QPlainTextEdit *>()->setPlainText(QStringLiteral("changed"));
         m_editor->findChild<QPlainTextEdit *>()->document()->setModified(true);
@@ -90,14 +89,14 @@ private Q_SLOTS:
         open();
         setTime(QDate(2026, 1, 15), QTime(10, 30));
         save();
-        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-01-15T10:30:00+09:00"));
+        QCOMPARE(savedFields().recordedAt.toString(), QStringLiteral("2026-01-15T10:30:00+09:00"));
     }
 
     void editedLocalTimeUsesOffsetOfNewDate()
     {
         setTime(QDate(2026, 1, 15), QTime(9, 0));
         save();
-        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-01-15T09:00:00Z"));
+        QCOMPARE(savedFields().recordedAt.toString(), QStringLiteral("2026-01-15T09:00:00Z"));
     }
 
     void rejectsTimeInDstGap()
@@ -106,7 +105,7 @@ private Q_SLOTS:
         // The warning appears before saving.
         QVERIFY(m_editor->findChild<TimestampEdit *>()->findChild<QLabel *>()->isVisible());
         save();
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         QVERIFY(error()->isVisible());
         QVERIFY(m_editor->findChild<DateTimeEdit *>()->hasFocus());
     }
@@ -116,11 +115,11 @@ private Q_SLOTS:
         setTime(QDate(2026, 10, 25), QTime(1, 30));
         QVERIFY(occurrenceCombo()->isVisible());
         save();
-        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:00+01:00"));
+        QCOMPARE(savedFields().recordedAt.toString(), QStringLiteral("2026-10-25T01:30:00+01:00"));
         QTest::keyClick(occurrenceCombo(), Qt::Key_Down);
         setTime(QDate(2026, 10, 25), QTime(1, 45)); // The selected occurrence is kept.
         save();
-        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:45:00Z"));
+        QCOMPARE(savedFields().recordedAt.toString(), QStringLiteral("2026-10-25T01:45:00Z"));
         setTime(QDate(2026, 10, 25), QTime(2, 0));
         QVERIFY(!occurrenceCombo()->isVisible());
     }
@@ -137,7 +136,7 @@ private Q_SLOTS:
         QVERIFY(savedFields().recordedAt == m_entry.fields.recordedAt);
         QTest::keyClick(occurrenceCombo(), Qt::Key_Up);
         save();
-        QCOMPARE(savedFields().recordedAt.toRfc3339(), QStringLiteral("2026-10-25T01:30:20.500+01:00"));
+        QCOMPARE(savedFields().recordedAt.toString(), QStringLiteral("2026-10-25T01:30:20.500+01:00"));
     }
 
     void keepsInputAfterError()
@@ -145,14 +144,14 @@ private Q_SLOTS:
         auto *value = childNamed<QLineEdit>(*m_editor, "editorValue");
         value->setText(QStringLiteral("1.23456"));
         save();
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         QVERIFY(error()->isVisible());
         QVERIFY(value->hasFocus());
         QCOMPARE(value->text(), QStringLiteral("1.23456"));
 
         value->setText(QStringLiteral("2"));
         save();
-        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(m_saved.size(), 1);
         m_editor->showError(QStringLiteral("The disk is full."));
         QVERIFY(m_editor->isVisible());
         QCOMPARE(value->text(), QStringLiteral("2"));
@@ -185,7 +184,7 @@ private Q_SLOTS:
         auto *label = childNamed<QLineEdit>(*m_editor, "editorLabel");
         label->setText(QString(65, u'x'));
         save();
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         VERIFY_CONTAINS(error()->text(), fieldTitle(QStringLiteral("label")), "65", "64");
         QVERIFY(label->hasFocus());
     }
@@ -198,56 +197,106 @@ private Q_SLOTS:
         QVERIFY(childNamed<QLineEdit>(*m_editor, "editorLabel")->hasFocus());
     }
 
-    void keepsValuesWithoutInput()
+    void keepsUntouchedValuesAndLinks()
     {
-        m_entry.fields.trackerKey = u"BP"_s;
-        m_entry.fields.values = {{u"diastolic"_s, number("80")},
-                                 {u"pulse"_s, number("64")},
-                                 {u"old"_s, number("98")},
-                                 {u"unknown"_s, number("7")}};
+        m_entry.fields.trackerId = idOf("bp");
+        m_entry.fields.values = {{u"systolic"_s, quantity("4442.4", "s")},
+                                 {u"diastolic"_s, quantity("80", "mmHg")},
+                                 {u"pulse"_s, quantity("64", "bpm")},
+                                 {u"old"_s, quantity("98", "%")},
+                                 {u"unknown"_s, quantity("7", "cups")}};
+        m_entry.fields.occurrence = Occurrence{idOf("rule"), u"2026-06"_s};
+        m_entry.fields.importedRow = idOf("row");
         Tracker tracker = bloodPressure();
-        tracker.fields.first().type = FieldType::Duration; // 1.234 hours are not a whole number of minutes.
+        tracker.fields.first().type = FieldType::Duration; // The input shows whole seconds.
         open({tracker});
-        QCOMPARE(childNamed<QLineEdit>(*m_editor, "editorCategory")->text(), tracker.name);
+        QCOMPARE(childNamed<QLineEdit>(*m_editor, "editorTracker")->text(), tracker.name);
         childNamed<QLineEdit>(*m_editor, "editorValue2")->setText(u"85"_s);
         childNamed<QLineEdit>(*m_editor, "editorValue3")->clear();
         save();
         EntryFields expected = m_entry.fields;
-        expected.values[u"diastolic"_s] = number("85");
+        expected.values[u"diastolic"_s] = quantity("85", "mmHg");
         expected.values.remove(u"pulse"_s);
-        QVERIFY(savedFields() == expected);
+        QCOMPARE(savedFields(), expected);
+    }
+
+    void editsValueInShownUnit_data()
+    {
+        QTest::addColumn<QByteArray>("definition"); // empty if the tracker has not arrived
+        QTest::addColumn<Quantity>("stored");
+        QTest::addColumn<QString>("shown");
+        QTest::addColumn<Quantity>("edited");
+        const QByteArray kilograms = R"({"mass":{"unit":"kg"}})";
+        QTest::newRow("converted") << kilograms << quantity("176", "lb") << "79.83" << quantity("4", "kg");
+        QTest::newRow("unknown unit") << kilograms << quantity("3", "sacks") << "3" << quantity("4", "sacks");
+        QTest::newRow("no unit") << kilograms << quantity("3") << "3" << quantity("4");
+        QTest::newRow("off the scale")
+            << R"({"mass":{"format":"rating5"}})"_ba << quantity("7") << "7" << quantity("4");
+        QTest::newRow("unknown field")
+            << R"({"other":{}})"_ba << quantity("3", "lb") << "3" << quantity("4", "lb");
+        QTest::newRow("malformed field")
+            << R"({"mass":[1]})"_ba << quantity("3", "lb") << "3" << quantity("4", "lb");
+        QTest::newRow("unknown tracker") << QByteArray() << quantity("3", "lb") << "3" << quantity("4", "lb");
+    }
+
+    void editsValueInShownUnit()
+    {
+        QFETCH(QByteArray, definition);
+        QFETCH(Quantity, stored);
+        m_entry.fields.values = {{u"mass"_s, stored}};
+        m_entry.fields.isConfirmed = true;
+        const Record record{
+            trackerCollection(), m_entry.fields.trackerId, {{u"fields"_s, JsonText{definition}}}};
+        openWith(definition.isEmpty() ? TrackerList() : TrackerList(QList{record}));
+        save();
+        QCOMPARE(savedFields(), m_entry.fields);
+
+        ValueEdit *input = visibleChildren<ValueEdit>(*m_editor).constLast();
+        QTEST(input->text(), "shown");
+        input->setText(u"4"_s);
+        save();
+        QTEST(savedFields().values.value(u"mass"_s), "edited");
+        QVERIFY(!savedFields().isConfirmed);
+        QVERIFY(!m_editor->inputs().trackerToSave());
+    }
+
+    void editedDateStaysWithoutTime()
+    {
+        m_entry.fields.recordedAt = QDate(2026, 1, 15);
+        open();
+        m_editor->findChild<DateTimeEdit *>()->setText(u"6/20/2026"_s);
+        save();
+        QCOMPARE(savedFields().recordedAt.toString(), u"2026-06-20"_s);
     }
 
     void movesValuesToAnotherTracker()
     {
-        m_entry.fields.trackerKey = u"bp"_s;
-        m_entry.fields.values = {{u"diastolic"_s, number("80")}, {u"pulse"_s, number("64")}};
+        m_entry.fields = entryOf(bloodPressure(), m_entry.fields.recordedAt, {"120", "80", "64"});
         Tracker other = simple("Other");
         other.addField({.key = {}, .name = u"Second"_s});
         Tracker reversed = bloodPressure();
-        reversed.key = reversed.name = u"Reversed"_s;
+        reversed.id = idOf("Reversed");
+        reversed.name = u"Reversed"_s;
+        std::swap(reversed.fields[0].key, reversed.fields[3].key);
         std::ranges::reverse(reversed.fields);
         open({bloodPressure(), other, reversed});
-        childNamed<QLineEdit>(*m_editor, "editorCategory")->setText(u"other"_s);
+        childNamed<QLineEdit>(*m_editor, "editorTracker")->setText(u"other"_s);
         save();
         VERIFY_CONTAINS(m_editor->findChild<InlineMessage *>()->text(), u"Other"_s);
-        childNamed<QLineEdit>(*m_editor, "editorCategory")->setText(u"reversed"_s);
+        childNamed<QLineEdit>(*m_editor, "editorTracker")->setText(u"reversed"_s);
         save();
-        QCOMPARE(savedFields().trackerKey, u"Reversed"_s);
-        QCOMPARE(savedFields().value, number("64"));
-        QCOMPARE(savedFields().values,
-                 (EntryValues{{u"diastolic"_s, number("80")}, {u"systolic"_s, *m_entry.fields.value}}));
+        QCOMPARE(savedFields(), entryOf(reversed, m_entry.fields.recordedAt, {"64", "80", "120"}));
     }
 
     void removesMeterReplacement()
     {
-        m_entry.fields.values = {{u"value:replaced"_s, number("5550")}};
+        m_entry.fields.replacedReadings = {{u"value"_s, quantity("5550")}};
         open({simple("Weight (kg)", TrackerKind::Meter)});
         QCOMPARE(childNamed<QLineEdit>(*m_editor, "editorReplacedValue")->text(), u"5550"_s);
         childNamed<QAbstractButton>(*m_editor, "editorReplaced")->click();
         QVERIFY(m_editor->hasUnsavedChanges());
         save();
-        QVERIFY(savedFields().values.isEmpty());
+        QVERIFY(savedFields().replacedReadings.isEmpty());
     }
 
     void ctrlEnterSavesFromNote()
@@ -255,7 +304,7 @@ private Q_SLOTS:
         auto *note = m_editor->findChild<QPlainTextEdit *>();
         note->setFocus();
         QTest::keyClick(note, Qt::Key_Return, Qt::ControlModifier);
-        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(m_saved.size(), 1);
     }
 
     void keepsLineBreaksInNote()
@@ -270,24 +319,25 @@ private Q_SLOTS:
     }
 
 private:
-    void open(const QList<Tracker> &trackers = {})
+    void open(const QList<Tracker> &trackers = {}) { openWith(listOf(trackers)); }
+    void openWith(const TrackerList &trackers)
     {
-        m_editor = std::make_unique<EntryEditDialog>(m_entry, listOf(trackers), nullptr, m_clock);
-        m_saved = std::make_unique<QSignalSpy>(m_editor.get(), &EntryEditDialog::saveRequested);
+        m_editor = std::make_unique<EntryEditDialog>(m_entry, trackers, nullptr, m_clock);
+        connect(m_editor.get(), &EntryEditDialog::saveRequested, this,
+                [this](const CheckedEntry &entry) { m_saved += entry.fields(); });
         m_editor->open();
         QVERIFY(QTest::qWaitForWindowActive(m_editor.get()));
     }
     void save() { m_editor->findChild<QDialogButtonBox *>()->button(QDialogButtonBox::Save)->click(); }
     void setTime(QDate date, QTime time) { m_editor->findChild<DateTimeEdit *>()->setValue({date, time}); }
     QComboBox *occurrenceCombo() const { return childNamed<QComboBox>(*m_editor, "occurrenceComboBox"); }
-    RecordEdit edit() const { return m_saved->last().first().value<RecordEdit>(); }
-    EntryFields savedFields() const { return EntryFields::from(edit().fields); }
+    EntryFields savedFields() const { return m_saved.value(m_saved.size() - 1); }
     InlineMessage *error() const { return m_editor->findChild<InlineMessage *>(); }
 
     FakeClock m_clock;
     Entry m_entry;
     std::unique_ptr<EntryEditDialog> m_editor;
-    std::unique_ptr<QSignalSpy> m_saved;
+    QList<EntryFields> m_saved;
 };
 
 DAYBOOK_TEST(TestEntryEditDialog)

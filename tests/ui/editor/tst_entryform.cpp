@@ -2,6 +2,7 @@
 
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/fakeclock.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
@@ -18,7 +19,6 @@
 #include <QCompleter>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QSignalSpy>
 
 namespace daybook::tst_entryform {
 
@@ -29,16 +29,20 @@ using namespace testtrackers;
 /// Provides one label, and one preceding entry for each of `values`.
 struct FixedLookup final : EntryLookup
 {
-    QStringList labels(const QString &key) const override { return {key + u" label"_s}; }
-    AdjacentEntries adjacentEntries(const Tracker &, const OffsetDateTime &, const RecordId &) const override
+    QStringList labels(const RecordId &trackerId) const override
     {
-        QList<Entry> entries;
+        return {trackerId == idOf("bp") ? u"bp label"_s : u"other"_s};
+    }
+    AdjacentEntries adjacentEntries(const Tracker &, const EntryTime &, const RecordId &) const override
+    {
+        QList<Entry> entries = others;
         for (const QByteArray &value : values)
-            entries.emplaceBack().fields.value = number(value);
+            entries.emplaceBack().fields.setValue(u"value"_s, Quantity(number(value), {}));
         return {entries, {}};
     }
 
     QByteArrayList values;
+    QList<Entry> others;
 };
 
 class TestEntryForm : public QObject
@@ -55,10 +59,11 @@ private Q_SLOTS:
     void init()
     {
         m_form = std::make_unique<EntryForm>(m_clock);
-        m_lookup.values.clear();
+        m_lookup = {};
         m_form->setLookup(&m_lookup);
         m_form->setTrackers(listOf({simple("Weight (kg)"), simple("Glucose"), bloodPressure()}));
-        m_saved = std::make_unique<QSignalSpy>(m_form.get(), &EntryForm::saveRequested);
+        connect(m_form.get(), &EntryForm::saveRequested, this,
+                [this](const CheckedEntry &entry) { m_saved += entry.fields(); });
         m_form->show();
         QVERIFY(QTest::qWaitForWindowActive(m_form.get()));
         value()->setFocus();
@@ -66,7 +71,7 @@ private Q_SLOTS:
 
     void cleanup()
     {
-        m_saved.reset();
+        m_saved.clear();
         m_form.reset();
     }
 
@@ -76,10 +81,11 @@ private Q_SLOTS:
         type("Mood \t72.5\t calm \t  after breakfast \t"); // Only the note keeps surrounding spaces.
         QVERIFY(timePresets()->hasFocus());
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(m_saved.size(), 1);
         const EntryFields fields = saved();
-        QCOMPARE(fields.value->thousandths(), 72'500);
-        QVERIFY(fields.trackerKey.startsWith(u"Mood~"));
+        QCOMPARE(storedValue(fields).thousandths(), 72'500);
+        QCOMPARE(fields.trackerId, m_form->trackerToSave()->id);
+        QCOMPARE(m_form->trackerToSave()->name, u"Mood"_s);
         QCOMPARE(fields.label, u"calm"_s);
         QCOMPARE(fields.note, QStringLiteral("  after breakfast "));
         QVERIFY(fields.recordedAt == withLocalOffset(m_clock.now()));
@@ -89,36 +95,36 @@ private Q_SLOTS:
     {
         value()->setText(QStringLiteral("1"));
         const QList<QWidget *> fields{
-            value(), trackerKey(), lineEdit("Label"), timePresets(), m_form->findChild<DateTimeEdit *>(),
+            value(), chooser(), lineEdit("Label"), timePresets(), m_form->findChild<DateTimeEdit *>(),
             note()};
         for (QWidget *field : fields)
             QTest::keyClick(field, Qt::Key_Enter);
-        QCOMPARE(m_saved->size(), fields.size());
+        QCOMPARE(m_saved.size(), fields.size());
     }
 
     void keepsInputUntilCleared()
     {
         value()->setText(QStringLiteral("5"));
-        trackerKey()->setText(QStringLiteral("Glucose"));
+        chooser()->setText(QStringLiteral("Glucose"));
         note()->setText(QStringLiteral("fasting"));
         note()->setFocus();
         press(Qt::Key_Return);
         m_form->showError(QStringLiteral("The disk is full."));
         QVERIFY(error()->isVisible());
         QCOMPARE(error()->text(), QStringLiteral("The disk is full."));
-        QCOMPARE(value()->text() + trackerKey()->text() + note()->text(), QStringLiteral("5Glucosefasting"));
+        QCOMPARE(value()->text() + chooser()->text() + note()->text(), QStringLiteral("5Glucosefasting"));
         QVERIFY(note()->hasFocus());
 
         m_form->clear();
         QVERIFY(!error()->isVisible());
-        QCOMPARE(value()->text() + trackerKey()->text() + note()->text(), u"Glucose"_s);
+        QCOMPARE(value()->text() + chooser()->text() + note()->text(), u"Glucose"_s);
         QVERIFY(value()->hasFocus());
     }
 
     void reportsInvalidInput_data()
     {
         QTest::addColumn<QString>("typedValue");
-        QTest::addColumn<QString>("typedCategory");
+        QTest::addColumn<QString>("typedTracker");
         QTest::addColumn<QString>("typedNote");
         QTest::addColumn<QString>("focusedField");
         QTest::addColumn<QStringList>("parts");
@@ -134,8 +140,8 @@ private Q_SLOTS:
         QTest::newRow("too large") << QStringLiteral("1000000000000") << QString() << QString()
                                    << QStringLiteral("quickEntryValue")
                                    << QStringList{QStringLiteral("999,999,999,999.999")};
-        QTest::newRow("long category")
-            << one << QString(65, u'c') << QString() << QStringLiteral("quickEntryCategory")
+        QTest::newRow("long tracker name")
+            << one << QString(65, u'c') << QString() << QStringLiteral("quickEntryTracker")
             << QStringList{QStringLiteral("65"), QStringLiteral("64")};
         QTest::newRow("long note") << one << QString() << QString(2001, u'n')
                                    << QStringLiteral("quickEntryNote")
@@ -145,14 +151,14 @@ private Q_SLOTS:
     void reportsInvalidInput()
     {
         QFETCH(QString, typedValue);
-        QFETCH(QString, typedCategory);
+        QFETCH(QString, typedTracker);
         QFETCH(QString, typedNote);
         QFETCH(QStringList, parts);
         value()->setText(typedValue);
-        trackerKey()->setText(typedCategory);
+        chooser()->setText(typedTracker);
         note()->setText(typedNote);
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         QVERIFY(error()->isVisible());
         QTEST(focused()->objectName(), "focusedField");
         QVERIFY(!error()->text().isEmpty());
@@ -163,16 +169,16 @@ private Q_SLOTS:
         if (typedValue.isEmpty()) // No limit was exceeded.
             QCOMPARE(numbersIn(error()->text()), QString());
         QCOMPARE(value()->text(), typedValue);
-        QCOMPARE(trackerKey()->text(), typedCategory);
+        QCOMPARE(chooser()->text(), typedTracker);
         QCOMPARE(note()->text(), typedNote);
     }
 
     void limitsAreInCodePoints()
     {
         value()->setText(QStringLiteral("1"));
-        trackerKey()->setText(QStringLiteral("😀").repeated(64)); // 128 UTF-16 units
+        chooser()->setText(QStringLiteral("😀").repeated(64)); // 128 UTF-16 units
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(m_saved.size(), 1);
     }
 
     void removesInvalidCharacters()
@@ -184,30 +190,30 @@ private Q_SLOTS:
         pasted += QStringLiteral("b😀");
         note()->setText(pasted);
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(m_saved.size(), 1);
         QCOMPARE(saved().note, QStringLiteral("ab😀"));
     }
 
-    void completesCategoryOnlyWhenSelected()
+    void completesTrackerOnlyWhenSelected()
     {
         value()->setText(QStringLiteral("1"));
-        trackerKey()->setFocus();
-        QTest::keyClicks(trackerKey(), QStringLiteral("weig"));
-        QWidget *popup = trackerKey()->completer()->popup();
+        chooser()->setFocus();
+        QTest::keyClicks(chooser(), QStringLiteral("weig"));
+        QWidget *popup = chooser()->completer()->popup();
         WAIT_VERIFY(popup->isVisible());
         QTest::keyClick(popup, Qt::Key_Return); // No completion is selected.
-        WAIT_COMPARE(m_saved->size(), 1);
-        QVERIFY(saved().trackerKey.startsWith(u"weig~"));
+        WAIT_COMPARE(m_saved.size(), 1);
+        QCOMPARE(m_form->trackerToSave()->name, u"weig"_s);
 
-        trackerKey()->clear();
-        QTest::keyClicks(trackerKey(), QStringLiteral("weig"));
+        chooser()->clear();
+        QTest::keyClicks(chooser(), QStringLiteral("weig"));
         WAIT_VERIFY(popup->isVisible());
         QTest::keyClick(popup, Qt::Key_Down);
         QTest::keyClick(popup, Qt::Key_Return); // Accepts the completion.
-        QCOMPARE(trackerKey()->text(), QStringLiteral("Weight (kg)"));
-        QCOMPARE(m_saved->size(), 1);
-        QTest::keyClick(trackerKey(), Qt::Key_Return);
-        QCOMPARE(saved().trackerKey, QStringLiteral("Weight (kg)"));
+        QCOMPARE(chooser()->text(), QStringLiteral("Weight (kg)"));
+        QCOMPARE(m_saved.size(), 1);
+        QTest::keyClick(chooser(), Qt::Key_Return);
+        QCOMPARE(saved().trackerId, idOf("Weight (kg)"));
     }
 
     void timeFollowsClockUntilEdited()
@@ -221,7 +227,7 @@ private Q_SLOTS:
         time->setText(u"12/31/2025 11:59 PM"_s);
         m_clock.advance(1h);
         press(Qt::Key_Return);
-        QCOMPARE(saved().recordedAt.toRfc3339(), QStringLiteral("2025-12-31T23:59:00Z"));
+        QCOMPARE(saved().recordedAt.toString(), QStringLiteral("2025-12-31T23:59:00Z"));
 
         m_form->clear();
         value()->setText(QStringLiteral("1"));
@@ -241,7 +247,7 @@ private Q_SLOTS:
         const Instant expected = std::chrono::floor<std::chrono::minutes>(m_clock.now()) - 24h;
         m_clock.advance(5min);
         press(Qt::Key_Return);
-        QVERIFY(saved().recordedAt.instant == expected);
+        QVERIFY(saved().recordedAt.time()->instant == expected);
     }
 
     void fillsSeveralFields_data()
@@ -261,19 +267,15 @@ private Q_SLOTS:
         QFETCH(QByteArray, text);
         QFETCH(bool, isPasted);
         QFETCH(bool, hasDiastolic);
-        trackerKey()->setText(u"blood pressure"_s);
+        chooser()->setText(u"blood pressure"_s);
         if (isPasted)
             value()->insert(QString::fromLatin1(text));
         else
             type(text);
         QVERIFY(lineEdit("Value3")->hasFocus());
         press(Qt::Key_Return);
-        EntryValues expected{{u"pulse"_s, number("64")}};
-        if (hasDiastolic)
-            expected[u"diastolic"_s] = number("80");
-        QCOMPARE(saved().trackerKey, u"bp"_s);
-        QCOMPARE(saved().value, number("120"));
-        QCOMPARE(saved().values, expected);
+        QCOMPARE(saved(),
+                 entryOf(bloodPressure(), saved().recordedAt, {"120", hasDiastolic ? "80" : nullptr, "64"}));
     }
 
     void reportsErrorAtFurtherField()
@@ -284,23 +286,23 @@ private Q_SLOTS:
         VERIFY_CONTAINS(error()->text(), "8x0");
         m_form->submit(u"1/2/3/4"_s);
         QCOMPARE(value()->text(), u"1/2/3/4"_s);
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
     }
 
     void acceptsDurationAndDefaultValue()
     {
         Tracker sleep = simple("Sleep");
         sleep.fields.first().type = FieldType::Duration;
-        sleep.defaultValue = number("8");
+        sleep.defaultValue = quantity("8", "h");
         m_form->setTracker(sleep);
         press(Qt::Key_Return);
-        QCOMPARE(saved().value, number("8"));
+        QCOMPARE(saved().value(u"value"_s), quantity("28800", "s"));
         m_form->submit(u"1:30"_s);
-        QCOMPARE(saved().value, number("1.5"));
+        QCOMPARE(saved().value(u"value"_s), quantity("5400", "s"));
         m_form->submit(u"45 min"_s);
-        QCOMPARE(saved().value, number("0.75"));
+        QCOMPARE(saved().value(u"value"_s), quantity("2700", "s"));
         m_form->submit(u"90 kg"_s);
-        QCOMPARE(m_saved->size(), 3);
+        QCOMPARE(m_saved.size(), 3);
         QCOMPARE(suggestions(), QStringList());
     }
 
@@ -335,14 +337,42 @@ private Q_SLOTS:
         m_lookup.values = preceding.split(' ');
         m_form->setTracker(simple("Test", kind));
         m_form->submit(typed);
-        QCOMPARE(m_saved->isEmpty(), asks);
+        QCOMPARE(m_saved.isEmpty(), asks);
         if (!asks)
             return;
         VERIFY_CONTAINS(error()->text(), typed, QString::fromLatin1(preceding));
         if (suggestions().size() > 1) // Skip the button for a replacement, which has the focus.
             press(Qt::Key_Tab);
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 1);
+        QCOMPARE(m_saved.size(), 1);
+        QVERIFY(saved().isConfirmed);
+    }
+
+    void asksAboutPaymentThatIsRecorded()
+    {
+        Tracker expenses = simple("Expenses", TrackerKind::Amount);
+        expenses.fields.first().unit = u"EUR"_s;
+        Entry rent{RecordId(QUuid::createUuid()), entryOf(expenses, withLocalOffset(m_clock.now()), {"900"})};
+        rent.fields.occurrence = Occurrence{idOf("rule"), u"2026-01"_s};
+        m_lookup.others = {rent};
+        m_form->setTracker(expenses);
+        m_form->submit(u"900"_s);
+        QVERIFY(m_saved.isEmpty());
+        VERIFY_CONTAINS(error()->text(), "€900");
+        press(Qt::Key_Return);
+        QCOMPARE(m_saved.size(), 1);
+        QVERIFY(!saved().occurrence);
+    }
+
+    void usesDefaultTrackerWithoutCreatingIt()
+    {
+        value()->setText(u"120"_s);
+        for (const QString &name : {QString(), u"general"_s}) {
+            chooser()->setText(name);
+            press(Qt::Key_Return);
+            QCOMPARE(saved().trackerId, defaultTracker().id);
+            QVERIFY(!m_form->trackerToSave());
+        }
     }
 
     void entersMeterReplacement()
@@ -352,10 +382,10 @@ private Q_SLOTS:
         type("3\r\r"); // Chooses the first answer to the question.
         QVERIFY(childNamed<QCheckBox>(*m_form, "quickEntryReplaced")->isChecked());
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 0); // The old meter's reading is required.
+        QCOMPARE(m_saved.size(), 0); // The old meter's reading is required.
         type("5550\r");
-        QCOMPARE(saved().value, number("3"));
-        QCOMPARE(saved().values, (EntryValues{{u"value:replaced"_s, number("5550")}}));
+        QCOMPARE(saved().value(u"value"_s), quantity("3"));
+        QCOMPARE(saved().replacedReading(u"value"_s), quantity("5550"));
         m_form->clear();
         QVERIFY(!lineEdit("ReplacedValue")->isVisible());
     }
@@ -377,7 +407,7 @@ private Q_SLOTS:
         m_form->setTrackers(listOf({tracker}));
         m_form->setTracker(tracker);
         press(Qt::Key_Return);
-        QCOMPARE(saved().values, (EntryValues{{u"diastolic"_s, number("80")}, {u"pulse"_s, number("64")}}));
+        QCOMPARE(saved(), entryOf(bloodPressure(), saved().recordedAt, {"120", "80", "64"}));
         m_form->clear();
         QVERIFY(!lineEdit("Value3")->isVisible());
     }
@@ -393,9 +423,9 @@ private Q_SLOTS:
         QVERIFY(m_form->hasUnsavedChanges());
         m_form->setTracker(bloodPressure());
         QTest::keyClick(note(), Qt::Key_Return);
-        QCOMPARE(saved().values.value(u"diastolic"_s), number("80"));
+        QCOMPARE(saved().values.value(u"diastolic"_s), quantity("80", "mmHg"));
         QCOMPARE(saved().label + saved().note, u"leftdizzy"_s);
-        QCOMPARE(saved().recordedAt.wallClock().date(), QDate(2025, 12, 31));
+        QCOMPARE(saved().recordedAt.date(), QDate(2025, 12, 31));
         m_form->setTracker({});
         m_form->reset();
         QVERIFY(!m_form->hasUnsavedChanges());
@@ -432,7 +462,7 @@ private Q_SLOTS:
         qputenv("TZ", "Asia/Seoul");
         type("1\t\t\t12/31/9999 11:59 PM\r");
         qputenv("TZ", "UTC");
-        QCOMPARE(saved().recordedAt.toRfc3339(), u"9999-12-31T23:59:00+09:00"_s);
+        QCOMPARE(saved().recordedAt.toString(), u"9999-12-31T23:59:00+09:00"_s);
     }
 
     void invalidTimeIsReportedAndKept()
@@ -441,7 +471,7 @@ private Q_SLOTS:
         m_form->setTracker(bloodPressure());
         m_form->setTracker({});
         QTest::keyClick(note(), Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         VERIFY_CONTAINS(error()->text(), "2/30/2026");
         QVERIFY(m_form->findChild<DateTimeEdit *>()->hasFocus());
     }
@@ -453,9 +483,9 @@ private Q_SLOTS:
         QWidget *days = m_form->findChild<QCalendarWidget *>()->focusWidget();
         QTest::keyClick(days, Qt::Key_Left);
         QTest::keyClick(days, Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         QTest::keyClick(note(), Qt::Key_Return);
-        QCOMPARE(saved().recordedAt.toRfc3339(), u"2025-03-04T19:15:00Z"_s);
+        QCOMPARE(saved().recordedAt.toString(), u"2025-03-04T19:15:00Z"_s);
     }
 
     void offersBothValuesForAmbiguousNumber_data()
@@ -474,15 +504,15 @@ private Q_SLOTS:
         QTest::keyClicks(value(), QStringLiteral("1.234"));
         press(Qt::Key_Return);
         press(Qt::Key_Return); // A second Enter must not pick a suggestion.
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         VERIFY_CONTAINS(error()->text(), "1.234", "1234", "1,234");
         QCOMPARE(suggestions(), (QStringList{QStringLiteral("1234"), QStringLiteral("1,234")}));
         QVERIFY(value()->hasFocus());
         for (int i = 0; i < tabs; ++i)
             press(Qt::Key_Tab);
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().value->thousandths(), thousandths);
+        QCOMPARE(m_saved.size(), 1);
+        QCOMPARE(storedValue(saved()).thousandths(), thousandths);
         QVERIFY(!error()->isVisible());
     }
 
@@ -490,13 +520,13 @@ private Q_SLOTS:
     {
         QTest::keyClicks(value(), QStringLiteral("72,4"));
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         VERIFY_CONTAINS(error()->text(), "72.4");
         QCOMPARE(suggestions(), QStringList{QStringLiteral("72.4")});
         press(Qt::Key_Tab);
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().value->thousandths(), 72'400);
+        QCOMPARE(m_saved.size(), 1);
+        QCOMPARE(storedValue(saved()).thousandths(), 72'400);
     }
 
     void suggestsValueWithoutUnit_data()
@@ -516,7 +546,7 @@ private Q_SLOTS:
         QFETCH(QString, suggestion);
         value()->setText(typed);
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 0);
+        QCOMPARE(m_saved.size(), 0);
         if (suggestion.isEmpty()) {
             VERIFY_CONTAINS(error()->text(), typed);
             QCOMPARE(suggestions(), QStringList());
@@ -526,8 +556,8 @@ private Q_SLOTS:
         QCOMPARE(suggestions(), QStringList{suggestion});
         press(Qt::Key_Tab);
         press(Qt::Key_Return);
-        QCOMPARE(m_saved->size(), 1);
-        QCOMPARE(saved().value->toUserText(QLocale::c()), suggestion);
+        QCOMPARE(m_saved.size(), 1);
+        QCOMPARE(storedValue(saved()).toUserText(QLocale::c()), suggestion);
     }
 
     void escapeHidesError()
@@ -553,7 +583,7 @@ private Q_SLOTS:
         m_form->setLocale(QLocale(QLocale::German, QLocale::Germany));
         value()->setText(QStringLiteral("93,5"));
         press(Qt::Key_Return);
-        QCOMPARE(saved().value->thousandths(), 93'500);
+        QCOMPARE(storedValue(saved()).thousandths(), 93'500);
     }
 
 private:
@@ -569,7 +599,7 @@ private:
     }
     QComboBox *timePresets() const { return childNamed<QComboBox>(*m_form, "timePresetComboBox"); }
     QLineEdit *value() const { return lineEdit("Value"); }
-    QLineEdit *trackerKey() const { return lineEdit("Category"); }
+    QLineEdit *chooser() const { return lineEdit("Tracker"); }
     QLineEdit *note() const { return lineEdit("Note"); }
     InlineMessage *error() const { return m_form->findChild<InlineMessage *>(); }
     QStringList suggestions() const
@@ -581,12 +611,12 @@ private:
     }
     QWidget *focused() const { return m_form->window()->focusWidget(); }
     void press(Qt::Key key) { QTest::keyClick(focused(), key); }
-    EntryFields saved() const { return m_saved->last().first().value<EntryFields>(); }
+    EntryFields saved() const { return m_saved.last(); }
 
     FakeClock m_clock;
     FixedLookup m_lookup;
     std::unique_ptr<EntryForm> m_form;
-    std::unique_ptr<QSignalSpy> m_saved;
+    QList<EntryFields> m_saved;
 };
 
 DAYBOOK_TEST(TestEntryForm)

@@ -23,7 +23,7 @@ private Q_SLOTS:
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>());
         Entry entry = SyntheticEntrySource::entry(1);
         entry.sync = {SyncState::Conflict, QStringLiteral("VERSION_CONFLICT"), {}};
-        entry.server = ServerState{QStringLiteral("s"), 4, entry.fields, false};
+        entry.server = ServerState{4, entry.fields, false};
         entry.server->fields.set(QStringLiteral("note"), QStringLiteral("theirs"));
         put(entry);
         m_fixture->select(0);
@@ -94,7 +94,7 @@ private Q_SLOTS:
         submit("moveToTrackerAction", {}, QStringLiteral("blood pressure"));
         QCOMPARE(moveSpy.size(), 1);
         QCOMPARE(moveSpy[0][0].value<QList<RecordId>>(), ids);
-        QCOMPARE(moveSpy[0][1].value<QList<TrackerMapping>>().value(0).target.key, QStringLiteral("bp"));
+        QCOMPARE(moveSpy[0][1].value<QList<TrackerMapping>>().value(0).target.id, testtrackers::idOf("bp"));
         QSignalSpy labelSpy(&m_fixture->entryActions, &EntryActions::labelChangeRequested);
         submit("changeLabelAction", QString(65, u'x'), QStringLiteral(" left "));
         QCOMPARE(labelSpy.size(), 1);
@@ -104,14 +104,15 @@ private Q_SLOTS:
     void moveHidesNoValue()
     {
         Entry entry = SyntheticEntrySource::entry(1);
-        entry.fields.trackerKey = QStringLiteral("bp");
+        entry.fields.trackerId = testtrackers::idOf("bp");
         put(entry);
-        window().state().setTrackers(
-            testtrackers::listOf({testtrackers::bloodPressure(), testtrackers::simple("Weight")}));
+        Tracker target = testtrackers::simple("Pressure");
+        target.fields.first().unit = QStringLiteral("mmHg");
+        window().state().setTrackers(testtrackers::listOf({testtrackers::bloodPressure(), target}));
         QSignalSpy moveSpy(&m_fixture->entryActions, &EntryActions::moveRequested);
         m_fixture->action("moveToTrackerAction").trigger();
         auto *dialog = childNamed<QDialog>(window(), "bulkEditDialog");
-        for (const char *typed : {"Wei", "Weight"}) {
+        for (const char *typed : {"Pre", "Pressure"}) {
             childNamed<QLineEdit>(*dialog, "textEdit")->setText(QString::fromLatin1(typed));
             QCoreApplication::processEvents();
             QVERIFY(dialog->height() >= dialog->heightForWidth(dialog->width()));
@@ -125,14 +126,14 @@ private Q_SLOTS:
     void copiesAllValuesWithTrackerName()
     {
         Entry entry = SyntheticEntrySource::entry(1);
-        entry.fields.trackerKey = QStringLiteral("bp");
-        entry.fields.values[QStringLiteral("pulse")] = testtrackers::number("64");
+        entry.fields =
+            testtrackers::entryOf(testtrackers::bloodPressure(), QDate(2026, 1, 13), {"120", "80", "64"});
         put(entry);
         window().state().setTrackers(testtrackers::listOf({testtrackers::bloodPressure()}));
         m_fixture->action("copyEntriesAction").trigger();
         const QString text = QGuiApplication::clipboard()->text();
-        QVERIFY(text.contains(u"\tvalues.pulse\t"));
-        QVERIFY(text.contains(u"\t1\t64\tBlood Pressure\t"));
+        QVERIFY(text.contains(u"\tPulse (bpm)"));
+        QVERIFY(text.contains(u"\tBlood Pressure\t120\t80\t64"));
     }
 
 private:

@@ -140,7 +140,8 @@ private Q_SLOTS:
             m_fixture->waitUntilLoaded();
             QVERIFY(isSelectionUnchanged());
         }
-        for (const auto column : {EntryTableModel::Category, EntryTableModel::Note, EntryTableModel::Time}) {
+        for (const auto column :
+             {EntryTableModel::TrackerName, EntryTableModel::Note, EntryTableModel::Time}) {
             m_fixture->table().sortByColumn(column, Qt::DescendingOrder);
             m_fixture->waitUntilLoaded();
             QVERIFY(table.isSelectedRowVisible());
@@ -152,8 +153,8 @@ private Q_SLOTS:
 
         for (int number = 0; number < 3000; ++number) {
             Entry imported = entry(1000 + number);
-            imported.fields.recordedAt.instant =
-                entry(number % 400).fields.recordedAt.instant + 1s * (number / 400 + 1);
+            imported.fields.recordedAt = OffsetDateTime{
+                entry(number % 400).fields.recordedAt.time()->instant + 1s * (number / 400 + 1)};
             entrySource().put(imported);
         }
         m_fixture->model.refresh();
@@ -221,7 +222,7 @@ private Q_SLOTS:
     void filtersByDate()
     {
         Entry lastWeek = entry(30);
-        lastWeek.fields.recordedAt.instant -= 24h * 8;
+        lastWeek.fields.recordedAt = OffsetDateTime{lastWeek.fields.recordedAt.time()->instant - 24h * 8};
         m_fixture->putEntry(entrySource(), lastWeek);
         auto *selector = window().findChild<PeriodSelector *>();
         selector->setPeriod(Calendar().period(PeriodUnit::Week, {2026, 1, 13}));
@@ -255,6 +256,7 @@ private Q_SLOTS:
         QFETCH(QString, search);
         QFETCH(bool, isFiltered);
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>());
+        m_fixture->setTrackers({QStringLiteral("Weight (kg)"), QStringLiteral("Steps")});
         auto *label = m_fixture->table().viewport()->findChild<QLabel *>();
         auto *showAllButton = m_fixture->table().viewport()->findChild<QPushButton *>();
         const QString unfilteredText = label->text();
@@ -284,6 +286,7 @@ private Q_SLOTS:
     {
         using enum Destination::Page;
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>());
+        m_fixture->setTrackers({QStringLiteral("Weight (kg)"), QStringLiteral("Steps")});
         const auto textFor = [this](Destination::Page page) {
             window().showPage({page});
             return m_fixture->table().viewport()->findChild<QLabel *>()->text();
@@ -335,13 +338,13 @@ private Q_SLOTS:
         QVERIFY(sendAsNewSpy.value(0).value(0).value<RecordId>() == entry(1).id);
         QCOMPARE(discardSpy.size(), 0); // The confirmation is still open.
         const QString removalWarning = m_fixture->messageBox()->text();
-        QVERIFY(removalWarning.contains(entry(1).fields.trackerKey));
+        QVERIFY(removalWarning.contains(u"Steps"));
         m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
         QVERIFY(discardSpy.value(0).value(0).value<RecordId>() == entry(1).id);
 
         // An entry that exists on the server is reverted instead of removed.
         Entry edited = entry(1);
-        edited.server = ServerState{QStringLiteral("s"), 1, edited.fields, false};
+        edited.server = ServerState{1, edited.fields, false};
         m_fixture->putEntry(entrySource(), edited);
         m_fixture->action("discardAction").trigger();
         QVERIFY(m_fixture->messageBox()->text() != removalWarning);
@@ -476,13 +479,14 @@ private:
             source->put(entry(number));
         m_fixture.reset();
         m_fixture = std::make_unique<WindowFixture>(std::move(source), size);
+        m_fixture->setTrackers({QStringLiteral("Weight (kg)"), QStringLiteral("Steps")});
     }
 
     /// Entries 0, 1 and 2 are pending, rejected and in conflict. All other entries are synced.
     static Entry entry(int number)
     {
         Entry result = SyntheticEntrySource::entry(number);
-        result.fields.trackerKey = number % 2 == 0 ? QStringLiteral("Weight (kg)") : QStringLiteral("Steps");
+        result.fields.trackerId = testtrackers::idOf(number % 2 == 0 ? "Weight (kg)" : "Steps");
         result.sync.state = SyncState::Synced;
         if (number == 0)
             result.sync.state = SyncState::Pending;

@@ -59,7 +59,7 @@ private Q_SLOTS:
     void usesDefaultColumnOrder()
     {
         const QHeaderView *header = m_table->horizontalHeader();
-        const auto order = {Columns::Day, Columns::Time, Columns::Category, Columns::Value,
+        const auto order = {Columns::Day, Columns::Time, Columns::TrackerName, Columns::Value,
                             labelColumn,  Columns::Note, Columns::Badge};
         int position = 0;
         for (const Columns column : order)
@@ -71,12 +71,12 @@ private Q_SLOTS:
 
     void showsColumnsOfTracker()
     {
-        m_table->sortByColumn(Columns::Category, Qt::AscendingOrder);
+        m_table->sortByColumn(Columns::TrackerName, Qt::AscendingOrder);
         Tracker tracker = bloodPressure();
-        tracker.key = entry(0).fields.trackerKey;
+        tracker.id = entry(0).fields.trackerId;
         m_table->selectRow(1);
         m_model->setTrackers(listOf({tracker}));
-        m_model->setFilter({.trackerKey = tracker.key});
+        m_model->setFilter({.trackerId = tracker.id});
         const QHeaderView *header = m_table->horizontalHeader();
         QList<int> visible;
         for (int position = 0; position < header->count(); ++position) {
@@ -94,9 +94,9 @@ private Q_SLOTS:
     void alignsDecimalPoints()
     {
         Entry fractional = entry(2);
-        fractional.fields.value = number("1.25");
+        fractional.fields.setValue(u"value"_s, Quantity(number("1.25"), {}));
         putEntry(fractional);
-        m_model->setFilter({.trackerKey = fractional.fields.trackerKey});
+        m_model->setFilter({.trackerId = fractional.fields.trackerId});
         m_table->columnLayout().fitToRows(0, 3);
         // Both values start with the digit 1.
         const auto leftEdge = [this](int row) {
@@ -119,7 +119,7 @@ private Q_SLOTS:
         QCOMPARE(source.fetchedCount, 0);
         WAIT_COMPARE(numbersIn(summary.text().remove(u',')), u"1001 500 500500"_s);
         Entry other = SyntheticEntrySource::entry(900);
-        other.fields.trackerKey = u"Other"_s;
+        other.fields.trackerId = idOf("Other");
         source.put(other);
         m_model->recordsChanged({other.id});
         WAIT_COMPARE(numbersIn(summary.text().remove(u',')), u"1001"_s);
@@ -195,7 +195,7 @@ private Q_SLOTS:
     {
         const int defaultWidth = m_table->columnWidth(Columns::Value);
         Entry large = entry(1);
-        large.fields.value = *Decimal::fromThousandths(999'999'999'999'999);
+        large.fields.setValue(u"value"_s, Quantity(*Decimal::fromThousandths(999'999'999'999'999), {}));
         putEntry(large);
         WAIT_VERIFY(m_table->columnWidth(Columns::Value) > defaultWidth);
         const int grownWidth = m_table->columnWidth(Columns::Value);
@@ -226,7 +226,7 @@ private Q_SLOTS:
 
     void valueTitleDoesNotTouchLabelTitle()
     {
-        m_model->setFilter({.trackerKey = entry(0).fields.trackerKey}); // Aligns the title to the right.
+        m_model->setFilter({.trackerId = entry(0).fields.trackerId}); // Aligns the title to the right.
         const QHeaderView *header = m_table->horizontalHeader();
         const QImage image = header->viewport()->grab().toImage();
         const int border = header->sectionViewportPosition(labelColumn);
@@ -238,10 +238,10 @@ private Q_SLOTS:
 
     void keepsUserColumnWidths()
     {
-        m_table->horizontalHeader()->resizeSection(Columns::Category, 77);
+        m_table->horizontalHeader()->resizeSection(Columns::TrackerName, 77);
         m_table->resize(700, 400);
         QCoreApplication::processEvents();
-        QCOMPARE(m_table->columnWidth(Columns::Category), 77);
+        QCOMPARE(m_table->columnWidth(Columns::TrackerName), 77);
     }
 
     void narrowTableHidesNoteColumn()
@@ -250,7 +250,7 @@ private Q_SLOTS:
         QCoreApplication::processEvents();
         QVERIFY(m_table->isColumnHidden(Columns::Note));
         for (const auto column :
-             {Columns::Day, Columns::Time, Columns::Value, Columns::Category, Columns::Badge})
+             {Columns::Day, Columns::Time, Columns::Value, Columns::TrackerName, Columns::Badge})
             QVERIFY(cell(0, column).right() <= m_table->viewport()->width());
         QCOMPARE(m_table->horizontalScrollBar()->maximum(), 0);
         QVERIFY(!isBlank(cell(0, Columns::Badge)));
@@ -296,7 +296,8 @@ private Q_SLOTS:
             Entry changed = SyntheticEntrySource::entry(i % 3 == 2 ? i : 0);
             if (i % 3 == 0) {
                 changed.id = RecordId(QUuid::createUuid());
-                changed.fields.recordedAt.instant += std::chrono::minutes(i + 1);
+                changed.fields.recordedAt =
+                    OffsetDateTime{changed.fields.recordedAt.time()->instant + std::chrono::minutes(i + 1)};
             }
             changed.sync.state = i % 2 == 0 ? SyncState::Sending : SyncState::Synced;
             source.put(changed);
@@ -389,7 +390,7 @@ private Q_SLOTS:
         m_table->setCurrentIndex(m_proxyModel->index(5, Columns::Note));
         Entry newest = entry(0);
         newest.id = RecordId(QUuid::createUuid());
-        newest.fields.recordedAt.instant += 1min;
+        newest.fields.recordedAt = OffsetDateTime{newest.fields.recordedAt.time()->instant + 1min};
         putEntry(newest);
         QCOMPARE(m_table->rowAt(0), 0);
     }
@@ -438,7 +439,7 @@ private:
     Entry entry(int number) const
     {
         Entry result = SyntheticEntrySource::entry(number);
-        result.fields.recordedAt.instant = m_clock.now() - 24h * (number / 10) - 1min * (number % 10);
+        result.fields.recordedAt = OffsetDateTime{m_clock.now() - 24h * (number / 10) - 1min * (number % 10)};
         result.sync.state = SyncState::Synced;
         return result;
     }

@@ -3,6 +3,7 @@
 #include "sync/widgets/support/inlinemessage.h"
 #include "sync/widgets/support/savefiledialog.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/presentation/errortext.h"
@@ -27,6 +28,7 @@
 namespace daybook::tst_importdialog {
 
 using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 /// Tests ImportDialog and the save file dialog.
 class TestImportDialog : public QObject
@@ -38,8 +40,7 @@ private Q_SLOTS:
 
     void init()
     {
-        m_dialog = std::make_unique<ImportDialog>(QStringLiteral("/tmp/bank.csv"),
-                                                  TrackerList({}, {{QStringLiteral("Food"), {}}}));
+        m_dialog = std::make_unique<ImportDialog>(QStringLiteral("/tmp/bank.csv"), listOf({simple("Food")}));
         m_requests.clear();
         connect(m_dialog.get(), &ImportDialog::importRequested, this,
                 [this](const ImportRequest &request) { m_requests.append(request); });
@@ -89,7 +90,7 @@ private Q_SLOTS:
     void previewNamesSeveralValues()
     {
         ImportReport several = report(1, 0);
-        several.preview.first().values.insert(QStringLiteral("fee"), Decimal());
+        several.preview.first().values.insert(QStringLiteral("fee"), quantity("0"));
         m_dialog->setReport(several);
         QVERIFY(list(0)->topLevelItem(0)->text(2).endsWith(u"45.85 · fee 0"));
     }
@@ -109,6 +110,27 @@ private Q_SLOTS:
             button(name)->click();
         }
         QVERIFY(m_requests.last().restoresDeleted && !m_requests.last().usesSavedProfiles);
+    }
+
+    void confirmsCheckedPairs()
+    {
+        ImportReport paired = report(0, 0);
+        paired.pairs = {{1, 2, u"Landlord"_s, u"Rent"_s, true}, {7, 8, u"Cafe"_s, u"Coffee"_s}};
+        paired.question = {
+            ImportQuestion::Topic::Pairs, u"Pairs"_s, {{u"Confirm"_s, u"pairs"_s, u"confirm"_s}}};
+        m_dialog->setReport(paired);
+        auto *pairs = childNamed<QTreeWidget>(*m_dialog, "pairList");
+        QVERIFY(pairs->isVisible() && !button("importButton")->isEnabled());
+        QCOMPARE(pairs->topLevelItem(1)->text(2), u"Coffee"_s);
+        pairs->topLevelItem(1)->setCheckState(0, Qt::Unchecked);
+        QVERIFY(!m_requests.last().options.confirmsPairs.has_value());
+        Q_EMIT m_dialog->findChild<InlineMessage *>()->suggestionChosen(u"Confirm"_s);
+        QCOMPARE(m_requests.last().options.confirmsPairs, true);
+        QCOMPARE(m_requests.last().options.rejectedPairs, QList<qint64>{7});
+
+        childNamed<QLineEdit>(*m_dialog, "destinationEdit")->setText(u"Food"_s);
+        QVERIFY(!m_requests.last().options.confirmsPairs.has_value());
+        QVERIFY(m_requests.last().options.rejectedPairs.isEmpty());
     }
 
     void previewsBeforeImporting()
@@ -263,7 +285,7 @@ private:
                           {ColumnRole::Time, ColumnRole::Value},
                           {{2, {QStringLiteral("01/01/1970"), QStringLiteral("45,85")}}}}};
         result.series = {{amount,
-                          Tracker::forKey(amount),
+                          simple("Amount"),
                           true,
                           added,
                           {{{0, 1}, amount, amount, {}, TrackerKind::Amount, true, u"effect"_s}}}};
@@ -272,8 +294,7 @@ private:
         if (invalid > 0)
             result.invalidRows = {{5, SkippedRow::Reason::InvalidTime, QStringLiteral("31/02/2026")}};
         if (added > 0)
-            result.preview = {
-                {*Decimal::fromThousandths(45'850), withLocalOffset(fromEpochMilliseconds(0)), {}, {}}};
+            result.preview = {entryOf(simple("Amount"), QDate(1970, 1, 1), {"45.85"})};
         return result;
     }
     static ImportReport written(ImportReport report)

@@ -20,7 +20,7 @@ private Q_SLOTS:
                                << "changes";
         QTest::newRow("sub-path") << "/daybook/v1/sessions/refresh"
                                   << "sessions/refresh";
-        QTest::newRow("entry") << u"/v1/entries/%1"_s.arg(id) << "entries";
+        QTest::newRow("entry") << u"/v1/collections/entries/records/%1"_s.arg(id) << "entries";
         QTest::newRow("collection") << "/v1/collections/trackers/records"
                                     << "trackers";
         QTest::newRow("record") << u"/v1/collections/trackers/records/%1"_s.arg(id) << "trackers";

@@ -1,4 +1,3 @@
-#include "models/entry/fieldtext.h"
 #include "models/items/entrycolumns.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
@@ -31,7 +30,7 @@ private Q_SLOTS:
     {
         QHeaderView *header = table().horizontalHeader();
         header->moveSection(header->visualIndex(Columns::Note), 0);
-        header->resizeSection(Columns::Category, 77);
+        header->resizeSection(Columns::TrackerName, 77);
         for (QAction *action : childNamed<QMenu>(window(), "columnsMenu")->actions()) {
             if (action->isCheckable() && action->data().toInt() == Columns::Day)
                 action->trigger();
@@ -46,7 +45,7 @@ private Q_SLOTS:
         header = table().horizontalHeader();
         QCOMPARE(window().size(), QSize(770, 500));
         QCOMPARE(header->visualIndex(Columns::Note), 0);
-        QCOMPARE(header->sectionSize(Columns::Category), 77);
+        QCOMPARE(header->sectionSize(Columns::TrackerName), 77);
         QVERIFY(table().isColumnHidden(Columns::Day) && !table().isColumnHidden(Columns::Time));
         QVERIFY(!m_fixture->action("syncDetailsAction").isChecked());
         QCOMPARE(window().saveUiState().value(QStringLiteral("columns")),
@@ -196,13 +195,15 @@ private Q_SLOTS:
     void copiesEntriesAsTabSeparatedRows()
     {
         Entry entry = SyntheticEntrySource::entry(1);
-        entry.fields = {*Decimal::fromThousandths(72'500),
-                        {fromEpochMilliseconds(1'780'000'020'000), {}},
-                        QStringLiteral("Weight"),
+        const Instant time = fromEpochMilliseconds(1'780'000'020'000);
+        m_fixture->setTrackers({QStringLiteral("Weight")});
+        entry.fields = {testtrackers::idOf("Weight"),
+                        OffsetDateTime{time},
+                        {{QStringLiteral("value"), testtrackers::quantity("72.5")}},
                         QStringLiteral("two\nlines, \"quoted\"")};
         m_fixture->putEntry(static_cast<ListEntrySource &>(*m_fixture->source), entry);
         entry.id = SyntheticEntrySource::idAt(2);
-        entry.fields.recordedAt.utcOffset = std::chrono::hours(9);
+        entry.fields.recordedAt = OffsetDateTime{time, std::chrono::hours(9)};
         entry.fields.note = QStringLiteral("=1+1");
         m_fixture->putEntry(static_cast<ListEntrySource &>(*m_fixture->source), entry);
         WAIT_COMPARE(table().model()->rowCount(), 2);
@@ -211,12 +212,10 @@ private Q_SLOTS:
         QTest::keyClick(&table(), Qt::Key_C, Qt::ControlModifier);
         const QStringList rows = QGuiApplication::clipboard()->text().split(QStringLiteral("\r\n"));
         QCOMPARE(rows.size(), 4);
-        QCOMPARE(rows[0].split(u'\t'),
-                 (QStringList{fieldTitle(QStringLiteral("recordedAt")), fieldTitle(QStringLiteral("value")),
-                              fieldTitle(QStringLiteral("category")), fieldTitle(QStringLiteral("note"))}));
-        QVERIFY(
-            rows.contains(QStringLiteral("2026-05-28 20:27\t72.5\tWeight\t\"two\nlines, \"\"quoted\"\"\"")));
-        QVERIFY(rows.contains(QStringLiteral("2026-05-29T05:27:00+09:00\t72.5\tWeight\t'=1+1")));
+        QCOMPARE(rows[0], QStringLiteral("Date\tTime\tTracker\tValue\tNote\tUTC offset"));
+        QVERIFY(rows.contains(
+            QStringLiteral("2026-05-28\t20:27:00\tWeight\t72.5\t\"two\nlines, \"\"quoted\"\"\"\t")));
+        QVERIFY(rows.contains(QStringLiteral("2026-05-29\t05:27:00\tWeight\t72.5\t'=1+1\tUTC+09:00")));
     }
 
 private:

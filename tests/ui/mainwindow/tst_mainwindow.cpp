@@ -169,7 +169,8 @@ private Q_SLOTS:
             Entry changed = SyntheticEntrySource::entry(i % 2 == 0 ? 0 : 500);
             if (i % 2 == 0) {
                 changed.id = RecordId(QUuid::createUuid());
-                changed.fields.recordedAt.instant += std::chrono::minutes(i + 1);
+                changed.fields.recordedAt =
+                    OffsetDateTime{changed.fields.recordedAt.time()->instant + std::chrono::minutes(i + 1)};
             }
             changed.sync.state = i % 4 < 2 ? SyncState::Sending : SyncState::Synced;
             m_fixture->putEntry(static_cast<SyntheticEntrySource &>(*m_fixture->source), changed);

@@ -161,11 +161,10 @@ private Q_SLOTS:
 private:
     void showTracker()
     {
-        const QString key = SyntheticEntrySource::entry(0).fields.trackerKey;
         window().state().setStatus(WindowFixture::signedInState());
         m_fixture->message().clear();
-        m_fixture->setTrackers({key});
-        window().showTracker(key);
+        m_fixture->setTrackers({QStringLiteral("Weight (kg)")});
+        window().showTracker(SyntheticEntrySource::entry(0).fields.trackerId);
         m_fixture->waitUntilLoaded();
         QCoreApplication::processEvents();
     }

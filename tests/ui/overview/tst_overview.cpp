@@ -3,6 +3,7 @@
 #include "sync/widgets/support/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/overview/figuretiles.h"
@@ -18,25 +19,37 @@
 namespace daybook::tst_overview {
 
 using namespace Qt::StringLiterals;
+using namespace testtrackers;
 using Page = Destination::Page;
 
 namespace {
 
-/// Returns the categories `T00000`, `T00001` and so on. The last one is the most recently used.
-QMap<QString, Instant> numberedCategories(int count)
+/// Returns the names `T00000`, `T00001` and so on. The last one is the most recently used.
+QMap<QString, Instant> numberedNames(int count)
 {
-    QMap<QString, Instant> trackerKeys;
+    QMap<QString, Instant> lastUses;
     for (int i = 0; i < count; ++i)
-        trackerKeys.insert(u"T%1"_s.arg(i, 5, 10, QChar(u'0')), fromEpochMilliseconds(i));
-    return trackerKeys;
+        lastUses.insert(u"T%1"_s.arg(i, 5, 10, QChar(u'0')), fromEpochMilliseconds(i));
+    return lastUses;
 }
 
 Record recordOf(const Tracker &tracker, SyncState state = SyncState::Synced)
 {
     return {.collection = trackerCollection(),
-            .id = tracker.id(),
+            .id = tracker.id,
             .fields = tracker.toFields(),
             .sync = {state, {}, {}}};
+}
+
+/// Returns \p records with a tracker for each name in \p lastUses.
+TrackerList usedTrackers(const QMap<QString, Instant> &lastUses, QList<Record> records = {})
+{
+    QList<EntryFields> entries;
+    for (const auto &[name, time] : lastUses.asKeyValueRange()) {
+        records += recordOf(simple(qPrintable(name)));
+        entries.append({records.last().id, OffsetDateTime{time, {}}});
+    }
+    return TrackerList(records, entries);
 }
 
 ViewState signedInState(const RecordCounts &counts = {})
@@ -47,21 +60,21 @@ ViewState signedInState(const RecordCounts &counts = {})
     return state;
 }
 
-/// Returns the keys of the cards in reading order.
-QStringList cardKeys(const OverviewPage &page)
+/// Returns the names of the cards in reading order.
+QStringList cardNames(const OverviewPage &page)
 {
     QCoreApplication::processEvents();
     QMap<std::pair<int, int>, QString> keys;
     for (const TrackerCard *card : visibleChildren<TrackerCard>(page))
-        keys.insert({card->y(), card->x()}, card->tracker().key);
+        keys.insert({card->y(), card->x()}, card->tracker().name);
     return keys.values();
 }
 
 class FixedLookup final : public EntryLookup
 {
 public:
-    QStringList labels(const QString &) const override { return {}; }
-    AdjacentEntries adjacentEntries(const Tracker &, const OffsetDateTime &, const RecordId &) const override
+    QStringList labels(const RecordId &) const override { return {}; }
+    AdjacentEntries adjacentEntries(const Tracker &, const EntryTime &, const RecordId &) const override
     {
         return {entries, {}};
     }
@@ -105,12 +118,12 @@ private Q_SLOTS:
 
     void sidebarWorksWithKeyboard()
     {
-        Tracker archived = Tracker::forKey(u"Old"_s);
-        archived.isArchived = true;
+        Tracker archived = simple("Old");
+        archived.state = TrackerState::Archived;
         AccountState accountState;
         Sidebar sidebar(m_clock, accountState);
         sidebar.addAction(u"Rename"_s);
-        accountState.setTrackers({{recordOf(archived, SyncState::Pending)}, numberedCategories(1)});
+        accountState.setTrackers(usedTrackers(numberedNames(1), {recordOf(archived, SyncState::Pending)}));
         sidebar.show();
         const QSignalSpy created(&sidebar, &Sidebar::newTrackerRequested);
         const QSignalSpy activated(&sidebar, &Sidebar::destinationActivated);
@@ -120,15 +133,15 @@ private Q_SLOTS:
         };
 
         press({Qt::Key_Down, Qt::Key_Down, Qt::Key_Return});
-        QCOMPARE(sidebar.destination(), Destination::forTracker(u"T00000"_s));
+        QCOMPARE(sidebar.destination(), Destination::forTracker(idOf("T00000")));
         QCOMPARE(activated.size(), 1);
         QVERIFY(sidebar.currentIndex().data(Qt::DecorationRole).isNull());
         press({Qt::Key_Down, Qt::Key_Return});
         QCOMPARE(created.size(), 1);
         press({Qt::Key_Down, Qt::Key_Down});
-        QCOMPARE(sidebar.destination().trackerKey, u"T00000"_s); // The archived tracker is collapsed.
+        QCOMPARE(sidebar.destination().trackerId, idOf("T00000")); // The archived tracker is collapsed.
         press({Qt::Key_Right, Qt::Key_Down});
-        QCOMPARE(sidebar.destination().trackerKey, u"Old"_s);
+        QCOMPARE(sidebar.destination().trackerId, idOf("Old"));
         QVERIFY(!sidebar.currentIndex().data(Qt::DecorationRole).isNull());
 
         QContextMenuEvent menuKey(QContextMenuEvent::Keyboard, {}, {});
@@ -138,18 +151,18 @@ private Q_SLOTS:
 
     void sidebarUpdateKeepsSelectionAndScrollPosition()
     {
-        QMap<QString, Instant> trackerKeys = numberedCategories(testSize(2'000, 20'000));
+        QMap<QString, Instant> lastUses = numberedNames(testSize(2'000, 20'000));
         AccountState accountState;
         Sidebar sidebar(m_clock, accountState);
-        accountState.setTrackers({{}, trackerKeys});
+        accountState.setTrackers(usedTrackers(lastUses));
         sidebar.show();
-        sidebar.setDestination(Destination::forTracker(u"T01500"_s));
+        sidebar.setDestination(Destination::forTracker(idOf("T01500")));
         QVERIFY(sidebar.viewport()->rect().intersects(sidebar.visualRect(sidebar.currentIndex())));
         sidebar.verticalScrollBar()->setValue(5'000);
         const QSignalSpy changed(&sidebar, &Sidebar::destinationChanged);
 
-        trackerKeys.insert(u"A"_s, {});
-        accountState.setTrackers({{}, trackerKeys});
+        lastUses.insert(u"A"_s, {});
+        accountState.setTrackers(usedTrackers(lastUses));
         accountState.setStatus(signedInState({1, 1, 0}));
         QCoreApplication::processEvents();
 
@@ -160,41 +173,40 @@ private Q_SLOTS:
 
     void cardKeepsUnitOfTypedText()
     {
-        Tracker tracker = newTracker(
-            {.name = u"Run"_s, .fields = {{.key = u"run"_s, .unit = u"km"_s, .storedUnit = u"km"_s}}});
+        Tracker tracker = newTracker({.name = u"Run"_s, .fields = {{.key = u"run"_s, .unit = u"km"_s}}});
         TrackerCard card;
         card.setTracker(tracker, {});
-        std::optional<Decimal> stored;
+        std::optional<Quantity> stored;
         connect(&card, &TrackerCard::addRequested, this,
-                [&stored](const EntryFields &fields) { stored = fields.value; });
+                [&stored](const EntryFields &fields) { stored = fields.value(u"run"_s); });
         auto *input = childNamed<QLineEdit>(card, "cardInput");
         QTest::keyClicks(input, u"6"_s);
         tracker.fields.first().unit = u"mi"_s;
         card.setTracker(tracker, {});
         QTest::keyClick(input, Qt::Key_Return);
-        QCOMPARE(stored.value_or(Decimal()).toString(), u"6"_s);
+        QCOMPARE(stored, quantity("6", "km"));
     }
 
     void reloadKeepsCardsAndInput()
     {
-        QMap<QString, Instant> trackerKeys = numberedCategories(OverviewPage::maxCards + 1);
+        QMap<QString, Instant> lastUses = numberedNames(OverviewPage::maxCards + 1);
         AccountState accountState;
         OverviewPage page(m_clock, accountState);
-        accountState.setTrackers({{}, trackerKeys});
+        accountState.setTrackers(usedTrackers(lastUses));
         page.show();
-        const QStringList keys = cardKeys(page);
-        QCOMPARE(keys, trackerKeys.keys().mid(1));
+        const QStringList keys = cardNames(page);
+        QCOMPARE(keys, lastUses.keys().mid(1));
         auto *input = childNamed<QLineEdit>(page, "cardInput");
         QTest::keyClicks(input, u"12"_s);
 
-        trackerKeys.insert(u"A"_s, m_clock.now());
-        accountState.setTrackers({{}, trackerKeys});
-        accountState.setSummaries({{u"A"_s, {}}});
-        QCOMPARE(cardKeys(page), keys);
+        lastUses.insert(u"A"_s, m_clock.now());
+        accountState.setTrackers(usedTrackers(lastUses));
+        accountState.setSummaries({{idOf("A"), {}}});
+        QCOMPARE(cardNames(page), keys);
 
         page.hide();
         page.show();
-        QCOMPARE(cardKeys(page).first(), u"A"_s);
+        QCOMPARE(cardNames(page).first(), u"A"_s);
         QCOMPARE(input->text(), u"12"_s);
         QVERIFY(page.hasUnsavedChanges());
         accountState.reset();
@@ -221,29 +233,31 @@ private Q_SLOTS:
     void quickAddValidatesInput()
     {
         QFETCH(QString, text);
-        Tracker tracker = Tracker::forKey(u"Pressure"_s);
+        Tracker tracker = simple("Pressure");
         tracker.addField({{}, u"Diastolic"_s});
         tracker.addField({{}, u"Pulse"_s});
-        tracker.defaultValue = *Decimal::fromThousandths(110'000);
+        tracker.defaultValue = quantity("110");
         Entry previous{};
-        previous.fields.value = tracker.defaultValue->number;
+        previous.fields = entryOf(tracker, QDate(2026, 1, 1), {"110"});
         FixedLookup lookup;
         lookup.entries.fill(previous, 5);
         AccountState accountState;
         OverviewPage page(m_clock, accountState);
         page.setLookup(&lookup);
-        accountState.setTrackers({{recordOf(tracker)}, {}});
+        accountState.setTrackers(listOf({tracker}));
         page.show();
         QStringList outcome;
-        connect(&page, &OverviewPage::addEntryRequested, this, [&](const EntryFields &fields) {
-            QCOMPARE(fields.trackerKey, tracker.key);
-            QCOMPARE(fields.recordedAt.instant, m_clock.now());
-            outcome = {u"add"_s, fields.value->toString()};
-            for (const Decimal value : fields.values)
-                outcome += value.toString();
+        connect(&page, &OverviewPage::addEntryRequested, this, [&](const CheckedEntry &entry) {
+            QCOMPARE(entry.fields().trackerId, tracker.id);
+            QCOMPARE(entry.fields().recordedAt.time().value().instant, m_clock.now());
+            outcome = {u"add"_s};
+            for (const TrackerField &field : tracker.visibleFields()) {
+                if (const auto value = entry.fields().value(field.key))
+                    outcome += value->toString();
+            }
             page.entryAdded();
         });
-        connect(&page, &OverviewPage::entryFormRequested, this, [&](const QString &, const QString &values) {
+        connect(&page, &OverviewPage::entryFormRequested, this, [&](const RecordId &, const QString &values) {
             outcome = {u"form"_s, values};
         });
 

@@ -23,21 +23,21 @@ private Q_SLOTS:
     void init()
     {
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntrySource>(5));
-        m_fixture->setTrackers({m_key});
+        m_fixture->setTrackers({m_name});
     }
     void cleanup() { m_fixture.reset(); }
 
     void trackerOpensOnLatestEntryAndFollowsNewEntry()
     {
         QSignalSpy statisticsSpy(&window().pages().entryPage(), &EntryPage::statisticsRequested);
-        m_fixture->setTrackers({m_key}, m_fixture->clock.now() - 24h * 60);
-        window().showTracker(m_key);
+        m_fixture->setTrackers({m_name}, m_fixture->clock.now() - 24h * 60);
+        window().showTracker(m_id);
         const Period latest = Period::lastDays(30, {2025, 11, 14});
         QCOMPARE(m_fixture->model.filter(),
-                 (EntryFilter{.trackerKey = m_key, .from = latest.range.from, .to = latest.range.to}));
+                 (EntryFilter{.trackerId = m_id, .from = latest.range.from, .to = latest.range.to}));
         QCOMPARE(statisticsSpy.size(), 1);
         QCOMPARE(statisticsSpy.last().first().value<std::optional<StatisticsRequest>>(),
-                 (StatisticsRequest{m_key, latest}));
+                 (StatisticsRequest{m_id, latest}));
         QTest::keyClick(&m_fixture->valueEdit(), Qt::Key_Right, Qt::AltModifier);
         QCOMPARE(m_fixture->model.filter().from, QDate(2025, 11, 15));
 
@@ -70,12 +70,11 @@ private Q_SLOTS:
         QFETCH(bool, hasMaximum);
         const auto templates = trackerTemplates(QLocale());
         Tracker tracker = std::ranges::find(templates, templateId, &TrackerTemplate::id)->tracker;
-        tracker.key = m_key;
+        tracker.id = m_id;
         if (hasMaximum)
-            tracker.fields[0].maximum = *Decimal::fromThousandths(200'000);
-        const Record record{trackerCollection(), tracker.id(), tracker.toFields(), false, {}, {}};
-        window().state().setTrackers(TrackerList({record}, {}));
-        QTEST(openedDays(m_key), "days");
+            tracker.fields[0].maximum = tracker.fields[0].displayed(testtrackers::number("200"));
+        window().state().setTrackers(testtrackers::listOf({tracker}));
+        QTEST(openedDays(m_id), "days");
     }
 
     void remembersLengthForEachTrackerAndAccount_data()
@@ -92,25 +91,25 @@ private Q_SLOTS:
     {
         QFETCH(int, length);
         switchAccount(1);
-        window().showTracker(m_key);
+        window().showTracker(m_id);
         childNamed<QComboBox>(window(), "periodCombo")->setCurrentIndex(length);
         window().findChild<PeriodSelector *>()->showDays({{2020, 1, 1}, {2025, 1, 1}}); // Not a choice.
         const QVariantMap state = window().saveUiState();
         init();
         window().restoreUiState(state);
         switchAccount(1);
-        QTEST(openedDays(m_key), "days");
-        QCOMPARE(openedDays(m_otherKey), m_last30Days);
+        QTEST(openedDays(m_id), "days");
+        QCOMPARE(openedDays(m_otherId), m_last30Days);
         switchAccount(2);
-        QCOMPARE(openedDays(m_key), m_last30Days);
+        QCOMPARE(openedDays(m_id), m_last30Days);
     }
 
     void leavesRemovedTrackerUnlessTyping()
     {
-        window().showTracker(m_key);
+        window().showTracker(m_id);
         QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("72"));
         m_fixture->setTrackers({});
-        QCOMPARE(window().currentPage(), Destination::forTracker(m_key));
+        QCOMPARE(window().currentPage(), Destination::forTracker(m_id));
         m_fixture->valueEdit().clear();
         m_fixture->setTrackers({});
         QCOMPARE(window().currentPage().page, Page::Overview);
@@ -128,7 +127,7 @@ private Q_SLOTS:
     void remembersLastPageForEachAccount()
     {
         switchAccount(1);
-        window().showTracker(m_key);
+        window().showTracker(m_id);
         switchAccount(2);
         QCOMPARE(window().currentPage().page, Page::Overview);
         window().showPage({Page::NotSynced});
@@ -136,7 +135,7 @@ private Q_SLOTS:
         init();
         window().restoreUiState(state);
         switchAccount(1);
-        QCOMPARE(window().currentPage(), Destination::forTracker(m_key));
+        QCOMPARE(window().currentPage(), Destination::forTracker(m_id));
         switchAccount(2);
         QCOMPARE(window().currentPage().page, Page::NotSynced);
     }
@@ -169,12 +168,12 @@ private Q_SLOTS:
     void trackerBadgeOpensItsUnsyncedChange()
     {
         QFETCH(SyncState, state);
-        Tracker tracker = Tracker::forKey(m_key);
+        Tracker tracker = testtrackers::simple(qPrintable(m_name));
         Entry entry = SyntheticEntrySource::entry(0);
-        entry.id = tracker.id();
+        entry.id = tracker.id;
         entry.sync = {state, QStringLiteral("FORBIDDEN"), {}};
         RecordDetails details = WindowFixture::detailsOf(entry);
-        const ServerState server{{}, 2, tracker.toFields()};
+        const ServerState server{2, tracker.toFields()};
         tracker.name = QStringLiteral("Mass");
         details.record = {trackerCollection(), entry.id, tracker.toFields(), false, server, entry.sync};
         connect(&window().browser(), &EntryBrowser::detailsRequested, &window(),
@@ -182,7 +181,7 @@ private Q_SLOTS:
                     if (id == details.record.id)
                         window().browser().setDetails(details);
                 });
-        window().showTracker(m_key);
+        window().showTracker(m_id);
         auto *badge = childNamed<QAbstractButton>(window(), "trackerBadgeButton");
         QVERIFY(!badge->isVisible());
         window().state().setUnsyncedRecords({details.record});
@@ -212,20 +211,21 @@ private:
         ViewState viewState = WindowFixture::signedInState();
         viewState.account.id = AccountId(id);
         window().setEntryModel(&m_fixture->model);
-        m_fixture->setTrackers({m_key, m_otherKey});
+        m_fixture->setTrackers({m_name, QStringLiteral("Other")});
         window().state().setStatus(viewState);
     }
 
-    DateRange openedDays(const QString &key) const
+    DateRange openedDays(const RecordId &id) const
     {
-        window().showTracker(key);
+        window().showTracker(id);
         return window().pages().entryPage().period().range;
     }
 
     MainWindow &window() const { return m_fixture->window; }
 
-    const QString m_key = SyntheticEntrySource::entry(0).fields.trackerKey;
-    const QString m_otherKey = QStringLiteral("Other");
+    const QString m_name = QStringLiteral("Weight (kg)");
+    const RecordId m_id = SyntheticEntrySource::entry(0).fields.trackerId;
+    const RecordId m_otherId = testtrackers::idOf("Other");
     const DateRange m_last30Days{{2025, 12, 15}, {2026, 1, 13}};
     std::unique_ptr<WindowFixture> m_fixture;
 };

@@ -1,6 +1,8 @@
 #include "models/tracker/trackertemplates.h"
 #include "sync/widgets/support/inlinemessage.h"
+#include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/trackers/trackeractions.h"
@@ -9,7 +11,6 @@
 #include <QComboBox>
 #include <QDialog>
 #include <QLineEdit>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QToolButton>
@@ -18,30 +19,38 @@
 namespace daybook::tst_trackeractions {
 
 using namespace Qt::StringLiterals;
+using namespace testtrackers;
 
 namespace {
 
-/// A window with the trackers Blood Pressure, Weight, Glucose and Expenses, and the category Scale.
+/// A window with the trackers Blood Pressure, Weight, Glucose, Expenses and Scale. The current tracker has
+/// entries, and today is January 13, 2026.
 struct Fixture
 {
-    explicit Fixture(const QString &currentKey = u"Blood Pressure"_s)
+    explicit Fixture(const char *name = "Blood Pressure") : currentId(idOf(name))
     {
         for (TrackerTemplate &item : trackerTemplates(QLocale(QLocale::English, QLocale::Ireland))) {
-            item.tracker.key = item.tracker.name;
+            item.tracker.id = idOf(qUtf8Printable(item.tracker.name));
             if (QStringList{u"blood-pressure"_s, u"weight"_s, u"glucose-mg"_s, u"expenses"_s}.contains(
                     item.id))
                 store(item.tracker);
         }
-        actions->setCurrentTracker(currentKey);
+        store(simple("Scale"));
+        actions->setCurrentTracker(currentId);
         QObject::connect(actions, &TrackerActions::saveRequested, actions,
-                         [this](const Tracker &tracker) { saved.append(tracker); });
+                         [this](const Tracker &tracker, QDate start) {
+                             saved.append(tracker);
+                             targetStart = start;
+                         });
     }
 
     void store(const Tracker &tracker)
     {
-        records.removeIf([&tracker](const Record &record) { return record.id == tracker.id(); });
-        records.append({trackerCollection(), tracker.id(), tracker.toFields()});
-        state.setTrackers(TrackerList(records, {{u"Scale"_s, Instant()}}));
+        trackers.insert(tracker.id, tracker);
+        QList<Record> records;
+        for (const Tracker &stored : std::as_const(trackers))
+            records += stored.toRecords();
+        state.setTrackers(TrackerList(records, {{currentId, QDate(2026, 1, 1)}}));
     }
 
     QAction *action(const char *name) const { return childNamed<QAction>(*actions, name); }
@@ -49,7 +58,7 @@ struct Fixture
     QDialog *dialog() const
     {
         const QList<QDialog *> dialogs = visibleChildren<QDialog>(window);
-        return dialogs.isEmpty() ? nullptr : dialogs.first();
+        return dialogs.isEmpty() ? nullptr : dialogs.last();
     }
 
     template<typename T>
@@ -86,10 +95,13 @@ struct Fixture
         return names;
     }
 
+    RecordId currentId;
+    FakeClock clock;
     AccountState state;
     QWidget window;
-    TrackerActions *actions = new TrackerActions(systemClock(), state, &window);
-    QList<Record> records;
+    TrackerActions *actions = new TrackerActions(clock, state, &window);
+    QMap<RecordId, Tracker> trackers;
+    QDate targetStart;
     QList<Tracker> saved;
 };
 
@@ -118,15 +130,15 @@ private Q_SLOTS:
         f.click("acceptButton");
 
         QCOMPARE(f.saved.size(), 1);
-        QVERIFY(f.saved[0].key.startsWith(u"Nights~"));
-        QCOMPARE(f.saved[0].fields[0].minimum->number.thousandths(), 7500);
+        QCOMPARE(f.saved[0].name, u"Nights"_s);
+        QCOMPARE(f.saved[0].fields[0].minimum, quantity("27000", "s"));
         QCOMPARE(f.saved[0].reminder->days.weekdays, 0x3f);
         f.actions->requestFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(f.errorNames(), {u"errorMessage"_s});
         f.click("acceptButton");
         f.actions->requestSucceeded();
         QVERIFY(!f.dialog());
-        QCOMPARE(shown.first().first().toString(), f.saved.last().key);
+        QCOMPARE(shown.first().first().value<RecordId>(), f.saved.last().id);
     }
 
     void templateShowsNameForEditing()
@@ -143,8 +155,8 @@ private Q_SLOTS:
 
     void keepsSizeOfRatingScaleInUse()
     {
-        Fixture f(u"Scale"_s);
-        Tracker mood = Tracker::forKey(u"Scale"_s);
+        Fixture f("Scale");
+        Tracker mood = simple("Scale");
         mood.fields[0].type = FieldType::Rating;
         mood.fields[0].ratingWords = QStringList{u"Bad"_s, u"OK"_s, u"Good"_s};
         f.store(mood);
@@ -162,38 +174,207 @@ private Q_SLOTS:
 
     void asksWhatNewUnitMeans_data()
     {
-        QTest::addColumn<QString>("unit");
-        QTest::addColumn<QByteArray>("button");
-        QTest::addColumn<QString>("effect");
-        QTest::addColumn<QString>("outcome");
-        QTest::newRow("convert") << u"lb"_s << "convertButton"_ba << u"22.0 lb"_s << u"saved lb"_s;
-        QTest::newRow("correct") << u"lb"_s << "correctButton"_ba << u"10.0 lb"_s << u"corrected lb"_s;
-        QTest::newRow("incompatible") << u"cm"_s << "correctButton"_ba << u"10.0 cm"_s << u"corrected cm"_s;
-        QTest::newRow("cancel") << u"lb"_s << QByteArray() << u"10.0 kg"_s << QString();
+        for (const char *column : {"from", "to", "button", "effect", "outcome"})
+            QTest::addColumn<QString>(column);
+        const auto row = [](const char *name, std::initializer_list<const char *> cells) {
+            QTestData &data = QTest::newRow(name);
+            for (const char *cell : cells)
+                data << QString::fromUtf8(cell);
+        };
+        row("converts by default", {"kg", "lbs", "", "22.0 lb", "saved lb"});
+        row("correct", {"kg", "lb", "correctButton", "10 lb", "corrected kg to lb"});
+        row("incompatible", {"kg", "cm", "correctButton", "10 cm", "corrected kg to cm"});
+        row("leaves another currency by default", {"USD", "EUR", "", "37", "saved EUR"});
+        row("corrects first unit by default", {"", "kg", "", "37", "corrected  to kg"});
+        row("corrects own unit by default",
+            {"cups", "glasses", "", "10 glasses", "corrected cups to glasses"});
+        row("leave", {"cups", "glasses", "keepButton", "37", "saved glasses"});
     }
 
     void asksWhatNewUnitMeans()
     {
-        QFETCH(QString, unit);
-        QFETCH(QByteArray, button);
+        QFETCH(QString, from);
+        QFETCH(QString, to);
+        QFETCH(QString, button);
         QFETCH(QString, effect);
-        Fixture f(u"Weight"_s);
-        f.state.setTrackers(TrackerList(f.records, {{u"Weight"_s, Instant()}}));
+        Fixture f("Weight");
+        Tracker weight = f.trackers.value(f.currentId);
+        weight.fields[0].unit = from;
+        f.store(weight);
         QString outcome;
         connect(f.actions, &TrackerActions::saveRequested, this,
                 [&](const Tracker &tracker) { outcome = "saved "_L1 + tracker.fields[0].unit; });
         connect(f.actions, &TrackerActions::unitCorrectionRequested, this,
-                [&](const Tracker &tracker) { outcome = "corrected "_L1 + tracker.fields[0].unit; });
-        f.action("editTrackerAction")->trigger();
-        f.type("unitEdit", unit);
+                [&](const Tracker &, const QList<UnitCorrection> &chosen) {
+                    outcome = u"corrected %1 to %2"_s.arg(chosen[0].from, chosen[0].to);
+                });
+        f.actions->edit();
+        f.type("unitEdit", to);
+        QPushButton *saveButton = f.control<QPushButton>("acceptButton");
+        const auto save = [&] {
+            saveButton->click();
+            f.actions->setUnitCounts({{u"weight"_s, {{from, 37}}}});
+        };
+        save();
+        f.dialog()->reject();
+        QVERIFY(outcome.isEmpty() && f.actions->hasUnsavedChanges());
+
+        save();
+        if (!button.isEmpty())
+            f.click(qPrintable(button));
+        VERIFY_CONTAINS(f.control<QLabel>("previewLabel")->text(), effect);
+        QVERIFY(visibleChildren<QCheckBox>(*f.dialog()).isEmpty());
         f.click("acceptButton");
-        auto *box = f.dialog()->findChild<QMessageBox *>();
-        QVERIFY(box);
-        VERIFY_CONTAINS(box->informativeText(), effect);
-        QCOMPARE(box->findChild<QPushButton *>(u"convertButton"_s) != nullptr, unit == u"lb");
-        (button.isEmpty() ? box->button(QMessageBox::Cancel) : childNamed<QPushButton>(*box, button))
-            ->click();
         QTEST(outcome, "outcome");
+    }
+
+    void correctionAsksAboutTargetsAndSensors()
+    {
+        Fixture f("Weight");
+        Tracker weight = f.trackers.value(f.currentId);
+        weight.fields[0].maximum = quantity("80", "kg");
+        weight.fields[0].sensors = {{u"token"_s, {u"Bathroom"_s, u"kg"_s}}};
+        f.store(weight);
+        QList<UnitCorrection> corrections;
+        connect(f.actions, &TrackerActions::unitCorrectionRequested, this,
+                [&](const Tracker &, const QList<UnitCorrection> &chosen) { corrections = chosen; });
+        f.actions->correctUnitsOf({{idOf("entry"), entryOf(weight, QDate(2026, 1, 1), {"176"})}});
+        QVERIFY(!f.control<QPushButton>("acceptButton")->isEnabled());
+        f.control<QComboBox>("unitComboBox")->setCurrentText(u"lb"_s);
+        QCOMPARE(visibleChildren<QCheckBox>(*f.dialog()).size(), 2);
+        VERIFY_CONTAINS(f.control<QCheckBox>("sensorsCheckBox")->text(), u"Bathroom");
+        f.click("sensorsCheckBox");
+        f.click("acceptButton");
+        QCOMPARE(corrections, (QList<UnitCorrection>{{u"weight"_s, u"kg"_s, u"lb"_s, false, true}}));
+    }
+
+    void convertedLimitAndGoalKeepTheirUnit()
+    {
+        Fixture f("Weight");
+        Tracker weight = f.trackers.value(f.currentId);
+        weight.fields[0].maximum = quantity("80", "kg");
+        weight.fields[0].setGoal(quantity("75", "kg"), {2025, 6, 1});
+        f.store(weight);
+        f.actions->edit();
+        f.type("unitEdit", u"lb"_s);
+        QCOMPARE(f.control<QLineEdit>("maximumEdit")->text(), u"176.4"_s);
+        f.click("acceptButton");
+        f.actions->setUnitCounts({});
+        QCOMPARE(f.saved.size(), 1);
+        QCOMPARE(f.saved[0].fields[0].maximum, quantity("80", "kg"));
+        QCOMPARE(f.saved[0].toChanges(f.targetStart).size(), 1);
+    }
+
+    void templateNumbersTakeTypedUnit()
+    {
+        Fixture f;
+        f.actions->createFromTemplate(u"habit"_s);
+        f.type("unitEdit", u"glasses"_s);
+        f.click("acceptButton");
+        QCOMPARE(f.saved.value(0).defaultValue, quantity("1", "glasses"));
+        QCOMPARE(f.saved[0].fields[0].minimum, quantity("1", "glasses"));
+    }
+
+    void asksOnceAboutAmbiguousCurrency()
+    {
+        Fixture f("Scale");
+        f.actions->edit();
+        f.type("unitEdit", u"$"_s);
+        f.click("acceptButton");
+        QCOMPARE(f.errorNames(), {u"fieldMessage"_s});
+        Q_EMIT f.control<InlineMessage>("fieldMessage")->suggestionChosen(u"CAD"_s);
+        connect(f.actions, &TrackerActions::unitCountsRequested, this,
+                [&f] { f.actions->setUnitCounts({}); });
+        f.saveAndReopen();
+        f.type("unitEdit", u"$"_s);
+        f.click("acceptButton");
+        QCOMPARE(f.saved.size(), 2);
+        QCOMPARE(f.saved[1].fields[0].unit, u"CAD"_s);
+    }
+
+    void goalStartsToday()
+    {
+        Fixture f("Weight");
+        f.actions->edit();
+        f.type("goalEdit", u"78"_s);
+        f.saveAndReopen();
+        QCOMPARE(f.saved.last().fields[0].goals, (QList<Goal>{{{2026, 1, 13}, quantity("78", "kg")}}));
+        f.type("goalStartEdit", u"12/1/2025"_s);
+        f.saveAndReopen();
+        f.type("goalEdit", u"75"_s);
+        f.saveAndReopen();
+        QCOMPARE(f.saved.last().fields[0].goals,
+                 (QList<Goal>{{{2025, 12, 1}, quantity("78", "kg")}, {{2026, 1, 13}, quantity("75", "kg")}}));
+    }
+
+    void budgetStartsWithCurrentPeriod()
+    {
+        Fixture f("Expenses");
+        f.actions->edit();
+        f.type("maximumEdit", u"500"_s);
+        f.control<QWidget>("monthStartSpinBox")->setProperty("value", 25);
+        f.click("acceptButton");
+        QCOMPARE(f.targetStart, QDate(2025, 12, 25));
+        f.click("pastTargetCheckBox");
+        f.click("acceptButton");
+        QCOMPARE(f.targetStart, QDate());
+    }
+
+    void editedSettingIsCorrectionOrChange_data()
+    {
+        QTest::addColumn<bool>("isPrice");
+        QTest::addColumn<QByteArray>("button");
+        QTest::addColumn<QStringList>("history");
+        for (const bool isPrice : {true, false}) {
+            const char *name = isPrice ? "price" : "constant";
+            QTest::addRow("%s corrected", name) << isPrice << "correctionButton"_ba << QStringList{u"=1.3"_s};
+            QTest::addRow("%s changed", name)
+                << isPrice << "changeButton"_ba << QStringList{u"=1.2"_s, u"2026-01-13=1.3"_s};
+        }
+    }
+
+    void editedSettingIsCorrectionOrChange()
+    {
+        QFETCH(bool, isPrice);
+        QFETCH(QByteArray, button);
+        Fixture f("Gas");
+        Tracker gas = simple("Gas", TrackerKind::Meter);
+        gas.calculatedFields = {{u"factor"_s, u"Factor"_s}};
+        f.store(gas);
+        const auto enter = [&](const QString &text) {
+            isPrice ? f.actions->editPrices() : f.actions->edit();
+            f.type(isPrice ? "priceEdit" : "formulaEdit", text);
+            f.click("acceptButton");
+        };
+        enter(u"1.2"_s);
+        QCOMPARE(f.saved.size(), 1);
+        f.store(f.saved.takeLast());
+        enter(u"1.3"_s);
+        QVERIFY(f.saved.isEmpty());
+        f.click(button);
+        f.click("acceptButton");
+        QCOMPARE(f.saved.size(), 1);
+        QStringList history;
+        for (const Tariff &tariff : f.saved.at(0).fields[0].tariffs)
+            history += tariff.from.toString(Qt::ISODate) + u'=' + tariff.price.toString();
+        for (const ConstantValue &value : f.saved.at(0).calculatedFields[0].constants)
+            history += value.from.toString(Qt::ISODate) + u'=' + value.number.toString();
+        QTEST(history, "history");
+    }
+
+    void savingUntouchedPricesChangesNothing()
+    {
+        Fixture f("Gas");
+        Tracker gas = simple("Gas", TrackerKind::Meter);
+        gas.fields[0].unit = u"Wh"_s;
+        gas.fields[0].tariffs = {
+            {.price = Rational(123'456, 1'000'000), .unit = u"m³"_s, .currency = u"EUR"_s},
+            {.from = {2025, 1, 1}, .price = Rational(2), .unit = u"kWh"_s, .currency = u"$"_s}};
+        f.store(gas);
+        f.actions->editPrices();
+        f.click("acceptButton");
+        QCOMPARE(f.saved.size(), 1);
+        QVERIFY(f.saved[0].toChanges().isEmpty());
     }
 
     void invalidInputStaysAtField_data()
@@ -232,22 +413,30 @@ private Q_SLOTS:
 
     void savingUntouchedEditorChangesNothing()
     {
-        Fixture f(u"Naps"_s);
-        const Decimal inexactMinutes = *Decimal::fromThousandths(1001);
-        Tracker naps = Tracker::forKey(u"Naps"_s);
+        Fixture f("Naps");
+        const Quantity inexactMinutes = quantity("3603.6", "s");
+        Tracker naps = simple("Naps");
         naps.color = u"#123456"_s;
         naps.kind = TrackerKind::Amount;
         naps.fields = {{u"a"_s, u"A"_s, {}, 2, FieldType::Duration, inexactMinutes},
-                       {.key = u"b"_s, .name = u"B"_s, .isHidden = true}};
+                       {.key = u"b"_s, .name = u"B"_s, .isHidden = true},
+                       {.key = u"c"_s, .name = u"C"_s, .unit = u"lb"_s, .maximum = quantity("80", "kg")},
+                       {.key = u"d"_s, .name = u"D"_s, .unit = u"$"_s, .maximum = quantity("8", "cups")}};
+        naps.targetDays = {0x1f};
+        naps.calculatedFields = {{.key = u"height"_s,
+                                  .name = u"Height"_s,
+                                  .unit = u"in"_s,
+                                  .constants = {{{}, Rational(175), u"cm"_s}}}};
         naps.targetPeriod = PeriodUnit::Week;
         naps.defaultValue = inexactMinutes;
         naps.reminder = Reminder{{QTime(6, 5)}, {0x41}};
-        naps.isArchived = true;
+        naps.state = TrackerState::Archived;
         f.store(naps);
         f.action("editTrackerAction")->trigger();
         QVERIFY(!f.actions->hasUnsavedChanges());
         f.click("acceptButton");
-        QVERIFY(f.saved.value(0).toFields() == naps.toFields());
+        QCOMPARE(f.saved.size(), 1);
+        QVERIFY(f.saved[0].toChanges(f.targetStart).isEmpty());
     }
 
     void removedFieldKeepsKeyAndCanBeRestored()
@@ -280,11 +469,11 @@ private Q_SLOTS:
         QCOMPARE(visibleChildren<QLineEdit>(*f.dialog(), "fieldNameEdit").size(), maximumTrackerFields);
     }
 
-    void renameKeepsKeyAndConcurrentChanges()
+    void renameKeepsIdAndConcurrentChanges()
     {
-        Fixture f(u"Scale"_s);
+        Fixture f("Scale");
         f.action("renameTrackerAction")->trigger();
-        Tracker changed = Tracker::forKey(u"Scale"_s);
+        Tracker changed = simple("Scale");
         changed.fields[0].unit = u"lb"_s;
         f.store(changed);
         f.type("nameEdit", u"Bathroom"_s);
@@ -295,19 +484,24 @@ private Q_SLOTS:
 
     void mergeOffersOnlyCompatibleTrackers()
     {
-        Fixture f(u"Weight"_s);
-        QStringList keys;
-        connect(f.actions, &TrackerActions::mergeRequested, this,
-                [&keys](const TrackerMapping &mapping) { keys << mapping.source.key << mapping.target.key; });
+        Fixture f("Weight");
+        Tracker scale = simple("Scale");
+        scale.fields[0].unit = u"lb"_s;
+        f.store(scale);
+        QStringList names;
+        connect(f.actions, &TrackerActions::mergeRequested, this, [&names](const TrackerMapping &mapping) {
+            names << mapping.source.name << mapping.target.name;
+        });
         f.action("mergeTrackerAction")->trigger();
         QCOMPARE(f.control<QTreeWidget>("choiceList")->topLevelItemCount(), 1);
         VERIFY_CONTAINS(f.control<QLabel>("noteLabel", 0)->text(), u"Expenses", u"Blood Pressure",
                         u"Glucose");
         f.click("acceptButton");
-        QCOMPARE(keys, QStringList({u"Weight"_s, u"Scale"_s}));
+        QCOMPARE(names, QStringList({u"Weight"_s, u"Scale"_s}));
 
-        f.state.setTrackers(TrackerList(f.records, {}));
-        f.actions->setCurrentTracker(u"Expenses"_s);
+        f.trackers.remove(idOf("Scale"));
+        f.state.setTrackers(listOf(f.trackers.values()));
+        f.actions->setCurrentTracker(idOf("Expenses"));
         f.action("mergeTrackerAction")->trigger();
         QVERIFY(!f.control<QPushButton>("acceptButton")->isEnabled());
     }
@@ -316,11 +510,15 @@ private Q_SLOTS:
     {
         Fixture f;
         const QSignalSpy failed(f.actions, &TrackerActions::failed);
+        const QSignalSpy archived(f.actions, &TrackerActions::archiveRequested);
+        const QSignalSpy restored(f.actions, &TrackerActions::restoreRequested);
         f.action("archiveTrackerAction")->trigger();
-        QVERIFY(f.saved.last().isArchived);
-        f.store(f.saved.last());
+        Tracker tracker = f.trackers.value(f.currentId);
+        tracker.state = TrackerState::Archived;
+        f.store(tracker);
+        QCOMPARE(archived.size(), 1);
         f.action("archiveTrackerAction")->trigger();
-        QVERIFY(!f.saved.last().isArchived);
+        QCOMPARE(restored.size(), 1);
         f.actions->requestFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(failed.size(), 1);
     }
@@ -328,21 +526,21 @@ private Q_SLOTS:
     void deletesOnlyAfterConfirmation()
     {
         Fixture f;
-        QStringList keys;
+        QStringList names;
         connect(f.actions, &TrackerActions::deleteRequested, this,
-                [&keys](const Tracker &tracker) { keys << tracker.key; });
+                [&names](const Tracker &tracker) { names << tracker.name; });
         f.action("deleteTrackerAction")->trigger();
         QTest::keyClick(f.dialog(), Qt::Key_Return);
         QVERIFY(!f.dialog());
         f.action("deleteTrackerAction")->trigger();
         f.actions->closeDialogs();
         QVERIFY(!f.dialog());
-        QVERIFY(keys.isEmpty());
+        QVERIFY(names.isEmpty());
 
         f.action("deleteTrackerAction")->trigger();
         f.actions->setCurrentTracker(std::nullopt);
         f.click("acceptButton");
-        QCOMPARE(keys, {u"Blood Pressure"_s});
+        QCOMPARE(names, {u"Blood Pressure"_s});
         QVERIFY(!f.action("deleteTrackerAction")->isEnabled());
     }
 };

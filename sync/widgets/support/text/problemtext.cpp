@@ -139,9 +139,11 @@ constexpr std::array problemTextRows = {
     ProblemTextRow{"LOST_BY_SERVER", QT_TRANSLATE_NOOP("ProblemText", "the server lost this change"),
                    noAdvice},
     ProblemTextRow{
-        "SERVER_TOO_OLD",
-        QT_TRANSLATE_NOOP("ProblemText", "the server must be updated before this change can be sent"),
-        QT_TRANSLATE_NOOP("ProblemText", "Contact the server administrator, or edit or discard the change.")},
+        "INCOMPATIBLE_SERVER",
+        QT_TRANSLATE_NOOP("ProblemText", "this version of %1 is not compatible with the server"),
+        QT_TRANSLATE_NOOP(
+            "ProblemText",
+            "Update %1 and the server to the same major version. Unsent changes stay on this device.")},
     ProblemTextRow{"NO_REPLY", QT_TRANSLATE_NOOP("ProblemText", "the server did not respond"), noAdvice},
     ProblemTextRow{
         "UNEXPECTED_REPLY",

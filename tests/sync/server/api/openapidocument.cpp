@@ -155,13 +155,6 @@ QString OpenApiDocument::validateObject(const QJsonObject &schema, const QJsonOb
     for (const QJsonValue &name : schema["required"_L1].toArray())
         if (!value.contains(name.toString()))
             return name.toString() + u" is missing"_s;
-    const QJsonArray alternatives = schema["oneOf"_L1].toArray(); // Each has only a list of required members.
-    const auto matches = [&value](const QJsonValue &alternative) {
-        const QStringList names = alternative["required"_L1].toVariant().toStringList();
-        return std::ranges::all_of(names, [&value](const QString &name) { return value.contains(name); });
-    };
-    if (!alternatives.isEmpty() && std::count_if(alternatives.begin(), alternatives.end(), matches) != 1)
-        return u"does not match exactly one alternative"_s;
     const QJsonObject properties = schema["properties"_L1].toObject();
     for (const QString &name : value.keys()) {
         if (!properties.contains(name))

@@ -64,7 +64,7 @@ void TestBatch::executesOperations_data()
     row("invalid create blocks", {}, {create("k1", "1.2345").expect(422, "VALIDATION_FAILED"), dependent}, "",
         0);
     row("unsupported method blocks", {createStep},
-        {Step{.method = "PATCH", .target = "/v1/entries/" + entryOne, .key = "k2"}.expect(
+        {Step{.method = "PATCH", .target = "/v1/collections/entries/records/" + entryOne, .key = "k2"}.expect(
              405, "METHOD_NOT_ALLOWED"),
          dependent},
         "ann 1 1500", 1);
@@ -152,7 +152,7 @@ void TestBatch::rejectsInvalidElementIndividually_data()
     const auto row = [](const char *name, const QByteArray &element, const QByteArray &id, const char *code) {
         QTest::newRow(name) << element << id << QString::fromLatin1(code);
     };
-    const QByteArray post = R"("method":"POST","path":"/v1/entries","body":)";
+    const QByteArray post = R"("method":"POST","path":"/v1/collections/entries/records","body":)";
     const QByteArray body = createJson(entryOne, "1");
     row("not an object", "7", "null", "VALIDATION_FAILED");
     row("empty object", "{}", "null", "VALIDATION_FAILED");
@@ -160,13 +160,14 @@ void TestBatch::rejectsInvalidElementIndividually_data()
     row("invalid ID", R"({"operationId":"a b",)" + post + body + "}", "\"a b\"", "IDEMPOTENCY_KEY_INVALID");
     row("numeric ID", R"({"operationId":7,)" + post + body + "}", "null", "VALIDATION_FAILED");
     row("unknown member", R"({"operationId":"k","x":1,)" + post + body + "}", "\"k\"", "VALIDATION_FAILED");
-    row("missing body", R"({"operationId":"k","method":"POST","path":"/v1/entries"})", "\"k\"",
-        "MALFORMED_JSON");
+    row("missing body", R"({"operationId":"k","method":"POST","path":"/v1/collections/entries/records"})",
+        "\"k\"", "MALFORMED_JSON");
     row("body is not an object", R"({"operationId":"k",)" + post + "[]}", "\"k\"", "VALIDATION_FAILED");
     row("oversized body", R"({"operationId":"k",)" + post + '"' + QByteArray(64 * 1024, 'x') + "\"}", "\"k\"",
         "PAYLOAD_TOO_LARGE");
     row("unknown path", R"({"operationId":"k","method":"POST","path":"/v1/nowhere"})", "\"k\"", "NOT_FOUND");
-    row("unsupported method", R"({"operationId":"k","method":"PATCH","path":"/v1/entries"})", "\"k\"",
+    row("unsupported method",
+        R"({"operationId":"k","method":"PATCH","path":"/v1/collections/entries/records"})", "\"k\"",
         "METHOD_NOT_ALLOWED");
     row("not an entry operation", R"({"operationId":"k","method":"GET","path":"/livez"})", "\"k\"",
         "VALIDATION_FAILED");
@@ -180,8 +181,9 @@ void TestBatch::rejectsInvalidElementIndividually()
     QFETCH(const QByteArray, operationId);
     QFETCH(const QString, code);
 
-    const QByteArray validElement = R"({"operationId":"n","method":"POST","path":"/v1/entries","body":)" +
-                                    createJson(entryTwo, "9") + "}";
+    const QByteArray validElement =
+        R"({"operationId":"n","method":"POST","path":"/v1/collections/entries/records","body":)" +
+        createJson(entryTwo, "9") + "}";
     const ServerResponse response = sendEnvelope("{\"operations\":[" + element + "," + validElement + "]}");
     const auto responses = batchResponses(response);
     QCOMPARE(responses.size(), size_t(2));
@@ -194,8 +196,7 @@ void TestBatch::rejectsInvalidElementIndividually()
 void TestBatch::internalErrorRollsBackOneOperation()
 {
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
-    m_service->executeSql(
-        QStringLiteral("UPDATE records SET fields = replace(fields, '1.5', '1000000000000')"));
+    m_service->executeSql(QStringLiteral("UPDATE records SET fields = replace(fields, '1.5', 'damaged')"));
     m_service->runBatch({create("k2", "2", entryTwo).expect(201, "\"1\"", "false"),
                          update("k3", "\"1\"", "3").expect(500, "INTERNAL_ERROR"),
                          update("k4", "\"1\"", "4").expect(424, "DEPENDENCY_FAILED"),
@@ -203,8 +204,7 @@ void TestBatch::internalErrorRollsBackOneOperation()
     m_service->runSteps(
         {receipt("k3").expect(404, "OPERATION_UNKNOWN"), read(entryTwo).expect(200, "\"2\"")});
     // Repair the record for the integrity check in cleanup().
-    m_service->executeSql(
-        QStringLiteral("UPDATE records SET fields = replace(fields, '1000000000000', '1.5')"));
+    m_service->executeSql(QStringLiteral("UPDATE records SET fields = replace(fields, 'damaged', '1.5')"));
 }
 
 void TestBatch::rejectsInvalidEnvelope_data()
@@ -213,8 +213,9 @@ void TestBatch::rejectsInvalidEnvelope_data()
     QTest::addColumn<int>("status");
     QTest::addColumn<QString>("code");
 
-    const QByteArray element = R"({"operationId":"k","method":"POST","path":"/v1/entries","body":)" +
-                               createJson(entryOne, "1") + "}";
+    const QByteArray element =
+        R"({"operationId":"k","method":"POST","path":"/v1/collections/entries/records","body":)" +
+        createJson(entryOne, "1") + "}";
     const auto envelope = [&element](int count) {
         return "{\"operations\":[" + QByteArrayList(count, element).join(',') + "]}";
     };
@@ -268,7 +269,7 @@ void TestBatch::requiresMatchingAccountHeader()
 
 void TestBatch::confirmsOnlyNewUnchangedContent()
 {
-    const Step first = create("k1", "1").withFields(R"({"label":"a"})");
+    const Step first = create("k1", "1");
     ServerRequest request =
         makeBatchRequest({first, first, update("k2", "\"1\"", "2"), create("k3", "3", entryTwo),
                           update("k4", "\"1\"", "4", entryTwo), remove("k5", "\"2\"", entryTwo)},
@@ -278,11 +279,11 @@ void TestBatch::confirmsOnlyNewUnchangedContent()
     QList<qint64> changeNumbers;
     for (const BatchResult &result : results)
         changeNumbers.append(result.confirmation ? result.confirmation->changeNumber : 0);
-    // A replay, an update that keeps nested fields, and a deletion get complete results.
-    QCOMPARE(changeNumbers, (QList<qint64>{1, 0, 0, 3, 4, 0}));
+    // A replay and a deletion get complete results.
+    QCOMPARE(changeNumbers, (QList<qint64>{1, 0, 2, 3, 4, 0}));
     QCOMPARE(results[4].confirmation->version, 2);
     const auto replayed = decodeRecord(entryCollection(), results[1].body);
-    QCOMPARE(results[0].confirmation->serverId, replayed.value().serverId);
+    QCOMPARE(results[0].confirmation->version, replayed.value().version);
 }
 
 DAYBOOK_TEST(TestBatch)

@@ -96,9 +96,12 @@ void TestChangeFeed::pageContainsCurrentState()
     step.body = createJson(entryOne, "1.50", "a \\u0007 note");
     const QByteArray entry = m_service->send(m_service->request(step)).body;
     const QByteArray body = m_service->send(changesRequest({})).body;
-    QVERIFY2(body.startsWith("{\"changes\":[" + entry.chopped(1) + ",\"deleted\":false}],"), body);
+    QVERIFY2(body.startsWith("{\"changes\":[{\"collection\":\"entries\"," + entry.mid(1).chopped(1) +
+                             ",\"deleted\":false}],"),
+             body);
     m_service->runSteps({remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
-    const QByteArray tombstone = "{\"clientEntryId\":\"" + entryOne + "\",\"version\":2,\"deleted\":true}";
+    const QByteArray tombstone =
+        "{\"collection\":\"entries\",\"id\":\"" + entryOne + "\",\"version\":2,\"deleted\":true}";
     QVERIFY(m_service->send(changesRequest({})).body.startsWith("{\"changes\":[" + tombstone + "],"));
 }
 

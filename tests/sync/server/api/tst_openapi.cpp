@@ -1,4 +1,5 @@
 #include "app/server/daybookendpoints.h"
+#include "app/server/entryrequest.h"
 #include "app/server/phonerequests.h"
 #include "app/server/readingrequest.h"
 #include "sync/protocol/batchmessages.h"
@@ -43,7 +44,7 @@ Accepts acceptsRecord(const Collection &collection, OperationType type)
 
 bool acceptsBatch(const QByteArray &body)
 {
-    const auto batch = decodeBatch({}, body);
+    const auto batch = decodeBatch(body);
     const auto *elements = std::get_if<std::vector<BatchElement>>(&batch);
     return elements && !elements->empty() && !elements->front().problem &&
            !elements->front().operation.operationId.isNull();
@@ -87,25 +88,10 @@ QList<ServerRequest> invalidVariants(const ServerRequest &request, const TestAcc
     if (has("If-Match"))
         variants += {withHeader(request, "If-Match", {}), withHeader(request, "If-Match", "1")};
     if (!request.body.isEmpty())
-        variants +=
-            {withHeader(request, "Content-Type", "text/plain"), withBody(request, "{"),
-             withBody(request, "[]"),
-             withBody(request,
-                      QByteArray(request.body).replace("\"schemaVersion\":1", "\"schemaVersion\":4"))};
+        variants += {withHeader(request, "Content-Type", "text/plain"), withBody(request, "{"),
+                     withBody(request, "[]"),
+                     withBody(request, QByteArray(request.body).replace("Version\":", "Version\":4"))};
     return variants;
-}
-
-/// Converts the entry operation \p request to the collection \p name, with other record and operation IDs.
-ServerRequest inCollection(ServerRequest request, const QByteArray &name)
-{
-    request.target.replace("/v1/entries", "/v1/collections/" + name + "/records").replace("-8", "-9");
-    request.body.replace("clientEntryId", "id").replace("-8", "-9").replace("Version\":1", "Version\":2");
-    if (request.body.contains("\"value\""))
-        request.body.replace("\"value\"", "\"fields\":{\"value\"").append('}');
-    for (auto &[header, value] : request.headers)
-        if (header == "Idempotency-Key")
-            value += name;
-    return request;
 }
 
 } // namespace
@@ -129,7 +115,7 @@ private Q_SLOTS:
     void operationsMatchRoutes()
     {
         QStringList routes;
-        for (const QByteArray &route : allRouteNames(m_fixture.options.schema))
+        for (const QByteArray &route : allRouteNames())
             routes.append(QString::fromLatin1(route));
         routes.sort();
         QStringList operations = m_api->operations();
@@ -165,7 +151,7 @@ private Q_SLOTS:
     {
         const QJsonObject schema =
             m_api->schema(u"BatchOperation"_s).value("properties"_L1)["body"_L1].toObject();
-        for (const QString &name : {u"NewEntry"_s, u"EntryChange"_s, u"NewRecord"_s, u"RecordChange"_s}) {
+        for (const QString &name : {u"NewRecord"_s, u"RecordChange"_s}) {
             QJsonObject body = m_api->schema(name).value("examples"_L1)[0].toObject();
             QCOMPARE(m_api->validateValue(schema, body), QString());
             body.remove("schemaVersion"_L1);
@@ -191,18 +177,13 @@ private Q_SLOTS:
         QTest::addColumn<QByteArray>("encoded"); // with every optional member
         QTest::addColumn<Accepts>("isAccepted");
 
-        const EntryFields fields{*Decimal::fromJsonNumber("1.5"),
-                                 *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"), u"c"_s, u"n"_s,
-                                 u"l"_s};
+        const Fields fields{{u"title"_s, u"Buy milk"_s}};
         const auto id = *RecordId::fromString(QString::fromLatin1(entryOne));
         const auto recordRow = [&](const char *schema, const Collection &collection, OperationType type) {
-            RecordRequest request = makeRecordRequest(collection, type, id, fields);
-            request.schemaVersion = collection.flatEndpoint ? sparseSchemaVersion : nestedSchemaVersion;
-            QTest::newRow(schema) << encodeRecordRequest(collection, request)
-                                  << acceptsRecord(collection, type);
+            const RecordRequest request{type, id, fields};
+            QTest::newRow(schema) << encodeRecordRequest(request) << acceptsRecord(collection, type);
         };
-        recordRow("NewEntry", entryCollection(), OperationType::Create);
-        recordRow("EntryChange", entryCollection(), OperationType::Update);
+        QTest::newRow("NewEntry") << simpleEntryJson(entryOne) << accepts(decodeEntryRequest);
         recordRow("NewRecord", {u"notes"_s}, OperationType::Create);
         recordRow("RecordChange", {u"notes"_s}, OperationType::Update);
         QTest::newRow("SignUp") << encodeSignUp({u"ann"_s, u"a long secret"_s, u"Ann"_s, u"code"_s})
@@ -225,8 +206,9 @@ private Q_SLOTS:
         QTest::newRow("NewPhoneSession")
             << phoneSessionRequest(u"code"_s).body << accepts(decodePhoneSessionRequest);
         QTest::newRow("PhoneEntry") << phoneEntryJson(entryOne) << accepts(decodePhoneEntry);
-        const QByteArray change = R"({"schemaVersion":1,"value":1,"recordedAt":"2026-01-13T09:10:00+09:00"})";
-        const QByteArray batch = encodeBatch({{u"key"_s, "PUT", "/v1/entries/" + entryOne, "\"1\"", change}});
+        const QByteArray change = update({}, {}, "1").body;
+        const QByteArray batch =
+            encodeBatch({{u"key"_s, "PUT", "/v1/collections/entries/records/" + entryOne, "\"1\"", change}});
         QTest::newRow("Batch") << batch << Accepts(acceptsBatch);
         QTest::newRow("BatchOperation") << batch.mid(15).chopped(2) << Accepts(acceptsOperation);
     }
@@ -245,8 +227,10 @@ private Q_SLOTS:
         for (const QString &name : body.keys()) {
             QJsonObject withoutMember = body;
             withoutMember.remove(name);
-            QVERIFY2(isAccepted(json(withoutMember)) != schema["required"_L1].toArray().contains(name),
-                     qPrintable(name));
+            bool isRequired = schema["required"_L1].toArray().contains(name);
+            for (const QJsonValue &dependencies : schema["dependentRequired"_L1].toObject())
+                isRequired = isRequired || dependencies.toArray().contains(name);
+            QVERIFY2(isAccepted(json(withoutMember)) != isRequired, qPrintable(name));
         }
         QJsonObject withUnknownMember = body;
         withUnknownMember["unknown"_L1] = 1;
@@ -277,11 +261,10 @@ private Q_SLOTS:
             QCOMPARE(m_api->validateWebhook(u"change"_s, post.headers, post.body), QString());
             const QJsonDocument payload = QJsonDocument::fromJson(post.body);
             types.append(payload["type"_L1].toString());
-            const QStringList members = types.last().startsWith("entry."_L1)
-                                            ? QStringList{u"accountId"_s, u"entry"_s}
-                                            : QStringList{u"accountId"_s, u"collection"_s, u"record"_s};
+            const QStringList members{u"accountId"_s, u"collection"_s, u"record"_s};
             QCOMPARE(payload["data"_L1].toObject().keys(), members);
         }
+        types.removeDuplicates();
         QCOMPARE(QJsonArray::fromStringList(types),
                  m_api->schema(u"Event"_s)["properties"_L1]["type"_L1]["enum"_L1].toArray());
     }
@@ -295,7 +278,7 @@ private Q_SLOTS:
                        createApiToken(u"read"_s, AccessScope::ReadOnly)};
 
         Tracker tracker = testtrackers::bloodPressure();
-        tracker.defaultValue = testtrackers::number("120");
+        tracker.defaultValue = testtrackers::quantity("120", "mmHg");
         QCOMPARE(storeTracker(m_fixture, m_ann, tracker), 201);
 
         for (const ServerRequest &request : validRequests()) {
@@ -323,16 +306,15 @@ private Q_SLOTS:
     }
 
 private:
-    /// Sends \p request. Repeats a request to `/v1/entries` for the collection `notes` and for an invalid
-    /// name.
+    /// Sends \p request. Repeats a request for an entry with an invalid collection name.
     void sendAndValidate(const ServerRequest &request)
     {
         validate(request, m_fixture.send(request));
-        if (!request.target.startsWith("/v1/entries"))
+        if (!request.target.startsWith("/v1/collections/entries/records"))
             return;
-        const ServerRequest mirrored = inCollection(request, "notes");
-        validate(mirrored, m_fixture.send(mirrored));
-        validate(mirrored, m_fixture.send(inCollection(request, "NOTES")));
+        ServerRequest invalid = request;
+        invalid.target.replace("entries", "ENTRIES");
+        validate(request, m_fixture.send(invalid));
     }
 
     void validate(const ServerRequest &request, const ServerResponse &response)
@@ -378,6 +360,11 @@ private:
             "Idempotency-Key", "reading");
     }
 
+    ServerRequest simpleCreation(const QByteArray &key, const QByteArray &value = "120") const
+    {
+        return keyedRequest(m_ann, key, "POST", "/v1/entries", simpleEntryJson(m_simpleId, value));
+    }
+
     ServerRequest phoneCreation(const QByteArray &key, const QByteArray &id) const
     {
         return keyedRequest(m_ann, key, "POST", "/v1/phone/entries", phoneEntryJson(id));
@@ -420,6 +407,7 @@ private:
                          encodeRefresh(QString::fromLatin1(m_ann.refreshToken))),
              requestAsAnn("GET", "/v1/changes"),
              readingRequest("1"),
+             simpleCreation("s1"),
              requestAsAnn("POST", "/v1/pairings", encodePairingRequest({u"phone"_s, {u"trackers"_s}})),
              phoneSessionRequest(createPairing(m_fixture, m_ann).code),
              requestAsAnn("GET", "/v1/phone/definitions"),
@@ -452,6 +440,10 @@ private:
             sendAndValidate(step);
         sendAndValidate(withBody(makeRequest(remove("k15", "\"1\""), m_ann), "{}"));
         sendAndValidate(readingRequest("2"));
+        for (const ServerRequest &request :
+             {simpleCreation("s2"), simpleCreation("s1", "7"), simpleCreation("s3", "7"),
+              makeRequest(remove("s4", "\"1\"", m_simpleId), m_ann), simpleCreation("s5")})
+            sendAndValidate(request);
         for (const char *query : {"limit=0", "cursor=none", "collections=A", "collections=entries,notes"})
             sendAndValidate(authenticated(jsonRequest("GET", QByteArray("/v1/changes?") + query, {}), m_ann));
         const ChangeCursor foreignCursor{{}, u"another"_s, u"database"_s, {}, 1};
@@ -468,7 +460,7 @@ private:
               phoneDeletion("p5", entryOne), phoneDeletion("p5", "00000000-0000-4000-8000-000000000001")})
             sendAndValidate(request);
         const auto entry = QJsonDocument::fromJson(m_fixture.send(phoneCreation("p1", entryOne)).body);
-        sendAndValidate(update("p6", "\"2\"", "7", entry["clientEntryId"_L1].toString().toLatin1()));
+        sendAndValidate(update("p6", "\"2\"", "7", entry["id"_L1].toString().toLatin1()));
         sendAndValidate(phoneDeletion("p7", entryOne));
     }
 
@@ -517,11 +509,12 @@ private:
         for (const Step &step : {create("k4", "1", entryTwo), update("k16", "\"1\"", "3", entryTwo),
                                  remove("k17", "\"2\"", entryTwo)})
             sendAndValidate(step);
+        sendAndValidate(simpleCreation("s1"));
         sendAndValidate(phoneCreation("p2", entryTwo));
         sendAndValidate(phoneDeletion("p3", entryOne));
         sendAndValidate(readingRequest("1"));
         const QJsonDocument reading = QJsonDocument::fromJson(m_fixture.send(readingRequest("1")).body);
-        sendAndValidate(remove("k19", "\"1\"", reading["clientEntryId"_L1].toString().toLatin1()));
+        sendAndValidate(remove("k19", "\"1\"", reading["id"_L1].toString().toLatin1()));
         sendAndValidate(readingRequest("1"));
         sendAndValidate(jsonRequest("POST", "/v1/accounts", encodeSignUp({u"cem"_s, secret, {}})));
         const ServerRequest signOut = authenticated(jsonRequest("DELETE", "/v1/sessions/current", {}), m_ann);
@@ -532,6 +525,7 @@ private:
     }
 
     const QString secret = u"a long secret"_s;
+    const QByteArray m_simpleId = "44444444-4444-4444-8444-444444444444";
     ServiceFixture m_fixture;
     std::unique_ptr<OpenApiDocument> m_api;
     TestAccount m_ann;

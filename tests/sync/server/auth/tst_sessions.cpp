@@ -98,7 +98,8 @@ void TestSessions::cleanup() { m_fixture.reset(); }
 /// Returns 404 if \p accessToken is accepted and 401 if it is not.
 int TestSessions::statusWith(const QByteArray &accessToken)
 {
-    ServerRequest request{"GET", "/v1/entries/11111111-1111-4111-8111-111111111111", {}, {}, {}};
+    ServerRequest request{
+        "GET", "/v1/collections/entries/records/11111111-1111-4111-8111-111111111111", {}, {}, {}};
     request.headers.emplaceBack("Authorization", "Bearer " + accessToken);
     return m_fixture->send(request).status;
 }
@@ -168,11 +169,13 @@ void TestSessions::anyRequestRecordsFirstUse_data()
     QTest::addColumn<QByteArray>("method");
     QTest::addColumn<QByteArray>("target");
     QTest::newRow("read") << QByteArray("GET")
-                          << QByteArray("/v1/entries/11111111-1111-4111-8111-111111111111");
+                          << QByteArray(
+                                 "/v1/collections/entries/records/11111111-1111-4111-8111-111111111111");
     QTest::newRow("receipt") << QByteArray("GET") << QByteArray("/v1/receipts");
-    QTest::newRow("rejected write") << QByteArray("POST") << QByteArray("/v1/entries");
+    QTest::newRow("rejected write") << QByteArray("POST") << QByteArray("/v1/collections/entries/records");
     QTest::newRow("write") << QByteArray("DELETE")
-                           << QByteArray("/v1/entries/11111111-1111-4111-8111-111111111111");
+                           << QByteArray(
+                                  "/v1/collections/entries/records/11111111-1111-4111-8111-111111111111");
 }
 
 void TestSessions::anyRequestRecordsFirstUse()
@@ -474,7 +477,7 @@ void TestSessions::disabledAccountResumesAfterEnabling()
     QVERIFY(m_fixture->service().accounts().setDisabled(QStringLiteral("ann"), true));
     const ServerResponse response = m_fixture->send(signInRequest(QStringLiteral("ann"), secret));
     QCOMPARE(problemCode(response), QStringLiteral("ACCOUNT_DISABLED"));
-    // Older clients do not know the code, and keep their operations because of this header.
+    // A client that does not know the code keeps its operations because of this header.
     QCOMPARE(headerValue(response, "Retry-After"), QByteArray("60"));
     QCOMPARE(m_fixture->send(signInRequest(QStringLiteral("ann"), QStringLiteral("not the secret"))).status,
              401);

@@ -31,7 +31,7 @@ private Q_SLOTS:
         client.send(get("/"));
         const RawResponse response = client.receive();
         QCOMPARE(response.head.left(20), "HTTP/1.1 201 Created");
-        QCOMPARE(response.header("Daybook-Protocol"), "1");
+        QCOMPARE(response.header("Daybook-Protocol"), "3");
         QCOMPARE(response.header("Cache-Control"), "no-store");
         QCOMPARE(response.header("Content-Type"), "application/json");
         QCOMPARE(response.header("Content-Length"), "2");

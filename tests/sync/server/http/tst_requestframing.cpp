@@ -147,7 +147,7 @@ private Q_SLOTS:
         QTEST(problemCode(response), "expectedCode");
         QCOMPARE(response.header("Content-Type"), "application/problem+json");
         QCOMPARE(response.header("Connection"), "close");
-        QCOMPARE(response.header("Daybook-Protocol"), "1");
+        QCOMPARE(response.header("Daybook-Protocol"), "3");
         QCOMPARE(response.header("Cache-Control"), "no-store");
         QVERIFY(client.isClosedByServer());
         QCOMPARE(server.receivedRequests(), QList<QByteArray>());

@@ -61,22 +61,6 @@ private Q_SLOTS:
         QCOMPARE(received, std::size_t(100));
     }
 
-    /// The update adds two top-level fields, and the record must still be readable afterward.
-    void version1UpdateCannotExceedFieldLimit()
-    {
-        const auto nestedFields = [](int count) {
-            QByteArrayList members;
-            for (int i = 0; i < count; ++i)
-                members.append("\"f" + QByteArray::number(i) + "\":1");
-            return QByteArray('{' + members.join(',') + '}');
-        };
-        Step change = update("k2", "\"1\"", "2");
-        change.body.replace("\"\"", "\"text\"");
-        m_service->runSteps({create("k1", "1").withFields(nestedFields(61)).expect(422, "VALIDATION_FAILED"),
-                             create("k1", "1").withFields(nestedFields(60)).expect(201, "\"1\"", "false"),
-                             change.expect(200, "\"2\"", "false"), read().expect(200, "\"2\"")});
-    }
-
     void cursorSkipsOtherCollections()
     {
         m_service->runSteps({create("k1", "1").expect(201, "\"1\"", "false")});
@@ -131,7 +115,7 @@ private Q_SLOTS:
         QCOMPARE(
             m_service->querySql(u"SELECT (SELECT count(*) FROM collections), (SELECT count(*) FROM records),"
                                 " (SELECT count(*) FROM idempotency_records)"_s),
-            u"0 1 1"_s);
+            u"1 1 1"_s);
     }
 
     void describedCollectionIsValidated()
@@ -141,7 +125,7 @@ private Q_SLOTS:
         m_service->start();
         m_service->runSteps({createNote("k1", "{}").expect(422, "VALIDATION_FAILED"),
                              createNote("k1", "{\"title\":\"a\"}").expect(201, "\"1\"", "false"),
-                             create("k2", "1", entryTwo).expect(404, "NOT_FOUND")});
+                             create("k2", "1", entryTwo).expect(201, "\"1\"", "false")});
     }
 
 private:

@@ -53,7 +53,7 @@ void TestExactContent::r14_preservesExactNumbers()
             {create("k", sent).expect(422, "VALIDATION_FAILED"), read().expect(404, "ENTRY_NOT_FOUND")});
         return;
     }
-    const QByteArray member = "\"value\":" + stored + ",";
+    const QByteArray member = "\"number\":" + stored + "}";
     QVERIFY(m_service->send(m_service->request(create("k", sent))).body.contains(member));
     for (int version = 1; version <= 5; ++version) {
         const QByteArray number = QByteArray::number(version);
@@ -101,7 +101,7 @@ void TestExactContent::r15_rejectsUnstorableCharacters()
     QFETCH(const QByteArray, text);
     QFETCH(const QByteArray, code);
 
-    for (const QByteArray member : {"note", "category"}) {
+    for (const QByteArray member : {"note", "label"}) {
         Step step = create("k-" + member, "1", member == "note" ? entryOne : entryTwo);
         step.body.replace('"' + member + "\":\"\"", '"' + member + "\":\"" + text + '"');
         QVERIFY(step.body.contains(text));
@@ -126,9 +126,10 @@ void TestExactContent::r15_validatesAccountText_data()
     QTest::newRow("display name")
         << QByteArray("/v1/accounts")
         << QByteArray(R"({"username":"carl","password":"a long secret","displayName":"%1"})");
-    QTest::newRow("device name") << QByteArray("/v1/sessions")
-                                 << QByteArray(
-                                        R"({"username":"ann","password":"a long secret","deviceName":"%1"})");
+    QTest::newRow("device name")
+        << QByteArray("/v1/sessions")
+        << QByteArray(
+               R"({"username":"ann","password":"a long secret","protocolVersion":3,"deviceName":"%1"})");
     QTest::newRow("user name at sign-in")
         << QByteArray("/v1/sessions") << QByteArray(R"({"username":"%1","password":"a long secret"})");
     QTest::newRow("refresh token") << QByteArray("/v1/sessions/refresh")

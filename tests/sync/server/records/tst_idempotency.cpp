@@ -38,7 +38,7 @@ void TestIdempotency::replayIsByteIdentical()
     QCOMPARE(second.status, first.status);
     QCOMPARE(second.body, first.body);
     QCOMPARE(second.contentType, first.contentType);
-    QCOMPARE(headerValue(second, "Location"), "/v1/entries/" + entryOne);
+    QCOMPARE(headerValue(second, "Location"), "/v1/collections/entries/records/" + entryOne);
     for (const char *name : {"Location", "ETag", "Idempotency-Expires"})
         QCOMPARE(headerValue(second, name), headerValue(first, name));
     QCOMPARE(headerValue(first, "Idempotency-Expires"), QByteArray("Thu, 12 Feb 2026 08:00:00 GMT"));
@@ -51,9 +51,7 @@ void TestIdempotency::equivalentJsonIsReplayed()
 {
     m_service->runSteps({create("k1", "1.50").expect(201, "\"1\"", "false")});
     Step equivalentStep = create("\"k1\"", "15e-1");
-    equivalentStep.body = "{ \"note\": null, \"value\": 15e-1, \"recordedAt\": \"2026-01-13T00:10:00Z\","
-                          " \"clientEntryId\": \"" +
-                          entryOne.toUpper() + "\", \"schemaVersion\": 1 }";
+    equivalentStep.body.replace("\"note\":\"\"", " \"note\": null ").replace("\"label\":\"\",", "");
     m_service->runSteps({equivalentStep.expect(201, "\"1\"", "true")});
 }
 
@@ -91,7 +89,7 @@ void TestIdempotency::reusedKeyReportsDifferingFields()
     const auto problem = decodeProblem(response.body, response.status);
     QVERIFY(problem);
     QCOMPARE(problem->code, ProblemCode::IdempotencyKeyReused);
-    QCOMPARE(problem->differingFields, QStringList({QStringLiteral("value"), QStringLiteral("note")}));
+    QCOMPARE(problem->differingFields, QStringList({QStringLiteral("note"), QStringLiteral("values")}));
     QVERIFY(!response.body.contains("secret"));
     QVERIFY(headerValue(response, "Retry-After").isEmpty());
     QCOMPARE(m_service->entries(), QStringLiteral("ann 1 1500"));
@@ -221,7 +219,7 @@ void TestIdempotency::purgedKeyCannotBeReused()
          remove("k1", "\"1\"").expect(409, keyReusedCode), create("k1", "1.5").expect(200, "\"1\"", "false"),
          remove("k2", "\"1\"").expect(204, "\"2\"", "false")});
     m_service->purgeAllRecords();
-    m_service->executeSql(QStringLiteral("DELETE FROM idempotency_records")); // 1.0 also purged deletions.
+    m_service->executeSql(QStringLiteral("DELETE FROM idempotency_records")); // A purge keeps deletions.
     m_service->executeSql(QStringLiteral("UPDATE account_state SET stored_bytes = 0"));
     m_service->runSteps({update("k2", "\"2\"", "9").expect(409, keyReusedCode),
                          remove("k2", "\"1\"").expect(204, "\"2\"", "false")});

@@ -166,18 +166,15 @@ void TestIdempotencyProperties::fingerprintMatchesStoredContent()
         const auto id = RecordId::random(m_random);
         const EntryFields first = *gen::oneOf(arbitraryFields(), similarFields());
         const EntryFields otherFields = *gen::oneOf(arbitraryFields(), similarFields());
-        const EntryFields second{*gen::element(first.value, first.value, otherFields.value),
-                                 {*gen::element(first.recordedAt.instant, first.recordedAt.instant,
-                                                otherFields.recordedAt.instant),
-                                  otherFields.recordedAt.utcOffset},
-                                 *gen::element(first.trackerKey, first.trackerKey, otherFields.trackerKey),
+        const EntryFields second{*gen::element(first.trackerId, first.trackerId, otherFields.trackerId),
+                                 *gen::element(first.recordedAt, first.recordedAt, otherFields.recordedAt),
+                                 *gen::element(first.values, first.values, otherFields.values),
                                  *gen::element(first.note, first.note, otherFields.note)};
-        const bool isEqual = isSameContent(first, second);
+        const bool isEqual = first == second;
         RC_CLASSIFY(isEqual, "same content");
         const auto sendCreate = [&](const QByteArray &key, const EntryFields &fields) {
             Step step = create(key, {});
-            step.body = encodeRecordRequest(
-                entryCollection(), makeRecordRequest(entryCollection(), OperationType::Create, id, fields));
+            step.body = encodeRecordRequest({OperationType::Create, id, fields});
             return m_server->send(m_server->request(step)).status;
         };
         const QByteArray key = newId();

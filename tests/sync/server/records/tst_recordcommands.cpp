@@ -225,7 +225,7 @@ void TestRecordCommands::validatesHeadersBeforeBody()
     QFETCH(const int, status);
     QFETCH(const QString, code);
 
-    ServerRequest request{"POST", "/v1/entries", {}, body, {}};
+    ServerRequest request{"POST", "/v1/collections/entries/records", {}, body, {}};
     for (const QByteArray &line : headers) {
         const qsizetype colon = line.indexOf(": ");
         request.headers.emplaceBack(line.left(colon), line.mid(colon + 2));
@@ -243,8 +243,7 @@ void TestRecordCommands::validatesHeadersBeforeBody()
 void TestRecordCommands::corruptRowsCauseInternalError()
 {
     m_service->runSteps({create("k1", "1.5").expect(201, "\"1\"", "false")});
-    m_service->executeSql(
-        QStringLiteral("UPDATE records SET fields = replace(fields, '1.5', '1000000000000')"));
+    m_service->executeSql(QStringLiteral("UPDATE records SET fields = replace(fields, '1.5', 'damaged')"));
     m_service->runSteps({read().expect(500, "INTERNAL_ERROR"),
                          update("k2", "\"1\"", "3").expect(500, "INTERNAL_ERROR"),
                          receipt("k2").expect(404, "OPERATION_UNKNOWN")});

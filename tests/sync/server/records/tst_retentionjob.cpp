@@ -14,8 +14,8 @@ private Q_SLOTS:
     void r02_recognizesRetryAfter45Days();
     void purgesResponsesAfter30DaysAndRecordsAfter400();
     void redactsDeletedEntryInStoredResponses();
-    void redactsNestedFields_data();
-    void redactsNestedFields();
+    void redactsFields_data();
+    void redactsFields();
     void redactedResponseReportsNoDifferingFields();
     void purgeNeitherLosesNorRepeatsChanges_data();
     void purgeNeitherLosesNorRepeatsChanges();
@@ -106,7 +106,7 @@ void TestRetentionJob::redactsDeletedEntryInStoredResponses()
     const ServerResponse after = m_service->send(m_service->request(secret("k1", entryOne)));
     auto expected = decodeRecord(entryCollection(), before.body);
     QVERIFY(expected);
-    expected->fields.set(QStringLiteral("value"), Decimal()).set(QStringLiteral("note"), {});
+    expected->fields = Fields();
     QCOMPARE(after.status, 201);
     QVERIFY(decodeRecord(entryCollection(), after.body) == expected);
     QCOMPARE(headerValue(after, "ETag"), headerValue(before, "ETag"));
@@ -118,19 +118,20 @@ void TestRetentionJob::redactsDeletedEntryInStoredResponses()
     m_service->runSteps({remove("k4", "\"1\"").expect(204, "\"2\"", "true")});
 }
 
-void TestRetentionJob::redactsNestedFields_data()
+void TestRetentionJob::redactsFields_data()
 {
     QTest::addColumn<Step>("creation");
     QTest::addColumn<Step>("conflict");
     QTest::addColumn<Step>("deletion");
     const QByteArray fields = "{\"label\":\"secret\",\"tags\":[\"secret\"]}";
-    QTest::newRow("entries") << create("k1", "1").withFields(fields) << update("k2", "\"9\"", "2")
-                             << remove("k3", "\"1\"");
+    Step entry = create("k1", "1");
+    entry.body = createJson(entryOne, "1", "secret secret");
+    QTest::newRow("entries") << entry << update("k2", "\"9\"", "2") << remove("k3", "\"1\"");
     QTest::newRow("notes") << createNote("k1", fields) << updateNote("k2", "\"9\"", "{}")
                            << remove("k3", "\"1\"").in("notes");
 }
 
-void TestRetentionJob::redactsNestedFields()
+void TestRetentionJob::redactsFields()
 {
     QFETCH(const Step, creation);
     QFETCH(const Step, conflict);
@@ -284,9 +285,9 @@ void TestRetentionJob::accountRemovalDeletesAllRows()
                          create("k2", "2").by(Bob).expect(201, "\"1\"", "false")});
     m_service->executeSql(
         QStringLiteral("WITH RECURSIVE n(i) AS (SELECT 2 UNION ALL SELECT i + 1 FROM n WHERE i < 1200)"
-                       " INSERT INTO records SELECT actor_id, %1, collection, server_id, 1, 0, created_at, "
+                       " INSERT INTO records SELECT actor_id, %1, collection, 1, 0, created_at, "
                        "updated_at, i + 1, %1,"
-                       " fields FROM records, n WHERE fields LIKE '%:1.5}'")
+                       " fields FROM records, n WHERE fields LIKE '%:1.5}%'")
             .arg(uniqueBlob));
     QCOMPARE(m_service->querySql(QStringLiteral("SELECT count(*) FROM records")), QStringLiteral("1202"));
 
@@ -299,7 +300,7 @@ void TestRetentionJob::accountRemovalDeletesAllRows()
                        " (SELECT count(*) FROM idempotency_records),"
                        " (SELECT count(*) FROM webhooks), (SELECT count(*) FROM outbox),"
                        " (SELECT count(*) FROM collections)");
-    QCOMPARE(m_service->querySql(remainingRows), QStringLiteral("1 1 1 1 0"));
+    QCOMPARE(m_service->querySql(remainingRows), QStringLiteral("1 1 1 1 1"));
 }
 
 DAYBOOK_TEST(TestRetentionJob)

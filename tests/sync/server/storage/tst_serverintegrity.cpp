@@ -44,8 +44,6 @@ void TestServerIntegrity::reportsViolation_data()
         "Accounts with inconsistent change numbers: 1");
     row("entry older than its record", "UPDATE records SET version = 1",
         "Completed operations whose record is missing or outdated: 1");
-    row("wrong entry ID", "UPDATE records SET server_id = record_id WHERE version = 1",
-        "Completed operations whose record is missing or outdated: 1");
     row("entry written by rejected operation",
         "UPDATE records SET last_operation_id ="
         " (SELECT operation_id FROM idempotency_records WHERE response_status = 412) WHERE version = 2",

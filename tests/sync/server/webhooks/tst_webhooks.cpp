@@ -31,12 +31,12 @@ QByteArray requestHeader(const QByteArray &request, const QByteArray &name)
     return {};
 }
 
-/// Returns the event type and entry version, such as `entry.created 1`.
+/// Returns the event type and entry version, such as `record.created 1`.
 QString eventSummary(const QByteArray &request)
 {
     const QJsonObject event = QJsonDocument::fromJson(requestBody(request)).object();
     return event["type"_L1].toString() + u' ' +
-           QString::number(event["data"_L1]["entry"_L1]["version"_L1].toInt());
+           QString::number(event["data"_L1]["record"_L1]["version"_L1].toInt());
 }
 
 QStringList receivedEvents(const ScriptedServer &receiver)
@@ -99,7 +99,7 @@ private Q_SLOTS:
             send(step);
         WAIT_COMPARE(pendingEvents(), 0);
         QCOMPARE(receivedEvents(receiver),
-                 (QStringList{u"entry.created 1"_s, u"entry.updated 2"_s, u"entry.deleted 3"_s}));
+                 (QStringList{u"record.created 1"_s, u"record.updated 2"_s, u"record.deleted 3"_s}));
 
         const QByteArray request = receiver.requests()[1];
         QVERIFY(request.startsWith("POST /hook HTTP/1.1\r\n"));
@@ -121,7 +121,7 @@ private Q_SLOTS:
         service().startWebhookDelivery();
         send(create("k1", "1"));
         WAIT_COMPARE(pendingEvents(), 0);
-        QCOMPARE(receivedEvents(receiver), QStringList(u"entry.created 1768291200"_s));
+        QCOMPARE(receivedEvents(receiver), QStringList(u"record.created 1768291200"_s));
     }
 
     void filtersByAccount()
@@ -137,11 +137,11 @@ private Q_SLOTS:
         send(update("k2", "\"1\"", "2").by(Bob));
         send(create("k1", "1"));
         WAIT_COMPARE(pendingEvents(), 0);
-        QCOMPARE(receivedEvents(annReceiver), QStringList(u"entry.created 1"_s));
+        QCOMPARE(receivedEvents(annReceiver), QStringList(u"record.created 1"_s));
         QCOMPARE(globalReceiver.requests().size(), 2);
         const auto idOfCreate = [](const ScriptedServer &receiver) {
             for (const QByteArray &request : receiver.requests())
-                if (eventSummary(request) == "entry.created 1"_L1)
+                if (eventSummary(request) == "record.created 1"_L1)
                     return requestHeader(request, "webhook-id");
             return QByteArray();
         };
@@ -388,7 +388,7 @@ private Q_SLOTS:
         QVERIFY(availableAt <= toEpochMilliseconds(SystemClock().now() + 60s));
         m_fixture->executeSql(u"UPDATE webhooks SET free_at = 0"_s); // Expires the lease.
         WAIT_COMPARE(receivedEvents(receiver),
-                     (QStringList{u"entry.created 1"_s, u"entry.created 1"_s, u"entry.updated 2"_s}));
+                     (QStringList{u"record.created 1"_s, u"record.created 1"_s, u"record.updated 2"_s}));
         const QList<QByteArray> &requests = receiver.requests();
         QCOMPARE(requestHeader(requests[1], "webhook-id"), requestHeader(requests[0], "webhook-id"));
         QCOMPARE(requestBody(requests[1]), requestBody(requests[0]));

@@ -1,0 +1,359 @@
+// The commands for the rules of recurring entries, and for the items that they make due.
+
+#include "app/cli/commands.h"
+#include "app/cli/formatting.h"
+#include "app/cli/sharedoptions.h"
+#include "models/store/dueitems.h"
+#include "models/tracker/valuetext.h"
+#include "sync/core/text.h"
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct RecurringArguments
+{
+    QString tracker;
+    QString rule; ///< see findRule(); empty for a new rule
+    std::optional<QString> values;
+    std::optional<Schedule> schedule;
+    QDate from;
+    std::optional<QDate> until;
+    std::optional<QString> label;
+    std::optional<QString> note;
+    QStringList units;
+    bool ends = false;
+};
+
+struct TrackerRule
+{
+    Tracker tracker;
+    Recurrence rule;
+};
+
+void printRules(const CommandContext &context, const QList<TrackerRule> &rules, QDate today)
+{
+    QJsonArray array;
+    QString text;
+    for (const auto &[tracker, rule] : rules) {
+        QList<Recurrence::Term> terms = rule.upcomingTerms(today);
+        if (terms.isEmpty())
+            terms.append({rule.termOn(today).entry, rule.termOn(today).schedule});
+        QJsonArray described;
+        for (const auto &[entry, schedule, from] : std::as_const(terms)) {
+            const QString values = formatValues(tracker, entry, QLocale::c());
+            const QString next = from.toString(Qt::ISODate);
+            const QLatin1StringView datePrefix = described.isEmpty() ? "next="_L1 : "from="_L1;
+            QStringList parts{described.isEmpty() ? u"%1  %2"_s.arg(rule.id.toString(), tracker.title())
+                                                  : u"  then"_s,
+                              values,
+                              "on="_L1 + schedule.toString(),
+                              next.isEmpty() ? u"[ended]"_s : datePrefix + next,
+                              entry.label,
+                              entry.note};
+            parts.removeAll(QString());
+            text += toSingleLine(parts.join("  "_L1)) + u'\n';
+            described.append(QJsonObject{{u"values"_s, values},
+                                         {u"label"_s, entry.label},
+                                         {u"note"_s, entry.note},
+                                         {u"on"_s, schedule.toString()},
+                                         {u"next"_s, next.isEmpty() ? QJsonValue() : next}});
+        }
+        QJsonObject object = described.takeAt(0).toObject();
+        object["id"_L1] = rule.id.toString();
+        object["tracker"_L1] = tracker.name;
+        object["changes"_L1] = described;
+        array.append(object);
+    }
+    context.console.printResult({{u"recurring"_s, array}}, text);
+}
+
+QList<TrackerRule> listedRules(const TrackerList &trackers)
+{
+    QList<TrackerRule> rules;
+    for (const Tracker &tracker : trackers.listed()) {
+        for (const Recurrence &rule : tracker.recurrences)
+            rules.append({tracker, rule});
+    }
+    return rules;
+}
+
+/// Returns true if \p name is the note of \p rule, or at least the last four characters of its id.
+bool isRuleName(const QString &name, const Recurrence &rule)
+{
+    return rule.terms.last().entry.note == name ||
+           (name.size() >= 4 && rule.id.toString().endsWith(name, Qt::CaseInsensitive));
+}
+
+/// Returns the rules that have an occurrence after \p today.
+QList<TrackerRule> runningRules(QList<TrackerRule> rules, QDate today)
+{
+    rules.removeIf(
+        [today](const TrackerRule &listed) { return listed.rule.next(today.addDays(1)).isNull(); });
+    return rules;
+}
+
+/// Returns the rule \p name; see isRuleName(). A running rule takes precedence over one that has ended.
+Result<TrackerRule> findRule(const TrackerList &trackers, const QString &name, QDate today)
+{
+    QList<TrackerRule> rules = listedRules(trackers);
+    rules.removeIf([&name](const TrackerRule &listed) { return !isRuleName(name, listed.rule); });
+    if (rules.size() > 1)
+        rules = runningRules(rules, today);
+    if (rules.size() != 1)
+        return Error{
+            ErrorKind::NotFound,
+            u"'%1' is not the id or the note of exactly one rule. Run 'daybook-cli recurring list' to see the ids."_s
+                .arg(name)};
+    return rules.first();
+}
+
+/// Adds a rule, or changes the rule that \p arguments names.
+Result<ExitCode> runRecurringSave(const CommandContext &context, const RecurringArguments &arguments)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const QDate today, store->today());
+    TrackerRule edited;
+    Recurrence::Term term{.from = today};
+    if (arguments.rule.isEmpty()) {
+        TRY_ASSIGN(edited.tracker, findTracker(trackers, arguments.tracker));
+        edited.rule.id = store->newId();
+    } else {
+        TRY_ASSIGN(edited, findRule(trackers, arguments.rule, today));
+        term = edited.rule.editableTerm(today);
+    }
+    TRY_ASSIGN(const Tracker input, withInputUnits(edited.tracker, arguments.units));
+    if (arguments.values)
+        TRY(assignValues(input, splitValues(*arguments.values), term.entry.values));
+    term.entry.label = arguments.label.value_or(term.entry.label);
+    term.entry.note = arguments.note.value_or(term.entry.note);
+    term.from = arguments.from.isValid() ? arguments.from : term.from;
+    term.schedule = arguments.schedule.value_or(term.schedule);
+    edited.rule.setTerm(term, today);
+    edited.rule.until = arguments.ends ? today : arguments.until.value_or(edited.rule.until);
+    TRY(store->saveRecurrence(edited.tracker, edited.rule));
+    context.notifyDataChanged();
+    printRules(context, {edited}, today);
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runRecurringList(const CommandContext &context)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const QDate today, store->today());
+    printRules(context, runningRules(listedRules(trackers), today), today);
+    return ExitCode::Success;
+}
+
+void addRuleOptions(Command command, RecurringArguments &arguments, bool isNew)
+{
+    command.addOption("VALUE", "", "The values, as for 'add'", arguments.values).required(isNew);
+    command.addOption("--on", "DAYS", "The days of the entries", arguments.schedule, parseSchedule)
+        .required(isNew);
+    command.addOption("--from", "DATE",
+                      isNew ? "The first day (default: today)"
+                            : "The first day of the change (default: the next entry)",
+                      arguments.from, parseDate);
+    command.addOption("--until", "DATE", "The last day", arguments.until, parseDate);
+    command.addOption("--label", "TEXT", "The label of the entries", arguments.label);
+    command.addOption("--note", "TEXT", "The note of the entries", arguments.note);
+    addUnitOption(command, arguments.units);
+}
+
+/// The arguments of the `due` commands. Empty text selects all items.
+struct DueArguments
+{
+    QString tracker;
+    QString rule; ///< see isRuleName()
+    QString period;
+    bool all = false; ///< otherwise exactly one item must match
+    QString values;
+    bool ignoresSimilar = false;
+};
+
+/// Returns the items that \p arguments selects, oldest first.
+Result<QList<DueItem>> selectDueItems(const EntryStore &store, const TrackerList &trackers,
+                                      const DueArguments &arguments)
+{
+    if (!arguments.all && arguments.rule.isEmpty())
+        return Error{ErrorKind::InvalidArgument, u"Specify a RULE or --all."_s};
+    TRY_ASSIGN(const QDate today, store.today());
+    QList<Tracker> selected = trackers.listed();
+    if (!arguments.tracker.isEmpty()) {
+        TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker));
+        selected = {tracker};
+    }
+    QList<DueItem> items;
+    for (const Tracker &tracker : std::as_const(selected)) {
+        TRY_ASSIGN(const auto due, dueItems(store, tracker, today));
+        for (const DueItem &item : due) {
+            const Occurrence occurrence = item.occurrence();
+            const auto rule = std::ranges::find(tracker.recurrences, occurrence.ruleId, &Recurrence::id);
+            const bool hasRule = arguments.rule.isEmpty() || isRuleName(arguments.rule, *rule);
+            if (hasRule && (arguments.period.isEmpty() || arguments.period == occurrence.period))
+                items += item;
+        }
+    }
+    if (!arguments.all && items.isEmpty())
+        return Error{ErrorKind::NotFound,
+                     u"No such item is due. Run 'daybook-cli due list' to see the items."_s};
+    if (!arguments.all && items.size() > 1)
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"%1 items are due. Add --all, or use an id and a --period from 'daybook-cli due list'."_s.arg(
+                items.size())};
+    std::stable_sort(items.begin(), items.end(),
+                     [](const DueItem &a, const DueItem &b) { return a.day() < b.day(); });
+    return items;
+}
+
+Result<ExitCode> runDueList(const CommandContext &context, const DueArguments &arguments)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
+    QJsonArray array;
+    QString text;
+    for (const DueItem &item : items) {
+        array.append(toJson(item, trackers));
+        text += toText(item, trackers);
+    }
+    context.console.printResult({{u"due"_s, array}}, text);
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runDueAdd(const CommandContext &context, const DueArguments &arguments)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
+    QList<CheckedEntry> entries;
+    QJsonArray omitted;
+    QString omittedText;
+    for (const DueItem &item : items) {
+        if (item.similar && !arguments.ignoresSimilar) {
+            omitted.append(toJson(item, trackers));
+            omittedText += toText(item, trackers);
+            continue;
+        }
+        const Tracker tracker = trackers.forId(item.entry.trackerId);
+        EntryFields draft = item.entry;
+        TRY(assignValues(tracker, splitValues(arguments.values), draft.values));
+        const auto entry = checkEntry(draft, tracker);
+        if (!entry)
+            return Error{
+                entry.error().kind,
+                u"The item of %1 does not fit %2 (%3). Nothing was added. Change its value with 'daybook-cli recurring edit', or skip it."_s
+                    .arg(draft.recordedAt.toString(), tracker.title(), entry.error().detail)};
+        entries += *entry;
+    }
+    TRY(store->addEntries(entries));
+    context.notifyDataChanged();
+    QString text = u"Added %1.\n"_s.arg(formatEntryCount(entries.size()));
+    if (!omitted.isEmpty())
+        text += "Left out:\n"_L1 + omittedText;
+    context.console.printResult({{u"added"_s, entries.size()}, {u"omitted"_s, omitted}}, text);
+    if (omitted.isEmpty())
+        return ExitCode::Success;
+    const QString advice =
+        u"An item is left out if a similar entry exists. Run 'daybook-cli due use' if that entry is the item, or add the item with --confirm."_s;
+    if (!arguments.all)
+        return Error{ErrorKind::InvalidArgument, advice, u"DUE_QUESTION"_s};
+    context.console.printWarning(advice);
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runDueSkip(const CommandContext &context, const DueArguments &arguments)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(const auto items, selectDueItems(*store, trackers, arguments));
+    TRY(store->skipDueItems(items));
+    context.notifyDataChanged();
+    context.console.printResult({{u"skipped"_s, items.size()}}, u"Skipped items: %1\n"_s.arg(items.size()));
+    return ExitCode::Success;
+}
+
+Result<ExitCode> runDueUse(const CommandContext &context, const DueArguments &arguments)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(auto items, selectDueItems(*store, trackers, arguments));
+    items.removeIf([](const DueItem &item) { return !item.similar; });
+    if (items.isEmpty() && !arguments.all)
+        return Error{ErrorKind::NotFound, u"The item has no similar entry. Add it or skip it."_s};
+    TRY(store->useSimilarEntries(items));
+    context.notifyDataChanged();
+    context.console.printResult({{u"used"_s, items.size()}},
+                                u"Used %1.\n"_s.arg(formatEntryCount(items.size())));
+    return ExitCode::Success;
+}
+
+/// Adds the options that select due items, and returns `--all`.
+Option addDueSelection(Command command, DueArguments &arguments)
+{
+    command.addOption("RULE", "", "The id or the note of the rule", arguments.rule, parseNonEmpty);
+    command.addOption("--period", "PERIOD", "Only this period, such as 2026-05", arguments.period,
+                      parseNonEmpty);
+    addTrackerOption(command, "Only items of this tracker", arguments.tracker);
+    return command.addFlag("--all", "All matching items", arguments.all);
+}
+
+void addDueCommands(Command parent)
+{
+    const Command due =
+        parent.addCommand("due", "List, add and skip the items that are due", {"list", "add --all"});
+    const Command list = due.addCommand("list", "List the due items and their similar entries", {"--json"});
+    DueArguments &listed = list.setHandler(runDueList);
+    listed.all = true;
+    addTrackerOption(list, "Only items of this tracker", listed.tracker);
+
+    const Command add =
+        due.addCommand("add", "Add the entries of due items", {"--all", "Rent --period 2026-05 --value 880"},
+                       "An item is left out if a similar entry exists.");
+    DueArguments &added = add.setHandler(runDueAdd, CommandKind::ChangesEntries);
+    const Option all = addDueSelection(add, added);
+    add.addOption("--value", "VALUE", "Other values, as for 'edit'", added.values).excludes(all);
+    add.addFlag("--confirm", "Add the item although a similar entry exists", added.ignoresSimilar)
+        .excludes(all);
+
+    const Command skip =
+        due.addCommand("skip", "Settle due items without entries", {"Rent --period 2026-05"});
+    addDueSelection(skip, skip.setHandler(runDueSkip));
+    const Command use = due.addCommand("use", "Settle due items with their similar entries", {"Rent"});
+    addDueSelection(use, use.setHandler(runDueUse, CommandKind::ChangesEntries));
+}
+
+} // namespace
+
+void addRecurringCommands(Command parent)
+{
+    constexpr const char *daysHelp =
+        "DAYS is daily, weekdays such as mon,thu, or a day of the month. An interval can\n"
+        "follow: fri/2 is every second Friday, and 15/3 is day 15 of every third month.";
+    const Command recurring = parent.addCommand("recurring", "Make entries due on a schedule",
+                                                {"add Expenses 900 --on 1 --note Rent", "list"});
+    const Command add =
+        recurring.addCommand("add", "Add a rule", {"Expenses 900 --on 1 --note Rent"}, daysHelp);
+    RecurringArguments &added = add.setHandler(runRecurringSave);
+    add.addOption("NAME", "", "The name of the tracker", added.tracker).required();
+    addRuleOptions(add, added, true);
+
+    recurring.addCommand("list", "List the rules that have not ended", {"--json"})
+        .setHandler(runRecurringList);
+
+    const Command edit = recurring.addCommand("edit", "Change or end a rule",
+                                              {"Rent 950 --from 2026-07-01", "Rent --end"}, daysHelp);
+    RecurringArguments &edited = edit.setHandler(runRecurringSave);
+    edit.addOption("RULE", "", "The id or the note of the rule", edited.rule, parseNonEmpty).required();
+    addRuleOptions(edit, edited, false);
+    edit.addFlag("--end", "Make nothing due after today", edited.ends);
+
+    addDueCommands(parent);
+}
+
+} // namespace daybook

@@ -1,0 +1,181 @@
+// The command `tracker correct-unit`.
+
+#include "app/cli/commands.h"
+#include "app/cli/formatting.h"
+#include "app/cli/sharedoptions.h"
+#include "sync/core/text.h"
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct CorrectionArguments
+{
+    QString tracker;
+    QString unit;
+    QString field;
+    std::optional<QString> oldUnit;
+    QStringList entryIds; ///< empty for all entries
+    std::optional<bool> correctsTargets;
+    std::optional<bool> correctsSensors;
+};
+
+/// The entries to which a correction applies.
+struct CorrectedEntries
+{
+    std::optional<QList<RecordId>> ids; ///< empty for all entries
+    QMap<QString, qint64> countsByUnit;
+};
+
+Error unitQuestion(const QString &detail) { return {ErrorKind::InvalidArgument, detail, u"UNIT_QUESTION"_s}; }
+
+Result<CorrectedEntries> selectCorrectedEntries(const EntryStore &store, const Tracker &tracker,
+                                                const QString &fieldKey, const QStringList &idTexts)
+{
+    QMap<QString, qint64> counts;
+    if (idTexts.isEmpty()) {
+        TRY_ASSIGN(counts, store.unitCounts(tracker.id, fieldKey));
+        return CorrectedEntries{{}, counts};
+    }
+    QList<RecordId> ids;
+    for (const QString &text : idTexts) {
+        TRY_ASSIGN(const RecordId id, resolveEntryId(store, text));
+        TRY_ASSIGN(const Entry entry, store.entry(id));
+        const auto value = entry.fields.value(fieldKey);
+        if (entry.deleted || entry.fields.trackerId != tracker.id || !value)
+            return Error{ErrorKind::InvalidArgument,
+                         u"The entry %1 has no value in this field of '%2'. Check --entry and --field."_s.arg(
+                             text, tracker.title())};
+        if (!ids.contains(id)) {
+            ids += id;
+            ++counts[value->unit];
+        }
+    }
+    return CorrectedEntries{ids, counts};
+}
+
+/// Returns the units of the current settings and rules for \p field.
+QStringList settingUnits(const Tracker &tracker, const TrackerField &field)
+{
+    QList<std::optional<Quantity>> values{field.minimum, field.maximum};
+    for (const Goal &goal : field.goals)
+        values += goal.value;
+    for (const Recurrence &rule : tracker.recurrences)
+        values += rule.terms.last().entry.value(field.key);
+    QStringList units;
+    for (const auto &value : std::as_const(values)) {
+        if (value)
+            units += value->unit;
+    }
+    for (const SensorUnit &sensor : field.sensors)
+        units += sensor.unit;
+    return units;
+}
+
+/// Returns the only unit in use other than \p newUnit, or \p newUnit if there is none.
+///
+/// The field and its settings count too, because an interrupted correction can have changed only the entries.
+Result<QString> deriveOldUnit(const Tracker &tracker, const TrackerField &field,
+                              const CorrectedEntries &entries, const QString &newUnit)
+{
+    QStringList units = entries.countsByUnit.keys();
+    if (!entries.ids)
+        units << field.displayUnit() << settingUnits(tracker, field);
+    units.removeAll(newUnit);
+    units.removeDuplicates();
+    if (units.size() <= 1)
+        return units.value(0, newUnit);
+    QStringList options;
+    for (const QString &unit : std::as_const(units))
+        options += u"--old-unit '%1' (%2)"_s.arg(unit, formatEntryCount(entries.countsByUnit.value(unit)));
+    return unitQuestion(u"The field has several units. Name the wrong one: %1."_s.arg(options.join(", "_L1)));
+}
+
+Result<ExitCode> runCorrectUnit(const CommandContext &context, const CorrectionArguments &arguments)
+{
+    TRY_ASSIGN(const auto store, context.openStore());
+    TRY_ASSIGN(const TrackerList trackers, store->trackers());
+    TRY_ASSIGN(Tracker tracker, findTracker(trackers, arguments.tracker));
+    const QList<TrackerField> visible = tracker.visibleFields();
+    if (arguments.field.isEmpty() && visible.size() != 1)
+        return unitQuestion(u"The tracker has several fields. Name one with --field."_s);
+    TRY_ASSIGN(const QString key, arguments.field.isEmpty() ? Result(visible.first().key)
+                                                            : findFieldKey(tracker, arguments.field));
+    TrackerField *field = tracker.field(key);
+    if (!field)
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"A calculated field has no stored values. Use 'daybook-cli tracker edit' with --formula."_s};
+    TRY_ASSIGN(const auto entries, selectCorrectedEntries(*store, tracker, key, arguments.entryIds));
+    TRY_ASSIGN(const QString oldUnit, arguments.oldUnit
+                                          ? Result(canonicalUnit(*arguments.oldUnit))
+                                          : deriveOldUnit(tracker, *field, entries, arguments.unit));
+    if (oldUnit == arguments.unit) {
+        context.console.printResult({{u"corrected"_s, 0}, {u"targets"_s, false}, {u"sensors"_s, 0}},
+                                    u"The values have this unit already.\n"_s);
+        return ExitCode::Success;
+    }
+    if (!entries.ids && field->displayUnit() == oldUnit)
+        field->unit = arguments.unit;
+
+    UnitCorrection correction{key, oldUnit, arguments.unit};
+    const bool hasTargets = correction.affectsTargets(tracker);
+    const QStringList sensors = correction.affectedSensors(tracker);
+    QStringList questions;
+    if (hasTargets && !arguments.correctsTargets.has_value())
+        questions += u"Targets, goals or rules have the old unit. Add --targets correct or --targets keep."_s;
+    if (!sensors.isEmpty() && !arguments.correctsSensors.has_value())
+        questions +=
+            u"The numbers of these sensors get the old unit: %1. Add --sensors correct or --sensors keep."_s
+                .arg(sensors.join(", "_L1));
+    if (!questions.isEmpty())
+        return unitQuestion("Nothing was corrected. "_L1 + questions.join(u' '));
+    correction.includesTargets = hasTargets && arguments.correctsTargets.value_or(false);
+    correction.includesSensors = arguments.correctsSensors.value_or(false);
+
+    const auto corrected = store->correctUnits(tracker, {correction}, entries.ids);
+    context.notifyDataChanged(); // A failed correction may have changed some entries.
+    TRY(corrected);
+    const qint64 count = entries.countsByUnit.value(oldUnit);
+    const qint64 sensorCount = correction.includesSensors ? sensors.size() : 0;
+    QString text = toSingleLine(u"Corrected %1 from '%2' to '%3'."_s.arg(formatEntryCount(count), oldUnit,
+                                                                         arguments.unit)) +
+                   u'\n';
+    if (correction.includesTargets)
+        text += "Corrected the targets, goals and rules.\n"_L1;
+    if (sensorCount > 0)
+        text +=
+            u"Corrected sensors: %1. Run 'daybook-cli sync' before their next reading.\n"_s.arg(sensorCount);
+    context.console.printResult(
+        {{u"corrected"_s, count}, {u"targets"_s, correction.includesTargets}, {u"sensors"_s, sensorCount}},
+        text);
+    return ExitCode::Success;
+}
+
+} // namespace
+
+void addTrackerUnitCommand(Command tracker)
+{
+    const Command command = tracker.addCommand(
+        "correct-unit", "Replace a wrong unit and keep the numbers",
+        {"Weight lb --sensors correct", "Expenses EUR --old-unit USD --targets keep",
+         "Weight lb --entry 3f2a"},
+        "176 kg becomes 176 lb. Without --entry, a field that has the wrong unit gets the\n"
+        "new one. If the command is interrupted, run it again.");
+    CorrectionArguments &arguments = command.setHandler(runCorrectUnit, CommandKind::ChangesEntries);
+    command.addOption("NAME", "", "The name of the tracker", arguments.tracker).required();
+    command.addOption("UNIT", "", "The correct unit", arguments.unit, parseUnit).required();
+    command.addOption("--field", "NAME", "The field, if the tracker has several", arguments.field);
+    command.addOption("--old-unit", "UNIT", "The wrong unit, if the field has several", arguments.oldUnit);
+    command.addListOption("--entry", "ENTRY-ID", "Correct only this entry", arguments.entryIds,
+                          parseNonEmpty);
+    const Choices<bool> actions{{"correct", true}, {"keep", false}};
+    command.addChoiceOption("--targets", "ACTION", "For targets, goals and rules", arguments.correctsTargets,
+                            actions);
+    command.addChoiceOption("--sensors", "ACTION", "For the next numbers of sensors",
+                            arguments.correctsSensors, actions);
+}
+
+} // namespace daybook

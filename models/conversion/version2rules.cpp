@@ -1,0 +1,90 @@
+#include "models/conversion/version2rules.h"
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns the period of \p unit that contains \p day, whatever the schedule of the rule is now.
+Occurrence periodOfRule(const RecordId &ruleId, PeriodUnit unit, QDate day)
+{
+    const Schedule schedule{unit == PeriodUnit::Week ? 1 : Schedule::everyDay,
+                            unit == PeriodUnit::Month ? 1 : 0};
+    return Recurrence{ruleId, {{{}, schedule, day}}}.occurrenceOn(day);
+}
+
+void skipPeriod(Recurrence &rule, const Occurrence &occurrence)
+{
+    // A schedule with another unit has periods of its own.
+    const DateRange days = daysOf(occurrence);
+    for (QDate day = rule.next(days.from); day.isValid() && day <= days.to; day = rule.next(day.addDays(1))) {
+        if (rule.occurrenceOn(day) == occurrence)
+            rule.skip({day, day});
+    }
+}
+
+} // namespace
+
+EntryTime convertEntryTime(const OffsetDateTime &recordedAt)
+{
+    using std::chrono::days;
+    const Instant clockTime = recordedAt.instant + recordedAt.utcOffset;
+    const bool isDateOnly = clockTime - std::chrono::floor<days>(clockTime) == days(1) - Milliseconds(2);
+    const EntryTime time(recordedAt);
+    return isDateOnly ? EntryTime(time.date()) : time;
+}
+
+std::optional<Occurrence> Version2Rules::occurrenceOf(const RecordId &entryId) const
+{
+    // The id starts with the first day of the period.
+    const Instant start =
+        fromEpochMilliseconds(qint64(entryId.uuid().data1) * 0x10000 + entryId.uuid().data2);
+    const EntryTime first = convertEntryTime({start, {}});
+    if (!entryId.isDerived() || first.time())
+        return {};
+    for (const auto &[ruleId, key] : m_keys.asKeyValueRange()) {
+        for (const PeriodUnit unit : {PeriodUnit::Day, PeriodUnit::Week, PeriodUnit::Month}) {
+            const QString content = u"%1 %2 %3"_s.arg(key, periodUnitName(unit), first.toString());
+            if (RecordId::derived(start, content.toUtf8()) == entryId)
+                return periodOfRule(ruleId, unit, first.date());
+        }
+    }
+    return {};
+}
+
+std::optional<Recurrence> Version2Rules::convert(const RecordId &id, const Fields &record,
+                                                 const Version2Tracker &tracker,
+                                                 const QList<Occurrence> &deleted)
+{
+    const auto terms = decodeFieldsList({}, record.get<JsonText>(u"terms"_s).json);
+    if (!record.contains(u"period"_s) || !terms || terms->isEmpty())
+        return {};
+    Recurrence rule{.id = id, .until = QDate::fromString(record.get<QString>(u"until"_s), Qt::ISODate)};
+    for (QDate previous; const Fields &term : *terms) {
+        const QDate from = QDate::fromString(term.get<QString>(u"from"_s), Qt::ISODate);
+        const auto schedule = Schedule::fromString(term.get<QString>(u"days"_s));
+        const auto content = tracker.contentOf(membersOf(term.value(u"entry"_s)));
+        if (from <= std::exchange(previous, from) || !schedule || !content)
+            return {};
+        rule.terms.append({*content, *schedule, from});
+    }
+
+    rule.skip(
+        {rule.start(), QDate::fromString(record.get<QString>(u"skippedBefore"_s), Qt::ISODate).addDays(-1)});
+    const QStringList deletedDays =
+        Field{{}, Field::TextSet}.toVariant(record.value(u"deletedDays"_s)).toStringList();
+    for (const QString &text : deletedDays) {
+        const QDate day = QDate::fromString(text.section(u' ', 0, 0), Qt::ISODate);
+        rule.skip({day, day});
+        if (const auto unit = periodUnitFromName(text.section(u' ', 1)); unit && day.isValid())
+            skipPeriod(rule, periodOfRule(id, *unit, day));
+    }
+    for (const Occurrence &occurrence : deleted) {
+        if (occurrence.ruleId == id)
+            skipPeriod(rule, occurrence);
+    }
+    return rule;
+}
+
+} // namespace daybook

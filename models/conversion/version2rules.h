@@ -1,0 +1,31 @@
+#pragma once
+
+#include "models/conversion/version2tracker.h"
+
+namespace daybook {
+
+/// Converts the time of an entry of Daybook 2.0, where the local time 23:59:59.998 marked a date without a
+/// time.
+EntryTime convertEntryTime(const OffsetDateTime &recordedAt);
+
+/// Converts the rules for recurring entries of Daybook 2.0, and recognizes the entries that they created.
+class Version2Rules
+{
+public:
+    /// Makes the occurrences of the rule record \p id with \p key known.
+    void addRule(const RecordId &id, const QString &key) { m_keys.insert(id, key); }
+
+    /// Returns the period for which a rule has derived \p entryId, if any.
+    std::optional<Occurrence> occurrenceOf(const RecordId &entryId) const;
+
+    /// Converts the rule record \p id of \p tracker, and skips its periods among \p deleted. Returns no value
+    /// if the rule is invalid or was removed.
+    static std::optional<Recurrence> convert(const RecordId &id, const Fields &record,
+                                             const Version2Tracker &tracker,
+                                             const QList<Occurrence> &deleted);
+
+private:
+    QMap<RecordId, QString> m_keys;
+};
+
+} // namespace daybook

@@ -1,0 +1,42 @@
+#pragma once
+
+#include <DaybookSync/Collection>
+
+namespace daybook {
+
+/// An exact number with the unit in which it was given.
+struct Quantity
+{
+    Quantity() = default;
+    Quantity(Decimal value, QString unitId) : number(value), unit(std::move(unitId)) {}
+
+    Decimal number;
+    QString unit; ///< a result of canonicalUnit(); empty if the number has no unit
+
+    /// Returns the number followed by the unit, if any, such as `176.4 lb`. Independent of the locale.
+    QString toString() const;
+
+    bool operator==(const Quantity &) const = default;
+};
+
+QDebug operator<<(QDebug debug, const Quantity &quantity);
+
+/// Quantities by TrackerField::key.
+using EntryValues = QMap<QString, Quantity>;
+
+/// Returns a JSON object such as `{"number":72.4,"unit":"kg"}`, or an absent value if \p quantity is empty.
+FieldValue encodeQuantity(const std::optional<Quantity> &quantity);
+/// Parses the result of encodeQuantity(). Returns no value if \p stored has another form.
+std::optional<Quantity> decodeQuantity(const FieldValue &stored);
+
+/// Returns a JSON object of quantities, or an absent value if \p values is empty.
+FieldValue encodeEntryValues(const EntryValues &values);
+/// Parses the result of encodeEntryValues(). Fails with InvalidValue if a member is not a quantity.
+Result<EntryValues> decodeEntryValues(const QByteArray &json);
+
+/// Returns the members of \p object, or no members if it is not a JSON object.
+Fields membersOf(const FieldValue &object);
+/// Returns \p members as a JSON object, or an absent value if there are none.
+FieldValue objectOf(const Fields &members);
+
+} // namespace daybook

@@ -1,0 +1,19 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+// Finds the entries that are, or can be, paired with imported rows. See "The same payment" in import.md.
+
+namespace daybook {
+
+class EntryStore;
+
+/// Returns the ids of the entries that have been paired with a row, by EntryFields::importedRow. The id is
+/// null if the entry has been deleted.
+Result<QHash<RecordId, RecordId>> pairedEntryIds(const EntryStore &store);
+
+/// Returns the payments and the due items of \p tracker that rows on \p days may record, for matchPayments().
+/// A due item has a null id.
+Result<QList<Entry>> expectedPayments(const EntryStore &store, const Tracker &tracker, DateRange days);
+
+} // namespace daybook

@@ -1,0 +1,113 @@
+#include "models/store/dueitems.h"
+
+#include "models/tracker/entryfilter.h"
+#include "models/tracker/paymentmatcher.h"
+
+#include <DaybookSync/RecordReader>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+constexpr qsizetype maxItemsPerRule = 1000;
+
+QList<Entry> openEntries(const RecordId &trackerId, const Recurrence &rule, QSet<QString> settled,
+                         QDate lastDay)
+{
+    QList<Entry> open;
+    for (QDate day = rule.next(rule.start());
+         day.isValid() && day <= lastDay && open.size() < maxItemsPerRule; day = rule.next(day.addDays(1))) {
+        const Occurrence occurrence = rule.occurrenceOn(day);
+        if (rule.isSkipped(day) || settled.contains(occurrence.period))
+            continue;
+        settled += occurrence.period; // Two terms can have a day in one period.
+        EntryFields entry = rule.termOn(day).entry;
+        entry.trackerId = trackerId;
+        entry.recordedAt = day;
+        entry.occurrence = occurrence;
+        open.append({occurrence.entryId(), entry});
+    }
+    return open;
+}
+
+/// Removes the items whose entry this device has deleted while another has changed it. The conflict decides
+/// about them.
+Result<void> removeDisputed(const RecordReader &reader, QList<Entry> &open)
+{
+    QList<RecordId> ids(open.size());
+    std::ranges::transform(open, ids.begin(), &Entry::id);
+    TRY_ASSIGN(const auto records, reader.recordsById(entryCollection().name, ids));
+    for (const Record &record : records) {
+        if (record.sync.state == SyncState::Conflict)
+            open.removeIf([&record](const Entry &entry) { return entry.id == record.id; });
+    }
+    return {};
+}
+
+/// Returns the entries of \p tracker that are near enough to \p open, which is sorted by date, to match one
+/// of them.
+Result<QList<Entry>> entriesAround(const RecordReader &reader, const Tracker &tracker,
+                                   const QList<Entry> &open)
+{
+    QList<Entry> entries;
+    QDate unread;
+    for (const Entry &item : open) {
+        const DateRange period = daysOf(item.fields.occurrence.value_or(Occurrence()));
+        if (period.to.addDays(maxBookingDelay) < unread)
+            continue;
+        // A later item can have a longer period, which starts earlier.
+        const EntryFilter filter{.trackerId = tracker.id,
+                                 .from = std::max(unread, item.fields.recordedAt.date().addMonths(-1)),
+                                 .to = period.to.addDays(maxBookingDelay)};
+        TRY_ASSIGN(const auto records, reader.records(filter.toQuery({.direction = Qt::AscendingOrder})));
+        for (const Record &record : records)
+            entries += Entry::from(record);
+        unread = filter.to.addDays(1);
+    }
+    return entries;
+}
+
+} // namespace
+
+Result<QSet<QString>> settledPeriods(const RecordReader &reader, const RecordId &ruleId)
+{
+    TRY_ASSIGN(auto rows,
+               reader.cursor(Query(entryCollection().name).where(u"rule"_s, Query::Equal, ruleId.toString()),
+                             {u"period"_s}));
+    for (QSet<QString> periods;;) {
+        TRY_ASSIGN(const bool hasRow, rows.next());
+        if (!hasRow)
+            return periods;
+        if (const auto *period = std::get_if<QString>(&rows.value(0)))
+            periods += *period;
+    }
+}
+
+Result<QList<DueItem>> dueItems(const RecordReader &reader, const Tracker &tracker, QDate lastDay)
+{
+    QList<DueItem> items;
+    if (!tracker.isActive())
+        return items;
+    QList<Entry> open;
+    for (const Recurrence &rule : tracker.recurrences) {
+        TRY_ASSIGN(const auto settled, settledPeriods(reader, rule.id));
+        open += openEntries(tracker.id, rule, settled, lastDay);
+    }
+    TRY(removeDisputed(reader, open));
+    std::ranges::stable_sort(open, {}, [](const Entry &entry) { return entry.fields.recordedAt.date(); });
+    for (const Entry &entry : std::as_const(open))
+        items.append({entry.fields});
+
+    TRY_ASSIGN(const QList<Entry> stored, entriesAround(reader, tracker, open));
+    QList<Entry> candidates = stored;
+    for (Entry &candidate : candidates)
+        candidate.fields.occurrence = tracker.ownOccurrence(candidate.fields);
+    for (const QList<PaymentPair> pairs = matchPayments(tracker, open, candidates);
+         const PaymentPair &pair : pairs)
+        items[pair.expected].similar = stored[pair.actual];
+    return items;
+}
+
+} // namespace daybook

@@ -1,0 +1,79 @@
+#include "models/tracker/payment.h"
+
+#include <QCoreApplication>
+
+namespace daybook {
+
+namespace {
+
+/// Returns the keys of the income fields in the currency of the spending field, which must exist.
+QStringList incomeKeys(const Tracker &tracker)
+{
+    QStringList keys;
+    for (const TrackerField &field : tracker.fields) {
+        if (field.isIncome && !field.isHidden && field.unit == tracker.spendingField()->unit)
+            keys += field.key;
+    }
+    return keys;
+}
+
+} // namespace
+
+std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entry)
+{
+    const TrackerField *spending = tracker.spendingField();
+    if (!spending)
+        return {};
+    QSet<QString> currencies;
+    const auto amountOf = [&](const QString &key) {
+        const Quantity value = entry.values.value(key);
+        if (value.number != Decimal())
+            currencies += value.unit;
+        return value.number.thousandths();
+    };
+    const qint64 spent = amountOf(spending->key) * (spending->spendingSign < 0 ? -1 : 1);
+    qint64 income = 0;
+    for (const QStringList keys = incomeKeys(tracker); const QString &key : keys)
+        income += amountOf(key);
+    const auto amount = Decimal::fromThousandths(std::abs(spent) + income);
+    if (!amount || income < 0 || (spent == 0) == (income == 0) || currencies.size() != 1)
+        return {};
+    using enum PaymentKind;
+    return Payment{income > 0 ? Income : spent > 0 ? Spending : Refund, *amount, *currencies.cbegin()};
+}
+
+EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind)
+{
+    const auto payment = paymentOf(tracker, entry);
+    if (!payment || payment->kind == kind)
+        return entry;
+    const TrackerField &spending = *tracker.spendingField();
+    const QStringList keys = incomeKeys(tracker) << spending.key;
+    const bool isIncome = kind == PaymentKind::Income;
+    if (isIncome && keys.size() == 1)
+        return entry;
+    const bool isNegative = !isIncome && (kind == PaymentKind::Spending) == (spending.spendingSign < 0);
+    for (const QString &key : keys)
+        entry.values.remove(key);
+    const Decimal number = *Decimal::fromThousandths(payment->amount.thousandths() * (isNegative ? -1 : 1));
+    entry.values.insert(isIncome ? keys.first() : spending.key, {number, payment->currency});
+    return entry;
+}
+
+Tracker withIncomeField(Tracker tracker)
+{
+    if (!incomeKeys(tracker).isEmpty())
+        return tracker;
+    const TrackerField spending = *tracker.spendingField();
+    SeededRandom random(qFromBigEndian<quint64>(tracker.id.uuid().data4) + quint64(tracker.fields.size()));
+    tracker.addField({.key = {},
+                      .name = QCoreApplication::translate("TrackerTemplates", "Income"),
+                      .unit = spending.unit,
+                      .decimals = spending.decimals,
+                      .aggregation = spending.aggregation,
+                      .isIncome = true},
+                     random);
+    return tracker;
+}
+
+} // namespace daybook

@@ -1,0 +1,33 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+namespace daybook {
+
+/// Specifies how an amount of money counts. See "Income" in statistics.md.
+enum class PaymentKind { Spending, Refund, Income };
+
+/// The money in an entry.
+struct Payment
+{
+    PaymentKind kind = PaymentKind::Spending;
+    Decimal amount; ///< positive
+    QString currency = {};
+
+    /// Returns the money that the user has spent, in thousandths. It is negative for money received.
+    qint64 outflow() const { return amount.thousandths() * (kind == PaymentKind::Spending ? 1 : -1); }
+};
+
+/// Returns no value unless \p entry has either an amount in the Tracker::spendingField() of \p tracker, or
+/// positive income. An unknown sign of spending counts as positive.
+std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entry);
+
+/// Returns \p entry with its amount as a payment of \p kind. Returns it unchanged if it has no paymentOf(),
+/// or if \p tracker has no field for \p kind.
+EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind);
+
+/// Returns \p tracker with a field for income in the currency of its Tracker::spendingField(), which must
+/// exist. Devices that add this field to the same definition choose the same key.
+Tracker withIncomeField(Tracker tracker);
+
+} // namespace daybook

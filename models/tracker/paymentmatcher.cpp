@@ -1,0 +1,162 @@
+#include "models/tracker/paymentmatcher.h"
+
+#include "models/tracker/payment.h"
+#include "sync/core/textsearch.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Returns the content that the rule of \p entry has for its date, or an empty entry if it has no rule.
+EntryFields plannedEntry(const Tracker &tracker, const EntryFields &entry)
+{
+    const auto rule = std::ranges::find(tracker.recurrences, entry.occurrence.value_or(Occurrence()).ruleId,
+                                        &Recurrence::id);
+    return rule == tracker.recurrences.end() ? EntryFields() : rule->termOn(entry.recordedAt.date()).entry;
+}
+
+/// An entry, prepared for many comparisons.
+struct MatchCandidate
+{
+    const Entry *entry;
+    std::optional<Payment> payment;
+    std::optional<Payment> plannedPayment; ///< of the rule, because the user can have edited the entry
+    QSet<QString> words;
+
+    MatchCandidate(const Tracker &tracker, const Entry &original)
+        : entry(&original),
+          payment(paymentOf(tracker, original.fields))
+    {
+        // Shorter Latin words, such as "at", say nothing about the payee.
+        static const QRegularExpression word(uR"(\p{L}{3,}|[^\P{L}\p{Latin}]{2})"_s);
+        const EntryFields planned = plannedEntry(tracker, original.fields);
+        plannedPayment = paymentOf(tracker, planned);
+        const QString text = foldText(
+            QStringList{original.fields.note, original.fields.label, planned.note, planned.label}.join(u' '));
+        for (const QRegularExpressionMatch &match : word.globalMatch(text))
+            words += match.captured();
+    }
+
+    QDate date() const { return entry->fields.recordedAt.date(); }
+};
+
+/// From the strongest evidence to the weakest.
+enum class Similarity { AmountAndText, Amount, PlannedAmount, TextAndNearAmount, NearIncome };
+
+bool haveEqualValues(const Tracker &tracker, const EntryFields &a, const EntryFields &b)
+{
+    return a.values.keys() == b.values.keys() &&
+           std::ranges::all_of(tracker.fields, [&](const TrackerField &field) {
+               const auto number = field.toDisplay(a.value(field.key));
+               return number ? number == field.toDisplay(b.value(field.key))
+                             : a.value(field.key) == b.value(field.key);
+           });
+}
+
+std::optional<Similarity> similarityOf(const Tracker &tracker, const MatchCandidate &expected,
+                                       const MatchCandidate &actual)
+{
+    const EntryFields &a = expected.entry->fields;
+    const EntryFields &b = actual.entry->fields;
+    if ((a.occurrence && b.occurrence) ||
+        (expected.entry->hasImportedRow() && actual.entry->hasImportedRow()))
+        return {};
+    const bool sharesText = expected.words.intersects(actual.words);
+    const Similarity ifEqual = sharesText ? Similarity::AmountAndText : Similarity::Amount;
+    if (!expected.payment || !actual.payment) {
+        const bool isEqual = haveEqualValues(tracker, a, b) && (sharesText || !a.values.isEmpty());
+        return isEqual ? std::optional(ifEqual) : std::nullopt;
+    }
+    if (expected.payment->currency != actual.payment->currency)
+        return {};
+    const qint64 difference = std::abs(expected.payment->outflow() - actual.payment->outflow());
+    if (difference == 0)
+        return ifEqual;
+    if (expected.plannedPayment && expected.plannedPayment->outflow() == actual.payment->outflow())
+        return Similarity::PlannedAmount;
+    // A tip, an exchange fee or a raised rent changes an amount by up to a quarter.
+    const bool isNear = difference * 4 <= expected.payment->amount.thousandths();
+    if (isNear && sharesText)
+        return Similarity::TextAndNearAmount;
+    // A salary varies, and the bank names the employer instead of the user's note.
+    const bool isSalary = a.occurrence && expected.payment->outflow() < 0 && actual.entry->hasImportedRow();
+    return isNear && isSalary ? std::optional(Similarity::NearIncome) : std::nullopt;
+}
+
+/// Returns the dates that another record of \p expected can have, apart from a late booking.
+DateRange usualDays(const MatchCandidate &expected)
+{
+    const QDate date = expected.date();
+    const auto &occurrence = expected.entry->fields.occurrence;
+    const DateRange period = occurrence ? daysOf(*occurrence) : DateRange();
+    if (!expected.payment || !period.isBounded())
+        return {date, date};
+    // A monthly payment can be made before a weekend or a holiday, even in the previous month.
+    const int margin = period.dayCount() > 7 ? 5 : 0;
+    return {std::min(period.from, date.addDays(-margin)), std::max(period.to, date.addDays(margin))};
+}
+
+} // namespace
+
+QList<PaymentPair> matchPayments(const Tracker &tracker, const QList<Entry> &expected,
+                                 const QList<Entry> &actual)
+{
+    if (expected.isEmpty())
+        return {};
+    std::multimap<QDate, MatchCandidate> byDate;
+    for (const Entry &entry : actual)
+        byDate.emplace(entry.fields.recordedAt.date(), MatchCandidate(tracker, entry));
+
+    using Rank = std::tuple<Similarity, qint64, qint64, QDate, QDate>;
+    std::multimap<Rank, PaymentPair> possible;
+    for (qsizetype index = 0; index < expected.size(); ++index) {
+        const MatchCandidate first(tracker, expected[index]);
+        const DateRange usual = usualDays(first);
+        const DateRange booking{first.date(), first.date().addDays(first.payment ? maxBookingDelay : 0)};
+        const auto end = byDate.upper_bound(std::max(usual.to, booking.to));
+        for (auto other = byDate.lower_bound(usual.from); other != end; ++other) {
+            const auto &[date, second] = *other;
+            const bool isBooking = second.entry->hasImportedRow() && booking.contains(date);
+            const auto similarity =
+                isBooking || usual.contains(date) ? similarityOf(tracker, first, second) : std::nullopt;
+            if (!similarity)
+                continue;
+            // A bank books equal payments in their order. The nearest date would leave the first without a
+            // row.
+            const qint64 distance = isBooking ? 0 : std::abs(first.date().daysTo(date));
+            const qint64 difference = std::abs(first.payment.value_or(Payment()).outflow() -
+                                               second.payment.value_or(Payment()).outflow());
+            possible.emplace(Rank(*similarity, distance, difference, first.date(), date),
+                             PaymentPair{index, second.entry - actual.constData()});
+        }
+    }
+
+    QMap<qsizetype, PaymentPair> pairs;
+    QSet<qsizetype> used;
+    for (const auto &[rank, pair] : possible) {
+        if (pairs.contains(pair.expected) || used.contains(pair.actual))
+            continue;
+        pairs.insert(pair.expected, pair);
+        used += pair.actual;
+    }
+    return pairs.values();
+}
+
+EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry &row)
+{
+    // Only the user knows whether money received is income or a refund.
+    const auto payment = paymentOf(tracker, typed);
+    typed.values.insert((payment ? withPaymentKind(tracker, row.fields, payment->kind) : row.fields).values);
+    typed.importedRow = row.id;
+    if (typed.note.isEmpty())
+        typed.note = row.fields.note;
+    if (typed.label.isEmpty())
+        typed.label = row.fields.label;
+    return typed;
+}
+
+} // namespace daybook

@@ -1,0 +1,32 @@
+#pragma once
+
+#include "models/tracker/tracker.h"
+
+namespace daybook {
+
+/// A bank can book a payment this many days after the purchase.
+constexpr int maxBookingDelay = 7;
+
+/// Two entries that probably record the same event, as indexes into the arguments of matchPayments().
+struct PaymentPair
+{
+    qsizetype expected = 0;
+    qsizetype actual = 0;
+
+    bool operator==(const PaymentPair &) const = default;
+};
+
+/// Pairs entries of \p tracker one to one by amount, date and text. The user must confirm the pairs. See "The
+/// same payment" in trackers.md.
+///
+/// \p expected has typed entries and due items. \p actual has the rows of a statement, or the stored entries
+/// that may settle a due item. Two entries are never paired if both have an Entry::hasImportedRow(), or if
+/// both settle a period. \returns the pairs in the order of \p expected.
+QList<PaymentPair> matchPayments(const Tracker &tracker, const QList<Entry> &expected,
+                                 const QList<Entry> &actual);
+
+/// Returns \p typed after the user has paired it with \p row. It gets the row's identity and values, and
+/// keeps its date, label and note.
+EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry &row);
+
+} // namespace daybook
