@@ -100,7 +100,8 @@ Error unknownTrackerError(const TrackerList &trackers, const QString &name)
 Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
 {
     TRY_ASSIGN(const auto tracker, resolveTracker(trackers, name));
-    if (tracker && tracker->isInUse())
+    // A merged tracker is listed again if it has late settings, which another merge moves.
+    if (tracker && (tracker->isMerged() ? tracker->isListed() : tracker->isInUse()))
         return *tracker;
     if (tracker && tracker->isMerged())
         return Error{ErrorKind::NotFound, u"'%1' was merged into '%2'. Use that name."_s.arg(

@@ -67,9 +67,9 @@ Result<ExitCode> syncWithoutSummary(const CommandContext &context, std::optional
 /// process does both once a day. Prints a failure as a warning.
 void runHousekeeping(const CommandContext &context);
 /// Prints a warning for the newest entries of the tracker \p trackerId that the window would mark as
-/// unlikely.
+/// unlikely while it shows \p days.
 Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const EntryStore &store,
-                                      const RecordId &trackerId);
+                                      const RecordId &trackerId, const DateRange &days = {});
 
 // Each of these functions declares the commands of one source file, in the order of the help.
 void addEntryCommands(Command parent);

@@ -134,7 +134,7 @@ void addConvertCommand(Command parent)
     const Command command =
         parent.addCommand("convert", "Convert the data of Daybook 2.0",
                           {"", "2026-05-01.daybook --from-other-account", "--erase"},
-                          "Sign in first. Converts the account that was signed in under 2.0 into the\n"
+                          "Sign in and sync first. Converts the signed-in account of 2.0 into the\n"
                           "current account, and local entries into the local-only account. The old files\n"
                           "are not changed. If the command is interrupted, run it again.");
     ConvertArguments &arguments = command.setHandler(runConvert, CommandKind::ChangesEntries);

@@ -327,7 +327,7 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
         texts += statisticsText(statistics, isSplit ? statistics.buckets : QList<Bucket>());
     }
     if (isSmall) // Otherwise the search would cover only a part of the figures.
-        TRY(warnAboutUnlikelyEntries(context, *store, tracker.id));
+        TRY(warnAboutUnlikelyEntries(context, *store, tracker.id, period.range));
     omissions.removeDuplicates();
     for (const QString &omission : std::as_const(omissions))
         context.console.printWarning(omission);
@@ -338,10 +338,10 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
 } // namespace
 
 Result<void> warnAboutUnlikelyEntries(const CommandContext &context, const EntryStore &store,
-                                      const RecordId &trackerId)
+                                      const RecordId &trackerId, const DateRange &days)
 {
     constexpr qsizetype maxWarnings = 10;
-    TRY_ASSIGN(auto unlikely, ReadingQuery(store).unlikelyEntries(trackerId));
+    TRY_ASSIGN(auto unlikely, ReadingQuery(store).unlikelyEntries(trackerId, days));
     // Statistics have their own warning about such meter readings.
     unlikely.removeIf([](const UnlikelyEntry &other) { return other.value.isOutOfOrder(); });
     for (const auto &[entry, value] : unlikely.last(std::min(maxWarnings, unlikely.size())))

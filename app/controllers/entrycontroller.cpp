@@ -42,8 +42,9 @@ QString revertedText(const QList<RecordChange> &changes, const TrackerList &trac
     const auto count = static_cast<int>(std::ranges::count_if(changes, isEntry));
     if (count == 0) {
         const RecordChange &change = changes.first();
-        if (change.collection == trackerSettingCollection().name ||
-            change.collection == recurrenceCollection().name)
+        if (change.collection == recurrenceCollection().name)
+            return EntryController::tr("The recurring entry was changed back.");
+        if (change.collection == trackerSettingCollection().name)
             return EntryController::tr("The settings of the tracker were changed back.");
         if (change.collection != trackerCollection().name)
             return EntryController::tr("The settings were changed back.");

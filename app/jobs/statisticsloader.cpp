@@ -31,10 +31,9 @@ void StatisticsLoader::setRequest(const std::optional<StatisticsRequest> &reques
     m_request = request;
     m_statistics.lastResult = {};
     loadStatistics();
-    if (!isSameTracker) {
+    if (!isSameTracker)
         m_unlikelyEntries.lastResult.emplace(); // An empty result then emits nothing.
-        loadUnlikelyEntries();
-    }
+    loadUnlikelyEntries();
 }
 
 void StatisticsLoader::reload()
@@ -74,8 +73,8 @@ void StatisticsLoader::loadUnlikelyEntries()
 {
     if (!m_request)
         return m_unlikelyEntries.scheduler.cancel();
-    const auto read = [id = m_request->trackerId](const ReadingQuery &query, Instant) {
-        return query.unlikelyEntries(id);
+    const auto read = [request = *m_request](const ReadingQuery &query, Instant) {
+        return query.unlikelyEntries(request.trackerId, request.period.range);
     };
     load(m_unlikelyEntries, read, &StatisticsLoader::emitStatistics);
 }

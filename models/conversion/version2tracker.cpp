@@ -110,13 +110,13 @@ Version2Tracker::Version2Tracker(const Fields &record)
         m_tracker.kind = TrackerKind::DailyTotal;
     addFields(record);
     addFormulas(membersOf(record.value(u"formulas"_s)));
-    setState(record);
     if (record.contains(u"defaultValue"_s)) {
         const auto typed = parseVersion2Quantity(record.get<QString>(u"typedDefaultValue"_s));
         m_tracker.defaultValue =
             convert(m_tracker.fields.constFirst(), record.get<Decimal>(u"defaultValue"_s),
                     typed ? QList{*typed} : QList<Quantity>());
     }
+    setState(record);
 }
 
 void Version2Tracker::addFields(const Fields &record)
@@ -210,6 +210,7 @@ void Version2Tracker::setState(const Fields &record)
         m_tracker.mergedInto = idOf(record.get<QString>(u"mergedInto"_s));
         for (const QString &key : merged.names())
             m_tracker.mergedFields.insert(key, merged.get<QString>(key));
+        m_tracker.mergedProperties = m_tracker.movableProperties();
     }
 }
 

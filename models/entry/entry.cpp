@@ -87,7 +87,7 @@ const Collection &entryCollection()
                    {.name = u"replacedReadings"_s, .type = Field::Json, .mergeGroup = ValuesGroup},
                    {.name = u"rule"_s, .mergeGroup = OccurrenceGroup},
                    {.name = u"period"_s, .mergeGroup = OccurrenceGroup},
-                   {.name = u"importedRow"_s},
+                   {.name = u"importedRow"_s, .type = Field::Json},
                    {.name = u"confirmed"_s, .type = Field::Boolean},
                    {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
                    {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints}},
@@ -123,6 +123,7 @@ void EntryFields::setReplacedReading(const QString &fieldKey, const std::optiona
 EntryFields EntryFields::from(const Fields &fields)
 {
     const Occurrence occurrence{idIn(fields, u"rule"_s), fields.get<QString>(u"period"_s)};
+    const Fields row = membersOf(fields.value(u"importedRow"_s));
     return {.trackerId = idIn(fields, u"tracker"_s),
             .recordedAt = timeIn(fields),
             .values = valuesIn(fields, u"values"_s),
@@ -130,7 +131,8 @@ EntryFields EntryFields::from(const Fields &fields)
             .label = fields.get<QString>(u"label"_s),
             .replacedReadings = valuesIn(fields, u"replacedReadings"_s),
             .occurrence = occurrence.ruleId.isNull() ? std::nullopt : std::optional(occurrence),
-            .importedRow = idIn(fields, u"importedRow"_s),
+            .importedRow = idIn(row, u"id"_s),
+            .bookingDate = QDate::fromString(row.get<QString>(u"date"_s), Qt::ISODate),
             .isConfirmed = fields.get<bool>(u"confirmed"_s)};
 }
 
@@ -141,12 +143,14 @@ EntryFields::operator Fields() const
                   {u"values"_s, encodeEntryValues(values)},
                   {u"note"_s, note},
                   {u"label"_s, label},
-                  {u"replacedReadings"_s, encodeEntryValues(replacedReadings)},
-                  {u"importedRow"_s, encodeId(importedRow)}};
+                  {u"replacedReadings"_s, encodeEntryValues(replacedReadings)}};
     if (const auto &time = recordedAt.time())
         fields.set(u"time"_s, *time);
     if (occurrence)
         fields.set(u"rule"_s, encodeId(occurrence->ruleId)).set(u"period"_s, occurrence->period);
+    if (!importedRow.isNull())
+        fields.set(u"importedRow"_s,
+                   objectOf({{u"id"_s, encodeId(importedRow)}, {u"date"_s, encodeDate(bookingDate)}}));
     if (isConfirmed)
         fields.set(u"confirmed"_s, true);
     return fields;

@@ -44,6 +44,7 @@ struct EntryFields
     EntryValues replacedReadings = {};
     std::optional<Occurrence> occurrence = {}; ///< the period of a rule that this entry settles
     RecordId importedRow = {}; ///< the imported row that a user has paired with this entry, or null
+    QDate bookingDate = {};    ///< the date of `importedRow`, by which another kind of file finds the entry
     bool isConfirmed = false;  ///< a user has kept the values although they are unlikely
 
     std::optional<Quantity> value(const QString &fieldKey) const;

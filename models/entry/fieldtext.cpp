@@ -65,6 +65,10 @@ Result<FieldValue> parseFieldValue(const Field &field, const QString &text, cons
         TRY_ASSIGN(const Decimal number, Decimal::fromUserText(text, locale));
         return FieldValue(number);
     }
+    if (field.type == Field::Json) {
+        TRY_ASSIGN(const Fields members, decodeFields({}, text.toUtf8()));
+        return objectOf(members);
+    }
     TRY(field.check(text));
     return FieldValue(text);
 }

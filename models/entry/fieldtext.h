@@ -22,7 +22,8 @@ QString formatFieldValue(const FieldValue &value, const QLocale &locale = QLocal
 
 /// Converts \p text to a value of the optional \p field. Empty text yields an absent value.
 ///
-/// Fails with InvalidText if the text is too long, and with InvalidValue if a decimal is invalid.
+/// Fails with InvalidText if the text is too long, and with InvalidValue if a decimal is invalid. The text
+/// for a JSON field must be an object.
 Result<FieldValue> parseFieldValue(const Field &field, const QString &text,
                                    const QLocale &locale = QLocale::c());
 

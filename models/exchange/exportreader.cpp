@@ -237,6 +237,7 @@ Result<QList<RecordChange>> ExportReader::changesToRestore(const Tracker &export
             existing.setState(exported.state, today);
             existing.mergedInto = exported.mergedInto;
             existing.mergedFields = exported.mergedFields;
+            existing.mergedProperties = existing.isMerged() ? existing.movableProperties() : Fields();
         }
         changes = existing.toChanges();
         // Settings apply only to a tracker that has a record.

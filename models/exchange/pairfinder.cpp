@@ -13,8 +13,8 @@ Result<QHash<RecordId, RecordId>> pairedEntryIds(const EntryStore &store)
     const QString member = u"importedRow"_s;
     QHash<RecordId, RecordId> ids;
     const auto add = [&](const Fields &fields, const RecordId &entryId) {
-        if (const auto row = RecordId::fromString(fields.get<QString>(member)))
-            ids.insert(*row, entryId);
+        if (fields.contains(member))
+            ids.insert(EntryFields::from(fields).importedRow, entryId);
     };
     TRY_ASSIGN(const auto deleted, store.deletedRecords(entryCollection().name));
     for (const DeletedRecord &record : deleted) {
@@ -23,7 +23,7 @@ Result<QHash<RecordId, RecordId>> pairedEntryIds(const EntryStore &store)
     }
     // The user can have moved an entry to any tracker.
     TRY_ASSIGN(const auto records,
-               store.records(Query(entryCollection().name).where(member, Query::NotEqual, QString())));
+               store.records(Query(entryCollection().name).where(member, Query::NotEqual, {})));
     for (const Record &record : records)
         add(record.fields, record.id);
     return ids;
@@ -33,10 +33,9 @@ Result<QList<Entry>> expectedPayments(const EntryStore &store, const Tracker &tr
 {
     QList<Entry> expected;
     if (tracker.spendingField() && tracker.latestEntryAt) {
-        // The user can have moved a recurring entry out of its month.
         TRY_ASSIGN(auto ids, store.entryIds({.trackerId = tracker.id,
-                                             .from = days.from.addMonths(-2),
-                                             .to = days.to.addMonths(2)}));
+                                             .from = days.from.addDays(-maxPairDistance),
+                                             .to = days.to.addDays(maxPairDistance)}));
         ids.removeIf([](const RecordId &id) { return id.isDerived(); });
         std::sort(ids.begin(), ids.end()); // All devices must choose the same of two equal entries.
         TRY_ASSIGN(expected, readEntries(store, ids));

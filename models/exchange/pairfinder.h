@@ -8,6 +8,10 @@ namespace daybook {
 
 class EntryStore;
 
+/// The most days between a row and its paired entry. The user can have moved a recurring entry out of its
+/// month.
+constexpr int maxPairDistance = 62;
+
 /// Returns the ids of the entries that have been paired with a row, by EntryFields::importedRow. The id is
 /// null if the entry has been deleted.
 Result<QHash<RecordId, RecordId>> pairedEntryIds(const EntryStore &store);

@@ -393,12 +393,15 @@ Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const RecordId &
                                                          bool isRevision) {
         const QDate day = QDate::fromString(fields.get<QString>(u"date"_s), Qt::ISODate);
         // An entry can have the same instant in another time zone.
-        if ((days.contains(day) || days.contains(day.addDays(-1)) || days.contains(day.addDays(1))) &&
-            fields.get<QString>(u"tracker"_s) == tracker)
+        const bool isNear =
+            days.contains(day) || days.contains(day.addDays(-1)) || days.contains(day.addDays(1));
+        if ((isNear || fields.contains(u"importedRow"_s)) && fields.get<QString>(u"tracker"_s) == tracker)
             candidates.append({id, fields, isRevision});
     };
     const auto [first, last] = std::ranges::minmax(days);
-    const EntryFilter filter{.trackerId = trackerId, .from = first.addDays(-1), .to = last.addDays(1)};
+    const int margin = m_plan.tracker(trackerId).spendingField() ? maxPairDistance : 1;
+    const EntryFilter filter{
+        .trackerId = trackerId, .from = first.addDays(-margin), .to = last.addDays(margin)};
     TRY_ASSIGN(RecordCursor cursor, m_store.cursor(filter.toQuery({.direction = Qt::AscendingOrder})));
     for (;;) {
         TRY_ASSIGN(const bool hasRecord, cursor.next());
@@ -408,7 +411,9 @@ Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const RecordId &
         add(record.id, record.fields, false);
     }
     TRY(m_store.forEachRevision(entryCollection().name, [&](const Record &current, const Revision &revision) {
-        if (!m_matchedIds.contains(current.id))
+        const bool isUndonePair =
+            revision.fields.contains(u"importedRow"_s) && !current.fields.contains(u"importedRow"_s);
+        if (!m_matchedIds.contains(current.id) && !isUndonePair)
             add(current.id, revision.fields, true);
     }));
     return candidates;
@@ -484,6 +489,8 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
         byTime.insert(slotOf(time), &candidate);
         if (time.time())
             timedByDay.insert(time.date(), &candidate);
+        if (const QDate booked = candidate.entry.bookingDate; booked.isValid() && booked != time.date())
+            byTime.insert(slotOf(booked), &candidate);
     }
     QMultiHash<std::pair<bool, qint64>, qsizetype> rowsByTime;
     QList<qsizetype> rows;

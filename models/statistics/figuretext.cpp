@@ -578,6 +578,10 @@ void describeTotal(SummaryText &text, const Tracker &tracker, const TrackerSumma
                            .arg(number, exactQuantity(field, field.lowerLimit().value_or(Rational()), locale))
                      : quantityText(field, number, locale);
     text.when = runningPeriodText(summary.period);
+    if (summary.omittedCount > 0)
+        //: %1 is a period, such as "this month".
+        text.when = FigureText::tr("%1, without %Ln value(s)", nullptr, pluralCount(summary.omittedCount))
+                        .arg(text.when);
     //: A total and its period, such as "186 kWh this month".
     text.line = FigureText::tr("%1 %2", "total and period").arg(text.value, text.when);
     if (field.hasTarget())

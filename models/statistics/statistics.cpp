@@ -421,11 +421,16 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
     TRY_ASSIGN(const auto first, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
     const DateRange history{first ? std::min(first->day, today) : today, today};
     const auto series = createSeries(tracker, calendar, history);
-    TRY(series->read(
-        source, enclosingDays(summary.period.range,
-                              {lastPoint.shifted(1 - sparklinePeriods).range.from, lastPoint.range.to})));
-
     const qsizetype index = targetFieldIndex(tracker).value_or(0);
+    const TrackerField field = tracker.visibleFields().at(index);
+    const DateRange sparklineDays{lastPoint.shifted(1 - sparklinePeriods).range.from, lastPoint.range.to};
+    const auto countOmissions = [&](const Reading &reading) {
+        summary.omittedCount +=
+            std::ranges::count(reading.inconvertible, field.key, &InconvertibleValue::fieldKey);
+    };
+    TRY(series->read(source, enclosingDays(summary.period.range, sparklineDays), summary.period.range,
+                     countOmissions));
+
     for (int offset = 1 - sparklinePeriods; offset <= 0; ++offset) {
         const Bucket bucket = series->bucket(lastPoint.shifted(offset).range);
         const std::optional<Rational> &total = bucket.fields.at(index).total;
@@ -434,7 +439,6 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
             summary.sparkline.append(total->toDouble());
     }
 
-    const TrackerField field = tracker.visibleFields().at(index);
     summary.total = series->bucket(summary.period.range).fields.at(index).total;
     if (summary.total) {
         summary.targetComparison = field.compareWithTarget(*summary.total);

@@ -269,6 +269,7 @@ struct TrackerSummary
     // field.
     Period period = {}; ///< the running target period; a week or a month without a target is rolling
     std::optional<Rational> total = {};  ///< of `period`; empty if no meter readings cover it
+    qint64 omittedCount = 0;             ///< the values that `total` leaves out because of their unit
     std::optional<double> progress = {}; ///< `total` divided by targetLimit(); can exceed 1
     int targetComparison = 0;            ///< compareWithTarget() for `total`
     Rational dueTotal = {};              ///< the sum of the due items of `period`, for a budget

@@ -40,7 +40,8 @@ private:
     size_t explainFall(size_t fallen)
     {
         const std::optional<size_t> highStart = startOfHighReadings(fallen);
-        const std::optional<size_t> lowEnd = endOfLowReadings(fallen);
+        const std::optional<size_t> lowEnd =
+            followsExtraDigit(fallen) ? std::nullopt : endOfLowReadings(fallen);
         if (!highStart && !lowEnd) {
             m_verdicts[fallen] = MeterVerdict::Restart;
             m_valid.clear();
@@ -53,6 +54,18 @@ private:
         for (; lowErrors <= highErrors && fallen < lowEnd.value_or(0); ++fallen)
             m_verdicts[fallen] = MeterVerdict::Suspect;
         return fallen;
+    }
+
+    /// Returns true if the newest reading \p fallen continues the series, and the reading before it has risen
+    /// ten times as much as both of its neighbors. No later reading can decide between the two yet.
+    bool followsExtraDigit(size_t fallen) const
+    {
+        if (fallen + 1 < m_readings.size() || m_valid.size() < 3)
+            return false;
+        const auto last = std::span(m_valid).last(3);
+        const qint64 level = m_readings[last[1]];
+        const qint64 usualRise = std::max(level - m_readings[last[0]], m_readings[fallen] - level);
+        return m_readings[fallen] > level && (m_readings[last[2]] - level) / 10 >= usualRise;
     }
 
     /// Returns the position in m_valid at which the readings jumped up before they fell back at \p fallen.

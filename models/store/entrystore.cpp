@@ -50,7 +50,7 @@ Result<QMap<RecordId, RecordId>> entriesByRow(const RecordReader &reader, const 
 {
     const Query own = EntryFilter{.trackerId = trackerId}.toQuery();
     TRY_ASSIGN(const auto ids, reader.ids(own));
-    TRY_ASSIGN(const auto paired, reader.records(own.where(u"importedRow"_s, Query::NotEqual, QString())));
+    TRY_ASSIGN(const auto paired, reader.records(own.where(u"importedRow"_s, Query::NotEqual, {})));
     QMap<RecordId, RecordId> entries;
     for (const RecordId &id : ids) {
         if (id.isDerived())
@@ -111,6 +111,7 @@ QList<RecordChange> mergedSourceChanges(const TrackerMapping &mapping)
     source.setState(TrackerState::Merged, {});
     source.mergedInto = mapping.target.id;
     source.mergedFields = mapping.keys;
+    source.mergedProperties = source.movableProperties();
     return source.toChanges() + copiedSettingChanges(source);
 }
 

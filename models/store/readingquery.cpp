@@ -205,13 +205,21 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
     return overview;
 }
 
-Result<QList<UnlikelyEntry>> ReadingQuery::unlikelyEntries(const RecordId &trackerId) const
+Result<QList<UnlikelyEntry>> ReadingQuery::unlikelyEntries(const RecordId &trackerId,
+                                                           const DateRange &days) const
 {
     TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
-    const Query newest = EntryFilter{.trackerId = trackerId}.toQuery().limit(maxExaminedEntries);
-    TRY_ASSIGN(const QList<Record> records, m_reader.records(newest, m_progress));
+    const auto readUpTo = [&](QDate lastDay) {
+        const EntryFilter filter{.trackerId = trackerId, .to = lastDay};
+        return m_reader.records(filter.toQuery().limit(maxExaminedEntries), m_progress);
+    };
+    TRY_ASSIGN(QList<Record> records, readUpTo({}));
+    if (records.size() == maxExaminedEntries && days.to.isValid() &&
+        days.from <= Entry::from(records.last()).fields.recordedAt.date()) {
+        TRY_ASSIGN(records, readUpTo(days.to));
+    }
     QList<Entry> entries;
-    for (const Record &record : records)
+    for (const Record &record : std::as_const(records))
         entries.prepend(Entry::from(record));
     return findUnlikelyEntries(trackers.forId(trackerId), entries);
 }

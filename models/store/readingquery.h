@@ -43,8 +43,9 @@ public:
     Result<TrackerOverview> overview(Instant now) const;
     Result<Correlation> correlation(const CorrelationRequest &request, Instant now) const;
 
-    /// Applies findUnlikelyEntries() to the newest maxExaminedEntries of the tracker \p trackerId.
-    Result<QList<UnlikelyEntry>> unlikelyEntries(const RecordId &trackerId) const;
+    /// Applies findUnlikelyEntries() to the newest maxExaminedEntries of the tracker \p trackerId. If \p days
+    /// starts before them, examines as many entries up to its end instead.
+    Result<QList<UnlikelyEntry>> unlikelyEntries(const RecordId &trackerId, const DateRange &days = {}) const;
     static constexpr int maxExaminedEntries = 2000;
 
 private:

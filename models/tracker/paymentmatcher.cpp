@@ -152,6 +152,7 @@ EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry
     const auto payment = paymentOf(tracker, typed);
     typed.values.insert((payment ? withPaymentKind(tracker, row.fields, payment->kind) : row.fields).values);
     typed.importedRow = row.id;
+    typed.bookingDate = row.fields.recordedAt.date();
     if (typed.note.isEmpty())
         typed.note = row.fields.note;
     if (typed.label.isEmpty())

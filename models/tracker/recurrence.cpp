@@ -14,6 +14,7 @@ QDate isoDate(const QString &text) { return QDate::fromString(text, Qt::ISODate)
 EntryFields repeatedPart(EntryFields entry)
 {
     entry.trackerId = entry.importedRow = {};
+    entry.bookingDate = {};
     entry.recordedAt = {};
     entry.replacedReadings.clear();
     entry.occurrence.reset();

@@ -63,6 +63,7 @@ void Tracker::setState(TrackerState newState, QDate today)
     state = newState;
     mergedInto = {};
     mergedFields.clear();
+    mergedProperties = {};
     if (!isActive())
         return;
     for (Recurrence &rule : recurrences)
@@ -77,7 +78,8 @@ QString Tracker::title() const
 
 bool Tracker::isListed() const
 {
-    const bool hasLateSettings = isMerged() && (!storedSettings.isEmpty() || !storedRules.isEmpty());
+    const bool hasLateSettings = isMerged() && (!storedSettings.isEmpty() || !storedRules.isEmpty() ||
+                                                !uncopiedProperties().isEmpty());
     return !isRemoved() || latestEntryAt || hasLateSettings;
 }
 

@@ -91,6 +91,7 @@ struct Tracker
     QDate inactiveSince = {}; ///< the day on which the tracker stopped being active, if it is known
     RecordId mergedInto = {}; ///< null unless the state is Merged; see TrackerMapping::recorded()
     QMap<QString, QString> mergedFields = {}; ///< the keys of the fields in `mergedInto`, by their keys here
+    Fields mergedProperties = {};             ///< the movableProperties() that the merge has copied
     QList<RecordId> distinctFrom = {};        ///< the namesakes that the user does not want to merge
 
     std::optional<Record> record = {}; ///< the stored state with its sync status; the merge base for an edit
@@ -132,6 +133,12 @@ struct Tracker
     bool isArchived() const { return state == TrackerState::Archived; }
     bool isMerged() const { return state == TrackerState::Merged; }
     bool isRemoved() const { return state == TrackerState::Deleted || isMerged(); }
+
+    /// Returns the members of the record that a merge copies to its target, such as the reminder.
+    Fields movableProperties() const;
+    /// Returns the movableProperties() that no merge has copied. An offline device can set them after a
+    /// merge.
+    Fields uncopiedProperties() const;
 
     QString title() const; ///< `name` with its `namesakeNumber`
     /// Returns false for a removed tracker, unless it has entries, or settings that arrived after its merge.

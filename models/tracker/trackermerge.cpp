@@ -216,11 +216,9 @@ void SettingMerger::mergeField(const TrackerField &from)
 
 void SettingMerger::mergeProperties()
 {
-    const Tracker &source = m_mapping.source;
+    const Tracker source = Tracker::from({trackerCollection(), {}, m_mapping.source.uncopiedProperties()});
     Tracker &target = m_result.target;
-    target.skippedDays += source.skippedDays;
-    if (source.isMerged()) // The first merge has copied the other properties.
-        return;
+    target.skippedDays += m_mapping.source.skippedDays;
     mergeValue(u"reminder"_s, tr("Reminder"), target.reminder, source.reminder,
                [&](const std::optional<Reminder> &reminder) {
                    if (!reminder)
@@ -237,9 +235,10 @@ void SettingMerger::mergeProperties()
     target.isJournal = target.isJournal || source.isJournal;
 
     const TrackerField &first = target.fields.constFirst();
-    if (source.defaultValue && m_mapping.keys.value(source.fields.first().key) == first.key)
+    const TrackerField &firstOfSource = m_mapping.source.fields.constFirst();
+    if (source.defaultValue && m_mapping.keys.value(firstOfSource.key) == first.key)
         mergeValue(u"default"_s, tr("Default value"), target.defaultValue,
-                   std::optional(m_mapping.convert(source.fields.first(), *source.defaultValue)),
+                   std::optional(m_mapping.convert(firstOfSource, *source.defaultValue)),
                    [&](const std::optional<Quantity> &value) {
                        return value ? formatQuantity(first, *value, m_locale) : QString();
                    });
@@ -248,12 +247,17 @@ void SettingMerger::mergeProperties()
 void SettingMerger::mergeFormulas()
 {
     Tracker &target = m_result.target;
+    const Tracker copied = Tracker::from({trackerCollection(), {}, m_mapping.source.mergedProperties});
+    const auto isCopied = [&](const QString &key) {
+        const CalculatedField *earlier = copied.calculatedField(key);
+        return earlier && earlier->formula == m_mapping.source.calculatedField(key)->formula;
+    };
     QMap<QString, QString> keys = m_mapping.keys;
     for (const CalculatedField &from : std::as_const(m_mapping.source.calculatedFields)) {
         auto to = std::ranges::find_if(target.calculatedFields, [&from](const CalculatedField &field) {
             return field.key == from.key || foldCase(field.name) == foldCase(from.name);
         });
-        if (to == target.calculatedFields.end() && !m_mapping.source.isMerged()) {
+        if (to == target.calculatedFields.end() && !isCopied(from.key)) {
             SeededRandom random(m_mapping.source.id.uuid().data1); // Two devices choose the same key.
             const QString key = target.field(from.key) ? uniqueKey(from.key, random) : from.key;
             to = target.calculatedFields.insert(to, {key, from.name, from.unit, from.decimals});
@@ -266,7 +270,7 @@ void SettingMerger::mergeFormulas()
             std::ranges::find(target.calculatedFields, keys.value(from.key), &CalculatedField::key);
         if (to == target.calculatedFields.end())
             continue;
-        from.key = to->key;
+        const QString sourceKey = std::exchange(from.key, to->key);
         from.formula = withKeys(from.formula, keys);
         if (from.isConstant() && to->isConstant())
             mergeHistory("constant:"_L1 + from.key, to->name, to->constants, from.constants,
@@ -274,7 +278,7 @@ void SettingMerger::mergeFormulas()
                              return withUnit(formatNumber({}, value.number, 6, m_locale), value.unit,
                                              m_locale);
                          });
-        else if (!m_mapping.source.isMerged())
+        else if (!isCopied(sourceKey))
             mergeValue("formula:"_L1 + from.key, from.name, *to, from, [&](const CalculatedField &field) {
                 return Calculator::formulaText(target, field, m_locale);
             });

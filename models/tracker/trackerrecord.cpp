@@ -184,6 +184,7 @@ void decodeState(const Fields &stored, Tracker &tracker)
     const Fields merged = membersOf(stored.value(u"mergedFields"_s));
     for (const QString &key : merged.names())
         tracker.mergedFields.insert(key, merged.get<QString>(key));
+    tracker.mergedProperties = membersOf(stored.value(u"mergedProperties"_s));
 }
 
 /// Returns the members of the record other than `fields` and `formulas`.
@@ -212,6 +213,7 @@ Fields encodeProperties(const Tracker &tracker)
         {u"inactiveSince"_s, tracker.inactiveSince.toString(Qt::ISODate)},
         {u"mergedInto"_s, tracker.isMerged() ? tracker.mergedInto.toString() : QString()},
         {u"mergedFields"_s, objectOf(merged)},
+        {u"mergedProperties"_s, objectOf(tracker.mergedProperties)},
         {u"distinctFrom"_s, textSet(distinct)}};
 }
 
@@ -249,6 +251,7 @@ const Collection &trackerCollection()
                    {.name = u"inactiveSince"_s, .type = Field::Date, .mergeGroup = stateMergeGroup},
                    {.name = u"mergedInto"_s, .mergeGroup = stateMergeGroup},
                    {.name = u"mergedFields"_s, .type = Field::Json, .mergeGroup = stateMergeGroup},
+                   {.name = u"mergedProperties"_s, .type = Field::Json, .mergeGroup = stateMergeGroup},
                    {.name = u"distinctFrom"_s, .type = Field::TextSet}},
         .implicitState = [](const Fields &) { return defaultTracker().toFields(); }};
     return collection;
@@ -304,6 +307,18 @@ Fields Tracker::toFields() const
     return stored.set(u"formulas"_s,
                       encodeDefinitions(calculatedFields, stored.value(u"formulas"_s), decodeFormula));
 }
+
+Fields Tracker::movableProperties() const
+{
+    const Fields all = toFields();
+    Fields movable;
+    for (const QString &name : {u"reminder"_s, u"monthStartDay"_s, u"groupName"_s, u"person"_s, u"journal"_s,
+                                u"defaultValue"_s, u"formulas"_s})
+        movable.set(name, all.value(name));
+    return movable;
+}
+
+Fields Tracker::uncopiedProperties() const { return withChanges({}, mergedProperties, movableProperties()); }
 
 QList<RecordChange> Tracker::toChanges(QDate targetStart) const
 {

@@ -235,14 +235,21 @@ QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const
         mark(expected[pair.expected], rows[pair.actual]);
     for (const PaymentPair &pair : matchPayments(tracker, recurring, typed))
         mark(typed[pair.actual], recurring[pair.expected]);
-    QHash<RecordId, Entry> byPeriod;
-    for (const QList<Entry> settling = rows + recurring; const Entry &entry : settling) {
-        if (!entry.fields.occurrence)
-            continue;
-        if (const RecordId period = entry.fields.occurrence->entryId(); byPeriod.contains(period))
-            mark(entry, byPeriod[period]);
-        else
-            byPeriod.insert(period, entry);
+    // A period or a row belongs to one entry. Of two entries, the paired one has the most data.
+    QHash<RecordId, Entry> owners;
+    QList<Entry> payments = rows + recurring + typed;
+    std::stable_partition(payments.begin(), payments.end(),
+                          [](const Entry &entry) { return !entry.fields.importedRow.isNull(); });
+    for (const Entry &entry : std::as_const(payments)) {
+        const auto &occurrence = entry.fields.occurrence;
+        const RecordId period = occurrence ? occurrence->entryId() : RecordId();
+        const RecordId row = entry.id.isDerived() ? entry.id : entry.fields.importedRow;
+        for (const RecordId &identity : {period, row}) {
+            if (owners.contains(identity))
+                mark(entry, owners[identity]);
+            else if (!identity.isNull())
+                owners.insert(identity, entry);
+        }
     }
     return repeated;
 }

@@ -144,6 +144,14 @@
             <numerusform>The balance leaves out %Ln values of “%1” in another currency (%2).</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%1, without %Ln value(s)</source>
+        <extracomment>%1 is a period, such as &quot;this month&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, without %Ln value</numerusform>
+            <numerusform>%1, without %Ln values</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ScheduleText</name>

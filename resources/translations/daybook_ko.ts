@@ -1763,6 +1763,13 @@
         <source>A limit or goal of “%1” has no effect, because its unit cannot be converted (%2).</source>
         <translation>단위(%2)를 변환할 수 없어 “%1”의 한계값 또는 목표가 적용되지 않습니다.</translation>
     </message>
+    <message numerus="yes">
+        <source>%1, without %Ln value(s)</source>
+        <extracomment>%1 is a period, such as &quot;this month&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, 값 %Ln개 제외</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ImportPlan</name>
@@ -6592,6 +6599,10 @@ Sign in to sync your entries with other devices.</source>
             <numerusform>기록 %Ln개를 올바른 값으로 유지했습니다.</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The recurring entry was changed back.</source>
+        <translation>반복 기록을 되돌렸습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryEditDialog</name>
@@ -10198,8 +10209,8 @@ Select a single entry to see its sync details.</source>
         <translation>단위가 너무 깁니다. %1자 이하로 줄이세요.</translation>
     </message>
     <message>
-        <source>Which currency is “%1”? Choose one, or type its three-letter code.</source>
-        <translation>“%1” 기호는 어느 통화입니까? 하나를 선택하거나 세 글자 코드를 입력하세요.</translation>
+        <source>Which currency is “%1”? Choose one, or type its three-letter code. If it is no currency, spell the unit out.</source>
+        <translation>“%1” 기호는 어느 통화입니까? 하나를 선택하거나 세 글자 코드를 입력하세요. 통화가 아니면 단위를 줄이지 말고 입력하세요.</translation>
     </message>
 </context>
 <context>

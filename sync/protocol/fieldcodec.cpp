@@ -12,6 +12,13 @@ namespace daybook {
 
 namespace {
 
+/// Compares like QString. If one text is ASCII, UTF-8 has the same order, which saves two conversions.
+bool precedesInUtf16(const JsonString &a, const JsonString &b)
+{
+    const bool isAscii = std::ranges::all_of(a.utf8, [](char byte) { return uchar(byte) < 0x80; });
+    return isAscii ? a.utf8 < b.utf8 : a.toString() < b.toString();
+}
+
 /// Sorts the members of each object in \p value by name, and normalizes the numbers that Decimal can
 /// represent.
 void canonicalize(JsonValue &value) // NOLINT(misc-no-recursion): readJson() limits the depth.
@@ -23,9 +30,7 @@ void canonicalize(JsonValue &value) // NOLINT(misc-no-recursion): readJson() lim
         for (JsonValue &element : *array)
             canonicalize(element);
     } else if (auto *object = std::get_if<JsonObject>(&value.content)) {
-        std::ranges::sort(*object, [](const JsonMember &a, const JsonMember &b) {
-            return a.name.toString() < b.name.toString();
-        });
+        std::ranges::sort(*object, precedesInUtf16, &JsonMember::name);
         for (JsonMember &member : *object)
             canonicalize(member.value);
     }

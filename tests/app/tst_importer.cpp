@@ -496,6 +496,7 @@ void TestImporter::roundTripKeepsEverything()
          .replacedReadings = {{u"day"_s, quantity("950", "kWh")}},
          .occurrence = rule.occurrenceOn(day),
          .importedRow = RecordId::derived({}, "row"),
+         .bookingDate = QDate(2026, 2, 5),
          .isConfirmed = true},
         // The check would refuse each of these values.
         {tracker.id,
@@ -617,6 +618,7 @@ void TestImporter::undoRevertsPairing()
     QCOMPARE(report.changed, 1);
     EntryFields paired = storedFields(paths()).first();
     QVERIFY(std::exchange(paired.importedRow, {}).isDerived());
+    QCOMPARE(std::exchange(paired.bookingDate, {}), QDate(2026, 2, 5));
     QCOMPARE(std::exchange(paired.values, typed.values).first(), quantity("22", "EUR"));
     QCOMPARE(paired, typed);
     store->recordUndo(MutationKind::BulkInsert, report.changes);

@@ -32,7 +32,7 @@ struct CommandStep
 
 /// The device "copy" starts with the state of "first" after the sync.
 constexpr CommandStep commandSteps[] = {
-    {"import", "first", "import @/sensor.csv --tracker Sensor", "added"},
+    {"import", "first", "import @/sensor.csv --tracker Sensor --accept", "added"},
     {"sync", "first", "sync", "sent"},
     {"download", "second", "sync", "received"},
     {"statistics", "second", "stats Sensor", "overall/fields/Glucose/count"},
@@ -96,15 +96,9 @@ Result<void> runCommandSteps(const QDir &parent, const QDir &programs, qint64 si
           u"add 100 --tracker Glucose"_s, u"sync"_s})
         TRY(run("first", arguments, setup));
     TRY(run("second", u"sync"_s, setup));
-    TRY_ASSIGN(const QByteArray importHelp, run("first", u"import --help"_s, setup));
-    const bool isVersion1 = !importHelp.contains("--accept");
 
     for (const CommandStep &step : commandSteps) {
-        QString arguments = QLatin1StringView(step.arguments);
-        if (step.name == "import"_ba && !isVersion1)
-            arguments += " --accept"_L1;
-        if (arguments == "sync"_L1 && isVersion1) // By default, it would stop after a minute.
-            arguments += " --timeout 1800"_L1;
+        const QString arguments = QLatin1StringView(step.arguments);
         if (step.device == "copy"_ba)
             TRY(copyFolder(folder.filePath(u"first"_s), folder.filePath(u"copy"_s)));
         ::sync(); // A command must not pay for the unflushed writes of the benchmark.

@@ -167,6 +167,20 @@ private Q_SLOTS:
             A: tracker merge Old New --keep reminder=both => Nothing was merged
             A: tracker merge Old New --keep reminder=source
             A: tracker list => ^New measurement \S+ reminder=07:00 .* goal=70.0$)");
+        row("an offline device sets a reminder on a merged tracker", R"(
+            sign in B
+            A: tracker add Old --template weight --group Health
+            A: tracker add New --template weight
+            sync
+            A: tracker merge Old New
+            A: tracker edit New --group Body
+            A: tracker list => ^(?!.*Old)
+            B: tracker edit Old --reminder 07:00
+            sync
+            A: tracker list => Old
+            A: tracker merge Old New
+            sync
+            AB: tracker list --json => ^(?!.*(Old|Health))(?=.*Body).*07:00)");
         row("both devices add the same field", R"x(
             sign in B
             A: tracker add Body --field Weight:kg
@@ -580,6 +594,20 @@ private Q_SLOTS:
             A: import FOLDER/rent.csv --undo => Deleted 0 entries. Unpaired 1 entry.
             A: list => ^\S+ 2026-02-01 880.00 \S+ Home My landlord$
             A: import FOLDER/rent.csv --tracker Home => Add --pairs confirm)"_s);
+        row("the same statement arrives in another format", uR"(
+            file rent.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260203<TRNAMT>-900<FITID>7</STMTTRN></OFX>
+            A: add 900 --tracker Home --at 2026-01-30 --note Rent
+            A: import FOLDER/rent.ofx --tracker Home --pairs confirm => added: 0, changed: 1,
+            A: import FOLDER/rent.csv --tracker Home --accept --invert => already has .*Rent
+            A: import FOLDER/rent.csv --tracker Home --accept --invert --similar update
+            A: list => ^\S+ 2026-01-30 900.00 \S+ Home Rent$)"_s);
+        row("two offline devices import a row, and one pairs it", uR"(
+            sign in B
+            sync
+            A: add 900 --tracker Home --at 2026-02-01 --note Rent
+            AB: import FOLDER/rent.csv --tracker Home --accept --invert --pairs confirm
+            sync
+            AB: stats Home => Entry of 2026-02-03: A payment of .* is already recorded)"_s);
         row("the source corrects a paired row", uR"(
             file 1.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>-20<FITID>7</STMTTRN></OFX>
             file 2.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260216<TRNAMT>-23<FITID>7</STMTTRN></OFX>

@@ -26,7 +26,7 @@ public:
     {
         m_process.setProgram(serverProgram());
         m_process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
-        // All clients have one address. Version 1.0 ignores the variable, but would reject the option.
+        // All clients have one address.
         if (!extraOptions.filter(QStringLiteral("--registration")).isEmpty())
             setEnvironmentVariable(QStringLiteral("DAYBOOK_SERVER_SIGN_UPS_PER_HOUR"), QStringLiteral("0"));
     }

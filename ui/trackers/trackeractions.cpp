@@ -229,7 +229,8 @@ void TrackerActions::move(int step)
         save(*moved, {});
 }
 
-/// Requests to save \p edited. If it changes a unit, first asks what that means for the existing entries.
+/// Requests to save \p edited. If it changes a unit, first asks whether to convert or correct the existing
+/// entries.
 void TrackerActions::saveEdited(const Tracker &edited, QDate targetStart)
 {
     const Tracker original =
@@ -264,7 +265,7 @@ void TrackerActions::setUnitCounts(const UnitCorrectionDialog::Counts &counts)
 void TrackerActions::askAboutChangedUnits(const Tracker &edited, QList<UnitCorrection> changes,
                                           const UnitCorrectionDialog::Counts &counts, QDate targetStart)
 {
-    if (!m_dialog || !m_dialog->isVisible()) // The user has closed the editor meanwhile.
+    if (!m_dialog || !m_dialog->isVisible()) // The user has closed the editor during the count.
         return;
     changes.removeIf([&](const UnitCorrection &change) {
         const bool losesTargets =

@@ -23,9 +23,10 @@ bool checkTypedUnit(QLineEdit &edit, const QString &stored, InlineMessage &messa
         message.showError(TrackerDialog::tr("The unit is too long. Shorten it to %1 characters.")
                               .arg(maximumUnitCodePoints));
     } else if (unit != stored && !currencies.isEmpty()) {
-        message.showQuestion(
-            TrackerDialog::tr("Which currency is “%1”? Choose one, or type its three-letter code.").arg(unit),
-            currencies.mid(0, maxButtons), &edit);
+        message.showQuestion(TrackerDialog::tr("Which currency is “%1”? Choose one, or type its three-letter "
+                                               "code. If it is no currency, spell the unit out.")
+                                 .arg(unit),
+                             currencies.mid(0, maxButtons), &edit);
         QObject::disconnect(&message, &InlineMessage::suggestionChosen, &edit, nullptr);
         QObject::connect(&message, &InlineMessage::suggestionChosen, &edit,
                          [&edit, &message](const QString &code) {

@@ -277,6 +277,9 @@ private Q_SLOTS:
         row("1000 9100 1200 1300", "300", "9100");
         row("1000 1100 120", "100*", "120");
         row("1000 9100 1200", "-*", "9100 1200");
+        row("1100 1422 14260 1800", "700", "14260");
+        row("14100 14220 41260 14300", "200", "41260");
+        row("1100 1422 1800 1500", "322*", "1800 1500");
         row("5300 5400 3 163 320", "417*", "3?");
         row("18000 18100 0 18120 18300", "300", "0");
         row("1000 1100 1090 1200", "200", "1100 1090");
@@ -390,6 +393,17 @@ private Q_SLOTS:
             QVERIFY2(sentence.contains(u"2") && sentence.contains(u"Amount") && sentence.contains(u"€"),
                      qPrintable(sentence));
         }
+    }
+
+    void summaryNamesLeftOutValues()
+    {
+        Scenario expenses(u"expenses"_s, u"01-01 7, 03-01 10"_s);
+        expenses.tracker.fields[0].unit = u"EUR"_s;
+        expenses.add(u"03-02 20"_s);
+        expenses.now = u"03-02T22:00"_s;
+        const SummaryText shown = summaryText(expenses.tracker, expenses.summary(), english);
+        QCOMPARE(shown.value, u"€20.00"_s);
+        QVERIFY(shown.when.contains(u"without 1 value") && shown.line.contains(shown.when));
     }
 
     void reportsBudgetAndIncomeInAnotherCurrency()

@@ -133,6 +133,20 @@ private Q_SLOTS:
         }
     }
 
+    void findsUnlikelyEntryInEarlierPeriod()
+    {
+        const Tracker body = simple("Body");
+        unwrap(m_fixture->store->saveTracker(body));
+        const QDate start(2019, 1, 1);
+        QList<CheckedEntry> entries;
+        for (int day = 0; day < ReadingQuery::maxExaminedEntries + 20; ++day)
+            entries += unwrap(checkEntry(entryOf(body, start.addDays(day), {day == 9 ? "728" : "72"}), body));
+        unwrap(m_fixture->store->addEntries(entries));
+        const auto unlikely = unwrap(query().unlikelyEntries(body.id, {start, QDate(2019, 1, 31)}));
+        QCOMPARE(unlikely.size(), 1);
+        QCOMPARE(unlikely.first().entry.fields.recordedAt.date(), QDate(2019, 1, 10));
+    }
+
     void excludesOtherAccounts()
     {
         m_fixture->add(1);

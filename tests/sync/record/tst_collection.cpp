@@ -43,6 +43,7 @@ private Q_SLOTS:
                                 {{u"k"_s, Quantity()}},
                                 Occurrence{RecordId::derived({}, "rule"), u"2027-01"_s},
                                 RecordId::derived({}, "row"),
+                                QDate(2026, 2, 5),
                                 true};
         QCOMPARE(Fields(entry).names().size(), entryCollection().fields.size());
         QCOMPARE(EntryFields::from(withField(entry, "unknown", true)), entry);
