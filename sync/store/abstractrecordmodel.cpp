@@ -289,6 +289,7 @@ void AbstractRecordModel::Private::updateRow(const RecordId &id, const std::opti
     if (from != to && isScanning) {
         // The scan would compute its update for the previous rows.
         scanWatcher.cancel();
+        scanDelay.start(minScanDelay);
     }
     if (from < 0 && to >= 0) {
         q.beginInsertRows({}, to, to);
@@ -366,7 +367,8 @@ void AbstractRecordModel::Private::finishScan()
     isScanning = false;
     if (scanWatcher.isCanceled()) {
         needsScan = true;
-        startScan();
+        if (!scanDelay.isActive())
+            startScan();
         return;
     }
     // During a long sync, the scans take at most a third of the time.

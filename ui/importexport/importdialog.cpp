@@ -251,7 +251,9 @@ void ImportDialog::setReport(const ImportReport &report)
         return;
     }
     m_report = report;
-    m_mapping->setReport(report);
+    const bool isFinished = wasImporting && !report.question;
+    if (!isFinished) // An import uses the mapping of its preview.
+        m_mapping->setReport(report);
     m_effects->setSeries(report.series);
     m_effects->setVisible(!report.series.isEmpty());
     m_result->setReport(report);
@@ -259,7 +261,7 @@ void ImportDialog::setReport(const ImportReport &report)
     if (report.question && report.series.isEmpty())
         m_result->setCurrentWidget(m_mapping);
     showDestination();
-    setState(wasImporting && !report.question ? State::Finished : State::Ready);
+    setState(isFinished ? State::Finished : State::Ready);
 }
 
 void ImportDialog::setState(State state)

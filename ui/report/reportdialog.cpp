@@ -30,7 +30,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// The preview is painted on the GUI thread, so its length is limited.
-constexpr int maxPreviewPages = 10;
+constexpr int maxPreviewPages = 5;
 /// Coalesces the changes while the user types.
 constexpr std::chrono::milliseconds previewDelay(150);
 constexpr int reportTrackerIdRole = Qt::UserRole;
