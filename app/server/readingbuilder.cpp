@@ -3,6 +3,8 @@
 #include "models/tracker/checkedentry.h"
 #include "models/tracker/trackersettings.h"
 
+#include <array>
+
 namespace daybook::server {
 
 using namespace Qt::StringLiterals;
@@ -84,7 +86,8 @@ std::optional<QString> ReadingBuilder::pinnedUnit(const FieldLocation &source) c
 {
     if (m_sensorId.isEmpty())
         return {};
-    for (auto [tracker, field] : {fieldAfterMerges(m_trackers, source), source}) {
+    for (std::array locations{fieldAfterMerges(m_trackers, source), source};
+         auto &[tracker, field] : locations) {
         if (const auto setting = m_context.record(sensorSettingId(tracker.id, field.key, m_sensorId)))
             tracker.addSetting(*setting);
         if (const auto &sensors = tracker.field(field.key)->sensors; sensors.contains(m_sensorId))

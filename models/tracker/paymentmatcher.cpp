@@ -49,7 +49,7 @@ enum class Similarity { AmountAndText, Amount, PlannedAmount, TextAndNearAmount,
 
 bool haveEqualValues(const Tracker &tracker, const EntryFields &a, const EntryFields &b)
 {
-    return a.values.keys() == b.values.keys() &&
+    return std::equal(a.values.keyBegin(), a.values.keyEnd(), b.values.keyBegin(), b.values.keyEnd()) &&
            std::ranges::all_of(tracker.fields, [&](const TrackerField &field) {
                const auto number = field.toDisplay(a.value(field.key));
                return number ? number == field.toDisplay(b.value(field.key))

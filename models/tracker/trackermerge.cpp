@@ -260,7 +260,8 @@ void SettingMerger::mergeFormulas()
         if (to == target.calculatedFields.end() && !isCopied(from.key)) {
             SeededRandom random(m_mapping.source.id.uuid().data1); // Two devices choose the same key.
             const QString key = target.field(from.key) ? uniqueKey(from.key, random) : from.key;
-            to = target.calculatedFields.insert(to, {key, from.name, from.unit, from.decimals});
+            to = target.calculatedFields.insert(target.calculatedFields.cend(),
+                                                {key, from.name, from.unit, from.decimals});
         }
         if (to != target.calculatedFields.end())
             keys.insert(from.key, to->key);

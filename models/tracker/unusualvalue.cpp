@@ -221,9 +221,10 @@ QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const
     QList<Entry> rows;
     QList<Entry> recurring;
     QList<Entry> typed;
-    for (Entry entry : entries) {
-        if (!paymentOf(tracker, entry.fields))
+    for (const Entry &stored : entries) {
+        if (!paymentOf(tracker, stored.fields))
             continue;
+        Entry entry = stored;
         entry.fields.occurrence = tracker.ownOccurrence(entry.fields);
         if (entry.id.isDerived())
             rows += entry;

@@ -76,7 +76,8 @@ Members propertiesOf(const QByteArray &member)
 
 QByteArray withProperties(const QByteArray &member, const Members &properties)
 {
-    return member.first(valueStart(member)) + '{' + properties.values().join(',') + '}';
+    const QByteArrayList texts = properties.values();
+    return member.first(valueStart(member)) + '{' + texts.join(',') + '}';
 }
 
 /// Applies the changes from \p base to \p remote to \p members, and to \p depth levels of objects. Returns

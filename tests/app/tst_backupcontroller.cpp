@@ -1,3 +1,4 @@
+#include "app/controllers/conversioncontroller.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/conversion.h"
 #include "sync/maintenance/snapshots.h"
@@ -115,7 +116,13 @@ private Q_SLOTS:
         Application application(paths);
         QVERIFY(application.start());
         const WindowDriver driver(application);
-        for (const QString &warning : {u"will belong to no account"_s, u"not converted"_s}) {
+        const QString noAccount =
+            ConversionController::tr("The entries of %1 (%2) will belong to no account. If you still use a "
+                                     "server, cancel and sign in first.");
+        const QString dataLoss =
+            ConversionController::tr("The files have data that is not converted, for example of another "
+                                     "account. It will be lost permanently.");
+        for (const QString &warning : {noAccount.section(u"%2"_s, 1), dataLoss}) {
             WAIT_VERIFY(showsButton(application, "acceptConversionButton"));
             QCOMPARE(version2Files(paths).size(), 1);
             WindowDriver::click(application.window(), "acceptConversionButton");

@@ -84,7 +84,7 @@ Q_SIGNALS:
     void deleteRequested(const daybook::Tracker &tracker);  ///< already confirmed by the user
 
     /// Emitted after the tracker \p id was created, or another tracker was merged into it.
-    void showTrackerRequested(const RecordId &id);
+    void showTrackerRequested(const daybook::RecordId &id);
     void succeeded(const QString &text); ///< confirms a change that the user can undo
     void failed(const QString &text);    ///< an error to show in the window
 

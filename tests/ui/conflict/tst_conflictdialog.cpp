@@ -191,44 +191,51 @@ private Q_SLOTS:
         QTest::addColumn<QString>("title");
         QTest::addColumn<QString>("localText");
         static const QDate day(2026, 3, 1);
+        static const auto translated = [](const char *text) {
+            return QCoreApplication::translate("TrackerRecord", text);
+        };
+        const QString maximum = QCoreApplication::translate("FigureText", "at most %1").arg(u"60 bpm");
+        const QString price =
+            translated("%1 per %2").arg(u"€0.1", u"kWh") + u", "_s + translated("%1 per month").arg(u"€9");
         // The side is 1 for this device, and 2 for the server.
-        const auto add = [](const char *name, const char *title, const char *text, const auto &edit) {
+        const auto add = [](const char *name, const char *title, const QString &text, const auto &edit) {
             const auto recordOf = [&edit](int side) {
                 Tracker tracker = bloodPressure();
                 tracker.fields[0].minimum = tracker.fields[0].maximum = std::nullopt;
                 edit(tracker, side);
                 return tracker.toRecords().constLast();
             };
-            QTest::newRow(name) << recordOf(1) << recordOf(2) << title << text;
+            QTest::newRow(name) << recordOf(1) << recordOf(2) << translated(title) << text;
         };
         static const auto pulse = [](int side) { return quantity(side == 1 ? "60" : "70", "bpm"); };
-        add("state", "Tracker", "Merged into “General”", [](Tracker &tracker, int side) {
-            tracker.setState(side == 1 ? TrackerState::Merged : TrackerState::Archived, day);
-            tracker.mergedInto = defaultTracker().id;
-        });
-        add("reminder", "Tracker", "1:30",
+        add("state", "Tracker", translated("Merged into “%1”").arg(defaultTracker().title()),
+            [](Tracker &tracker, int side) {
+                tracker.setState(side == 1 ? TrackerState::Merged : TrackerState::Archived, day);
+                tracker.mergedInto = defaultTracker().id;
+            });
+        add("reminder", "Tracker", u"1:30"_s,
             [](Tracker &tracker, int side) { tracker.reminder = Reminder{{QTime(side, 30)}}; });
-        add("default value", "Tracker", "60 bpm",
+        add("default value", "Tracker", u"60 bpm"_s,
             [](Tracker &tracker, int side) { tracker.defaultValue = pulse(side); });
-        add("target", "Target", "Pulse: at most 60 bpm",
+        add("target", "Target", u"Pulse: "_s + maximum,
             [](Tracker &tracker, int side) { tracker.fields[3].maximum = pulse(side); });
-        add("target in another unit", "Target", "Systolic: at most 60 bpm",
+        add("target in another unit", "Target", u"Systolic: "_s + maximum,
             [](Tracker &tracker, int side) { tracker.fields[0].maximum = pulse(side); });
-        add("goal", "Goal", "Pulse: 60 bpm",
+        add("goal", "Goal", u"Pulse: 60 bpm"_s,
             [](Tracker &tracker, int side) { tracker.fields[3].setGoal(pulse(side), day); });
-        add("price", "Price", "€0.1 per kWh, €9 per month", [](Tracker &tracker, int side) {
+        add("price", "Price", price, [](Tracker &tracker, int side) {
             tracker.fields[0].tariffs = {
                 {day, Rational(side, 10), Rational(9), PeriodUnit::Month, u"kWh"_s, u"EUR"_s}};
         });
-        add("constant", "Constant", "171 cm", [](Tracker &tracker, int side) {
+        add("constant", "Constant", u"171 cm"_s, [](Tracker &tracker, int side) {
             tracker.calculatedFields = {
                 {.key = u"height"_s, .constants = {{day, Rational(170 + side), u"cm"_s}}}};
         });
-        add("sensor", "Sensor", "Systolic: Cuff, kPa", [](Tracker &tracker, int side) {
+        add("sensor", "Sensor", u"Systolic: Cuff, kPa"_s, [](Tracker &tracker, int side) {
             tracker.fields[0].sensors[idOf("token").toString()] = {u"Cuff"_s,
                                                                    side == 1 ? u"kPa"_s : u"bar"_s};
         });
-        add("rule", "Recurring entry", "60 bpm", [](Tracker &tracker, int side) {
+        add("rule", "Recurring entry", u"60 bpm"_s, [](Tracker &tracker, int side) {
             const Recurrence::Term term{{.values = {{u"pulse"_s, pulse(side)}}}, {.dayOfMonth = 1}, day};
             tracker.recurrences += Recurrence{idOf("rule"), {term}};
         });

@@ -212,7 +212,10 @@ private Q_SLOTS:
         QTest::keyClick(&table(), Qt::Key_C, Qt::ControlModifier);
         const QStringList rows = QGuiApplication::clipboard()->text().split(QStringLiteral("\r\n"));
         QCOMPARE(rows.size(), 4);
-        QCOMPARE(rows[0], QStringLiteral("Date\tTime\tTracker\tValue\tNote\tUTC offset"));
+        QCOMPARE(rows[0],
+                 QStringLiteral("%1\t%2\t%3\tValue\t%4\tUTC offset")
+                     .arg(fieldTitle(QStringLiteral("date")), fieldTitle(QStringLiteral("time")),
+                          fieldTitle(QStringLiteral("tracker")), fieldTitle(QStringLiteral("note"))));
         QVERIFY(rows.contains(
             QStringLiteral("2026-05-28\t20:27:00\tWeight\t72.5\t\"two\nlines, \"\"quoted\"\"\"\t")));
         QVERIFY(rows.contains(QStringLiteral("2026-05-29\t05:27:00\tWeight\t72.5\t'=1+1\tUTC+09:00")));
