@@ -85,8 +85,8 @@ bool Tracker::isListed() const
 
 QString Tracker::uniqueNameOf(const TrackerField &field) const
 {
-    const auto position = std::ranges::find(fields, field.key, &TrackerField::key);
-    const auto count = std::count_if(fields.begin(), position, [&field](const TrackerField &other) {
+    const auto found = std::ranges::find(fields, field.key, &TrackerField::key);
+    const auto count = std::count_if(fields.begin(), found, [&field](const TrackerField &other) {
         return !other.isHidden && foldCase(other.name) == foldCase(field.name);
     });
     return count == 0 ? field.name : u"%1 (%2)"_s.arg(field.name, QString::number(count + 1));

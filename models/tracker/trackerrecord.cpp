@@ -312,9 +312,9 @@ Fields Tracker::movableProperties() const
 {
     const Fields all = toFields();
     Fields movable;
-    for (const QString &name : {u"reminder"_s, u"monthStartDay"_s, u"groupName"_s, u"person"_s, u"journal"_s,
-                                u"defaultValue"_s, u"formulas"_s})
-        movable.set(name, all.value(name));
+    for (const QString &property : {u"reminder"_s, u"monthStartDay"_s, u"groupName"_s, u"person"_s,
+                                    u"journal"_s, u"defaultValue"_s, u"formulas"_s})
+        movable.set(property, all.value(property));
     return movable;
 }
 

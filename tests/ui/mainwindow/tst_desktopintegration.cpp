@@ -1,3 +1,4 @@
+#include "models/entry/fieldtext.h"
 #include "models/items/entrycolumns.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
