@@ -29,7 +29,7 @@ daybook_test_group(store
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
 daybook_test_group(client FOLDERS sync/network sync/account sync/client
-  LINK daybook_client daybook_entrystore daybook_protocol LABELS asan)
+  LINK daybook_client daybook_entrystore daybook_protocol ${CMAKE_DL_LIBS} LABELS asan)
 
 set_tests_properties(tst_earlierzonerules PROPERTIES ENVIRONMENT_MODIFICATION
   "TZ=set:America/New_York;WINEPREFIX=string_append:-new-york") # The processes of a Wine prefix share one time zone.

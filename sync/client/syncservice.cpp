@@ -7,6 +7,7 @@
 #include "sync/network/networktransport.h"
 #include "sync/store/syncstore.h"
 
+#include <QSemaphore>
 #include <QTimer>
 
 #include <atomic>
@@ -58,7 +59,13 @@ public:
     }
 
     void open();
+    /// Destroys the worker, waits for allowExit(), and ends the thread.
     void close();
+    /// Reports that the call that posted close() has returned. This function is thread-safe.
+    ///
+    /// QCoreApplication::postEvent() uses the thread's event dispatcher after it has queued the event, so it
+    /// can crash if that event ends the thread.
+    void allowExit() { m_exitPermit.release(); }
     /// Runs \p task on the worker. Retries opening the database first, and skips the task if that fails.
     void withWorker(const std::function<void(SyncWorker &)> &task);
     /// Stops pushes until the matching setWorkingOffline(true) has run. This function is thread-safe.
@@ -75,6 +82,7 @@ private:
     SyncService &m_service; ///< outlives the thread; use only through queued calls
 
     QTimer m_reopenTimer{this}; ///< a child, so that moveToThread() moves it too
+    QSemaphore m_exitPermit;
     std::atomic<int> m_pendingOfflineSwitches = 0;
     bool m_isWorkingOffline = false;
     bool m_isSingleStepping = false;
@@ -145,6 +153,7 @@ void SyncService::WorkerHost::close()
     m_reopenTimer.stop();
     m_worker.reset();
     m_leaseOwner.reset();
+    m_exitPermit.acquire();
     thread()->quit();
 }
 
@@ -194,13 +203,12 @@ void SyncService::stop()
 {
     if (m_isStopping)
         return;
-    // Check before posting, because the thread may then finish and emit stopped().
-    const bool isRunning = m_thread.isRunning();
     post([](WorkerHost &host) { host.close(); });
     m_thread.requestInterruption(); // Shortens the SQLite busy timeout.
     m_isStopping = true;
-    if (!isRunning)
+    if (!m_thread.isRunning())
         QMetaObject::invokeMethod(this, &SyncService::stopped, Qt::QueuedConnection);
+    m_host->allowExit();
 }
 
 void SyncService::wake(AttemptTrigger trigger)

@@ -26,13 +26,15 @@ PostgresNotifier::PostgresNotifier(const QString &url, Listener listener)
 
 PostgresNotifier::~PostgresNotifier()
 {
-    QMetaObject::invokeMethod(&m_timer, [this] {
+    const auto close = [this] {
         m_timer.stop();
         flush();
         m_socketNotifier.reset();
         m_database.reset();
-        m_thread.quit();
-    });
+    };
+    // A posted call must not end the thread, because postEvent() can still be using its event dispatcher.
+    QMetaObject::invokeMethod(&m_timer, close, Qt::BlockingQueuedConnection);
+    m_thread.quit();
     m_thread.wait();
 }
 

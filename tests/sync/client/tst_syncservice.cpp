@@ -19,6 +19,23 @@
 #include <filesystem>
 
 namespace daybook::tst_syncservice {
+/// Runs once, after the calling thread has woken an event loop that uses GLib.
+thread_local std::function<void()> afterWakeUp;
+} // namespace daybook::tst_syncservice
+
+#ifdef Q_OS_LINUX
+#include <dlfcn.h>
+
+/// Takes precedence over the function of GLib, which QCoreApplication::postEvent() calls last.
+extern "C" Q_DECL_EXPORT void g_main_context_wakeup(void *context)
+{
+    reinterpret_cast<void (*)(void *)>(dlsym(RTLD_NEXT, "g_main_context_wakeup"))(context);
+    if (const auto hook = std::exchange(daybook::tst_syncservice::afterWakeUp, {}))
+        hook();
+}
+#endif
+
+namespace daybook::tst_syncservice {
 
 using ConnectionState = ServiceStatus::Connection;
 
@@ -139,6 +156,30 @@ private Q_SLOTS:
             QCoreApplication::processEvents();
             QCOMPARE(stopped.count(), 1);
         }
+    }
+
+    /// If the thread ended earlier, postEvent() could use a deleted event dispatcher.
+    void threadEndsAfterStopHasBeenPosted()
+    {
+        ScriptedServer server({noResponse});
+        addEntry(server);
+        SyncService::Configuration observed = configuration();
+        std::atomic<QThread *> syncThread = nullptr;
+        observed.transportFactory = [&syncThread] {
+            syncThread = QThread::currentThread();
+            return std::make_unique<NetworkTransport>();
+        };
+        SyncService service(observed);
+        QSignalSpy stopped(&service, &SyncService::stopped);
+        service.start();
+        WAIT_COMPARE(server.requests().size(), 1);
+
+        bool hasEndedEarly = false;
+        afterWakeUp = [&] { hasEndedEarly = syncThread.load()->wait(500); };
+        service.stop();
+        afterWakeUp = {};
+        QVERIFY(!hasEndedEarly);
+        WAIT_COMPARE(stopped.count(), 1);
     }
 
     void canStartOffline()
