@@ -253,21 +253,6 @@ private Q_SLOTS:
         QVERIFY(!input()->isUndoAvailable());
     }
 
-    void keepsPendingEntryOfVersion2()
-    {
-        m_window.reset();
-        {
-            minimal::Store store;
-            QVERIFY(store.open(databasePath()));
-            QVERIFY(store.addEntry(store.session().account, u"Milk"_s));
-        }
-        for (const QString &table : {u"entries"_s, u"operations"_s})
-            QVERIFY(modifySqliteFile(databasePath(), u"ALTER TABLE %1 DROP server"_s.arg(table)) >= 0);
-        openWindow();
-        WAIT_COMPARE(rows(), u"Milk (Synced)");
-        QCOMPARE(serverTexts(m_username), u"Milk");
-    }
-
     void expiredTokenKeepsOperation()
     {
         QVERIFY(modifySqliteFile(m_folder.filePath(u"server.sqlite"_s),

@@ -24,10 +24,10 @@ constexpr const char *setupStatements[] = {
     R"(CREATE TABLE IF NOT EXISTS session (
            id INTEGER PRIMARY KEY CHECK (id = 1), server TEXT, account_id TEXT, username TEXT, token TEXT))",
     R"(CREATE TABLE IF NOT EXISTS entries (
-           id TEXT PRIMARY KEY, server TEXT, account_id TEXT NOT NULL, text TEXT NOT NULL))",
+           id TEXT PRIMARY KEY, server TEXT NOT NULL, account_id TEXT NOT NULL, text TEXT NOT NULL))",
     // An entry is synced if it has no operation.
     R"(CREATE TABLE IF NOT EXISTS operations (
-           id TEXT PRIMARY KEY, server TEXT, account_id TEXT NOT NULL,
+           id TEXT PRIMARY KEY, server TEXT NOT NULL, account_id TEXT NOT NULL,
            entry_id TEXT NOT NULL UNIQUE, body BLOB NOT NULL,
            state TEXT NOT NULL DEFAULT 'pending', -- pending, sending or rejected
            ready_at INTEGER NOT NULL DEFAULT 0,   -- the end of the lease or the backoff, in Unix milliseconds
@@ -50,8 +50,7 @@ bool Store::open(const QString &path)
     m_database = QSqlDatabase::addDatabase(u"QSQLITE"_s, createId());
     m_database.setDatabaseName(path);
     return check(m_database.open()) &&
-           std::ranges::all_of(setupStatements, [this](const char *sql) { return exec(sql).has_value(); }) &&
-           migrate();
+           std::ranges::all_of(setupStatements, [this](const char *sql) { return exec(sql).has_value(); });
 }
 
 Session Store::session()
@@ -155,21 +154,6 @@ void Store::recordRetry(const Operation &operation, const QString &error)
 void Store::recordRejected(const Operation &operation, const QString &error)
 {
     write("UPDATE operations SET state = 'rejected', error = ? WHERE id = ?", {error, operation.id});
-}
-
-/// Upgrades a database of version 2.0, in which only the session has a server.
-bool Store::migrate()
-{
-    if (m_database.record(u"entries"_s).contains(u"server"_s))
-        return true;
-    const bool isMigrated = check(m_database.transaction()) && exec("ALTER TABLE entries ADD server TEXT") &&
-                            exec("ALTER TABLE operations ADD server TEXT") &&
-                            exec("UPDATE entries SET server = (SELECT server FROM session)") &&
-                            exec("UPDATE operations SET server = (SELECT server FROM session)") &&
-                            check(m_database.commit());
-    if (!isMigrated)
-        m_database.rollback();
-    return isMigrated;
 }
 
 /// Runs one statement to its end, and returns its rows. Returns no value after an error.

@@ -85,7 +85,6 @@ Q_SIGNALS:
     void failed(const QString &message);
 
 private:
-    bool migrate();
     std::optional<QList<QSqlRecord>> exec(const char *sql, const QVariantList &values = {});
     void write(const char *sql, const QVariantList &values);
     bool check(bool isSuccess);
