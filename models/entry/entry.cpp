@@ -29,7 +29,18 @@ QString encodeDate(QDate date)
     date.getDate(&year, &month, &day);
     if (year < 1000 || year > 9999)
         return date.toString(Qt::ISODate);
-    return QString::number((year * 100 + month) * 100 + day).insert(6, u'-').insert(4, u'-');
+    const auto digit = [](int number) { return QChar(u'0' + number % 10); };
+    const QChar text[] = {digit(year / 1000),
+                          digit(year / 100),
+                          digit(year / 10),
+                          digit(year),
+                          u'-',
+                          digit(month / 10),
+                          digit(month),
+                          u'-',
+                          digit(day / 10),
+                          digit(day)};
+    return QString(text, std::size(text));
 }
 
 EntryValues valuesIn(const Fields &fields, const QString &name)
@@ -63,7 +74,8 @@ Result<void> validateEntry(const Fields &fields)
 {
     const auto tracker = fields.get<QString>(u"tracker"_s);
     // Queries compare the text, so an id must have only one spelling.
-    if (!RecordId::fromString(tracker) || !tracker.isLower())
+    const auto isUpper = [](QChar character) { return character >= u'A' && character <= u'Z'; };
+    if (!RecordId::fromString(tracker) || std::ranges::any_of(tracker, isUpper))
         return Error{ErrorKind::InvalidArgument, u"the tracker must be a UUID in lowercase"_s};
     if (fields.contains(u"time"_s) && encodeDate(timeIn(fields).date()) != fields.get<QString>(u"date"_s))
         return Error{ErrorKind::InvalidTime, u"the time must be on the date of the entry"_s};

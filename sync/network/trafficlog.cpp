@@ -2,6 +2,7 @@
 
 #include "sync/protocol/endpoints.h"
 
+#include <QByteArrayMatcher>
 #include <QJsonDocument>
 #include <QJsonObject>
 
@@ -57,18 +58,17 @@ qsizetype countReplays(const RequestPurpose &purpose, const TransportReply &repl
     return reply.header(header::idempotentReplayed) == "true" ? 1 : 0;
 }
 
-/// Returns the JSON strings in \p json that are UUIDs. This is much faster than decoding a page of changes.
+/// Returns the UUIDs in the members of \p json that are named `id`. This is much faster than decoding a page
+/// of changes.
 QList<RecordId> idsInJson(const QByteArray &json)
 {
     constexpr qsizetype uuidLength = 36;
+    const QByteArrayMatcher name(R"("id":")");
     QList<RecordId> ids;
-    for (qsizetype quote = json.indexOf('"'); quote >= 0;) {
-        const qsizetype start = quote + 1;
-        quote = json.indexOf('"', start);
-        if (quote - start != uuidLength)
-            continue;
-        if (const QUuid id = QUuid::fromString(QLatin1StringView(json.constData() + start, uuidLength));
-            !id.isNull())
+    for (qsizetype position = name.indexIn(json); position >= 0; position = name.indexIn(json, position)) {
+        position += name.pattern().size();
+        const QUuid id = QUuid::fromString(QLatin1StringView(json.mid(position, uuidLength)));
+        if (!id.isNull())
             ids.append(RecordId(id));
     }
     return ids;

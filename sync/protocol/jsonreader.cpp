@@ -18,7 +18,7 @@ namespace {
 using boost::json::string_view;
 using boost::system::error_code;
 
-constexpr std::size_t typicalMemberCount = 10;
+constexpr std::size_t typicalMemberCount = 8;
 
 /// Builds a JsonValue from parser events. boost::json::basic_parser dictates the snake_case names.
 class TreeBuilder
@@ -33,24 +33,27 @@ public:
     bool on_document_end(error_code &) { return true; }
     bool on_object_begin(error_code &)
     {
-        JsonObject object;
-        object.reserve(typicalMemberCount);
-        return openContainer({std::move(object)});
+        openContainer<JsonObject>().reserve(typicalMemberCount);
+        return true;
     }
     bool on_object_end(std::size_t, error_code &) { return closeContainer(); }
-    bool on_array_begin(error_code &) { return openContainer({JsonArray()}); }
+    bool on_array_begin(error_code &)
+    {
+        openContainer<JsonArray>();
+        return true;
+    }
     bool on_array_end(std::size_t, error_code &) { return closeContainer(); }
     bool on_key_part(string_view part, std::size_t, error_code &) { return appendPart(part); }
     bool on_key(string_view part, std::size_t, error_code &error);
     bool on_string_part(string_view part, std::size_t, error_code &) { return appendPart(part); }
-    bool on_string(string_view part, std::size_t, error_code &) { return add({JsonString{takeText(part)}}); }
+    bool on_string(string_view part, std::size_t, error_code &) { return add(JsonString{takeText(part)}); }
     bool on_number_part(string_view part, error_code &) { return appendPart(part); }
     // Ignore the parsed numbers, which are rounded to 64 bits, and keep their text.
     bool on_int64(std::int64_t, string_view part, error_code &) { return addNumber(part); }
     bool on_uint64(std::uint64_t, string_view part, error_code &) { return addNumber(part); }
     bool on_double(double, string_view part, error_code &error);
-    bool on_bool(bool value, error_code &) { return add({value}); }
-    bool on_null(error_code &) { return add({nullptr}); }
+    bool on_bool(bool value, error_code &) { return add(value); }
+    bool on_null(error_code &) { return add(nullptr); }
     bool on_comment_part(string_view, error_code &) { return false; }
     bool on_comment(string_view, error_code &) { return false; }
 
@@ -62,24 +65,28 @@ public:
     QString pointer() const;
 
 private:
-    /// An object or array whose end has not been read yet.
-    struct Container
-    {
-        JsonValue value;
-        JsonString name; ///< the key of the member that is being parsed
-    };
+    /// Returns the place of the next value in the tree. Moving finished values there would be much slower.
+    JsonValue &nextValue();
+    bool countValue() { return ++m_valueCount <= maximumJsonValues; }
 
-    bool openContainer(JsonValue empty)
+    template<typename Content>
+    bool add(Content content)
     {
-        m_stack.push_back({std::move(empty), {}});
-        return true;
+        nextValue().content.emplace<Content>(std::move(content));
+        return countValue();
+    }
+
+    template<typename Container>
+    Container &openContainer()
+    {
+        m_stack.push_back(&nextValue());
+        return m_stack.back()->content.emplace<Container>();
     }
 
     bool closeContainer()
     {
-        JsonValue value = std::move(m_stack.back().value);
         m_stack.pop_back();
-        return add(std::move(value));
+        return countValue();
     }
 
     bool appendPart(string_view part)
@@ -88,15 +95,13 @@ private:
         return true;
     }
 
-    static bool hasDuplicateKey(const Container &object);
     std::string takeText(string_view lastPart);
 
-    bool addNumber(string_view part) { return add({JsonNumber{takeText(part)}}); }
-
-    bool add(JsonValue &&value);
+    bool addNumber(string_view part) { return add(JsonNumber{takeText(part)}); }
 
     JsonValue m_root;
-    std::vector<Container> m_stack;
+    /// The open objects and arrays. Only the last one grows, so the pointers stay valid.
+    std::vector<JsonValue *> m_stack;
     std::string m_buffer; ///< the partial text of the current string, key or number
     std::optional<QString> m_duplicateKey;
     int m_valueCount = 0;
@@ -111,21 +116,16 @@ std::string TreeBuilder::takeText(string_view lastPart)
     return std::exchange(m_buffer, {});
 }
 
-/// Returns true if \p object already has a member with the current key.
-bool TreeBuilder::hasDuplicateKey(const Container &object)
-{
-    const auto &members = std::get<JsonObject>(object.value.content);
-    return std::any_of(members.begin(), members.end(),
-                       [&object](const JsonMember &member) { return member.name.utf8 == object.name.utf8; });
-}
-
 bool TreeBuilder::on_key(string_view part, std::size_t, error_code &error)
 {
-    Container &object = m_stack.back();
-    object.name = {takeText(part)};
-    if (!hasDuplicateKey(object))
+    auto &members = std::get<JsonObject>(m_stack.back()->content);
+    JsonString name{takeText(part)};
+    if (std::ranges::none_of(members,
+                             [&name](const JsonMember &member) { return member.name.utf8 == name.utf8; })) {
+        members.emplace_back().name = std::move(name);
         return true;
-    m_duplicateKey = object.name.toString();
+    }
+    m_duplicateKey = name.toString();
     error = boost::json::error::syntax;
     return false;
 }
@@ -142,26 +142,28 @@ bool TreeBuilder::on_double(double, string_view part, error_code &error)
             return false;
         }
     }
-    return add({JsonNumber{std::move(text)}});
+    return add(JsonNumber{std::move(text)});
 }
 
-bool TreeBuilder::add(JsonValue &&value)
+JsonValue &TreeBuilder::nextValue()
 {
     if (m_stack.empty())
-        m_root = std::move(value);
-    else if (auto *array = std::get_if<JsonArray>(&m_stack.back().value.content))
-        array->push_back(std::move(value));
-    else if (auto *object = std::get_if<JsonObject>(&m_stack.back().value.content))
-        object->push_back({std::move(m_stack.back().name), std::move(value)});
-    return ++m_valueCount <= maximumJsonValues;
+        return m_root;
+    if (auto *array = std::get_if<JsonArray>(&m_stack.back()->content))
+        return array->emplace_back();
+    return std::get<JsonObject>(m_stack.back()->content).back().value;
 }
 
 QString TreeBuilder::pointer() const
 {
     QString pointer;
-    for (const Container &container : m_stack) {
-        const auto *array = std::get_if<JsonArray>(&container.value.content);
-        pointer += jsonPointerSegment(array ? QString::number(array->size()) : container.name.toString());
+    for (const JsonValue *container : m_stack) {
+        if (const auto *array = std::get_if<JsonArray>(&container->content)) {
+            const bool hasOpenElement = container != m_stack.back();
+            pointer += jsonPointerSegment(QString::number(array->size() - (hasOpenElement ? 1 : 0)));
+        } else {
+            pointer += jsonPointerSegment(std::get<JsonObject>(container->content).back().name.toString());
+        }
     }
     return pointer;
 }

@@ -63,7 +63,7 @@ std::optional<Problem> checkRecordRequest(const Collection &collection, const Re
 {
     if (request.type == OperationType::Delete)
         return {};
-    const QString pointer = jsonPointerSegment(member::fields);
+    static const QString pointer = jsonPointerSegment(member::fields);
     if (const auto checked = checkFieldLimits(collection, request.fields); !checked)
         return validationFailed({{pointer, checked.error().detail}});
     for (const Field &spec : collection.fields)

@@ -2,7 +2,6 @@
 
 #include "sync/protocol/endpoints.h"
 #include "sync/server/common/response.h"
-#include "sync/server/records/recordrepository.h"
 
 #include <algorithm>
 #include <array>
@@ -76,13 +75,16 @@ PathParameter parameterKind(const QByteArray &parent, const QByteArray &segment)
 /// Returns the collection whose records are at \p path, or one without a name if there is none.
 Decoded<Collection> collectionAt(const Schema &schema, const QByteArray &path)
 {
-    const QByteArray segment = path.split('/').value(3);
-    if (path != QByteArray(path::collections) + '/' + segment + "/records")
+    static const QByteArray prefix = QByteArray(path::collections) + '/';
+    const qsizetype nameEnd = path.indexOf('/', prefix.size());
+    if (!path.startsWith(prefix) || nameEnd < 0 || path.sliced(nameEnd) != "/records")
         return Collection();
-    const QString name = QString::fromLatin1(segment);
+    const QString name = QString::fromLatin1(path.first(nameEnd).sliced(prefix.size()));
+    if (const Collection *described = schema.find(name)) // Saves the check of the name.
+        return *described;
     if (!isValidCollectionName(name))
         return invalidCollectionProblem();
-    return collectionNamed(schema, name);
+    return Collection{name};
 }
 
 QByteArray routeName(const RouteDefinition &definition)

@@ -65,7 +65,9 @@ private Q_SLOTS:
     {
         FaultFixture fixture(QList<Fault>{});
         fixture.send(requestOfKind(RequestPurpose::Kind::Pull));
-        fixture.network.respondToLast(serverReply(200, "{\"changes\":[{\"note\":\"a \\\" b\",\"id\":\"" +
+        const QByteArray otherMembers =
+            "\"note\":\"a \\\" b\",\"tracker\":\"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12\"";
+        fixture.network.respondToLast(serverReply(200, "{\"changes\":[{" + otherMembers + ",\"id\":\"" +
                                                            faultTestRecord.toString().toLatin1() + "\"}]}"));
         QCOMPARE(fixture.exchanges().first().purpose.records, QList{faultTestRecord});
     }
