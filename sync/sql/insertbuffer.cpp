@@ -39,18 +39,37 @@ Result<void> InsertBuffer::flushBefore(const QString &sql)
     return {};
 }
 
+const InsertBuffer::NamedStatement &InsertBuffer::statementFor(const InsertSql &sql, qsizetype rowCount)
+{
+    const QString positional = u"INSERT INTO \"%1\" (%2) VALUES (%3)"_s.arg(
+        sql.table, sql.columns, QStringList(rowCount, sql.row).join(u"), ("));
+    NamedStatement &named = m_statements[positional];
+    if (!named.sql.isEmpty())
+        return named;
+    const QStringList parts = positional.split(u'?');
+    named.sql = parts.first();
+    for (qsizetype i = 1; i < parts.size(); ++i) {
+        named.placeholders += u":p"_s + QString::number(i);
+        named.sql += named.placeholders.last() + parts[i];
+    }
+    return named;
+}
+
 Result<void> InsertBuffer::write(Group &group)
 {
     // After a failure, SQLite may have rolled back, and would commit the rows by themselves.
     TRY(m_connection.m_writeStatus.value());
     const QScopedValueRollback guard(m_isWriting, true);
     // Two sizes keep the number of prepared statements small.
-    const qsizetype rowsAtOnce = group.rowCount == rowsPerInsert ? rowsPerInsert : 1;
-    const QString sql = u"INSERT INTO \"%1\" (%2) VALUES (%3)"_s.arg(
-        group.sql.table, group.sql.columns, QStringList(rowsAtOnce, group.sql.row).join(u"), ("));
-    const qsizetype valuesAtOnce = group.values.size() / group.rowCount * rowsAtOnce;
-    for (qsizetype offset = 0; offset < group.values.size(); offset += valuesAtOnce)
-        TRY(execute(m_connection, sql, group.values.mid(offset, valuesAtOnce)));
+    const auto &[sql, placeholders] =
+        statementFor(group.sql, group.rowCount == rowsPerInsert ? rowsPerInsert : 1);
+    Q_ASSERT(group.values.size() % placeholders.size() == 0);
+    for (qsizetype offset = 0; offset < group.values.size(); offset += placeholders.size()) {
+        Statement statement(m_connection, sql);
+        for (qsizetype i = 0; i < placeholders.size(); ++i)
+            statement.bindNamed(placeholders[i], group.values.at(offset + i));
+        TRY(statement.run());
+    }
     group.values.clear();
     group.rowCount = 0;
     return {};

@@ -2,6 +2,8 @@
 
 #include "sync/core/result.h"
 
+#include <QHash>
+#include <QStringList>
 #include <QVariantList>
 
 #include <vector>
@@ -15,7 +17,8 @@ struct InsertSql
 {
     QString table;   ///< without quotes
     QString columns; ///< separated by commas
-    QString row;     ///< the values, separated by commas; may read no other table than `accounts`
+    /// The values, separated by commas. Each `?` is a parameter. May read no other table than `accounts`.
+    QString row;
 };
 
 /// Collects the rows that a Transaction inserts, and writes several with one statement. SQLite opens each
@@ -41,10 +44,19 @@ private:
         qsizetype rowCount = 0;
     };
 
+    /// A statement with named placeholders, which QSqlQuery binds several times faster than positional ones.
+    struct NamedStatement
+    {
+        QString sql;
+        QStringList placeholders; ///< in the order of the values
+    };
+
+    const NamedStatement &statementFor(const InsertSql &sql, qsizetype rowCount);
     Result<void> write(Group &group);
 
     Connection &m_connection;
-    std::vector<Group> m_groups; ///< one per table
+    std::vector<Group> m_groups;                 ///< one per table
+    QHash<QString, NamedStatement> m_statements; ///< by their text with positional placeholders
     bool m_isWriting = false;
 };
 

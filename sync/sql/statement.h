@@ -87,6 +87,12 @@ public:
             bindValue(position, values[position]);
     }
 
+    /// Binds \p value to \p placeholder, such as `:name`.
+    void bindNamed(const QString &placeholder, const QVariant &value)
+    {
+        m_query.bindValue(placeholder, value);
+    }
+
     /// Executes a statement that returns no rows, and returns the number of changed rows.
     Result<int> run();
     /// Advances to the next row and returns false at the end. The first call executes the statement.
