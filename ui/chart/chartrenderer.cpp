@@ -4,7 +4,6 @@
 #include "ui/widgets/painting.h"
 
 #include <QPainter>
-#include <QPainterPath>
 
 #include <algorithm>
 #include <cmath>
@@ -16,6 +15,8 @@ namespace {
 constexpr qreal chartHitRadius = 18;
 constexpr qreal maxBarWidth = 44;
 constexpr int maxConnectedGapDays = 35;
+/// Qt takes quadratic time to antialias a long, flat line. Round caps hide the joints of shorter lines.
+constexpr qsizetype maxSegmentsPerStroke = 16;
 
 QList<double> targetLimitsOf(const TrackerField &field)
 {
@@ -375,7 +376,7 @@ void ChartRenderer::paintAverage(QPainter &painter, qsizetype series) const
     if (!m_data.hasAverages())
         return;
     const TrackerStatistics &statistics = m_data.statistics();
-    QPainterPath path;
+    QList<QPolygonF> lines;
     QDate previousDay;
     QSet<QDate> readingDays;
     for (const ChartItem &item : m_data.items()) {
@@ -388,14 +389,17 @@ void ChartRenderer::paintAverage(QPainter &painter, qsizetype series) const
         if (average.day > lastDay || (statistics.averageStep == 1 && !readingDays.contains(average.day)))
             continue;
         const QPointF point(dayX(average.day, 0.5), valueY(average.value.toDouble()));
-        if (previousDay.isValid() &&
-            previousDay.daysTo(average.day) <= std::max(statistics.averageStep, maxConnectedGapDays))
-            path.lineTo(point);
-        else
-            path.moveTo(point);
+        const int maxGapDays = std::max(statistics.averageStep, maxConnectedGapDays);
+        if (!previousDay.isValid() || previousDay.daysTo(average.day) > maxGapDays)
+            lines.emplaceBack();
+        lines.last() += point;
         previousDay = average.day;
     }
-    painter.strokePath(path, QPen(seriesColor(series), 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setPen(QPen(seriesColor(series), 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    for (const QPolygonF &line : std::as_const(lines)) {
+        for (qsizetype first = 0; first + 1 < line.size(); first += maxSegmentsPerStroke)
+            painter.drawPolyline(line.mid(first, maxSegmentsPerStroke + 1));
+    }
 }
 
 void ChartRenderer::paintBars(QPainter &painter, qsizetype series) const
