@@ -107,6 +107,7 @@ add_library(daybook_ui STATIC
   report/report.h
   report/reportdialog.cpp report/reportdialog.h
   report/reportdocument.cpp report/reportdocument.h
+  report/reportpreview.cpp report/reportpreview.h
   report/reporttables.cpp report/reporttables.h
   settings/settingsdialog.cpp settings/settingsdialog.h
   sidebar/sidebar.cpp sidebar/sidebar.h

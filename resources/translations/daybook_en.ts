@@ -712,13 +712,6 @@
 <context>
     <name>daybook::ReportDialog</name>
     <message numerus="yes">
-        <source>The preview shows %1 of %Ln page(s).</source>
-        <translation>
-            <numerusform>The preview shows %1 of %Ln page.</numerusform>
-            <numerusform>The preview shows %1 of %Ln pages.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln page(s)</source>
         <translation>
             <numerusform>%Ln page</numerusform>

@@ -8457,12 +8457,6 @@ Last error: %2 %3</source>
         <translation>미리 보기 준비 중…</translation>
     </message>
     <message numerus="yes">
-        <source>The preview shows %1 of %Ln page(s).</source>
-        <translation>
-            <numerusform>전체 %Ln쪽 중 %1쪽만 미리 보기에 표시됩니다.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%Ln page(s)</source>
         <translation>
             <numerusform>%Ln쪽</numerusform>

@@ -9,12 +9,14 @@
 #include "tests/ui/textchecks.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/report/reportdialog.h"
+#include "ui/report/reportpreview.h"
 
 #include <QFileDialog>
 #include <QListWidget>
 #include <QPaintEngine>
 #include <QPrinter>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QTemporaryDir>
 
 namespace daybook::tst_report {
@@ -169,6 +171,33 @@ private Q_SLOTS:
         QVERIFY(document->print(printer));
         QCOMPARE(fileContents(printer.outputFileName()).count("/Type /Page\n"), 1);
         QCOMPARE(document->toPdf({.shouldCancel = [] { return true; }}).error().kind, ErrorKind::Canceled);
+    }
+
+    void previewScrollsFromFirstToLastPage()
+    {
+        const auto document = load({{idOf("Pressure")}, m_march});
+        QVERIFY(document->pageCount() > 1);
+        ReportPreview preview;
+        preview.resize(400, 600); // Higher than one page, but lower than two.
+        preview.show();
+        preview.setDocument(document);
+        const QWidget &viewport = *preview.viewport();
+        const int margin = preview.fontMetrics().height();
+        const QSize size = document->pageSize().sizePoints().scaled(viewport.width() - 2 * margin, 10'000,
+                                                                    Qt::KeepAspectRatio);
+        const auto showsPage = [&](int page, int top) {
+            QPixmap expected(size);
+            expected.fill(Qt::white);
+            QPainter painter(&expected);
+            document->paintPage(painter, page);
+            return preview.viewport()->grab({{margin, top}, size}).toImage() == expected.toImage();
+        };
+        QVERIFY(showsPage(0, margin));
+        preview.verticalScrollBar()->triggerAction(QScrollBar::SliderToMaximum);
+        QVERIFY(showsPage(document->pageCount() - 1, viewport.height() - margin - size.height()));
+        preview.setDocument({});
+        QVERIFY(!showsPage(0, margin));
+        QCOMPARE(preview.verticalScrollBar()->maximum(), 0);
     }
 
     void dialogValidatesChoicesAndSavesPdf()

@@ -85,8 +85,8 @@ void checkAccessibleNames(QAccessibleInterface *accessible, QStringList &problem
     const QAccessible::State state = accessible->state();
     if (state.invisible)
         return;
-    // Qt has no role for the QGraphicsView of a print preview.
-    const bool isPreview = accessible->object() && accessible->object()->inherits("QGraphicsView");
+    // Qt has no role for a scroll area that paints its own content.
+    const bool isPreview = accessible->object() && accessible->object()->inherits("daybook::ReportPreview");
     const bool isDescribed = !accessible->text(QAccessible::Name).isEmpty() &&
                              accessible->role() != QAccessible::NoRole &&
                              (accessible->role() != QAccessible::Client || isPreview);
@@ -275,10 +275,8 @@ private Q_SLOTS:
             (new ProgressDialog(QStringLiteral("Title"), QStringLiteral("Text"), &f.window))->QDialog::open();
         });
         add("report", ReportDialog::staticMetaObject, [](WindowFixture &f) {
-            auto *dialog = new ReportDialog({testtrackers::simple("Weight")}, Calendar(), QDate(2026, 5, 1),
-                                            {}, &f.window);
-            dialog->setDocument(dialog->request(), Progress::canceledError()); // Creates the preview.
-            dialog->open();
+            (new ReportDialog({testtrackers::simple("Weight")}, Calendar(), QDate(2026, 5, 1), {}, &f.window))
+                ->open();
         });
         add("export scope", ExportScopeDialog::staticMetaObject, [](WindowFixture &f) {
             (new ExportScopeDialog({EntryFilter()}, {SyntheticEntrySource::idAt(1)}, {}, &f.window))->open();

@@ -8,17 +8,15 @@
 #include "ui/editor/datetimeedit.h"
 #include "ui/presentation/errortext.h"
 #include "ui/report/reportdocument.h"
+#include "ui/report/reportpreview.h"
 
 #include <QCheckBox>
 #include <QComboBox>
 #include <QDialogButtonBox>
 #include <QFormLayout>
-#include <QGraphicsView>
 #include <QLineEdit>
 #include <QListWidget>
-#include <QPainter>
 #include <QPrintDialog>
-#include <QPrintPreviewWidget>
 #include <QPrinter>
 #include <QPushButton>
 #include <QScreen>
@@ -29,8 +27,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The preview is painted on the GUI thread, so its length is limited.
-constexpr int maxPreviewPages = 5;
 /// Coalesces the changes while the user types.
 constexpr std::chrono::milliseconds previewDelay(150);
 constexpr int reportTrackerIdRole = Qt::UserRole;
@@ -48,6 +44,7 @@ ReportDialog::ReportDialog(const QList<Tracker> &trackers, const Calendar &calen
       m_paperSize(new QComboBox),
       m_label(new QComboBox),
       m_includesNotes(new QCheckBox(tr("Include n&otes"))),
+      m_preview(new ReportPreview),
       m_message(new InlineMessage),
       m_status(new ElidedLabel),
       m_saveButton(new QPushButton(tr("&Save PDF…"))),
@@ -102,7 +99,6 @@ ReportDialog::~ReportDialog()
     // A print dialog may be running a nested event loop, so it must survive. Reparenting also hides it.
     for (QPrintDialog *dialog : findChildren<QPrintDialog *>())
         dialog->setParent(parentWidget(), dialog->windowFlags());
-    delete m_preview; // The preview refers to m_previewPrinter.
 }
 
 QWidget *ReportDialog::createOptions()
@@ -146,31 +142,11 @@ QWidget *ReportDialog::createOptions()
     return options;
 }
 
-/// Is called for the first document, because the first QPrinter loads the print system, which takes as long
-/// as opening the dialog.
-void ReportDialog::createPreview()
-{
-    m_previewPrinter = std::make_unique<QPrinter>();
-    m_previewPrinter->setOutputFormat(QPrinter::PdfFormat); // Supports every paper size.
-    m_preview = new QPrintPreviewWidget(m_previewPrinter.get());
-    static_cast<QGridLayout *>(layout())->addWidget(m_preview, 0, 1);
-    m_preview->setObjectName(u"reportPreview"_s);
-    m_preview->setZoomMode(QPrintPreviewWidget::FitToWidth);
-    if (auto *view = m_preview->findChild<QGraphicsView *>()) { // This child receives the focus.
-        view->setAccessibleName(tr("Preview"));
-        // If a page almost fits, showing a scroll bar and fitting the width would trigger each other forever.
-        view->setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOn);
-        view->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-        view->scene()->setBackgroundBrush(palette().mid());
-        view->setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
-        setTabOrder(m_includesNotes, view);
-    }
-    connect(m_preview, &QPrintPreviewWidget::paintRequested, this, &ReportDialog::paintPreview);
-}
-
 void ReportDialog::setupUi()
 {
     m_options = createOptions();
+    m_preview->setObjectName(u"reportPreview"_s);
+    m_preview->setAccessibleName(tr("Preview"));
     m_message->setObjectName(u"reportMessage"_s);
     m_status->setObjectName(u"reportStatus"_s);
     m_status->setForegroundRole(QPalette::PlaceholderText);
@@ -184,6 +160,7 @@ void ReportDialog::setupUi()
     auto *layout = new QGridLayout(this);
     layout->setSpacing(fontMetrics().height() * 2 / 3);
     layout->addWidget(m_options, 0, 0);
+    layout->addWidget(m_preview, 0, 1);
     layout->addWidget(m_message, 1, 0, 1, 2);
     auto *footer = new QHBoxLayout;
     layout->addLayout(footer, 2, 0, 1, 2);
@@ -286,8 +263,7 @@ void ReportDialog::scheduleRequest()
     if (!problem.isEmpty()) {
         m_requestTimer.stop();
         m_message->showError(problem);
-        if (m_preview)
-            m_preview->updatePreview();
+        m_preview->setDocument({});
     }
     updateControls();
 }
@@ -296,28 +272,14 @@ void ReportDialog::setDocument(const ReportRequest &request, const Result<Docume
 {
     if (request != this->request())
         return;
-    if (!m_preview)
-        createPreview();
     if (document) {
         m_document = *document;
-        m_previewPrinter->setPageSize(m_document->pageSize());
     } else {
         const bool isReadError = document.error().kind != ErrorKind::InvalidArgument;
         m_message->showError(isReadError ? readErrorText(document.error()) : errorText(document.error()));
     }
-    m_preview->updatePreview();
+    m_preview->setDocument(m_document);
     updateControls();
-}
-
-void ReportDialog::paintPreview()
-{
-    m_previewPrinter->setFullPage(true);
-    QPainter painter(m_previewPrinter.get());
-    for (int page = 0; m_document && page < std::min(m_document->pageCount(), maxPreviewPages); ++page) {
-        if (page > 0)
-            m_previewPrinter->newPage();
-        m_document->paintPage(painter, page);
-    }
 }
 
 void ReportDialog::setBusy(const QString &status)
@@ -344,9 +306,6 @@ void ReportDialog::updateControls()
         m_status->setText(m_busyStatus);
     else if (!m_document)
         m_status->setText(m_message->isHidden() ? tr("Preparing the preview…") : QString());
-    else if (m_document->pageCount() > maxPreviewPages)
-        m_status->setText(tr("The preview shows %1 of %Ln page(s).", nullptr, m_document->pageCount())
-                              .arg(locale().toString(maxPreviewPages)));
     else
         m_status->setText(tr("%Ln page(s)", nullptr, m_document->pageCount()));
 }

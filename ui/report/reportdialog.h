@@ -13,13 +13,13 @@ class QLabel;
 class QLineEdit;
 class QListWidget;
 class QPrinter;
-class QPrintPreviewWidget;
 
 namespace daybook {
 
 class DateTimeEdit;
 class InlineMessage;
 class ReportDocument;
+class ReportPreview;
 
 /// Lets the user choose the content of a report, shows its preview, and offers to save or print it.
 ///
@@ -53,13 +53,11 @@ Q_SIGNALS:
 
 private:
     QWidget *createOptions();
-    void createPreview();
     void setupUi();
     void addPeriods(const Calendar &calendar, QDate today, const DateRange &initial);
     void applyPeriod();
     void showPerson();
     void scheduleRequest();
-    void paintPreview();
     void setBusy(const QString &status);
     void updateControls();
     void chooseFile();
@@ -74,8 +72,7 @@ private:
     QComboBox *m_label;
     QCheckBox *m_includesNotes;
     QWidget *m_options = nullptr;
-    std::unique_ptr<QPrinter> m_previewPrinter;
-    QPrintPreviewWidget *m_preview = nullptr; ///< Null until the first document arrives.
+    ReportPreview *m_preview;
     InlineMessage *m_message;
     QLabel *m_status;
     QPushButton *m_saveButton;
