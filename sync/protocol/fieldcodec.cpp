@@ -151,8 +151,14 @@ Result<Fields> fieldsFromJson(const Collection &collection, const JsonValue &obj
         return Error{ErrorKind::InvalidArgument, u"the fields must be a JSON object"_s};
     Fields fields;
     for (const JsonMember &member : *members) {
-        const QString name = member.name.toString();
-        fields.set(name, toFieldValue(member.value, collection.field(name)));
+        // Described names are ASCII. Sharing them saves a conversion and an allocation.
+        const QLatin1StringView name(member.name.utf8.data(), std::ssize(member.name.utf8));
+        const auto field = std::ranges::find_if(
+            collection.fields, [name](const Field &described) { return described.name == name; });
+        if (field != collection.fields.end())
+            fields.set(field->name, toFieldValue(member.value, &*field));
+        else
+            fields.set(member.name.toString(), toFieldValue(member.value, nullptr));
     }
     return fields;
 }
