@@ -7,7 +7,6 @@
 #include <QAbstractItemView>
 #include <QApplication>
 #include <QPainter>
-#include <QTextLayout>
 
 namespace daybook {
 
@@ -26,32 +25,6 @@ bool isFocusedRow(const QStyleOptionViewItem &option, const QModelIndex &index)
 {
     const auto *view = qobject_cast<const QAbstractItemView *>(option.widget);
     return view && view->hasFocus() && view->currentIndex().row() == index.row();
-}
-
-/// Paints one line of text. QStyle would lay it out several times, which makes scrolling miss frames.
-void paintCellText(QPainter &painter, const QStyleOptionViewItem &option)
-{
-    const int margin = EntryDelegate::padding(option.fontMetrics) - cellMargin(option.fontMetrics);
-    const QRect area = option.rect.adjusted(margin, 0, -margin, 0);
-    QTextOption textOption(QStyle::visualAlignment(option.direction, option.displayAlignment));
-    textOption.setTextDirection(option.direction);
-    textOption.setWrapMode(QTextOption::NoWrap);
-    QTextLayout layout(QString(), option.font);
-    layout.setTextOption(textOption);
-    layout.setCacheEnabled(true);
-    const auto layOut = [&](const QString &text) {
-        layout.setText(text);
-        layout.beginLayout();
-        QTextLine line = layout.createLine();
-        line.setLineWidth(area.width());
-        layout.endLayout();
-        return line;
-    };
-    QTextLine line = layOut(option.text);
-    if (line.naturalTextWidth() > area.width())
-        line = layOut(option.fontMetrics.elidedText(option.text, option.textElideMode, area.width()));
-    painter.setPen(option.palette.color(QPalette::Text));
-    line.draw(&painter, QPoint(area.left(), area.top() + (area.height() - qRound(line.height())) / 2));
 }
 
 } // namespace
@@ -112,6 +85,42 @@ std::optional<EntryDelegate::Badge> EntryDelegate::badge(const QModelIndex &inde
                  index.data(SyncBadgeProxyModel::HasCountdownRole).toBool()};
 }
 
+/// Returns the text of \p option as one line, elided to \p width. Most texts repeat from row to row and from
+/// paint to paint, and shaping them takes longer than drawing them. The result is valid until the next call.
+const QTextLayout &EntryDelegate::textLayout(const QStyleOptionViewItem &option, int width) const
+{
+    const LayoutKey key{option.text, width, option.displayAlignment, option.direction};
+    if (const QTextLayout *cached = m_layouts.object(key); cached && cached->font() == option.font)
+        return *cached;
+    QTextOption textOption(QStyle::visualAlignment(key.direction, key.alignment));
+    textOption.setTextDirection(key.direction);
+    textOption.setWrapMode(QTextOption::NoWrap);
+    auto *layout = new QTextLayout(QString(), option.font);
+    m_layouts.insert(key, layout);
+    layout->setTextOption(textOption);
+    layout->setCacheEnabled(true);
+    const auto layOut = [&](const QString &text) {
+        layout->setText(text);
+        layout->beginLayout();
+        layout->createLine().setLineWidth(width);
+        layout->endLayout();
+    };
+    layOut(key.text);
+    if (layout->lineAt(0).naturalTextWidth() > width)
+        layOut(option.fontMetrics.elidedText(key.text, option.textElideMode, width));
+    return *layout;
+}
+
+/// Paints one line of text. QStyle would lay it out several times, which makes scrolling miss frames.
+void EntryDelegate::paintText(QPainter &painter, const QStyleOptionViewItem &option) const
+{
+    const int margin = padding(option.fontMetrics) - cellMargin(option.fontMetrics);
+    const QRect area = option.rect.adjusted(margin, 0, -margin, 0);
+    const QTextLine line = textLayout(option, area.width()).lineAt(0);
+    painter.setPen(option.palette.color(QPalette::Text));
+    line.draw(&painter, QPoint(area.left(), area.top() + (area.height() - qRound(line.height())) / 2));
+}
+
 void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                           const QModelIndex &index) const
 {
@@ -133,7 +142,7 @@ void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         SyncBadgeDelegate::paint(painter, contentOption, index);
     } else {
         initStyleOption(&contentOption, index);
-        paintCellText(*painter, contentOption);
+        paintText(*painter, contentOption);
     }
     QColor lineColor = option.palette.color(QPalette::Text);
     lineColor.setAlpha(18);

@@ -2,6 +2,9 @@
 
 #include <DaybookSync/SyncBadgeDelegate>
 
+#include <QCache>
+#include <QTextLayout>
+
 namespace daybook {
 
 class ColumnLayout;
@@ -32,7 +35,28 @@ protected:
     void initStyleOption(QStyleOptionViewItem *option, const QModelIndex &index) const override;
 
 private:
+    /// The inputs of a text layout, apart from the font.
+    struct LayoutKey
+    {
+        QString text;
+        int width = 0; ///< in pixels
+        Qt::Alignment alignment;
+        Qt::LayoutDirection direction = Qt::LeftToRight;
+
+        bool operator==(const LayoutKey &) const = default;
+        friend size_t qHash(const LayoutKey &key, size_t seed)
+        {
+            return qHashMulti(seed, key.text, key.width);
+        }
+    };
+
+    static constexpr int maxCachedLayouts = 500; ///< more than the cells on a large screen
+
+    const QTextLayout &textLayout(const QStyleOptionViewItem &option, int width) const;
+    void paintText(QPainter &painter, const QStyleOptionViewItem &option) const;
+
     const ColumnLayout &m_columnLayout;
+    mutable QCache<LayoutKey, QTextLayout> m_layouts{maxCachedLayouts};
 };
 
 } // namespace daybook
