@@ -126,6 +126,7 @@ void ImportResultView::setReport(const ImportReport &report)
                report.question ? tr("Entries") : tr("Entries (%L1)").arg(report.added + report.changed));
 }
 
+/// Keeps the list and its position if the entries are unchanged, as they are when an import ends.
 void ImportResultView::showEntries(const ImportReport &report)
 {
     QHash<RecordId, Tracker> planned;
@@ -133,6 +134,10 @@ void ImportResultView::showEntries(const ImportReport &report)
         planned.insert(tracker.id, tracker);
     for (const ImportSeries &series : report.series)
         planned.insert(series.tracker.id, series.tracker);
+    if (report.preview == m_shownEntries && planned == m_shownTrackers)
+        return;
+    m_shownEntries = report.preview;
+    m_shownTrackers = planned;
     m_entryList->clear();
     for (const EntryFields &entry : report.preview) {
         const Tracker tracker = planned.value(entry.trackerId, m_trackers.forId(entry.trackerId));

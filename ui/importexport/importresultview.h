@@ -38,6 +38,8 @@ private:
     static QString reasonText(const SkippedRow &row);
 
     TrackerList m_trackers;
+    QList<EntryFields> m_shownEntries;
+    QHash<RecordId, Tracker> m_shownTrackers; ///< the trackers that the import plans for m_shownEntries
     QString m_skippedText;
     QTreeWidget *m_entryList;
     QTreeWidget *m_tableList;
