@@ -197,7 +197,3 @@ if(TARGET Qt6::Widgets AND TARGET Qt6::Concurrent)
 endif()
 
 include(package/Package.cmake)
-
-if(DAYBOOK_SERVER)
-  add_subdirectory(server)
-endif()

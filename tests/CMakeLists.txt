@@ -92,7 +92,7 @@ if(DAYBOOK_SANITIZE MATCHES thread)
 endif()
 
 # Runs the server's request handlers in the test process.
-add_library(daybook_service_fixture STATIC sync/server/twouserservice.cpp sync/server/servicefixture.cpp)
+add_library(daybook_service_fixture STATIC app/server/twouserservice.cpp app/server/servicefixture.cpp)
 target_link_libraries(daybook_service_fixture PUBLIC daybook_entry daybook_server_core daybook_server_process)
 set_target_properties(daybook_service_fixture PROPERTIES AUTOMOC ON)
 
@@ -114,8 +114,8 @@ set_target_properties(daybook-servers PROPERTIES AUTOMOC ON RUNTIME_OUTPUT_DIREC
 daybook_use_pch(test_core daybook_server_process daybook_service_fixture daybook_programs daybook_blackbox daybook-servers)
 
 daybook_test_group(server
-  FOLDERS sync/server app/server
-  SOURCES sync/server/api/openapidocument.cpp
+  FOLDERS app/server
+  SOURCES app/server/api/openapidocument.cpp
   LINK daybook_service_fixture daybook_server_options rapidcheck
   PROGRAMS daybook-server
   LABELS asan tsan)
@@ -214,7 +214,7 @@ add_test(NAME patroni CONFIGURATIONS Full
   COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/deployment/patroni ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${DAYBOOK_POSTGRESQL_FOLDER})
 set_tests_properties(patroni PROPERTIES TIMEOUT 900 PROCESSORS 2)
 
-add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/web/run ${test_programs})
+add_test(NAME web COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/app/server/web/run ${test_programs})
 set_tests_properties(web PROPERTIES TIMEOUT 900 PROCESSORS 2 COST 1000) # Start the longest test first.
 
 add_test(NAME desktop_proxy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/desktop/proxy ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})

@@ -1,21 +1,115 @@
-# The command line is a library so that tests can link it.
-add_library(daybook_server_options STATIC serveroptions.cpp serveroptions.h readingrequest.cpp readingrequest.h
-  daybookendpoints.cpp daybookendpoints.h phonerequests.cpp phonerequests.h entrydraft.cpp entrydraft.h
-  entryrequest.cpp entryrequest.h readingbuilder.cpp readingbuilder.h
-  ../platform/compacthelpformatter.h ../platform/manualpage.h)
+find_package(PkgConfig REQUIRED)
+pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
+pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
+pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
+find_package(CURL 7.87 REQUIRED)
+find_package(OpenSSL REQUIRED)
+find_package(Threads REQUIRED)
+
+# Request handlers, storage and webhooks, for any collection. Tests call this library without opening a socket.
+add_library(daybook_server_core STATIC
+  api/accountcontroller.cpp api/accountcontroller.h
+  api/batch.cpp api/batch.h
+  api/changefeed.cpp api/changefeed.h
+  api/inflightkeys.h
+  api/readinessprobe.cpp api/readinessprobe.h
+  api/recordcontroller.cpp api/recordcontroller.h
+  api/requestlog.cpp api/requestlog.h
+  api/router.cpp api/router.h
+  api/service.cpp api/service.h
+  auth/accounthistory.cpp auth/accounthistory.h
+  auth/accountservice.cpp auth/accountservice.h
+  auth/authenticator.cpp auth/authenticator.h
+  auth/invitationrepository.cpp auth/invitationrepository.h
+  auth/passwordworker.cpp auth/passwordworker.h
+  auth/ratelimiter.cpp auth/ratelimiter.h
+  auth/sessionrepository.cpp auth/sessionrepository.h
+  common/compression.cpp common/compression.h
+  common/crypto.cpp common/crypto.h
+  common/metrics.cpp common/metrics.h
+  common/onceresponder.h
+  common/request.cpp common/request.h
+  common/response.cpp common/response.h
+  common/responsebudget.cpp common/responsebudget.h
+  common/timerthread.cpp common/timerthread.h
+  maintenance/databasecopy.cpp maintenance/databasecopy.h
+  maintenance/distribution.cpp maintenance/distribution.h
+  maintenance/integritycheck.cpp maintenance/integritycheck.h
+  maintenance/retentionjob.cpp maintenance/retentionjob.h
+  maintenance/sqlitefiles.cpp maintenance/sqlitefiles.h
+  records/changecursor.cpp records/changecursor.h
+  records/idempotencygate.cpp records/idempotencygate.h
+  records/outbox.cpp records/outbox.h
+  records/recordcommands.cpp records/recordcommands.h
+  records/recorddraft.h
+  records/recordoperation.cpp records/recordoperation.h
+  records/recordrepository.cpp records/recordrepository.h
+  storage/accountstate.cpp storage/accountstate.h
+  storage/circuitbreaker.h
+  storage/database.cpp storage/database.h
+  storage/fairqueue.h
+  storage/migrations.cpp storage/migrations.h
+  storage/postgresdatabase.cpp storage/postgresdatabase.h
+  storage/postgresnotifier.cpp storage/postgresnotifier.h
+  storage/resultset.h
+  storage/sqlitedatabase.cpp storage/sqlitedatabase.h
+  storage/sqlvalue.h
+  storage/storedids.cpp storage/storedids.h
+  storage/transaction.cpp storage/transaction.h
+  storage/transactionalhandler.cpp storage/transactionalhandler.h
+  storage/transactionexecutor.cpp storage/transactionexecutor.h
+  webhooks/httpclient.cpp webhooks/httpclient.h
+  webhooks/ssrffilter.cpp webhooks/ssrffilter.h
+  webhooks/webhookdispatcher.cpp webhooks/webhookdispatcher.h
+  webhooks/webhookrepository.cpp webhooks/webhookrepository.h)
+target_link_libraries(daybook_server_core
+  PUBLIC daybook_protocol
+  PRIVATE PkgConfig::SODIUM PkgConfig::PROMETHEUS PkgConfig::LIBPQ SQLite3::SQLite3 CURL::libcurl)
+qt_add_resources(daybook_server_core description PREFIX / BASE api FILES api/openapi.json)
+
+# The HTTP listener. This is the only library that uses Boost.Beast.
+add_library(daybook_server_http STATIC
+  http/addressrange.cpp http/addressrange.h
+  http/beastconversion.cpp http/beastconversion.h
+  http/bufferquota.h
+  http/clientaddress.cpp http/clientaddress.h
+  http/connectionregistry.cpp http/connectionregistry.h
+  http/httpconnection.cpp http/httpconnection.h
+  http/httpserver.cpp http/httpserver.h
+  http/httpstream.h
+  http/requestframing.cpp http/requestframing.h)
+target_link_libraries(daybook_server_http
+  PUBLIC daybook_core
+  PRIVATE daybook_server_core Boost::headers OpenSSL::SSL Threads::Threads)
+if(DAYBOOK_SANITIZE MATCHES thread AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+  # ThreadSanitizer does not support Asio's memory fences. They are inside locks, which it does support.
+  target_compile_options(daybook_server_http PRIVATE -Wno-tsan)
+endif()
+
+# The endpoints that know trackers, the phone page and the command line. This is a library so that tests can link it.
+add_library(daybook_server_options STATIC
+  serveroptions.cpp serveroptions.h
+  ../platform/compacthelpformatter.h
+  ../platform/manualpage.h
+  trackers/daybookendpoints.cpp trackers/daybookendpoints.h
+  trackers/entrydraft.cpp trackers/entrydraft.h
+  trackers/entryrequest.cpp trackers/entryrequest.h
+  trackers/phonerequests.cpp trackers/phonerequests.h
+  trackers/readingbuilder.cpp trackers/readingbuilder.h
+  trackers/readingrequest.cpp trackers/readingrequest.h)
 target_link_libraries(daybook_server_options
   PUBLIC daybook_tracker daybook_server_http daybook_server_core
   PRIVATE CLI11::CLI11)
 set(web_files app.js dom.js form.js icon.png index.html manifest.webmanifest serviceworker.js store.js style.css sync.js
   text.js values.js)
-list(TRANSFORM web_files PREPEND ../web/)
-qt_add_resources(daybook_server_options web PREFIX /web BASE ../web FILES ${web_files})
+list(TRANSFORM web_files PREPEND web/)
+qt_add_resources(daybook_server_options web PREFIX /web BASE web FILES ${web_files})
 qt_add_resources(daybook_server_options start_page PREFIX / FILES start.html)
 
 add_library(daybook-server_objects OBJECT main.cpp accounttables.cpp accounttables.h backup.cpp backup.h
   ../platform/terminal.cpp ../platform/terminal.h)
 target_link_libraries(daybook-server_objects PUBLIC daybook_server_options)
-daybook_use_pch(core daybook_server_options daybook-server_objects)
+daybook_use_pch(core daybook_server_core daybook_server_http daybook_server_options daybook-server_objects)
 
 add_executable(daybook-server)
 target_link_libraries(daybook-server PRIVATE daybook-server_objects)

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/server/auth/accountservice.h"
+#include "app/server/auth/accountservice.h"
 
 #include <QStringList>
 

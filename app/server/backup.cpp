@@ -1,12 +1,12 @@
 #include "app/server/backup.h"
 
-#include "app/server/readingrequest.h"
+#include "app/server/auth/accountservice.h"
+#include "app/server/maintenance/integritycheck.h"
+#include "app/server/maintenance/sqlitefiles.h"
+#include "app/server/storage/migrations.h"
+#include "app/server/storage/postgresdatabase.h"
+#include "app/server/trackers/readingrequest.h"
 #include "models/entry/entry.h"
-#include "sync/server/auth/accountservice.h"
-#include "sync/server/maintenance/integritycheck.h"
-#include "sync/server/maintenance/sqlitefiles.h"
-#include "sync/server/storage/migrations.h"
-#include "sync/server/storage/postgresdatabase.h"
 
 #include <QDateTime>
 #include <QDir>

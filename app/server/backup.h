@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/server/service.h"
+#include "app/server/api/service.h"
 
 #include <QStringList>
 

@@ -2,7 +2,7 @@
 
 #include "app/platform/compacthelpformatter.h"
 #include "app/platform/manualpage.h"
-#include "sync/server/storage/postgresdatabase.h"
+#include "app/server/storage/postgresdatabase.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,10 +1,10 @@
 #pragma once
 
-#include "app/server/daybookendpoints.h"
+#include "app/server/api/service.h"
+#include "app/server/http/httpserver.h"
+#include "app/server/trackers/daybookendpoints.h"
 #include "models/entry/entry.h"
 #include "sync/core/result.h"
-#include "sync/server/http/httpserver.h"
-#include "sync/server/service.h"
 
 #include <QProcessEnvironment>
 #include <QStringList>

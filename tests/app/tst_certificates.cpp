@@ -3,12 +3,12 @@
 #include "sync/maintenance/integritycheck.h"
 #include "sync/network/networktransport.h"
 #include "sync/schema/opendatabase.h"
+#include "tests/app/server/echoserver.h"
+#include "tests/app/server/selfsignedcertificate.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/installation.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/echoserver.h"
-#include "tests/sync/server/selfsignedcertificate.h"
 #include "ui/mainwindow/syncstatusbar.h"
 
 #include <QAction>

@@ -1,9 +1,9 @@
-#include "app/server/daybookendpoints.h"
+#include "app/server/trackers/daybookendpoints.h"
 #include "models/exchange/importer.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/app/server/phonehelpers.h"
+#include "tests/app/server/twouserservice.h"
 #include "tests/support/installation.h"
-#include "tests/sync/server/twouserservice.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/entries/daygriddialog.h"
 

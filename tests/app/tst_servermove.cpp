@@ -7,13 +7,13 @@
 #include "sync/schema/opendatabase.h"
 #include "sync/store/syncstore.h"
 #include "tests/app/prefixproxy.h"
+#include "tests/app/server/selfsignedcertificate.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/accounthelpers.h"
 #include "tests/support/installation.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/selfsignedcertificate.h"
 
 #include <QJsonArray>
 

@@ -1,16 +1,16 @@
+#include "app/server/auth/sessionrepository.h"
+#include "app/server/common/crypto.h"
+#include "app/server/maintenance/distribution.h"
+#include "app/server/storage/transactionexecutor.h"
 #include "models/store/daybookschema.h"
 #include "sync/protocol/changemessages.h"
-#include "sync/server/auth/sessionrepository.h"
-#include "sync/server/common/crypto.h"
-#include "sync/server/maintenance/distribution.h"
-#include "sync/server/storage/transactionexecutor.h"
+#include "tests/app/server/rawclient.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/httpload.h"
 #include "tests/bench/storesetup.h"
 #include "tests/support/cituscluster.h"
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
-#include "tests/sync/server/rawclient.h"
 
 #include <QThread>
 

@@ -1,10 +1,11 @@
+#include "app/server/common/response.h"
+#include "app/server/http/httpserver.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/clock.h"
 #include "sync/protocol/changemessages.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
-#include "sync/server/common/response.h"
-#include "sync/server/http/httpserver.h"
+#include "tests/app/server/rawclient.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/httpload.h"
 #include "tests/bench/reference.h"
@@ -13,7 +14,6 @@
 #include "tests/support/files.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"
-#include "tests/sync/server/rawclient.h"
 
 #include <QRegularExpression>
 #include <QThread>

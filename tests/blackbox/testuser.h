@@ -1,6 +1,6 @@
 #pragma once
 
-#include "tests/sync/server/rawclient.h"
+#include "tests/app/server/rawclient.h"
 
 #include <QJsonObject>
 

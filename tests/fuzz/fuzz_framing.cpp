@@ -1,4 +1,4 @@
-#include "sync/server/http/requestframing.h"
+#include "app/server/http/requestframing.h"
 
 #include <cstdlib>
 

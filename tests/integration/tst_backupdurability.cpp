@@ -1,4 +1,4 @@
-#include "sync/server/storage/migrations.h"
+#include "app/server/storage/migrations.h"
 #include "tests/support/files.h"
 #include "tests/support/installation.h"
 #include "tests/support/programs.h"

@@ -1,10 +1,10 @@
+#include "tests/app/server/selfsignedcertificate.h"
 #include "tests/blackbox/testuser.h"
 #include "tests/support/files.h"
 #include "tests/support/installation.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/selfsignedcertificate.h"
 
 #include <QJsonArray>
 

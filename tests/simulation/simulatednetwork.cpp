@@ -1,8 +1,8 @@
 #include "tests/simulation/simulatednetwork.h"
 
+#include "app/server/common/response.h"
 #include "sync/protocol/changemessages.h"
 #include "sync/protocol/endpoints.h"
-#include "sync/server/common/response.h"
 #include "sync/store/syncstore.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/simulation/release.h"

@@ -2,7 +2,7 @@
 
 #include "sync/network/transport.h"
 #include "sync/testhooks/failpoint.h"
-#include "tests/sync/server/servicefixture.h"
+#include "tests/app/server/servicefixture.h"
 
 #include <QHash>
 #include <QSqlDatabase>

@@ -3,8 +3,8 @@
 #include "sync/protocol/credentialmessages.h"
 #include "sync/protocol/endpoints.h"
 #include "sync/protocol/messages.h"
+#include "tests/app/server/servicefixture.h"
 #include "tests/support/testtrackers.h"
-#include "tests/sync/server/servicefixture.h"
 
 #include <QJsonDocument>
 

@@ -1,11 +1,11 @@
-#include "app/server/daybookendpoints.h"
+#include "app/server/api/router.h"
+#include "app/server/auth/accountservice.h"
+#include "app/server/trackers/daybookendpoints.h"
 #include "sync/protocol/credentialmessages.h"
-#include "sync/server/api/router.h"
-#include "sync/server/auth/accountservice.h"
 #include "tests/app/server/phonehelpers.h"
+#include "tests/app/server/twouserservice.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
-#include "tests/sync/server/twouserservice.h"
 
 namespace daybook::server::tst_accessmatrix {
 

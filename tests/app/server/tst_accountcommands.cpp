@@ -1,8 +1,8 @@
 #include "sync/protocol/credentialmessages.h"
+#include "tests/app/server/servicefixture.h"
 #include "tests/support/childprocess.h"
 #include "tests/support/programs.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/servicefixture.h"
 
 #include <QRegularExpression>
 

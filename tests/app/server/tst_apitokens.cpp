@@ -1,8 +1,8 @@
-#include "app/server/readingrequest.h"
-#include "sync/server/auth/accountservice.h"
-#include "sync/server/storage/postgresdatabase.h"
+#include "app/server/auth/accountservice.h"
+#include "app/server/storage/postgresdatabase.h"
+#include "app/server/trackers/readingrequest.h"
+#include "tests/app/server/servicefixture.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/servicefixture.h"
 
 namespace daybook::server::tst_apitokens {
 

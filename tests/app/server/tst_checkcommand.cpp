@@ -1,5 +1,5 @@
-#include "sync/server/storage/database.h"
-#include "sync/server/storage/migrations.h"
+#include "app/server/storage/database.h"
+#include "app/server/storage/migrations.h"
 #include "tests/support/files.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"

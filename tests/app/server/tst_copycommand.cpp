@@ -1,12 +1,12 @@
-#include "app/server/daybookendpoints.h"
-#include "sync/server/maintenance/databasecopy.h"
+#include "app/server/maintenance/databasecopy.h"
+#include "app/server/trackers/daybookendpoints.h"
 #include "tests/app/server/phonehelpers.h"
+#include "tests/app/server/twouserservice.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/twouserservice.h"
 
 namespace daybook::server::tst_copycommand {
 

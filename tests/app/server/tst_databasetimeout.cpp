@@ -1,10 +1,10 @@
+#include "tests/app/server/rawclient.h"
+#include "tests/app/server/twouserservice.h"
 #include "tests/support/files.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/programs.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/rawclient.h"
-#include "tests/sync/server/twouserservice.h"
 
 #include <QScopeGuard>
 

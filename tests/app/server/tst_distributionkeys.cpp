@@ -1,8 +1,8 @@
-#include "app/server/daybookendpoints.h"
-#include "sync/server/maintenance/distribution.h"
+#include "app/server/maintenance/distribution.h"
+#include "app/server/trackers/daybookendpoints.h"
+#include "tests/app/server/twouserservice.h"
 #include "tests/support/cituscluster.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/twouserservice.h"
 
 namespace daybook::server::tst_distributionkeys {
 

@@ -1,12 +1,12 @@
-#include "sync/server/storage/database.h"
+#include "app/server/storage/database.h"
+#include "tests/app/server/rawclient.h"
+#include "tests/app/server/selfsignedcertificate.h"
+#include "tests/app/server/twouserservice.h"
 #include "tests/support/childprocess.h"
 #include "tests/support/files.h"
 #include "tests/support/programs.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/rawclient.h"
-#include "tests/sync/server/selfsignedcertificate.h"
-#include "tests/sync/server/twouserservice.h"
 
 #include <QFile>
 #include <QJsonDocument>

@@ -1,6 +1,6 @@
 #include "tests/integration/robustness/inprocesssystem.h"
 
-#include "sync/server/common/response.h"
+#include "app/server/common/response.h"
 #include "tests/support/storefixture.h"
 
 namespace daybook {

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "tests/app/server/servicefixture.h"
 #include "tests/support/syncfixture.h"
-#include "tests/sync/server/servicefixture.h"
 
 #include <map>
 

@@ -1,7 +1,7 @@
 #include "sync/network/networktransport.h"
+#include "tests/app/server/twouserservice.h"
 #include "tests/integration/robustness/httpsystem.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/twouserservice.h"
 
 #include <QNetworkAccessManager>
 #include <QNetworkReply>

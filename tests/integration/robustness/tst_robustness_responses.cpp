@@ -1,7 +1,7 @@
-#include "sync/server/common/response.h"
+#include "app/server/common/response.h"
+#include "tests/app/server/twouserservice.h"
 #include "tests/integration/robustness/httpsystem.h"
 #include "tests/support/testing.h"
-#include "tests/sync/server/twouserservice.h"
 
 namespace daybook::tst_robustness_responses {
 

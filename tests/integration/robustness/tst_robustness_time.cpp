@@ -1,5 +1,5 @@
+#include "app/server/common/response.h"
 #include "sync/network/retryafter.h"
-#include "sync/server/common/response.h"
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/testing.h"
 

@@ -1,0 +1,248 @@
+#include "app/server/api/accountcontroller.h"
+
+#include "app/server/common/response.h"
+#include "app/server/records/recordoperation.h"
+#include "sync/core/logging.h"
+#include "sync/protocol/jsonwriter.h"
+#include "sync/testhooks/failpoint.h"
+
+namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Checks the content type of \p request and decodes its body with \p decode.
+template<typename T>
+Decoded<T> decodeJsonBody(const ServerRequest &request, Decoded<T> (*decode)(const QByteArray &))
+{
+    if (const auto problem = checkJsonContent(request))
+        return *problem;
+    return decode(request.body);
+}
+
+} // namespace
+
+AccountController::AccountController(TransactionExecutor &executor, Authenticator &authenticator,
+                                     AccountService &accounts, const Clock &clock, bool isRegistrationOpen,
+                                     int signUpsPerHour)
+    : m_executor(executor),
+      m_authenticator(authenticator),
+      m_accounts(accounts),
+      m_clock(clock),
+      m_isRegistrationOpen(isRegistrationOpen),
+      m_passwordWorker(clock)
+{
+    if (signUpsPerHour > 0)
+        m_signUpLimiter.emplace(signUpsPerHour,
+                                std::chrono::microseconds(std::chrono::hours(1)) / signUpsPerHour);
+}
+
+void AccountController::signUp(const ServerRequest &request, ResponseCallback respond)
+{
+    const Decoded<SignUpRequest> decoded = decodeJsonBody(request, decodeSignUp);
+    if (const auto *problem = std::get_if<Problem>(&decoded))
+        return respond(problemResponse(*problem));
+    const auto &signUpRequest = std::get<SignUpRequest>(decoded);
+    if (!m_isRegistrationOpen && signUpRequest.invitation.isEmpty())
+        return respond(
+            problemResponse({ProblemCode::RegistrationClosed,
+                             u"Registration is closed. Ask the server administrator for an invitation."_s}));
+    const auto check = [this, signUpRequest, client = request.clientKey.toUtf8()] {
+        return signUpWithinLimit(signUpRequest, client);
+    };
+    m_passwordWorker.enqueue(signUpRequest.username, request, check, std::move(respond));
+}
+
+/// Runs on the password worker, so concurrent sign-ups count like sequential ones.
+ServerResponse AccountController::signUpWithinLimit(const SignUpRequest &request, const QByteArray &client)
+{
+    const bool isLimited = m_signUpLimiter && request.invitation.isEmpty();
+    if (isLimited) {
+        if (const auto delay = m_signUpLimiter->retryAfter(client, m_clock.steady()); delay.count() > 0)
+            return rateLimitedResponse(u"Too many accounts were created from this address."_s, delay);
+    }
+    ServerResponse response = m_accounts.signUp(request);
+    if (response.status == 201) {
+        qCWarning(lcServer, "An account was created from %s", client.constData());
+        if (isLimited)
+            m_signUpLimiter->tryAcquire(client, m_clock.steady());
+    }
+    return response;
+}
+
+void AccountController::signIn(const ServerRequest &request, ResponseCallback respond)
+{
+    const Decoded<SignInRequest> decoded = decodeJsonBody(request, decodeSignIn);
+    if (const auto *problem = std::get_if<Problem>(&decoded))
+        return respond(problemResponse(*problem));
+    const auto &signInRequest = std::get<SignInRequest>(decoded);
+    const auto check = [this, signInRequest] { return m_accounts.signIn(signInRequest); };
+    m_passwordWorker.enqueue(signInRequest.username, request, check, std::move(respond));
+}
+
+void AccountController::refresh(const ServerRequest &request, ResponseCallback respond)
+{
+    const Decoded<QString> token = decodeJsonBody(request, decodeRefresh);
+    if (const auto *problem = std::get_if<Problem>(&token))
+        return respond(problemResponse(*problem));
+    const auto rotate = [this, token = std::get<QString>(token)](Transaction &transaction) {
+        const Decoded<SessionResource> session = m_authenticator.sessions(transaction).refresh(token);
+        if (const auto *problem = std::get_if<Problem>(&session))
+            return problemResponse(*problem);
+        return jsonResponse(200, encodeSession(std::get<SessionResource>(session)));
+    };
+    const auto onCommitted = [respond = std::move(respond)](ServerResponse response) {
+        failpoint(Failpoint::ServerCommitted);
+        respond(std::move(response));
+    };
+    m_executor.write(makeTask(rotate, onCommitted));
+}
+
+void AccountController::signOut(const ServerRequest &request, ResponseCallback respond)
+{
+    const auto revokeSession = [this](Transaction &transaction, const Actor &actor) {
+        m_authenticator.sessions(transaction).revoke(actor.sessionId);
+        return ServerResponse{204, {}, {}, {}};
+    };
+    m_executor.write(
+        makeTask(m_authenticator.withAuthAndRateLimit(request,
+                                                      {.accountHeader = AccountHeader::Optional,
+                                                       .allowsDisabledAccount = true,
+                                                       .budget = RequestBudget::AccountManagement},
+                                                      revokeSession),
+                 std::move(respond)));
+}
+
+// Authenticates on a database thread, then moves to the password worker, because hashing would block the
+// database thread.
+template<typename Body>
+void AccountController::handleWithPassword(
+    const ServerRequest &request, Decoded<Body> (*decode)(const QByteArray &),
+    ServerResponse (AccountService::*handler)(const Actor &, const Body &), ResponseCallback respond)
+{
+    const auto decoded = std::make_shared<Decoded<Body>>(decodeJsonBody(request, decode));
+    const auto actor = std::make_shared<Actor>();
+    const auto identify = [actor, decoded](Transaction &, const Actor &authenticated) {
+        *actor = authenticated;
+        const auto *problem = std::get_if<Problem>(decoded.get());
+        return problem ? problemResponse(*problem) : ServerResponse{204, {}, {}, {}};
+    };
+    const auto onAuthenticated = [this, actor, decoded, request, handler,
+                                  respond = std::move(respond)](const ServerResponse &authResponse) {
+        if (authResponse.status >= 300)
+            return respond(authResponse);
+        const auto check = [this, actor, handler, body = std::get<Body>(*decoded)] {
+            return (m_accounts.*handler)(*actor, body);
+        };
+        m_passwordWorker.enqueue(
+            actor->account.username, request, check, [actor, respond](ServerResponse response) {
+                respond(withAccountHeader(std::move(response), actor->account.accountId.toLatin1()));
+            });
+    };
+    m_executor.read(deviceTask(request, identify, onAuthenticated));
+}
+
+void AccountController::changePassword(const ServerRequest &request, ResponseCallback respond)
+{
+    handleWithPassword(request, decodePasswordChange, &AccountService::changePassword, std::move(respond));
+}
+
+void AccountController::deleteAccount(const ServerRequest &request, ResponseCallback respond)
+{
+    handleWithPassword(request, decodeAccountDeletion, &AccountService::deleteAccount, std::move(respond));
+}
+
+void AccountController::listCredentials(CredentialKind kind, const ServerRequest &request,
+                                        ResponseCallback respond)
+{
+    const auto list = [this, kind](Transaction &transaction, const Actor &actor) {
+        return jsonResponse(200, encodeCredentials(credentials(transaction, actor, kind)));
+    };
+    m_executor.read(deviceTask(request, list, std::move(respond)));
+}
+
+void AccountController::revokeCredential(CredentialKind kind, const QString &id, const ServerRequest &request,
+                                         ResponseCallback respond)
+{
+    const auto revoke = [this, kind, id](Transaction &transaction, const Actor &actor) {
+        const QList<Credential> owned = credentials(transaction, actor, kind);
+        if (std::ranges::find(owned, id, &Credential::id) == owned.end())
+            return problemResponse(
+                {ProblemCode::NotFound,
+                 u"This account has no such device or token. It may already have been revoked."_s});
+        m_authenticator.sessions(transaction).revokeCredential(id);
+        return ServerResponse{204, {}, {}, {}};
+    };
+    m_executor.write(deviceTask(request, revoke, std::move(respond)));
+}
+
+void AccountController::createApiToken(const ServerRequest &request, ResponseCallback respond)
+{
+    const auto create = [this, decoded = decodeJsonBody(request, decodeApiTokenRequest)](
+                            Transaction &transaction, const Actor &actor) {
+        if (const auto *problem = std::get_if<Problem>(&decoded))
+            return problemResponse(*problem);
+        const Decoded<NewApiToken> token =
+            m_authenticator.sessions(transaction).createApiToken(actor, std::get<ApiTokenRequest>(decoded));
+        if (const auto *problem = std::get_if<Problem>(&token))
+            return problemResponse(*problem);
+        return jsonResponse(201, encodeNewApiToken(std::get<NewApiToken>(token)));
+    };
+    m_executor.write(deviceTask(request, create, std::move(respond)));
+}
+
+void AccountController::createPairing(const ServerRequest &request, ResponseCallback respond)
+{
+    const auto create = [this, decoded = decodeJsonBody(request, decodePairingRequest)](
+                            Transaction &transaction, const Actor &actor) {
+        if (const auto *problem = std::get_if<Problem>(&decoded))
+            return problemResponse(*problem);
+        return jsonResponse(201, encodePairing(m_authenticator.sessions(transaction)
+                                                   .createPairing(actor, std::get<PairingRequest>(decoded))));
+    };
+    m_executor.write(deviceTask(request, create, std::move(respond)));
+}
+
+void AccountController::pairPhone(const ServerRequest &request, ResponseCallback respond)
+{
+    const Decoded<PhoneSessionRequest> decoded = decodeJsonBody(request, decodePhoneSessionRequest);
+    if (const auto *problem = std::get_if<Problem>(&decoded))
+        return respond(problemResponse(*problem));
+    if (const auto delay = m_codeLimiter.tryAcquire(request.clientKey.toUtf8(), m_clock.steady());
+        delay.count() > 0)
+        return respond(rateLimitedResponse(u"Too many codes were entered. Try again later."_s, delay));
+    const auto pair = [this, body = std::get<PhoneSessionRequest>(decoded)](Transaction &transaction) {
+        const std::optional<PhoneSession> session = m_authenticator.sessions(transaction).pairPhone(body);
+        if (!session)
+            return problemResponse({ProblemCode::InvalidCredentials,
+                                    u"The code is incorrect, used or expired. Create a new code."_s});
+        return jsonResponse(201, JsonWriter()
+                                     .text("token", session->token)
+                                     .rawJson("account", encodeAccount(session->account))
+                                     .object());
+    };
+    m_executor.write(makeTask(pair, std::move(respond)));
+}
+
+QList<Credential> AccountController::credentials(Transaction &transaction, const Actor &actor,
+                                                 CredentialKind kind) const
+{
+    QList<Credential> owned = m_authenticator.sessions(transaction).list(actor.id, actor.sessionId);
+    owned.removeIf([kind](const Credential &credential) {
+        return credential.isApiToken() != (kind == CredentialKind::ApiToken);
+    });
+    return owned;
+}
+
+TransactionExecutor::Task AccountController::deviceTask(const ServerRequest &request,
+                                                        Authenticator::ActorHandler handler,
+                                                        ResponseCallback respond)
+{
+    const AccessRule rule{.accountHeader = AccountHeader::Optional,
+                          .budget = RequestBudget::AccountManagement};
+    return makeTask(m_authenticator.withAuthAndRateLimit(request, rule, std::move(handler)),
+                    std::move(respond));
+}
+
+} // namespace daybook::server

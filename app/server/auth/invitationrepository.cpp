@@ -1,0 +1,56 @@
+#include "app/server/auth/invitationrepository.h"
+
+#include "app/server/common/crypto.h"
+
+namespace daybook::server {
+
+QString InvitationRepository::create(std::chrono::seconds lifetime, std::optional<qint64> actorId,
+                                     bool isForFirstAccount)
+{
+    m_transaction.execute("DELETE FROM invitations WHERE expires_at < ?",
+                          {toEpochMilliseconds(m_now - std::chrono::days(30))});
+    const QString code = QString::fromLatin1(tokenHash(newToken()).left(16).toHex());
+    m_transaction.execute(
+        "INSERT INTO invitations (code_hash, actor_id, first_account, expires_at) VALUES (?, ?, ?, ?)",
+        {tokenHash(code), actorId ? SqlValue(*actorId) : SqlValue(), isForFirstAccount,
+         toEpochMilliseconds(m_now + lifetime)});
+    return code;
+}
+
+std::optional<StoredInvitation> InvitationRepository::find(const QString &code)
+{
+    Rows rows = m_transaction.execute("SELECT coalesce(username, ''), used, expires_at FROM invitations i"
+                                      " LEFT JOIN accounts a ON a.actor_id = i.actor_id"
+                                      " WHERE code_hash = ? AND (i.actor_id IS NULL OR password_hash <> '')",
+                                      {tokenHash(code)});
+    if (!rows.next())
+        return std::nullopt;
+    return StoredInvitation{rows.text(0), rows.flag(1), rows.integer(2) <= toEpochMilliseconds(m_now)};
+}
+
+bool InvitationRepository::lockUnused(const QString &code)
+{
+    m_transaction.lock("SELECT 1 FROM invitations WHERE code_hash = ? FOR UPDATE", {tokenHash(code)});
+    const std::optional<StoredInvitation> invitation = find(code);
+    return invitation && !invitation->isUsed;
+}
+
+void InvitationRepository::markUsed(const QString &code, qint64 actorId)
+{
+    m_transaction.execute("UPDATE invitations SET used = 1, actor_id = ? WHERE code_hash = ?",
+                          {actorId, tokenHash(code)});
+}
+
+void InvitationRepository::revokePasswordResets(qint64 actorId)
+{
+    m_transaction.execute("DELETE FROM invitations WHERE actor_id = ? AND used = 0", {actorId});
+}
+
+void InvitationRepository::revokeFirstAccountInvitations()
+{
+    m_transaction.execute("DELETE FROM invitations WHERE actor_id IS NULL AND first_account = 1");
+}
+
+void InvitationRepository::revokeAll() { m_transaction.execute("DELETE FROM invitations"); }
+
+} // namespace daybook::server

@@ -1,0 +1,122 @@
+#include "app/server/records/recordoperation.h"
+
+#include "sync/protocol/endpoints.h"
+#include "sync/protocol/fingerprint.h"
+
+#include <algorithm>
+
+namespace daybook::server {
+namespace {
+
+constexpr int maxKeyLength = 255;
+constexpr int maxVersionDigits = 18; // fits in qint64
+
+Problem makeProblem(ProblemCode code, const char *detail) { return {code, QString::fromLatin1(detail)}; }
+
+bool isKeyCharacter(char c)
+{
+    return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
+           (c != '\0' && QByteArrayView("._~:+/=-").contains(c));
+}
+
+/// Removes the enclosing double quotes, if any.
+QByteArray unquoted(const QByteArray &text)
+{
+    const bool quoted = text.size() >= 2 && text.startsWith('"') && text.endsWith('"');
+    return quoted ? text.mid(1, text.size() - 2) : text;
+}
+
+/// Accepts exactly one entity tag in the form that this server issues, such as `"3"`.
+Decoded<qint64> parseIfMatch(const ServerRequest &request)
+{
+    const QList<QByteArray> lines = request.headerValues("If-Match");
+    if (lines.isEmpty())
+        return makeProblem(ProblemCode::PreconditionRequired,
+                           "An If-Match header with the current version is required.");
+    const QByteArray digits = unquoted(lines.first());
+    const bool canonical = lines.size() == 1 && digits.size() + 2 == lines.first().size() &&
+                           digits.size() <= maxVersionDigits &&
+                           QByteArray::number(digits.toLongLong()) == digits;
+    if (!canonical || digits.startsWith('-'))
+        return makeProblem(ProblemCode::MalformedRequest,
+                           "If-Match must be a single quoted version, such as \"3\".");
+    return digits.toLongLong();
+}
+
+Decoded<RecordRequest> parseRecordBody(const Collection &collection, OperationType type,
+                                       const ServerRequest &request)
+{
+    if (type == OperationType::Delete) {
+        if (!request.body.isEmpty())
+            return makeProblem(ProblemCode::MalformedRequest, "A DELETE request must not have a body.");
+        return RecordRequest{type, {}};
+    }
+    if (const auto problem = checkJsonContent(request))
+        return *problem;
+    Decoded<RecordRequest> decoded = decodeRecordRequest(collection, type, request.body);
+    if (const auto *content = std::get_if<RecordRequest>(&decoded))
+        if (const auto problem = checkRecordRequest(collection, *content))
+            return *problem;
+    return decoded;
+}
+
+} // namespace
+
+QByteArray RecordOperation::fingerprintWith(const Fields &fields) const
+{
+    return daybook::fingerprint(collection, {request.type, request.id, fields});
+}
+
+Decoded<RecordOperation> parseRecordOperation(const Collection &collection, OperationType type,
+                                              const RecordId &pathId, const ServerRequest &request)
+{
+    const Decoded<QByteArray> key = parseIdempotencyKey(request);
+    if (const auto *problem = std::get_if<Problem>(&key))
+        return *problem;
+    const Decoded<RecordRequest> body = parseRecordBody(collection, type, request);
+    if (const auto *problem = std::get_if<Problem>(&body))
+        return *problem;
+
+    RecordOperation operation{std::get<QByteArray>(key), collection, std::get<RecordRequest>(body), {}};
+    if (type != OperationType::Create) {
+        operation.request.id = pathId;
+        operation.expectedVersion = parseIfMatch(request);
+    }
+    operation.fingerprint = fingerprint(collection, operation.request);
+    return operation;
+}
+
+Decoded<QByteArray> parseIdempotencyKey(const ServerRequest &request)
+{
+    const QList<QByteArray> lines = request.headerValues(header::idempotencyKey);
+    if (lines.isEmpty())
+        return makeProblem(ProblemCode::IdempotencyKeyMissing, "An Idempotency-Key header is required.");
+    const QByteArray key = unquoted(lines.first());
+    const bool valid = lines.size() == 1 && !key.isEmpty() && key.size() <= maxKeyLength &&
+                       std::all_of(key.begin(), key.end(), isKeyCharacter);
+    if (!valid)
+        return makeProblem(
+            ProblemCode::IdempotencyKeyInvalid,
+            "Idempotency-Key must appear once and have 1 to 255 characters from A-Z a-z 0-9 . _ ~ : + / = -");
+    return key;
+}
+
+std::optional<Problem> checkJsonContent(const ServerRequest &request)
+{
+    const Problem unsupported =
+        makeProblem(ProblemCode::UnsupportedMediaType, "Content-Type must be application/json in UTF-8.");
+    const QList<QByteArray> lines = request.headerValues("Content-Type");
+    if (lines.size() != 1)
+        return unsupported;
+    const QByteArrayList parts = lines.first().toLower().split(';');
+    if (parts.first().trimmed() != jsonMediaType)
+        return unsupported;
+    for (qsizetype i = 1; i < parts.size(); ++i) {
+        const QByteArray parameter = parts[i].trimmed(); // may be empty (RFC 9110, 5.6.6)
+        if (!parameter.isEmpty() && parameter != "charset=utf-8" && parameter != "charset=\"utf-8\"")
+            return unsupported;
+    }
+    return std::nullopt;
+}
+
+} // namespace daybook::server

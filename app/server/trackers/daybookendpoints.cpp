@@ -1,0 +1,83 @@
+#include "app/server/trackers/daybookendpoints.h"
+
+#include "app/server/trackers/entryrequest.h"
+#include "app/server/trackers/phonerequests.h"
+#include "app/server/trackers/readingrequest.h"
+
+#include <QCryptographicHash>
+#include <QDir>
+#include <QResource>
+
+namespace daybook::server {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Allows only the app's own files. Trusted Types also prevent scripts from parsing any text as HTML.
+constexpr const char *contentSecurityPolicy =
+    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+    "manifest-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+    "require-trusted-types-for 'script'; trusted-types worker";
+
+ServerResponse browserResponse(const QByteArray &mediaType, const QByteArray &policy,
+                               const QByteArray &content)
+{
+    return {200,
+            mediaType,
+            {{"Content-Security-Policy", policy},
+             {"Referrer-Policy", "no-referrer"},
+             {"X-Content-Type-Options", "nosniff"}},
+            content};
+}
+
+QMap<QString, ServerResponse> webAppResponses()
+{
+    const QMap<QString, QByteArray> mediaTypes{{u"css"_s, "text/css; charset=utf-8"},
+                                               {u"html"_s, "text/html; charset=utf-8"},
+                                               {u"js"_s, "text/javascript; charset=utf-8"},
+                                               {u"png"_s, "image/png"},
+                                               {u"webmanifest"_s, "application/manifest+json"}};
+    QMap<QString, ServerResponse> responses;
+    QCryptographicHash version(QCryptographicHash::Sha256);
+    for (const QFileInfoList files = QDir(u":/web"_s).entryInfoList(); const QFileInfo &file : files) {
+        const QByteArray content = QResource(file.filePath()).uncompressedData();
+        version.addData(content);
+        responses.insert(file.fileName().remove(u"index.html"_s),
+                         browserResponse(mediaTypes.value(file.suffix()), contentSecurityPolicy, content));
+    }
+    // Browsers update the app only if the service worker changes.
+    const QStringList names = responses.keys();
+    responses[u"serviceworker.js"_s]
+        .body.replace("@VERSION@", version.result().toHex())
+        .replace("@FILES@", names.join(u',').toUtf8());
+    return responses;
+}
+
+/// Returns start.html, with a policy that allows only its inline script and style sheet.
+ServerResponse startPageResponse()
+{
+    const QByteArray page = QResource(u":/start.html"_s).uncompressedData();
+    QByteArray policy = "default-src 'none'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    for (const QByteArray &tag : {"script"_ba, "style"_ba}) {
+        const qsizetype begin = page.indexOf(QByteArray('<' + tag + '>')) + tag.size() + 2;
+        const QByteArray content = page.mid(begin, page.indexOf(QByteArray("</" + tag)) - begin);
+        policy += "; " + tag + "-src 'sha256-" +
+                  QCryptographicHash::hash(content, QCryptographicHash::Sha256).toBase64() + '\'';
+    }
+    return browserResponse("text/html; charset=utf-8", policy, page);
+}
+
+} // namespace
+
+void addDaybookEndpoints(ServiceOptions &options)
+{
+    options.decodeEntry = decodeEntryRequest;
+    options.decodeReading = decodeReadingRequest;
+    options.decodePhoneEntry = decodePhoneEntry;
+    options.listPhoneDefinitions = listPhoneDefinitions;
+    options.webApp = webAppResponses();
+    options.startPage = startPageResponse();
+}
+
+} // namespace daybook::server
