@@ -5,9 +5,9 @@
 #include "app/platform/platform.h"
 #include "app/platform/terminal.h"
 #include "app/platform/terminationsignals.h"
-#include "sync/core/filesystem.h"
-#include "sync/core/outputcheck.h"
-#include "sync/core/text.h"
+#include "sync/internal/filesystem.h"
+#include "sync/internal/outputcheck.h"
+#include "sync/internal/text.h"
 #include "ui/presentation/translations.h"
 #include "ui/widgets/screenfitter.h"
 

@@ -1,26 +1,29 @@
 # Value types and pure functions. Depends only on Qt Core.
 add_library(daybook_core STATIC
-  core/account.h
-  core/checkpoint.cpp core/checkpoint.h
   core/clock.cpp core/clock.h
-  core/credential.cpp
-  core/dateformat.cpp core/dateformat.h
   core/decimal.cpp core/decimal.h
-  core/errordetail.cpp core/errordetail.h
-  core/filesystem.cpp core/filesystem.h
   core/global.h
   core/ids.cpp core/ids.h
-  core/logging.cpp core/logging.h
   core/offsetdatetime.cpp core/offsetdatetime.h
-  core/outputcheck.cpp core/outputcheck.h
   core/random.cpp
   core/result.h
-  core/serveraddress.cpp
-  core/text.cpp core/text.h
-  core/textsearch.cpp core/textsearch.h
-  inspection/fault.cpp
-  inspection/har.cpp
-  inspection/inspection.h
+  core/account/account.h
+  core/account/credential.cpp
+  core/account/serveraddress.cpp
+  core/inspection/fault.cpp
+  core/inspection/har.cpp
+  core/inspection/inspection.h
+  internal/dateformat.cpp internal/dateformat.h
+  internal/errordetail.cpp internal/errordetail.h
+  internal/filesystem.cpp internal/filesystem.h
+  internal/logging.cpp internal/logging.h
+  internal/outputcheck.cpp internal/outputcheck.h
+  internal/text.cpp internal/text.h
+  internal/textsearch.cpp internal/textsearch.h
+  internal/protocol/checkpoint.cpp internal/protocol/checkpoint.h
+  internal/testhooks/failpoint.cpp internal/testhooks/failpoint.h
+  internal/testhooks/inactivehooks.cpp
+  internal/testhooks/passwordhashcost.h
   record/attempt.cpp
   record/collection.cpp record/collection.h
   record/conflict.cpp
@@ -34,110 +37,108 @@ add_library(daybook_core STATIC
   record/recorddetails.h
   record/reports.h
   record/syncstate.cpp
-  record/undohistory.cpp
-  testhooks/failpoint.cpp testhooks/failpoint.h
-  testhooks/inactivehooks.cpp
-  testhooks/passwordhashcost.h)
-set_source_files_properties(testhooks/failpoint.cpp testhooks/inactivehooks.cpp # The linker selects these separately.
+  record/undohistory.cpp)
+set_source_files_properties(internal/testhooks/failpoint.cpp internal/testhooks/inactivehooks.cpp # The linker selects these separately.
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 target_link_libraries(daybook_core PUBLIC daybook_options Qt6::Core)
 
 # The messages that the client and the server exchange, and their JSON encoding.
 add_library(daybook_protocol STATIC
-  protocol/batchmessages.cpp protocol/batchmessages.h
-  protocol/boostjson.cpp
-  protocol/changemessages.cpp protocol/changemessages.h
-  protocol/configmessages.cpp
-  protocol/credentialmessages.cpp protocol/credentialmessages.h
-  protocol/endpoints.h
-  protocol/fieldcodec.cpp protocol/fieldcodec.h
-  protocol/fingerprint.cpp protocol/fingerprint.h
-  protocol/jsonreader.cpp protocol/jsonreader.h
-  protocol/jsonwriter.cpp protocol/jsonwriter.h
-  protocol/membernames.h
-  protocol/messages.h
-  protocol/objectreader.cpp protocol/objectreader.h
-  protocol/problem.cpp protocol/problem.h
-  protocol/recordcodec.cpp protocol/recordcodec.h
-  protocol/recordmessages.cpp
-  protocol/sessionmessages.cpp)
+  internal/protocol/batchmessages.cpp internal/protocol/batchmessages.h
+  internal/protocol/boostjson.cpp
+  internal/protocol/changemessages.cpp internal/protocol/changemessages.h
+  internal/protocol/configmessages.cpp
+  internal/protocol/credentialmessages.cpp internal/protocol/credentialmessages.h
+  internal/protocol/endpoints.h
+  internal/protocol/fieldcodec.cpp internal/protocol/fieldcodec.h
+  internal/protocol/fingerprint.cpp internal/protocol/fingerprint.h
+  internal/protocol/jsonreader.cpp internal/protocol/jsonreader.h
+  internal/protocol/jsonwriter.cpp internal/protocol/jsonwriter.h
+  internal/protocol/membernames.h
+  internal/protocol/messages.h
+  internal/protocol/objectreader.cpp internal/protocol/objectreader.h
+  internal/protocol/problem.cpp internal/protocol/problem.h
+  internal/protocol/recordcodec.cpp internal/protocol/recordcodec.h
+  internal/protocol/recordmessages.cpp
+  internal/protocol/sessionmessages.cpp)
 target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE Boost::headers)
-set_source_files_properties(protocol/boostjson.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
+set_source_files_properties(internal/protocol/boostjson.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 # The client's SQLite database: records and the operation queue.
 add_library(daybook_store STATIC
-  maintenance/accountremoval.cpp maintenance/accountremoval.h
-  maintenance/accounttransfer.cpp maintenance/accounttransfer.h
-  maintenance/backup.cpp
-  maintenance/btreescanner.cpp maintenance/btreescanner.h
-  maintenance/carriedrecords.cpp
-  maintenance/databaseinfo.cpp
-  maintenance/housekeeping.cpp
-  maintenance/integritycheck.cpp maintenance/integritycheck.h
-  maintenance/lostrecords.cpp maintenance/lostrecords.h
-  maintenance/maintenance.h
-  maintenance/queuecheck.cpp maintenance/queuecheck.h
-  maintenance/queuerepair.cpp maintenance/queuerepair.h
-  maintenance/recovery.cpp
-  maintenance/secureerase.cpp maintenance/secureerase.h
-  maintenance/snapshots.cpp maintenance/snapshots.h
-  mutations/changeapplier.cpp mutations/changeapplier.h
-  mutations/failedoperations.cpp mutations/failedoperations.h
-  mutations/mutationwriter.cpp mutations/mutationwriter.h
-  mutations/operationleases.cpp mutations/operationleases.h
-  mutations/reconciler.cpp mutations/reconciler.h
-  mutations/rollbackrepair.cpp mutations/rollbackrepair.h
-  mutations/undowriter.cpp mutations/undowriter.h
-  queue/attemptlog.cpp queue/attemptlog.h
-  queue/backoffstate.h
-  queue/coalescing.cpp queue/coalescing.h
-  queue/historyposition.h
-  queue/lease.h
-  queue/operationqueue.cpp queue/operationqueue.h
-  queue/payload.cpp queue/payload.h
-  queue/queuelisting.cpp queue/queuelisting.h
-  queue/queuemetrics.cpp queue/queuemetrics.h
-  queue/queuewatcher.cpp queue/queuewatcher.h
-  queue/statesql.h
+  itemmodels/abstractrecordmodel.cpp itemmodels/abstractrecordmodel.h
+  itemmodels/rowupdate.cpp itemmodels/rowupdate.h
   record/databasehandle.h
-  schema/collectionlayout.cpp schema/collectionlayout.h
-  schema/collectiontable.cpp schema/collectiontable.h
-  schema/migrator.cpp schema/migrator.h
-  schema/opendatabase.cpp schema/opendatabase.h
-  schema/recordinventory.cpp schema/recordinventory.h
-  schema/rotatingfolder.cpp schema/rotatingfolder.h
-  schema/snapshotfolder.cpp schema/snapshotfolder.h
-  sql/connection.cpp sql/connection.h
-  sql/insertbuffer.cpp sql/insertbuffer.h
-  sql/sqlerror.cpp sql/sqlerror.h
-  sql/statement.cpp sql/statement.h
-  sql/transaction.cpp sql/transaction.h
-  sql/turnstile.cpp sql/turnstile.h
-  store/abstractrecordmodel.cpp store/abstractrecordmodel.h
-  store/queryscan.cpp store/queryscan.h
-  store/recordcursor.cpp
-  store/recordreader.cpp store/recordreader.h
-  store/recordstore.cpp store/recordstore.h
-  store/retention.cpp store/retention.h
-  store/rowupdate.cpp store/rowupdate.h
-  store/syncstore.cpp store/syncstore.h
-  tables/accountrepository.cpp tables/accountrepository.h
-  tables/checkpointlog.cpp tables/checkpointlog.h
-  tables/daysofuse.cpp tables/daysofuse.h
-  tables/localownership.cpp tables/localownership.h
-  tables/pulltypes.h
-  tables/recordtable.cpp tables/recordtable.h
-  tables/revisionlog.cpp tables/revisionlog.h
-  tables/storecontext.cpp tables/storecontext.h)
+  storage/queryscan.cpp storage/queryscan.h
+  storage/recordcursor.cpp
+  storage/recordreader.cpp storage/recordreader.h
+  storage/recordstore.cpp storage/recordstore.h
+  storage/retention.cpp storage/retention.h
+  storage/syncstore.cpp storage/syncstore.h
+  storage/maintenance/accountremoval.cpp storage/maintenance/accountremoval.h
+  storage/maintenance/accounttransfer.cpp storage/maintenance/accounttransfer.h
+  storage/maintenance/backup.cpp
+  storage/maintenance/btreescanner.cpp storage/maintenance/btreescanner.h
+  storage/maintenance/carriedrecords.cpp
+  storage/maintenance/dailysnapshot.cpp storage/maintenance/dailysnapshot.h
+  storage/maintenance/databaseinfo.cpp
+  storage/maintenance/housekeeping.cpp
+  storage/maintenance/integritycheck.cpp storage/maintenance/integritycheck.h
+  storage/maintenance/lostrecords.cpp storage/maintenance/lostrecords.h
+  storage/maintenance/maintenance.h
+  storage/maintenance/queuecheck.cpp storage/maintenance/queuecheck.h
+  storage/maintenance/queuerepair.cpp storage/maintenance/queuerepair.h
+  storage/maintenance/recovery.cpp
+  storage/maintenance/secureerase.cpp storage/maintenance/secureerase.h
+  storage/mutations/changeapplier.cpp storage/mutations/changeapplier.h
+  storage/mutations/failedoperations.cpp storage/mutations/failedoperations.h
+  storage/mutations/mutationwriter.cpp storage/mutations/mutationwriter.h
+  storage/mutations/operationleases.cpp storage/mutations/operationleases.h
+  storage/mutations/reconciler.cpp storage/mutations/reconciler.h
+  storage/mutations/rollbackrepair.cpp storage/mutations/rollbackrepair.h
+  storage/mutations/undowriter.cpp storage/mutations/undowriter.h
+  storage/queue/attemptlog.cpp storage/queue/attemptlog.h
+  storage/queue/backoffstate.h
+  storage/queue/coalescing.cpp storage/queue/coalescing.h
+  storage/queue/historyposition.h
+  storage/queue/lease.h
+  storage/queue/operationqueue.cpp storage/queue/operationqueue.h
+  storage/queue/payload.cpp storage/queue/payload.h
+  storage/queue/queuelisting.cpp storage/queue/queuelisting.h
+  storage/queue/queuemetrics.cpp storage/queue/queuemetrics.h
+  storage/queue/queuewatcher.cpp storage/queue/queuewatcher.h
+  storage/queue/statesql.h
+  storage/schema/collectionlayout.cpp storage/schema/collectionlayout.h
+  storage/schema/collectiontable.cpp storage/schema/collectiontable.h
+  storage/schema/migrator.cpp storage/schema/migrator.h
+  storage/snapshots/recordinventory.cpp storage/snapshots/recordinventory.h
+  storage/snapshots/rotatingfolder.cpp storage/snapshots/rotatingfolder.h
+  storage/snapshots/snapshotfolder.cpp storage/snapshots/snapshotfolder.h
+  storage/sql/connection.cpp storage/sql/connection.h
+  storage/sql/insertbuffer.cpp storage/sql/insertbuffer.h
+  storage/sql/sqlerror.cpp storage/sql/sqlerror.h
+  storage/sql/statement.cpp storage/sql/statement.h
+  storage/sql/transaction.cpp storage/sql/transaction.h
+  storage/sql/turnstile.cpp storage/sql/turnstile.h
+  storage/tables/accountrepository.cpp storage/tables/accountrepository.h
+  storage/tables/checkpointlog.cpp storage/tables/checkpointlog.h
+  storage/tables/daysofuse.cpp storage/tables/daysofuse.h
+  storage/tables/localownership.cpp storage/tables/localownership.h
+  storage/tables/opendatabase.cpp storage/tables/opendatabase.h
+  storage/tables/pulltypes.h
+  storage/tables/recordtable.cpp storage/tables/recordtable.h
+  storage/tables/revisionlog.cpp storage/tables/revisionlog.h
+  storage/tables/storecontext.cpp storage/tables/storecontext.h)
 target_link_libraries(daybook_store PUBLIC daybook_core Qt6::Sql PRIVATE daybook_protocol)
 # Embeds schema.sql in the library.
-file(READ schema/schema.sql DAYBOOK_SCHEMA_SQL)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS schema/schema.sql)
-configure_file(schema/schemasql.h.in generated/schemasql.h @ONLY)
+file(READ storage/schema/schema.sql DAYBOOK_SCHEMA_SQL)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS storage/schema/schema.sql)
+configure_file(storage/schema/schemasql.h.in generated/schemasql.h @ONLY)
 target_include_directories(daybook_store PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/generated)
 
 # The sync service, which sends queued operations and pulls changes on its own thread.
 add_library(daybook_client STATIC
+  database.cpp database.h
   account/accountclient.cpp account/accountclient.h
   account/accountmanager.cpp account/accountmanager.h account/accountmanager_p.h
   account/authclient.cpp account/authclient.h
@@ -148,23 +149,10 @@ add_library(daybook_client STATIC
   account/servercomparison.cpp account/servercomparison.h
   account/tokenprovider.cpp account/tokenprovider.h
   account/tokenstore.h
-  client/adaptivelimit.cpp client/adaptivelimit.h
-  client/connectionmonitor.cpp client/connectionmonitor.h
-  client/database.cpp client/database.h
-  client/idlepurge.cpp client/idlepurge.h
-  client/leaseowner.cpp client/leaseowner.h
-  client/ownchanges.cpp client/ownchanges.h
-  client/puller.cpp client/puller.h
-  client/pusher.cpp client/pusher.h
-  client/requestoutcome.h
-  client/syncphase.cpp client/syncphase.h
-  client/syncservice.cpp client/syncservice.h
-  client/syncstatemachine.cpp client/syncstatemachine.h
-  client/syncworker.cpp client/syncworker.h
-  model/editedrecord.cpp model/editedrecord.h
-  model/edittoken.h
-  model/mappedforms.cpp model/mappedforms.h
-  model/recordmodel.cpp model/recordmodel.h
+  itemmodels/editedrecord.cpp itemmodels/editedrecord.h
+  itemmodels/edittoken.h
+  itemmodels/mappedforms.cpp itemmodels/mappedforms.h
+  itemmodels/recordmodel.cpp itemmodels/recordmodel.h
   network/abstracttimer.h
   network/eventlooptimer.cpp network/eventlooptimer.h
   network/faultinjector.cpp network/faultinjector.h
@@ -176,10 +164,22 @@ add_library(daybook_client STATIC
   network/requestbuilder.cpp network/requestbuilder.h
   network/responseclassifier.cpp network/responseclassifier.h
   network/retryafter.cpp network/retryafter.h
-  network/retrypolicy.cpp network/retrypolicy.h
   network/trafficlog.cpp network/trafficlog.h
   network/transport.cpp network/transport.h
-  network/trustedcertificates.cpp network/trustedcertificates.h)
+  network/trustedcertificates.cpp network/trustedcertificates.h
+  worker/adaptivelimit.cpp worker/adaptivelimit.h
+  worker/connectionmonitor.cpp worker/connectionmonitor.h
+  worker/idlepurge.cpp worker/idlepurge.h
+  worker/leaseowner.cpp worker/leaseowner.h
+  worker/ownchanges.cpp worker/ownchanges.h
+  worker/puller.cpp worker/puller.h
+  worker/pusher.cpp worker/pusher.h
+  worker/requestoutcome.h
+  worker/retrypolicy.cpp worker/retrypolicy.h
+  worker/syncphase.cpp worker/syncphase.h
+  worker/syncservice.cpp worker/syncservice.h
+  worker/syncstatemachine.cpp worker/syncstatemachine.h
+  worker/syncworker.cpp worker/syncworker.h)
 target_link_libraries(daybook_client PUBLIC daybook_store daybook_protocol Qt6::Network)
 if(DAYBOOK_KEYCHAIN)
   target_sources(daybook_client PRIVATE account/keychain.cpp account/keychainrelay.h)
@@ -189,11 +189,11 @@ else()
 endif()
 
 daybook_add_moc(daybook_store daybook_client)
-daybook_isolate_windows_sources(core/filesystem.cpp sql/turnstile.cpp)
+daybook_isolate_windows_sources(internal/filesystem.cpp storage/sql/turnstile.cpp)
 daybook_use_pch(core daybook_core daybook_protocol daybook_store daybook_client)
 
 if(TARGET Qt6::Widgets AND TARGET Qt6::Concurrent)
   add_subdirectory(widgets)
 endif()
 
-include(package/Package.cmake)
+include(../resources/cmake/LibraryPackage.cmake)

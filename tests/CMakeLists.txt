@@ -19,16 +19,17 @@ foreach(program daybook daybook-cli daybook-server)
   endif()
 endforeach()
 
-daybook_test_group(core FOLDERS sync/core sync/inspection sync/record models/entry models/io models/statistics models/tracker
+daybook_test_group(core FOLDERS sync/core sync/internal sync/record models/entry models/io models/statistics models/tracker
+  EXCLUDE protocol/
   LINK daybook_io LABELS asan)
-daybook_test_group(protocol FOLDERS sync/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
+daybook_test_group(protocol FOLDERS sync/internal/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
-  FOLDERS sync/sql sync/schema sync/queue sync/tables sync/mutations sync/store sync/maintenance models/store models/exchange
+  FOLDERS sync/storage models/store models/exchange
   LINK daybook_exchange daybook_protocol rapidcheck
   LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
-daybook_test_group(client FOLDERS sync/network sync/account sync/client
+daybook_test_group(client FOLDERS sync/network sync/account sync/worker
   LINK daybook_client daybook_entrystore daybook_protocol ${CMAKE_DL_LIBS} LABELS asan)
 
 set_tests_properties(tst_earlierzonerules PROPERTIES ENVIRONMENT_MODIFICATION

@@ -4,7 +4,7 @@
 #include "app/platform/terminal.h"
 #include "app/profile/accountselector.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 namespace daybook {
 

@@ -8,7 +8,7 @@
 #include "app/profile/conversion.h"
 #include "models/exchange/exporter.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <DaybookSync/Account>
 

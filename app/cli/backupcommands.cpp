@@ -4,7 +4,7 @@
 #include "app/profile/automaticbackup.h"
 #include "app/profile/restore.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <DaybookSync/Maintenance>
 

@@ -2,7 +2,7 @@
 
 #include "app/platform/terminal.h"
 #include "app/profile/singleinstance.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
 

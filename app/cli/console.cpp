@@ -1,7 +1,7 @@
 #include "app/cli/console.h"
 
 #include "app/platform/terminal.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QJsonDocument>
 

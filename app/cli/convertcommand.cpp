@@ -2,7 +2,7 @@
 #include "app/cli/formatting.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/conversion.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 namespace daybook {
 

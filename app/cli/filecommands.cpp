@@ -3,7 +3,7 @@
 #include "app/cli/sharedoptions.h"
 #include "app/platform/platform.h"
 #include "models/exchange/exporter.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -5,7 +5,7 @@
 #include "models/tracker/calculator.h"
 #include "models/tracker/entryfilter.h"
 #include "models/tracker/valuetext.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QJsonDocument>
 

@@ -3,7 +3,7 @@
 #include "app/cli/sharedoptions.h"
 #include "models/exchange/exporter.h"
 #include "models/exchange/importer.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QFile>
 #include <QJsonArray>

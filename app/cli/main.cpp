@@ -3,7 +3,7 @@
 #include "app/profile/accountregistry.h"
 #include "app/profile/conversion.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/outputcheck.h"
+#include "sync/internal/outputcheck.h"
 
 #include <DaybookSync/Maintenance>
 

@@ -1,6 +1,6 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QDeadlineTimer>
 #include <QThread>

@@ -5,7 +5,7 @@
 #include "app/cli/sharedoptions.h"
 #include "models/store/dueitems.h"
 #include "models/tracker/valuetext.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 namespace daybook {
 

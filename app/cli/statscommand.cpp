@@ -4,7 +4,7 @@
 #include "models/store/readingquery.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QJsonArray>
 

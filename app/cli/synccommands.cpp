@@ -4,7 +4,7 @@
 #include "app/cli/waitfor.h"
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <DaybookSync/Database>
 

@@ -4,8 +4,8 @@
 #include "app/cli/sharedoptions.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackertemplates.h"
-#include "sync/core/text.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/text.h"
+#include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
 

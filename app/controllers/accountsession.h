@@ -2,7 +2,7 @@
 
 #include "models/items/entrytablemodel.h"
 #include "models/store/entrystore.h"
-#include "sync/widgets/support/refreshscheduler.h"
+#include "sync/internal/widgets/refreshscheduler.h"
 #include "ui/presentation/viewstate.h"
 
 #include <DaybookSync/Database>

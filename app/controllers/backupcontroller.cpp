@@ -4,7 +4,7 @@
 #include "app/controllers/backupscheduler.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/restore.h"
-#include "sync/widgets/support/savefiledialog.h"
+#include "sync/internal/widgets/savefiledialog.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/backup/restoredialog.h"
 #include "ui/mainwindow/bannerarea.h"

@@ -1,7 +1,7 @@
 #include "app/controllers/backupscheduler.h"
 
 #include "app/profile/automaticbackup.h"
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/mainwindow.h"

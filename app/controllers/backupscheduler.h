@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "sync/widgets/support/jobqueue.h"
+#include "sync/internal/widgets/jobqueue.h"
 
 #include <DaybookSync/Account>
 #include <DaybookSync/Reports>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/profile/conversion.h"
-#include "sync/widgets/support/jobqueue.h"
+#include "sync/internal/widgets/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
 class QMessageBox;

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/widgets/support/jobqueue.h"
+#include "sync/internal/widgets/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/DatabaseHandle>

@@ -3,7 +3,7 @@
 #include "app/controllers/entrycontroller.h"
 #include "models/items/datetimeformat.h"
 #include "models/store/entrystore.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 #include "ui/chart/habitcalendar.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/entries/daygriddialog.h"

@@ -1,7 +1,7 @@
 #include "app/controllers/entrycontroller.h"
 
 #include "app/controllers/accountsession.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entryeditdialog.h"

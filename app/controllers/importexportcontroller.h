@@ -3,7 +3,7 @@
 #include "app/profile/profilepaths.h"
 #include "models/exchange/exporter.h"
 #include "models/io/importtypes.h"
-#include "sync/widgets/support/refreshscheduler.h"
+#include "sync/internal/widgets/refreshscheduler.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/RecordDetails>

@@ -2,7 +2,7 @@
 
 #include "models/statistics/correlation.h"
 #include "models/tracker/calendar.h"
-#include "sync/widgets/support/jobqueue.h"
+#include "sync/internal/widgets/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <memory>

@@ -2,7 +2,7 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
-#include "sync/widgets/support/jobqueue.h"
+#include "sync/internal/widgets/jobqueue.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/widgets/progressdialog.h"
 

@@ -2,9 +2,9 @@
 
 #include "app/desktop/scenariorun.h"
 #include "app/platform/terminationsignals.h"
-#include "sync/core/filesystem.h"
+#include "sync/internal/filesystem.h"
+#include "sync/internal/protocol/problem.h"
 #include "sync/network/transport.h"
-#include "sync/protocol/problem.h"
 
 #include <QCoreApplication>
 #include <QFile>

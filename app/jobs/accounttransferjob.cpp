@@ -3,7 +3,7 @@
 #include "app/profile/accountregistry.h"
 #include "models/exchange/exporter.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <DaybookSync/Maintenance>
 

@@ -2,7 +2,7 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/entry/entry.h"
-#include "sync/widgets/support/refreshscheduler.h"
+#include "sync/internal/widgets/refreshscheduler.h"
 
 #include <QObject>
 

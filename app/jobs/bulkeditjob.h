@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/store/entrystore.h"
-#include "sync/widgets/support/refreshscheduler.h"
+#include "sync/internal/widgets/refreshscheduler.h"
 
 #include <QObject>
 

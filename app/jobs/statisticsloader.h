@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/store/readingquery.h"
-#include "sync/widgets/support/refreshscheduler.h"
+#include "sync/internal/widgets/refreshscheduler.h"
 
 #include <DaybookSync/DatabaseHandle>
 

@@ -7,7 +7,7 @@
 #include "models/exchange/exporter.h"
 #include "models/exchange/importhistory.h"
 #include "models/store/daybookschema.h"
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <DaybookSync/Maintenance>
 

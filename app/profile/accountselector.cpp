@@ -1,7 +1,7 @@
 #include "app/profile/accountselector.h"
 
 #include "app/profile/profilepaths.h"
-#include "sync/core/filesystem.h"
+#include "sync/internal/filesystem.h"
 
 #include <DaybookSync/AccountManager>
 

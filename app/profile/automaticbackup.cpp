@@ -1,7 +1,7 @@
 #include "app/profile/automaticbackup.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/core/filesystem.h"
+#include "sync/internal/filesystem.h"
 
 #include <DaybookSync/Maintenance>
 

@@ -1,7 +1,7 @@
 #include "app/profile/profilepaths.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/core/filesystem.h"
+#include "sync/internal/filesystem.h"
 
 #include <QCryptographicHash>
 #include <QDir>

@@ -1,7 +1,7 @@
 #include "app/profile/singleinstance.h"
 
 #include "app/profile/profilepaths.h"
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <QDir>
 #include <QFile>

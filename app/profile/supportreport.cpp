@@ -1,6 +1,6 @@
 #include "app/profile/supportreport.h"
 
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <DaybookSync/Maintenance>
 #include <DaybookSync/RecordStore>

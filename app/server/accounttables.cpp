@@ -1,6 +1,6 @@
 #include "app/server/accounttables.h"
 
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QDateTime>
 #include <QLocale>

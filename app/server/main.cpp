@@ -11,9 +11,9 @@
 #include "app/server/serveroptions.h"
 #include "app/server/storage/migrations.h"
 #include "app/server/storage/postgresdatabase.h"
-#include "sync/core/logging.h"
-#include "sync/core/outputcheck.h"
-#include "sync/core/text.h"
+#include "sync/internal/logging.h"
+#include "sync/internal/outputcheck.h"
+#include "sync/internal/text.h"
 
 #include <QCoreApplication>
 #include <QDir>

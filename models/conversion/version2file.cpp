@@ -1,6 +1,6 @@
 #include "models/conversion/version2file.h"
 
-#include "sync/schema/snapshotfolder.h"
+#include "sync/storage/snapshots/snapshotfolder.h"
 
 #include <QDir>
 #include <QRegularExpression>

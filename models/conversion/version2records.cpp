@@ -2,7 +2,7 @@
 
 #include "models/conversion/version2rules.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 namespace daybook {
 

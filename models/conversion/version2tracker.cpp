@@ -2,7 +2,7 @@
 
 #include "models/entry/importedid.h"
 #include "models/tracker/calculator.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
 

@@ -1,6 +1,6 @@
 #include "models/entry/importedid.h"
 
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QCryptographicHash>
 

@@ -3,8 +3,8 @@
 #include "models/entry/fieldtext.h"
 #include "models/io/csvformat.h"
 #include "models/io/numberparser.h"
-#include "sync/core/text.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/text.h"
+#include "sync/internal/textsearch.h"
 
 using namespace Qt::StringLiterals;
 

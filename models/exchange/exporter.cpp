@@ -4,7 +4,7 @@
 #include "models/io/spreadsheetformatter.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
-#include "sync/core/filesystem.h"
+#include "sync/internal/filesystem.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

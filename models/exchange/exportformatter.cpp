@@ -1,7 +1,7 @@
 #include "models/exchange/exportformatter.h"
 
 #include "models/io/csvformat.h"
-#include "sync/protocol/jsonwriter.h"
+#include "sync/internal/protocol/jsonwriter.h"
 
 #include <utility>
 

@@ -6,8 +6,8 @@
 #include "models/io/jsonarraysplitter.h"
 #include "models/io/readers/importsource.h"
 #include "models/store/entrystore.h"
-#include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/objectreader.h"
+#include "sync/internal/protocol/fieldcodec.h"
+#include "sync/internal/protocol/objectreader.h"
 
 #include <QIODevice>
 #include <QRegularExpression>

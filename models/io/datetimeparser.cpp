@@ -1,6 +1,6 @@
 #include "models/io/datetimeparser.h"
 
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QHash>
 #include <QLocale>

@@ -1,7 +1,7 @@
 #include "models/io/vocabulary.h"
 
 #include "models/entry/fieldtext.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
 

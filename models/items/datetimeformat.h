@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/entry/entrytime.h"
-#include "sync/core/dateformat.h"
+#include "sync/internal/dateformat.h"
 
 #include <DaybookSync/OffsetDateTime>
 

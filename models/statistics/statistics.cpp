@@ -5,7 +5,7 @@
 #include "models/statistics/dailytotals.h"
 #include "models/statistics/downsampler.h"
 #include "models/statistics/meterseries.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <numeric>
 

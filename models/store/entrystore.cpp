@@ -3,7 +3,7 @@
 #include "models/entry/importedid.h"
 #include "models/store/dueitems.h"
 #include "models/tracker/trackersettings.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QSet>
 

@@ -4,7 +4,7 @@
 #include "models/store/dueitems.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 #include "models/store/readingscanner.h"
 
 #include "models/tracker/entryfilter.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <DaybookSync/Collection>
 #include <DaybookSync/RecordReader>

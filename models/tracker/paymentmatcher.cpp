@@ -1,7 +1,7 @@
 #include "models/tracker/paymentmatcher.h"
 
 #include "models/tracker/payment.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
 

@@ -1,7 +1,7 @@
 #include "models/tracker/tracker.h"
 
 #include "models/entry/fieldtext.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #include "models/tracker/trackermapping.h"
 
 #include "models/tracker/trackerlist.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QSet>
 

@@ -2,7 +2,7 @@
 
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
 

@@ -2,12 +2,12 @@
 
 #include "sync/account/replyerror.h"
 #include "sync/account/tokenprovider.h"
+#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/messages.h"
 #include "sync/network/eventlooptimer.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"
-#include "sync/protocol/credentialmessages.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/messages.h"
 
 #include <QTimeZone>
 

@@ -1,12 +1,12 @@
 #include "sync/account/authclient.h"
 
 #include "sync/account/replyerror.h"
-#include "sync/core/account.h"
-#include "sync/core/errordetail.h"
+#include "sync/core/account/account.h"
+#include "sync/internal/errordetail.h"
+#include "sync/internal/protocol/messages.h"
+#include "sync/internal/testhooks/failpoint.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"
-#include "sync/protocol/messages.h"
-#include "sync/testhooks/failpoint.h"
 
 #include <QSysInfo>
 

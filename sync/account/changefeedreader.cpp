@@ -1,6 +1,6 @@
 #include "sync/account/changefeedreader.h"
 
-#include "sync/core/errordetail.h"
+#include "sync/internal/errordetail.h"
 #include "sync/network/eventlooptimer.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"

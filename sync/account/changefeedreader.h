@@ -3,8 +3,8 @@
 #include "sync/account/credentialstore.h"
 #include "sync/account/tokenprovider.h"
 #include "sync/core/result.h"
+#include "sync/internal/protocol/changemessages.h"
 #include "sync/network/transport.h"
-#include "sync/protocol/changemessages.h"
 
 #include <QDeadlineTimer>
 #include <QEventLoop>

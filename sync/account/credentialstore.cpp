@@ -1,7 +1,7 @@
 #include "sync/account/credentialstore.h"
 
-#include "sync/core/errordetail.h"
-#include "sync/core/filesystem.h"
+#include "sync/internal/errordetail.h"
+#include "sync/internal/filesystem.h"
 
 #include <QCryptographicHash>
 #include <QDebug>

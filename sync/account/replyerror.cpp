@@ -1,6 +1,6 @@
 #include "sync/account/replyerror.h"
 
-#include "sync/core/errordetail.h"
+#include "sync/internal/errordetail.h"
 #include "sync/network/responseclassifier.h"
 
 #include <QHash>

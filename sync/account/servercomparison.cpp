@@ -2,11 +2,11 @@
 
 #include "sync/account/changefeedreader.h"
 #include "sync/record/merge.h"
-#include "sync/schema/opendatabase.h"
-#include "sync/sql/statement.h"
-#include "sync/sql/transaction.h"
-#include "sync/tables/accountrepository.h"
-#include "sync/tables/recordtable.h"
+#include "sync/storage/sql/statement.h"
+#include "sync/storage/sql/transaction.h"
+#include "sync/storage/tables/accountrepository.h"
+#include "sync/storage/tables/opendatabase.h"
+#include "sync/storage/tables/recordtable.h"
 
 #include <algorithm>
 

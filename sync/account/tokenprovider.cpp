@@ -1,10 +1,10 @@
 #include "sync/account/tokenprovider.h"
 
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
+#include "sync/internal/protocol/messages.h"
+#include "sync/internal/testhooks/failpoint.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"
-#include "sync/protocol/messages.h"
-#include "sync/testhooks/failpoint.h"
 
 #include <QLockFile>
 

@@ -1,6 +1,6 @@
 #include "sync/core/offsetdatetime.h"
 
-#include "sync/core/filesystem.h"
+#include "sync/internal/filesystem.h"
 
 #include <QDeadlineTimer>
 #include <QDebug>

@@ -1,10 +1,10 @@
 #include "sync/network/faultinjector.h"
 
+#include "sync/internal/protocol/batchmessages.h"
+#include "sync/internal/protocol/endpoints.h"
 #include "sync/network/faultreply.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"
-#include "sync/protocol/batchmessages.h"
-#include "sync/protocol/endpoints.h"
 
 #include <QDeadlineTimer>
 #include <QTimer>

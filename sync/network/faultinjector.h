@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/inspection/inspection.h"
+#include "sync/core/inspection/inspection.h"
 #include "sync/network/trafficlog.h"
 
 #include <QSet>

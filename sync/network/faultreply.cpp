@@ -1,7 +1,7 @@
 #include "sync/network/faultreply.h"
 
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/problem.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/problem.h"
 
 #include <algorithm>
 #include <array>

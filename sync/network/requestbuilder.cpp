@@ -1,8 +1,8 @@
 #include "sync/network/requestbuilder.h"
 
-#include "sync/protocol/batchmessages.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/batchmessages.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/messages.h"
 
 #include <QUrlQuery>
 

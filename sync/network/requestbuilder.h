@@ -1,9 +1,9 @@
 #pragma once
 
-#include "sync/core/account.h"
+#include "sync/core/account/account.h"
+#include "sync/internal/protocol/changemessages.h"
 #include "sync/network/transport.h"
-#include "sync/protocol/changemessages.h"
-#include "sync/queue/lease.h"
+#include "sync/storage/queue/lease.h"
 
 namespace daybook {
 

@@ -1,11 +1,11 @@
 #include "sync/network/responseclassifier.h"
 
-#include "sync/core/errordetail.h"
+#include "sync/internal/errordetail.h"
+#include "sync/internal/protocol/batchmessages.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/messages.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/retryafter.h"
-#include "sync/protocol/batchmessages.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/messages.h"
 #include "sync/record/merge.h"
 
 #include <QHash>

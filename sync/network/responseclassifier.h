@@ -1,9 +1,9 @@
 #pragma once
 
+#include "sync/internal/protocol/changemessages.h"
+#include "sync/internal/protocol/problem.h"
 #include "sync/network/transport.h"
-#include "sync/protocol/changemessages.h"
-#include "sync/protocol/problem.h"
-#include "sync/queue/lease.h"
+#include "sync/storage/queue/lease.h"
 
 #include <optional>
 

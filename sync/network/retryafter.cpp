@@ -1,7 +1,7 @@
 #include "sync/network/retryafter.h"
 
+#include "sync/internal/protocol/endpoints.h"
 #include "sync/network/httpdate.h"
-#include "sync/protocol/endpoints.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "sync/network/trafficlog.h"
 
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <QByteArrayMatcher>
 #include <QJsonDocument>

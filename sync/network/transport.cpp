@@ -1,6 +1,6 @@
 #include "sync/network/transport.h"
 
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <algorithm>
 

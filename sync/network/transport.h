@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/account.h"
+#include "sync/core/account/account.h"
 #include "sync/core/clock.h"
-#include "sync/inspection/inspection.h"
+#include "sync/core/inspection/inspection.h"
 
 #include <QByteArray>
 #include <QList>

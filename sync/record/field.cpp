@@ -1,7 +1,7 @@
 #include "sync/record/collection.h"
 
-#include "sync/core/errordetail.h"
-#include "sync/core/text.h"
+#include "sync/internal/errordetail.h"
+#include "sync/internal/text.h"
 
 #include <QDebug>
 #include <QJsonArray>

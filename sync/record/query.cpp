@@ -1,6 +1,6 @@
 #include "sync/record/query.h"
 
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 #include "sync/record/querydata.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "sync/record/querydata.h"
 
-#include "sync/core/textsearch.h"
+#include "sync/internal/textsearch.h"
 
 #include <bit>
 

@@ -1,32 +1,32 @@
-# DaybookSync::Widgets: the delegates and the Sync Inspector. The headers in the subfolders are private.
+# DaybookSync::Widgets: the delegates and the Sync Inspector.
 add_library(daybook_widgets STATIC
-  recorddelegate.cpp recorddelegate.h
-  syncbadgedelegate.cpp syncbadgedelegate.h
-  syncinspector.cpp syncinspector.h
   faultsview.cpp faultsview.h
   inspectormodel.cpp inspectormodel.h
   inspectortable.cpp inspectortable.h
   queuemodel.cpp queuemodel.h
   queueview.cpp queueview.h
+  recorddelegate.cpp recorddelegate.h
+  syncbadgedelegate.cpp syncbadgedelegate.h
+  syncinspector.cpp syncinspector.h
   trafficmodel.cpp trafficmodel.h
   trafficview.cpp trafficview.h
-  support/accessibility.cpp support/accessibility.h
-  support/elidedlabel.cpp support/elidedlabel.h
-  support/flowlayout.cpp support/flowlayout.h
-  support/iconlabel.cpp support/iconlabel.h
-  support/inlinemessage.cpp support/inlinemessage.h
-  support/jobqueue.cpp support/jobqueue.h
-  support/placeholderlabel.cpp support/placeholderlabel.h
-  support/refreshscheduler.cpp support/refreshscheduler.h
-  support/savefiledialog.cpp support/savefiledialog.h
-  support/secondarytextdelegate.cpp support/secondarytextdelegate.h
-  support/themedicon.cpp support/themedicon.h
-  support/treerows.cpp support/treerows.h
-  support/widgetutils.cpp support/widgetutils.h
-  support/text/attempttext.cpp support/text/attempttext.h
-  support/text/faulttext.cpp support/text/faulttext.h
-  support/text/problemtext.cpp support/text/problemtext.h
-  support/text/timetext.cpp support/text/timetext.h
+  ../internal/texts/attempttext.cpp ../internal/texts/attempttext.h
+  ../internal/texts/faulttext.cpp ../internal/texts/faulttext.h
+  ../internal/texts/problemtext.cpp ../internal/texts/problemtext.h
+  ../internal/texts/timetext.cpp ../internal/texts/timetext.h
+  ../internal/widgets/accessibility.cpp ../internal/widgets/accessibility.h
+  ../internal/widgets/elidedlabel.cpp ../internal/widgets/elidedlabel.h
+  ../internal/widgets/flowlayout.cpp ../internal/widgets/flowlayout.h
+  ../internal/widgets/iconlabel.cpp ../internal/widgets/iconlabel.h
+  ../internal/widgets/inlinemessage.cpp ../internal/widgets/inlinemessage.h
+  ../internal/widgets/jobqueue.cpp ../internal/widgets/jobqueue.h
+  ../internal/widgets/placeholderlabel.cpp ../internal/widgets/placeholderlabel.h
+  ../internal/widgets/refreshscheduler.cpp ../internal/widgets/refreshscheduler.h
+  ../internal/widgets/savefiledialog.cpp ../internal/widgets/savefiledialog.h
+  ../internal/widgets/secondarytextdelegate.cpp ../internal/widgets/secondarytextdelegate.h
+  ../internal/widgets/themedicon.cpp ../internal/widgets/themedicon.h
+  ../internal/widgets/treerows.cpp ../internal/widgets/treerows.h
+  ../internal/widgets/widgetutils.cpp ../internal/widgets/widgetutils.h
   daybooksyncwidgets.qrc)
 target_link_libraries(daybook_widgets PUBLIC daybook_client Qt6::Concurrent Qt6::Widgets)
 set_target_properties(daybook_widgets PROPERTIES AUTORCC ON)

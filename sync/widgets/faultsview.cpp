@@ -1,12 +1,12 @@
 #include "sync/widgets/faultsview.h"
 
-#include "sync/widgets/support/flowlayout.h"
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/placeholderlabel.h"
-#include "sync/widgets/support/secondarytextdelegate.h"
-#include "sync/widgets/support/text/faulttext.h"
-#include "sync/widgets/support/treerows.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/texts/faulttext.h"
+#include "sync/internal/widgets/flowlayout.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/placeholderlabel.h"
+#include "sync/internal/widgets/secondarytextdelegate.h"
+#include "sync/internal/widgets/treerows.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QComboBox>

@@ -1,7 +1,7 @@
 #include "sync/widgets/inspectormodel.h"
 
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 #include <QFont>
 #include <QGuiApplication>

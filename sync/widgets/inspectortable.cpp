@@ -1,7 +1,7 @@
 #include "sync/widgets/inspectortable.h"
 
+#include "sync/internal/widgets/placeholderlabel.h"
 #include "sync/widgets/inspectormodel.h"
-#include "sync/widgets/support/placeholderlabel.h"
 
 #include <QHeaderView>
 

@@ -1,8 +1,8 @@
 #include "sync/widgets/queuemodel.h"
 
-#include "sync/widgets/support/text/attempttext.h"
-#include "sync/widgets/support/text/timetext.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/texts/attempttext.h"
+#include "sync/internal/texts/timetext.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "sync/widgets/syncbadgedelegate.h"
 
 #include <QGuiApplication>

@@ -1,8 +1,8 @@
 #include "sync/widgets/queueview.h"
 
+#include "sync/internal/texts/attempttext.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "sync/widgets/inspectortable.h"
-#include "sync/widgets/support/text/attempttext.h"
-#include "sync/widgets/support/widgetutils.h"
 
 #include <QAction>
 #include <QBoxLayout>

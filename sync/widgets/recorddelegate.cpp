@@ -1,7 +1,7 @@
 #include "sync/widgets/recorddelegate.h"
 
-#include "sync/model/edittoken.h"
-#include "sync/model/recordmodel.h"
+#include "sync/itemmodels/edittoken.h"
+#include "sync/itemmodels/recordmodel.h"
 
 #include <QComboBox>
 #include <QDataWidgetMapper>

@@ -1,10 +1,10 @@
 #include "sync/widgets/syncbadgedelegate.h"
 
-#include "sync/model/recordmodel.h"
+#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/texts/timetext.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/itemmodels/recordmodel.h"
 #include "sync/record/operation.h"
-#include "sync/widgets/support/text/problemtext.h"
-#include "sync/widgets/support/text/timetext.h"
-#include "sync/widgets/support/themedicon.h"
 
 #include <QAbstractItemView>
 #include <QCoreApplication>

@@ -1,15 +1,15 @@
 #include "sync/widgets/syncinspector.h"
 
-#include "sync/client/database.h"
-#include "sync/core/filesystem.h"
-#include "sync/store/recordreader.h"
+#include "sync/database.h"
+#include "sync/internal/filesystem.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/refreshscheduler.h"
+#include "sync/internal/widgets/savefiledialog.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
+#include "sync/storage/recordreader.h"
 #include "sync/widgets/faultsview.h"
 #include "sync/widgets/queueview.h"
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/refreshscheduler.h"
-#include "sync/widgets/support/savefiledialog.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
 #include "sync/widgets/trafficview.h"
 
 #include <QAction>

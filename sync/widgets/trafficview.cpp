@@ -1,8 +1,8 @@
 #include "sync/widgets/trafficview.h"
 
+#include "sync/internal/widgets/savefiledialog.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "sync/widgets/inspectortable.h"
-#include "sync/widgets/support/savefiledialog.h"
-#include "sync/widgets/support/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

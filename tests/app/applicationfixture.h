@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/desktop/application.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/storefixture.h"
 

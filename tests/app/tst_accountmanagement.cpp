@@ -1,7 +1,7 @@
 #include "app/controllers/account/accounterrortext.h"
 #include "app/desktop/application.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "sync/record/operation.h"
-#include "sync/widgets/support/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/installation.h"

@@ -1,6 +1,6 @@
 #include "app/desktop/application.h"
-#include "sync/schema/opendatabase.h"
-#include "sync/sql/statement.h"
+#include "sync/storage/sql/statement.h"
+#include "sync/storage/tables/opendatabase.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/testing.h"
 #include "ui/diagnostics/invalidrecordsbanner.h"

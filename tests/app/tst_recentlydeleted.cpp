@@ -1,4 +1,4 @@
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/app/keyboarddriver.h"
 #include "tests/integration/systemfixture.h"

@@ -1,6 +1,6 @@
 #include "app/jobs/reportloader.h"
 #include "models/statistics/figuretext.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/installation.h"

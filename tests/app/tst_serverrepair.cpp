@@ -1,4 +1,4 @@
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/sqlitefile.h"

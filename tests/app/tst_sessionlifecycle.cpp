@@ -1,6 +1,6 @@
 #include "app/desktop/application.h"
 #include "app/profile/accountregistry.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/accounthelpers.h"
 #include "tests/support/filesearch.h"

@@ -1,5 +1,5 @@
 #include "app/desktop/application.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/keyboarddriver.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/files.h"

@@ -1,6 +1,6 @@
 #include "models/store/daybookschema.h"
-#include "sync/schema/opendatabase.h"
-#include "sync/sql/statement.h"
+#include "sync/storage/sql/statement.h"
+#include "sync/storage/tables/opendatabase.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/storesetup.h"
 #include "tests/bench/testbed.h"

@@ -1,6 +1,6 @@
 #include "tests/bench/httpload.h"
 
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 #include "tests/bench/report.h"
 
 #include <arpa/inet.h>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/core/result.h"
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/messages.h"
 #include "tests/bench/durations.h"
 
 #include <QByteArray>

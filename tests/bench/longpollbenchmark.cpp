@@ -3,7 +3,7 @@
 #include "app/server/maintenance/distribution.h"
 #include "app/server/storage/transactionexecutor.h"
 #include "models/store/daybookschema.h"
-#include "sync/protocol/changemessages.h"
+#include "sync/internal/protocol/changemessages.h"
 #include "tests/app/server/rawclient.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/httpload.h"

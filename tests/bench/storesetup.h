@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/tracker/tracker.h"
-#include "sync/core/account.h"
+#include "sync/core/account/account.h"
 #include "sync/core/clock.h"
 #include "sync/core/result.h"
 #include "sync/record/operation.h"

@@ -2,9 +2,9 @@
 
 #include "app/profile/profilepaths.h"
 #include "sync/account/authclient.h"
-#include "sync/client/syncservice.h"
-#include "sync/core/account.h"
+#include "sync/core/account/account.h"
 #include "sync/core/clock.h"
+#include "sync/worker/syncservice.h"
 
 #include <QElapsedTimer>
 #include <QObject>

@@ -2,8 +2,8 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
-#include "sync/maintenance/snapshots.h"
-#include "sync/store/syncstore.h"
+#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/syncstore.h"
 #include "tests/bench/report.h"
 #include "tests/bench/samples.h"
 #include "tests/bench/storesetup.h"

@@ -7,8 +7,8 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
 #include "sync/core/clock.h"
-#include "sync/schema/opendatabase.h"
-#include "sync/tables/accountrepository.h"
+#include "sync/storage/tables/accountrepository.h"
+#include "sync/storage/tables/opendatabase.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/theme.h"
 

@@ -1,4 +1,4 @@
-#include "sync/protocol/fingerprint.h"
+#include "sync/internal/protocol/fingerprint.h"
 #include "tests/support/testcollections.h"
 
 #include <cstdlib>

@@ -1,5 +1,5 @@
-#include "sync/protocol/jsonreader.h"
-#include "sync/protocol/jsonwriter.h"
+#include "sync/internal/protocol/jsonreader.h"
+#include "sync/internal/protocol/jsonwriter.h"
 
 #include <cstdlib>
 

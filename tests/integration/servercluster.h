@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/protocol/changemessages.h"
+#include "sync/internal/protocol/changemessages.h"
 #include "tests/blackbox/testuser.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"

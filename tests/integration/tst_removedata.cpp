@@ -1,4 +1,4 @@
-#include "sync/testhooks/failpoint.h"
+#include "sync/internal/testhooks/failpoint.h"
 #include "tests/integration/systemfixture.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/sqlitefile.h"

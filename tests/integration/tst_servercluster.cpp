@@ -1,5 +1,5 @@
 #include "models/store/daybookschema.h"
-#include "sync/testhooks/failpoint.h"
+#include "sync/internal/testhooks/failpoint.h"
 #include "tests/integration/servercluster.h"
 #include "tests/support/programs.h"
 #include "tests/support/testentries.h"

@@ -1,4 +1,4 @@
-#include "sync/client/database.h"
+#include "sync/database.h"
 #include "tests/support/accounthelpers.h"
 #include "tests/support/scriptedserver.h"
 #include "tests/support/serverprocess.h"

@@ -1,5 +1,5 @@
-#include "sync/client/database.h"
-#include "sync/model/recordmodel.h"
+#include "sync/database.h"
+#include "sync/itemmodels/recordmodel.h"
 #include "sync/widgets/recorddelegate.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"

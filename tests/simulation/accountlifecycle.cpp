@@ -1,7 +1,7 @@
 #include "tests/simulation/accountlifecycle.h"
 
-#include "sync/maintenance/secureerase.h"
-#include "sync/tables/accountrepository.h"
+#include "sync/storage/maintenance/secureerase.h"
+#include "sync/storage/tables/accountrepository.h"
 #include "tests/simulation/simulateduser.h"
 #include "tests/support/storefixture.h"
 

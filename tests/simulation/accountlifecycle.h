@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/maintenance/accounttransfer.h"
+#include "sync/storage/maintenance/accounttransfer.h"
 #include "tests/simulation/device.h"
 #include "tests/simulation/expectedstate.h"
 #include "tests/simulation/fieldgenerator.h"

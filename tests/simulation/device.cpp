@@ -1,10 +1,10 @@
 #include "tests/simulation/device.h"
 
-#include "sync/schema/collectiontable.h"
-#include "sync/schema/opendatabase.h"
-#include "sync/sql/statement.h"
-#include "sync/sql/transaction.h"
-#include "sync/tables/accountrepository.h"
+#include "sync/storage/schema/collectiontable.h"
+#include "sync/storage/sql/statement.h"
+#include "sync/storage/sql/transaction.h"
+#include "sync/storage/tables/accountrepository.h"
+#include "sync/storage/tables/opendatabase.h"
 #include "tests/support/storefixture.h"
 
 #include <QFile>

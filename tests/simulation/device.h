@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/client/syncworker.h"
-#include "sync/store/recordstore.h"
+#include "sync/storage/recordstore.h"
+#include "sync/worker/syncworker.h"
 #include "tests/simulation/release.h"
 #include "tests/simulation/simulatednetwork.h"
 #include "tests/support/memorytokenstore.h"

@@ -1,7 +1,7 @@
 #include "tests/simulation/expectations.h"
 
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/messages.h"
 #include "tests/simulation/failpointtargets.h"
 #include "tests/simulation/release.h"
 #include "tests/support/batchreply.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/protocol/fieldcodec.h"
+#include "sync/internal/protocol/fieldcodec.h"
 #include "tests/simulation/simulatedserver.h"
 
 #include <map>

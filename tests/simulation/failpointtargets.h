@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/testhooks/failpoint.h"
+#include "sync/internal/testhooks/failpoint.h"
 
 #include <vector>
 

@@ -1,7 +1,7 @@
 #include "tests/simulation/release.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/protocol/fieldcodec.h"
+#include "sync/internal/protocol/fieldcodec.h"
 #include "tests/support/storefixture.h"
 
 #include <array>

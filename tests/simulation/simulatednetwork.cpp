@@ -1,9 +1,9 @@
 #include "tests/simulation/simulatednetwork.h"
 
 #include "app/server/common/response.h"
-#include "sync/protocol/changemessages.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/store/syncstore.h"
+#include "sync/internal/protocol/changemessages.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/storage/syncstore.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/simulation/release.h"
 #include "tests/support/batchreply.h"

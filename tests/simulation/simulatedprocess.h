@@ -1,7 +1,7 @@
 #pragma once
 
+#include "sync/internal/testhooks/failpoint.h"
 #include "sync/network/abstracttimer.h"
-#include "sync/testhooks/failpoint.h"
 #include "tests/simulation/scheduler.h"
 
 #include <memory>

@@ -1,10 +1,10 @@
 #include "tests/simulation/simulatedserver.h"
 
 #include "app/server/common/response.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/fieldcodec.h"
+#include "sync/internal/protocol/messages.h"
 #include "sync/network/requestbuilder.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/messages.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/simulation/release.h"
 #include "tests/support/storefixture.h"

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "sync/internal/testhooks/failpoint.h"
 #include "sync/network/transport.h"
-#include "sync/testhooks/failpoint.h"
 #include "tests/app/server/servicefixture.h"
 
 #include <QHash>

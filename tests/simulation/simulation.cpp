@@ -1,9 +1,9 @@
 #include "tests/simulation/simulation.h"
 
-#include "sync/maintenance/integritycheck.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/sql/statement.h"
-#include "sync/tables/recordtable.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/storage/maintenance/integritycheck.h"
+#include "sync/storage/sql/statement.h"
+#include "sync/storage/tables/recordtable.h"
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/support/storefixture.h"

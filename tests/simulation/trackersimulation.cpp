@@ -1,7 +1,7 @@
 #include "tests/simulation/trackersimulation.h"
 
-#include "sync/maintenance/accounttransfer.h"
-#include "sync/tables/accountrepository.h"
+#include "sync/storage/maintenance/accounttransfer.h"
+#include "sync/storage/tables/accountrepository.h"
 #include "tests/support/storefixture.h"
 
 #include <QCoreApplication>

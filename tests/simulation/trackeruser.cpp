@@ -5,7 +5,7 @@
 #include "models/store/dueitems.h"
 #include "models/tracker/trackertemplates.h"
 #include "models/tracker/valuetext.h"
-#include "sync/maintenance/maintenance.h"
+#include "sync/storage/maintenance/maintenance.h"
 #include "tests/support/storefixture.h"
 
 using namespace Qt::StringLiterals;

@@ -1,7 +1,7 @@
 #include "tests/simulation/trafficchecker.h"
 
-#include "sync/protocol/endpoints.h"
-#include "sync/queue/operationqueue.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/storage/queue/operationqueue.h"
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/support/faketransport.h"

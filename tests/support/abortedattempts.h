@@ -1,8 +1,8 @@
 #pragma once
 
 #include "sync/record/operation.h"
-#include "sync/sql/connection.h"
-#include "sync/sql/statement.h"
+#include "sync/storage/sql/connection.h"
+#include "sync/storage/sql/statement.h"
 
 namespace daybook {
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "sync/record/databasehandle.h"
-#include "sync/schema/opendatabase.h"
-#include "sync/sql/transaction.h"
-#include "sync/tables/accountrepository.h"
+#include "sync/storage/sql/transaction.h"
+#include "sync/storage/tables/accountrepository.h"
+#include "sync/storage/tables/opendatabase.h"
 #include "tests/support/testing.h"
 
 #include <QFuture>

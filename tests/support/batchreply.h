@@ -1,7 +1,7 @@
 #pragma once
 
-#include "sync/protocol/batchmessages.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/batchmessages.h"
+#include "sync/internal/protocol/endpoints.h"
 #include "tests/support/faketransport.h"
 
 #include <functional>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/entry/entry.h"
-#include "sync/protocol/fieldcodec.h"
+#include "sync/internal/protocol/fieldcodec.h"
 
 #include <rapidcheck.h>
 

@@ -1,9 +1,9 @@
 #pragma once
 
 #include "models/entry/entry.h"
-#include "sync/protocol/changemessages.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/changemessages.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/messages.h"
 #include "tests/support/faketransport.h"
 
 #include <QHash>

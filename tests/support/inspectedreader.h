@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/tables/storecontext.h"
+#include "sync/storage/tables/storecontext.h"
 #include "tests/support/storefixture.h"
 
 namespace daybook {

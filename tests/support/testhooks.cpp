@@ -1,8 +1,8 @@
-// Replaces sync/testhooks/inactivehooks.cpp at link time.
+// Replaces sync/internal/testhooks/inactivehooks.cpp at link time.
 
 #include "tests/support/testhooks.h"
 
-#include "sync/testhooks/passwordhashcost.h"
+#include "sync/internal/testhooks/passwordhashcost.h"
 
 #include <atomic>
 #include <cstdlib>

@@ -1,11 +1,11 @@
 #pragma once
 
-#include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/fingerprint.h"
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/fieldcodec.h"
+#include "sync/internal/protocol/fingerprint.h"
+#include "sync/internal/protocol/messages.h"
 #include "sync/record/operation.h"
-#include "sync/schema/collectiontable.h"
-#include "sync/sql/statement.h"
+#include "sync/storage/schema/collectiontable.h"
+#include "sync/storage/sql/statement.h"
 #include "tests/support/testentries.h"
 
 #include <QTest>

@@ -1,5 +1,5 @@
+#include "sync/internal/widgets/elidedlabel.h"
 #include "sync/widgets/faultsview.h"
-#include "sync/widgets/support/elidedlabel.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/windowfixture.h"

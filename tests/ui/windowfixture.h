@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/items/entrytablemodel.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"
 #include "tests/support/syntheticentrysource.h"

@@ -1,8 +1,8 @@
 #include "ui/account/addphonedialog.h"
 
 #include "models/tracker/trackerlist.h"
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QCheckBox>

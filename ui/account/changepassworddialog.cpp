@@ -1,7 +1,7 @@
 #include "ui/account/changepassworddialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QDialogButtonBox>

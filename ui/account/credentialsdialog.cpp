@@ -1,9 +1,9 @@
 #include "ui/account/credentialsdialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/text/timetext.h"
-#include "sync/widgets/support/treerows.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/texts/timetext.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/treerows.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>

@@ -1,7 +1,7 @@
 #include "ui/account/deleteaccountdialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/account/formutils.h"
 
 #include <QDialogButtonBox>

@@ -1,6 +1,6 @@
 #include "ui/account/formutils.h"
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui/widgets/screenfitter.h"
 

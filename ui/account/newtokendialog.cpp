@@ -1,6 +1,6 @@
 #include "ui/account/newtokendialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 
 #include <QDialogButtonBox>
 #include <QGridLayout>

@@ -1,6 +1,6 @@
 #include "ui/account/removedatadialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/screenfitter.h"
 

@@ -1,7 +1,7 @@
 #include "ui/account/signoutdialog.h"
 
-#include "sync/widgets/support/savefiledialog.h"
-#include "sync/widgets/support/text/problemtext.h"
+#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/widgets/savefiledialog.h"
 #include "ui/presentation/syncblocker.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui_signoutdialog.h"

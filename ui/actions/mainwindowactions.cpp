@@ -2,7 +2,7 @@
 
 #include "models/tracker/payment.h"
 #include "models/tracker/tracker.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QAction>
 #include <QCoreApplication>

@@ -1,8 +1,8 @@
 #include "ui/backup/backupbanners.h"
 
 #include "models/items/datetimeformat.h"
-#include "sync/widgets/support/accessibility.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/accessibility.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/backup/backupfolderedit.h"
 #include "ui/widgets/banner.h"
 

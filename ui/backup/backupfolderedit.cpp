@@ -1,8 +1,8 @@
 #include "ui/backup/backupfolderedit.h"
 
 #include "models/items/datetimeformat.h"
-#include "sync/widgets/support/savefiledialog.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/savefiledialog.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 #include <QFileDialog>
 #include <QGridLayout>

@@ -1,6 +1,6 @@
 #include "ui/backup/restoremodel.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 
 namespace daybook {

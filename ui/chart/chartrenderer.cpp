@@ -1,6 +1,6 @@
 #include "ui/chart/chartrenderer.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/widgets/painting.h"
 
 #include <QPainter>

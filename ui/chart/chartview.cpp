@@ -1,7 +1,7 @@
 #include "ui/chart/chartview.h"
 
-#include "sync/widgets/support/accessibility.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/accessibility.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/chart/chartrenderer.h"
 #include "ui/presentation/theme.h"
 #include "ui/widgets/painting.h"

@@ -2,7 +2,7 @@
 
 #include "models/statistics/figuretext.h"
 #include "models/tracker/valuetext.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"
 
 #include <QPainter>

@@ -1,7 +1,7 @@
 #include "ui/chart/trackerchart.h"
 
-#include "sync/widgets/support/elidedlabel.h"
-#include "sync/widgets/support/flowlayout.h"
+#include "sync/internal/widgets/elidedlabel.h"
+#include "sync/internal/widgets/flowlayout.h"
 #include "ui/chart/chartview.h"
 #include "ui/chart/habitcalendar.h"
 #include "ui/chart/labelbreakdown.h"

@@ -1,7 +1,7 @@
 #include "ui/conflict/conflictdialog.h"
 
-#include "sync/widgets/support/flowlayout.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/flowlayout.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui_conflictdialog.h"

@@ -1,8 +1,8 @@
 #include "ui/details/attemptproxymodel.h"
 
 #include "models/items/attemptmodel.h"
-#include "sync/widgets/support/text/attempttext.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/texts/attempttext.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 namespace daybook {
 

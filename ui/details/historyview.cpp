@@ -1,9 +1,9 @@
 #include "ui/details/historyview.h"
 
-#include "sync/widgets/support/flowlayout.h"
-#include "sync/widgets/support/text/timetext.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/texts/timetext.h"
+#include "sync/internal/widgets/flowlayout.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/widgets/wrappingtreeview.h"
 

@@ -1,8 +1,8 @@
 #include "ui/diagnostics/comparisondialog.h"
 
-#include "sync/widgets/support/accessibility.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/accessibility.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 #include "ui_comparisondialog.h"
 

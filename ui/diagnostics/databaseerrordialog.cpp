@@ -1,7 +1,7 @@
 #include "ui/diagnostics/databaseerrordialog.h"
 
-#include "sync/core/filesystem.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/filesystem.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/errortext.h"
 
 #include <DaybookSync/Result>

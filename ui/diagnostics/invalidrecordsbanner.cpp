@@ -1,6 +1,6 @@
 #include "ui/diagnostics/invalidrecordsbanner.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 #include <QLabel>
 #include <QPushButton>

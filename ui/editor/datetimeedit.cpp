@@ -1,7 +1,7 @@
 #include "ui/editor/datetimeedit.h"
 
 #include "models/items/datetimeformat.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QCalendarWidget>
 #include <QKeyEvent>

@@ -1,8 +1,8 @@
 #include "ui/editor/entryeditdialog.h"
 
 #include "models/entry/fieldtext.h"
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entryinputs.h"
 #include "ui/editor/timestampedit.h"
 #include "ui/widgets/dialogsize.h"

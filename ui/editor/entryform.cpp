@@ -1,7 +1,7 @@
 #include "ui/editor/entryform.h"
 
 #include "models/entry/fieldtext.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/entryinputs.h"
 
 #include <QKeyEvent>

@@ -2,7 +2,7 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/tracker/valuetext.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -1,6 +1,6 @@
 #include "ui/editor/suggestionedit.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QAbstractItemView>
 #include <QAction>

@@ -1,6 +1,6 @@
 #include "ui/editor/valueedit.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QKeyEvent>
 #include <QLocale>

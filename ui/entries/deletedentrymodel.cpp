@@ -1,7 +1,7 @@
 #include "ui/entries/deletedentrymodel.h"
 
 #include "models/items/datetimeformat.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 
 namespace daybook {

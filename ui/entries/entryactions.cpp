@@ -1,7 +1,7 @@
 #include "ui/entries/entryactions.h"
 
 #include "models/io/spreadsheetformatter.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entrylookup.h"

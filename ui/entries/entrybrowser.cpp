@@ -1,7 +1,7 @@
 #include "ui/entries/entrybrowser.h"
 
 #include "models/items/entrytablemodel.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/failuresummary.h"

@@ -2,7 +2,7 @@
 
 #include "models/tracker/entryfilter.h"
 #include "models/tracker/unusualvalue.h"
-#include "sync/widgets/support/jobqueue.h"
+#include "sync/internal/widgets/jobqueue.h"
 #include "ui/actions/availableactions.h"
 #include "ui/presentation/accountstate.h"
 

@@ -1,6 +1,6 @@
 #include "ui/entries/entrydelegate.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 

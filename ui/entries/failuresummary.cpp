@@ -1,8 +1,8 @@
 #include "ui/entries/failuresummary.h"
 
-#include "sync/widgets/support/iconlabel.h"
-#include "sync/widgets/support/text/problemtext.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/widgets/iconlabel.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

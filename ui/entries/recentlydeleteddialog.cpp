@@ -1,8 +1,8 @@
 #include "ui/entries/recentlydeleteddialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/placeholderlabel.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/placeholderlabel.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 #include <QBoxLayout>
 #include <QComboBox>

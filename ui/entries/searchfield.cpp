@@ -1,6 +1,6 @@
 #include "ui/entries/searchfield.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QKeyEvent>
 

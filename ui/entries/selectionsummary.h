@@ -2,7 +2,7 @@
 
 #include "models/tracker/rational.h"
 #include "models/tracker/tracker.h"
-#include "sync/widgets/support/elidedlabel.h"
+#include "sync/internal/widgets/elidedlabel.h"
 
 #include <QTimer>
 

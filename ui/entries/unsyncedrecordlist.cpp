@@ -1,6 +1,6 @@
 #include "ui/entries/unsyncedrecordlist.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 
 #include <QKeyEvent>

@@ -1,7 +1,7 @@
 #include "ui/help/userguidewindow.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/widgets/activationguard.h"
 
 #include <QBoxLayout>

@@ -1,7 +1,7 @@
 #include "ui/importexport/exportscopedialog.h"
 
 #include "models/tracker/trackerlist.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>

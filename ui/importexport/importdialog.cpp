@@ -1,8 +1,8 @@
 #include "ui/importexport/importdialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/importexport/csvmappingview.h"
 #include "ui/importexport/importeffectview.h"

@@ -1,6 +1,6 @@
 #include "ui/importexport/importeffectview.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/presentation/entrytext.h"
 

@@ -2,9 +2,9 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/tracker/valuetext.h"
-#include "sync/widgets/support/placeholderlabel.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/placeholderlabel.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/entrytext.h"
 
 #include <QHeaderView>

@@ -1,11 +1,11 @@
 #include "ui/inspector/diagnosticsview.h"
 
-#include "sync/widgets/support/placeholderlabel.h"
-#include "sync/widgets/support/savefiledialog.h"
-#include "sync/widgets/support/secondarytextdelegate.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/treerows.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/placeholderlabel.h"
+#include "sync/internal/widgets/savefiledialog.h"
+#include "sync/internal/widgets/secondarytextdelegate.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/treerows.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/progressdialog.h"
 #include "ui_diagnosticsview.h"
 

@@ -1,7 +1,7 @@
 #include "ui/inspector/faultbanner.h"
 
-#include "sync/widgets/support/text/faulttext.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/texts/faulttext.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/viewstate.h"
 
 #include <QLabel>

@@ -1,6 +1,6 @@
 #include "ui/inspector/inspectordock.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/inspector/diagnosticsview.h"
 #include "ui/inspector/scenariosview.h"
 #include "ui/presentation/accountstate.h"

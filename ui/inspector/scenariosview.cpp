@@ -1,6 +1,6 @@
 #include "ui/inspector/scenariosview.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QBoxLayout>
 #include <QHeaderView>

@@ -1,8 +1,8 @@
 #include "ui/mainwindow/bannerarea.h"
 
-#include "sync/widgets/support/accessibility.h"
+#include "sync/internal/widgets/accessibility.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/diagnostics/invalidrecordsbanner.h"

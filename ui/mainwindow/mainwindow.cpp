@@ -1,7 +1,7 @@
 #include "ui/mainwindow/mainwindow.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/savefiledialog.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/savefiledialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/entrybrowser.h"

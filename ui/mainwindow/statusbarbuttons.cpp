@@ -1,6 +1,6 @@
 #include "ui/mainwindow/statusbarbuttons.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
 

@@ -1,12 +1,12 @@
 #include "ui/mainwindow/syncstatusbar.h"
 
 #include "models/items/datewatcher.h"
-#include "sync/widgets/support/accessibility.h"
-#include "sync/widgets/support/elidedlabel.h"
-#include "sync/widgets/support/text/problemtext.h"
-#include "sync/widgets/support/text/timetext.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/texts/timetext.h"
+#include "sync/internal/widgets/accessibility.h"
+#include "sync/internal/widgets/elidedlabel.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/syncblocker.h"
 #include "ui/presentation/theme.h"
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 
 #include <functional>
 

@@ -1,6 +1,6 @@
 #include "ui/mainwindow/trayicon.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/presentation/theme.h"

@@ -1,9 +1,9 @@
 #include "ui/overview/figuretiles.h"
 
-#include "sync/widgets/support/elidedlabel.h"
-#include "sync/widgets/support/iconlabel.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/elidedlabel.h"
+#include "sync/internal/widgets/iconlabel.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/overview/tilelayout.h"
 #include "ui/widgets/painting.h"
 

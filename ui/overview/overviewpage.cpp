@@ -1,7 +1,7 @@
 #include "ui/overview/overviewpage.h"
 
-#include "sync/widgets/support/accessibility.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/accessibility.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/overview/tilelayout.h"
 #include "ui/overview/trackercard.h"

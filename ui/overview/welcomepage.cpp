@@ -1,7 +1,7 @@
 #include "ui/overview/welcomepage.h"
 
 #include "models/tracker/trackertemplates.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/overview/tilelayout.h"
 #include "ui/presentation/syncblocker.h"
 #include "ui/widgets/painting.h"

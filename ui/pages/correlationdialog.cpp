@@ -1,7 +1,7 @@
 #include "ui/pages/correlationdialog.h"
 
-#include "sync/widgets/support/accessibility.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/accessibility.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/chart/correlationrenderer.h"
 #include "ui/pages/periodselector.h"
 #include "ui/presentation/errortext.h"

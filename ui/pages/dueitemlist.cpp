@@ -2,8 +2,8 @@
 
 #include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
-#include "sync/widgets/support/flowlayout.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/flowlayout.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/painting.h"
 
 #include <QBoxLayout>

@@ -1,6 +1,6 @@
 #include "ui/pages/pagearea.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"

@@ -1,7 +1,7 @@
 #include "ui/pages/periodselector.h"
 
 #include "models/statistics/figuretext.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/widgets/activationguard.h"
 #include "ui/widgets/painting.h"

@@ -2,7 +2,7 @@
 
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/widgets/dialogpointer.h"
 
 namespace daybook {

@@ -1,7 +1,7 @@
 #include "ui/pages/unlikelyentriesdialog.h"
 
 #include "models/items/datetimeformat.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/unitcorrectiondialog.h"
 #include "ui/widgets/screenfitter.h"
 

@@ -1,6 +1,6 @@
 #include "ui/presentation/errortext.h"
 
-#include "sync/widgets/support/text/problemtext.h"
+#include "sync/internal/texts/problemtext.h"
 
 #include <DaybookSync/Operation>
 #include <DaybookSync/Reports>

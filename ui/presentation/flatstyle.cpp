@@ -1,6 +1,6 @@
 #include "ui/presentation/flatstyle.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/presentation/theme.h"
 
 #include <QPainter>

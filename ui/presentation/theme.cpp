@@ -1,7 +1,7 @@
 #include "ui/presentation/theme.h"
 
-#include "sync/core/filesystem.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/filesystem.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/presentation/flatstyle.h"
 
 #include <QApplication>

@@ -2,7 +2,7 @@
 
 #include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/chart/calendarrenderer.h"
 #include "ui/chart/chartrenderer.h"
 #include "ui/chart/correlationrenderer.h"

@@ -5,7 +5,7 @@
 #include "models/statistics/figuretext.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/chart/chartdata.h"
 #include "ui/chart/labelbreakdown.h"
 #include "ui/presentation/theme.h"

@@ -2,7 +2,7 @@
 
 #include "models/items/datetimeformat.h"
 #include "models/items/typeddatetime.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/backup/backupfolderedit.h"
 #include "ui/presentation/translations.h"
 #include "ui/widgets/dialogsize.h"

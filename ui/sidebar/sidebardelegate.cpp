@@ -1,6 +1,6 @@
 #include "ui/sidebar/sidebardelegate.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "ui/presentation/theme.h"
 #include "ui/sidebar/sidebarmodel.h"
 #include "ui/widgets/painting.h"

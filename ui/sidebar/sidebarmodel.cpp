@@ -1,8 +1,8 @@
 #include "ui/sidebar/sidebarmodel.h"
 
 #include "models/statistics/figuretext.h"
-#include "sync/core/textsearch.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/textsearch.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/syncblocker.h"
 
 #include <algorithm>

@@ -1,6 +1,6 @@
 #include "ui/trackers/changedateedit.h"
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/datetimeedit.h"
 
 #include <QHBoxLayout>

@@ -1,6 +1,6 @@
 #include "ui/trackers/currencydialog.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 
 #include <QComboBox>
 #include <QLabel>

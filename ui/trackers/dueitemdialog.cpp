@@ -1,6 +1,6 @@
 #include "ui/trackers/dueitemdialog.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryinputs.h"
 

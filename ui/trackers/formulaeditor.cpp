@@ -1,9 +1,9 @@
 #include "ui/trackers/formulaeditor.h"
 
 #include "models/tracker/calculator.h"
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/valueedit.h"
 #include "ui/trackers/changedateedit.h"
 #include "ui/trackers/trackerdialog.h"

@@ -1,7 +1,7 @@
 #include "ui/trackers/mappingeditor.h"
 
 #include "models/tracker/valuetext.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QComboBox>

@@ -1,6 +1,6 @@
 #include "ui/trackers/mergequestionlist.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/conflict/wrappingradiobutton.h"
 
 #include <QBoxLayout>

@@ -1,7 +1,7 @@
 #include "ui/trackers/recurrenceeditdialog.h"
 
 #include "models/items/datetimeformat.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryinputs.h"
 #include "ui/trackers/scheduleedit.h"

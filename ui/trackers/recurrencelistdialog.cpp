@@ -3,8 +3,8 @@
 #include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
 #include "models/statistics/figuretext.h"
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/screenfitter.h"
 
 #include <QBoxLayout>

@@ -1,6 +1,6 @@
 #include "ui/trackers/scheduleedit.h"
 
-#include "sync/widgets/support/flowlayout.h"
+#include "sync/internal/widgets/flowlayout.h"
 
 #include <QCheckBox>
 #include <QComboBox>

@@ -1,8 +1,8 @@
 #include "ui/trackers/tariffdialog.h"
 
 #include "models/tracker/valuetext.h"
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/trackers/changedateedit.h"

@@ -1,8 +1,8 @@
 #include "ui/trackers/trackeractions.h"
 
 #include "models/tracker/trackertemplates.h"
-#include "sync/widgets/support/themedicon.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/themedicon.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/currencydialog.h"
 #include "ui/trackers/mappingeditor.h"
 #include "ui/trackers/mergequestionlist.h"

@@ -1,6 +1,6 @@
 #include "ui/trackers/trackerchoicedialog.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QLabel>

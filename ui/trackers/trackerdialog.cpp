@@ -1,8 +1,8 @@
 #include "ui/trackers/trackerdialog.h"
 
 #include "models/tracker/tracker.h"
-#include "sync/core/text.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/text.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/dialogsize.h"
 #include "ui/widgets/painting.h"

@@ -1,9 +1,9 @@
 #include "ui/trackers/trackereditdialog.h"
 
 #include "models/tracker/valuetext.h"
-#include "sync/widgets/support/flowlayout.h"
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/flowlayout.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/valueedit.h"
 #include "ui/presentation/entrytext.h"

@@ -1,7 +1,7 @@
 #include "ui/trackers/unitinput.h"
 
 #include "models/tracker/tracker.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/trackers/trackerdialog.h"
 
 #include <QLineEdit>

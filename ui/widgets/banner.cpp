@@ -1,7 +1,7 @@
 #include "ui/widgets/banner.h"
 
-#include "sync/widgets/support/iconlabel.h"
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/iconlabel.h"
+#include "sync/internal/widgets/themedicon.h"
 
 #include <QHBoxLayout>
 #include <QPainter>

@@ -1,6 +1,6 @@
 #include "ui/widgets/prompts.h"
 
-#include "sync/widgets/support/widgetutils.h"
+#include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <QMessageBox>

@@ -2,7 +2,7 @@
 
 #include "app/controllers/preferences.h"
 #include "app/profile/accountregistry.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/account/accountprompts.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/widgets/progressdialog.h"

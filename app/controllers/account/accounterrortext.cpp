@@ -1,6 +1,6 @@
 #include "app/controllers/account/accounterrortext.h"
 
-#include "sync/widgets/support/text/timetext.h"
+#include "sync/internal/texts/timetext.h"
 #include "ui/presentation/errortext.h"
 
 #include <DaybookSync/Operation>

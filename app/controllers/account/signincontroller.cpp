@@ -4,7 +4,7 @@
 #include "app/controllers/account/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountregistry.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/account/accountprompts.h"
 #include "ui/account/signindialog.h"
 #include "ui/entries/entrybrowser.h"

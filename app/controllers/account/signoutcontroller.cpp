@@ -2,7 +2,7 @@
 
 #include "app/controllers/account/accountcontroller.h"
 #include "app/controllers/accountsession.h"
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/account/signoutdialog.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/presentation/errortext.h"

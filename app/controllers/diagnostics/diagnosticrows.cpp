@@ -1,8 +1,8 @@
 #include "app/controllers/diagnostics/diagnosticrows.h"
 
-#include "sync/widgets/support/text/attempttext.h"
-#include "sync/widgets/support/text/problemtext.h"
-#include "sync/widgets/support/text/timetext.h"
+#include "sync/internal/texts/attempttext.h"
+#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/texts/timetext.h"
 
 #include <DaybookSync/Operation>
 #include <DaybookSync/Record>

@@ -2,9 +2,9 @@
 
 #include "app/server/common/response.h"
 #include "app/server/records/recordoperation.h"
-#include "sync/core/logging.h"
-#include "sync/protocol/jsonwriter.h"
-#include "sync/testhooks/failpoint.h"
+#include "sync/internal/logging.h"
+#include "sync/internal/protocol/jsonwriter.h"
+#include "sync/internal/testhooks/failpoint.h"
 
 namespace daybook::server {
 

@@ -4,7 +4,7 @@
 #include "app/server/common/response.h"
 #include "app/server/common/responsebudget.h"
 #include "app/server/storage/transactionalhandler.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <QSet>
 

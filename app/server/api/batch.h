@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/server/records/idempotencygate.h"
-#include "sync/protocol/batchmessages.h"
+#include "sync/internal/protocol/batchmessages.h"
 
 namespace daybook::server {
 

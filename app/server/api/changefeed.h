@@ -3,7 +3,7 @@
 #include "app/server/auth/authenticator.h"
 #include "app/server/common/timerthread.h"
 #include "app/server/storage/postgresnotifier.h"
-#include "sync/protocol/changemessages.h"
+#include "sync/internal/protocol/changemessages.h"
 
 #include <QMultiHash>
 

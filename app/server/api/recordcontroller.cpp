@@ -4,10 +4,10 @@
 #include "app/server/common/crypto.h"
 #include "app/server/common/onceresponder.h"
 #include "app/server/common/response.h"
-#include "sync/core/logging.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/fieldcodec.h"
-#include "sync/testhooks/failpoint.h"
+#include "sync/internal/logging.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/fieldcodec.h"
+#include "sync/internal/testhooks/failpoint.h"
 
 #include <QCryptographicHash>
 

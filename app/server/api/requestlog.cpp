@@ -3,8 +3,8 @@
 #include "app/server/api/router.h"
 #include "app/server/common/crypto.h"
 #include "app/server/records/recordoperation.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/jsonwriter.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/jsonwriter.h"
 
 #include <cstdio>
 

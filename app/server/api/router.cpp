@@ -1,7 +1,7 @@
 #include "app/server/api/router.h"
 
 #include "app/server/common/response.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <algorithm>
 #include <array>

@@ -10,7 +10,7 @@
 #include "app/server/maintenance/retentionjob.h"
 #include "app/server/webhooks/webhookdispatcher.h"
 #include "app/server/webhooks/webhookrepository.h"
-#include "sync/protocol/batchmessages.h"
+#include "sync/internal/protocol/batchmessages.h"
 
 #include <QFile>
 #include <QUuid>

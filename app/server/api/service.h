@@ -5,7 +5,7 @@
 #include "app/server/records/recorddraft.h"
 #include "app/server/storage/database.h"
 #include "app/server/webhooks/httpclient.h"
-#include "sync/core/account.h"
+#include "sync/core/account/account.h"
 #include "sync/core/clock.h"
 #include "sync/core/result.h"
 #include "sync/record/collection.h"

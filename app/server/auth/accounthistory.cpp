@@ -2,7 +2,7 @@
 
 #include "app/server/common/response.h"
 #include "app/server/storage/accountstate.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <QRandomGenerator>
 

@@ -2,7 +2,7 @@
 
 #include "app/server/common/request.h"
 #include "app/server/storage/transaction.h"
-#include "sync/core/checkpoint.h"
+#include "sync/internal/protocol/checkpoint.h"
 
 namespace daybook::server {
 

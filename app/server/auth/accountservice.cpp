@@ -6,7 +6,7 @@
 #include "app/server/common/timerthread.h"
 #include "app/server/storage/accountstate.h"
 #include "app/server/storage/transactionalhandler.h"
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <QRandomGenerator>
 #include <QSet>

@@ -3,7 +3,7 @@
 #include "app/server/auth/authenticator.h"
 #include "app/server/storage/transactionexecutor.h"
 #include "sync/core/clock.h"
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/messages.h"
 
 namespace daybook::server {
 

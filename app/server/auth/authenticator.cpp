@@ -2,7 +2,7 @@
 
 #include "app/server/auth/accounthistory.h"
 #include "app/server/common/response.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 namespace daybook::server {
 

@@ -2,7 +2,7 @@
 
 #include "app/server/auth/accountservice.h"
 #include "app/server/common/response.h"
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 namespace daybook::server {
 

@@ -2,7 +2,7 @@
 
 #include "app/server/auth/invitationrepository.h"
 #include "app/server/common/crypto.h"
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <QJsonDocument>
 #include <QVariant>

@@ -2,8 +2,8 @@
 
 #include "app/server/common/request.h"
 #include "app/server/storage/transaction.h"
-#include "sync/protocol/credentialmessages.h"
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/protocol/messages.h"
 
 namespace daybook::server {
 

@@ -1,6 +1,6 @@
 #include "app/server/common/crypto.h"
 
-#include "sync/testhooks/passwordhashcost.h"
+#include "sync/internal/testhooks/passwordhashcost.h"
 
 #include <QCryptographicHash>
 #include <QMessageAuthenticationCode>

@@ -1,7 +1,7 @@
 #include "app/server/common/metrics.h"
 
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/problem.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/problem.h"
 
 #include <prometheus/counter.h>
 #include <prometheus/gauge.h>

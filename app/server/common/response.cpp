@@ -1,6 +1,6 @@
 #include "app/server/common/response.h"
 
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <QLocale>
 

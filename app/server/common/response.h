@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/server/common/request.h"
-#include "sync/protocol/problem.h"
+#include "sync/internal/protocol/problem.h"
 
 namespace daybook::server {
 

@@ -1,6 +1,6 @@
 #include "app/server/common/responsebudget.h"
 
-#include "sync/protocol/jsonreader.h"
+#include "sync/internal/protocol/jsonreader.h"
 
 namespace daybook::server {
 namespace {

@@ -4,7 +4,7 @@
 #include "app/server/http/clientaddress.h"
 #include "app/server/http/requestframing.h"
 #include "sync/core/clock.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 namespace http = boost::beast::http;
 

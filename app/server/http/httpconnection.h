@@ -5,7 +5,7 @@
 #include "app/server/http/connectionregistry.h"
 #include "app/server/http/httpstream.h"
 #include "app/server/http/requestframing.h"
-#include "sync/protocol/problem.h"
+#include "sync/internal/protocol/problem.h"
 
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/steady_timer.hpp>

@@ -3,7 +3,7 @@
 #include "app/server/common/request.h"
 #include "app/server/http/addressrange.h"
 #include "sync/core/result.h"
-#include "sync/protocol/batchmessages.h"
+#include "sync/internal/protocol/batchmessages.h"
 
 #include <chrono>
 #include <cstddef>

@@ -1,6 +1,6 @@
 #include "app/server/http/requestframing.h"
 
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/error.hpp>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/server/http/httpserver.h"
-#include "sync/protocol/problem.h"
+#include "sync/internal/protocol/problem.h"
 
 #include <boost/beast/http/fields.hpp>
 #include <boost/beast/http/message.hpp>

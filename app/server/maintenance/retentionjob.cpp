@@ -2,7 +2,7 @@
 
 #include "app/server/common/timerthread.h"
 #include "app/server/records/recordrepository.h"
-#include "sync/testhooks/failpoint.h"
+#include "sync/internal/testhooks/failpoint.h"
 
 #include <condition_variable>
 

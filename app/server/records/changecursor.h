@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/server/auth/authenticator.h"
-#include "sync/protocol/changemessages.h"
+#include "sync/internal/protocol/changemessages.h"
 
 namespace daybook::server {
 

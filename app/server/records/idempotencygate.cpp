@@ -2,9 +2,9 @@
 
 #include "app/server/common/response.h"
 #include "app/server/storage/storedids.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/testhooks/failpoint.h"
 #include "sync/record/merge.h"
-#include "sync/testhooks/failpoint.h"
 
 namespace daybook::server {
 

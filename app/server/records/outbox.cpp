@@ -1,7 +1,7 @@
 #include "app/server/records/outbox.h"
 
-#include "sync/protocol/changemessages.h"
-#include "sync/protocol/jsonwriter.h"
+#include "sync/internal/protocol/changemessages.h"
+#include "sync/internal/protocol/jsonwriter.h"
 
 #include <QUuid>
 

@@ -1,8 +1,8 @@
 #include "app/server/records/recordcommands.h"
 
 #include "app/server/common/response.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/testhooks/failpoint.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/testhooks/failpoint.h"
 
 namespace daybook::server {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/messages.h"
 #include "sync/record/record.h"
 
 #include <functional>

@@ -1,7 +1,7 @@
 #include "app/server/records/recordoperation.h"
 
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/fingerprint.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/fingerprint.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "app/server/common/responsebudget.h"
 #include "app/server/records/outbox.h"
 #include "app/server/storage/storedids.h"
-#include "sync/protocol/fieldcodec.h"
+#include "sync/internal/protocol/fieldcodec.h"
 
 #include <algorithm>
 

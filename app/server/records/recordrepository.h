@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/server/storage/accountstate.h"
-#include "sync/protocol/changemessages.h"
+#include "sync/internal/protocol/changemessages.h"
 #include "sync/record/record.h"
 
 #include <map>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <QDeadlineTimer>
 #include <QHash>

@@ -1,7 +1,7 @@
 #include "app/server/storage/migrations.h"
 
 #include "app/server/storage/postgresdatabase.h"
-#include "sync/core/filesystem.h"
+#include "sync/internal/filesystem.h"
 
 #include <QCryptographicHash>
 #include <QFileInfo>

@@ -1,6 +1,6 @@
 #include "app/server/storage/postgresdatabase.h"
 
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <QCryptographicHash>
 #include <QRegularExpression>

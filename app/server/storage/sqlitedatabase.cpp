@@ -1,6 +1,6 @@
 #include "app/server/storage/sqlitedatabase.h"
 
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,6 +1,6 @@
 #include "app/server/storage/transaction.h"
 
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 namespace daybook::server {
 

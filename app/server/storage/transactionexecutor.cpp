@@ -2,7 +2,7 @@
 
 #include "app/server/storage/migrations.h"
 #include "app/server/storage/postgresdatabase.h"
-#include "sync/core/logging.h"
+#include "sync/internal/logging.h"
 
 #include <algorithm>
 #include <future>

@@ -1,6 +1,6 @@
 #include "app/server/trackers/entrydraft.h"
 
-#include "sync/protocol/jsonwriter.h"
+#include "sync/internal/protocol/jsonwriter.h"
 
 namespace daybook::server {
 

@@ -2,7 +2,7 @@
 
 #include "app/server/records/recorddraft.h"
 #include "models/tracker/trackerlist.h"
-#include "sync/protocol/objectreader.h"
+#include "sync/internal/protocol/objectreader.h"
 
 namespace daybook::server {
 

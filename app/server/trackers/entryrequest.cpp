@@ -1,7 +1,7 @@
 #include "app/server/trackers/entryrequest.h"
 
 #include "app/server/trackers/readingbuilder.h"
-#include "sync/protocol/jsonwriter.h"
+#include "sync/internal/protocol/jsonwriter.h"
 
 namespace daybook::server {
 

@@ -2,8 +2,8 @@
 
 #include "app/server/trackers/entrydraft.h"
 #include "models/tracker/checkedentry.h"
-#include "sync/protocol/jsonwriter.h"
-#include "sync/protocol/objectreader.h"
+#include "sync/internal/protocol/jsonwriter.h"
+#include "sync/internal/protocol/objectreader.h"
 
 namespace daybook::server {
 

@@ -2,9 +2,9 @@
 
 #include "app/server/trackers/readingbuilder.h"
 #include "models/tracker/accountsettings.h"
-#include "sync/core/textsearch.h"
-#include "sync/protocol/fieldcodec.h"
-#include "sync/protocol/objectreader.h"
+#include "sync/internal/protocol/fieldcodec.h"
+#include "sync/internal/protocol/objectreader.h"
+#include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
 #include <QTimeZone>

@@ -1,8 +1,8 @@
 #include "app/server/webhooks/webhookdispatcher.h"
 
 #include "app/server/common/crypto.h"
-#include "sync/core/logging.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/logging.h"
+#include "sync/internal/protocol/endpoints.h"
 
 #include <algorithm>
 

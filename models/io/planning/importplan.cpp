@@ -3,7 +3,7 @@
 #include "models/io/planning/profilebinding.h"
 #include "models/io/planning/profilesuggester.h"
 #include "models/tracker/valuetext.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <cmath>
 

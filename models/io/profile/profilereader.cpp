@@ -4,7 +4,7 @@
 #include "models/io/profile/runningbalance.h"
 #include "models/io/readers/importsource.h"
 #include "models/io/unitspelling.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 #include <QRegularExpression>
 

@@ -4,7 +4,7 @@
 #include "models/io/csvformat.h"
 #include "models/io/numberparser.h"
 #include "models/io/unitspelling.h"
-#include "sync/core/text.h"
+#include "sync/internal/text.h"
 
 using namespace Qt::StringLiterals;
 

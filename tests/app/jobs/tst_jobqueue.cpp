@@ -1,4 +1,4 @@
-#include "sync/widgets/support/jobqueue.h"
+#include "sync/internal/widgets/jobqueue.h"
 
 #include "tests/support/testing.h"
 

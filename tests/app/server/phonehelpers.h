@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/protocol/credentialmessages.h"
-#include "sync/protocol/endpoints.h"
-#include "sync/protocol/messages.h"
+#include "sync/internal/protocol/credentialmessages.h"
+#include "sync/internal/protocol/endpoints.h"
+#include "sync/internal/protocol/messages.h"
 #include "tests/app/server/servicefixture.h"
 #include "tests/support/testtrackers.h"
 

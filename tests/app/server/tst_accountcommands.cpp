@@ -1,4 +1,4 @@
-#include "sync/protocol/credentialmessages.h"
+#include "sync/internal/protocol/credentialmessages.h"
 #include "tests/app/server/servicefixture.h"
 #include "tests/support/childprocess.h"
 #include "tests/support/programs.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/protocol/batchmessages.h"
+#include "sync/internal/protocol/batchmessages.h"
 #include "tests/app/server/servicefixture.h"
 
 namespace daybook::server {

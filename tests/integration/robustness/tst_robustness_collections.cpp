@@ -1,5 +1,5 @@
-#include "sync/protocol/batchmessages.h"
-#include "sync/protocol/fieldcodec.h"
+#include "sync/internal/protocol/batchmessages.h"
+#include "sync/internal/protocol/fieldcodec.h"
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"

@@ -1,6 +1,6 @@
 #include "models/items/datetimeformat.h"
 #include "models/store/daybookschema.h"
-#include "sync/schema/opendatabase.h"
+#include "sync/storage/tables/opendatabase.h"
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"

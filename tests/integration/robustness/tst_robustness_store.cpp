@@ -1,6 +1,6 @@
 #include "models/store/daybookschema.h"
-#include "sync/maintenance/maintenance.h"
-#include "sync/schema/opendatabase.h"
+#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/tables/opendatabase.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/storefixture.h"

@@ -1,5 +1,5 @@
-#include "sync/maintenance/maintenance.h"
-#include "sync/protocol/batchmessages.h"
+#include "sync/internal/protocol/batchmessages.h"
+#include "sync/storage/maintenance/maintenance.h"
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/testing.h"
 

@@ -16,7 +16,7 @@ if(CMAKE_UNITY_BUILD OR CMAKE_BUILD_TYPE OR CMAKE_CXX_COMPILER_LAUNCHER OR CMAKE
 endif()
 
 # Including all public headers shows that none of them needs a private one.
-file(STRINGS ${DAYBOOK_SOURCE}/sync/package/publicheaders.txt includes REGEX "^[a-z]")
+file(STRINGS ${DAYBOOK_SOURCE}/sync/publicheaders.txt includes REGEX "^[a-z]")
 list(TRANSFORM includes REPLACE "^.* " "")
 list(TRANSFORM includes REPLACE "(.+)" "#include <DaybookSync/\\1>\n")
 file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/allheaders.h ${includes})

@@ -1,5 +1,5 @@
 #include "models/exchange/importwriter.h"
-#include "sync/maintenance/accounttransfer.h"
+#include "sync/storage/maintenance/accounttransfer.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"
 

@@ -1,7 +1,7 @@
 #include "models/exchange/importwriter.h"
 
 #include "models/store/daybookschema.h"
-#include "sync/maintenance/secureerase.h"
+#include "sync/storage/maintenance/secureerase.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testing.h"
 

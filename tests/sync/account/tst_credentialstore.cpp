@@ -1,6 +1,6 @@
 #include "sync/account/credentialstore.h"
 
-#include "sync/core/filesystem.h"
+#include "sync/internal/filesystem.h"
 #include "tests/support/testing.h"
 
 #include <QDirIterator>

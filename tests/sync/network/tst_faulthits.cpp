@@ -1,4 +1,4 @@
-#include "sync/protocol/batchmessages.h"
+#include "sync/internal/protocol/batchmessages.h"
 #include "tests/support/testing.h"
 #include "tests/sync/network/faultfixture.h"
 

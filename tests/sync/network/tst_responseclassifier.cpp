@@ -1,7 +1,7 @@
 #include "sync/network/responseclassifier.h"
 
-#include "sync/protocol/messages.h"
-#include "sync/queue/payload.h"
+#include "sync/internal/protocol/messages.h"
+#include "sync/storage/queue/payload.h"
 #include "tests/support/faketransport.h"
 #include "tests/support/testentries.h"
 #include "tests/support/testing.h"

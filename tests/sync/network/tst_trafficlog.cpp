@@ -1,6 +1,6 @@
-#include "sync/inspection/inspection.h"
+#include "sync/core/inspection/inspection.h"
+#include "sync/internal/protocol/batchmessages.h"
 #include "sync/network/requestbuilder.h"
-#include "sync/protocol/batchmessages.h"
 #include "tests/support/testing.h"
 #include "tests/sync/network/faultfixture.h"
 

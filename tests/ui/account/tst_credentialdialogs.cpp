@@ -1,5 +1,5 @@
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/text/timetext.h"
+#include "sync/internal/texts/timetext.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"

@@ -1,6 +1,6 @@
 #include "ui/account/signoutdialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"
 #include "tests/ui/widgetlookup.h"

@@ -1,7 +1,7 @@
 #include "models/entry/fieldtext.h"
 #include "ui/conflict/conflictdialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"

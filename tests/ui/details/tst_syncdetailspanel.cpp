@@ -1,6 +1,6 @@
 #include "models/entry/fieldtext.h"
-#include "sync/widgets/support/text/attempttext.h"
-#include "sync/widgets/support/text/timetext.h"
+#include "sync/internal/texts/attempttext.h"
+#include "sync/internal/texts/timetext.h"
 #include "sync/widgets/syncbadgedelegate.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"

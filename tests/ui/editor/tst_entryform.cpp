@@ -1,6 +1,6 @@
 #include "ui/editor/entryform.h"
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testentries.h"
 #include "tests/support/testing.h"

@@ -1,4 +1,4 @@
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/windowfixture.h"

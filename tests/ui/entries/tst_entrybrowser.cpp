@@ -1,7 +1,7 @@
 #include "ui/entries/entrybrowser.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/text/timetext.h"
+#include "sync/internal/texts/timetext.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"

@@ -1,7 +1,7 @@
 #include "ui/importexport/importdialog.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/savefiledialog.h"
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/savefiledialog.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"

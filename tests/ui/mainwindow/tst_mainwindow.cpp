@@ -1,7 +1,7 @@
 #include "ui/mainwindow/mainwindow.h"
 
-#include "sync/widgets/support/inlinemessage.h"
-#include "sync/widgets/support/text/faulttext.h"
+#include "sync/internal/texts/faulttext.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/actions/mainwindowactions.h"

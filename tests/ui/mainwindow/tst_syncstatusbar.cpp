@@ -1,7 +1,7 @@
 #include "ui/mainwindow/syncstatusbar.h"
 
-#include "sync/widgets/support/text/problemtext.h"
-#include "sync/widgets/support/text/timetext.h"
+#include "sync/internal/texts/problemtext.h"
+#include "sync/internal/texts/timetext.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/ui/textchecks.h"

@@ -1,6 +1,6 @@
 #include "ui/overview/overviewpage.h"
 
-#include "sync/widgets/support/inlinemessage.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"

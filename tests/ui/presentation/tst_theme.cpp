@@ -1,6 +1,6 @@
 #include "ui/presentation/theme.h"
 
-#include "sync/widgets/support/themedicon.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "tests/support/testing.h"
 
 #include <QApplication>

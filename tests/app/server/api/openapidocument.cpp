@@ -1,6 +1,6 @@
 #include "tests/app/server/api/openapidocument.h"
 
-#include "sync/protocol/problem.h"
+#include "sync/internal/protocol/problem.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -1,6 +1,6 @@
-#include "sync/core/checkpoint.h"
-#include "sync/protocol/changemessages.h"
-#include "sync/protocol/endpoints.h"
+#include "sync/internal/protocol/changemessages.h"
+#include "sync/internal/protocol/checkpoint.h"
+#include "sync/internal/protocol/endpoints.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/testing.h"
 

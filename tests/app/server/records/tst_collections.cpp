@@ -1,5 +1,5 @@
 #include "app/server/records/changecursor.h"
-#include "sync/protocol/changemessages.h"
+#include "sync/internal/protocol/changemessages.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/testing.h"
 

@@ -1,7 +1,7 @@
 #include "app/server/auth/accountservice.h"
 #include "app/server/storage/postgresdatabase.h"
 #include "app/server/storage/transactionexecutor.h"
-#include "sync/protocol/changemessages.h"
+#include "sync/internal/protocol/changemessages.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/testing.h"

@@ -1,0 +1,54 @@
+#include "sync/core/account/account.h"
+
+#include <QRegularExpression>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+QString canonicalServerAddress(const QString &text)
+{
+    QUrl url(text.trimmed(), QUrl::StrictMode);
+    const bool isHttps = url.scheme() == "https"_L1;
+    if (!url.isValid() || !(isHttps || url.scheme() == "http"_L1) || url.host().isEmpty() ||
+        !url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment())
+        return {};
+    if (url.port() == (isHttps ? 443 : 80))
+        url.setPort(-1);
+    QString address = url.toString(QUrl::FullyEncoded | QUrl::RemoveUserInfo | QUrl::NormalizePathSegments);
+    while (address.endsWith(u'/'))
+        address.chop(1);
+    return address;
+}
+
+bool hasLoopbackHost(const QUrl &url)
+{
+    // QUrl normalizes valid IP addresses. Any other spelling, such as 127.0.0.256, is a DNS name.
+    static const QRegularExpression ipv4Loopback(
+        QStringLiteral(R"(\A(::ffff:)?127(\.(25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)){3}\z)"));
+    const QString host = url.host();
+    return host == "localhost"_L1 || host.endsWith(".localhost"_L1) || host == "::1"_L1 ||
+           ipv4Loopback.match(host).hasMatch();
+}
+
+bool requiresPlainHttpConsent(const QUrl &url) { return url.scheme() == "http"_L1 && !hasLoopbackHost(url); }
+
+QString Invitation::link() const
+{
+    if (!isPasswordReset())
+        return u"%1/#invite=%2"_s.arg(server, code);
+    return u"%1/#reset=%2:%3"_s.arg(server, QString::fromLatin1(QUrl::toPercentEncoding(username)), code);
+}
+
+std::optional<Invitation> Invitation::fromLink(const QString &text)
+{
+    static const QRegularExpression pattern(
+        uR"((?s)\A.*(https?://[^\s#]+)#(?:invite=|reset=([^\s:]+):)([0-9a-f]{32}))"_s);
+    const QRegularExpressionMatch match = pattern.match(text);
+    const QString address = canonicalServerAddress(match.captured(1));
+    if (address.isEmpty())
+        return std::nullopt;
+    return Invitation{address, match.captured(3), QUrl::fromPercentEncoding(match.captured(2).toUtf8())};
+}
+
+} // namespace daybook

@@ -1,0 +1,123 @@
+#include "sync/internal/protocol/fieldcodec.h"
+#include "sync/internal/protocol/jsonwriter.h"
+#include "sync/internal/protocol/membernames.h"
+#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/objectreader.h"
+#include "sync/internal/protocol/recordcodec.h"
+
+#include <algorithm>
+#include <array>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QLatin1StringView receiptIdMember("clientEntryId"); // Receipts use this name for every collection.
+constexpr QLatin1StringView state("state");
+constexpr QLatin1StringView completed("completed");
+constexpr QLatin1StringView operationType("operationType");
+constexpr QLatin1StringView completedAt("completedAt");
+constexpr QLatin1StringView responseExpiresAt("responseExpiresAt");
+
+OperationType readOperationType(ObjectReader &members)
+{
+    constexpr std::array types = {OperationType::Create, OperationType::Update, OperationType::Delete};
+    const QString text = members.text(operationType);
+    const auto *type = std::find_if(types.begin(), types.end(),
+                                    [&text](OperationType candidate) { return name(candidate) == text; });
+    if (type != types.end())
+        return *type;
+    members.reject(operationType, u"has an unknown value"_s);
+    return types.front();
+}
+
+} // namespace
+
+QByteArray encodeRecordRequest(const RecordRequest &request)
+{
+    if (request.type == OperationType::Delete)
+        return {};
+    JsonWriter writer;
+    writer.number("schemaVersion"_L1, recordSchemaVersion);
+    if (request.type == OperationType::Create)
+        writer.text(member::id, request.id.toString());
+    return writer.rawJson(member::fields, encodeFields(request.fields)).object();
+}
+
+Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
+                                           const QByteArray &body)
+{
+    return decodeRequest(body, [&](ObjectReader &members) {
+        RecordRequest request{type, {}};
+        members.requireSchemaVersion(recordSchemaVersion);
+        if (type == OperationType::Create)
+            request.id = members.recordId(member::id);
+        request.fields = readFields(members, collection);
+        return request;
+    });
+}
+
+std::optional<Problem> checkRecordRequest(const Collection &collection, const RecordRequest &request)
+{
+    if (request.type == OperationType::Delete)
+        return {};
+    static const QString pointer = jsonPointerSegment(member::fields);
+    if (const auto checked = checkFieldLimits(collection, request.fields); !checked)
+        return validationFailed({{pointer, checked.error().detail}});
+    for (const Field &spec : collection.fields)
+        if (const auto checked = spec.check(request.fields.value(spec.name)); !checked)
+            return validationFailed({{pointer + jsonPointerSegment(spec.name), checked.error().detail}});
+    if (const auto checked = collection.validate ? collection.validate(request.fields) : Result<void>();
+        !checked)
+        return validationFailed({{pointer, checked.error().detail}});
+    return {};
+}
+
+QByteArray encodeRecord(const RecordResource &record)
+{
+    JsonWriter writer;
+    writeResource(writer, record);
+    return writer.object();
+}
+
+std::optional<RecordResource> decodeRecord(const Collection &collection, const QByteArray &body)
+{
+    return decodeResponse(body, [&collection](ObjectReader &members) {
+        if (members.has(member::deleted) && members.boolean(member::deleted))
+            members.reject(member::deleted, u"must not be true"_s);
+        return readResource(members, collection);
+    });
+}
+
+QByteArray encodeReceipt(const Receipt &receipt)
+{
+    JsonWriter writer;
+    writer.text(state, completed);
+    writer.number(member::status, receipt.status);
+    writer.text(operationType, name(receipt.operationType));
+    writer.text(receiptIdMember, receipt.recordId.toString());
+    writer.number(member::version, receipt.version);
+    writer.time(completedAt, receipt.completedAt);
+    writer.time(responseExpiresAt, receipt.responseExpiresAt);
+    return writer.object();
+}
+
+std::optional<Receipt> decodeReceipt(const QByteArray &body)
+{
+    return decodeResponse(body, [](ObjectReader &members) {
+        if (members.text(state) != completed)
+            members.reject(state, u"has an unknown value"_s);
+        Receipt receipt;
+        receipt.status = static_cast<int>(members.integer(member::status, 100, 599));
+        receipt.operationType = readOperationType(members);
+        receipt.recordId = members.recordId(receiptIdMember);
+        receipt.version = members.integer(member::version);
+        receipt.completedAt = members.time(completedAt).instant;
+        receipt.responseExpiresAt = members.time(responseExpiresAt).instant;
+        return receipt;
+    });
+}
+
+} // namespace daybook

@@ -1,0 +1,116 @@
+#pragma once
+
+#include "sync/core/account/account.h"
+#include "sync/core/result.h"
+#include "sync/record/operation.h"
+
+#include <QJsonArray>
+#include <QList>
+
+namespace daybook {
+
+class Connection;
+class Statement;
+class Transaction;
+struct Acknowledgment;
+
+/// Returns a copy of \p operation in \p state, with its lease and backoff cleared.
+Operation withState(Operation operation, OperationState state);
+
+/// Returns the sequence numbers of \p operations for `seq IN (SELECT value FROM json_each(?))`, which is much
+/// faster than one statement per operation.
+QJsonArray sequenceNumbers(const QList<Operation> &operations);
+
+/// Returns the comma-separated columns of `offline_operations` that readOperation() expects.
+QString operationColumns();
+/// Reads an operation and decodes its payload. An operation of a collection that \p schema lacks is
+/// unreadable.
+Result<Operation> readOperation(const Schema &schema, const Statement &row);
+
+/// Stores the operations of one account. All state changes follow canTransition().
+///
+/// Use it only in the thread of its connection.
+class OperationQueue
+{
+public:
+    /// \p schema must outlive the queue.
+    OperationQueue(Connection &connection, const Schema &schema, AccountId account)
+        : m_connection(connection),
+          m_schema(schema),
+          m_account(account)
+    {
+    }
+
+    /// Reads \p operation again. Returns an empty value if it has been purged.
+    Result<std::optional<Operation>> reload(const Operation &operation) const;
+    Result<QList<Operation>> operationsOf(const RecordId &id) const;         ///< in queue order
+    Result<QList<Operation>> unfinishedOperations(const RecordId &id) const; ///< in queue order
+    /// Returns the unfinished operations of the distinct \p ids. Those of one record are in queue order.
+    Result<QList<Operation>> unfinishedOperationsOfAll(const QList<RecordId> &ids) const;
+    /// Returns true if the last finished operation of the record is a deletion.
+    Result<bool> isLastFinishedDeletion(const RecordId &id) const;
+    /// Returns the first unfinished operation of a record.
+    Result<std::optional<Operation>> head(const RecordId &id) const;
+
+    /// Appends \p operation to the queue. The database assigns its sequence number.
+    /// \p isHead saves a query if the caller knows whether the record has no other unfinished operation.
+    Result<void> append(Transaction &, const Operation &operation, std::optional<bool> isHead = {});
+    /// Deletes the finished \p operation and its attempts.
+    Result<void> remove(Transaction &, const Operation &operation);
+
+    /// Writes the mutable fields of \p to as a compare-and-swap.
+    /// \returns false if the stored state, attempt count, lease owner or cancel flag differs from \p from.
+    Result<bool> transition(Transaction &, const Operation &from, const Operation &to);
+    /// Leases \p operations to \p owner and increments their attempt counts. They must come from ready() in
+    /// the same transaction.
+    Result<void> lease(Transaction &, const QList<Operation> &operations, const QString &owner, Instant now);
+    /// Marks the leased operations of \p acknowledgments as done.
+    Result<void> markDone(Transaction &, const QList<Acknowledgment> &acknowledgments, Instant now);
+    /// Moves each unfinished operation of the record to \p state if canTransition() allows it. \p state must
+    /// be Superseded or Discarded. \p successor may be a null id.
+    Result<void> finishAll(Transaction &, const RecordId &id, OperationState state,
+                           const OperationId &successor, Instant now);
+    /// Supersedes an unsent operation. Returns false if it has been leased.
+    Result<bool> supersedeUnsent(Transaction &, const Operation &operation, const OperationId &successor,
+                                 Instant now);
+    /// Discards the unsent operations of the record \p id.
+    Result<void> discardUnsent(Transaction &, const RecordId &id, Instant now);
+    /// Marks an operation that may have reached the server for cancellation.
+    Result<void> setCancelRequested(Transaction &, const Operation &operation);
+    /// Sets `is_head` on the record's first unfinished operation, which makes it eligible for leasing.
+    Result<void> promoteHead(Transaction &, const RecordId &id);
+    /// Sets the base version of the record's first unfinished operation if it has none.
+    Result<void> setBaseVersion(Transaction &, const RecordId &id, qint64 version);
+
+    /// Returns up to \p limit operations that can be sent now. Pending operations come first, in queue order,
+    /// so that an operation that keeps failing cannot block them. Due retries follow.
+    ///
+    /// The cost does not depend on the size of the queue.
+    Result<QList<Operation>> ready(Instant now, int limit) const;
+    /// Returns the operations whose lease has expired, or ends more than leaseDuration from now because the
+    /// clock was set back.
+    Result<QList<Operation>> withExpiredLease(Instant now) const;
+    Result<QList<Operation>> leasedBy(const QString &owner) const;
+    /// Returns the distinct owners of all leases, without \p owner.
+    Result<QList<QString>> leaseOwnersExcept(const QString &owner) const;
+    /// Returns up to \p limit operations whose backoff ends after \p now, in any order.
+    Result<QList<Operation>> backingOff(Instant now, int limit) const;
+    /// Returns up to \p limit held operations in queue order. A held operation has exceeded the quota and
+    /// waits without a due time.
+    Result<QList<Operation>> held(int limit) const;
+    /// Returns true if operations are held, and no retry that tests the quota is scheduled or in flight.
+    Result<bool> needsQuotaProbe() const;
+    Result<QList<Operation>> quarantined() const;
+    Result<QList<Operation>> postponedMerges() const; ///< see isMergePostponed()
+    /// Returns the rejected operations, and the conflicting or quarantined creates, that precede a deletion.
+    Result<QList<Operation>> deletionBlockers() const;
+
+private:
+    auto reader() const;
+
+    Connection &m_connection;
+    const Schema &m_schema;
+    AccountId m_account;
+};
+
+} // namespace daybook

@@ -1,0 +1,39 @@
+#pragma once
+
+#include "sync/record/operation.h"
+#include "sync/storage/queue/queuelisting.h"
+
+#include <functional>
+#include <map>
+
+namespace daybook {
+
+/// Finds the operations of one account that have changed between two calls of poll().
+class QueueWatcher
+{
+public:
+    /// \p connection and \p schema must outlive the object.
+    QueueWatcher(Connection &connection, const Schema &schema, AccountId account)
+        : m_connection(connection),
+          m_account(account),
+          m_listing(connection, schema, account)
+    {
+    }
+
+    /// See RecordStore::pollQueue().
+    Result<void> poll(const std::function<void(const OperationChange &)> &report);
+
+private:
+    using Known = std::map<qint64, QueueListing::Progress>;
+
+    Result<QList<Attempt>> finishedAttempts(const Operation &operation,
+                                            const QueueListing::Progress &before) const;
+
+    Connection &m_connection;
+    AccountId m_account;
+    QueueListing m_listing;
+    std::optional<qint64> m_lastSequence; ///< empty before the first poll
+    Known m_known;                        ///< the unfinished operations at the previous poll, by sequence
+};
+
+} // namespace daybook
