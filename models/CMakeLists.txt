@@ -13,6 +13,16 @@ target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(muparser REQUIRED IMPORTED_TARGET muparser)
 add_library(daybook_tracker STATIC
+  calendar/accountsettings.cpp calendar/accountsettings.h
+  calendar/calendar.cpp calendar/calendar.h
+  calendar/datepattern.cpp calendar/datepattern.h
+  calendar/dueitem.h
+  calendar/recurrence.cpp calendar/recurrence.h
+  calendar/schedule.cpp calendar/schedule.h
+  calendar/timeresolver.cpp calendar/timeresolver.h
+  query/entryfilter.cpp query/entryfilter.h
+  query/entryorder.cpp query/entryorder.h
+  query/exportscope.h
   statistics/calculatedreadings.cpp statistics/calculatedreadings.h
   statistics/correlation.cpp statistics/correlation.h
   statistics/dailyseries.cpp statistics/dailyseries.h
@@ -26,83 +36,74 @@ add_library(daybook_tracker STATIC
   statistics/statistics.cpp statistics/statistics.h
   statistics/suspects.cpp statistics/suspects.h
   statistics/tally.cpp statistics/tally.h
-  tracker/accountsettings.cpp tracker/accountsettings.h
   tracker/calculator.cpp tracker/calculator.h
-  tracker/calendar.cpp tracker/calendar.h
   tracker/checkedentry.cpp tracker/checkedentry.h
-  tracker/datepattern.cpp tracker/datepattern.h
-  tracker/dueitem.h
-  tracker/entryfilter.cpp tracker/entryfilter.h
-  tracker/entryorder.cpp tracker/entryorder.h
   tracker/payment.cpp tracker/payment.h
   tracker/paymentmatcher.cpp tracker/paymentmatcher.h
-  tracker/rational.cpp tracker/rational.h
-  tracker/recurrence.cpp tracker/recurrence.h
-  tracker/schedule.cpp tracker/schedule.h
   tracker/tracker.cpp tracker/tracker.h
   tracker/trackerdisplay.cpp tracker/trackerdisplay.h
   tracker/trackerfield.cpp tracker/trackerfield.h
   tracker/trackerlist.cpp tracker/trackerlist.h
   tracker/trackermapping.cpp tracker/trackermapping.h
-  tracker/trackermerge.cpp tracker/trackermerge.h
   tracker/trackerrecord.cpp
   tracker/trackersettings.cpp tracker/trackersettings.h
-  tracker/trackertemplates.cpp tracker/trackertemplates.h
-  tracker/unit.cpp tracker/unit.h
-  tracker/unitcorrection.cpp tracker/unitcorrection.h
   tracker/unusualvalue.cpp tracker/unusualvalue.h
-  tracker/valuetext.cpp tracker/valuetext.h)
+  tracker/valuetext.cpp tracker/valuetext.h
+  tracker/editing/trackermerge.cpp tracker/editing/trackermerge.h
+  tracker/editing/trackertemplates.cpp tracker/editing/trackertemplates.h
+  tracker/editing/unitcorrection.cpp tracker/editing/unitcorrection.h
+  units/rational.cpp units/rational.h
+  units/unit.cpp units/unit.h)
 target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_protocol Boost::headers PkgConfig::muparser)
 # Boost.Multiprecision is slow to compile, so changes to other files should not rebuild it.
-set_source_files_properties(tracker/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(units/rational.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 # The headers of muparser define macros.
 set_source_files_properties(tracker/calculator.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
 # File formats and import profiles. Does not access the database.
-daybook_isolate_windows_sources(io/codepage.cpp)
+daybook_isolate_windows_sources(import/parsers/codepage.cpp)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
-add_library(daybook_io STATIC
-  io/codepage.cpp io/codepage.h
-  io/csvformat.cpp io/csvformat.h
-  io/csvreader.cpp io/csvreader.h
-  io/datetimeparser.cpp io/datetimeparser.h
-  io/exportscope.h
-  io/importedentry.h
-  io/importoptions.cpp io/importoptions.h
-  io/importtypes.cpp io/importtypes.h
-  io/jsonarraysplitter.cpp io/jsonarraysplitter.h
-  io/numberparser.cpp io/numberparser.h
-  io/spreadsheetformatter.cpp io/spreadsheetformatter.h
-  io/table.cpp io/table.h
-  io/textencoding.cpp io/textencoding.h
-  io/timeresolver.cpp io/timeresolver.h
-  io/unitspelling.cpp io/unitspelling.h
-  io/vocabulary.cpp io/vocabulary.h
-  io/planning/columnsummary.cpp io/planning/columnsummary.h
-  io/planning/destinationplanner.cpp io/planning/destinationplanner.h
-  io/planning/importplan.cpp io/planning/importplan.h
-  io/planning/profilebinding.cpp io/planning/profilebinding.h
-  io/planning/profilesuggester.cpp io/planning/profilesuggester.h
-  io/planning/roledetector.cpp io/planning/roledetector.h
-  io/profile/importprofile.cpp io/profile/importprofile.h
-  io/profile/profilereader.cpp io/profile/profilereader.h
-  io/profile/rowparser.cpp io/profile/rowparser.h
-  io/profile/runningbalance.cpp io/profile/runningbalance.h
-  io/profile/timereader.cpp io/profile/timereader.h
-  io/readers/healthreader.cpp io/readers/healthreader.h
-  io/readers/importsource.cpp io/readers/importsource.h
-  io/readers/jsonreader.cpp io/readers/jsonreader.h
-  io/readers/statementreader.cpp io/readers/statementreader.h
-  io/readers/tablefinder.cpp io/readers/tablefinder.h
-  io/readers/workbookreader.cpp io/readers/workbookreader.h
-  io/readers/xmlreader.cpp io/readers/xmlreader.h
-  io/readers/ziparchive.cpp io/readers/ziparchive.h)
-target_link_libraries(daybook_io PUBLIC daybook_tracker PRIVATE PkgConfig::libzip PkgConfig::uchardet)
+add_library(daybook_formats STATIC
+  export/formats/csvformat.cpp export/formats/csvformat.h
+  export/formats/exportformatter.cpp export/formats/exportformatter.h
+  export/formats/spreadsheetformatter.cpp export/formats/spreadsheetformatter.h
+  import/parsers/codepage.cpp import/parsers/codepage.h
+  import/parsers/csvreader.cpp import/parsers/csvreader.h
+  import/parsers/datetimeparser.cpp import/parsers/datetimeparser.h
+  import/parsers/jsonarraysplitter.cpp import/parsers/jsonarraysplitter.h
+  import/parsers/numberparser.cpp import/parsers/numberparser.h
+  import/parsers/table.cpp import/parsers/table.h
+  import/parsers/textencoding.cpp import/parsers/textencoding.h
+  import/parsers/unitspelling.cpp import/parsers/unitspelling.h
+  import/parsers/vocabulary.cpp import/parsers/vocabulary.h
+  import/planning/columnsummary.cpp import/planning/columnsummary.h
+  import/planning/destinationplanner.cpp import/planning/destinationplanner.h
+  import/planning/importplan.cpp import/planning/importplan.h
+  import/planning/profilebinding.cpp import/planning/profilebinding.h
+  import/planning/profilesuggester.cpp import/planning/profilesuggester.h
+  import/planning/roledetector.cpp import/planning/roledetector.h
+  import/profile/importprofile.cpp import/profile/importprofile.h
+  import/profile/profilereader.cpp import/profile/profilereader.h
+  import/profile/rowparser.cpp import/profile/rowparser.h
+  import/profile/runningbalance.cpp import/profile/runningbalance.h
+  import/profile/timereader.cpp import/profile/timereader.h
+  import/readers/healthreader.cpp import/readers/healthreader.h
+  import/readers/importsource.cpp import/readers/importsource.h
+  import/readers/jsonreader.cpp import/readers/jsonreader.h
+  import/readers/statementreader.cpp import/readers/statementreader.h
+  import/readers/tablefinder.cpp import/readers/tablefinder.h
+  import/readers/workbookreader.cpp import/readers/workbookreader.h
+  import/readers/xmlreader.cpp import/readers/xmlreader.h
+  import/readers/ziparchive.cpp import/readers/ziparchive.h
+  import/types/importedentry.h
+  import/types/importoptions.cpp import/types/importoptions.h
+  import/types/importtypes.cpp import/types/importtypes.h)
+target_link_libraries(daybook_formats PUBLIC daybook_tracker PRIVATE daybook_protocol PkgConfig::libzip PkgConfig::uchardet)
 
 # Entry queries and commands on the SQLite database.
 add_library(daybook_entrystore STATIC
-  exchange/importwriter.cpp exchange/importwriter.h
+  import/importwriter.cpp import/importwriter.h
   store/daybookschema.cpp store/daybookschema.h
   store/dueitems.cpp store/dueitems.h
   store/entrycursor.cpp store/entrycursor.h
@@ -112,22 +113,21 @@ add_library(daybook_entrystore STATIC
 target_link_libraries(daybook_entrystore PUBLIC daybook_tracker daybook_store PRIVATE daybook_protocol)
 
 # Imports and exports files.
-add_library(daybook_exchange STATIC
-  exchange/csvexportparser.cpp exchange/csvexportparser.h
-  exchange/exporter.cpp exchange/exporter.h
-  exchange/exportformatter.cpp exchange/exportformatter.h
-  exchange/exportreader.cpp exchange/exportreader.h
-  exchange/importer.cpp exchange/importer.h
-  exchange/importhistory.cpp exchange/importhistory.h
-  exchange/incomeclassifier.cpp exchange/incomeclassifier.h
-  exchange/pairfinder.cpp exchange/pairfinder.h
-  exchange/profilestore.cpp exchange/profilestore.h
-  exchange/rowidentity.cpp exchange/rowidentity.h
-  exchange/rowmatcher.cpp exchange/rowmatcher.h)
+add_library(daybook_importexport STATIC
+  export/exporter.cpp export/exporter.h
+  import/csvexportparser.cpp import/csvexportparser.h
+  import/exportreader.cpp import/exportreader.h
+  import/importer.cpp import/importer.h
+  import/importhistory.cpp import/importhistory.h
+  import/incomeclassifier.cpp import/incomeclassifier.h
+  import/pairfinder.cpp import/pairfinder.h
+  import/profilestore.cpp import/profilestore.h
+  import/rowidentity.cpp import/rowidentity.h
+  import/rowmatcher.cpp import/rowmatcher.h)
 find_package(Threads REQUIRED)
-target_link_libraries(daybook_exchange PUBLIC daybook_entrystore daybook_io PRIVATE daybook_protocol Threads::Threads)
+target_link_libraries(daybook_importexport PUBLIC daybook_entrystore daybook_formats PRIVATE daybook_protocol Threads::Threads)
 file(GLOB profiles CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/profiles/*.json)
-qt_add_resources(daybook_exchange profiles PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources FILES ${profiles})
+qt_add_resources(daybook_importexport profiles PREFIX /daybook BASE ${PROJECT_SOURCE_DIR}/resources FILES ${profiles})
 
 # Reads and converts the data of Daybook 2.0.
 add_library(daybook_conversion STATIC
@@ -148,6 +148,6 @@ add_library(daybook_items STATIC
 target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
 daybook_add_moc(daybook_entrystore daybook_items)
-daybook_use_pch(core daybook_entry daybook_tracker daybook_io daybook_entrystore daybook_exchange daybook_conversion
+daybook_use_pch(core daybook_entry daybook_tracker daybook_formats daybook_entrystore daybook_importexport daybook_conversion
   daybook_items)
 

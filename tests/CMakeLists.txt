@@ -19,13 +19,15 @@ foreach(program daybook daybook-cli daybook-server)
   endif()
 endforeach()
 
-daybook_test_group(core FOLDERS sync/core sync/internal sync/record models/entry models/io models/statistics models/tracker
+daybook_test_group(core
+  FOLDERS sync/core sync/internal sync/record models/entry models/statistics models/tracker models/import/parsers
   EXCLUDE protocol/
-  LINK daybook_io LABELS asan)
+  LINK daybook_formats LABELS asan)
 daybook_test_group(protocol FOLDERS sync/internal/protocol LINK daybook_entry daybook_protocol rapidcheck LABELS asan)
 daybook_test_group(store
-  FOLDERS sync/storage models/store models/exchange
-  LINK daybook_exchange daybook_protocol rapidcheck
+  FOLDERS sync/storage models/store models/import
+  EXCLUDE parsers/
+  LINK daybook_importexport daybook_protocol rapidcheck
   LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
 daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)

@@ -103,6 +103,9 @@ add_library(daybook_ui STATIC
   presentation/trackerrecordtext.cpp presentation/trackerrecordtext.h
   presentation/translations.cpp presentation/translations.h
   presentation/viewstate.h
+  recurring/dueitemdialog.cpp recurring/dueitemdialog.h
+  recurring/recurrenceeditdialog.cpp recurring/recurrenceeditdialog.h
+  recurring/recurrencelistdialog.cpp recurring/recurrencelistdialog.h
   report/pagelayout.cpp report/pagelayout.h
   report/report.h
   report/reportdialog.cpp report/reportdialog.h
@@ -115,12 +118,9 @@ add_library(daybook_ui STATIC
   sidebar/sidebarmodel.cpp sidebar/sidebarmodel.h
   trackers/changedateedit.cpp trackers/changedateedit.h
   trackers/currencydialog.cpp trackers/currencydialog.h
-  trackers/dueitemdialog.cpp trackers/dueitemdialog.h
   trackers/formulaeditor.cpp trackers/formulaeditor.h
   trackers/mappingeditor.cpp trackers/mappingeditor.h
   trackers/mergequestionlist.cpp trackers/mergequestionlist.h
-  trackers/recurrenceeditdialog.cpp trackers/recurrenceeditdialog.h
-  trackers/recurrencelistdialog.cpp trackers/recurrencelistdialog.h
   trackers/scheduleedit.cpp trackers/scheduleedit.h
   trackers/tariffdialog.cpp trackers/tariffdialog.h
   trackers/trackeractions.cpp trackers/trackeractions.h
@@ -140,7 +140,7 @@ add_library(daybook_ui STATIC
   widgets/screenfitter.cpp widgets/screenfitter.h
   widgets/undokeyrouter.cpp widgets/undokeyrouter.h
   widgets/wrappingtreeview.cpp widgets/wrappingtreeview.h)
-target_link_libraries(daybook_ui PUBLIC daybook_io daybook_items daybook_widgets PRIVATE Qt6::PrintSupport)
+target_link_libraries(daybook_ui PUBLIC daybook_formats daybook_items daybook_widgets PRIVATE Qt6::PrintSupport)
 if(DAYBOOK_QR_CODES)
   target_link_libraries(daybook_ui PRIVATE PkgConfig::qrcodegencpp)
   target_compile_definitions(daybook_ui PRIVATE DAYBOOK_QR_CODES)

@@ -6,7 +6,7 @@
 #include "app/platform/terminationsignals.h"
 #include "app/profile/accountregistry.h"
 #include "app/profile/conversion.h"
-#include "models/exchange/exporter.h"
+#include "models/export/exporter.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/text.h"
 

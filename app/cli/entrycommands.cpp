@@ -1,9 +1,9 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "models/calendar/timeresolver.h"
 #include "models/entry/fieldtext.h"
-#include "models/io/datetimeparser.h"
-#include "models/io/timeresolver.h"
+#include "models/import/parsers/datetimeparser.h"
 #include "models/tracker/valuetext.h"
 
 #include <QJsonArray>

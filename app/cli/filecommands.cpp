@@ -2,7 +2,7 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/platform/platform.h"
-#include "models/exchange/exporter.h"
+#include "models/export/exporter.h"
 #include "sync/internal/text.h"
 
 #include <QJsonArray>

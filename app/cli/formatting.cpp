@@ -1,9 +1,9 @@
 #include "app/cli/formatting.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/calculator.h"
-#include "models/tracker/entryfilter.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 

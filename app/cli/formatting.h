@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/calendar/dueitem.h"
 #include "models/entry/signedoutaccount.h"
-#include "models/tracker/dueitem.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Account>

@@ -1,8 +1,8 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
-#include "models/exchange/exporter.h"
-#include "models/exchange/importer.h"
+#include "models/export/exporter.h"
+#include "models/import/importer.h"
 #include "sync/internal/text.h"
 
 #include <QFile>

@@ -1,6 +1,6 @@
 #include "app/cli/sampledata.h"
 
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 
 #include <QDateTime>
 #include <QRandomGenerator>

@@ -3,7 +3,7 @@
 #include "app/cli/commandline.h"
 #include "app/cli/console.h"
 #include "app/profile/accountselector.h"
-#include "models/tracker/entryfilter.h"
+#include "models/query/entryfilter.h"
 #include "models/tracker/tracker.h"
 
 // Options and value parsers that commands in several files use.

@@ -3,7 +3,7 @@
 #include "app/cli/sampledata.h"
 #include "app/cli/sharedoptions.h"
 #include "models/tracker/calculator.h"
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
 

@@ -1,8 +1,8 @@
 #include "app/controllers/importexportcontroller.h"
 
 #include "app/controllers/accountsession.h"
-#include "models/exchange/exporter.h"
-#include "models/exchange/importer.h"
+#include "models/export/exporter.h"
+#include "models/import/importer.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/savefiledialog.h"
 #include "ui/entries/entrybrowser.h"

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "app/profile/profilepaths.h"
-#include "models/exchange/exporter.h"
-#include "models/io/importtypes.h"
+#include "models/export/exporter.h"
+#include "models/import/types/importtypes.h"
 #include "sync/internal/widgets/refreshscheduler.h"
 #include "ui/widgets/dialogpointer.h"
 

@@ -6,9 +6,9 @@
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/presentation/errortext.h"
-#include "ui/trackers/dueitemdialog.h"
-#include "ui/trackers/recurrenceeditdialog.h"
-#include "ui/trackers/recurrencelistdialog.h"
+#include "ui/recurring/dueitemdialog.h"
+#include "ui/recurring/recurrenceeditdialog.h"
+#include "ui/recurring/recurrencelistdialog.h"
 
 #include <QAction>
 

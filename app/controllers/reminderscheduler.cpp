@@ -1,7 +1,7 @@
 #include "app/controllers/reminderscheduler.h"
 
 #include "app/controllers/preferences.h"
-#include "models/tracker/entryfilter.h"
+#include "models/query/entryfilter.h"
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #include "app/controllers/reportcontroller.h"
 
 #include "app/jobs/reportloader.h"
-#include "models/exchange/exporter.h"
+#include "models/export/exporter.h"
 #include "models/store/entrystore.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/pages/entrypage.h"

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/calendar/calendar.h"
 #include "models/statistics/correlation.h"
-#include "models/tracker/calendar.h"
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 

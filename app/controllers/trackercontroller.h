@@ -3,7 +3,7 @@
 #include "app/controllers/reminderscheduler.h"
 #include "app/jobs/bulkeditjob.h"
 #include "app/jobs/statisticsloader.h"
-#include "models/tracker/trackermerge.h"
+#include "models/tracker/editing/trackermerge.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/DatabaseHandle>

@@ -1,7 +1,7 @@
 #include "app/jobs/accounttransferjob.h"
 
 #include "app/profile/accountregistry.h"
-#include "models/exchange/exporter.h"
+#include "models/export/exporter.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/logging.h"
 

@@ -1,9 +1,9 @@
 #include "app/jobs/reportloader.h"
 
+#include "models/query/entryfilter.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
 #include "models/tracker/calculator.h"
-#include "models/tracker/entryfilter.h"
 
 #include <DaybookSync/RecordReader>
 

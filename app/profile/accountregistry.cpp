@@ -4,8 +4,8 @@
 #include "app/profile/automaticbackup.h"
 #include "app/profile/conversion.h"
 #include "app/profile/profilepaths.h"
-#include "models/exchange/exporter.h"
-#include "models/exchange/importhistory.h"
+#include "models/export/exporter.h"
+#include "models/import/importhistory.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/logging.h"
 

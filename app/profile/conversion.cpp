@@ -1,8 +1,8 @@
 #include "app/profile/conversion.h"
 
 #include "app/profile/automaticbackup.h"
+#include "models/calendar/accountsettings.h"
 #include "models/conversion/version2records.h"
-#include "models/tracker/accountsettings.h"
 
 #include <DaybookSync/AccountManager>
 #include <DaybookSync/RecordReader>

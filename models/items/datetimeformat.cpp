@@ -1,6 +1,6 @@
 #include "models/items/datetimeformat.h"
 
-#include "models/tracker/datepattern.h"
+#include "models/calendar/datepattern.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/query/entryorder.h"
 #include "models/tracker/calculator.h"
-#include "models/tracker/entryorder.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QCoreApplication>

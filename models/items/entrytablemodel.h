@@ -2,7 +2,7 @@
 
 #include "models/items/datewatcher.h"
 #include "models/items/entrycolumns.h"
-#include "models/tracker/entryfilter.h"
+#include "models/query/entryfilter.h"
 #include "models/tracker/unusualvalue.h"
 
 #include <DaybookSync/AbstractRecordModel>

@@ -1,7 +1,7 @@
 #include "models/items/typeddatetime.h"
 
+#include "models/calendar/datepattern.h"
 #include "models/items/datetimeformat.h"
-#include "models/tracker/datepattern.h"
 
 #include <QMap>
 #include <QRegularExpression>

@@ -1,7 +1,7 @@
 #include "models/statistics/figuretext.h"
 
+#include "models/calendar/datepattern.h"
 #include "models/tracker/calculator.h"
-#include "models/tracker/datepattern.h"
 #include "models/tracker/valuetext.h"
 
 #include <QCoreApplication>

@@ -2,8 +2,8 @@
 
 #include "models/statistics/reading.h"
 #include "models/statistics/suspects.h"
-#include "models/tracker/rational.h"
 #include "models/tracker/unusualvalue.h"
+#include "models/units/rational.h"
 
 #include <QHash>
 

@@ -1,7 +1,7 @@
 #include "models/store/daybookschema.h"
 
+#include "models/calendar/accountsettings.h"
 #include "models/entry/entry.h"
-#include "models/tracker/accountsettings.h"
 #include "models/tracker/tracker.h"
 
 using namespace Qt::StringLiterals;

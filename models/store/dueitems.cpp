@@ -1,6 +1,6 @@
 #include "models/store/dueitems.h"
 
-#include "models/tracker/entryfilter.h"
+#include "models/query/entryfilter.h"
 #include "models/tracker/paymentmatcher.h"
 
 #include <DaybookSync/RecordReader>

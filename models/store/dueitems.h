@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/dueitem.h"
+#include "models/calendar/dueitem.h"
 #include "models/tracker/tracker.h"
 
 namespace daybook {

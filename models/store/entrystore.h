@@ -1,14 +1,14 @@
 #pragma once
 
+#include "models/calendar/calendar.h"
+#include "models/calendar/dueitem.h"
+#include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
-#include "models/tracker/calendar.h"
 #include "models/tracker/checkedentry.h"
-#include "models/tracker/dueitem.h"
-#include "models/tracker/entryfilter.h"
+#include "models/tracker/editing/trackermerge.h"
+#include "models/tracker/editing/unitcorrection.h"
 #include "models/tracker/payment.h"
 #include "models/tracker/trackerlist.h"
-#include "models/tracker/trackermerge.h"
-#include "models/tracker/unitcorrection.h"
 
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/RecordStore>

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "models/calendar/dueitem.h"
 #include "models/statistics/correlation.h"
 #include "models/statistics/statistics.h"
-#include "models/tracker/dueitem.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Result>

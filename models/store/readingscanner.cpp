@@ -1,6 +1,6 @@
 #include "models/store/readingscanner.h"
 
-#include "models/tracker/entryfilter.h"
+#include "models/query/entryfilter.h"
 #include "sync/internal/textsearch.h"
 
 #include <DaybookSync/Collection>

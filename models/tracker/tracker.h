@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/calendar/recurrence.h"
 #include "models/entry/entry.h"
-#include "models/tracker/recurrence.h"
 #include "models/tracker/trackerfield.h"
 
 #include <QSet>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "models/tracker/calendar.h"
-#include "models/tracker/schedule.h"
-#include "models/tracker/unit.h"
+#include "models/calendar/calendar.h"
+#include "models/calendar/schedule.h"
+#include "models/units/unit.h"
 #include <algorithm>
 #include <functional>
 

@@ -1,10 +1,9 @@
 #include "sync/core/offsetdatetime.h"
 
-#include "sync/internal/filesystem.h"
-
 #include <QDeadlineTimer>
 #include <QDebug>
 #include <QMutex>
+#include <QOperatingSystemVersion>
 #include <QTimeZone>
 #include <QVarLengthArray>
 
@@ -176,7 +175,10 @@ OffsetDateTime withLocalOffset(Instant instant)
     const QDateTime utc = toUtcDateTime(instant);
     // The C runtime of Windows applies this year's rules to all years. The time zone also has the earlier
     // rules.
-    if (isWindows && utc.date().year() < QDate::currentDate().year() && qEnvironmentVariableIsEmpty("TZ")) {
+    constexpr bool isWindowsSystem =
+        QOperatingSystemVersion::currentType() == QOperatingSystemVersion::Windows;
+    if (isWindowsSystem && utc.date().year() < QDate::currentDate().year() &&
+        qEnvironmentVariableIsEmpty("TZ")) {
         static QMutex mutex;
         static QTimeZone zone;
         static QDeadlineTimer expiry; // Loading the zone from the registry is slow.

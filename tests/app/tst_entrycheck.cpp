@@ -1,5 +1,5 @@
 #include "app/server/trackers/daybookendpoints.h"
-#include "models/exchange/importer.h"
+#include "models/import/importer.h"
 #include "tests/app/applicationfixture.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"

@@ -1,10 +1,10 @@
-#include "models/exchange/importer.h"
+#include "models/import/importer.h"
 
 #include "app/profile/accountregistry.h"
 #include "app/profile/profilepaths.h"
 #include "models/entry/importedid.h"
-#include "models/exchange/exporter.h"
-#include "models/io/spreadsheetformatter.h"
+#include "models/export/exporter.h"
+#include "models/export/formats/spreadsheetformatter.h"
 #include "models/store/daybookschema.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
@@ -703,7 +703,7 @@ void TestImporter::partThenWholeEqualsWhole_data()
 {
     QTest::addColumn<QString>("sample");
     for (const QFileInfoList files =
-             QDir(QFINDTESTDATA("../models/exchange/samples")).entryInfoList({u"*.csv"_s});
+             QDir(QFINDTESTDATA("../models/import/samples")).entryInfoList({u"*.csv"_s});
          const QFileInfo &file : files) {
         // Nothing can contradict the amount in the oldest row of a part.
         if (file.fileName() != u"bank-balance-mismatch.csv")

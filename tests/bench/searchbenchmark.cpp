@@ -1,5 +1,5 @@
+#include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
-#include "models/tracker/entryfilter.h"
 #include "sync/storage/recordreader.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/tables/opendatabase.h"

@@ -1,4 +1,4 @@
-#include "models/io/planning/importplan.h"
+#include "models/import/planning/importplan.h"
 
 #include <QBuffer>
 

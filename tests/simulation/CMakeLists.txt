@@ -27,7 +27,7 @@ add_executable(daybook-simulation
   valuelineage.cpp valuelineage.h
   weightedchoice.h)
 target_link_libraries(daybook-simulation PRIVATE
-  daybook_service_fixture daybook_client daybook_exchange daybook_protocol daybook_testhooks Qt6::Test)
+  daybook_service_fixture daybook_client daybook_importexport daybook_protocol daybook_testhooks Qt6::Test)
 daybook_use_pch(core daybook-simulation)
 
 # add_simulation(<name> <argument>... [CONFIGURATIONS Full])

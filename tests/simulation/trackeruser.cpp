@@ -1,9 +1,9 @@
 #include "tests/simulation/trackeruser.h"
 
-#include "models/exchange/exporter.h"
-#include "models/exchange/importer.h"
+#include "models/export/exporter.h"
+#include "models/import/importer.h"
 #include "models/store/dueitems.h"
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/valuetext.h"
 #include "sync/storage/maintenance/maintenance.h"
 #include "tests/support/storefixture.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/entryfilter.h"
+#include "models/query/entryfilter.h"
 #include "sync/core/result.h"
 #include "sync/record/query.h"
 #include "sync/record/querydata.h"

@@ -1,7 +1,7 @@
 #include "ui/chart/chartaxis.h"
 
+#include "models/calendar/datepattern.h"
 #include "models/statistics/figuretext.h"
-#include "models/tracker/datepattern.h"
 
 #include <algorithm>
 #include <cmath>

@@ -1,6 +1,6 @@
 #include "ui/chart/correlationrenderer.h"
 
-#include "models/tracker/datepattern.h"
+#include "models/calendar/datepattern.h"
 #include "ui/widgets/painting.h"
 
 #include <QPainter>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/calendar.h"
+#include "models/calendar/calendar.h"
 #include "models/tracker/checkedentry.h"
 #include "ui/trackers/trackerdialog.h"
 

@@ -1,6 +1,6 @@
 #include "ui/entries/entryactions.h"
 
-#include "models/io/spreadsheetformatter.h"
+#include "models/export/formats/spreadsheetformatter.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/details/syncdetailspanel.h"

@@ -1,8 +1,8 @@
 #pragma once
 
+#include "models/tracker/editing/unitcorrection.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackermapping.h"
-#include "models/tracker/unitcorrection.h"
 #include "ui/widgets/dialogpointer.h"
 
 #include <DaybookSync/RecordDetails>

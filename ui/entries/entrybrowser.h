@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/entryfilter.h"
+#include "models/query/entryfilter.h"
 #include "models/tracker/unusualvalue.h"
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/actions/availableactions.h"

@@ -1,7 +1,7 @@
 #pragma once
 
-#include "models/tracker/rational.h"
 #include "models/tracker/tracker.h"
+#include "models/units/rational.h"
 #include "sync/internal/widgets/elidedlabel.h"
 
 #include <QTimer>

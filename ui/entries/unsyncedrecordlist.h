@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/entryfilter.h"
+#include "models/query/entryfilter.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/SyncBadgeDelegate>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/io/importoptions.h"
+#include "models/import/types/importoptions.h"
 
 #include <QHeaderView>
 

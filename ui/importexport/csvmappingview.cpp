@@ -1,6 +1,6 @@
 #include "ui/importexport/csvmappingview.h"
 
-#include "models/io/textencoding.h"
+#include "models/import/parsers/textencoding.h"
 #include "ui/importexport/columnroleheader.h"
 
 #include <QCheckBox>

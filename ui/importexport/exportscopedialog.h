@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/io/exportscope.h"
+#include "models/query/exportscope.h"
 
 #include <QDialog>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/io/importtypes.h"
+#include "models/import/types/importtypes.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QTabWidget>

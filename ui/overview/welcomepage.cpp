@@ -1,6 +1,6 @@
 #include "ui/overview/welcomepage.h"
 
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/overview/tilelayout.h"
 #include "ui/presentation/syncblocker.h"

@@ -1,7 +1,7 @@
 #include "ui/pages/entrypage.h"
 
 #include "models/tracker/calculator.h"
-#include "models/tracker/unit.h"
+#include "models/units/unit.h"
 #include "sync/internal/textsearch.h"
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/inlinemessage.h"

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/statistics/statistics.h"
-#include "models/tracker/unitcorrection.h"
+#include "models/tracker/editing/unitcorrection.h"
 #include "sync/internal/widgets/inlinemessage.h"
 
 namespace daybook {

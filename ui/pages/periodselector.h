@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/calendar/calendar.h"
 #include "models/items/datewatcher.h"
-#include "models/tracker/calendar.h"
 
 #include <QWidget>
 

@@ -1,7 +1,7 @@
 #include "ui/pages/trackernotice.h"
 
 #include "models/items/datetimeformat.h"
-#include "models/tracker/trackermerge.h"
+#include "models/tracker/editing/trackermerge.h"
 #include "models/tracker/valuetext.h"
 #include "ui/pages/unlikelyentriesdialog.h"
 #include "ui/trackers/currencydialog.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/accountsettings.h"
+#include "models/calendar/accountsettings.h"
 #include "ui/presentation/theme.h"
 
 #include <QDialog>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/trackermerge.h"
+#include "models/tracker/editing/trackermerge.h"
 
 #include <QScrollArea>
 

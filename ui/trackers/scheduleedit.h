@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/schedule.h"
+#include "models/calendar/schedule.h"
 
 #include <QWidget>
 

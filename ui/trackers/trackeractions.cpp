@@ -1,6 +1,6 @@
 #include "ui/trackers/trackeractions.h"
 
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/currencydialog.h"

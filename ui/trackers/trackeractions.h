@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/trackermerge.h"
+#include "models/tracker/editing/trackermerge.h"
 #include "ui/presentation/accountstate.h"
 #include "ui/trackers/unitcorrectiondialog.h"
 #include "ui/widgets/dialogpointer.h"

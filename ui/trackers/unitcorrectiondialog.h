@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/tracker/unitcorrection.h"
+#include "models/tracker/editing/unitcorrection.h"
 #include "ui/trackers/trackerdialog.h"
 
 class QCheckBox;

@@ -4,7 +4,6 @@
 #include "app/server/storage/storedids.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/testhooks/failpoint.h"
-#include "sync/record/merge.h"
 
 namespace daybook::server {
 

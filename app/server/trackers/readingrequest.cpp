@@ -1,7 +1,7 @@
 #include "app/server/trackers/readingrequest.h"
 
 #include "app/server/trackers/readingbuilder.h"
-#include "models/tracker/accountsettings.h"
+#include "models/calendar/accountsettings.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/objectreader.h"
 #include "sync/internal/textsearch.h"

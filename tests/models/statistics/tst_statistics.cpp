@@ -1,5 +1,5 @@
 #include "models/statistics/figuretext.h"
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/readinglist.h"
 #include "tests/support/testing.h"

@@ -1,5 +1,5 @@
 #include "models/entry/importedid.h"
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"

@@ -1,7 +1,7 @@
 #include "models/tracker/calculator.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/paymentmatcher.h"
 #include "models/tracker/trackerlist.h"
-#include "models/tracker/trackertemplates.h"
 #include "models/tracker/unusualvalue.h"
 #include "models/tracker/valuetext.h"
 #include "sync/record/merge.h"

@@ -1,4 +1,4 @@
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"

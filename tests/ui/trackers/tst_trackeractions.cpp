@@ -1,4 +1,4 @@
-#include "models/tracker/trackertemplates.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"

@@ -1,0 +1,43 @@
+#pragma once
+
+#include "models/import/parsers/table.h"
+#include "models/import/planning/profilesuggester.h"
+#include "models/import/profile/timereader.h"
+#include "models/import/types/importedentry.h"
+#include "models/tracker/trackerlist.h"
+
+#include <variant>
+
+namespace daybook {
+
+/// The result of parsing one entry of an export.
+using ExportedRow = std::variant<ImportedEntry, SkippedRow>;
+
+/// Parses the rows that ExportFormatter has written, also after a spreadsheet has changed their notation.
+class CsvExportParser
+{
+public:
+    /// \p table must outlive the parser. \p format has the user's choices.
+    CsvExportParser(const Table &table, const CsvFormat &format);
+    Q_DISABLE_COPY_MOVE(CsvExportParser)
+
+    const CsvFormat &format() const { return m_suggestion.profile.format; }
+    /// Returns the question about the notation of numbers or dates, if it is ambiguous.
+    std::optional<ImportQuestion> question() const;
+    /// Parses \p row. If it has no id of a tracker, it must name one of \p trackers.
+    ExportedRow parse(const CsvRow &row, const QList<Tracker> &trackers);
+
+private:
+    int column(const QString &name) const { return int(m_table.header.indexOf(name)); }
+    QString text(const CsvRow &row, const QString &name) const;
+    std::optional<Decimal> number(const CsvRow &row, int index) const;
+    std::optional<EntryTime> readTime(const CsvRow &row);
+
+    const Table &m_table;
+    const QMap<int, int>
+        m_unitColumns; ///< by the column of their numbers; -1 if the user has removed the column
+    const ProfileSuggester::Suggestion m_suggestion;
+    TimeReader m_times;
+};
+
+} // namespace daybook

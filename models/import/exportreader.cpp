@@ -1,0 +1,372 @@
+#include "models/import/exportreader.h"
+
+#include "models/export/formats/csvformat.h"
+#include "models/export/formats/exportformatter.h"
+#include "models/import/importwriter.h"
+#include "models/import/parsers/jsonarraysplitter.h"
+#include "models/import/readers/importsource.h"
+#include "models/store/entrystore.h"
+#include "sync/internal/protocol/fieldcodec.h"
+#include "sync/internal/protocol/objectreader.h"
+
+#include <QIODevice>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+constexpr qint64 jsonChunkSize = 65'536;
+
+/// Identifies an export of Daybook 2.0 or earlier, whose values have no units.
+constexpr QLatin1StringView outdatedTimeName("recordedAt");
+
+Error outdatedExportError()
+{
+    return importFileError(
+        ExportReader::tr("Daybook 2.0 or earlier has exported this file, and its format cannot be read. "
+                         "Convert the database or a backup of that version instead."));
+}
+
+bool isOutdatedJsonExport(const QByteArray &head)
+{
+    static const QRegularExpression firstMembers(
+        uR"re(\A\W*"entries"\W*("trackers"|"clientEntryId":[^{}]*"recordedAt":))re"_s);
+    return QString::fromUtf8(head).contains(firstMembers);
+}
+
+SkippedRow invalidJsonRow(qint64 line, const QString &detail = {})
+{
+    return {line, SkippedRow::Reason::Malformed, detail};
+}
+
+/// Reads the described fields at the top level of \p object, and all fields in its member \p nested, which
+/// may be null.
+Result<Fields> readImportedFields(const JsonValue &object, const JsonValue *nested)
+{
+    const Collection &collection = entryCollection();
+    TRY_ASSIGN(const Fields topLevel, fieldsFromJson(collection, object));
+    TRY_ASSIGN(Fields fields, nested ? fieldsFromJson(collection, *nested) : Result<Fields>(Fields()));
+    for (const auto &[name, value] : topLevel) {
+        if (collection.field(name))
+            fields.set(name, value);
+    }
+    return prepareFields(collection, fields.set(u"tracker"_s, topLevel.value(trackerIdColumnName)));
+}
+
+ExportedRow parseJsonEntry(const JsonElement &element)
+{
+    const Decoded<JsonValue> json = daybook::readJson(element.text);
+    const auto *value = std::get_if<JsonValue>(&json);
+    if (value == nullptr)
+        return invalidJsonRow(element.line);
+    ObjectReader members(*value);
+    const auto fields = readImportedFields(*value, members.any("fields"_L1));
+    if (!fields)
+        return invalidJsonRow(element.line, fields.error().detail);
+    ImportedEntry entry{.fields = *fields, .line = element.line};
+    if (members.has(entryIdColumnName))
+        entry.id = members.recordId(entryIdColumnName);
+    const QString change = members.has("change"_L1) ? members.text("change"_L1) : QString();
+    const QLatin1StringView version("version");
+    if (change == "changed"_L1)
+        entry.baseVersion = members.has(version) ? members.integer(version, 0) : 0;
+    if (!members.isValid())
+        return invalidJsonRow(element.line, members.problem().detail);
+    if (change == "deleted"_L1)
+        return SkippedRow{element.line, SkippedRow::Reason::ExportedDeletion,
+                          fields->get<QString>(u"date"_s)};
+    return entry;
+}
+
+} // namespace
+
+ExportReader::ExportReader(EntryStore &store, TrackerList trackers, ImportWriter &writer,
+                           const ImportRequest &request, ImportReport &report, const Progress &progress,
+                           ChangeHandler onChanged)
+    : m_store(store),
+      m_trackers(std::move(trackers)),
+      m_writer(writer),
+      m_request(request),
+      m_report(report),
+      m_progress(progress),
+      m_onChanged(std::move(onChanged))
+{
+}
+
+bool ExportReader::isJsonExport(const QByteArray &head)
+{
+    static const QRegularExpression start(uR"(\A\x{feff}?\s*(\{|\[\s*\{))"_s);
+    static const QRegularExpression noEntries(uR"(\A\x{feff}?\s*(\{\s*"entries"\s*:\s*)?\[\s*\])"_s);
+    const QString text = QString::fromUtf8(head);
+    return text.contains(noEntries) || isOutdatedJsonExport(head) ||
+           (text.contains(start) && head.contains("\"trackerId\"") && head.contains("\"date\""));
+}
+
+bool ExportReader::isCsvExport(const Table &table)
+{
+    const QStringList &header = table.header;
+    return (header.contains(trackerIdColumnName) && header.contains(u"date")) ||
+           (header.contains(outdatedTimeName) && header.contains(entryIdColumnName));
+}
+
+/// Reads the file twice, because the definitions follow the entries but must be stored before them.
+Result<void> ExportReader::readJson(QIODevice &device)
+{
+    if (isOutdatedJsonExport(device.peek(jsonChunkSize)))
+        return outdatedExportError();
+    if (!m_request.options.tracker.isEmpty())
+        return importFileError(
+            tr("The entries of a JSON export keep their trackers. Import it without choosing a "
+               "tracker, and then merge the trackers."));
+    const auto isDefinition = [](const JsonElement &element) {
+        return QLatin1StringView(element.arrayName) == definitionsColumnName;
+    };
+    TRY(forEachJsonElement(device, true, [&](const JsonElement &element) {
+        if (isDefinition(element))
+            readDefinition(element.text, element.line);
+        return Result<void>();
+    }));
+    TRY(restoreTrackers());
+    TRY(forEachJsonElement(device, false, [&](const JsonElement &element) {
+        return isDefinition(element) ? Result<void>() : append(parseJsonEntry(element));
+    }));
+    return flush();
+}
+
+Result<void> ExportReader::forEachJsonElement(QIODevice &device, bool isFirstPass,
+                                              const std::function<Result<void>(const JsonElement &)> &visit)
+{
+    JsonArraySplitter splitter;
+    for (const bool isPositioned = device.seek(0); !isPositioned || !device.atEnd();) {
+        const QByteArray chunk = isPositioned ? device.read(jsonChunkSize) : QByteArray();
+        if (chunk.isEmpty())
+            return importFileError(
+                ImportSource::tr("The file cannot be read (%1). Export or download it again.")
+                    .arg(device.errorString()));
+        for (const JsonElement &element : splitter.read(chunk))
+            TRY(visit(element));
+        TRY(m_progress.report({.fraction = isFirstPass ? 0 : double(device.pos()) / double(device.size())}));
+    }
+    if (isFirstPass && !splitter.isComplete())
+        m_report.skip(invalidJsonRow(splitter.line()));
+    return {};
+}
+
+Result<void> ExportReader::readCsv(const Table &table)
+{
+    if (table.header.contains(outdatedTimeName))
+        return outdatedExportError();
+    CsvExportParser parser(table, m_request.options.format);
+    const ImportSource &source = *m_report.source;
+    m_report.format = parser.format();
+    m_report.format.encoding = source.format.encoding;
+    m_report.format.separator = source.format.separator;
+    m_report.notices += source.notices;
+    m_report.question = source.question ? source.question : parser.question();
+    if (m_report.question)
+        return {};
+    for (const Field &field : optionalColumnFields()) {
+        if (!table.header.contains(field.name))
+            m_writer.ignoreField(field.name);
+    }
+
+    QList<RecordId> trackerIds;
+    for (qsizetype i = 0; i < table.rowCount(); ++i) {
+        const CsvRow row = table.row(i);
+        if (const auto id = RecordId::fromString(row.cell(table.header.indexOf(trackerIdColumnName)));
+            id && !trackerIds.contains(*id))
+            trackerIds += *id;
+        const QByteArray definitions = row.cell(table.header.indexOf(definitionsColumnName)).toUtf8();
+        JsonArraySplitter splitter;
+        for (const JsonElement &element : splitter.read(definitions))
+            readDefinition(element.text, row.line);
+        if (definitions.startsWith('[') && !splitter.isComplete()) // A spreadsheet truncates long cells.
+            m_report.skip(invalidJsonRow(row.line, definitionsColumnName));
+    }
+    TRY(m_request.options.tracker.isEmpty() ? restoreTrackers() : mapToChosenTracker(trackerIds));
+    if (m_report.question)
+        return {};
+    const QList<Tracker> trackers = m_trackers.listed() + TrackerList(m_definitions).listed();
+    for (qsizetype i = 0; i < table.rowCount(); ++i) {
+        if (i % ImportWriter::batchSize == 0)
+            TRY(m_progress.report({.fraction = double(i) / double(table.rowCount())}));
+        TRY(append(parser.parse(table.row(i), trackers)));
+    }
+    TRY(flush());
+    std::ignore = m_progress.report({.fraction = 1});
+    return {};
+}
+
+void ExportReader::readDefinition(const QByteArray &json, qint64 line)
+{
+    if (const auto record = decodeExportedDefinition(json))
+        m_definitions += *record;
+    else
+        m_report.skip(invalidJsonRow(line, record.error().detail));
+}
+
+Result<void> ExportReader::restoreTrackers()
+{
+    m_report.exportedTrackers = TrackerList(m_definitions).all();
+    for (const Tracker &exported : std::as_const(m_report.exportedTrackers)) {
+        TRY_ASSIGN(const auto changes, changesToRestore(exported));
+        TRY(saveDefinitions(changes));
+        m_report.restoredTrackers += !changes.isEmpty() && exported.isListed() ? 1 : 0;
+    }
+    return {};
+}
+
+/// Returns the changes that add the parts of \p exported that the account lacks.
+Result<QList<RecordChange>> ExportReader::changesToRestore(const Tracker &exported) const
+{
+    Tracker existing = m_trackers.forId(exported.id);
+    const bool isDefault = exported.id == defaultTracker().id;
+    const bool isRevived = existing.state == TrackerState::Deleted && exported.state != TrackerState::Deleted;
+    QList<RecordChange> changes;
+    if (existing.record || (isDefault && existing.isInUse())) {
+        for (const Tracker definition = Tracker::from(*exported.record);
+             const TrackerField &field : definition.fields) {
+            if (!existing.field(field.key))
+                existing.fields += field;
+        }
+        if (isRevived) {
+            TRY_ASSIGN(const QDate today, m_store.today());
+            existing.setState(exported.state, today);
+            existing.mergedInto = exported.mergedInto;
+            existing.mergedFields = exported.mergedFields;
+            existing.mergedProperties = existing.isMerged() ? existing.movableProperties() : Fields();
+        }
+        changes = existing.toChanges();
+        // Settings apply only to a tracker that has a record.
+        if (changes.isEmpty() && !existing.record)
+            changes.append({existing.id, existing.toFields(), existing.toFields(), trackerCollection().name});
+    } else {
+        // Undo returns the record to this state; see Tracker::toChanges().
+        const Fields &fields = exported.record->fields;
+        const Fields before = isDefault
+                                  ? defaultTracker().toFields()
+                                  : Fields(fields).set(u"state"_s, trackerStateName(TrackerState::Deleted));
+        changes.append({exported.id, before, fields, trackerCollection().name});
+    }
+
+    QList<RecordChange> additions;
+    const Collection &settings = trackerSettingCollection();
+    for (const auto &[id, setting] : exported.storedSettings.asKeyValueRange())
+        additions.append({id, settings.implicitState(setting), setting, settings.name});
+    for (const auto &[id, rule] : exported.storedRules.asKeyValueRange())
+        additions.append({id, std::nullopt, rule, recurrenceCollection().name});
+    for (const RecordChange &addition : std::as_const(additions)) {
+        // A setting that the user has removed keeps its record, and stays removed.
+        TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {addition.id}));
+        if (states.first() == IdState::Unused ||
+            (isRevived && !existing.storedSettings.contains(addition.id)))
+            changes += addition;
+    }
+    return changes;
+}
+
+/// Prepares ImportOptions::tracker for the entries of the trackers \p sourceIds, or asks for another tracker.
+Result<void> ExportReader::mapToChosenTracker(const QList<RecordId> &sourceIds)
+{
+    const TrackerList exported(m_definitions);
+    const QString name = fitTrackerName(m_request.options.tracker.trimmed());
+    std::optional<Tracker> target = m_trackers.findByTitle(name);
+    if (const QList<Tracker> candidates = m_trackers.candidatesFor(name); !target && candidates.size() == 1)
+        target = candidates.first();
+    for (const RecordId &id : sourceIds) {
+        const Tracker source = exported.forId(id).record ? exported.forId(id) : m_trackers.forId(id);
+        const TrackerMapping mapping =
+            target ? TrackerMapping::propose(source, *target) : TrackerMapping::toNewTracker(source, name);
+        const bool hasOneField =
+            source.visibleFields().size() == 1 && mapping.target.visibleFields().size() == 1;
+        const bool needsMapping = target && target->id != id;
+        if (needsMapping && (!mapping.check() || (mapping.isAmbiguous && !hasOneField))) {
+            m_report.ask({ImportQuestion::Topic::Tracker,
+                          tr("The fields or units of “%1” do not match the tracker “%2”.")
+                              .arg(source.title(), mapping.target.title()),
+                          {{tr("Use the Trackers in the File"), u"tracker"_s, u""_s}}});
+            return {};
+        }
+        target = m_mappings.insert(id, mapping.completed())->target;
+    }
+    if (!target)
+        return {};
+    m_report.exportedTrackers = {*target};
+    return saveDefinitions(target->toChanges());
+}
+
+Result<void> ExportReader::saveDefinitions(const QList<RecordChange> &changes)
+{
+    if (m_request.writeEntries && !changes.isEmpty()) {
+        TRY_ASSIGN(const auto made, m_writer.saveDefinitions(changes));
+        m_onChanged(made);
+    }
+    return {};
+}
+
+/// Applies checkEntry() to a row that the user has added to the file, or has assigned to another tracker.
+Result<void> ExportReader::checkNewEntry(ImportedEntry &entry)
+{
+    EntryFields draft = EntryFields::from(entry.fields);
+    Tracker tracker = m_trackers.forId(draft.trackerId);
+    const QList<Tracker> &exported = m_report.exportedTrackers;
+    if (const auto mapping = m_mappings.constFind(tracker.id); mapping != m_mappings.cend()) {
+        TRY_ASSIGN(draft, mapping->apply(draft));
+        tracker = mapping->target;
+    } else if (const auto restored = std::ranges::find(exported, tracker.id, &Tracker::id);
+               restored != exported.end() && !tracker.record) {
+        tracker = *restored;
+    }
+    TRY_ASSIGN(const CheckedEntry checked, checkEntry(draft, tracker));
+    entry.fields = entryCollection().withUnknownFields(checked.fields(), entry.fields);
+    if (entry.id)
+        return {};
+    // The clock time counts instead of the instant, which can depend on the device's time zone.
+    const auto &time = draft.recordedAt.time();
+    const Instant clock = time ? time->instant + time->utcOffset : clockTimeOf(draft.recordedAt.date(), {});
+    const QByteArray content = encodeFields(Fields(entry.fields).set(u"time"_s, {}));
+    entry.id = RecordId::derived(
+        clock, content + QByteArray::number(m_occurrences[RecordId::derived(clock, content)]++));
+    entry.isIdDerived = true;
+    return {};
+}
+
+Result<void> ExportReader::append(ExportedRow row)
+{
+    auto *entry = std::get_if<ImportedEntry>(&row);
+    if (!entry) {
+        m_report.skip(std::get<SkippedRow>(row));
+        return {};
+    }
+    const bool isRestored = entry->id && m_mappings.isEmpty();
+    if (const auto checked = isRestored ? Result<void>() : checkNewEntry(*entry); !checked) {
+        m_report.skip({entry->line, SkippedRow::Reason::InvalidValue, checked.error().detail});
+        return {};
+    }
+    m_batch += *entry;
+    return m_batch.size() == ImportWriter::batchSize ? flush() : Result<void>();
+}
+
+Result<void> ExportReader::flush()
+{
+    const QList<ImportedEntry> batch = std::exchange(m_batch, {});
+    TRY(m_request.writeEntries ? m_writer.add(batch) : m_writer.count(batch));
+    m_onChanged(m_writer.undoableChanges());
+    for (qsizetype i = 0; i < batch.size(); ++i) {
+        const ImportOutcome outcome = m_writer.outcomes().at(i);
+        const EntryFields entry = EntryFields::from(batch[i].fields);
+        if (outcome == ImportOutcome::Added || outcome == ImportOutcome::Changed)
+            m_report.accept(entry, outcome == ImportOutcome::Changed);
+        else
+            m_report.skip(batch[i].line,
+                          outcome == ImportOutcome::Deleted ? SkippedRow::Reason::Deleted
+                                                            : SkippedRow::Reason::Existing,
+                          entry);
+    }
+    return {};
+}
+
+} // namespace daybook

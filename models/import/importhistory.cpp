@@ -1,0 +1,112 @@
+#include "models/import/importhistory.h"
+
+#include "models/entry/entry.h"
+
+#include <DaybookSync/Collection>
+
+#include <QCryptographicHash>
+#include <QFile>
+#include <QFileInfo>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+// A record of the journal consists of a fingerprint, an id and a digest.
+constexpr qsizetype hashSize = 8;
+constexpr qsizetype idSize = 16;
+constexpr qsizetype journalRecordSize = 2 * hashSize + idSize;
+
+Error historyError(const QString &path)
+{
+    return {ErrorKind::StoreReadOnly, u"cannot access %1"_s.arg(path)};
+}
+
+Result<void> appendToJournal(const QString &path, const QByteArray &records)
+{
+    QFile file(path);
+    // A full disk can have left a partial record.
+    if (file.open(QIODevice::Append, QFile::ReadOwner | QFile::WriteOwner) &&
+        (file.size() % journalRecordSize == 0 ||
+         file.resize(file.size() / journalRecordSize * journalRecordSize)) &&
+        file.write(records) == records.size() && file.flush())
+        return {};
+    return historyError(path);
+}
+
+Result<QByteArray> readJournal(const QString &path)
+{
+    QFile file(path);
+    if (!file.exists())
+        return QByteArray();
+    const QByteArray records = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    if (file.error() != QFileDevice::NoError)
+        return historyError(path);
+    return records.left(records.size() / journalRecordSize * journalRecordSize);
+}
+
+} // namespace
+
+ImportHistory::ImportHistory(const DatabaseHandle &database)
+    : m_journalPath(QFileInfo(database.path).path() + u"/import-history-%1.bin"_s.arg(database.account.key()))
+{
+}
+
+Result<void> ImportHistory::record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const
+{
+    QByteArray records;
+    for (const RecordChange &change : changes) {
+        if (!change.after || change.collection != entryCollection().name)
+            continue;
+        const QByteArray prefix = fingerprint.first(hashSize) + change.id.uuid().toRfc4122();
+        if (!change.before)
+            records += prefix + digestOf(*change.after);
+        else if (const RecordId row = EntryFields::from(*change.after).importedRow;
+                 !row.isNull() && EntryFields::from(*change.before).importedRow.isNull())
+            records += prefix + digestOf(row);
+    }
+    return records.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, records);
+}
+
+Result<QHash<RecordId, QByteArray>> ImportHistory::addedBy(const QByteArray &fingerprint) const
+{
+    TRY_ASSIGN(const QByteArray records, readJournal(m_journalPath));
+    QHash<RecordId, QByteArray> digests;
+    for (QByteArrayView rest = records; !rest.isEmpty(); rest = rest.sliced(journalRecordSize)) {
+        const RecordId id(QUuid::fromRfc4122(rest.sliced(hashSize, idSize)));
+        if (fingerprint.startsWith(rest.first(hashSize)))
+            digests.insert(id, rest.sliced(hashSize + idSize, hashSize).toByteArray());
+        else
+            digests.remove(id);
+    }
+    return digests;
+}
+
+QByteArray ImportHistory::digestOf(const Fields &fields)
+{
+    return QCryptographicHash::hash(encodeFields(fields), QCryptographicHash::Md5).first(hashSize);
+}
+
+QByteArray ImportHistory::digestOf(const RecordId &id)
+{
+    return QCryptographicHash::hash(id.uuid().toRfc4122(), QCryptographicHash::Md5).first(hashSize);
+}
+
+Result<void> ImportHistory::moveTo(const ImportHistory &target) const
+{
+    TRY_ASSIGN(const QByteArray records, readJournal(m_journalPath));
+    if (!records.isEmpty())
+        TRY(appendToJournal(target.m_journalPath, records));
+    return removeAll();
+}
+
+Result<void> ImportHistory::removeAll() const
+{
+    if (QFile::exists(m_journalPath) && !QFile::remove(m_journalPath))
+        return historyError(m_journalPath);
+    return {};
+}
+
+} // namespace daybook

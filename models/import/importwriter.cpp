@@ -1,0 +1,355 @@
+#include "models/import/importwriter.h"
+
+#include "models/entry/entryscan.h"
+#include "models/store/entrystore.h"
+
+#include <DaybookSync/Collection>
+
+#include <algorithm>
+#include <utility>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+/// Returns true if the local state of \p record is the server state with \p version.
+bool hasServerVersion(const Record &record, qint64 version)
+{
+    return !record.deleted && record.server && record.server->version == version &&
+           record.server->fields == record.fields;
+}
+
+/// Returns the fields of \p entry together with the fields of a newer version in \p stored.
+Fields withStoredParts(const ImportedEntry &entry, const Fields &stored)
+{
+    return entryCollection().withUnknownFields(entry.fields, stored);
+}
+
+constexpr InsertPolicy derivedIdPolicy{.ifDeleted = InsertPolicy::IfDeleted::Restore,
+                                       .ifOnServer = InsertPolicy::IfOnServer::Adopt};
+
+} // namespace
+
+Result<QList<IdState>> importedIdStates(const RecordStore &store, const QList<RecordId> &ids)
+{
+    TRY_ASSIGN(QList<IdState> states, store.idStates(ids));
+    for (qsizetype i = 0; i < ids.size(); ++i) {
+        if (states[i] != IdState::Deleted)
+            continue;
+        TRY_ASSIGN(const auto revisions, store.revisions(ids[i]));
+        if (!revisions.isEmpty() && revisions.first().reason == RevisionReason::BulkInsertUndone)
+            states[i] = IdState::Unused;
+    }
+    return states;
+}
+
+Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const DatabaseHandle &database, bool skipDuplicates)
+{
+    TRY_ASSIGN(auto store, EntryStore::open(database));
+    // An fsync after every batch would dominate the import time and delay other writers.
+    TRY(store->setFlushesEachCommit(false));
+    return std::unique_ptr<ImportWriter>(new ImportWriter(std::move(store), skipDuplicates));
+}
+
+ImportWriter::ImportWriter(std::unique_ptr<EntryStore> store, bool skipDuplicates)
+    : m_store(std::move(store)),
+      m_skipDuplicates(skipDuplicates),
+      m_comparedFields(entryCollection().fields)
+{
+}
+
+ImportWriter::~ImportWriter() = default;
+
+void ImportWriter::ignoreField(const QString &name)
+{
+    m_comparedFields.removeIf([&name](const Field &field) { return field.name == name; });
+}
+
+Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
+{
+    TRY(loadRevisions());
+    qint64 added = 0;
+    TRY(m_store->transaction([&]() -> Result<void> {
+        TRY_ASSIGN(added, process(entries, false));
+        return {};
+    }));
+    m_undoableChanges = takeChanges();
+    return added;
+}
+
+Result<QList<RecordChange>> ImportWriter::saveDefinitions(const QList<RecordChange> &changes)
+{
+    TRY(m_store->transaction([&]() -> Result<void> {
+        for (const RecordChange &change : changes) {
+            if (change.before)
+                TRY(m_store->apply(MutationKind::BulkInsert, {change}));
+            else // The server may have the rule already.
+                TRY(m_store->insert(change.collection, {{change.id, *change.after}}, derivedIdPolicy));
+        }
+        return {};
+    }));
+    return takeChanges();
+}
+
+Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
+{
+    if (rows.isEmpty())
+        return QList<RecordChange>();
+    QList<RecordChange> updates;
+    QList<NewRecord> additions;
+    QList<NewRecord> dueEntries;
+    for (const CheckedRow &row : rows) {
+        if (m_destinations.contains(row.trackerId()))
+            updates += m_destinations.take(row.trackerId()).toChanges();
+        if (const RecordChange &change = row.change(); change.before)
+            updates += change;
+        else if (change.after->contains(u"rule"_s))
+            dueEntries.append({change.id, *change.after});
+        else
+            additions.append({change.id, *change.after});
+    }
+    TRY(m_store->transaction([&]() -> Result<void> {
+        if (!updates.isEmpty())
+            TRY(m_store->apply(MutationKind::BulkInsert, updates));
+        TRY(m_store->insert(entryCollection().name, additions, derivedIdPolicy));
+        // Adopting the entry of another device would lose the amount of the row.
+        if (!dueEntries.isEmpty())
+            TRY(m_store->insert(entryCollection().name, dueEntries,
+                                {.ifDeleted = InsertPolicy::IfDeleted::Restore,
+                                 .ifOnServer = InsertPolicy::IfOnServer::Share}));
+        return {};
+    }));
+    return takeChanges();
+}
+
+/// Returns the changes of the last transaction, in their order.
+QList<RecordChange> ImportWriter::takeChanges()
+{
+    auto changes = m_store->takeUndoHistory().next(UndoHistory::Direction::Undo);
+    std::ranges::reverse(changes);
+    return changes;
+}
+
+Result<void> ImportWriter::flush() { return m_store->flush(); }
+
+Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
+{
+    TRY(loadRevisions());
+    return process(entries, true);
+}
+
+/// Returns an empty value if the record \p id does not exist.
+Result<std::optional<Record>> ImportWriter::findRecord(const RecordId &id) const
+{
+    const auto record = m_store->record(id);
+    if (!record && record.error().kind != ErrorKind::NotFound)
+        return record.error();
+    return record ? std::optional(*record) : std::nullopt;
+}
+
+Result<qint64> ImportWriter::process(const QList<ImportedEntry> &entries, bool isDryRun)
+{
+    m_outcomes.clear();
+    qint64 accepted = 0;
+    for (const ImportedEntry &entry : entries) {
+        TRY_ASSIGN(const Decision decision, entry.isIdDerived ? decideForDerivedId(entry) : decide(entry));
+        m_outcomes += decision.outcome;
+        if (decision.outcome != ImportOutcome::Added && decision.outcome != ImportOutcome::Changed)
+            continue;
+        ++accepted;
+        if (!isDryRun)
+            TRY(write(entry, decision));
+    }
+    return accepted;
+}
+
+Result<ImportWriter::Decision> ImportWriter::decide(const ImportedEntry &entry)
+{
+    TRY_ASSIGN(const auto existing, entryToEdit(entry));
+    if (existing)
+        return Decision{.outcome = ImportOutcome::Changed, .edited = existing};
+    TRY_ASSIGN(const auto id, idToAdd(entry));
+    return id ? Decision{ImportOutcome::Added, *id} : Decision{ImportOutcome::Existing};
+}
+
+Result<ImportWriter::Decision> ImportWriter::decideForDerivedId(const ImportedEntry &entry)
+{
+    TRY_ASSIGN(const QList<IdState> states, importedIdStates(*m_store, {*entry.id}));
+    const IdState state = states.first();
+    const Decision addition{ImportOutcome::Added, state == IdState::Present ? RecordId() : *entry.id};
+    if (!m_skipDuplicates)
+        return addition;
+    TRY_ASSIGN(const bool hasContent, isDuplicate(entry));
+    if (hasContent || state == IdState::Present)
+        return Decision{ImportOutcome::Existing};
+    return state == IdState::Deleted && !m_restoresDeleted ? Decision{ImportOutcome::Deleted} : addition;
+}
+
+Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &decision)
+{
+    if (decision.edited)
+        return applyEdit(*decision.edited, entry);
+    if (entry.isIdDerived) {
+        TRY(m_store->insert(entryCollection().name, {{decision.id, entry.fields}}, derivedIdPolicy));
+        return {};
+    }
+    // The newest revision of a deleted entry is its last state.
+    TRY_ASSIGN(const auto revisions,
+               decision.id.isNull() ? QList<Revision>() : m_store->revisions(decision.id));
+    Fields fields = revisions.isEmpty() ? entry.fields : withStoredParts(entry, revisions.first().fields);
+    if (decision.id.isNull()) { // A copy settles no period, and belongs to no row.
+        for (const QString &name : {u"rule"_s, u"period"_s, u"importedRow"_s, u"confirmed"_s})
+            fields.set(name, {});
+    }
+    TRY(m_store->insert(entryCollection().name, {{decision.id, fields}},
+                        {.ifDeleted = InsertPolicy::IfDeleted::RestoreOwn}));
+    return {};
+}
+
+/// Returns the stored entry to which the exported edit \p entry applies. Returns an empty value if the row is
+/// not an edit, the entry does not exist, or an earlier import has applied the edit.
+Result<std::optional<Record>> ImportWriter::entryToEdit(const ImportedEntry &entry)
+{
+    if (!m_skipDuplicates || !entry.id || !entry.baseVersion)
+        return std::optional<Record>();
+    TRY_ASSIGN(auto stored, findRecord(*entry.id));
+    if (!stored)
+        return stored;
+    const Record &current = *stored;
+    const bool isApplied = current.fields == withStoredParts(entry, current.fields) ||
+                           (!hasServerVersion(current, *entry.baseVersion) &&
+                            m_revisions.value(contentKey(entry.fields)).notDiscarded.contains(current.id));
+    if (isApplied || (current.deleted && current.sync.state != SyncState::Conflict))
+        return std::optional<Record>();
+    countOccurrence(entry.fields); // The edited entry must not also match a later row as a duplicate.
+    return stored;
+}
+
+/// Applies the exported edit \p entry to \p stored.
+Result<void> ImportWriter::applyEdit(const Record &stored, const ImportedEntry &entry)
+{
+    const Fields fields = withStoredParts(entry, stored.fields);
+    if (stored.sync.state == SyncState::Conflict) // The edit becomes a revision.
+        addRevision(stored.id, fields, stored.fields, RevisionReason::Merged);
+    else
+        addRevision(stored.id, stored.fields, fields, RevisionReason::Edited);
+    return m_store->replayEdit(stored.id, fields, *entry.baseVersion);
+}
+
+qint64 ImportWriter::countOccurrence(const Fields &fields)
+{
+    return ++m_occurrences[qHash(contentKey(fields))];
+}
+
+/// Returns the id under which \p entry is added: a null id if it needs a new one, or nothing if it is
+/// skipped.
+Result<std::optional<RecordId>> ImportWriter::idToAdd(const ImportedEntry &entry)
+{
+    const std::optional<RecordId> skipped;
+    TRY_ASSIGN(const auto stored,
+               entry.id ? findRecord(*entry.id) : Result<std::optional<Record>>(std::nullopt));
+    const bool isInUse = stored && (!stored->deleted || stored->sync.state == SyncState::Conflict);
+    const RecordId id = entry.id && !isInUse ? *entry.id : RecordId();
+    if (!m_skipDuplicates)
+        return std::optional(id);
+    const bool isPresent = isInUse && !entry.baseVersion;
+    if (isPresent && (stored->deleted ||
+                      stored->fields != entryCollection().withUnknownFields(entry.fields, stored->fields)))
+        return skipped;
+    TRY_ASSIGN(const auto duplicate, isDuplicate(entry));
+    const size_t hash = qHash(contentKey(entry.fields));
+    if (duplicate) {
+        if (!id.isNull())
+            m_skippedIds.insert(hash, id);
+        return skipped;
+    }
+    if (!isPresent)
+        return std::optional(id);
+    // This row matches a stored entry by id. If an earlier row with another id was skipped because its
+    // content matched the same stored entry, add the earlier row now.
+    return m_skippedIds.contains(hash) ? std::optional(m_skippedIds.take(hash)) : skipped;
+}
+
+/// Counts \p entry as read and returns true if it is a duplicate. The nth row with the same content is a
+/// duplicate if the account has at least n entries with that content.
+Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
+{
+    TRY_ASSIGN(const qint64 stored, countStoredEntries(entry.fields));
+    // An edited entry also matches by its revisions, except for a discarded change that this row is meant to
+    // apply again.
+    const FormerOwners edited = m_revisions.value(contentKey(entry.fields));
+    return stored + (entry.baseVersion ? edited.notDiscarded : edited.all).size() >=
+           countOccurrence(entry.fields);
+}
+
+/// Returns the number of entries whose compared fields equal \p fields. Uses the index on the time.
+Result<qint64> ImportWriter::countStoredEntries(const Fields &fields) const
+{
+    const Fields content = comparedContent(fields);
+    const Fields time{{u"date"_s, fields.value(u"date"_s)}, {u"time"_s, fields.value(u"time"_s)}};
+    Query query = Query(entryCollection().name)
+                      .where(sortKeyField, Query::Equal, EntryFields::from(time).recordedAt.sortKey())
+                      .orderBy(sortKeyField);
+    // Only Fields has the exact form of JSON, and a condition on the rule could select a slower index.
+    QStringList loadedNames;
+    for (const Field &field : m_comparedFields) {
+        if (field.type == Field::Json || field.name == u"rule")
+            loadedNames += field.name;
+        else if (!time.contains(field.name))
+            query = query.where(field.name, Query::Equal, field.toVariant(content.value(field.name)));
+    }
+    TRY_ASSIGN(RecordCursor cursor, m_store->cursor(query, loadedNames));
+    for (qint64 count = 0;;) {
+        TRY_ASSIGN(const bool hasRecord, cursor.next());
+        if (!hasRecord)
+            return count;
+        bool isEqual = true;
+        for (int i = 0; i < loadedNames.size(); ++i)
+            isEqual = isEqual && cursor.value(i) == content.value(loadedNames[i]);
+        count += isEqual ? 1 : 0;
+    }
+}
+
+/// Reads the revisions of all existing entries once, because the history has no index on their content.
+Result<void> ImportWriter::loadRevisions()
+{
+    if (m_isHistoryLoaded || !m_skipDuplicates)
+        return {};
+    TRY(m_store->forEachRevision(
+        entryCollection().name, [this](const Record &current, const Revision &revision) {
+            addRevision(current.id, revision.fields, current.fields, revision.reason);
+        }));
+    m_isHistoryLoaded = true;
+    return {};
+}
+
+void ImportWriter::addRevision(const RecordId &id, const Fields &revision, const Fields &current,
+                               RevisionReason reason)
+{
+    const QByteArray key = contentKey(revision);
+    if (key == contentKey(current))
+        return;
+    m_revisions[key].all += id;
+    if (reason != RevisionReason::Discarded)
+        m_revisions[key].notDiscarded += id;
+}
+
+QByteArray ImportWriter::contentKey(const Fields &fields) const
+{
+    return encodeFields(comparedContent(fields));
+}
+
+Fields ImportWriter::comparedContent(const Fields &fields) const
+{
+    Fields content;
+    for (const Field &field : m_comparedFields) {
+        const FieldValue value = fields.value(field.name);
+        const auto *time = std::get_if<OffsetDateTime>(&value);
+        content.set(field.name, time ? OffsetDateTime{time->instant, {}} : value);
+    }
+    return content;
+}
+
+} // namespace daybook

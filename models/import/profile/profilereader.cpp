@@ -1,0 +1,477 @@
+#include "models/import/profile/profilereader.h"
+
+#include "models/import/parsers/numberparser.h"
+#include "models/import/parsers/unitspelling.h"
+#include "models/import/profile/runningbalance.h"
+#include "models/import/readers/importsource.h"
+#include "sync/internal/text.h"
+
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+using SkipReason = SkippedRow::Reason;
+
+constexpr qint32 rowsPerProgressReport = 2048;
+
+bool hasDigit(QStringView text)
+{
+    return std::ranges::any_of(text, [](QChar c) { return c.isDigit(); });
+}
+
+bool hasAnyValue(const CellValues &values)
+{
+    return std::ranges::any_of(values, &std::optional<CellValue>::has_value);
+}
+
+} // namespace
+
+void SeriesField::add(const Sample &sample)
+{
+    const auto &[time, value] = sample;
+    if (count++ == 0) {
+        earliest = latest = previous = sample;
+        minimum = maximum = value;
+    }
+    if (previous.first != time && previous.second != value) {
+        const bool isRise = (previous.first < time) == (previous.second < value);
+        ++(isRise ? rises : falls);
+        riseSum += isRise ? double(std::abs(value - previous.second)) : 0;
+    }
+    previous = sample;
+    earliest = std::min(earliest, sample);
+    latest = std::max(latest, sample);
+    minimum = std::min(minimum, value);
+    maximum = std::max(maximum, value);
+    negativeCount += value < 0 ? 1 : 0;
+    (value < 0 ? negativeSum : positiveSum) += double(value);
+}
+
+/// A few values must be large and close together. A rare fall can be a new meter or a typing error.
+bool SeriesField::canBeMeter() const
+{
+    return rises >= falls * 10 && (rises >= 8 || (minimum >= 100'000 && maximum < minimum * 2));
+}
+
+EntryTime RowEntry::recordedAt() const
+{
+    const EntryTime time(OffsetDateTime{instant, std::chrono::minutes(utcOffset)});
+    return hasTimeOfDay ? time : EntryTime(time.date());
+}
+
+Instant RowEntry::identityTime() const
+{
+    // The ids of stored entries contain this constant, so it must not change.
+    constexpr Milliseconds offsetOfDate = std::chrono::days(1) - Milliseconds(2);
+    if (!hasTimeOfDay)
+        return std::chrono::floor<std::chrono::days>(clockTime()) + offsetOfDate;
+    // Apple Health writes each time with the offset that applies on the day of the export.
+    return isOffsetWritten ? instant : clockTime();
+}
+
+ProfileReader::ProfileReader(const Table &table, int index, ImportProfile profile)
+    : m_table(table),
+      m_index(index),
+      m_profile(std::move(profile)),
+      m_parser(table, m_profile)
+{
+    for (const EntryLayout &layout : m_parser.layouts())
+        m_times.emplace_back(m_profile, layout.group);
+}
+
+Result<void> ProfileReader::read(ImportReport &report, bool skipsMismatches, const Progress &progress)
+{
+    m_report = &report;
+    m_entries.reserve(m_table.rowCount());
+    for (qint32 i = 0; i < m_table.rowCount(); ++i) {
+        if (i % rowsPerProgressReport == 0)
+            TRY(progress.report({.fraction = double(i) / double(m_table.rowCount())}));
+        readRow(i);
+    }
+    if (const ColumnRule *rule = m_profile.find(ColumnRole::Direction); rule && m_refundExcess > 0)
+        report.ask({ImportQuestion::Topic::Direction,
+                    tr("Most payments are negative already, so the column “%1” would reverse them.")
+                        .arg(m_table.titleOf(rule->column)),
+                    {{tr("Use Column as Note"), u"role"_s,
+                      ColumnIndex{m_index, rule->column}.toString() + u"=note"_s}},
+                    m_index});
+    resolveRepeatedHours();
+    rejectMisplacedSeparators();
+    applyBalance(skipsMismatches);
+    m_entries.removeIf([this](const RowEntry &entry) { return m_rejectedRows.contains(entry.row); });
+    summarize();
+
+    QStringList &notices = report.notices;
+    if (!m_roundedLines.isEmpty())
+        notices += tr("Values are rounded to three decimal places, first in line %1. Rows affected: %L2.")
+                       .arg(m_roundedLines.first())
+                       .arg(m_roundedLines.size());
+    if (!m_unmatchedQuoteLines.isEmpty())
+        notices += tr("An unmatched quotation mark is read as text, first in line %1. Rows affected: %L2.")
+                       .arg(m_unmatchedQuoteLines.first())
+                       .arg(m_unmatchedQuoteLines.size());
+    if (std::ranges::any_of(m_times, &TimeReader::hasIgnoredZone))
+        notices += tr("CST, CDT and IST name several time zones and are ignored. Set the time zone if the "
+                      "times are not local.");
+    if (std::ranges::any_of(m_times, &TimeReader::hasPassedMidnight))
+        notices += tr("A time after midnight that follows an evening is read as the next day.");
+    if (std::ranges::any_of(m_times, &TimeReader::hasConvertedUtc))
+        notices += tr("Times in UTC are converted to local time.");
+    return {};
+}
+
+void ProfileReader::readRow(qint32 index)
+{
+    const CsvRow row = m_table.row(index);
+    // Each reader must see each row, because a later row can inherit its date.
+    QVarLengthArray<std::optional<RowTime>, 4> times;
+    for (TimeReader &reader : m_times)
+        times += reader.read(row);
+    if (const auto reason = m_parser.filter(row))
+        return skip(row, *reason);
+    if (times.first() && row.filledCount() == 1 && m_profile.inheritsDate) // A heading for the next rows.
+        return;
+    if (!times.first() && !isEntry(row, index, m_times.front()))
+        return skip(row, SkipReason::NotAnEntry);
+    if (m_parser.isMalformed(row))
+        return skip(row, SkipReason::Malformed);
+
+    QVarLengthArray<CellValues, 2> values(times.size());
+    Fields firstTexts; // An invalid text is reported below.
+    const bool hasNote =
+        m_profile.importsNotes && (m_parser.readTexts(row, m_parser.layouts().first(), firstTexts) ||
+                                   !firstTexts.get<QString>(u"note"_s).isEmpty());
+    const auto isFilled = [&](qsizetype i) { return hasAnyValue(values[i]) || (i == 0 && hasNote); };
+    for (qsizetype i = 0; i < times.size(); ++i) {
+        const EntryLayout &layout = m_parser.layouts()[i];
+        Fields texts;
+        auto error = m_parser.readValues(row, layout, values[i]);
+        if (!times[i] && (error || isFilled(i)))
+            return skip(row, SkipReason::InvalidTime, m_times[size_t(i)].invalidColumn());
+        error = error || !isFilled(i) ? error : m_parser.readTexts(row, layout, texts);
+        if (error && error->rule->hasWords && !hasDigit(row.cell(error->rule->column)))
+            askForWord(row, *error->rule);
+        if (error)
+            return skip(row, error->reason, error->rule->column);
+    }
+    if (!hasNote && std::ranges::none_of(values, hasAnyValue)) {
+        const int column = m_times.front().dateColumn();
+        return times.first() || !hasDigit(row.cell(column)) ? skip(row, SkipReason::NoValues)
+                                                            : skip(row, SkipReason::InvalidTime, column);
+    }
+    const std::optional<CellValue> &amount = values[0][0];
+    const std::optional<bool> isNegated = amount ? isOutgoing(row, *amount) : false;
+    for (qsizetype i = 0; i < times.size() && isNegated; ++i) {
+        if (!isFilled(i))
+            continue;
+        const RowTime &time = *times[i];
+        m_entries.append({time.recordedAt.instant, index, seriesFor(row, m_parser.layouts()[i], values[i]),
+                          qint16(i), qint16(time.recordedAt.utcOffset.count()),
+                          qint16(time.writtenOffset.count()), time.isOffsetWritten, i == 0 && *isNegated,
+                          time.hasTimeOfDay});
+        if (time.laterTime) {
+            // Rows for different measurements can have the same time without being in different hours.
+            QString key =
+                u"%1 %2 "_s.arg(m_entries.last().series).arg(EntryTime(time.recordedAt).date().toJulianDay());
+            for (const auto &value : std::as_const(values[i]))
+                key += value ? u'1' : u'0';
+            m_repeatedHours[key].emplaceBack(m_entries.size() - 1, *time.laterTime);
+        }
+    }
+    if (row.hasUnmatchedQuote)
+        m_unmatchedQuoteLines += row.line;
+}
+
+/// Distinguishes an entry without a valid time from a comment and from a repeated header.
+bool ProfileReader::isEntry(const CsvRow &row, qsizetype index, const TimeReader &times) const
+{
+    if (std::ranges::equal(row.cells, m_table.header,
+                           [](QStringView a, QStringView b) { return a.trimmed() == b; }))
+        return false;
+    const QStringView date = row.cell(times.dateColumn());
+    return (hasDigit(date.left(1)) && !isNumberText(date)) || ParsedDateTime::parse(date) ||
+           (m_table.isBetweenDatedRows(index) && row.filledCount() > 1) ||
+           std::ranges::any_of(m_profile.columns, [&row](const ColumnRule &rule) {
+               return isValueRole(rule.role) && hasDigit(row.cell(rule.column));
+           });
+}
+
+/// Returns true if \p amount must be negated. Returns no value after skipping \p row.
+std::optional<bool> ProfileReader::isOutgoing(const CsvRow &row, const CellValue &amount)
+{
+    const ColumnRule *rule = m_profile.find(ColumnRole::Direction);
+    if (!rule)
+        return m_profile.signs == ImportProfile::Signs::CreditMarks && !amount.isMarkedAsCredit &&
+               amount.number > Decimal();
+    const QString word = row.cell(rule->column).toString();
+    const std::optional<Decimal> sign = rule->words.value(word);
+    if (!rule->words.contains(word))
+        m_report->ask({ImportQuestion::Topic::Direction,
+                       tr("It is unknown whether “%1” in the column “%2” means outgoing or incoming money.")
+                           .arg(word, m_table.titleOf(rule->column)),
+                       {{tr("Money Out"), u"outgoing"_s, u""_s + word},
+                        {tr("Money In"), u"incoming"_s, u""_s + word},
+                        {tr("Skip These Rows"), u"neutral"_s, u""_s + word},
+                        {tr("Use Column as Note"), u"role"_s,
+                         ColumnIndex{m_index, rule->column}.toString() + u"=note"_s}},
+                       m_index});
+    if (!sign) {
+        skip(row, SkipReason::Filtered);
+        return {};
+    }
+    // A negative payment is a refund.
+    m_refundExcess += *sign > Decimal() ? 0 : amount.number < Decimal() ? 1 : -1;
+    return *sign < Decimal() || amount.number < Decimal();
+}
+
+void ProfileReader::askForWord(const CsvRow &row, const ColumnRule &rule)
+{
+    const QString word = row.cell(rule.column).toString();
+    ImportQuestion question{
+        ImportQuestion::Topic::Word,
+        tr("Which number does “%1” in the column “%2” stand for?").arg(word, m_table.titleOf(rule.column)),
+        {},
+        m_index};
+    const QString prefix = u"%1:%2="_s.arg(ColumnIndex{m_index, rule.column}.toString(), word);
+    TrackerField field;
+    field.setFormat(rule.format);
+    const qsizetype highest = field.type == FieldType::Rating      ? field.ratingWords.size()
+                              : field.type == FieldType::CheckMark ? 1
+                                                                   : 5;
+    for (qsizetype number = field.type == FieldType::Rating ? 1 : 0; number <= highest; ++number)
+        question.answers.append({QString::number(number), u"word"_s, prefix + QString::number(number)});
+    question.answers.append({tr("No Value"), u"word"_s, prefix + "none"_L1});
+    m_report->ask(question);
+}
+
+/// Values in different units never share a series.
+qint32 ProfileReader::seriesFor(const CsvRow &row, const EntryLayout &layout, const CellValues &values)
+{
+    const QString tracker = textOf(row, ColumnRole::Tracker);
+    QString key = layout.series + u'\n' + tracker;
+    for (qsizetype i = 0; i < values.size(); ++i) {
+        if (values[i] && !values[i]->unit.isEmpty())
+            key += u'\n' + QString::number(i) + u' ' + values[i]->unit;
+    }
+    if (const auto known = m_seriesIndexes.constFind(key); known != m_seriesIndexes.cend())
+        return *known;
+    static const QRegularExpression folderAndSuffix(uR"(\A.*/|\.\w{2,4}\z)"_s);
+    QString name = layout.series;
+    name.replace(tablePlaceholder, QString(m_table.name).remove(folderAndSuffix))
+        .replace(trackerPlaceholder, tracker);
+    SourceSeries series{fitTrackerName(removeUnstorableCharacters(name.remove(" ()"_L1)).simplified()),
+                        layout.series.contains(trackerPlaceholder)};
+    for (const int rule : m_parser.fieldRules(layout.series)) {
+        const auto &value = values[series.fields.size()];
+        series.fields.append({rule, standardUnit(value && !value->unit.isEmpty()
+                                                     ? value->unit
+                                                     : m_profile.columns[rule].unit.value_or(QString()))});
+    }
+    m_series += series;
+    return m_seriesIndexes[key] = qint32(m_series.size() - 1);
+}
+
+/// Chooses between the two instants of a clock time on the day on which daylight saving time ends.
+void ProfileReader::resolveRepeatedHours()
+{
+    for (auto entries : std::as_const(m_repeatedHours)) {
+        // Returns the sign of the step from the hour to the nearest other row of the series, or 0.
+        const auto stepTo = [&](qsizetype index, qsizetype step) {
+            const RowEntry inside = m_entries.at(index);
+            for (index += step; index >= 0 && index < m_entries.size(); index += step) {
+                const auto distance = m_entries.at(index).clockTime() - inside.clockTime();
+                if (m_entries.at(index).series == inside.series && distance.count() != 0)
+                    return distance.count() > 0 ? 1 : -1;
+            }
+            return 0;
+        };
+        const int before = stepTo(entries.first().first, -1);
+        const int after = stepTo(entries.last().first, 1);
+        if (after < before)
+            std::ranges::reverse(entries);
+        const auto turn = std::ranges::adjacent_find(entries, [this](const auto &a, const auto &b) {
+            return m_entries.at(b.first).instant <= m_entries.at(a.first).instant;
+        });
+        // Without a step back, the rows may be from either hour, unless the table covers both.
+        const bool isKnown = turn != entries.end() ? before != 0 || after != 0 : before != 0 && after != 0;
+        for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
+            RowEntry &resolved = m_entries[entry->first];
+            if (!isKnown) {
+                reject(resolved.row, SkipReason::AmbiguousTime, m_times.front().invalidColumn());
+            } else if (entry > turn) {
+                resolved.instant = entry->second.instant;
+                resolved.utcOffset = resolved.writtenOffset = qint16(entry->second.utcOffset.count());
+            }
+        }
+    }
+}
+
+/// Rejects `70.250` among values such as `70,1`, and a `1,250.00` that has spread into the note.
+void ProfileReader::rejectMisplacedSeparators()
+{
+    static const QRegularExpression splitNumber(uR"(\A-?\d{1,3},(\d{3}(\.\d+)?|\d\d)\z)"_s);
+    const QChar point = m_profile.format.decimalPoint.value_or(u'.');
+    const QList<ColumnRole> roles = m_profile.roles(m_table.header.size());
+    struct Evidence
+    {
+        bool hasFractions = false;
+        qint64 largest = 0; ///< of the numbers with a decimal point
+        QList<std::pair<qint32, qint64>> grouped;
+        QList<qint32> split;
+    };
+    QList<Evidence> columns(roles.size());
+    for (qsizetype i = 0; i < m_entries.size(); ++i) {
+        const qint32 index = m_entries.at(i).row;
+        const CsvRow row = i > 0 && m_entries.at(i - 1).row == index ? CsvRow() : m_table.row(index);
+        for (int column = 0; column < std::min(roles.size(), row.cells.size()); ++column) {
+            const QStringView cell = roles[column] == ColumnRole::Value ? row.cell(column) : QStringView();
+            const auto size = [&] {
+                return std::abs(parseQuantity(cell, point).value_or(NumberCell()).value.thousandths());
+            };
+            Evidence &evidence = columns[column];
+            evidence.hasFractions |= cell.contains(point);
+            if (cell.contains(point))
+                evidence.largest = std::max(evidence.largest, size());
+            else if (cell.contains(point == u'.' ? u',' : u'.'))
+                evidence.grouped.emplaceBack(index, size());
+            else if (m_table.separator == u',' && roles.value(column + 1) == ColumnRole::Note &&
+                     hasDigit(cell) && u"%1,%2"_s.arg(cell, row.cell(column + 1)).contains(splitNumber))
+                evidence.split += index;
+        }
+    }
+    for (const ColumnRule &rule : m_profile.columns) {
+        const Evidence &evidence = columns.at(rule.column);
+        for (const qint32 row : evidence.hasFractions ? evidence.split : QList<qint32>())
+            reject(row, SkipReason::Malformed, -1);
+        for (const auto &[row, size] : evidence.grouped) {
+            if (evidence.largest > 0 && size > 500 * evidence.largest && rule.kind != TrackerKind::Amount)
+                reject(row, SkipReason::InvalidValue, rule.column);
+        }
+    }
+}
+
+/// Takes the signs of the first value from the balance, or verifies the amounts against it.
+void ProfileReader::applyBalance(bool skipsMismatches)
+{
+    const ColumnRule *rule = m_profile.find(ColumnRole::Balance);
+    if (!rule)
+        return;
+    // Each currency and account has its own balance. Skipped rows have changed it too.
+    QMap<QString, std::pair<QList<BalanceRow>, QList<RowEntry *>>> accounts;
+    auto entry = m_entries.begin();
+    for (qint32 index = 0; index < m_table.rowCount(); ++index) {
+        const CsvRow row = m_table.row(index);
+        entry = std::find_if(entry, m_entries.end(),
+                             [index](const RowEntry &other) { return other.row >= index; });
+        const bool isEntry = entry != m_entries.end() && entry->row == index && entry->layout == 0;
+        const auto amount = isEntry ? valuesOf(*entry, row).first() : std::nullopt;
+        const auto balance =
+            parseQuantity(row.cell(rule->column), m_profile.format.decimalPoint.value_or(u'.'));
+        if (!amount && !balance)
+            continue;
+        auto &[rows, entries] = accounts[textOf(row, ColumnRole::Unit) + textOf(row, ColumnRole::Account)];
+        rows.append({amount ? std::optional(amount->number) : std::nullopt,
+                     balance ? std::optional(balance->value) : std::nullopt});
+        entries += amount ? &*entry : nullptr;
+    }
+    const bool isNewestFirst = m_entries.size() > 1 && m_entries.first().instant > m_entries.last().instant;
+    for (const auto &[rows, entries] : std::as_const(accounts)) {
+        if (m_profile.signs == ImportProfile::Signs::Balance) {
+            const QList<int> signs = signsFromBalance(rows, isNewestFirst);
+            for (qsizetype i = 0; i < rows.size(); ++i) {
+                if (entries[i] && signs.value(i) == 0)
+                    reject(entries[i]->row, SkipReason::UnknownDirection, -1);
+                else if (entries[i])
+                    entries[i]->isNegated = (signs[i] < 0) != (rows[i].amount < Decimal());
+            }
+            continue;
+        }
+        const QList<qsizetype> mismatches = findBalanceMismatches(rows, isNewestFirst);
+        for (const qsizetype i : skipsMismatches ? mismatches : QList<qsizetype>())
+            reject(entries[i]->row, SkipReason::BalanceMismatch, -1);
+        if (mismatches.isEmpty() || skipsMismatches)
+            continue;
+        const CsvRow row = m_table.row(entries[mismatches.first()]->row);
+        m_report->ask(
+            {ImportQuestion::Topic::Balance,
+             tr("The amount in line %1 does not match the change of the balance: “%2”. Either the amount "
+                "is wrong, or the file omits rows. Rows affected: %L3.")
+                 .arg(QString::number(row.line), row.excerpt(m_table.separator))
+                 .arg(mismatches.size()),
+             {{tr("Skip These Rows"), u"allow"_s, u"mismatches"_s},
+              {tr("Ignore the Balance"), u"role"_s,
+               ColumnIndex{m_index, rule->column}.toString() + u"=ignore"_s}},
+             m_index});
+    }
+}
+
+void ProfileReader::summarize()
+{
+    for (const RowEntry &entry : std::as_const(m_entries)) {
+        const CsvRow row = m_table.row(entry.row);
+        const CellValues values = valuesOf(entry, row);
+        SourceSeries &series = m_series[entry.series];
+        const QDate day = entry.recordedAt().date();
+        series.latestIdentityTime = std::max(series.latestIdentityTime, entry.identityTime());
+        series.days = {series.entryCount++ == 0 ? day : std::min(series.days.from, day),
+                       std::max(series.days.to, day)};
+        for (qsizetype i = 0; i < values.size(); ++i) {
+            if (!values[i])
+                continue;
+            series.fields[i].add({entry.instant, values[i]->number.thousandths()});
+            series.fields[i].isDuration |= values[i]->isDuration;
+            if (values[i]->isRounded && !m_roundedLines.endsWith(row.line))
+                m_roundedLines += row.line;
+        }
+    }
+}
+
+CellValues ProfileReader::valuesOf(const RowEntry &entry, const CsvRow &row) const
+{
+    CellValues values;
+    m_parser.readValues(row, layoutOf(entry), values);
+    if (entry.isNegated)
+        values[0]->number = *Decimal::fromThousandths(-values[0]->number.thousandths());
+    return values;
+}
+
+RowContent ProfileReader::contentOf(const RowEntry &entry) const
+{
+    RowContent content{m_table.row(entry.row), {}};
+    content.values = valuesOf(entry, content.row);
+    m_parser.readTexts(content.row, layoutOf(entry), content.texts);
+    return content;
+}
+
+QString ProfileReader::textOf(const CsvRow &row, ColumnRole role) const
+{
+    QString text = role == ColumnRole::Account ? m_table.account : QString();
+    for (const ColumnRule &rule : m_profile.columns) {
+        if (rule.role == role)
+            text += m_parser.cell(row, &rule);
+    }
+    return text;
+}
+
+/// Reports \p row. The excerpt is the cell in \p column, or the whole row.
+void ProfileReader::skip(const CsvRow &row, SkipReason reason, int column)
+{
+    m_report->skip({row.line, reason,
+                    column < 0 ? row.excerpt(m_table.separator) : row.cell(column).toString(),
+                    m_table.header.value(column),
+                    m_report->source && m_report->source->hasSeveralParts ? m_table.name : QString()});
+}
+
+/// Reports a row that has entries already.
+void ProfileReader::reject(qint32 row, SkipReason reason, int column)
+{
+    if (!m_rejectedRows.contains(row))
+        skip(m_table.row(row), reason, column);
+    m_rejectedRows += row;
+}
+
+} // namespace daybook

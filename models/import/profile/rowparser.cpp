@@ -1,0 +1,202 @@
+#include "models/import/profile/rowparser.h"
+
+#include "models/entry/fieldtext.h"
+#include "models/export/formats/csvformat.h"
+#include "models/import/parsers/numberparser.h"
+#include "models/import/parsers/unitspelling.h"
+#include "sync/internal/text.h"
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+Result<Decimal> scaled(Decimal number, std::optional<Decimal> scale)
+{
+    if (!scale || std::abs(scale->thousandths()) == 1000)
+        return Decimal::fromThousandths(number.thousandths() * (scale ? scale->thousandths() / 1000 : 1));
+    return Decimal::fromJsonNumber((Rational(number) * Rational(*scale)).toString().toStdString());
+}
+
+} // namespace
+
+RowParser::RowParser(const Table &table, const ImportProfile &profile)
+    : m_table(table),
+      m_profile(profile),
+      m_decimalPoint(profile.format.decimalPoint.value_or(u'.'))
+{
+    for (int i = 0; i < profile.columns.size(); ++i) {
+        const ColumnRule &rule = profile.columns[i];
+        if (!isValueRole(rule.role))
+            continue;
+        QList<int> &rules = m_fieldRules[rule.series];
+        const qsizetype field =
+            std::ranges::find(rules, rule.field, [&](int other) { return profile.columns[other].field; }) -
+            rules.begin();
+        if (field == rules.size())
+            rules += i;
+        const auto known = std::ranges::find_if(m_layouts, [&rule](const EntryLayout &layout) {
+            return layout.series == rule.series && layout.group == rule.group;
+        });
+        EntryLayout &layout =
+            known != m_layouts.end() ? *known : m_layouts.emplaceBack(EntryLayout{rule.series, rule.group});
+        layout.fields.resize(rules.size());
+        layout.fields[field] += i;
+    }
+    for (EntryLayout &layout : m_layouts)
+        layout.fields.resize(fieldRules(layout.series).size());
+    for (const RowFilter &filter : profile.filters)
+        m_filterColumns += table.header.indexOf(filter.header);
+}
+
+QStringView RowParser::cell(const CsvRow &row, const ColumnRule *rule) const
+{
+    const QStringView text = rule ? row.cell(rule->column) : QStringView();
+    return m_profile.missing.contains(text) ? QStringView() : text;
+}
+
+std::optional<SkippedRow::Reason> RowParser::filter(const CsvRow &row) const
+{
+    for (qsizetype i = 0; i < m_filterColumns.size(); ++i) {
+        const RowFilter &filter = m_profile.filters[i];
+        if (filter.header.isEmpty() ? row.excerpt(m_table.separator) == filter.text
+                                    : m_filterColumns[i] >= 0 && row.cell(m_filterColumns[i]) == filter.text)
+            return filter.reason;
+    }
+    return {};
+}
+
+bool RowParser::isMalformed(const CsvRow &row) const
+{
+    if (row.cells.size() >= m_table.header.size() || m_table.isRagged)
+        return row.isTooWide;
+    // A row that omits its last cells on purpose does not end in a separator.
+    return row.cells.last().isEmpty() || std::ranges::any_of(m_profile.columns, [&](const ColumnRule &rule) {
+               const bool isBalance = rule.role == ColumnRole::Balance;
+               return ((isValueRole(rule.role) || isBalance) && rule.column >= row.cells.size()) ||
+                      (isBalance && !cell(row, &rule).isEmpty() && !isNumberText(cell(row, &rule)));
+           });
+}
+
+/// Returns false if the cell is invalid.
+bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::optional<CellValue> &value) const
+{
+    const auto lookUp = [&](const QString &word) {
+        const auto found = rule.words.constFind(word);
+        value = found != rule.words.cend() && *found ? std::optional(CellValue{**found}) : std::nullopt;
+        return found != rule.words.cend();
+    };
+    QStringView text = cell(row, &rule);
+    value.reset();
+    if ((!rule.words.isEmpty() && lookUp(row.cell(rule.column).toString())) || text.isEmpty())
+        return true;
+    if (const auto duration = rule.durationUnit.isEmpty() ? std::nullopt : parseDuration(text)) {
+        // parseDuration() reads 25:30 as hours and minutes.
+        const qint64 milliseconds =
+            duration->count() / (rule.durationUnit == u"min" && text.count(u':') == 1 ? 60 : 1);
+        const bool isInHours = rule.unit.value_or(QString()).isEmpty();
+        const qint64 perUnit = rule.unit == u"s"                        ? 1000
+                               : isInHours || rule.durationUnit == u"h" ? 3'600'000
+                                                                        : 60'000;
+        value = {*Decimal::fromThousandths((milliseconds * 1000 + perUnit / 2) / perUnit), {}, isInHours};
+        if (isInHours || rule.unit == rule.durationUnit)
+            value->exactDuration = Milliseconds(milliseconds);
+        return true;
+    }
+    if (rule.part > 0) {
+        const QList<QStringView> parts = splitNumbers(text);
+        if (rule.part > parts.size())
+            return !parts.isEmpty();
+        text = parts[rule.part - 1];
+    }
+    const auto quantity = parseQuantity(text, m_decimalPoint);
+    if (!quantity)
+        return false;
+    if (!rule.words.isEmpty() && lookUp(quantity->value.toString())) // "-1" also stands for "-1.0".
+        return true;
+    QString unit = quantity->unit.toString();
+    if (!unit.isEmpty() && meansUnit(unit, rule.unit.value_or(QString())))
+        unit.clear();
+    const auto number = scaled(quantity->value, rule.scale);
+    if (!number || (!unit.isEmpty() && !isUnit(unit)))
+        return false;
+    // A statement can have 0 in the unused one of its two columns.
+    if (rule.role == ColumnRole::Value || *number != Decimal())
+        value = {*number, unit, false, quantity->isRounded, quantity->isMarkedAsCredit};
+    return true;
+}
+
+std::optional<RowParser::CellError> RowParser::readValues(const CsvRow &row, const EntryLayout &layout,
+                                                          CellValues &values) const
+{
+    values.clear();
+    for (const QList<int> &rules : layout.fields) {
+        std::optional<CellValue> sum;
+        for (const int index : rules) {
+            const ColumnRule &rule = m_profile.columns[index];
+            std::optional<CellValue> value;
+            if (!readValue(row, rule, value))
+                return CellError{SkippedRow::Reason::InvalidValue, &rule};
+            if (!value || !sum) {
+                sum = sum ? sum : value;
+                continue;
+            }
+            const auto total =
+                Decimal::fromThousandths(sum->number.thousandths() + value->number.thousandths());
+            if (!total || (value->unit != sum->unit && value->number != Decimal()))
+                return CellError{SkippedRow::Reason::InvalidValue, &rule};
+            sum->number = *total;
+            sum->exactDuration = sum->exactDuration && value->exactDuration
+                                     ? std::optional(*sum->exactDuration + *value->exactDuration)
+                                     : std::nullopt;
+        }
+        for (qsizetype i = 0; sum && sum->unit.isEmpty() && !sum->isDuration && i < m_profile.columns.size();
+             ++i) {
+            const ColumnRule &rule = m_profile.columns[i];
+            if (rule.role == ColumnRole::Unit &&
+                (rule.field.isEmpty() || rule.field == m_profile.columns[rules[0]].field))
+                sum->unit =
+                    removeUnstorableCharacters(cell(row, &rule).left(maximumUnitCodePoints).toString());
+        }
+        values += sum;
+    }
+    return {};
+}
+
+std::optional<RowParser::CellError> RowParser::readTexts(const CsvRow &row, const EntryLayout &layout,
+                                                         Fields &fields) const
+{
+    constexpr auto invalidText = SkippedRow::Reason::InvalidText;
+    if (std::ranges::any_of(layout.group, [](QChar c) { return c.isLetter(); }) &&
+        !ParsedDateTime::parse(layout.group))
+        fields.set(u"label"_s, fitTrackerName(removeUnstorableCharacters(layout.group)));
+    static const Field &noteField = *entryCollection().field(u"note"_s);
+    QStringList notes;
+    for (const ColumnRule &rule : m_profile.columns) {
+        const Field *field = additionalFieldOf(rule.role);
+        if ((!field && rule.role != ColumnRole::Note) || cell(row, &rule).isEmpty() ||
+            (!rule.group.isEmpty() && rule.group != layout.group))
+            continue;
+        const QString text = removeUnstorableCharacters(unescapeFormula(cell(row, &rule).toString()));
+        if (field) {
+            const auto number =
+                field->type == Field::Decimal ? parseQuantity(text, m_decimalPoint) : std::nullopt;
+            const auto value = number ? Result<FieldValue>(number->value) : parseFieldValue(*field, text);
+            if (!value)
+                return CellError{field->type == Field::Text ? invalidText : SkippedRow::Reason::InvalidValue,
+                                 &rule};
+            fields.set(field->name, *value);
+        } else if (const QString note = text.contains(u'\n') ? text : text.simplified();
+                   !notes.contains(note)) {
+            notes += note;
+            const QString joined = notes.join(u" · "_s);
+            if (!noteField.check(joined))
+                return CellError{invalidText, &rule};
+            fields.set(u"note"_s, joined);
+        }
+    }
+    return {};
+}
+
+} // namespace daybook

@@ -1,0 +1,62 @@
+#pragma once
+
+#include "models/calendar/timeresolver.h"
+#include "models/import/parsers/csvreader.h"
+#include "models/import/profile/importprofile.h"
+
+#include <map>
+
+namespace daybook {
+
+/// The time of a row.
+struct RowTime
+{
+    OffsetDateTime recordedAt;
+    std::chrono::minutes writtenOffset; ///< the instant plus this offset is the clock time in the file
+    bool isOffsetWritten = false;
+    /// Set if the clock time occurs twice on that day. `recordedAt` is then the earlier time.
+    std::optional<OffsetDateTime> laterTime = {};
+    bool hasTimeOfDay = true; ///< if false, only the date of `recordedAt` is meaningful
+};
+
+/// Reads the times of one group of columns, in the order of the rows. See "Times" in import.md.
+class TimeReader
+{
+public:
+    /// \p profile must outlive the reader.
+    TimeReader(const ImportProfile &profile, const QString &group);
+
+    /// Returns no value if the time is missing or invalid.
+    std::optional<RowTime> read(const CsvRow &row);
+    int dateColumn() const { return m_date >= 0 ? m_date : m_year; }
+    /// Returns the column that has made the last read() fail.
+    int invalidColumn() const
+    {
+        return m_lastDate.isValid() && m_timeOfDay >= 0 ? m_timeOfDay : dateColumn();
+    }
+    bool hasPassedMidnight() const { return m_hasPassedMidnight; }
+    bool hasConvertedUtc() const { return m_hasConvertedUtc; }
+    bool hasIgnoredZone() const { return m_hasIgnoredZone; } ///< see ParsedDateTime::hasAmbiguousZone
+
+private:
+    QStringView cell(const CsvRow &row, int column) const;
+    std::optional<ParsedDateTime> parse(const CsvRow &row);
+    std::optional<ParsedDateTime> addYear(QStringView text);
+    TimeResolver *zoneNamed(const QString &name);
+
+    const ImportProfile &m_profile;
+    int m_date, m_year, m_month, m_day, m_timeOfDay, m_minute, m_meridiem, m_zone;
+    std::optional<Milliseconds> m_groupTime;
+    QDate m_lastDate;
+    std::optional<Milliseconds> m_lastTimeOfDay; ///< since m_lastDate was written
+    bool m_isNextDay = false;                    ///< the rows under m_lastDate have passed midnight
+    QDate m_lastYearless;
+    int m_direction = 0; ///< 1 if the dates without a year ascend, and -1 if they descend
+    bool m_hasPassedMidnight = false;
+    bool m_hasConvertedUtc = false;
+    bool m_hasIgnoredZone = false;
+    TimeResolver m_localZone;
+    std::map<QString, std::optional<TimeResolver>> m_zones; ///< by name; empty if the name is unknown
+};
+
+} // namespace daybook

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "models/import/planning/importplan.h"
+
+namespace daybook {
+
+class RecordStore;
+
+/// Returns the profiles in resources/profiles, with translated names for their trackers and fields.
+Result<QList<ImportProfile>> shippedProfiles();
+
+/// Returns the profiles in profileCollection(), newest first. Skips those that a newer version has written.
+Result<QList<ConfirmedProfile>> confirmedProfiles(const RecordStore &store);
+/// Adds \p confirmed, and deletes the earlier profiles for its header and destinations. A record is never
+/// edited, so the profiles of two devices cannot conflict.
+Result<void> saveProfile(RecordStore &store, const ConfirmedProfile &confirmed);
+
+} // namespace daybook

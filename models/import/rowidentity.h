@@ -1,0 +1,15 @@
+#pragma once
+
+#include "models/import/profile/profilereader.h"
+
+// The ids of imported rows. See "Identity" in import.md.
+
+namespace daybook {
+
+/// Returns the id of the first occurrence of \p entry, before the IdScope of its tracker is applied.
+///
+/// Do not change the result. Otherwise, earlier imports are not recognized, and deleted entries return.
+RecordId rowId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content,
+               bool usesSourceId);
+
+} // namespace daybook

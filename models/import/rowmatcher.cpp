@@ -1,0 +1,788 @@
+#include "models/import/rowmatcher.h"
+
+#include "models/entry/entryscan.h"
+#include "models/entry/importedid.h"
+#include "models/import/incomeclassifier.h"
+#include "models/import/pairfinder.h"
+#include "models/import/rowidentity.h"
+#include "models/store/entrystore.h"
+#include "models/tracker/paymentmatcher.h"
+#include "models/tracker/valuetext.h"
+
+#include <map>
+#include <numeric>
+
+using namespace Qt::StringLiterals;
+using namespace std::chrono;
+
+namespace daybook {
+
+namespace {
+
+constexpr qsizetype lookUpSize = 500;
+/// The number of new entries of each series that the checks examine.
+constexpr qsizetype maxCheckedEntries = 1000;
+
+/// Returns true if \p a and \p b have the same second, or the same date and no time.
+bool isSameTime(const EntryTime &a, const EntryTime &b)
+{
+    return a.time() && b.time() ? floor<seconds>(a.time()->instant) == floor<seconds>(b.time()->instant)
+                                : a == b;
+}
+
+/// Returns true if \p a and \p b are equal to three decimal places of the display unit. \p field can be null.
+bool isSameValue(const TrackerField *field, const Quantity &a, const Quantity &b)
+{
+    if (!field || (a.unit == b.unit && !field->isDuration()))
+        return a == b;
+    const auto first = field->toDisplay(a);
+    const auto second = field->toDisplay(b);
+    return first && second && first->toString() == second->toString();
+}
+
+/// Returns \p row as income if it is money received and \p entry is income. A statement does not show the
+/// difference.
+EntryFields countedLike(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
+{
+    return paymentOf(tracker, entry).value_or(Payment()).kind == PaymentKind::Income &&
+                   paymentOf(tracker, row).value_or(Payment()).kind == PaymentKind::Refund
+               ? withPaymentKind(tracker, row, PaymentKind::Income)
+               : row;
+}
+
+/// Describes how the values of a row relate to those of an entry.
+struct ValueComparison
+{
+    bool hasEqual = false; ///< without any values, the notes are compared
+    bool hasDifferent = false;
+    bool hasAdditional = false; ///< the row has a value other than 0 that the entry lacks
+
+    ValueComparison(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
+    {
+        const EntryValues &stored = entry.values;
+        const EntryValues values = countedLike(tracker, row, entry).values;
+        hasEqual = stored.isEmpty() && values.isEmpty() && row.note.simplified() == entry.note.simplified();
+        for (const auto &[key, value] : values.asKeyValueRange()) {
+            if (!stored.contains(key))
+                hasAdditional |= value.number != Decimal();
+            else if (isSameValue(tracker.field(key), value, stored[key]))
+                hasEqual = true;
+            else
+                hasDifferent = true;
+        }
+    }
+
+    bool agree() const { return hasEqual && !hasDifferent; }
+};
+
+/// Returns \p stored with the values of \p row. Unless it is a typed entry that has been paired with a row,
+/// it also gets the time and the texts that \p row has.
+EntryFields updatedEntry(const Tracker &tracker, const EntryFields &stored, const EntryFields &row)
+{
+    EntryFields entry = stored;
+    if (stored.importedRow.isNull()) {
+        Fields fields = stored;
+        for (const Fields given = row; const auto &[name, value] : given)
+            fields.set(name, value);
+        entry = EntryFields::from(fields);
+        const bool keepsTime = !row.recordedAt.time() && row.recordedAt.date() == stored.recordedAt.date();
+        entry.recordedAt = keepsTime ? stored.recordedAt : row.recordedAt;
+    }
+    entry.values = stored.values;
+    entry.values.insert(countedLike(tracker, row, stored).values);
+    entry.replacedReadings = stored.replacedReadings;
+    entry.replacedReadings.insert(row.replacedReadings);
+    return entry;
+}
+
+QString entrySummary(const Tracker &tracker, const EntryFields &entry)
+{
+    return QStringList{QLocale().toString(entry.recordedAt.date(), QLocale::ShortFormat),
+                       formatValues(tracker, entry),
+                       (entry.note.isEmpty() ? entry.label : entry.note).simplified().left(40)}
+        .join(u' ')
+        .trimmed();
+}
+
+/// Returns some entries of all trackers that have the time of \p row, with any UTC offset.
+Result<QList<Record>> entriesAt(const EntryStore &store, const EntryTime &row)
+{
+    const auto from = [](const EntryTime &start, Milliseconds length) {
+        return Query(entryCollection().name)
+            .where(sortKeyField, Query::GreaterOrEqual, start.sortKey())
+            .where(sortKeyField, Query::Less, start.sortKey() + qint64(length.count()))
+            .orderBy(sortKeyField)
+            .limit(100);
+    };
+    const auto &time = row.time();
+    if (!time)
+        return store.records(from(row, 1ms));
+    // A file may omit the seconds or the milliseconds.
+    const Milliseconds length = time->instant == floor<minutes>(time->instant) ? 60s : 1s;
+    // These offsets yield all dates that the instant can have.
+    QList<Record> records;
+    for (const minutes offset : {minutes(-12h), time->utcOffset, minutes(14h)}) {
+        TRY_ASSIGN(const auto found, store.records(from(OffsetDateTime{time->instant, offset}, length)));
+        records += found;
+    }
+    return records;
+}
+
+/// Returns up to \p count of \p rows at equal distances.
+QList<qsizetype> spreadSample(const QList<qsizetype> &rows, qsizetype count)
+{
+    QList<qsizetype> sample;
+    for (qsizetype i = 0; i < rows.size(); i += (rows.size() + count - 1) / count)
+        sample += rows[i];
+    return sample;
+}
+
+} // namespace
+
+RowMatcher::RowMatcher(const EntryStore &store, const TrackerList &trackers, const ImportPlan &plan,
+                       const ImportRequest &request, ImportReport &report)
+    : m_store(store),
+      m_trackers(trackers),
+      m_plan(plan),
+      m_request(request),
+      m_report(report),
+      m_destinations(plan.trackers())
+{
+    for (const ImportPlan::Part &part : plan.parts())
+        m_partEnds += m_partEnds.value(m_partEnds.size() - 1) + part.reader->entries().size();
+}
+
+Result<void> RowMatcher::match(const Progress &progress)
+{
+    TRY(deriveIds(progress));
+    numberOccurrences();
+    TRY(matchIds(progress));
+    rejectInvalidValues();
+    QList<RecordId> trackerIds;
+    for (const ImportSeries &series : std::as_const(m_report.series)) {
+        if (!trackerIds.contains(series.tracker.id))
+            trackerIds += series.tracker.id;
+    }
+    for (const RecordId &id : m_request.skipDuplicates ? trackerIds : QList<RecordId>()) {
+        if (m_plan.tracker(id).latestEntryAt)
+            TRY(matchContents(id, progress));
+        if (m_plan.tracker(id).record)
+            TRY(matchPairs(id));
+    }
+
+    std::map<const SeriesDestination *, QList<qsizetype>> newRows;
+    QSet<const SeriesDestination *> known;
+    for (qsizetype i = 0; i < entryCount(); ++i) {
+        const SeriesDestination *destination = &rowAt(i).destination();
+        if (m_outcomes[i] != Outcome::New)
+            known += destination;
+        else if (QList<qsizetype> &rows = newRows[destination]; rows.size() < maxCheckedEntries)
+            rows += i;
+    }
+    for (const ImportPlan::Part &part : m_plan.parts()) {
+        for (const SeriesDestination &destination : part.destinations) {
+            const QList<qsizetype> &rows = newRows[&destination];
+            if (rows.isEmpty())
+                continue;
+            TRY(checkFarValues(rows));
+            if (!known.contains(&destination))
+                TRY(checkOtherTrackers(rows));
+            addPlausibilityNotices(rows);
+        }
+    }
+    if (m_similarCount > 0)
+        m_report.ask(
+            {ImportQuestion::Topic::SimilarRows,
+             tr("%1 Rows that resemble an existing entry: %L2.").arg(m_similarExample).arg(m_similarCount),
+             {{tr("Update Entries"), u"similar"_s, u"update"_s},
+              {tr("Keep Both"), u"similar"_s, u"keep-both"_s},
+              {tr("Skip These Rows"), u"similar"_s, u"skip"_s}}});
+    for (const qint64 number : m_plan.options().rejectedPairs) {
+        if (std::ranges::count(m_report.pairs, number, &ImportPair::number) == 0 &&
+            m_outcomes.value(number - 1, Outcome::New) != Outcome::Existing)
+            return importFileError(
+                tr("The file has no pair %1. Preview the import to see the pairs.").arg(number));
+    }
+    if (!m_report.pairs.isEmpty() && !m_plan.options().confirmsPairs.has_value())
+        m_report.ask({ImportQuestion::Topic::Pairs,
+                      tr("Rows that are probably recorded or due already: %L1. Each pair becomes one entry "
+                         "with the amount of its row.")
+                          .arg(m_report.pairs.size()),
+                      {{tr("Confirm Pairs"), u"pairs"_s, u"confirm"_s},
+                       {tr("Keep Both"), u"pairs"_s, u"keep-both"_s}}});
+    for (const RecordId &id : std::as_const(trackerIds))
+        TRY(classifyIncome(id));
+    count();
+    return {};
+}
+
+Result<QList<CheckedRow>> RowMatcher::checkedRows(qsizetype first, qsizetype last) const
+{
+    QList<CheckedRow> rows;
+    for (qsizetype i = first; i < last; ++i) {
+        if (m_outcomes[i] != Outcome::New && m_outcomes[i] != Outcome::Updated)
+            continue;
+        const Tracker &tracker = *m_destinations.constFind(rowAt(i).destination().trackerId);
+        if (const auto updated = m_updated.constFind(i); updated != m_updated.cend()) {
+            TRY_ASSIGN(const CheckedEntry checked, checkEntry(draftAt(i), tracker, {}, updated->entry));
+            rows.emplaceBack(updated->id, checked, updated->stored);
+        } else {
+            TRY_ASSIGN(const CheckedEntry checked, checkEntry(draftAt(i), tracker));
+            rows.emplaceBack(m_ids[i], checked);
+        }
+    }
+    return rows;
+}
+
+RowMatcher::Row RowMatcher::rowAt(qsizetype index) const
+{
+    const qsizetype number = std::ranges::upper_bound(m_partEnds, index) - m_partEnds.begin();
+    const ImportPlan::Part &part = m_plan.parts()[size_t(number)];
+    return {&part, &part.reader->entries()[index - m_partEnds.value(number - 1)]};
+}
+
+EntryFields RowMatcher::draftAt(qsizetype index) const
+{
+    if (const auto changed = m_drafts.constFind(index); changed != m_drafts.cend())
+        return *changed;
+    const Row row = rowAt(index);
+    return m_plan.draftOf(*row.part, *row.entry, row.content());
+}
+
+QList<qsizetype> RowMatcher::newRowsOf(const RecordId &trackerId) const
+{
+    QList<qsizetype> rows;
+    for (qsizetype i = 0; i < entryCount(); ++i) {
+        if (m_outcomes[i] == Outcome::New && rowAt(i).destination().trackerId == trackerId)
+            rows += i;
+    }
+    return rows;
+}
+
+// --- Ids -------------------------------------------------------------------------------------------------
+
+Result<void> RowMatcher::deriveIds(const Progress &progress)
+{
+    const qsizetype total = m_partEnds.value(m_partEnds.size() - 1);
+    m_ids.reserve(total);
+    m_outcomes.fill(Outcome::New, total);
+    for (const ImportPlan::Part &part : m_plan.parts()) {
+        QList<IdScope> scopes;
+        for (const SeriesDestination &destination : part.destinations)
+            scopes.emplaceBack(destination.trackerId);
+        for (const RowEntry &entry : part.reader->entries()) {
+            if (m_ids.size() % lookUpSize == 0)
+                TRY(progress.report({.fraction = double(m_ids.size()) / double(total)}));
+            const RowContent content = part.reader->contentOf(entry);
+            // checkEntry() encodes the entry, so it runs only once, for the rows that are stored.
+            const EntryFields draft = m_plan.draftOf(part, entry, content);
+            for (const TrackerField &field : m_plan.tracker(draft.trackerId).fields) {
+                for (const auto &value : {draft.value(field.key), draft.replacedReading(field.key)}) {
+                    if (value && !checkValue(field, *value))
+                        m_invalidKeys.insert(m_ids.size(), field.key);
+                }
+            }
+            m_ids += scopes[entry.series].apply(rowId(*part.reader, entry, content, true));
+        }
+    }
+    return {};
+}
+
+/// Equal rows of one file are different entries. Equal rows in two files of an archive overlap.
+void RowMatcher::numberOccurrences()
+{
+    std::vector<qint32> order(size_t(m_ids.size()));
+    std::iota(order.begin(), order.end(), 0);
+    std::ranges::sort(order, {}, [this](qint32 i) { return std::tuple(m_ids.at(i), i); });
+    RecordId first;
+    const Table *table = nullptr;
+    int occurrence = 0;
+    int usedCount = 0;
+    for (const qint32 i : order) {
+        const bool isRepeated = m_ids[i] == first;
+        const Table *previous = std::exchange(table, &rowAt(i).part->reader->table());
+        first = m_ids[i];
+        occurrence = isRepeated && previous && previous->fileName == table->fileName ? occurrence + 1 : 0;
+        usedCount = isRepeated ? usedCount : 0;
+        if (occurrence > 0)
+            m_ids[i] = IdScope(u"#%1"_s.arg(occurrence)).apply(first);
+        if (occurrence < usedCount && m_outcomes[i] == Outcome::New)
+            m_outcomes[i] = Outcome::Existing;
+        usedCount = std::max(usedCount, occurrence + 1);
+    }
+}
+
+/// Looks up the id of each row in its destination, and in the trackers that were merged into it.
+Result<void> RowMatcher::matchIds(const Progress &progress)
+{
+    QHash<RecordId, QList<IdScope>> origins;
+    for (const ImportSeries &series : std::as_const(m_report.series)) {
+        QList<IdScope> &scopes = origins[series.tracker.id] = {};
+        for (const RecordId &id :
+             series.isNewTracker ? QList<RecordId>() : m_trackers.originsOf(series.tracker.id))
+            scopes.emplaceBack(id);
+    }
+    QHash<RecordId, RecordId> pairedIds;
+    if (!std::ranges::all_of(m_report.series, &ImportSeries::isNewTracker)) {
+        TRY_ASSIGN(pairedIds, pairedEntryIds(m_store));
+    }
+    for (qsizetype start = 0; start < entryCount(); start += lookUpSize) {
+        TRY(progress.check());
+        QList<RecordId> ids;
+        QList<qsizetype> rows;
+        for (qsizetype i = start; i < std::min(start + lookUpSize, entryCount()); ++i) {
+            const QList<IdScope> &scopes = origins[rowAt(i).destination().trackerId];
+            for (const IdScope &scope : m_outcomes[i] == Outcome::New ? scopes : QList<IdScope>()) {
+                ids += scope.apply(scopes.first().apply(m_ids[i]));
+                rows += i;
+            }
+        }
+        TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, ids));
+        for (qsizetype k = 0; k < ids.size(); ++k) {
+            const qsizetype i = rows[k];
+            const RecordId entryId = states[k] == IdState::Present ? ids[k] : pairedIds.value(ids[k]);
+            const bool isDeleted = states[k] == IdState::Deleted || pairedIds.contains(ids[k]);
+            if (!m_request.skipDuplicates) {
+                m_ids[i] = entryId.isNull() ? m_ids[i] : RecordId();
+            } else if (!entryId.isNull()) {
+                m_outcomes[i] = Outcome::Existing;
+                m_matchedIds += entryId;
+                TRY(matchSourceId(i, entryId));
+            } else if (isDeleted && m_outcomes[i] == Outcome::New && !m_request.restoresDeleted) {
+                m_outcomes[i] = Outcome::Deleted;
+            }
+        }
+    }
+    return {};
+}
+
+/// Finds out whether the source has corrected the row \p index since it became the entry \p id.
+Result<void> RowMatcher::matchSourceId(qsizetype index, const RecordId &id)
+{
+    const Row row = rowAt(index);
+    if (!row.part->reader->profile().find(ColumnRole::Id))
+        return {};
+    const EntryFields entry = m_plan.draftOf(*row.part, *row.entry, row.content());
+    TRY_ASSIGN(const Record record, m_store.record(id));
+    TRY_ASSIGN(const auto revisions, m_store.revisions(id));
+    const auto isSame = [&](const Fields &other) {
+        const EntryFields stored = EntryFields::from(other);
+        const ValueComparison values(m_plan.tracker(entry.trackerId), entry, stored);
+        const bool hasTypedDate = !stored.importedRow.isNull();
+        return stored.trackerId != entry.trackerId ||
+               (!values.hasDifferent && !values.hasAdditional &&
+                (hasTypedDate || stored.recordedAt.date() == entry.recordedAt.date()));
+    };
+    if (record.deleted || isSame(record.fields) || std::ranges::any_of(revisions, isSame, &Revision::fields))
+        return {};
+    // A row that is kept beside the entry is identified by its content.
+    m_ids[index] = IdScope(entry.trackerId).apply(rowId(*row.part->reader, *row.entry, row.content(), false));
+    TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {m_ids[index]}));
+    if (states.first() == IdState::Unused)
+        resolveSimilar(index, entry, {id, record.fields});
+    return {};
+}
+
+// --- Contents --------------------------------------------------------------------------------------------
+
+Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const RecordId &trackerId,
+                                                                const QSet<QDate> &days) const
+{
+    QList<Candidate> candidates;
+    const auto add = [&, tracker = trackerId.toString()](const RecordId &id, const Fields &fields,
+                                                         bool isRevision) {
+        const QDate day = QDate::fromString(fields.get<QString>(u"date"_s), Qt::ISODate);
+        // An entry can have the same instant in another time zone.
+        const bool isNear =
+            days.contains(day) || days.contains(day.addDays(-1)) || days.contains(day.addDays(1));
+        if ((isNear || fields.contains(u"importedRow"_s)) && fields.get<QString>(u"tracker"_s) == tracker)
+            candidates.append({id, fields, isRevision});
+    };
+    const auto [first, last] = std::ranges::minmax(days);
+    const int margin = m_plan.tracker(trackerId).spendingField() ? maxPairDistance : 1;
+    const EntryFilter filter{
+        .trackerId = trackerId, .from = first.addDays(-margin), .to = last.addDays(margin)};
+    TRY_ASSIGN(RecordCursor cursor, m_store.cursor(filter.toQuery({.direction = Qt::AscendingOrder})));
+    for (;;) {
+        TRY_ASSIGN(const bool hasRecord, cursor.next());
+        if (!hasRecord)
+            break;
+        TRY_ASSIGN(const Record record, cursor.record());
+        add(record.id, record.fields, false);
+    }
+    TRY(m_store.forEachRevision(entryCollection().name, [&](const Record &current, const Revision &revision) {
+        const bool isUndonePair =
+            revision.fields.contains(u"importedRow"_s) && !current.fields.contains(u"importedRow"_s);
+        if (!m_matchedIds.contains(current.id) && !isUndonePair)
+            add(current.id, revision.fields, true);
+    }));
+    return candidates;
+}
+
+/// Lists the new rows that repeat a typed payment, a recurring entry or a due item, and applies the pairs
+/// that the user has not rejected.
+Result<void> RowMatcher::matchPairs(const RecordId &trackerId)
+{
+    const Tracker &tracker = m_plan.tracker(trackerId);
+    const QList<qsizetype> indexes = newRowsOf(trackerId);
+    if (indexes.isEmpty())
+        return {};
+    const auto dateAt = [this](qsizetype i) { return rowAt(i).entry->recordedAt().date(); };
+    const auto [first, last] = std::ranges::minmax(indexes, {}, dateAt);
+    TRY_ASSIGN(QList<Entry> expected, expectedPayments(m_store, tracker, {dateAt(first), dateAt(last)}));
+    expected.removeIf([this](const Entry &entry) { return m_matchedIds.contains(entry.id); });
+    if (expected.isEmpty())
+        return {};
+    QList<Entry> rows;
+    for (const qsizetype i : indexes)
+        rows.append({m_ids[i], draftAt(i)});
+    QList<PaymentPair> pairs = matchPayments(tracker, expected, rows);
+    std::ranges::sort(pairs, {}, &PaymentPair::actual);
+
+    const ImportOptions &options = m_plan.options();
+    for (const PaymentPair &pair : std::as_const(pairs)) {
+        const qsizetype index = indexes[pair.actual];
+        const Entry &row = rows.at(pair.actual);
+        const Entry &other = expected.at(pair.expected);
+        const bool isDueItem = other.id.isNull();
+        const bool isRejected = options.confirmsPairs == false || options.rejectedPairs.contains(index + 1);
+        m_report.pairs.append({index + 1, rowAt(index).content().row.line,
+                               entrySummary(tracker, countedLike(tracker, row.fields, other.fields)),
+                               entrySummary(tracker, other.fields), isDueItem, isRejected});
+        if (isRejected) { // The window must not ask about this pair again.
+            m_drafts.insert(index, row.fields)->isConfirmed = true;
+        } else if (isDueItem) {
+            // An offline device that adds the item uses this id too.
+            m_ids[index] = other.fields.occurrence->entryId();
+            m_drafts.insert(index, pairedWithRow(tracker, other.fields, row));
+        } else {
+            TRY_ASSIGN(const Record record, m_store.record(other.id));
+            const Candidate typed{record.id, record.fields};
+            m_outcomes[index] = Outcome::Updated;
+            m_updated.insert(index, typed);
+            m_drafts.insert(index, pairedWithRow(tracker, typed.entry, row));
+        }
+    }
+    return {};
+}
+
+/// Matches the remaining rows with entries that the user has typed or that came from another kind of file.
+Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress &progress)
+{
+    const auto slotOf = [](const EntryTime &recordedAt) -> std::pair<bool, qint64> {
+        if (const auto &time = recordedAt.time())
+            return {true, floor<minutes>(time->instant).time_since_epoch().count()};
+        return {false, recordedAt.date().toJulianDay()};
+    };
+    const auto isInTracker = [&](qsizetype i) { return rowAt(i).destination().trackerId == trackerId; };
+    QSet<QDate> days;
+    for (const qsizetype i : newRowsOf(trackerId))
+        days += rowAt(i).entry->recordedAt().date();
+    if (days.isEmpty())
+        return {};
+    TRY_ASSIGN(const QList<Candidate> candidates, loadCandidates(trackerId, days));
+    // The keys are true and a minute, or false and a day.
+    QMultiHash<std::pair<bool, qint64>, const Candidate *> byTime;
+    QMultiHash<QDate, const Candidate *> timedByDay;
+    for (const Candidate &candidate : candidates) {
+        const EntryTime &time = candidate.entry.recordedAt;
+        byTime.insert(slotOf(time), &candidate);
+        if (time.time())
+            timedByDay.insert(time.date(), &candidate);
+        if (const QDate booked = candidate.entry.bookingDate; booked.isValid() && booked != time.date())
+            byTime.insert(slotOf(booked), &candidate);
+    }
+    QMultiHash<std::pair<bool, qint64>, qsizetype> rowsByTime;
+    QList<qsizetype> rows;
+    for (qsizetype i = 0; i < entryCount() && !candidates.isEmpty(); ++i) {
+        const EntryTime time = rowAt(i).entry->recordedAt();
+        if (!isInTracker(i) || !(byTime.contains(slotOf(time)) || byTime.contains(slotOf(time.date())) ||
+                                 (!time.time() && timedByDay.contains(time.date()))))
+            continue;
+        rowsByTime.insert(slotOf(time), i);
+        if (m_outcomes[i] == Outcome::New)
+            rows += i;
+    }
+
+    const Tracker &tracker = m_plan.tracker(trackerId);
+    const bool isAmount = tracker.aggregationOf(tracker.fields.first()) == TrackerKind::Amount;
+    // An entry goes to the row that resembles it most.
+    enum Resemblance { Same, SameValues, SameText, SameTime };
+    for (const Resemblance resemblance : {Same, SameValues, SameText, SameTime}) {
+        for (const qsizetype i : std::as_const(rows)) {
+            TRY(progress.check());
+            if (m_outcomes[i] != Outcome::New)
+                continue;
+            const EntryFields entry = draftAt(i);
+            const EntryTime &time = entry.recordedAt;
+            const ImportProfile &profile = rowAt(i).part->reader->profile();
+            const bool hasSource = profile.find(ColumnRole::Id) || profile.find(ColumnRole::Account) ||
+                                   !rowAt(i).part->reader->table().account.isEmpty();
+            const QList<const Candidate *> near =
+                byTime.values(slotOf(time)) +
+                (time.time() ? byTime.values(slotOf(time.date())) : timedByDay.values(time.date()));
+            const bool isNamedByFile = rowAt(i).part->reader->series()[rowAt(i).entry->series].isNamedByFile;
+            const auto isAtTime = [&time](const Candidate *other) {
+                return !other->isRevision && isSameTime(time, other->entry.recordedAt);
+            };
+            const auto found = std::ranges::find_if(near, [&](const Candidate *other) {
+                if (m_matchedIds.contains(other->id) || (other->isRevision && resemblance != Same))
+                    return false;
+                const EntryFields &stored = other->entry;
+                const ValueComparison values(tracker, entry, stored);
+                const bool isImported = other->id.isDerived() || !stored.importedRow.isNull();
+                const bool hasSameText =
+                    stored.note.simplified() == entry.note.simplified() && stored.label == entry.label;
+                // A typed payment is left to matchPairs(), unless the row is its copy from a spreadsheet
+                // export.
+                if (!isImported && paymentOf(tracker, stored))
+                    return resemblance == Same && isNamedByFile && hasSameText && values.agree() &&
+                           !values.hasAdditional;
+                if (resemblance == SameText)
+                    return isAtTime(other) && hasSameText && values.hasDifferent &&
+                           !(entry.note + entry.label).isEmpty();
+                if (resemblance == SameTime)
+                    return isAtTime(other) &&
+                           (!isAmount ||
+                            (values.hasDifferent && (stored.note.isEmpty() || entry.note.isEmpty()))) &&
+                           std::ranges::count_if(near, isAtTime) == 1 &&
+                           (stored.label == entry.label || stored.label.isEmpty() || isAmount) &&
+                           std::ranges::count_if(rowsByTime.values(slotOf(time)), [&](qsizetype row) {
+                               return isSameTime(time, rowAt(row).entry->recordedAt());
+                           }) == 1;
+                // A typed time is not exact, but a sensor can repeat a value within a minute.
+                if (!values.agree() || (isImported && time.time() && stored.recordedAt.time() &&
+                                        !isSameTime(time, stored.recordedAt)))
+                    return false;
+                // Equal payments can go to different payees, or come from different accounts.
+                const bool isSameText = isImported
+                                            ? stored.note.contains(entry.note) && !(isAmount && hasSource)
+                                            : !isAmount || entry.note.isEmpty() ||
+                                                  entry.note.contains(stored.note, Qt::CaseInsensitive);
+                const bool isSameLabel = isAmount || stored.label == entry.label || stored.label.isEmpty() ||
+                                         entry.label.isEmpty();
+                return isSameLabel && (resemblance == SameValues || (!values.hasAdditional && isSameText));
+            });
+            if (found == near.end())
+                continue;
+            m_matchedIds += (*found)->id;
+            m_outcomes[i] = Outcome::Existing;
+            if (resemblance != Same)
+                resolveSimilar(i, entry, **found);
+            if (m_outcomes[i] == Outcome::New) // Keep Both: the row needs no other entry.
+                rowsByTime.insert(slotOf(time), i);
+        }
+    }
+    return {};
+}
+
+void RowMatcher::resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate)
+{
+    const Tracker &tracker = m_plan.tracker(entry.trackerId);
+    const auto choice = m_plan.options().similarRows;
+    const EntryFields updated = updatedEntry(tracker, candidate.entry, entry);
+    if (choice == SimilarRows::KeepBoth) {
+        m_outcomes[index] = Outcome::New;
+    } else if (choice == SimilarRows::Update && updated != candidate.entry) {
+        m_outcomes[index] = Outcome::Updated;
+        m_updated.insert(index, candidate);
+        m_drafts.insert(index, updated);
+    } else if (!choice && m_similarCount++ == 0) {
+        m_similarExample =
+            tr("Line %1 has “%2”, and “%3” already has “%4”.")
+                .arg(QString::number(rowAt(index).content().row.line), entrySummary(tracker, entry),
+                     tracker.title(), entrySummary(tracker, candidate.entry));
+    }
+}
+
+// --- Checks ----------------------------------------------------------------------------------------------
+
+/// Marks the rows with invalid values. Asks if a rating is outside its scale, because the valid ratings of
+/// the file may then have another meaning too.
+void RowMatcher::rejectInvalidValues()
+{
+    for (const auto &[index, key] : m_invalidKeys.asKeyValueRange()) {
+        if (m_outcomes[index] != Outcome::New && m_outcomes[index] != Outcome::Updated)
+            continue;
+        m_outcomes[index] = Outcome::Invalid;
+        const Row row = rowAt(index);
+        const Tracker &tracker = m_plan.tracker(row.destination().trackerId);
+        const TrackerField &field = *tracker.field(key);
+        if (field.type != FieldType::Rating || m_report.question ||
+            (m_plan.options().overruledChecks & ImportOptions::Scale) != 0)
+            continue;
+        m_report.ask({ImportQuestion::Topic::Scale,
+                      tr("Line %1 has the rating %2, but the scale of “%3” has whole numbers from 1 to %4. "
+                         "Does the file use another scale?")
+                          .arg(QString::number(row.content().row.line),
+                               draftAt(index).values.value(key).number.toUserText(QLocale()), tracker.title(),
+                               QString::number(field.ratingWords.size())),
+                      {otherTrackerAnswer(row.destination()),
+                       {tr("Skip Ratings Outside the Scale"), u"allow"_s, u"off-scale"_s}}});
+    }
+}
+
+/// Returns the answer that selects a new tracker instead of that of \p destination.
+ImportAnswer RowMatcher::otherTrackerAnswer(const SeriesDestination &destination) const
+{
+    QString name;
+    for (int number = 2; name.isEmpty() || m_trackers.findByTitle(name); ++number)
+        name = fitTrackerName(m_plan.tracker(destination.trackerId).name, u" %1"_s.arg(number));
+    return {tr("Import Into “%1”").arg(name), u"map"_s, destination.name + u'=' + name};
+}
+
+/// Finds the income among the new rows, which would otherwise reduce the spending.
+Result<void> RowMatcher::classifyIncome(const RecordId &trackerId)
+{
+    const Tracker &tracker = m_plan.tracker(trackerId);
+    if (!tracker.spendingField() || (tracker.spendingField()->spendingSign == 0 && !tracker.hasIncome()))
+        return {};
+    TRY_ASSIGN(const auto recent, m_store.entries({.trackerId = trackerId}, {}, maxCheckedEntries));
+    IncomeClassifier classifier(tracker, recent, m_plan.options());
+    const Tracker extended = withIncomeField(tracker);
+    for (const qsizetype i : newRowsOf(trackerId)) {
+        // The rule of a due item states the kind of the payment.
+        if (const EntryFields draft = draftAt(i); !draft.occurrence && classifier.classify(draft)) {
+            m_drafts.insert(i, withPaymentKind(extended, draft, PaymentKind::Income));
+            m_destinations.insert(trackerId, extended);
+        }
+    }
+    classifier.addTo(m_report);
+    for (ImportSeries &series : m_report.series)
+        series.tracker = m_destinations.value(series.tracker.id);
+    return {};
+}
+
+/// Asks if nearly all \p rows, which belong to one series, are in another tracker.
+Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
+{
+    const QList<qsizetype> sample = spreadSample(rows, 40);
+    if ((m_plan.options().overruledChecks & ImportOptions::OtherTracker) != 0 || !m_request.skipDuplicates ||
+        sample.size() < 2)
+        return {};
+    const SeriesDestination &destination = rowAt(rows.first()).destination();
+    QMap<RecordId, qsizetype> counts;
+    for (const qsizetype i : sample) {
+        const Row row = rowAt(i);
+        const CellValues values = row.content().values;
+        const auto *filled = std::ranges::find_if(values, &std::optional<CellValue>::has_value);
+        if (filled == values.end())
+            continue;
+        const Rational number = Rational((*filled)->number).abs();
+        TRY_ASSIGN(const auto records, entriesAt(m_store, row.entry->recordedAt()));
+        QSet<RecordId> trackerIds;
+        for (const Record &record : records) {
+            const EntryFields other = EntryFields::from(record.fields);
+            // The unit of the file may be unknown. A duration is stored in seconds, but read in hours.
+            const auto isEqual = [&number](const Quantity &value) {
+                const Rational stored = Rational(value.number).abs();
+                return stored == number ||
+                       (value.unit == u"s" && (stored / Rational(3600)).toString() == number.toString());
+            };
+            if (other.trackerId != destination.trackerId && std::ranges::any_of(other.values, isEqual))
+                trackerIds += other.trackerId;
+        }
+        for (const RecordId &id : std::as_const(trackerIds))
+            ++counts[id];
+    }
+    if (const auto most = std::max_element(counts.cbegin(), counts.cend());
+        most != counts.cend() && *most * 10 >= sample.size() * 9) {
+        const Tracker other = m_trackers.forId(most.key());
+        m_report.ask({ImportQuestion::Topic::OtherTracker,
+                      tr("The tracker “%1” already has nearly all values of “%2”.")
+                          .arg(other.title(), destination.name),
+                      {{tr("Import Into “%1”").arg(other.title()), u"map"_s,
+                        destination.name + u'=' + m_trackers.uniqueNameOf(other)},
+                       {tr("Import Anyway"), u"allow"_s, u"copies"_s}}});
+    }
+    return {};
+}
+
+/// Asks if most \p rows, which belong to one series, are far from the entries of their tracker.
+Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
+{
+    const Row firstRow = rowAt(rows.first());
+    const Tracker &tracker = m_plan.tracker(firstRow.destination().trackerId);
+    if ((m_plan.options().overruledChecks & ImportOptions::FarValues) != 0 || !tracker.latestEntryAt)
+        return {};
+    const QList<qsizetype> sample = spreadSample(rows, 9);
+    qsizetype farCount = 0;
+    ImportQuestion question{ImportQuestion::Topic::FarValues, {}};
+    for (const qsizetype i : sample) {
+        EntryFields entry = draftAt(i);
+        TRY_ASSIGN(AdjacentEntries adjacent, m_store.adjacentEntries(tracker, entry.recordedAt, {}));
+        if (adjacent.earlier.isEmpty() &&
+            tracker.aggregationOf(tracker.fields.first()) != TrackerKind::Meter) {
+            TRY_ASSIGN(adjacent.earlier,
+                       m_store.entries({.trackerId = tracker.id}, {.direction = Qt::AscendingOrder}, 10));
+        }
+        const auto unusual = findUnusualValue(tracker, entry, adjacent);
+        if (!unusual || farCount++ > 0)
+            continue;
+        question.text = tr("The values do not fit the tracker “%1”. %2")
+                            .arg(tracker.title(), unusual->question(QLocale()));
+        const Row row = rowAt(i);
+        const QList<SeriesDestination::Target> &targets = row.destination().fields;
+        const qsizetype field =
+            std::ranges::find(targets, unusual->field.key, &SeriesDestination::Target::key) - targets.begin();
+        for (const QString &unit :
+             field < targets.size() ? unusual->field.convertibleUnits() : QStringList()) {
+            const ProfileReader &reader = *row.part->reader;
+            const ColumnIndex column{
+                reader.index(),
+                reader.profile().columns[reader.series()[row.entry->series].fields[field].rule].column};
+            entry.setValue(unusual->field.key,
+                           Quantity(row.content().values[field].value_or(CellValue()).number, unit));
+            if (!findUnusualValue(tracker, entry, adjacent))
+                question.answers.append(
+                    {tr("The File Has %1").arg(unit), u"unit"_s, column.toString() + u'=' + unit});
+        }
+    }
+    question.answers += otherTrackerAnswer(firstRow.destination());
+    question.answers.append({tr("Import Anyway"), u"allow"_s, u"far-values"_s});
+    if (farCount * 2 > sample.size())
+        m_report.ask(question);
+    return {};
+}
+
+/// Names the first \p rows that findUnusualValue() questions, compared with the earlier ones.
+void RowMatcher::addPlausibilityNotices(const QList<qsizetype> &rows)
+{
+    constexpr qsizetype maxEarlierEntries = 10;
+    constexpr int maxNotices = 5;
+    QList<qsizetype> sorted = rows;
+    std::ranges::stable_sort(sorted, {},
+                             [this](qsizetype i) { return rowAt(i).entry->recordedAt().sortKey(); });
+    AdjacentEntries adjacent{.earlier = {}, .later = {}, .now = m_store.handle().clock->now()};
+    for (const qsizetype i : std::as_const(sorted)) {
+        const EntryFields entry = draftAt(i);
+        if (const auto unusual = findUnusualValue(m_plan.tracker(entry.trackerId), entry, adjacent);
+            unusual && ++m_noticeCount <= maxNotices)
+            m_report.notices +=
+                tr("Line %1: %2").arg(rowAt(i).content().row.line).arg(unusual->question(QLocale()));
+        adjacent.earlier.prepend({{}, entry, false, {}, {}});
+        adjacent.earlier.resize(std::min(adjacent.earlier.size(), maxEarlierEntries));
+    }
+}
+
+void RowMatcher::count()
+{
+    using enum SkippedRow::Reason;
+    for (qsizetype i = 0; i < entryCount(); ++i) {
+        const Outcome outcome = m_outcomes[i];
+        const bool isAccepted = outcome == Outcome::New || outcome == Outcome::Updated;
+        // Only the listed entries are converted.
+        const bool isListed = isAccepted ? m_report.preview.size() < ImportReport::maxPreviewEntries
+                                         : m_report.skippedRows.size() < ImportReport::maxListedRows;
+        const EntryFields entry = isListed ? draftAt(i) : EntryFields();
+        if (isAccepted)
+            m_report.accept(entry, outcome == Outcome::Updated);
+        else if (outcome == Outcome::Invalid)
+            m_report.skip({rowAt(i).content().row.line, InvalidValue, rowAt(i).content().row.excerpt(u' ')});
+        else
+            m_report.skip(isListed ? rowAt(i).content().row.line : 0,
+                          outcome == Outcome::Deleted ? Deleted : Existing, entry);
+    }
+}
+
+} // namespace daybook

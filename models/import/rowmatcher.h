@@ -1,0 +1,91 @@
+#pragma once
+
+#include "models/import/importwriter.h"
+#include "models/import/planning/importplan.h"
+
+namespace daybook {
+
+class EntryStore;
+
+/// Compares the entries of an ImportPlan with the account, before anything is written. See "Identity" and
+/// "Checks" in import.md. Use it only in the thread that owns its store.
+class RowMatcher
+{
+    Q_DECLARE_TR_FUNCTIONS(RowMatcher)
+
+public:
+    /// The arguments must outlive the matcher.
+    RowMatcher(const EntryStore &store, const TrackerList &trackers, const ImportPlan &plan,
+               const ImportRequest &request, ImportReport &report);
+
+    /// Decides on each entry, and adds the counts, the preview and any question to the report.
+    Result<void> match(const Progress &progress);
+
+    qsizetype entryCount() const { return m_ids.size(); }
+    /// Returns the entries from \p first to before \p last that must be stored. Fails like checkEntry(). Can
+    /// be called in any thread after match().
+    Result<QList<CheckedRow>> checkedRows(qsizetype first, qsizetype last) const;
+    /// Returns ImportPlan::trackers(), including the fields that income needs.
+    const QHash<RecordId, Tracker> &destinations() const { return m_destinations; }
+
+private:
+    enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid };
+
+    /// An entry of the plan.
+    struct Row
+    {
+        const ImportPlan::Part *part;
+        const RowEntry *entry;
+        const SeriesDestination &destination() const { return part->destinations[entry->series]; }
+        RowContent content() const { return part->reader->contentOf(*entry); }
+    };
+
+    /// An existing entry on a day that has new rows, or an earlier revision of it.
+    struct Candidate
+    {
+        RecordId id;
+        Fields stored;
+        bool isRevision = false;
+        EntryFields entry = EntryFields::from(stored);
+    };
+
+    Row rowAt(qsizetype index) const;
+    EntryFields draftAt(qsizetype index) const;
+    QList<qsizetype> newRowsOf(const RecordId &trackerId) const;
+    Result<void> deriveIds(const Progress &progress);
+    void numberOccurrences();
+    Result<void> matchIds(const Progress &progress);
+    void rejectInvalidValues();
+    Result<void> matchSourceId(qsizetype index, const RecordId &id);
+    Result<void> matchPairs(const RecordId &trackerId);
+    Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
+    Result<QList<Candidate>> loadCandidates(const RecordId &trackerId, const QSet<QDate> &days) const;
+    void resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate);
+    Result<void> classifyIncome(const RecordId &trackerId);
+    Result<void> checkOtherTrackers(const QList<qsizetype> &rows);
+    Result<void> checkFarValues(const QList<qsizetype> &rows);
+    void addPlausibilityNotices(const QList<qsizetype> &rows);
+    ImportAnswer otherTrackerAnswer(const SeriesDestination &destination) const;
+    void count();
+
+    const EntryStore &m_store;
+    const TrackerList &m_trackers;
+    const ImportPlan &m_plan;
+    const ImportRequest &m_request;
+    ImportReport &m_report;
+    QList<qsizetype> m_partEnds;
+    QList<RecordId> m_ids; ///< for each entry of each part
+    QList<Outcome> m_outcomes;
+    QSet<RecordId> m_matchedIds; ///< the existing entries that belong to a row
+    QMap<qsizetype, QString>
+        m_invalidKeys; ///< a field whose value checkValue() rejects, by the index of the entry
+    QHash<qsizetype, EntryFields>
+        m_drafts; ///< the drafts that differ from the plan, by the index of the entry
+    QHash<qsizetype, Candidate> m_updated; ///< the entries that are updated, by the index of the entry
+    QHash<RecordId, Tracker> m_destinations;
+    qint64 m_similarCount = 0;
+    QString m_similarExample;
+    int m_noticeCount = 0;
+};
+
+} // namespace daybook

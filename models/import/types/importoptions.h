@@ -1,0 +1,141 @@
+#pragma once
+
+#include "models/import/parsers/datetimeparser.h"
+#include "models/tracker/payment.h"
+
+namespace daybook {
+
+/// The part of an entry that a column provides.
+enum class ColumnRole {
+    Ignored,
+    Time,      ///< a date, optionally with the time of day
+    TimeOfDay, ///< the time of day or the hour
+    Zone,
+    Value,     ///< a measurement
+    Debit,     ///< outgoing money
+    Credit,    ///< incoming money
+    Direction, ///< text that gives the amount its sign
+    Balance,   ///< is not imported, but verifies the amounts or gives them their sign
+    Unit,
+    Tracker, ///< the name of the series that the row belongs to
+    Note,
+    Year,
+    Month,
+    Day,
+    Minute,
+    Meridiem,             ///< AM or PM
+    Id,                   ///< identifies the row in all exports of the source
+    Account,              ///< distinguishes equal rows and ids of several accounts
+    FirstAdditionalField, ///< this value and the following values stand for additionalEntryFields()
+};
+
+/// Returns all roles, including one for each of additionalEntryFields().
+const QList<ColumnRole> &allColumnRoles();
+/// Returns the name of \p role for the command line and for profiles, such as `time-of-day`.
+QString columnRoleName(ColumnRole role);
+QString columnRoleTitle(ColumnRole role); ///< translated
+std::optional<ColumnRole> columnRoleFromName(const QString &name);
+/// Returns the member of additionalEntryFields() that \p role stands for, or null.
+const Field *additionalFieldOf(ColumnRole role);
+/// Returns true if several columns of one entry can have \p role.
+bool isRepeatableRole(ColumnRole role);
+/// Returns true for the roles whose numbers are imported.
+constexpr bool isValueRole(ColumnRole role)
+{
+    return role >= ColumnRole::Value && role <= ColumnRole::Credit;
+}
+
+/// Return the names that options and profiles use, in the order of allDateOrders and allDecimalPoints.
+const QStringList &dateOrderNames();
+const QStringList &decimalPointNames();
+
+/// Identifies a column in a file that can have several tables. Both indexes start at 0.
+struct ColumnIndex
+{
+    int table = 0;
+    int column = 0;
+
+    /// Returns the form that options use: `2` for the second column, and `3.2` for that of the third table.
+    QString toString() const;
+    static std::optional<ColumnIndex> fromString(const QString &text);
+
+    auto operator<=>(const ColumnIndex &) const = default;
+};
+
+/// Describes how the text of a table is parsed.
+struct CsvFormat
+{
+    QByteArray encoding = {}; ///< see isSupportedEncoding()
+    std::optional<QChar> separator = {};
+    std::optional<QChar> decimalPoint = {}; ///< a point or a comma
+    std::optional<DateOrder> dateOrder = {};
+    QString timeZone = {}; ///< for times without an offset; see parseTimeZoneName()
+
+    /// Returns the arguments for ImportOptions::set() that select the members that are set.
+    QList<std::pair<QString, QString>> toOptions() const;
+
+    bool operator==(const CsvFormat &) const = default;
+};
+
+/// Maps the text of a cell to its number. An empty number means that the cell has no value.
+using WordMap = QMap<QString, std::optional<Decimal>>;
+
+/// The user's choices for the values of one column. See ColumnRule.
+struct FieldChoice
+{
+    QString name = {}; ///< for a cell such as `124/81`, the names are separated by slashes
+    std::optional<QString> unit = {};
+    std::optional<TrackerKind> kind = {};
+    std::optional<Decimal> scale = {};
+    QString tracker = {};
+    WordMap words = {};
+
+    bool operator==(const FieldChoice &) const = default;
+};
+
+/// The treatment of a row that resembles an existing entry, but differs from it.
+enum class SimilarRows { Update, KeepBoth, Skip };
+
+/// The user's corrections to the profile of a table, and the answers to questions.
+struct ImportOptions
+{
+    /// The checks that the user can overrule.
+    enum Check { Balance = 1, FarValues = 2, OtherTracker = 4, Scale = 8, NoUnit = 16 };
+
+    CsvFormat format = {};
+    QMap<ColumnIndex, ColumnRole> roles = {};
+    /// Roles that no further column gets. If `roles` assigns such a role in one table, it is still suggested
+    /// in the other tables.
+    QList<ColumnRole> undetectedRoles = {};
+    QMap<ColumnIndex, FieldChoice> fields = {};
+    /// For texts in the Direction column, -1 for outgoing money, 1 for incoming money, and none to skip the
+    /// row.
+    WordMap directions = {};
+    /// If true, all values get the opposite sign, and if false, they keep it. If unset, amounts follow the
+    /// TrackerField::spendingSign of their destination.
+    std::optional<bool> invertsSigns = {};
+    QString tracker = {};                  ///< the name of the tracker for all entries
+    RecordId preferredTrackerId = {};      ///< this tracker receives each series that fits it
+    QMap<QString, QString> trackers = {};  ///< names of trackers, by ImportSeries::name
+    QMap<QString, TrackerKind> kinds = {}; ///< kinds of new trackers, by ImportSeries::name
+    QStringList tables = {};               ///< names or numbers; if empty, the usual tables are imported
+    QStringList skippedTables = {};
+    int year = 0;            ///< of the first row, if the dates have none
+    int overruledChecks = 0; ///< a combination of Check
+    std::optional<SimilarRows> similarRows = {};
+    std::optional<bool> confirmsPairs =
+        {};                           ///< if false, all rows of ImportReport::pairs are added separately
+    QList<qint64> rejectedPairs = {}; ///< exceptions to a confirmation, by ImportPair::number
+    QStringList currencies = {};      ///< the codes that ambiguous symbols such as `$` stand for
+    /// How money received counts, by words of its description. See "Income" in import.md.
+    QMap<QString, PaymentKind> receipts = {};
+    std::optional<PaymentKind> otherReceipts = {};
+
+    /// Applies the command-line option \p name, which has no dashes. The answers in the wizard use the same
+    /// options. Fails with InvalidArgument and describes the expected \p value.
+    Result<void> set(const QString &name, const QString &value);
+
+    bool operator==(const ImportOptions &) const = default;
+};
+
+} // namespace daybook

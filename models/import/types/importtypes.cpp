@@ -1,0 +1,61 @@
+#include "models/import/types/importtypes.h"
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+void ImportReport::skip(SkippedRow row)
+{
+    constexpr qsizetype maxExcerptLength = 80; // Long enough for the user to identify the row.
+    invalid += row.isInvalid() ? 1 : 0;
+    duplicates += row.reason == SkippedRow::Reason::Existing ? 1 : 0;
+    deleted += row.reason == SkippedRow::Reason::Deleted ? 1 : 0;
+    QList<SkippedRow> &rows = row.isInvalid() ? invalidRows : skippedRows;
+    if (rows.size() == maxListedRows)
+        return;
+    row.text = row.text.left(maxExcerptLength);
+    const auto position = [](const SkippedRow &listed) { return std::tie(listed.table, listed.line); };
+    rows.insert(std::ranges::upper_bound(std::as_const(rows), position(row), {}, position), row);
+}
+
+void ImportReport::skip(qint64 line, SkippedRow::Reason reason, const EntryFields &entry)
+{
+    QStringList parts;
+    if (skippedRows.size() < maxListedRows) {
+        const auto &time = entry.recordedAt.time();
+        parts += time ? time->wallClock().toString(u"yyyy-MM-dd HH:mm"_s) : entry.recordedAt.toString();
+        for (const Quantity &value : entry.values)
+            parts += value.toString();
+        parts += entry.note;
+    }
+    skip({line, reason, parts.join(u' ').trimmed()});
+}
+
+void ImportReport::accept(const EntryFields &entry, bool isChange)
+{
+    ++(isChange ? changed : added);
+    if (preview.size() < maxPreviewEntries)
+        preview += entry;
+}
+
+void ImportReport::extendTimeSpan(const EntryFields &entry)
+{
+    const auto timeOf = [](const EntryFields &other) { return other.recordedAt.sortKey(); };
+    if (timeOf(entry) <= timeOf(oldestEntries.value(entry.trackerId, entry)))
+        oldestEntries.insert(entry.trackerId, entry);
+    if (timeOf(entry) >= timeOf(newestEntries.value(entry.trackerId, entry)))
+        newestEntries.insert(entry.trackerId, entry);
+}
+
+void ImportReport::ask(const ImportQuestion &next)
+{
+    if (!question)
+        question = next;
+}
+
+Error importFileError(const QString &message)
+{
+    return {ErrorKind::InvalidArgument, message, u"FILE_ERROR"_s};
+}
+
+} // namespace daybook

@@ -1,0 +1,22 @@
+#pragma once
+
+#include "models/calendar/dueitem.h"
+#include "models/tracker/checkedentry.h"
+#include "models/tracker/trackerlist.h"
+#include "ui/trackers/trackerdialog.h"
+
+namespace daybook {
+
+/// Lets the user change the values, the note and the date of a DueItem before it is added.
+class DueItemDialog final : public TrackerDialog
+{
+    Q_OBJECT
+
+public:
+    DueItemDialog(const DueItem &item, const TrackerList &trackers, QDate today, QWidget *parent);
+
+Q_SIGNALS:
+    void addRequested(const daybook::CheckedEntry &entry); ///< \p entry settles the period of the item
+};
+
+} // namespace daybook
