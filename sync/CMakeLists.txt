@@ -5,14 +5,20 @@ add_library(daybook_core STATIC
   core/global.h
   core/ids.cpp core/ids.h
   core/offsetdatetime.cpp core/offsetdatetime.h
-  core/random.cpp
+  core/random.cpp core/random.h
   core/result.h
   core/account/account.h
-  core/account/credential.cpp
-  core/account/serveraddress.cpp
-  core/inspection/fault.cpp
-  core/inspection/har.cpp
-  core/inspection/inspection.h
+  core/account/accounterror.h
+  core/account/credential.cpp core/account/credential.h
+  core/account/invitation.cpp core/account/invitation.h
+  core/account/queuesummary.h
+  core/account/serveraddress.cpp core/account/serveraddress.h
+  core/account/servercertificate.h
+  core/account/servicestatus.h
+  core/inspection/fault.cpp core/inspection/fault.h
+  core/inspection/har.cpp core/inspection/har.h
+  core/inspection/httpexchange.h
+  core/inspection/requestpurpose.h
   internal/dateformat.cpp internal/dateformat.h
   internal/errordetail.cpp internal/errordetail.h
   internal/filesystem.cpp internal/filesystem.h
@@ -20,24 +26,33 @@ add_library(daybook_core STATIC
   internal/outputcheck.cpp internal/outputcheck.h
   internal/text.cpp internal/text.h
   internal/textsearch.cpp internal/textsearch.h
-  internal/protocol/checkpoint.cpp internal/protocol/checkpoint.h
   internal/testhooks/failpoint.cpp internal/testhooks/failpoint.h
   internal/testhooks/inactivehooks.cpp
   internal/testhooks/passwordhashcost.h
-  record/attempt.cpp
+  record/attempt.cpp record/attempt.h
   record/collection.cpp record/collection.h
-  record/conflict.cpp
-  record/field.cpp
-  record/fields.cpp
+  record/databasehandle.h
+  record/field.cpp record/field.h
+  record/fields.cpp record/fields.h
   record/merge.cpp record/merge.h
   record/operation.cpp record/operation.h
   record/query.cpp record/query.h
   record/querydata.cpp record/querydata.h
   record/record.cpp record/record.h
-  record/recorddetails.h
-  record/reports.h
-  record/syncstate.cpp
-  record/undohistory.cpp)
+  record/recordchange.h
+  record/recordsource.h
+  record/schema.cpp record/schema.h
+  record/syncstate.cpp record/syncstate.h
+  record/history/conflict.cpp record/history/conflict.h
+  record/history/recorddetails.h
+  record/history/undohistory.cpp record/history/undohistory.h
+  record/reports/integrityreport.cpp record/reports/integrityreport.h
+  record/reports/queuemetrics.h
+  record/reports/recordcounts.h
+  record/reports/recorddifference.h
+  record/reports/recoveryreport.h
+  record/reports/restorereport.h
+  record/reports/snapshot.h)
 set_source_files_properties(internal/testhooks/failpoint.cpp internal/testhooks/inactivehooks.cpp # The linker selects these separately.
   PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 target_link_libraries(daybook_core PUBLIC daybook_options Qt6::Core)
@@ -47,7 +62,8 @@ add_library(daybook_protocol STATIC
   internal/protocol/batchmessages.cpp internal/protocol/batchmessages.h
   internal/protocol/boostjson.cpp
   internal/protocol/changemessages.cpp internal/protocol/changemessages.h
-  internal/protocol/configmessages.cpp
+  internal/protocol/checkpoint.cpp internal/protocol/checkpoint.h
+  internal/protocol/configmessages.cpp internal/protocol/configmessages.h
   internal/protocol/credentialmessages.cpp internal/protocol/credentialmessages.h
   internal/protocol/endpoints.h
   internal/protocol/fieldcodec.cpp internal/protocol/fieldcodec.h
@@ -55,12 +71,11 @@ add_library(daybook_protocol STATIC
   internal/protocol/jsonreader.cpp internal/protocol/jsonreader.h
   internal/protocol/jsonwriter.cpp internal/protocol/jsonwriter.h
   internal/protocol/membernames.h
-  internal/protocol/messages.h
   internal/protocol/objectreader.cpp internal/protocol/objectreader.h
   internal/protocol/problem.cpp internal/protocol/problem.h
   internal/protocol/recordcodec.cpp internal/protocol/recordcodec.h
-  internal/protocol/recordmessages.cpp
-  internal/protocol/sessionmessages.cpp)
+  internal/protocol/recordmessages.cpp internal/protocol/recordmessages.h
+  internal/protocol/sessionmessages.cpp internal/protocol/sessionmessages.h)
 target_link_libraries(daybook_protocol PUBLIC daybook_core PRIVATE Boost::headers)
 set_source_files_properties(internal/protocol/boostjson.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
@@ -68,27 +83,25 @@ set_source_files_properties(internal/protocol/boostjson.cpp PROPERTIES SKIP_UNIT
 add_library(daybook_store STATIC
   itemmodels/abstractrecordmodel.cpp itemmodels/abstractrecordmodel.h
   itemmodels/rowupdate.cpp itemmodels/rowupdate.h
-  record/databasehandle.h
   storage/queryscan.cpp storage/queryscan.h
-  storage/recordcursor.cpp
+  storage/recordcursor.cpp storage/recordcursor.h
   storage/recordreader.cpp storage/recordreader.h
   storage/recordstore.cpp storage/recordstore.h
   storage/retention.cpp storage/retention.h
   storage/syncstore.cpp storage/syncstore.h
   storage/maintenance/accountremoval.cpp storage/maintenance/accountremoval.h
   storage/maintenance/accounttransfer.cpp storage/maintenance/accounttransfer.h
-  storage/maintenance/backup.cpp
+  storage/maintenance/backup.cpp storage/maintenance/backup.h
   storage/maintenance/btreescanner.cpp storage/maintenance/btreescanner.h
-  storage/maintenance/carriedrecords.cpp
-  storage/maintenance/dailysnapshot.cpp storage/maintenance/dailysnapshot.h
-  storage/maintenance/databaseinfo.cpp
-  storage/maintenance/housekeeping.cpp
-  storage/maintenance/integritycheck.cpp storage/maintenance/integritycheck.h
-  storage/maintenance/lostrecords.cpp storage/maintenance/lostrecords.h
-  storage/maintenance/maintenance.h
+  storage/maintenance/carriedrecords.cpp storage/maintenance/carriedrecords.h
+  storage/maintenance/dailysnapshot.cpp storage/maintenance/dailysnapshot.h storage/maintenance/dailysnapshot_p.h
+  storage/maintenance/databaseinfo.cpp storage/maintenance/databaseinfo.h
+  storage/maintenance/housekeeping.cpp storage/maintenance/housekeeping.h
+  storage/maintenance/integritycheck.cpp storage/maintenance/integritycheck.h storage/maintenance/integritycheck_p.h
+  storage/maintenance/lostrecords.cpp storage/maintenance/lostrecords.h storage/maintenance/lostrecords_p.h
   storage/maintenance/queuecheck.cpp storage/maintenance/queuecheck.h
   storage/maintenance/queuerepair.cpp storage/maintenance/queuerepair.h
-  storage/maintenance/recovery.cpp
+  storage/maintenance/recovery.cpp storage/maintenance/recovery.h
   storage/maintenance/secureerase.cpp storage/maintenance/secureerase.h
   storage/mutations/changeapplier.cpp storage/mutations/changeapplier.h
   storage/mutations/failedoperations.cpp storage/mutations/failedoperations.h
@@ -113,7 +126,7 @@ add_library(daybook_store STATIC
   storage/schema/migrator.cpp storage/schema/migrator.h
   storage/snapshots/recordinventory.cpp storage/snapshots/recordinventory.h
   storage/snapshots/rotatingfolder.cpp storage/snapshots/rotatingfolder.h
-  storage/snapshots/snapshotfolder.cpp storage/snapshots/snapshotfolder.h
+  storage/snapshots/snapshotfolder.cpp storage/snapshots/snapshotfolder.h storage/snapshots/snapshotfolder_p.h
   storage/sql/connection.cpp storage/sql/connection.h
   storage/sql/insertbuffer.cpp storage/sql/insertbuffer.h
   storage/sql/sqlerror.cpp storage/sql/sqlerror.h
@@ -149,6 +162,7 @@ add_library(daybook_client STATIC
   account/servercomparison.cpp account/servercomparison.h
   account/tokenprovider.cpp account/tokenprovider.h
   account/tokenstore.h
+  internal/probe/serverprobe.cpp internal/probe/serverprobe.h
   itemmodels/editedrecord.cpp itemmodels/editedrecord.h
   itemmodels/edittoken.h
   itemmodels/mappedforms.cpp itemmodels/mappedforms.h

@@ -1,7 +1,7 @@
 #include "sync/database.h"
 
 #include "sync/account/accountmanager_p.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "sync/network/faultinjector.h"
 #include "sync/worker/syncservice.h"
 

@@ -2,8 +2,9 @@
 
 #include <DaybookSync/Account>
 #include <DaybookSync/AccountManager>
-#include <DaybookSync/Inspection>
+#include <DaybookSync/HttpExchange>
 #include <DaybookSync/RecordStore>
+#include <DaybookSync/ServiceStatus>
 
 #include <QObject>
 

@@ -6,6 +6,8 @@
 #include "models/tracker/trackerlist.h"
 #include "sync/internal/text.h"
 
+#include <DaybookSync/ServerAddress>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;

@@ -11,6 +11,8 @@
 #include "sync/internal/text.h"
 
 #include <DaybookSync/Account>
+#include <DaybookSync/Invitation>
+#include <DaybookSync/ServerAddress>
 
 #include <QCoreApplication>
 #include <QUrl>

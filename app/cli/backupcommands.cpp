@@ -6,7 +6,11 @@
 #include "models/store/daybookschema.h"
 #include "sync/internal/text.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/Backup>
+#include <DaybookSync/DailySnapshot>
+#include <DaybookSync/Housekeeping>
+#include <DaybookSync/LostRecords>
+#include <DaybookSync/SnapshotFolder>
 
 #include <QCoreApplication>
 #include <QFileInfo>

@@ -4,6 +4,8 @@
 #include "app/profile/conversion.h"
 #include "sync/internal/text.h"
 
+#include <DaybookSync/RestoreReport>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;

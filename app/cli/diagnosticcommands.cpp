@@ -5,7 +5,10 @@
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/IntegrityCheck>
+#include <DaybookSync/LostRecords>
+#include <DaybookSync/Recovery>
+#include <DaybookSync/SnapshotFolder>
 
 #include <QJsonArray>
 

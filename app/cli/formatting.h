@@ -4,11 +4,14 @@
 #include "models/entry/signedoutaccount.h"
 #include "models/tracker/trackerlist.h"
 
-#include <DaybookSync/Account>
-#include <DaybookSync/Inspection>
+#include <DaybookSync/Credential>
+#include <DaybookSync/Fault>
 #include <DaybookSync/Operation>
+#include <DaybookSync/QueueMetrics>
+#include <DaybookSync/QueueSummary>
+#include <DaybookSync/RecordConflict>
 #include <DaybookSync/RecordDetails>
-#include <DaybookSync/Reports>
+#include <DaybookSync/RecordDifference>
 
 #include <QJsonArray>
 #include <QJsonObject>

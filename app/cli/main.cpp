@@ -5,8 +5,6 @@
 #include "models/store/daybookschema.h"
 #include "sync/internal/outputcheck.h"
 
-#include <DaybookSync/Maintenance>
-
 #include <QCoreApplication>
 #include <QFile>
 #include <QTimer>

@@ -3,7 +3,7 @@
 #include "app/platform/terminal.h"
 #include "models/tracker/valuetext.h"
 
-#include <DaybookSync/Account>
+#include <DaybookSync/ServerAddress>
 
 namespace daybook {
 

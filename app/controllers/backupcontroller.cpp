@@ -12,7 +12,8 @@
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/progressdialog.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/Backup>
+#include <DaybookSync/LostRecords>
 
 #include <QAction>
 #include <QDir>

@@ -4,7 +4,7 @@
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
-#include <DaybookSync/Reports>
+#include <DaybookSync/RestoreReport>
 
 namespace daybook {
 

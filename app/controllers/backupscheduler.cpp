@@ -8,7 +8,9 @@
 #include "ui/presentation/errortext.h"
 
 #include <DaybookSync/AccountManager>
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/DailySnapshot>
+#include <DaybookSync/LostRecords>
+#include <DaybookSync/SnapshotFolder>
 
 #include <QDir>
 

@@ -4,7 +4,7 @@
 #include "sync/internal/widgets/jobqueue.h"
 
 #include <DaybookSync/Account>
-#include <DaybookSync/Reports>
+#include <DaybookSync/Snapshot>
 
 #include <QTimer>
 

@@ -7,6 +7,8 @@
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/prompts.h"
 
+#include <DaybookSync/RestoreReport>
+
 #include <QMessageBox>
 
 namespace daybook {

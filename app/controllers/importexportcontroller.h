@@ -6,7 +6,7 @@
 #include "sync/internal/widgets/refreshscheduler.h"
 #include "ui/widgets/dialogpointer.h"
 
-#include <DaybookSync/RecordDetails>
+#include <DaybookSync/UndoHistory>
 
 #include <QObject>
 

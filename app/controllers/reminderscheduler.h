@@ -3,7 +3,7 @@
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
 
-#include <DaybookSync/Query>
+#include <DaybookSync/RecordSource>
 
 #include <QObject>
 

@@ -6,7 +6,7 @@
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/widgets/progressdialog.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/Recovery>
 
 #include <QCoreApplication>
 #include <QEventLoop>

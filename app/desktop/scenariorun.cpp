@@ -2,13 +2,9 @@
 
 #include "app/platform/platform.h"
 #include "models/tracker/valuetext.h"
-#include "sync/account/accountmanager_p.h"
-#include "sync/account/changefeedreader.h"
-#include "sync/network/networktransport.h"
-#include "sync/network/requestbuilder.h"
 #include "ui/inspector/inspectordock.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/IntegrityCheck>
 
 #include <QDeadlineTimer>
 #include <QEventLoop>
@@ -26,12 +22,6 @@ constexpr Milliseconds scenarioStepTimeout = 25s;
 constexpr Milliseconds scenarioReadingPause = 2500ms;
 constexpr QSize scenarioWindowSize(1280, 800);
 constexpr QLatin1StringView scenarioUsername("tester");
-
-/// Returns the location of the tokens, for requests that the public API deliberately cannot send.
-CredentialScope credentialsOf(const Database &database)
-{
-    return AccountManagerPrivate::get(database.accounts()).credentialScope(database.account());
-}
 
 /// Returns \p entry with \p value in the default tracker, which needs no record and therefore no request.
 Result<CheckedEntry> withScenarioValue(EntryFields entry, const QString &value)
@@ -209,42 +199,19 @@ QList<HttpExchange> ScenarioRun::exchanges(RequestPurpose::Kind kind)
     return found;
 }
 
-Result<TransportReply> ScenarioRun::send(const Operation &operation)
+ServerProbe ScenarioRun::probe()
 {
-    std::optional<QString> token;
-    CredentialStore credentials(credentialsOf(database()));
-    credentials.load([&token](const Result<std::optional<TokenPair>> &tokens) {
-        token = tokens && *tokens ? (*tokens)->accessToken : QString();
-    });
-    TRY(waitUntil(tr("The account is signed in."), [&] { return token.has_value(); }));
-
-    TransportRequest request = operationRequest(session().account(), operation, *token);
-    request.purpose = {RequestPurpose::Kind::Push, {operation.id}, {operation.recordId}};
-    std::optional<TransportReply> reply;
-    const auto transport = AccountManagerPrivate::get(database().accounts()).createTransport();
-    const auto call =
-        transport->send(request, [&reply](const TransportReply &received) { reply = received; });
-    TRY(waitUntil(tr("The server responds."), [&] { return reply.has_value(); }));
-    return *reply;
+    return {database(), {.shouldCancel = [this] { return m_isStopped; }}};
 }
 
 Result<QStringList> ScenarioRun::serverValues()
 {
-    QMap<RecordId, QString> values;
-    ChangeFeedReader feed(session().account(), daybookSchema(), credentialsOf(database()),
-                          std::make_unique<NetworkTransport>(),
-                          {.shouldCancel = [this] { return m_isStopped; }});
-    TRY(feed.read({}, [&values](const RemoteChange &change) {
-        if (change.deleted)
-            values.remove(change.record.id);
-        else if (change.collection.name == entryCollection().name)
-            values[change.record.id] =
-                formatValues(defaultTracker(), EntryFields::from(change.record.fields), QLocale::c());
-        return Result<void>();
-    }));
-    QStringList sorted = values.values();
-    sorted.sort();
-    return sorted;
+    TRY_ASSIGN(const auto entries, probe().records(entryCollection()));
+    QStringList values;
+    for (const Fields &fields : entries)
+        values.append(formatValues(defaultTracker(), EntryFields::from(fields), QLocale::c()));
+    values.sort();
+    return values;
 }
 
 Result<QProcess *> ScenarioRun::startCli(const QStringList &arguments)

@@ -1,13 +1,12 @@
 #pragma once
 
 #include "app/desktop/application.h"
+#include "sync/internal/probe/serverprobe.h"
 
 #include <QProcess>
 #include <QTemporaryDir>
 
 namespace daybook {
-
-struct TransportReply;
 
 /// The throwaway server, profile and window of one scenario, and the actions that a scenario can take.
 ///
@@ -58,8 +57,7 @@ public:
 
     /// Returns the finished requests of \p kind, oldest first.
     QList<HttpExchange> exchanges(RequestPurpose::Kind kind);
-    /// Sends \p operation like the sync service would, and returns the response.
-    Result<TransportReply> send(const Operation &operation);
+    ServerProbe probe(); ///< for the current account; stop() cancels its requests
     /// Returns the sorted values of the entries on the server. The requests do not appear in the traffic.
     Result<QStringList> serverValues();
 

@@ -4,7 +4,6 @@
 #include "app/platform/terminationsignals.h"
 #include "sync/internal/filesystem.h"
 #include "sync/internal/protocol/problem.h"
-#include "sync/network/transport.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -141,7 +140,7 @@ Result<QStringList> sameKeyOtherPayload(ScenarioRun &run)
     TRY(run.announce(Scenario::tr("A faulty client sends the same key with the value 99.9.")));
     TRY_ASSIGN(auto operations, run.session().store().operations(id));
     operations.first().payload.replace("72.4", "99.9");
-    TRY_ASSIGN(const TransportReply reply, run.send(operations.first()));
+    TRY_ASSIGN(const ServerProbe::Response reply, run.probe().send(operations.first()));
     TRY(run.expect(Scenario::tr("The server responds with 409 IDEMPOTENCY_KEY_REUSED."), [&] {
         return reply.status == 409 &&
                reply.body.contains(problemInfo(ProblemCode::IdempotencyKeyReused).name.data());

@@ -5,8 +5,6 @@
 #include "models/store/daybookschema.h"
 #include "sync/internal/logging.h"
 
-#include <DaybookSync/Maintenance>
-
 namespace daybook {
 
 AccountTransferJob::AccountTransferJob(ProfilePaths paths, QObject *parent)

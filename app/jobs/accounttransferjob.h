@@ -4,6 +4,8 @@
 #include "models/entry/entry.h"
 #include "sync/internal/widgets/refreshscheduler.h"
 
+#include <DaybookSync/Housekeeping>
+
 #include <QObject>
 
 namespace daybook {

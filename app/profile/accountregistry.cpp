@@ -9,7 +9,7 @@
 #include "models/store/daybookschema.h"
 #include "sync/internal/logging.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/DailySnapshot>
 
 #include <QDir>
 #include <QSettings>

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/Account>
+#include <DaybookSync/Credential>
 #include <DaybookSync/Result>
 
 #include <QStringList>

@@ -3,7 +3,7 @@
 #include "models/store/daybookschema.h"
 #include "sync/internal/filesystem.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/Backup>
 
 #include <QCryptographicHash>
 #include <QDir>

@@ -2,8 +2,9 @@
 
 #include "app/profile/profilepaths.h"
 
-#include <DaybookSync/Reports>
+#include <DaybookSync/Account>
 #include <DaybookSync/Result>
+#include <DaybookSync/Snapshot>
 
 class QSettings;
 

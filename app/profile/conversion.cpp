@@ -6,6 +6,7 @@
 
 #include <DaybookSync/AccountManager>
 #include <DaybookSync/RecordReader>
+#include <DaybookSync/SnapshotFolder>
 
 #include <QCryptographicHash>
 #include <QDir>

@@ -3,6 +3,8 @@
 #include "app/profile/profilepaths.h"
 #include "models/conversion/version2file.h"
 
+#include <DaybookSync/Account>
+
 /// \file
 /// Converts the data of Daybook 2.0 into the accounts of a data folder; see compatibility.md. The functions
 /// block, and may be called on any thread.

@@ -2,6 +2,8 @@
 
 #include "models/store/entrystore.h"
 
+#include <DaybookSync/Backup>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;

@@ -1,6 +1,7 @@
 #pragma once
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/RestoreReport>
 
 namespace daybook {
 

@@ -2,7 +2,8 @@
 
 #include "sync/internal/text.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/DatabaseInfo>
+#include <DaybookSync/IntegrityCheck>
 #include <DaybookSync/RecordStore>
 
 #include <QSysInfo>

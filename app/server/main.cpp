@@ -15,6 +15,8 @@
 #include "sync/internal/outputcheck.h"
 #include "sync/internal/text.h"
 
+#include <DaybookSync/ServerAddress>
+
 #include <QCoreApplication>
 #include <QDir>
 

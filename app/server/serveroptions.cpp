@@ -4,6 +4,8 @@
 #include "app/platform/manualpage.h"
 #include "app/server/storage/postgresdatabase.h"
 
+#include <DaybookSync/ServerAddress>
+
 #include <QDir>
 #include <QFile>
 #include <QMap>

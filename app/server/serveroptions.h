@@ -4,7 +4,8 @@
 #include "app/server/http/httpserver.h"
 #include "app/server/trackers/daybookendpoints.h"
 #include "models/entry/entry.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Result>
 
 #include <QProcessEnvironment>
 #include <QStringList>

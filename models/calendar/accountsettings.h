@@ -1,6 +1,7 @@
 #pragma once
 
-#include <DaybookSync/RecordDetails>
+#include <DaybookSync/Record>
+#include <DaybookSync/RecordChange>
 
 namespace daybook {
 

@@ -1,6 +1,6 @@
 #include "models/conversion/version2file.h"
 
-#include "sync/storage/snapshots/snapshotfolder.h"
+#include <DaybookSync/SnapshotFolder>
 
 #include <QDir>
 #include <QRegularExpression>

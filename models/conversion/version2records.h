@@ -1,6 +1,6 @@
 #pragma once
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/CarriedRecords>
 
 namespace daybook {
 

@@ -3,7 +3,7 @@
 #include "models/entry/entryscan.h"
 
 #include <DaybookSync/Collection>
-#include <DaybookSync/Query>
+#include <DaybookSync/RecordSource>
 
 using namespace Qt::StringLiterals;
 

@@ -2,6 +2,8 @@
 
 #include "models/entry/quantity.h"
 
+#include <DaybookSync/Collection>
+
 #include <cstring>
 
 namespace daybook {

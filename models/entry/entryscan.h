@@ -2,7 +2,7 @@
 
 #include "models/entry/entrytime.h"
 
-#include <DaybookSync/Collection>
+#include <DaybookSync/Fields>
 
 #include <string_view>
 

@@ -2,6 +2,8 @@
 
 #include "models/entry/entryscan.h"
 
+#include <DaybookSync/Collection>
+
 using namespace Qt::StringLiterals;
 
 namespace daybook {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <DaybookSync/Collection>
+#include <DaybookSync/Fields>
 
 namespace daybook {
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include <DaybookSync/DatabaseHandle>
-#include <DaybookSync/RecordDetails>
+#include <DaybookSync/RecordChange>
 
 #include <QHash>
 

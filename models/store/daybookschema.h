@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/Collection>
+#include <DaybookSync/Schema>
 
 namespace daybook {
 

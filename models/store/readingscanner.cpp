@@ -3,7 +3,6 @@
 #include "models/query/entryfilter.h"
 #include "sync/internal/textsearch.h"
 
-#include <DaybookSync/Collection>
 #include <DaybookSync/RecordReader>
 
 #include <algorithm>

@@ -4,6 +4,8 @@
 #include "models/entry/entry.h"
 #include "models/tracker/trackerfield.h"
 
+#include <DaybookSync/Random>
+
 #include <QSet>
 #include <QTime>
 

@@ -99,7 +99,7 @@ function(daybook_add_pch name)
     <QCoreApplication> <QDateTime> <QDir> <QHash> <QLocale> <QLoggingCategory> <QRegularExpression> <QSet> <QThread>
     <QTimer> <QUrl> <QUuid>
     <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <variant> <vector>
-    <DaybookSync/Account> <DaybookSync/Query> <DaybookSync/RecordDetails> <DaybookSync/Reports>
+    <DaybookSync/Account> <DaybookSync/Query> <DaybookSync/RecordDetails> <DaybookSync/Schema>
     ${arg_HEADERS})
 endfunction()
 

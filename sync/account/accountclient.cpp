@@ -4,7 +4,7 @@
 #include "sync/account/tokenprovider.h"
 #include "sync/internal/protocol/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "sync/network/eventlooptimer.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"

@@ -2,6 +2,8 @@
 
 #include "sync/account/tokenstore.h"
 #include "sync/core/account/account.h"
+#include "sync/core/account/accounterror.h"
+#include "sync/core/account/credential.h"
 #include "sync/network/transport.h"
 
 #include <QObject>

@@ -10,6 +10,7 @@
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/network/faultinjector.h"
 #include "sync/network/networktransport.h"
+#include "sync/record/operation.h"
 #include "sync/storage/maintenance/accountremoval.h"
 #include "sync/storage/maintenance/accounttransfer.h"
 #include "sync/storage/maintenance/secureerase.h"

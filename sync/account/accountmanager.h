@@ -1,9 +1,11 @@
 #pragma once
 
 #include <DaybookSync/Account>
+#include <DaybookSync/AccountError>
+#include <DaybookSync/Credential>
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Record>
-#include <DaybookSync/Reports>
+#include <DaybookSync/RecordDifference>
 #include <DaybookSync/Result>
 
 #include <QFuture>

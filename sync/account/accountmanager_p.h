@@ -2,7 +2,7 @@
 
 #include "sync/account/accountmanager.h"
 #include "sync/account/credentialstore.h"
-#include "sync/core/inspection/inspection.h"
+#include "sync/core/inspection/fault.h"
 #include "sync/network/transport.h"
 
 #include <QPointer>

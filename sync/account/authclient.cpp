@@ -2,8 +2,9 @@
 
 #include "sync/account/replyerror.h"
 #include "sync/core/account/account.h"
+#include "sync/core/account/serveraddress.h"
 #include "sync/internal/errordetail.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"

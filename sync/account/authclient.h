@@ -2,6 +2,7 @@
 
 #include "sync/account/tokenstore.h"
 #include "sync/core/account/account.h"
+#include "sync/core/account/accounterror.h"
 #include "sync/core/result.h"
 #include "sync/network/transport.h"
 

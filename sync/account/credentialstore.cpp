@@ -1,5 +1,6 @@
 #include "sync/account/credentialstore.h"
 
+#include "sync/core/account/accounterror.h"
 #include "sync/internal/errordetail.h"
 #include "sync/internal/filesystem.h"
 

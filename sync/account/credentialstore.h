@@ -10,10 +10,6 @@
 
 namespace daybook {
 
-/// If this environment variable names a folder, CredentialStore keeps the tokens in files in that folder and
-/// never uses the keychain. This isolates tests from the user's sessions.
-inline constexpr const char *sessionFolderVariable = "DAYBOOK_SESSION_FOLDER";
-
 /// Holds tokens that cannot be stored persistently. Thread-safe.
 class TokenMemory
 {

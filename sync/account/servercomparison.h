@@ -1,10 +1,11 @@
 #pragma once
 
 #include "sync/account/credentialstore.h"
+#include "sync/core/account/account.h"
 #include "sync/core/result.h"
 #include "sync/network/transport.h"
 #include "sync/record/databasehandle.h"
-#include "sync/record/reports.h"
+#include "sync/record/reports/recorddifference.h"
 
 #include <functional>
 

@@ -1,7 +1,7 @@
 #include "sync/account/tokenprovider.h"
 
 #include "sync/internal/logging.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"

@@ -1,6 +1,7 @@
 #include "sync/core/ids.h"
 
 #include "sync/core/clock.h"
+#include "sync/core/random.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>

@@ -1,4 +1,4 @@
-#include "sync/core/clock.h"
+#include "sync/core/random.h"
 
 #include <QRandomGenerator>
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/Query>
+#include <DaybookSync/RecordSource>
 
 #include <QAbstractTableModel>
 #include <QHash>

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "sync/core/inspection/inspection.h"
 #include "sync/network/trafficlog.h"
 
 #include <QSet>

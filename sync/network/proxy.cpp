@@ -1,6 +1,6 @@
 #include "sync/network/proxy.h"
 
-#include "sync/core/account/account.h"
+#include "sync/core/account/serveraddress.h"
 
 #include <QDeadlineTimer>
 #include <QEventLoop>

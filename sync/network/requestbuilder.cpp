@@ -2,7 +2,7 @@
 
 #include "sync/internal/protocol/batchmessages.h"
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 
 #include <QUrlQuery>
 

@@ -3,7 +3,6 @@
 #include "sync/internal/errordetail.h"
 #include "sync/internal/protocol/batchmessages.h"
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/internal/protocol/messages.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/retryafter.h"
 #include "sync/record/merge.h"

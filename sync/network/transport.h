@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/account/account.h"
+#include "sync/core/account/servercertificate.h"
 #include "sync/core/clock.h"
-#include "sync/core/inspection/inspection.h"
+#include "sync/core/inspection/requestpurpose.h"
 
 #include <QByteArray>
 #include <QList>

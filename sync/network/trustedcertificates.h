@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/account/account.h"
+#include "sync/core/account/servercertificate.h"
 
 #include <QString>
 

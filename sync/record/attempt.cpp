@@ -1,4 +1,4 @@
-#include "sync/record/operation.h"
+#include "sync/record/attempt.h"
 
 namespace daybook {
 

@@ -1,8 +1,9 @@
 #pragma once
 
 #include <DaybookSync/Clock>
-#include <DaybookSync/Collection>
 #include <DaybookSync/Ids>
+#include <DaybookSync/Random>
+#include <DaybookSync/Schema>
 
 namespace daybook {
 

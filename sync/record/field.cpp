@@ -1,4 +1,4 @@
-#include "sync/record/collection.h"
+#include "sync/record/field.h"
 
 #include "sync/internal/errordetail.h"
 #include "sync/internal/text.h"

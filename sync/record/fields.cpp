@@ -1,4 +1,4 @@
-#include "sync/record/collection.h"
+#include "sync/record/fields.h"
 
 #include <QDebug>
 

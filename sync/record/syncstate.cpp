@@ -1,4 +1,4 @@
-#include "sync/record/record.h"
+#include "sync/record/syncstate.h"
 
 #include "sync/record/operation.h"
 

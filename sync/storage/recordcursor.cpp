@@ -1,4 +1,4 @@
-#include "sync/storage/recordreader.h"
+#include "sync/storage/recordcursor.h"
 
 #include "sync/storage/queryscan.h"
 #include "sync/storage/schema/collectiontable.h"

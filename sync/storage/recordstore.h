@@ -3,10 +3,15 @@
 #include <DaybookSync/Account>
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Operation>
+#include <DaybookSync/QueueMetrics>
 #include <DaybookSync/Record>
+#include <DaybookSync/RecordConflict>
+#include <DaybookSync/RecordCounts>
 #include <DaybookSync/RecordDetails>
 #include <DaybookSync/RecordReader>
 #include <DaybookSync/Result>
+#include <DaybookSync/Snapshot>
+#include <DaybookSync/UndoHistory>
 
 #include <QObject>
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/account/account.h"
+#include "sync/core/account/queuesummary.h"
 #include "sync/core/result.h"
 #include "sync/record/databasehandle.h"
 #include "sync/storage/queue/backoffstate.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/account/account.h"
+#include "sync/core/account/queuesummary.h"
 #include "sync/widgets/queuemodel.h"
 
 #include <QWidget>

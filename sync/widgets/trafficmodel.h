@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/inspection/inspection.h"
+#include "sync/core/inspection/httpexchange.h"
 #include "sync/widgets/inspectormodel.h"
 
 namespace daybook {

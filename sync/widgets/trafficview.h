@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/inspection/inspection.h"
+#include "sync/core/inspection/har.h"
 #include "sync/widgets/trafficmodel.h"
 
 #include <QWidget>

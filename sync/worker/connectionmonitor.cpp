@@ -1,5 +1,6 @@
 #include "sync/worker/connectionmonitor.h"
 
+#include "sync/core/account/accounterror.h"
 #include "sync/network/httpdate.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/account/tokenprovider.h"
-#include "sync/core/account/account.h"
+#include "sync/core/account/servicestatus.h"
 #include "sync/worker/requestoutcome.h"
 #include "sync/worker/syncphase.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/account/tokenstore.h"
-#include "sync/core/account/account.h"
+#include "sync/core/account/servicestatus.h"
 #include "sync/core/ids.h"
 #include "sync/core/result.h"
 #include "sync/network/abstracttimer.h"

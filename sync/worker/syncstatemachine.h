@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/clock.h"
+#include "sync/core/random.h"
 #include "sync/network/responseclassifier.h"
 #include "sync/storage/queue/backoffstate.h"
 #include "sync/worker/syncphase.h"

@@ -1,5 +1,6 @@
 #include "sync/worker/syncworker.h"
 
+#include "sync/core/account/accounterror.h"
 #include "sync/internal/logging.h"
 #include "sync/worker/retrypolicy.h"
 

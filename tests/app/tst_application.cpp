@@ -3,7 +3,7 @@
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/storage/maintenance/integritycheck.h"
+#include "sync/storage/maintenance/integritycheck_p.h"
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/app/applicationhelpers.h"

@@ -1,7 +1,7 @@
 #include "app/controllers/conversioncontroller.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/conversion.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "tests/app/applicationhelpers.h"
 #include "tests/support/files.h"
 #include "tests/support/filesearch.h"

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "sync/core/result.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
+#include "sync/record/operation.h"
 #include "tests/bench/durations.h"
 
 #include <QByteArray>

@@ -4,7 +4,6 @@
 #include "sync/core/clock.h"
 #include "sync/internal/protocol/changemessages.h"
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/internal/protocol/messages.h"
 #include "tests/app/server/rawclient.h"
 #include "tests/bench/benchmarks.h"
 #include "tests/bench/httpload.h"

@@ -2,7 +2,7 @@
 
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/syncstore.h"
 #include "tests/bench/report.h"
 #include "tests/bench/samples.h"

@@ -9,6 +9,7 @@
 #include "tests/support/testing.h"
 
 #include <DaybookSync/AccountManager>
+#include <DaybookSync/SnapshotFolder>
 
 #include <QDir>
 #include <QRegularExpression>

@@ -1,7 +1,6 @@
 #include "tests/simulation/expectations.h"
 
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/internal/protocol/messages.h"
 #include "tests/simulation/failpointtargets.h"
 #include "tests/simulation/release.h"
 #include "tests/support/batchreply.h"

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "sync/core/clock.h"
+#include "sync/core/random.h"
 #include "sync/record/collection.h"
+#include "sync/record/schema.h"
 
 #include <QSet>
 

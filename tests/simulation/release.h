@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/record/collection.h"
+#include "sync/record/schema.h"
 
 namespace daybook {
 

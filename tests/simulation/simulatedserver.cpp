@@ -3,7 +3,6 @@
 #include "app/server/common/response.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/fieldcodec.h"
-#include "sync/internal/protocol/messages.h"
 #include "sync/network/requestbuilder.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/simulation/release.h"

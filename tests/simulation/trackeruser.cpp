@@ -5,8 +5,9 @@
 #include "models/store/dueitems.h"
 #include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/valuetext.h"
-#include "sync/storage/maintenance/maintenance.h"
 #include "tests/support/storefixture.h"
+
+#include <DaybookSync/Backup>
 
 using namespace Qt::StringLiterals;
 

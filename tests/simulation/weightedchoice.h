@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/clock.h"
+#include "sync/core/random.h"
 #include "tests/simulation/coverage.h"
 
 #include <functional>

@@ -3,7 +3,7 @@
 #include "models/entry/entry.h"
 #include "sync/internal/protocol/changemessages.h"
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/support/faketransport.h"
 
 #include <QHash>

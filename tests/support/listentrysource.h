@@ -4,6 +4,7 @@
 #include "sync/core/result.h"
 #include "sync/record/query.h"
 #include "sync/record/querydata.h"
+#include "sync/record/recordsource.h"
 
 #include <QHash>
 

@@ -2,6 +2,8 @@
 
 #include "models/entry/entry.h"
 
+#include <DaybookSync/Schema>
+
 namespace daybook {
 
 /// Returns a second collection that has every field type, a merge group and a rule that involves two fields.

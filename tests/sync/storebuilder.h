@@ -2,7 +2,6 @@
 
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/fingerprint.h"
-#include "sync/internal/protocol/messages.h"
 #include "sync/record/operation.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/statement.h"

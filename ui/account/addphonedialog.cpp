@@ -5,6 +5,8 @@
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/widgets/dialogsize.h"
 
+#include <DaybookSync/ServerAddress>
+
 #include <QCheckBox>
 #include <QDialogButtonBox>
 #include <QFontDatabase>

@@ -2,7 +2,7 @@
 
 #include "models/tracker/tracker.h"
 
-#include <DaybookSync/Account>
+#include <DaybookSync/Credential>
 
 #include <QDialog>
 #include <QTimer>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <DaybookSync/Account>
+#include <DaybookSync/Credential>
 
 #include <QDialog>
 

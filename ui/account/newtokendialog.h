@@ -2,7 +2,7 @@
 
 #include "ui/account/formutils.h"
 
-#include <DaybookSync/Account>
+#include <DaybookSync/Credential>
 
 #include <QDialog>
 

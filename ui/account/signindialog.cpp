@@ -6,6 +6,7 @@
 #include "ui_signindialog.h"
 
 #include <DaybookSync/Account>
+#include <DaybookSync/ServerAddress>
 
 #include <QMessageBox>
 #include <QPushButton>

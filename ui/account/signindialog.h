@@ -4,6 +4,7 @@
 #include "ui/account/formutils.h"
 
 #include <DaybookSync/Account>
+#include <DaybookSync/Invitation>
 
 #include <QDialog>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <DaybookSync/Reports>
+#include <DaybookSync/Snapshot>
 
 #include <QWidget>
 

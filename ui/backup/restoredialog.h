@@ -1,7 +1,8 @@
 #pragma once
 
-#include <DaybookSync/Reports>
+#include <DaybookSync/RestoreReport>
 #include <DaybookSync/Result>
+#include <DaybookSync/Snapshot>
 
 #include <QDialog>
 

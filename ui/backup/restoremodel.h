@@ -2,7 +2,7 @@
 
 #include "models/tracker/trackerlist.h"
 
-#include <DaybookSync/Reports>
+#include <DaybookSync/RestoreReport>
 
 #include <QAbstractTableModel>
 

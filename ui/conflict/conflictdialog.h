@@ -2,7 +2,7 @@
 
 #include "models/tracker/trackerlist.h"
 
-#include <DaybookSync/RecordDetails>
+#include <DaybookSync/RecordConflict>
 
 #include <QDialog>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <DaybookSync/Reports>
+#include <DaybookSync/RecoveryReport>
 #include <DaybookSync/Result>
 
 #include <QMessageBox>

@@ -5,7 +5,7 @@
 #include "models/tracker/trackermapping.h"
 #include "ui/widgets/dialogpointer.h"
 
-#include <DaybookSync/RecordDetails>
+#include <DaybookSync/RecordConflict>
 
 #include <QObject>
 

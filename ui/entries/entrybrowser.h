@@ -7,6 +7,7 @@
 #include "ui/presentation/accountstate.h"
 
 #include <DaybookSync/Clock>
+#include <DaybookSync/RecordConflict>
 #include <DaybookSync/RecordDetails>
 
 #include <QPointer>

@@ -4,6 +4,8 @@
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/themedicon.h"
 
+#include <DaybookSync/Attempt>
+
 #include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <DaybookSync/RecordDetails>
+#include <DaybookSync/RecordCounts>
 
 #include <QScrollArea>
 

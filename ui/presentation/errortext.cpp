@@ -3,7 +3,7 @@
 #include "sync/internal/texts/problemtext.h"
 
 #include <DaybookSync/Operation>
-#include <DaybookSync/Reports>
+#include <DaybookSync/RestoreReport>
 #include <DaybookSync/Result>
 
 #include <QCoreApplication>

@@ -1,8 +1,12 @@
 #pragma once
 
 #include <DaybookSync/Account>
-#include <DaybookSync/Inspection>
-#include <DaybookSync/RecordDetails>
+#include <DaybookSync/Attempt>
+#include <DaybookSync/Fault>
+#include <DaybookSync/QueueSummary>
+#include <DaybookSync/RecordCounts>
+#include <DaybookSync/ServiceStatus>
+#include <DaybookSync/UndoHistory>
 
 #include <QStringList>
 

@@ -4,7 +4,7 @@
 #include "ui/account/removedatadialog.h"
 
 #include <DaybookSync/Database>
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/Recovery>
 
 namespace daybook {
 

@@ -5,6 +5,7 @@
 #include "sync/internal/texts/timetext.h"
 
 #include <DaybookSync/Operation>
+#include <DaybookSync/QueueMetrics>
 #include <DaybookSync/Record>
 
 #include <QCoreApplication>

@@ -4,7 +4,7 @@
 #include "app/profile/supportreport.h"
 #include "models/store/daybookschema.h"
 
-#include <DaybookSync/Maintenance>
+#include <DaybookSync/IntegrityCheck>
 #include <DaybookSync/RecordStore>
 
 #include <QDir>

@@ -2,7 +2,6 @@
 
 #include "app/controllers/diagnostics/diagnostics.h"
 
-#include <DaybookSync/Inspection>
 #include <DaybookSync/SyncInspector>
 
 namespace daybook {

@@ -3,6 +3,8 @@
 
 #include "todowindow.h"
 
+#include <DaybookSync/Schema>
+
 #include <QApplication>
 #include <QDir>
 #include <QMessageBox>

@@ -1,5 +1,6 @@
 #include "todowindow.h"
 
+#include <DaybookSync/RecordConflict>
 #include <DaybookSync/RecordDelegate>
 #include <DaybookSync/SyncInspector>
 

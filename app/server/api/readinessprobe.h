@@ -2,7 +2,8 @@
 
 #include "app/server/common/request.h"
 #include "app/server/storage/transactionexecutor.h"
-#include "sync/core/clock.h"
+
+#include <DaybookSync/Clock>
 
 #include <mutex>
 

@@ -3,6 +3,8 @@
 #include "app/server/common/metrics.h"
 #include "sync/internal/protocol/problem.h"
 
+#include <DaybookSync/Schema>
+
 #include <QLoggingCategory>
 
 namespace daybook::server {

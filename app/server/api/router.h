@@ -1,8 +1,10 @@
 #pragma once
 
 #include "app/server/common/request.h"
-#include "sync/core/ids.h"
-#include "sync/record/collection.h"
+
+#include <DaybookSync/Collection>
+#include <DaybookSync/Ids>
+#include <DaybookSync/Schema>
 
 #include <variant>
 

@@ -11,6 +11,7 @@
 #include "app/server/webhooks/webhookdispatcher.h"
 #include "app/server/webhooks/webhookrepository.h"
 #include "sync/internal/protocol/batchmessages.h"
+#include "sync/internal/protocol/configmessages.h"
 
 #include <QFile>
 #include <QUuid>

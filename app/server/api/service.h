@@ -5,10 +5,11 @@
 #include "app/server/records/recorddraft.h"
 #include "app/server/storage/database.h"
 #include "app/server/webhooks/httpclient.h"
-#include "sync/core/account/account.h"
-#include "sync/core/clock.h"
-#include "sync/core/result.h"
-#include "sync/record/collection.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/Credential>
+#include <DaybookSync/Result>
+#include <DaybookSync/Schema>
 
 #include <QMap>
 

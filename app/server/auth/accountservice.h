@@ -2,8 +2,9 @@
 
 #include "app/server/auth/authenticator.h"
 #include "app/server/storage/transactionexecutor.h"
-#include "sync/core/clock.h"
-#include "sync/internal/protocol/messages.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/Invitation>
 
 namespace daybook::server {
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "app/server/storage/transaction.h"
-#include "sync/core/clock.h"
+
+#include <DaybookSync/Clock>
 
 namespace daybook::server {
 

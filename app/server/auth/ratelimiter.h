@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/clock.h"
+#include <DaybookSync/Clock>
 
 #include <QByteArray>
 

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "app/server/common/request.h"
-#include "sync/record/operation.h"
+
+#include <DaybookSync/Operation>
 
 #include <chrono>
 #include <memory>

@@ -3,8 +3,9 @@
 #include "app/server/common/response.h"
 #include "app/server/http/clientaddress.h"
 #include "app/server/http/requestframing.h"
-#include "sync/core/clock.h"
 #include "sync/internal/protocol/endpoints.h"
+
+#include <DaybookSync/Clock>
 
 namespace http = boost::beast::http;
 

@@ -2,8 +2,9 @@
 
 #include "app/server/common/request.h"
 #include "app/server/http/addressrange.h"
-#include "sync/core/result.h"
 #include "sync/internal/protocol/batchmessages.h"
+
+#include <DaybookSync/Result>
 
 #include <chrono>
 #include <cstddef>

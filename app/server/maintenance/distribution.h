@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/result.h"
+#include <DaybookSync/Result>
 
 #include <array>
 #include <functional>

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/collection.h"
+#include <DaybookSync/Schema>
 
 #include <QStringList>
 

@@ -2,8 +2,9 @@
 
 #include "app/server/auth/accountservice.h"
 #include "app/server/storage/transactionexecutor.h"
-#include "sync/core/clock.h"
-#include "sync/record/collection.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/Schema>
 
 namespace daybook::server {
 

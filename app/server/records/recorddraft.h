@@ -1,7 +1,8 @@
 #pragma once
 
-#include "sync/internal/protocol/messages.h"
-#include "sync/record/record.h"
+#include "sync/internal/protocol/recordmessages.h"
+
+#include <DaybookSync/Record>
 
 #include <functional>
 

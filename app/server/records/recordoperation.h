@@ -1,7 +1,7 @@
 #pragma once
 
 #include "app/server/common/request.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/recordmessages.h"
 
 namespace daybook::server {
 

@@ -2,7 +2,8 @@
 
 #include "app/server/storage/accountstate.h"
 #include "sync/internal/protocol/changemessages.h"
-#include "sync/record/record.h"
+
+#include <DaybookSync/Record>
 
 #include <map>
 

@@ -2,7 +2,8 @@
 
 #include "app/server/storage/resultset.h"
 #include "app/server/storage/sqlvalue.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Result>
 
 #include <QDeadlineTimer>
 

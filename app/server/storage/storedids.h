@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/ids.h"
+#include <DaybookSync/Ids>
 
 namespace daybook::server {
 

@@ -3,7 +3,8 @@
 #include "app/server/storage/circuitbreaker.h"
 #include "app/server/storage/fairqueue.h"
 #include "app/server/storage/transaction.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Result>
 
 #include <atomic>
 #include <functional>

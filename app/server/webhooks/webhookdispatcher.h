@@ -4,7 +4,9 @@
 #include "app/server/records/outbox.h"
 #include "app/server/storage/transactionexecutor.h"
 #include "app/server/webhooks/httpclient.h"
-#include "sync/core/clock.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/Random>
 
 #include <QSet>
 

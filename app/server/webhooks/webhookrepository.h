@@ -1,8 +1,9 @@
 #pragma once
 
 #include "app/server/storage/transaction.h"
-#include "sync/core/clock.h"
-#include "sync/core/result.h"
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/Result>
 
 namespace daybook::server {
 

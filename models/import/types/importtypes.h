@@ -2,8 +2,6 @@
 
 #include "models/import/types/importoptions.h"
 
-#include <DaybookSync/RecordDetails>
-
 #include <QHash>
 
 #include <memory>

@@ -1,4 +1,4 @@
-#include "sync/core/account/account.h"
+#include "sync/core/account/credential.h"
 
 #include <algorithm>
 

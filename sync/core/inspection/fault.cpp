@@ -1,4 +1,4 @@
-#include "sync/core/inspection/inspection.h"
+#include "sync/core/inspection/fault.h"
 
 #include <QRegularExpression>
 #include <QStringList>

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "sync/internal/protocol/messages.h"
+#include "sync/core/ids.h"
+#include "sync/internal/protocol/problem.h"
 
 #include <utility>
 #include <vector>

@@ -1,6 +1,7 @@
 #pragma once
 
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/recordmessages.h"
+#include "sync/record/schema.h"
 
 #include <vector>
 

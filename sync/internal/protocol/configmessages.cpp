@@ -1,5 +1,6 @@
+#include "sync/internal/protocol/configmessages.h"
+
 #include "sync/internal/protocol/jsonwriter.h"
-#include "sync/internal/protocol/messages.h"
 
 using namespace Qt::StringLiterals;
 

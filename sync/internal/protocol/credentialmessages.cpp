@@ -1,8 +1,8 @@
 #include "sync/internal/protocol/credentialmessages.h"
 
 #include "sync/internal/protocol/jsonwriter.h"
-#include "sync/internal/protocol/messages.h"
 #include "sync/internal/protocol/objectreader.h"
+#include "sync/internal/protocol/sessionmessages.h"
 
 namespace daybook {
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/account/account.h"
+#include "sync/core/account/credential.h"
 #include "sync/internal/protocol/problem.h"
 
 #include <QByteArray>

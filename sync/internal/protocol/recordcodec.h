@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/recordmessages.h"
 
 namespace daybook {
 

@@ -1,7 +1,8 @@
+#include "sync/internal/protocol/recordmessages.h"
+
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/jsonwriter.h"
 #include "sync/internal/protocol/membernames.h"
-#include "sync/internal/protocol/messages.h"
 #include "sync/internal/protocol/objectreader.h"
 #include "sync/internal/protocol/recordcodec.h"
 

@@ -1,7 +1,8 @@
+#include "sync/internal/protocol/sessionmessages.h"
+
 #include "sync/core/account/account.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/jsonwriter.h"
-#include "sync/internal/protocol/messages.h"
 #include "sync/internal/protocol/objectreader.h"
 #include "sync/internal/text.h"
 

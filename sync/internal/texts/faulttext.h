@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/core/inspection/inspection.h"
+#include "sync/core/inspection/fault.h"
 
 #include <QIcon>
 

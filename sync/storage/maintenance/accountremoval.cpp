@@ -1,7 +1,7 @@
 #include "sync/storage/maintenance/accountremoval.h"
 
-#include "sync/storage/maintenance/dailysnapshot.h"
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
+#include "sync/storage/maintenance/recovery.h"
 #include "sync/storage/maintenance/secureerase.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"

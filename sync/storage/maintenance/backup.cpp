@@ -1,8 +1,8 @@
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/backup.h"
 
 #include "sync/core/result.h"
 #include "sync/internal/protocol/fieldcodec.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/mutations/mutationwriter.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/sqlerror.h"

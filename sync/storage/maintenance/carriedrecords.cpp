@@ -1,4 +1,4 @@
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/carriedrecords.h"
 
 #include "sync/storage/mutations/mutationwriter.h"
 #include "sync/storage/queue/payload.h"

@@ -1,6 +1,7 @@
 #include "sync/storage/maintenance/dailysnapshot.h"
 
 #include "sync/core/result.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/schema/migrator.h"
 #include "sync/storage/sql/connection.h"

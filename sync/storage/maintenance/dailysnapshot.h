@@ -1,29 +1,20 @@
 #pragma once
 
-#include "sync/record/databasehandle.h"
-#include "sync/storage/maintenance/maintenance.h"
-#include "sync/storage/snapshots/snapshotfolder.h"
-
-#include <functional>
-#include <memory>
-
-/// \file
-/// Erases data from snapshots. The functions block, and several threads and
-/// processes may call them concurrently.
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Result>
 
 namespace daybook {
 
-/// Erases data from all snapshots. Call this after erasing the same data from the database itself.
-///
-/// Waits for a snapshot that is being written, and removes temporary files. Then migrates each snapshot to
-/// \p schema, calls \p erase with a connection to it, and compacts it. Accounts have the same ids as in the
-/// database, unless the database was recreated. A damaged snapshot cannot be edited and is deleted.
-///
-/// Fails if a file that may contain the data remains.
-Result<void> eraseFromSnapshots(const DatabaseHandle &database,
-                                const std::function<Result<void>(Connection &)> &erase);
+// Snapshots are rotating copies of the database, with all accounts, in a private folder next to it.
 
-/// Opens and migrates the existing snapshot or temporary copy at \p path without taking a snapshot of it.
-Result<std::unique_ptr<Connection>> openDatabaseCopy(const QString &path, const Schema &schema);
+/// Returns true if the database exists, unless its last daily snapshot is from the local date of \p now.
+DAYBOOKSYNC_EXPORT bool isDailySnapshotDue(const QString &databasePath, Instant now);
+/// Calls renewDailySnapshot() if the daily snapshot is due.
+DAYBOOKSYNC_EXPORT Result<void> createDailySnapshot(const DatabaseHandle &database, Instant now);
+/// Writes a daily snapshot unless the database is empty, and then rotates. Does not block
+/// writers.
+///
+/// Does nothing while another caller is changing the snapshots. On failure, all snapshots are kept.
+DAYBOOKSYNC_EXPORT Result<void> renewDailySnapshot(const DatabaseHandle &database, Instant now);
 
 } // namespace daybook

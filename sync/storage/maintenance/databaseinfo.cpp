@@ -1,4 +1,4 @@
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/databaseinfo.h"
 
 #include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/sql/statement.h"

@@ -1,4 +1,4 @@
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/housekeeping.h"
 
 #include "sync/storage/retention.h"
 #include "sync/storage/sql/statement.h"

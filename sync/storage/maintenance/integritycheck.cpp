@@ -1,5 +1,6 @@
 #include "sync/storage/maintenance/integritycheck.h"
 
+#include "sync/storage/maintenance/integritycheck_p.h"
 #include "sync/storage/maintenance/queuecheck.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/statement.h"
@@ -219,12 +220,6 @@ Result<void> runCheck(Connection &connection, const Schema &schema, const Invari
 }
 
 } // namespace
-
-void IntegrityReport::add(int invariant, const QString &detail)
-{
-    if (++violationCounts.at(static_cast<size_t>(invariant)) <= maxViolationsPerInvariant)
-        violations.append({invariant, detail});
-}
 
 Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &schema, const Progress &progress)
 {

@@ -1,20 +1,15 @@
 #pragma once
 
-#include "sync/core/result.h"
-#include "sync/storage/maintenance/maintenance.h"
-
-#include <QList>
-#include <QString>
+#include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/IntegrityReport>
+#include <DaybookSync/Result>
 
 namespace daybook {
 
-class Connection;
-
-/// Implements the public checkIntegrity(). Stops early if SQLite's
-/// own integrity check fails.
-///
-/// Invariants 3, 4 and 9 describe behavior over time, so only their consequences for a snapshot are checked.
-Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &schema,
-                                       const Progress &progress = {});
+/// Checks the invariants listed in queue.md for all accounts, in one read transaction. Reads the whole
+/// database, which takes seconds for a million records. Reports a fraction to \p progress. Cancellation
+/// takes effect after the running SQL statement.
+DAYBOOKSYNC_EXPORT Result<IntegrityReport> checkIntegrity(const DatabaseHandle &database,
+                                                          const Progress &progress = {});
 
 } // namespace daybook

@@ -1,7 +1,9 @@
 #include "sync/storage/maintenance/lostrecords.h"
 
 #include "sync/internal/logging.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/maintenance/backup.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
+#include "sync/storage/maintenance/lostrecords_p.h"
 #include "sync/storage/snapshots/recordinventory.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/tables/opendatabase.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/storage/maintenance/integritycheck.h"
+#include "sync/storage/maintenance/integritycheck_p.h"
 
 namespace daybook {
 

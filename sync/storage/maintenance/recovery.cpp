@@ -1,10 +1,10 @@
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/recovery.h"
 
 #include "sync/core/result.h"
 #include "sync/internal/filesystem.h"
 #include "sync/storage/maintenance/btreescanner.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
-#include "sync/storage/maintenance/lostrecords.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
+#include "sync/storage/maintenance/lostrecords_p.h"
 #include "sync/storage/maintenance/queuerepair.h"
 #include "sync/storage/schema/collectionlayout.h"
 #include "sync/storage/schema/collectiontable.h"

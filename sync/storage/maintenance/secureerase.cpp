@@ -2,7 +2,7 @@
 
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/record/merge.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/mutations/failedoperations.h"
 #include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/connection.h"

@@ -1,7 +1,6 @@
 #pragma once
 
 #include "sync/record/record.h"
-#include "sync/record/recorddetails.h"
 #include "sync/storage/queue/coalescing.h"
 #include "sync/storage/tables/storecontext.h"
 

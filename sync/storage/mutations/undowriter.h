@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/recorddetails.h"
+#include "sync/record/history/undohistory.h"
 #include "sync/storage/mutations/mutationwriter.h"
 
 #include <utility>

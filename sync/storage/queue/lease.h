@@ -2,6 +2,7 @@
 
 #include "sync/core/clock.h"
 #include "sync/record/operation.h"
+#include "sync/record/record.h"
 #include "sync/storage/queue/historyposition.h"
 
 #include <QList>

@@ -1,8 +1,8 @@
 #pragma once
 
-#include "sync/core/account/account.h"
 #include "sync/core/result.h"
 #include "sync/record/operation.h"
+#include "sync/record/schema.h"
 
 #include <QJsonArray>
 #include <QList>

@@ -1,7 +1,6 @@
 #include "sync/storage/queue/payload.h"
 
 #include "sync/internal/protocol/fingerprint.h"
-#include "sync/internal/protocol/messages.h"
 
 namespace daybook {
 

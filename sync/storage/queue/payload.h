@@ -1,8 +1,10 @@
 #pragma once
 
 #include "sync/core/clock.h"
+#include "sync/core/random.h"
 #include "sync/core/result.h"
 #include "sync/record/operation.h"
+#include "sync/record/record.h"
 
 namespace daybook {
 

@@ -2,6 +2,7 @@
 
 #include "sync/core/result.h"
 #include "sync/record/operation.h"
+#include "sync/record/schema.h"
 
 #include <QList>
 

@@ -1,8 +1,9 @@
 #pragma once
 
-#include "sync/core/account/account.h"
+#include "sync/core/account/queuesummary.h"
 #include "sync/core/result.h"
 #include "sync/record/operation.h"
+#include "sync/record/reports/queuemetrics.h"
 
 namespace daybook {
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/record/record.h"
+#include "sync/record/schema.h"
 
 #include <QVariantList>
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/core/result.h"
-#include "sync/record/reports.h"
+#include "sync/record/reports/snapshot.h"
 
 #include <functional>
 

@@ -1,6 +1,7 @@
 #include "sync/storage/snapshots/snapshotfolder.h"
 
 #include "sync/internal/filesystem.h"
+#include "sync/storage/snapshots/snapshotfolder_p.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/statement.h"

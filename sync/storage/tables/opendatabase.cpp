@@ -2,11 +2,11 @@
 
 #include "sync/internal/errordetail.h"
 #include "sync/internal/logging.h"
-#include "sync/record/reports.h"
+#include "sync/record/reports/recoveryreport.h"
 #include "sync/storage/schema/collectionlayout.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/schema/migrator.h"
-#include "sync/storage/snapshots/snapshotfolder.h"
+#include "sync/storage/snapshots/snapshotfolder_p.h"
 
 namespace daybook {
 

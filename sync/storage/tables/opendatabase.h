@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/collection.h"
+#include "sync/record/schema.h"
 #include "sync/storage/sql/connection.h"
 
 namespace daybook {

@@ -1,6 +1,5 @@
 #pragma once
 
-#include "sync/core/account/account.h"
 #include "sync/core/result.h"
 #include "sync/record/record.h"
 #include "sync/storage/schema/collectiontable.h"

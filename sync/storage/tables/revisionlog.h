@@ -1,8 +1,9 @@
 #pragma once
 
-#include "sync/core/account/account.h"
 #include "sync/core/result.h"
-#include "sync/record/recorddetails.h"
+#include "sync/record/history/recorddetails.h"
+#include "sync/record/recordchange.h"
+#include "sync/record/schema.h"
 
 #include <functional>
 

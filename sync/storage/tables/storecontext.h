@@ -1,7 +1,9 @@
 #pragma once
 
+#include "sync/core/account/account.h"
 #include "sync/record/databasehandle.h"
-#include "sync/record/recorddetails.h"
+#include "sync/record/history/conflict.h"
+#include "sync/record/history/recorddetails.h"
 #include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/queue/operationqueue.h"
 #include "sync/storage/tables/checkpointlog.h"

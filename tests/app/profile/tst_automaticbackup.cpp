@@ -1,6 +1,6 @@
 #include "app/profile/accountregistry.h"
 #include "app/profile/automaticbackup.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"

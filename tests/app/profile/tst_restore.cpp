@@ -4,6 +4,8 @@
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 
+#include <DaybookSync/Backup>
+
 namespace daybook::tst_restore {
 
 using namespace Qt::StringLiterals;

@@ -2,7 +2,6 @@
 
 #include "sync/internal/protocol/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/internal/protocol/messages.h"
 #include "tests/app/server/servicefixture.h"
 #include "tests/support/testtrackers.h"
 

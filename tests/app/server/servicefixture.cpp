@@ -1,6 +1,7 @@
 #include "tests/app/server/servicefixture.h"
 
 #include "app/server/storage/storedids.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/support/postgresqlserver.h"
 
 #include <QFile>

@@ -1,5 +1,5 @@
 #include "models/store/daybookschema.h"
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/recovery.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"

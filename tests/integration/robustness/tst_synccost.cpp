@@ -1,5 +1,5 @@
 #include "sync/internal/protocol/batchmessages.h"
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/housekeeping.h"
 #include "tests/integration/robustness/inprocesssystem.h"
 #include "tests/support/testing.h"
 

@@ -4,6 +4,10 @@
 
 #include "allheaders.h"
 
+#include <DaybookSync/Collection>
+#include <DaybookSync/Query>
+#include <DaybookSync/SyncState>
+
 #include <QApplication>
 
 #if defined(TRY) || defined(BOOST_VERSION) || defined(QT_NO_KEYWORDS) || defined(QT_NO_CAST_FROM_ASCII)

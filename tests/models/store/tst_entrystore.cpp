@@ -1,7 +1,6 @@
 #include "tests/support/storefixture.h"
 
 #include "sync/internal/protocol/fingerprint.h"
-#include "sync/internal/protocol/messages.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 

@@ -1,7 +1,7 @@
 #include "sync/account/accountclient.h"
 
 #include "sync/internal/protocol/credentialmessages.h"
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/support/faketransport.h"
 #include "tests/support/memorytokenstore.h"
 #include "tests/support/testing.h"

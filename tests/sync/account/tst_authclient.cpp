@@ -1,7 +1,7 @@
 #include "sync/account/authclient.h"
 
-#include "sync/internal/protocol/messages.h"
 #include "sync/internal/protocol/problem.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/support/faketransport.h"
 #include "tests/support/testing.h"
 

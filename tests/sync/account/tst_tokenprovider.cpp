@@ -1,6 +1,6 @@
 #include "sync/account/tokenprovider.h"
 
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/faketimer.h"
 #include "tests/support/faketransport.h"

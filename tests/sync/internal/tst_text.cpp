@@ -1,5 +1,6 @@
 #include "sync/core/clock.h"
 #include "sync/core/ids.h"
+#include "sync/core/random.h"
 #include "sync/internal/text.h"
 #include "tests/support/testing.h"
 

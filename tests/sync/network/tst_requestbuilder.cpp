@@ -1,6 +1,6 @@
 #include "sync/network/requestbuilder.h"
 
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/support/faketransport.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"

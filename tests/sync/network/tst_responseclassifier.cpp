@@ -1,6 +1,5 @@
 #include "sync/network/responseclassifier.h"
 
-#include "sync/internal/protocol/messages.h"
 #include "sync/storage/queue/payload.h"
 #include "tests/support/faketransport.h"
 #include "tests/support/testentries.h"

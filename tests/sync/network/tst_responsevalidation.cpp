@@ -1,4 +1,3 @@
-#include "sync/internal/protocol/messages.h"
 #include "sync/network/requestbuilder.h"
 #include "sync/network/responseclassifier.h"
 #include "sync/storage/queue/payload.h"

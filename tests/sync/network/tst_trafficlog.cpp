@@ -1,4 +1,4 @@
-#include "sync/core/inspection/inspection.h"
+#include "sync/core/inspection/har.h"
 #include "sync/internal/protocol/batchmessages.h"
 #include "sync/network/requestbuilder.h"
 #include "tests/support/testing.h"

@@ -1,4 +1,5 @@
 #include "sync/record/operation.h"
+#include "sync/record/syncstate.h"
 #include "tests/support/testing.h"
 
 #include <vector>

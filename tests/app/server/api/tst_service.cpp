@@ -1,3 +1,4 @@
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/testing.h"

@@ -1,5 +1,6 @@
 #include "app/server/common/response.h"
 #include "sync/core/clock.h"
+#include "sync/core/random.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/entrygenerators.h"
 #include "tests/support/testing.h"

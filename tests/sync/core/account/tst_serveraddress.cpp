@@ -1,4 +1,4 @@
-#include "sync/core/account/account.h"
+#include "sync/core/account/serveraddress.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_serveraddress {

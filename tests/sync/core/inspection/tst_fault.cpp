@@ -1,5 +1,6 @@
 #include "sync/core/clock.h"
-#include "sync/core/inspection/inspection.h"
+#include "sync/core/inspection/fault.h"
+#include "sync/core/random.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_fault {

@@ -1,6 +1,5 @@
 #include "sync/internal/protocol/fingerprint.h"
 
-#include "sync/internal/protocol/messages.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 

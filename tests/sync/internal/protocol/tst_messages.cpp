@@ -1,4 +1,6 @@
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/configmessages.h"
+#include "sync/internal/protocol/recordmessages.h"
+#include "sync/internal/protocol/sessionmessages.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
 

@@ -1,7 +1,7 @@
 #include "sync/storage/maintenance/accountremoval.h"
 
 #include "sync/storage/maintenance/accounttransfer.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/schema/migrator.h"
 #include "tests/support/filesearch.h"
 #include "tests/support/storefixture.h"

@@ -1,5 +1,5 @@
-#include "sync/storage/maintenance/dailysnapshot.h"
-#include "sync/storage/maintenance/maintenance.h"
+#include "sync/storage/maintenance/backup.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "tests/support/files.h"
 #include "tests/support/storescenario.h"
 #include "tests/support/testcollections.h"

@@ -1,8 +1,9 @@
-#include "sync/storage/maintenance/maintenance.h"
 #include "tests/support/files.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"
+
+#include <DaybookSync/Recovery>
 
 namespace daybook::tst_recovery {
 

@@ -1,6 +1,6 @@
 #include "tests/support/storescenario.h"
 
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/recordmessages.h"
 #include "tests/support/testing.h"
 
 namespace daybook::tst_mutationwriter {

@@ -1,5 +1,6 @@
 #include "sync/internal/protocol/fieldcodec.h"
-#include "sync/storage/maintenance/dailysnapshot.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
+#include "sync/storage/maintenance/recovery.h"
 #include "sync/storage/schema/migrator.h"
 #include "sync/storage/tables/recordtable.h"
 #include "tests/support/files.h"

@@ -1,4 +1,4 @@
-#include "sync/internal/protocol/messages.h"
+#include "sync/internal/protocol/recordmessages.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testcollections.h"
 #include "tests/support/testing.h"

@@ -1,5 +1,5 @@
-#include "sync/storage/maintenance/dailysnapshot.h"
-#include "sync/storage/maintenance/lostrecords.h"
+#include "sync/storage/maintenance/dailysnapshot_p.h"
+#include "sync/storage/maintenance/lostrecords_p.h"
 #include "sync/storage/maintenance/secureerase.h"
 #include "tests/support/files.h"
 #include "tests/support/fulldisk.h"

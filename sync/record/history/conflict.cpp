@@ -1,4 +1,4 @@
-#include "sync/record/recorddetails.h"
+#include "sync/record/history/conflict.h"
 
 #include "sync/record/merge.h"
 

@@ -1,39 +1,15 @@
 #pragma once
 
 #include <DaybookSync/Clock>
-#include <DaybookSync/Ids>
+#include <DaybookSync/RequestPurpose>
 #include <DaybookSync/Result>
 
-#include <QList>
 #include <QString>
-#include <QUrl>
 
 #include <array>
 #include <optional>
 
-/// \file
-/// Simulated network faults and recorded traffic; see testers-guide.md.
-
 namespace daybook {
-
-/// Describes why the client sends a request. Fault injection and the traffic log use it; it is never sent.
-struct RequestPurpose
-{
-    enum class Kind {
-        Push,    ///< sends one operation
-        Batch,   ///< sends several operations
-        Receipt, ///< asks for the outcome of an operation, or cancels the operation
-        Pull,    ///< reads from the server
-        Refresh, ///< exchanges the refresh token for new tokens
-        Account, ///< signs up, signs in or signs out
-    };
-
-    Kind kind = Kind::Push;
-    QList<OperationId> operations{}; ///< empty unless the kind is Push, Batch or Receipt
-    QList<RecordId> records{};       ///< the record of each operation
-
-    bool operator==(const RequestPurpose &) const = default;
-};
 
 /// A network fault that FaultInjector simulates. A fault affects a whole request, even if it is a batch.
 struct DAYBOOKSYNC_EXPORT Fault
@@ -112,50 +88,5 @@ struct FaultHit
 
     bool operator==(const FaultHit &) const = default;
 };
-
-/// The headers and the body of an HTTP request or response.
-struct HttpMessage
-{
-    QList<std::pair<QByteArray, QByteArray>> headers;
-    QByteArray body;
-};
-
-/// A request and its response, as recorded by TrafficLog. It contains no tokens or passwords.
-struct HttpExchange
-{
-    qint64 number = 0; ///< increases by one with each request
-    /// For a finished pull, `records` has the ids that occur in the response.
-    RequestPurpose purpose;
-    QList<Fault> faults; ///< the Fault::effect() of each injected fault
-    /// True if a fault has sent this request in addition to the client's request. The client does not receive
-    /// the response.
-    bool isCopy = false;
-    Instant startedAt;
-    std::optional<Milliseconds> duration; ///< empty while the request is in flight
-
-    QByteArray method;
-    QUrl url;
-    HttpMessage request;
-
-    int status = 0; ///< 0 if there was no response
-    HttpMessage response;
-    /// Explains why the client received no complete response. If a fault has withheld the response, `status`
-    /// and `response` are set nevertheless.
-    QString error;
-    bool isAborted = false;      ///< the client stopped waiting for the response
-    qsizetype replayedCount = 0; ///< the operations for which the server returned a stored response
-};
-
-/// Selects how much of the bodies toHar() exports.
-enum class HarContent {
-    ProtocolOnly, ///< ids, versions and error codes; no values, notes, names or ids derived from them
-    Complete,
-};
-
-/// Returns \p exchanges as an HTTP Archive (HAR 1.2) in UTF-8.
-///
-/// An entry has the custom members `_faults`, `_copy` and `_replayed`. Its response has the member `_error`
-/// if the client did not receive the response.
-DAYBOOKSYNC_EXPORT QByteArray toHar(const QList<HttpExchange> &exchanges, HarContent content);
 
 } // namespace daybook

@@ -1,4 +1,4 @@
-#include "sync/record/recorddetails.h"
+#include "sync/record/history/undohistory.h"
 
 namespace daybook {
 

@@ -1,0 +1,66 @@
+#pragma once
+
+#include <DaybookSync/Clock>
+#include <DaybookSync/Result>
+#include <DaybookSync/ServerCertificate>
+
+#include <optional>
+
+namespace daybook {
+
+/// The Error::code if the keychain held the tokens but does not return them. The keychain is locked or
+/// unreachable, or the user has deleted the entry; libsecret reports these cases in the same way.
+inline constexpr QLatin1StringView keychainLockedCode{"KEYCHAIN_LOCKED"};
+
+/// The error of a request of AccountManager.
+struct AccountError : Error
+{
+    enum class Reason {
+        Other,           ///< see the kind and the code
+        WrongPassword,   ///< the username, the password or the current password is incorrect
+        InvalidField,    ///< the server rejected a value, such as a taken username; see field
+        RateLimited,     ///< too many attempts; see retryAfter
+        SessionEnded,    ///< the user must sign in again
+        AccountDisabled, ///< the server's operator has disabled the account
+        NoConnection,    ///< no valid response; the server may have executed the request
+        NoKeychain,      ///< see AccountOptions::TokenFallback::None
+    };
+
+    /// The input that the server rejected. Password is the new password of a password change.
+    enum class Field { None, Username, DisplayName, Password, CurrentPassword, TokenName };
+
+    AccountError() = default;
+    /// Converts a local \p error.
+    AccountError(Error error, Reason cause = Reason::Other) : Error(std::move(error)), reason(cause) {}
+
+    Reason reason = Reason::Other;
+    Field field = Field::None; ///< for InvalidField; the first one if the server rejected several
+    QString serverReason;      ///< the server's explanation in English, for the field if there is one
+    std::optional<Milliseconds> retryAfter;
+    /// Set if the request was not sent because of this certificate. See AccountManager::trustCertificate().
+    std::optional<ServerCertificate> untrustedCertificate;
+
+    bool operator==(const AccountError &) const = default;
+};
+
+/// A Result whose error is an AccountError.
+template<typename T>
+class [[nodiscard]] AccountResult : public Result<T>
+{
+public:
+    using Result<T>::Result;
+    AccountResult() = default;
+    AccountResult(Result<T> result) : Result<T>(std::move(result)) {}
+    AccountResult(const AccountError &error)
+        : Result<T>(Error{error.kind, error.detail, error.code}),
+          m_details(error)
+    {
+    }
+
+    AccountError error() const { return m_details.value_or(Result<T>::error()); }
+
+private:
+    std::optional<AccountError> m_details;
+};
+
+} // namespace daybook

@@ -1,0 +1,79 @@
+#include "sync/record/schema.h"
+
+#include <algorithm>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Error descriptorError(const Collection &collection, const QString &field, const char *problem)
+{
+    return {ErrorKind::InvalidArgument,
+            u"collection \"%1\", field \"%2\": %3"_s.arg(collection.name, field, QLatin1StringView(problem))};
+}
+
+Result<void> checkDescriptor(const Collection &collection)
+{
+    for (const Field &field : collection.fields) {
+        if (!isValidFieldName(field.name))
+            return descriptorError(
+                collection, field.name,
+                "a name must start with a letter and have at most 64 ASCII letters, digits "
+                "and underscores");
+        if (collection.field(field.name) != &field)
+            return descriptorError(collection, field.name, "the field is described twice");
+        if (field.type < Field::Text || field.type > Field::Map)
+            return descriptorError(collection, field.name, "the type must be a Field::Type");
+        if (field.scale < 0 || field.scale > Field::maximumScale)
+            return descriptorError(collection, field.name, "the scale must be between 0 and 15");
+        if (field.maximumCodePoints < 1)
+            return descriptorError(collection, field.name, "maximumCodePoints must be positive");
+        if (&field - collection.fields.constData() >= maximumFieldCount)
+            return descriptorError(collection, field.name, "a collection can have at most 64 fields");
+    }
+    for (const DerivedField &derived : collection.derivedFields) {
+        if (!isValidFieldName(derived.name) || collection.field(derived.name))
+            return descriptorError(collection, derived.name, "a derived field needs a valid name of its own");
+    }
+    for (const QStringList &index : collection.indexes) {
+        if (index.isEmpty())
+            return descriptorError(collection, {}, "an index must list at least one field");
+        for (const QString &name : index)
+            if (!collection.field(name) && !collection.derivedField(name))
+                return descriptorError(collection, name, "an index lists the field, but it is not described");
+    }
+    return {};
+}
+
+} // namespace
+
+const Collection *Schema::find(const QString &name) const
+{
+    const auto found = std::ranges::find(collections, name, &Collection::name);
+    return found == collections.end() ? nullptr : &*found;
+}
+
+Result<void> Schema::check() const
+{
+    if (collections.isEmpty() || collections.size() > maximumCollections)
+        return Error{ErrorKind::InvalidArgument,
+                     u"a schema must have 1 to %1 collections"_s.arg(maximumCollections)};
+    for (const Collection &collection : collections) {
+        const auto error = [&collection](QLatin1StringView problem) {
+            return Error{ErrorKind::InvalidArgument,
+                         u"collection \"%1\": %2"_s.arg(collection.name, problem)};
+        };
+        if (!isValidCollectionName(collection.name))
+            return error(
+                "a name must start with a letter and have at most 32 lowercase ASCII letters, digits "
+                "and underscores"_L1);
+        if (find(collection.name) != &collection)
+            return error("the collection is described twice"_L1);
+        TRY(checkDescriptor(collection));
+    }
+    return {};
+}
+
+} // namespace daybook
