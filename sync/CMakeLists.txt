@@ -110,12 +110,15 @@ add_library(daybook_store STATIC
   storage/mutations/reconciler.cpp storage/mutations/reconciler.h
   storage/mutations/rollbackrepair.cpp storage/mutations/rollbackrepair.h
   storage/mutations/undowriter.cpp storage/mutations/undowriter.h
+  storage/queue/acknowledgmentgroup.cpp storage/queue/acknowledgmentgroup.h
   storage/queue/attemptlog.cpp storage/queue/attemptlog.h
   storage/queue/backoffstate.h
   storage/queue/coalescing.cpp storage/queue/coalescing.h
+  storage/queue/finishedoperations.cpp storage/queue/finishedoperations.h
   storage/queue/historyposition.h
   storage/queue/lease.h
   storage/queue/operationqueue.cpp storage/queue/operationqueue.h
+  storage/queue/operationrow.cpp storage/queue/operationrow.h
   storage/queue/payload.cpp storage/queue/payload.h
   storage/queue/queuelisting.cpp storage/queue/queuelisting.h
   storage/queue/queuemetrics.cpp storage/queue/queuemetrics.h

@@ -8,15 +8,16 @@ bool canTransition(OperationState from, OperationState to)
 {
     using enum OperationState;
     switch (from) {
-    case Pending: return to == Sending || to == Superseded || to == Discarded || to == Quarantined;
+    case Pending:
+        return to == Sending || to == Superseded || to == Discarded || to == Quarantined || to == Done;
     case Sending:
         return to == Sending || to == Done || to == RetryWaiting || to == Pending || to == PermanentFailed ||
                to == Conflict;
     case RetryWaiting:
         return to == Sending || to == Pending || to == Superseded || to == Discarded || to == Quarantined ||
                to == Done;
-    case PermanentFailed: return to == Pending || to == Superseded || to == Discarded;
-    case Conflict: return to == Superseded || to == Discarded;
+    case PermanentFailed: return to == Pending || to == Superseded || to == Discarded || to == Done;
+    case Conflict: return to == Superseded || to == Discarded || to == Done;
     case Superseded:
     case Discarded: return to == Done;
     case Quarantined: return to == Pending || to == Discarded;

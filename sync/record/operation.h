@@ -40,7 +40,7 @@ constexpr bool isUnfinished(OperationState state) { return state <= OperationSta
 
 /// Returns true if an operation may change from state \p from to state \p to.
 ///
-/// Sending to Sending reclaims an expired lease. RetryWaiting, Superseded and Discarded change to Done if a
+/// Sending to Sending reclaims an expired lease. Every state except Quarantined changes to Done if a
 /// late response proves that the server applied the operation. See resources/docs/queue.md for the cause of
 /// each transition.
 DAYBOOKSYNC_EXPORT bool canTransition(OperationState from, OperationState to);

@@ -219,7 +219,7 @@ Result<QList<RecordId>> RecordReader::idsMatching(const QString &collection, con
 
 Result<QList<Operation>> RecordReader::operations(const RecordId &id) const
 {
-    return d->context->queue.operationsOf(id);
+    return d->context->operationsOf(id);
 }
 
 Result<QList<Operation>> RecordReader::unfinishedOperations(int limit,
@@ -230,7 +230,7 @@ Result<QList<Operation>> RecordReader::unfinishedOperations(int limit,
 
 Result<QList<Operation>> RecordReader::finishedOperations(int limit) const
 {
-    return d->listing().recentlyFinished(limit);
+    return d->context->finished.newest(limit);
 }
 
 Result<QueueSummary> RecordReader::queueSummary() const

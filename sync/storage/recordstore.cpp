@@ -10,7 +10,6 @@
 #include "sync/storage/mutations/undowriter.h"
 #include "sync/storage/queue/queuemetrics.h"
 #include "sync/storage/queue/queuewatcher.h"
-#include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
@@ -880,8 +879,7 @@ Result<qint64> RecordStore::queueLength(int limit) const
 {
     return selectOne(*d->context->connection,
                      QStringLiteral("SELECT count(*) FROM (SELECT 1 FROM offline_operations "
-                                    "INDEXED BY operations_unfinished_of_record "
-                                    "WHERE account_id = ? AND state " SQL_IS_UNFINISHED " LIMIT ?)"),
+                                    "WHERE account_id = ? LIMIT ?)"),
                      readNumber, account().id, qint64(limit));
 }
 

@@ -1,7 +1,6 @@
 #include "sync/storage/retention.h"
 
 #include "sync/internal/testhooks/failpoint.h"
-#include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/daysofuse.h"
@@ -29,74 +28,71 @@ Result<qint64> freePages(Connection &connection)
 
 Result<bool> Retention::step(int rows)
 {
-    TRY_ASSIGN(const auto batch, candidates(rows));
-    if (batch.isEmpty()) {
-        const auto purged = purgeHistory(rows);
-        const auto hasMore = purged && !*purged ? reclaimSpace() : purged;
-        if (!hasMore || !*hasMore) {
-            m_position = 0;
-            m_historyPosition = RecordId();
-        }
-        return hasMore;
+    for (const OperationState state : finishedOperationStates) {
+        TRY_ASSIGN(const auto batch, candidates(state, rows));
+        if (batch.isEmpty())
+            continue;
+        TRY_ASSIGN(m_position[state], runInTransaction(*m_context.connection, [&](Transaction &transaction) {
+                       return purgeOperations(transaction, state, batch, rows);
+                   }));
+        return true;
     }
-    TRY_ASSIGN(const auto position, runInTransaction(*m_context.connection, [&](Transaction &transaction) {
-                   return purgeOperations(transaction, batch, rows);
-               }));
-    m_position = position;
-    return true;
+    auto hasMore = purgeHistory(rows);
+    if (hasMore && !*hasMore)
+        hasMore = reclaimSpace();
+    if (!hasMore || !*hasMore) {
+        m_position.clear();
+        m_historyPosition = RecordId();
+    }
+    return hasMore;
 }
 
 Result<Retention::Candidate> Retention::readCandidate(const Statement &row)
 {
-    return Candidate{row.number(0), row.id<RecordId>(1), static_cast<int>(row.number(2))};
+    return Candidate{row.number(0), row.id<OperationId>(1), row.id<RecordId>(2),
+                     static_cast<int>(row.number(3))};
 }
 
-/// Returns the next finished operations that exceed the age limit or the count limit. The count limit uses
-/// sequence numbers, so that only the age limit depends on the clock.
-Result<QList<Retention::Candidate>> Retention::candidates(int limit) const
+/// Returns the next operations in \p state that exceed the age limit or the count limit. Only the age limit
+/// depends on the clock.
+Result<QList<Retention::Candidate>> Retention::candidates(OperationState state, int limit) const
 {
     return selectAll(*m_context.connection,
-                     QStringLiteral("SELECT seq, local_entity_id, attempt_count "
-                                    "FROM offline_operations INDEXED BY operations_to_purge "
-                                    "WHERE account_id = @account AND state " SQL_IS_FINISHED
-                                    " AND seq > @position "
-                                    "AND (completed_at <= @oldest OR seq <= "
-                                    "(SELECT seq FROM offline_operations INDEXED BY operations_to_purge "
-                                    "WHERE account_id = @account AND state " SQL_IS_FINISHED
-                                    " ORDER BY seq DESC LIMIT 1 OFFSET @kept)) "
-                                    "ORDER BY seq LIMIT @limit"),
-                     readCandidate, m_context.account.id, m_position,
-                     m_context.clock.now() - operationRetention, maxFinishedOperations, limit);
+                     u"SELECT number, operation_id, local_entity_id, attempt_count FROM finished_operations "
+                     "WHERE account_id = @account AND state = @state AND number > @position "
+                     "AND (completed_at <= @oldest OR number + @kept <= (SELECT max(number) "
+                     "FROM finished_operations WHERE account_id = @account AND state = @state)) "
+                     "ORDER BY number LIMIT @limit"_s,
+                     readCandidate, m_context.account.id, state, m_position.value(state),
+                     m_context.clock.now() - operationRetention, maxAbandonedOperations, limit);
 }
 
-/// Purges the operations of a record oldest first, and only if none of them is unfinished. A successor is
-/// therefore never purged before its predecessor.
-///
-/// The latest acknowledged operation is kept, because it records the time of the last sync. If its record is
-/// deleted, it expires after deletedRecordRetention, because it contains the record's content.
-Result<qint64> Retention::purgeOperations(Transaction &, const QList<Candidate> &candidates, int rows)
+/// Purges the \p candidates whose record has no unfinished operation. Returns the last number visited.
+Result<qint64> Retention::purgeOperations(Transaction &, OperationState state,
+                                          const QList<Candidate> &candidates, int rows)
 {
-    const QString deletion =
-        QStringLiteral(
-            "DELETE FROM offline_operations WHERE seq = @seq AND state " SQL_IS_FINISHED
-            " AND seq = (SELECT min(seq) FROM offline_operations "
-            "WHERE account_id = @account AND local_entity_id = @record AND state " SQL_IS_FINISHED
-            ") AND NOT EXISTS (SELECT 1 FROM offline_operations "
-            "WHERE account_id = @account AND local_entity_id = @record AND state " SQL_IS_UNFINISHED
-            ") AND (seq IS NOT (SELECT seq FROM offline_operations WHERE account_id = @account AND "
-            "state " SQL_IS_DONE " AND completed_at IS NOT NULL ORDER BY completed_at DESC LIMIT 1) "
-            "OR (completed_at <= @expiry "
-            "AND NOT EXISTS (SELECT 1 FROM %1 WHERE account_id = @account AND local_id = @record)))")
-            .arg(allRecordsSql(m_context.schema, u"account_id, local_id"_s));
-    qint64 position = m_position;
+    Connection &connection = *m_context.connection;
+    const AccountId account = m_context.account.id;
+    qint64 position = 0;
     for (const Candidate &candidate : candidates) {
+        TRY_ASSIGN(
+            const bool isPurged,
+            updateOne(connection,
+                      u"DELETE FROM finished_operations AS finished WHERE account_id = ? AND state = ? "
+                      "AND number = ? AND operation_id = ? AND NOT EXISTS (SELECT 1 "
+                      "FROM offline_operations WHERE account_id = finished.account_id "
+                      "AND local_entity_id = finished.local_entity_id)"_s,
+                      account, state, candidate.number, candidate.id));
+        failpoint(Failpoint::PurgeHalfDone);
+        if (isPurged && candidate.attempts > 0)
+            TRY(execute(connection,
+                        u"DELETE FROM operation_attempts "
+                        "WHERE account_id = ? AND local_entity_id = ? AND operation_id = ?"_s,
+                        account, candidate.recordId, candidate.id));
+        position = candidate.number;
+        rows -= 1 + candidate.attempts;
         if (rows <= 0)
             break;
-        TRY(executeUpdate(*m_context.connection, deletion, candidate.sequence, m_context.account.id,
-                          candidate.recordId, m_context.clock.now() - deletedRecordRetention));
-        failpoint(Failpoint::PurgeHalfDone);
-        rows -= 1 + candidate.attempts;
-        position = candidate.sequence;
     }
     return position;
 }

@@ -10,14 +10,14 @@
 namespace daybook {
 
 constexpr Milliseconds operationRetention = std::chrono::hours(7 * 24);
-constexpr int maxFinishedOperations = 10'000;
-/// The minimum time for which the content of a deleted record is kept. See also retainedDaysOfUse.
-constexpr Milliseconds deletedRecordRetention = std::chrono::days(30);
+/// The number of superseded operations that an account keeps, and likewise of discarded operations.
+constexpr int maxAbandonedOperations = 10'000;
 
 /// Purges the finished operations of one account, with their attempts, when they are too old or too many.
 ///
-/// A pass runs from the oldest operation to the newest in short transactions. It skips records that have an
-/// unfinished operation. It then purges the expired revisions of deleted records and shrinks the file.
+/// A pass runs through the operations of each state, oldest first, in short transactions. It skips records
+/// that have an unfinished operation. It then purges the expired revisions of deleted records and shrinks the
+/// file.
 ///
 /// Use it only in the thread that owns its StoreContext.
 class Retention
@@ -33,19 +33,21 @@ public:
 private:
     struct Candidate
     {
-        qint64 sequence = 0;
+        qint64 number = 0; ///< see FinishedOperations::Position
+        OperationId id;
         RecordId recordId;
         int attempts = 0;
     };
 
     static Result<Candidate> readCandidate(const Statement &row);
-    Result<QList<Candidate>> candidates(int limit) const;
-    Result<qint64> purgeOperations(Transaction &transaction, const QList<Candidate> &candidates, int rows);
+    Result<QList<Candidate>> candidates(OperationState state, int limit) const;
+    Result<qint64> purgeOperations(Transaction &transaction, OperationState state,
+                                   const QList<Candidate> &candidates, int rows);
     Result<bool> purgeHistory(int rows);
     Result<bool> reclaimSpace();
 
     StoreContext &m_context;
-    qint64 m_position = 0; ///< sequence number of the last operation visited
+    FinishedOperations::Position m_position; ///< the last operation visited in each state
     /// The last record whose revisions this pass has visited; empty after all revisions have been visited.
     std::optional<RecordId> m_historyPosition = RecordId();
 };

@@ -1,5 +1,6 @@
 #include "app/profile/profilepaths.h"
 #include "models/store/daybookschema.h"
+#include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/bench/benchmarks.h"
@@ -75,7 +76,7 @@ Result<double> countAttempts(const QString &databasePath)
 {
     TRY_ASSIGN(const auto connection, openDatabase(databasePath, daybookSchema()));
     const auto count =
-        selectFirst(*connection, QStringLiteral("SELECT count(*) FROM operation_attempts"), readNumber);
+        selectFirst(*connection, QStringLiteral("SELECT count(*) FROM ") + allAttemptsSql(), readNumber);
     return count ? Result<double>(static_cast<double>(count->value_or(0))) : Result<double>(count.error());
 }
 

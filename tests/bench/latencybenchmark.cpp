@@ -59,7 +59,7 @@ Result<double> timeSaveDuringPurge(const QString &path)
     SystemClock clock;
     SystemRandom random;
     const auto fillResult =
-        fillOperations(*connection, account.id, maxFinishedOperations + 3'000, OperationState::Done);
+        fillOperations(*connection, account.id, maxAbandonedOperations + 3'000, OperationState::Superseded);
     const auto store = EntryStore::open({path, daybookSchema(), account.id, &clock, &random});
     if (!fillResult || !store)
         return fillResult ? store.error() : fillResult.error();

@@ -79,7 +79,7 @@ Result<QList<ReportRow>> measureLeases(const QDir &folder, const Scale &scale)
 {
     QList<ReportRow> rows;
     for (const OperationState state : {OperationState::Pending, OperationState::RetryWaiting,
-                                       OperationState::PermanentFailed, OperationState::Done})
+                                       OperationState::PermanentFailed, OperationState::Superseded})
         for (const qint64 count : scale.operations) {
             TRY_ASSIGN(const auto row, compareLeaseTimes(folder, scale, count, state));
             rows.append(row);

@@ -237,16 +237,27 @@ SELECT (SELECT account FROM given), CAST(printf('%016d', n) AS BLOB), n, 0, ?, '
     const bool isBackingOff = state == OperationState::RetryWaiting;
     const QVariant backoffStartedAt = isBackingOff ? toColumn(now) : QVariant();
     const Milliseconds backoffLength = isBackingOff ? std::chrono::hours(24) : Milliseconds();
-    const QVariant completedAt = isUnfinished(state) ? QVariant() : toColumn(now);
+    const OperationState queuedState = isUnfinished(state) ? state : OperationState::Pending;
     const auto operations = insertInBatches(connection, account, count, QStringLiteral(R"(
 INSERT INTO offline_operations (operation_id, account_id, collection, local_entity_id, operation_type,
-    payload_version, payload_json, payload_fingerprint, state, is_head, wait_started_at, wait_length, created_at,
-    completed_at)
+    payload_version, payload_json, payload_fingerprint, state, is_head, wait_started_at, wait_length, created_at)
 WITH given (account, first, last) AS (VALUES (?, ?, ?))
-SELECT randomblob(16), account_id, 'entries', local_id, 1, 1, zeroblob(180), randomblob(32), ?, 1, ?, ?, ?, ?
+SELECT randomblob(16), account_id, 'entries', local_id, 1, 1, zeroblob(180), randomblob(32), ?, 1, ?, ?, ?
 FROM given, entries WHERE account_id = account AND sort_key BETWEEN first AND last AND deleted = 0)"),
-                                            state, backoffStartedAt, backoffLength, now, completedAt);
-    return operations ? Result<void>() : operations.error();
+                                            queuedState, backoffStartedAt, backoffLength, now);
+    TRY(operations);
+    if (isUnfinished(state))
+        return {};
+    TRY_ASSIGN(const auto numbers,
+               selectAll(connection,
+                         QStringLiteral("SELECT seq FROM offline_operations WHERE payload_version = 1"),
+                         readNumber));
+    QJsonArray sequences;
+    std::ranges::copy(numbers, std::back_inserter(sequences));
+    return runInTransaction(connection, [&](Transaction &transaction) {
+        return OperationQueue(connection, daybookSchema(), account)
+            .finish(transaction, sequences, {state, now});
+    });
 }
 
 } // namespace daybook

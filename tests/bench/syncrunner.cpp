@@ -2,6 +2,7 @@
 
 #include "models/store/daybookschema.h"
 #include "sync/network/networktransport.h"
+#include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/queue/queuemetrics.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
@@ -85,7 +86,7 @@ Result<void> SyncRunner::bindAccount(const Account &remoteAccount)
 
 void SyncRunner::stop() { m_service->stop(); }
 
-/// Builds the result from the duration of each successful attempt.
+/// Builds the result from the durations of the successful attempts that the database still has.
 Result<QByteArray> SyncRunner::resultLine() const
 {
     TRY_ASSIGN(const auto connection, openDatabase(m_folder.databasePath(), daybookSchema()));
@@ -95,13 +96,15 @@ Result<QByteArray> SyncRunner::resultLine() const
                      QStringLiteral("%1 operations are still unsynced (%2)")
                          .arg(QString::number(summary.unfinished()), m_service->status().lastErrorDetail)};
     TRY_ASSIGN(const auto attempts,
-               selectAll(*connection, QStringLiteral(R"(SELECT finished_at - started_at
-FROM operation_attempts WHERE account_id = ? AND result = ? AND started_at >= ?)"),
+               selectAll(*connection,
+                         QStringLiteral(R"(SELECT finished_at - started_at
+FROM %1 WHERE account_id = ? AND result = ? AND started_at >= ?)")
+                             .arg(allAttemptsSql()),
                          readNumber, m_account.id, AttemptResult::Acknowledged, m_startedAt));
     Durations durations;
     for (const qint64 milliseconds : attempts)
         durations.add(static_cast<double>(milliseconds));
-    return toJsonLine(attempts.size(), m_elapsedMs, durations);
+    return toJsonLine(m_service->status().totalSent, m_elapsedMs, durations);
 }
 
 } // namespace daybook

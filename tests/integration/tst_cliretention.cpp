@@ -28,9 +28,12 @@ private Q_SLOTS:
         QCOMPARE(setup.client.runCli({u"import"_s, file, u"--accept"_s}).exitCode, 0);
         QCOMPARE(setup.sync().exitCode, 0);
 
+        QCOMPARE(rowCount(setup.client, u"offline_operations"_s), 0);
+        QVERIFY(rowCount(setup.client, u"finished_operations"_s) >= 1000);
+
         setup.client.setClockOffset(std::chrono::days(30));
         QCOMPARE(setup.sync().exitCode, 0);
-        QCOMPARE(rowCount(setup.client, u"offline_operations"_s), 1); // Keeps the latest acknowledgment.
+        QCOMPARE(rowCount(setup.client, u"finished_operations"_s), 0);
     }
 
     void purgesHistoryWithoutServer()

@@ -69,6 +69,12 @@ void Device::installInvariantTriggers()
            WHEN old.state <> new.state OR (new.state = 1 AND old.attempt_count <> new.attempt_count)
            BEGIN INSERT INTO simulation_transitions VALUES (old.state, new.state, 1)
            ON CONFLICT DO UPDATE SET times = times + 1; END)",
+        R"(CREATE TRIGGER IF NOT EXISTS simulation_finished AFTER INSERT ON finished_operations
+           BEGIN INSERT INTO simulation_transitions SELECT state, new.state, 1 FROM offline_operations
+           WHERE seq = new.seq ON CONFLICT DO UPDATE SET times = times + 1; END)",
+        R"(CREATE TRIGGER IF NOT EXISTS simulation_finished_again AFTER UPDATE OF state ON finished_operations
+           BEGIN INSERT INTO simulation_transitions VALUES (old.state, new.state, 1)
+           ON CONFLICT DO UPDATE SET times = times + 1; END)",
         // Retention may purge the history of a deleted record, which does not count as data loss.
         "CREATE TABLE IF NOT EXISTS simulation_purged AS SELECT * FROM record_history WHERE 0",
         "CREATE TABLE IF NOT EXISTS simulation_violations (message TEXT)",
@@ -81,7 +87,8 @@ void Device::installInvariantTriggers()
            OR (old.first_attempt_at IS NOT NULL AND old.first_attempt_at IS NOT new.first_attempt_at)
            BEGIN INSERT INTO simulation_violations
            VALUES (lower(hex(old.operation_id)) || ' changed an immutable column'); END)",
-        R"(CREATE TRIGGER IF NOT EXISTS simulation_pending_deleted AFTER DELETE ON offline_operations WHEN old.state <= 5
+        R"(CREATE TRIGGER IF NOT EXISTS simulation_pending_deleted AFTER DELETE ON offline_operations
+           WHEN NOT EXISTS (SELECT 1 FROM finished_operations WHERE account_id = old.account_id AND seq = old.seq)
            BEGIN INSERT INTO simulation_violations
            VALUES (lower(hex(old.operation_id)) || ' was deleted while pending'); END)",
         "DROP TRIGGER IF EXISTS simulation_purging",
@@ -219,8 +226,11 @@ bool Device::restore()
 void Device::upgrade(Release release)
 {
     const auto readId = [](const Statement &row) -> Result<OperationId> { return row.id<OperationId>(0); };
-    for (const OperationId &id : unwrap(
-             selectAll(*m_connection, QStringLiteral("SELECT operation_id FROM offline_operations"), readId)))
+    for (const OperationId &id :
+         unwrap(selectAll(*m_connection,
+                          QStringLiteral("SELECT operation_id FROM offline_operations UNION ALL SELECT "
+                                         "operation_id FROM finished_operations"),
+                          readId)))
         m_operationsOfEarlierReleases.try_emplace(id, m_release);
     m_release = release;
     openConnection();

@@ -46,7 +46,7 @@ QStringList describeSendableOperations(Device &device)
                   QStringLiteral("SELECT state, local_entity_id, attempt_count, last_error_code "
                                  "FROM offline_operations AS candidate WHERE account_id = ? AND state <= 2 "
                                  "AND NOT EXISTS (SELECT 1 FROM offline_operations AS earlier "
-                                 "WHERE earlier.account_id = candidate.account_id AND earlier.state <= 5 "
+                                 "WHERE earlier.account_id = candidate.account_id "
                                  "AND earlier.local_entity_id = candidate.local_entity_id "
                                  "AND earlier.seq < candidate.seq) ORDER BY seq"),
                   describe, device.accountId(device.currentUser())));

@@ -1,7 +1,7 @@
 #include "tests/simulation/trafficchecker.h"
 
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/storage/queue/operationqueue.h"
+#include "sync/storage/queue/operationrow.h"
 #include "tests/simulation/expectations.h"
 #include "tests/simulation/operationexchange.h"
 #include "tests/support/faketransport.h"
@@ -125,15 +125,18 @@ std::optional<TrafficChecker::TrackedOperation> TrafficChecker::find(const QByte
     const auto id = OperationId::fromString(QString::fromLatin1(key));
     if (!id)
         return std::nullopt;
-    static const QString sql =
-        QStringLiteral("SELECT %1 FROM offline_operations WHERE account_id = ? AND operation_id = ?")
-            .arg(operationColumns());
+    const QString sql = QStringLiteral("SELECT %1 FROM %2 WHERE account_id = ? AND operation_id = ?");
+    const std::pair<QString, decltype(&readOperation)> tables[] = {
+        {sql.arg(operationColumns(), QStringLiteral("offline_operations")), readOperation},
+        {sql.arg(finishedOperationColumns(), QStringLiteral("finished_operations")), readFinishedOperation}};
     for (Device *device : m_devices) {
-        const auto read = [device](const Statement &row) { return readOperation(device->schema(), row); };
         for (const UserName user : device->users()) {
-            if (const auto operation =
-                    unwrap(selectFirst(device->connection(), sql, read, device->accountId(user), *id)))
-                return TrackedOperation{*device, user, *operation};
+            for (const auto &[query, read] : tables) {
+                if (const auto operation = unwrap(selectFirst(device->connection(), query,
+                                                              std::bind_front(read, device->schema()),
+                                                              device->accountId(user), *id)))
+                    return TrackedOperation{*device, user, *operation};
+            }
         }
     }
     return std::nullopt;

@@ -61,14 +61,13 @@ public:
     {
         const auto id = numberedId<RecordId>(entry);
         const RecordRequest request{type, id, type == OperationType::Delete ? Fields() : localFields(id)};
-        const auto completedAt = isUnfinished(state) ? std::nullopt : std::optional(2);
         const auto done =
             executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO offline_operations
     (seq, operation_id, account_id, collection, local_entity_id, operation_type, payload_version, payload_json,
-     payload_fingerprint, base_version, state, is_head, created_at, completed_at)
-VALUES (?, ?, ?, 'entries', ?, ?, 2, ?, ?, ?, ?, 1, 1, ?))"),
+     payload_fingerprint, base_version, state, is_head, created_at)
+VALUES (?, ?, ?, 'entries', ?, ?, 2, ?, ?, ?, ?, 1, 1))"),
                           seq, numberedId<OperationId>(seq), account, id, type, encodeRecordRequest(request),
-                          fingerprint(entryCollection(), request), baseVersion, state, completedAt);
+                          fingerprint(entryCollection(), request), baseVersion, state);
         QVERIFY2(done.has_value(), qPrintable(done ? QString() : done.error().detail));
     }
 
@@ -78,12 +77,24 @@ VALUES (?, ?, ?, 'entries', ?, ?, 2, ?, ?, ?, ?, 1, 1, ?))"),
         run(QStringLiteral("UPDATE offline_operations SET attempt_count = attempt_count + 1, "
                            "first_attempt_at = 1 WHERE seq = %1")
                 .arg(seq));
-        const auto finishedAt = result ? std::optional(2) : std::nullopt;
+        if (!result)
+            return;
         const auto done = executeUpdate(m_connection, QStringLiteral(R"(INSERT INTO operation_attempts
-    (operation_seq, attempt_no, account_id, trigger, started_at, finished_at, result)
-SELECT seq, attempt_count, account_id, 0, 1, ?, ? FROM offline_operations WHERE seq = ?)"),
-                                        finishedAt, result, seq);
+    (local_entity_id, operation_id, attempt_no, account_id, trigger, started_at, finished_at, result)
+SELECT local_entity_id, operation_id, attempt_count, account_id, 0, 1, 2, ? FROM offline_operations WHERE seq = ?)"),
+                                        result, seq);
         QVERIFY(done.has_value());
+    }
+
+    /// Moves the operations in a finished state out of the queue.
+    void moveFinishedOperations()
+    {
+        run(QStringLiteral("INSERT INTO finished_operations (number, completed_at, %1) "
+                           "SELECT seq, 2, %1 FROM offline_operations WHERE state > 5")
+                .arg(QStringLiteral("account_id, state, seq, operation_id, local_entity_id, collection, "
+                                    "operation_type, base_version, attempt_count, first_attempt_at, "
+                                    "created_at, payload_version, payload_fingerprint, payload_json")));
+        run(QStringLiteral("DELETE FROM offline_operations WHERE state > 5"));
     }
 
 private:
@@ -124,8 +135,6 @@ SELECT account_id, 'entries', local_id, 0, 1, '%1' FROM entries WHERE label = 's
     store.addEntry(2, 12, "waiting", SyncState::Pending, {});
     store.addOperation(2, 2, 12, Create, Superseded);
     store.addOperation(3, 2, 12, Create, Pending);
-    store.run(QStringLiteral(R"(UPDATE offline_operations
-SET superseded_by = (SELECT operation_id FROM offline_operations WHERE seq = 3) WHERE seq = 2)"));
 
     store.addEntry(2, 13, "sending", SyncState::Sending, 1);
     store.addOperation(4, 2, 13, Update, Sending, 1);
@@ -170,6 +179,10 @@ SET wait_started_at = 5, wait_length = 10, last_error_code = 'RATE_LIMITED' WHER
     store.addAttempt(11, AttemptResult::Rejected);
 
     store.addOperation(12, 3, 3, Create, Pending);
+
+    store.moveFinishedOperations();
+    store.run(QStringLiteral(R"(UPDATE finished_operations
+SET superseded_by = (SELECT operation_id FROM offline_operations WHERE seq = 3) WHERE seq = 2)"));
 }
 
 } // namespace daybook

@@ -3,7 +3,6 @@
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/storage/mutations/rollbackrepair.h"
 #include "sync/storage/queue/payload.h"
-#include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
@@ -64,7 +63,7 @@ Result<qint64> AccountTransfer::transferBatch(Transaction &transaction, AccountI
                 *m_context->connection,
                 QStringLiteral("SELECT %1 FROM %2 WHERE account_id = ? AND deleted = 0 "
                                "AND (? OR NOT EXISTS (SELECT 1 FROM offline_operations WHERE account_id = ? "
-                               "AND local_entity_id = local_id AND state " SQL_IS_UNFINISHED ")) "
+                               "AND local_entity_id = local_id)) "
                                "ORDER BY local_id LIMIT ?")
                     .arg(table.recordColumns(), table.name()),
                 [&table](const Statement &row) { return table.readRecord(row); }, source,
@@ -81,12 +80,8 @@ Result<void> AccountTransfer::transferRecord(Transaction &transaction, AccountId
                                              RecordTable &sourceRecords, const Record &record)
 {
     TRY_ASSIGN(const auto duplicate, m_context->records.find(record.id));
-    // Operations of a replaced account can never be sent. The state condition is always true, but lets SQLite
-    // use the two partial indexes.
-    TRY(execute(*m_context->connection,
-                QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? AND local_entity_id = ? "
-                               "AND (state " SQL_IS_UNFINISHED " OR state " SQL_IS_FINISHED ")"),
-                source, record.id));
+    // Operations of a replaced account can never be sent.
+    TRY(OperationQueue(*m_context->connection, m_context->schema, source).removeAll(transaction, record.id));
     TRY(sourceRecords.clearServerState(transaction, record.id));
     TRY(sourceRecords.removeTombstone(transaction, record.id));
     // A derived id or a restored data folder can put the same record in both accounts. If the account's copy
@@ -184,12 +179,13 @@ Result<void> AccountTransfer::transferDeletions(Transaction &transaction, Accoun
             TRY(RollbackRepair(*m_context).enqueueLostDeletion(transaction, *record));
     }
     // Postponed records keep their operations.
-    TRY(execute(connection,
-                QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? "
-                               "AND (state " SQL_IS_UNFINISHED " OR state " SQL_IS_FINISHED ") "
-                               "AND local_entity_id NOT IN (SELECT local_id FROM %1 WHERE account_id = ?)")
-                    .arg(allRecordsSql(m_context->schema, u"account_id, local_id"_s)),
-                source, source));
+    for (const auto table : {"offline_operations"_L1, "finished_operations"_L1, "operation_attempts"_L1}) {
+        TRY(execute(connection,
+                    u"DELETE FROM %1 WHERE account_id = ? "
+                    "AND local_entity_id NOT IN (SELECT local_id FROM %2 WHERE account_id = ?)"_s.arg(
+                        table, allRecordsSql(m_context->schema, u"account_id, local_id"_s)),
+                    source, source));
+    }
     // The user has deleted these records with derived ids (version 8). Another insertion must skip them.
     TRY(execute(connection,
                 u"UPDATE OR IGNORE record_tombstones SET account_id = ? WHERE account_id = ? "

@@ -2,6 +2,7 @@
 
 #include "sync/storage/maintenance/integritycheck_p.h"
 #include "sync/storage/maintenance/queuecheck.h"
+#include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
@@ -14,7 +15,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 /// A query that selects the account id and the subject id of each row that violates an invariant. The
-/// table `records` stands for the records of all collections.
+/// tables `records`, `operations` and `attempts` are defined by withTablesSql().
 struct InvariantCheck
 {
     int invariant;
@@ -23,20 +24,20 @@ struct InvariantCheck
     const char *sql;
 };
 
-// The SQL uses the stored enum values: operation states up to 5 are unfinished, 1 is sending and 7 is
-// superseded. Operation type 1 is a create. Sync state 0 is synced and 7 is local only.
+// The SQL uses the stored enum values: operation states up to 5 are unfinished, 1 is sending, 6 is done and 7
+// is superseded. Operation type 1 is a create. Sync state 0 is synced and 7 is local only.
 constexpr InvariantCheck invariantChecks[] = {
     {1, "record", "is marked as synced but has unfinished operations",
      R"(SELECT account_id, local_id FROM records e WHERE sync_state = 0 AND EXISTS (
     SELECT 1 FROM offline_operations o
-    WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5))"},
+    WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id))"},
     {1, "record", "is not marked as synced but has no unfinished operation",
      R"(SELECT account_id, local_id FROM records e JOIN accounts a USING (account_id)
 WHERE sync_state <> 0 AND a.server_origin <> '' AND NOT EXISTS (
     SELECT 1 FROM offline_operations o
-    WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5))"},
+    WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id))"},
     {1, "operation", "belongs to the local-only account",
-     R"(SELECT account_id, operation_id FROM offline_operations JOIN accounts USING (account_id)
+     R"(SELECT account_id, operation_id FROM operations JOIN accounts USING (account_id)
 WHERE server_origin = '')"},
 
     {2, "record", "has more than one operation in flight",
@@ -46,66 +47,55 @@ GROUP BY account_id, local_entity_id HAVING count(*) > 1)"},
      R"(SELECT account_id, operation_id FROM offline_operations
 WHERE (state = 1) <> (lease_owner IS NOT NULL) OR (state = 1) <> (lease_expires_at IS NOT NULL))"},
 
-    {3, "operation", "has an unknown state or type",
-     R"(SELECT account_id, operation_id FROM offline_operations
-WHERE state NOT BETWEEN 0 AND 8 OR operation_type NOT BETWEEN 1 AND 3)"},
+    {3, "operation", "has an unknown type, or a state that does not match its table",
+     R"(SELECT account_id, operation_id FROM operations
+WHERE state NOT BETWEEN iif(is_queued, 0, 6) AND iif(is_queued, 5, 8) OR operation_type NOT BETWEEN 1 AND 3)"},
     {3, "operation", "belongs to an unknown collection",
-     R"(SELECT account_id, operation_id FROM offline_operations
-WHERE collection NOT IN (SELECT name FROM collections))"},
-    {3, "operation", "has a completion time that does not match its state",
-     R"(SELECT account_id, operation_id FROM offline_operations
-WHERE (state > 5) <> (completed_at IS NOT NULL))"},
+     R"(SELECT account_id, operation_id FROM operations WHERE collection NOT IN (SELECT name FROM collections))"},
+    {3, "operation", "has a sequence number that the next operation could get",
+     R"(SELECT account_id, operation_id FROM operations
+WHERE seq > (SELECT ifnull(max(seq), 0) FROM sqlite_sequence))"},
     // A superseded operation that is acknowledged late becomes done and keeps its successor.
     {3, "operation", "has a successor but is not superseded",
-     R"(SELECT account_id, operation_id FROM offline_operations
+     R"(SELECT account_id, operation_id FROM finished_operations
 WHERE superseded_by IS NOT NULL AND state NOT IN (6, 7))"},
-    // The operations of a record are purged oldest first, so a successor always outlives its predecessor.
-    {3, "operation", "is superseded by an operation that does not exist",
-     R"(SELECT account_id, operation_id FROM offline_operations o WHERE superseded_by IS NOT NULL
-AND superseded_by NOT IN (SELECT operation_id FROM offline_operations))"},
     {3, "operation", "is superseded by an earlier operation or by an operation of another record",
-     R"(SELECT o.account_id, o.operation_id
-FROM offline_operations o JOIN offline_operations s ON s.operation_id = o.superseded_by
-WHERE s.account_id = o.account_id AND (s.seq <= o.seq OR s.local_entity_id <> o.local_entity_id))"},
+     R"(SELECT account_id, operation_id FROM successions
+WHERE next_account = account_id AND (next_seq <= seq OR next_record <> local_entity_id))"},
     {3, "operation", "has an is_head flag that does not match the queue order",
-     R"(SELECT account_id, operation_id FROM offline_operations o
-WHERE o.state <= 5 AND o.is_head <> NOT EXISTS (
-    SELECT 1 FROM offline_operations earlier
-    WHERE earlier.account_id = o.account_id AND earlier.local_entity_id = o.local_entity_id
-    AND earlier.state <= 5 AND earlier.seq < o.seq))"},
+     R"(SELECT account_id, operation_id FROM offline_operations o WHERE o.is_head <> NOT EXISTS (
+    SELECT 1 FROM offline_operations earlier WHERE earlier.account_id = o.account_id
+    AND earlier.local_entity_id = o.local_entity_id AND earlier.seq < o.seq))"},
 
     {4, "operation", "has the same id as another operation",
-     R"(SELECT min(account_id), operation_id FROM offline_operations GROUP BY operation_id HAVING count(*) > 1)"},
+     R"(SELECT min(account_id), operation_id FROM operations GROUP BY operation_id HAVING count(*) > 1)"},
     {4, "operation", "has a first_attempt_at that does not match its attempt_count",
-     R"(SELECT account_id, operation_id FROM offline_operations
+     R"(SELECT account_id, operation_id FROM operations
 WHERE (attempt_count > 0) <> (first_attempt_at IS NOT NULL))"},
     {4, "operation", "is marked for cancellation but was never sent",
-     R"(SELECT account_id, operation_id FROM offline_operations
-WHERE discard_wanted <> 0 AND first_attempt_at IS NULL)"},
+     R"(SELECT account_id, operation_id FROM operations WHERE discard_wanted <> 0 AND first_attempt_at IS NULL)"},
     {4, "operation", "has a base_version that does not match its type",
-     R"(SELECT account_id, operation_id FROM offline_operations
+     R"(SELECT account_id, operation_id FROM operations
 WHERE CASE operation_type WHEN 1 THEN base_version IS NOT NULL
       ELSE base_version IS NULL AND first_attempt_at IS NOT NULL END)"},
 
-    {6, "operation", "has an attempt that belongs to another account",
-     R"(SELECT DISTINCT o.account_id, o.operation_id
-FROM operation_attempts t JOIN offline_operations o ON o.seq = t.operation_seq
-WHERE t.account_id <> o.account_id)"},
+    // This also finds the attempts of a missing operation, or of an operation in another account.
     {6, "operation", "has an attempt_count that does not match its attempts",
-     R"(SELECT account_id, operation_id FROM offline_operations o
-WHERE (attempt_count, attempt_count) <> (
-    SELECT count(*), coalesce(max(attempt_no), 0) FROM operation_attempts t
-    WHERE t.operation_seq = o.seq))"},
+     R"(SELECT min(account_id), operation_id FROM (
+    SELECT account_id, operation_id FROM (
+        SELECT account_id, operation_id, attempt_count AS expected, 0 AS number FROM operations
+        UNION ALL SELECT account_id, operation_id, 0, attempt_no FROM attempts)
+    GROUP BY account_id, operation_id
+    HAVING sum(expected) <> sum(number > 0) OR sum(expected) <> max(number))
+GROUP BY operation_id)"},
     // A late acknowledgment can mark an operation as done while the attempt of a newer lease is still in
     // flight.
     {6, "operation", "has an unfinished attempt but is not in flight",
-     R"(SELECT DISTINCT o.account_id, o.operation_id
-FROM operation_attempts t JOIN offline_operations o ON o.seq = t.operation_seq
-WHERE t.finished_at IS NULL AND o.state NOT IN (1, 6))"},
+     R"(SELECT DISTINCT account_id, operation_id FROM operation_attempts WHERE finished_at IS NULL
+AND operation_id NOT IN (SELECT operation_id FROM finished_operations WHERE state = 6))"},
     {6, "operation", "has an attempt whose result does not match its finish time",
-     R"(SELECT DISTINCT o.account_id, o.operation_id
-FROM operation_attempts t JOIN offline_operations o ON o.seq = t.operation_seq
-WHERE (t.finished_at IS NULL) <> (t.result IS NULL))"},
+     R"(SELECT DISTINCT account_id, operation_id FROM operation_attempts
+WHERE (finished_at IS NULL) <> (result IS NULL))"},
 
     {7, "record", "has fields that are not valid JSON",
      R"(SELECT account_id, local_id FROM records
@@ -117,36 +107,34 @@ UNION SELECT account_id, local_id FROM record_history WHERE NOT json_valid(field
     {7, "record", "is synced but differs from the server state",
      R"(SELECT account_id, local_id FROM records e JOIN accounts a USING (account_id)
 WHERE a.server_origin <> ''
-AND (deleted <> 0 OR version IS NULL OR server_deleted NOT IN (0, 2) OR server_fields IS NOT NULL
+AND (deleted <> 0 OR version IS NULL OR server_deleted <> 0 OR server_fields IS NOT NULL
      OR sync_error NOT IN ('', 'OUTDATED') OR next_attempt_at IS NOT NULL)
 AND NOT EXISTS (
     SELECT 1 FROM offline_operations o
-    WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5))"},
+    WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id))"},
     {7, "record", "belongs to the local-only account but has sync data",
      R"(SELECT account_id, local_id FROM records JOIN accounts USING (account_id)
 WHERE server_origin = '' AND (sync_state <> 7 OR deleted <> 0
      OR version IS NOT NULL OR sync_error <> '' OR next_attempt_at IS NOT NULL))"},
     {7, "operation", "belongs to another collection than its record",
-     R"(SELECT account_id, operation_id FROM offline_operations o WHERE state <= 5
-AND EXISTS (SELECT 1 FROM records e
+     R"(SELECT account_id, operation_id FROM offline_operations o
+WHERE EXISTS (SELECT 1 FROM records e
             WHERE e.account_id = o.account_id AND e.local_id = o.local_entity_id AND e.collection <> o.collection))"},
     {7, "operation", "is unfinished but its record does not exist",
-     R"(SELECT account_id, operation_id FROM offline_operations o WHERE state <= 5
-AND NOT EXISTS (SELECT 1 FROM records e
+     R"(SELECT account_id, operation_id FROM offline_operations o
+WHERE NOT EXISTS (SELECT 1 FROM records e
                 WHERE e.account_id = o.account_id AND e.local_id = o.local_entity_id)
 AND NOT EXISTS (SELECT 1 FROM accounts a CROSS JOIN records e
                 WHERE e.account_id = a.account_id AND e.local_id = o.local_entity_id))"},
 
     {8, "operation", "refers to a record of another account",
-     R"(SELECT account_id, operation_id FROM offline_operations o WHERE state <= 5
-AND NOT EXISTS (SELECT 1 FROM records e
+     R"(SELECT account_id, operation_id FROM offline_operations o
+WHERE NOT EXISTS (SELECT 1 FROM records e
                 WHERE e.account_id = o.account_id AND e.local_id = o.local_entity_id)
 AND EXISTS (SELECT 1 FROM accounts a CROSS JOIN records e
             WHERE e.account_id = a.account_id AND e.local_id = o.local_entity_id))"},
     {8, "operation", "is superseded by an operation of another account",
-     R"(SELECT o.account_id, o.operation_id
-FROM offline_operations o JOIN offline_operations s ON s.operation_id = o.superseded_by
-WHERE s.account_id <> o.account_id)"},
+     R"(SELECT account_id, operation_id FROM successions WHERE next_account <> account_id)"},
     // The same id can legitimately occur in two accounts after a data folder is restored or a file is
     // imported. Therefore the check skips records that the server has acknowledged, records with a deleted
     // (1) or discarded (4) revision, and copies in the local-only account.
@@ -181,21 +169,36 @@ Result<void> checkDatabaseFile(Connection &connection, IntegrityReport &report)
     return {};
 }
 
-/// Returns a WITH clause that defines the table `records`.
-QString withRecordsSql(const Schema &schema)
+/// Returns a WITH clause that defines these tables:
+///
+/// - `records`: the records of all collections
+/// - `operations`: the queued and the finished operations
+/// - `successions`: the superseded operations with their successors, unless those have been purged
+/// - `attempts`: see allAttemptsSql()
+QString withTablesSql(const Schema &schema)
 {
+    const QString records =
+        allRecordsSql(schema, u"account_id, local_id, deleted, sync_state, sync_error, next_attempt_at, "
+                              "version, server_deleted, server_fields, extra_fields"_s);
+    const QString operationColumns =
+        u"account_id, seq, operation_id, local_entity_id, collection, operation_type, state, base_version, "
+        "attempt_count, first_attempt_at, discard_wanted"_s;
     // A materialized table would lack the indexes of the collections.
-    return u"WITH records AS NOT MATERIALIZED %1 "_s.arg(
-        allRecordsSql(schema, u"account_id, local_id, deleted, sync_state, sync_error, "
-                              "next_attempt_at, version, server_deleted, "
-                              "server_fields, extra_fields"_s));
+    return uR"(WITH records AS NOT MATERIALIZED %1,
+operations AS NOT MATERIALIZED (SELECT 1 AS is_queued, %2 FROM offline_operations
+    UNION ALL SELECT 0, %2 FROM finished_operations),
+successors AS MATERIALIZED (SELECT account_id, seq, operation_id, local_entity_id FROM operations
+    WHERE operation_id IN (SELECT superseded_by FROM finished_operations)),
+successions AS (SELECT o.*, s.account_id AS next_account, s.seq AS next_seq, s.local_entity_id AS next_record
+    FROM finished_operations o CROSS JOIN successors s ON s.operation_id = o.superseded_by),
+attempts AS %3 )"_s.arg(records, operationColumns, allAttemptsSql());
 }
 
 Result<void> countRows(Connection &connection, const Schema &schema, IntegrityReport &report)
 {
     Statement row(connection,
-                  withRecordsSql(schema) + QLatin1StringView(R"(SELECT (SELECT count(*) FROM records),
-    (SELECT count(*) FROM offline_operations), (SELECT count(*) FROM operation_attempts))"));
+                  withTablesSql(schema) + QLatin1StringView(R"(SELECT (SELECT count(*) FROM records),
+    (SELECT count(*) FROM operations), (SELECT count(*) FROM attempts))"));
     TRY(row.next());
     report.records = row.number(0);
     report.operations = row.number(1);
@@ -206,7 +209,7 @@ Result<void> countRows(Connection &connection, const Schema &schema, IntegrityRe
 Result<void> runCheck(Connection &connection, const Schema &schema, const InvariantCheck &check,
                       IntegrityReport &report)
 {
-    Statement row(connection, withRecordsSql(schema) + QLatin1StringView(check.sql));
+    Statement row(connection, withTablesSql(schema) + QLatin1StringView(check.sql));
     for (;;) {
         TRY_ASSIGN(const auto hasRow, row.next());
         if (!hasRow)
@@ -237,11 +240,10 @@ Result<IntegrityReport> checkIntegrity(Connection &connection, const Schema &sch
         TRY(runCheck(connection, schema, check, report));
     }
     qint64 operationCount = 0;
-    const auto onOperation = [&] {
-        return ++operationCount % 1000 != 0
-                   ? Result<void>()
-                   : progress.report(
-                         {.fraction = (2 + double(operationCount) / double(report.operations)) / 3});
+    const auto onOperation = [&]() -> Result<void> {
+        if (++operationCount % 1000 != 0)
+            return {};
+        return progress.report({.fraction = (2 + double(operationCount) / double(report.operations)) / 3});
     };
     TRY(checkOperations(connection, schema, report, onOperation));
     TRY(progress.report({.fraction = 1}));

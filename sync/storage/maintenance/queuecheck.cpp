@@ -1,9 +1,8 @@
 #include "sync/storage/maintenance/queuecheck.h"
 
 #include "sync/storage/queue/attemptlog.h"
-#include "sync/storage/queue/operationqueue.h"
+#include "sync/storage/queue/operationrow.h"
 #include "sync/storage/queue/payload.h"
-#include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/tables/recordtable.h"
 
@@ -79,9 +78,9 @@ Result<void> checkUnfinishedOperations(Connection &connection, const Schema &sch
     const AttemptLog attempts(connection, account);
     SyncStatus headStatus;
     std::optional<Operation> last;
-    // The ORDER BY matches the index of unfinished operations, so SQLite does not have to sort.
+    // The ORDER BY matches the index operations_of_record, so SQLite does not have to sort.
     Statement row(connection, QStringLiteral("SELECT %1 FROM offline_operations WHERE account_id = ? "
-                                             "AND state " SQL_IS_UNFINISHED " ORDER BY local_entity_id, seq")
+                                             "ORDER BY local_entity_id, seq")
                                   .arg(operationColumns()));
     row.bind(account);
     for (;;) {
@@ -117,17 +116,15 @@ Result<void> checkFinishedOperations(Connection &connection, const Schema &schem
                                      IntegrityReport &report,
                                      const std::function<Result<void>()> &onOperation)
 {
-    Statement row(
-        connection,
-        QStringLiteral("SELECT %1 FROM offline_operations WHERE account_id = ? AND state " SQL_IS_FINISHED)
-            .arg(operationColumns()));
+    Statement row(connection, u"SELECT %1 FROM finished_operations WHERE account_id = ?"_s.arg(
+                                  finishedOperationColumns()));
     row.bind(account);
     for (;;) {
         TRY_ASSIGN(const bool hasRow, row.next());
         if (!hasRow)
             return {};
         TRY(onOperation());
-        TRY_ASSIGN(const auto operation, readOperation(schema, row));
+        TRY_ASSIGN(const auto operation, readFinishedOperation(schema, row));
         checkPayload(operation, account, report);
     }
 }

@@ -16,17 +16,24 @@ namespace {
 // The SQL uses the stored values of OperationState, OperationType, AttemptResult and SyncState.
 
 /// Recreates lost attempts with the result Unknown, because they may have reached the server.
-constexpr QLatin1StringView restoreAttemptsSql(R"(INSERT INTO operation_attempts
-    (operation_seq, attempt_no, account_id, trigger, started_at, finished_at, result)
-WITH RECURSIVE numbers (number) AS (SELECT 1 UNION ALL SELECT number + 1 FROM numbers
-    WHERE number < (SELECT max(attempt_count) FROM offline_operations))
-SELECT seq, number, account_id, 1, first_attempt_at, first_attempt_at, 2
-FROM offline_operations o JOIN numbers ON number <= attempt_count
-WHERE NOT EXISTS (SELECT 1 FROM operation_attempts t
-                  WHERE t.operation_seq = o.seq AND t.attempt_no = number))");
+constexpr QLatin1StringView restoreAttemptsSql(R"(INSERT OR IGNORE INTO operation_attempts
+    (account_id, local_entity_id, operation_id, attempt_no, trigger, started_at, finished_at, result)
+WITH RECURSIVE lost (account_id, local_entity_id, operation_id, number, at) AS (
+    SELECT account_id, local_entity_id, operation_id, attempt_count - (state = 1), first_attempt_at
+    FROM offline_operations WHERE attempt_count > 0
+    UNION ALL SELECT account_id, local_entity_id, operation_id, attempt_count - (attempt_status NOTNULL),
+        first_attempt_at FROM finished_operations
+    UNION ALL SELECT account_id, local_entity_id, operation_id, number - 1, at FROM lost WHERE number > 1)
+SELECT account_id, local_entity_id, operation_id, number, 1, at, at, 2 FROM lost WHERE number > 0)");
 
-constexpr QLatin1StringView clearDanglingSuccessorsSql(R"(UPDATE offline_operations SET superseded_by = NULL
-WHERE superseded_by NOT IN (SELECT operation_id FROM offline_operations))");
+constexpr QLatin1StringView
+    removeOrphanedAttemptsSql(R"(DELETE FROM operation_attempts WHERE operation_id NOT IN
+    (SELECT operation_id FROM offline_operations UNION ALL SELECT operation_id FROM finished_operations))");
+
+/// Copying the rows has not restored the counter of AUTOINCREMENT, which must exceed the finished operations.
+constexpr QLatin1StringView restoreSequenceSql(R"(INSERT OR REPLACE INTO sqlite_sequence (rowid, name, seq)
+SELECT 1, 'offline_operations', ifnull(max(seq), 0)
+FROM (SELECT seq FROM offline_operations UNION ALL SELECT seq FROM finished_operations))");
 
 /// Checkpoints or the account's serials may be lost, so the next sync must compare all records.
 constexpr QLatin1StringView beginRepairSql(R"(UPDATE accounts SET repair_serial = next, response_serial = next
@@ -39,11 +46,11 @@ WHERE server_origin <> '')");
 /// lost.
 constexpr QLatin1StringView incompleteRecordsSql(R"(SELECT local_id FROM %1 e
 WHERE account_id = @account AND sync_state <> 0 AND NOT EXISTS (SELECT 1 FROM offline_operations o
-    WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id AND o.state <= 5)
+    WHERE o.account_id = e.account_id AND o.local_entity_id = e.local_id)
 UNION SELECT local_entity_id FROM offline_operations o
-WHERE account_id = @account AND state <= 5 AND NOT EXISTS (SELECT 1 FROM offline_operations earlier
+WHERE account_id = @account AND NOT EXISTS (SELECT 1 FROM offline_operations earlier
     WHERE earlier.account_id = o.account_id AND earlier.local_entity_id = o.local_entity_id
-    AND earlier.state <= 5 AND earlier.seq < o.seq)
+    AND earlier.seq < o.seq)
 AND (is_head = 0 OR NOT EXISTS (SELECT 1 FROM %1 e
                                 WHERE e.account_id = o.account_id AND e.local_id = o.local_entity_id)))");
 
@@ -101,7 +108,7 @@ Result<void> repairAccount(StoreContext &context)
 Result<void> repairQueue(const DatabaseHandle &database)
 {
     TRY_ASSIGN(const auto connection, openDatabase(database.path, database.schema));
-    for (const auto &statement : {restoreAttemptsSql, clearDanglingSuccessorsSql})
+    for (const auto &statement : {restoreSequenceSql, restoreAttemptsSql, removeOrphanedAttemptsSql})
         TRY(execute(*connection, statement));
     TRY(execute(*connection, beginRepairSql.arg(allRecordsSql(database.schema, u"server_serial"_s))));
     TRY_ASSIGN(

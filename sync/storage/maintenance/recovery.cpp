@@ -87,16 +87,23 @@ struct RecoveryTable
     }
 };
 
+/// Returns the type of the values that BTreeScanner reads from a column of \p sqlType.
+QMetaType valueTypeOf(const QString &sqlType)
+{
+    if (sqlType == "INTEGER"_L1)
+        return QMetaType::fromType<qint64>();
+    if (sqlType == "REAL"_L1)
+        return QMetaType::fromType<double>();
+    return sqlType == "TEXT"_L1 ? QMetaType::fromType<QString>() : QMetaType::fromType<QByteArray>();
+}
+
 /// Returns the tables of the new database. Omits `collections`, which already describes these tables.
 Result<QList<RecoveryTable>> listTables(Connection &connection, const Schema &schema)
 {
     const auto readTable = [&](const Statement &row) -> Result<RecoveryTable> {
         RecoveryTable table{row.text(0), {}, {}, !row.flag(1), schema.find(row.text(0)) != nullptr};
         const auto readColumn = [&table](const Statement &column) -> Result<QString> {
-            table.types += column.text(1) == "INTEGER"_L1 ? QMetaType::fromType<qint64>()
-                           : column.text(1) == "REAL"_L1  ? QMetaType::fromType<double>()
-                           : column.text(1) == "TEXT"_L1  ? QMetaType::fromType<QString>()
-                                                          : QMetaType::fromType<QByteArray>();
+            table.types += valueTypeOf(column.text(1));
             return u"\"%1\""_s.arg(column.text(0));
         };
         TRY_ASSIGN(table.columns,
@@ -208,16 +215,22 @@ LostRowCount countLostRows(Connection &connection, const RecoveryTable &table, b
     return isCountReliable ? LostRowCount(std::max<qint64>(0, *lost)) : LostRowCount();
 }
 
-/// The attempts have no row ids and cannot be scavenged, so they are copied per operation.
+/// The attempts have no row ids and cannot be scavenged, so they are copied per queued record.
 Result<void> copyAttemptsSeparately(Connection &connection)
 {
-    TRY_ASSIGN(const auto operations,
-               selectAll(connection, u"SELECT seq FROM main.offline_operations"_s, readNumber));
-    for (const qint64 operation : operations)
-        TRY(ignoreDamage(execute(connection,
-                                 u"INSERT OR IGNORE INTO main.operation_attempts "
-                                 "SELECT * FROM damaged.operation_attempts WHERE operation_seq = ?"_s,
-                                 operation)));
+    const auto readKey = [](const Statement &row) -> Result<QVariantList> {
+        return toColumns(row.number(0), row.bytes(1));
+    };
+    TRY_ASSIGN(const auto keys, selectAll(connection,
+                                          u"SELECT account_id, local_entity_id FROM main.offline_operations "
+                                          "WHERE attempt_count > 0"_s,
+                                          readKey));
+    for (const QVariantList &key : keys)
+        TRY(ignoreDamage(
+            execute(connection,
+                    u"INSERT OR IGNORE INTO main.operation_attempts SELECT * "
+                    "FROM damaged.operation_attempts WHERE account_id = ? AND local_entity_id = ?"_s,
+                    key)));
     return {};
 }
 
@@ -268,17 +281,16 @@ Result<void> reassignOrphans(Connection &connection, const Schema &schema)
         TRY(execute(
             connection,
             u"UPDATE OR IGNORE %1 SET account_id = 1, sync_state = ?, sync_error = '', "
-            "next_attempt_at = NULL, version = NULL, server_deleted = server_deleted & 2, "
+            "next_attempt_at = NULL, version = NULL, server_deleted = 0, "
             "server_fields = NULL WHERE sync_state <> ? AND deleted = 0 AND %2"_s.arg(table, isOrphan),
             SyncState::LocalOnly, SyncState::Synced));
         TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
     }
-    for (const auto table : {"offline_operations"_L1, "record_history"_L1, "invalid_records"_L1,
-                             "server_checkpoints"_L1, "record_tombstones"_L1})
+    for (const auto table :
+         {"offline_operations"_L1, "finished_operations"_L1, "operation_attempts"_L1, "record_history"_L1,
+          "invalid_records"_L1, "server_checkpoints"_L1, "record_tombstones"_L1})
         TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
-    return execute(
-        connection,
-        u"DELETE FROM operation_attempts WHERE operation_seq NOT IN (SELECT seq FROM offline_operations)"_s);
+    return {};
 }
 
 /// Returns \p schema with the layouts that the damaged file stores, so that the new tables have the same

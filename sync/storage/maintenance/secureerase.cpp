@@ -4,7 +4,6 @@
 #include "sync/record/merge.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/mutations/failedoperations.h"
-#include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/connection.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
@@ -32,10 +31,18 @@ Result<void> removeFromSnapshot(Connection &connection, const Schema &schema, co
         // The local-only account is included, because the records may have been adopted since the snapshot.
         const QString isOwned =
             u"account_id IN (SELECT account_id FROM accounts WHERE server_account_id IN ('', ?))"_s;
-        QStringList conditions = {
-            QStringLiteral("offline_operations WHERE state " SQL_IS_UNFINISHED " AND local_entity_id = ?"),
-            QStringLiteral("offline_operations WHERE state " SQL_IS_FINISHED " AND local_entity_id = ?"),
-            u"record_history WHERE local_id = ?"_s};
+        // The acknowledged operations have no index on the record, so they are scanned once for all ids.
+        QJsonArray hexIds;
+        for (const RecordId &id : ids)
+            hexIds.append(QString::fromLatin1(id.uuid().toRfc4122().toHex().toUpper()));
+        TRY(execute(connection,
+                    u"DELETE FROM finished_operations WHERE "
+                    "hex(local_entity_id) IN (SELECT value FROM json_each(?)) AND "_s +
+                        isOwned,
+                    hexIds, account.serverAccountId));
+        QStringList conditions = {u"offline_operations WHERE local_entity_id = ?"_s,
+                                  u"operation_attempts WHERE local_entity_id = ?"_s,
+                                  u"record_history WHERE local_id = ?"_s};
         for (const Collection &collection : schema.collections)
             conditions += CollectionTable(collection).name() + u" WHERE local_id = ?"_s;
         for (const QString &condition : std::as_const(conditions)) {
@@ -96,8 +103,8 @@ Result<QList<Record>> SecureErase::unsyncedRecords(const Progress &progress) con
         selectAll(
             *m_context->connection,
             QStringLiteral("SELECT local_entity_id, ifnull(base_version, 0), min(seq) AS first "
-                           "FROM offline_operations WHERE account_id = ? AND state " SQL_IS_UNFINISHED
-                           " GROUP BY local_entity_id HAVING sum(discard_wanted = 0) ORDER BY first"),
+                           "FROM offline_operations WHERE account_id = ? "
+                           "GROUP BY local_entity_id HAVING sum(discard_wanted = 0) ORDER BY first"),
             [](const Statement &row) -> Result<Head> { return Head(row.id<RecordId>(0), row.number(1)); },
             m_context->account.id));
     QList<Record> records;
@@ -167,16 +174,13 @@ QStringList SecureErase::preparedStatements() const { return m_context->connecti
 
 /// Deletes the discarded operations of the record and the revisions that never reached the server. These are
 /// the revisions of the current server version that differ from the server state.
-Result<void> SecureErase::eraseUnsentData(Transaction &, const RecordId &id)
+Result<void> SecureErase::eraseUnsentData(Transaction &transaction, const RecordId &id)
 {
     TRY_ASSIGN(const auto head, m_context->queue.head(id));
     TRY_ASSIGN(const auto record, m_context->records.find(id));
     if (head)
         return {};
-    TRY(execute(*m_context->connection,
-                QStringLiteral("DELETE FROM offline_operations WHERE account_id = ? "
-                               "AND local_entity_id = ? AND state " SQL_IS_FINISHED " AND state IN (?, ?)"),
-                m_context->account.id, id, OperationState::Superseded, OperationState::Discarded));
+    TRY(m_context->finished.removeAbandoned(transaction, id));
     const std::optional<ServerState> server = record ? record->server : std::nullopt;
     using Row = std::pair<qint64, QByteArray>;
     TRY_ASSIGN(const auto revisions,

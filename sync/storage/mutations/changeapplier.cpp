@@ -213,7 +213,7 @@ Result<bool> ChangeApplier::applyToRemoved(Transaction &transaction, const Tombs
 /// canceled.
 Result<void> ChangeApplier::checkCanceledCreate(Transaction &transaction, const Record &record)
 {
-    TRY_ASSIGN(auto creates, m_context.queue.operationsOf(record.id));
+    TRY_ASSIGN(auto creates, m_context.finished.abandonedOperationsOf(record.id));
     creates.removeIf([](const Operation &operation) {
         return operation.type != OperationType::Create || operation.attemptCount > 0 ||
                operation.yieldsToServer;

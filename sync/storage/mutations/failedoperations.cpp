@@ -146,7 +146,7 @@ Result<void> FailedOperations::cancelIfHasSuccessor(Transaction &transaction, co
 
 Result<void> FailedOperations::cancelAgain(Transaction &transaction, Operation create)
 {
-    TRY(m_context.queue.remove(transaction, create));
+    TRY(m_context.finished.remove(transaction, create));
     create.state = OperationState::Pending;
     create.lastErrorCode.clear();
     TRY(m_context.queue.append(transaction, create));
@@ -158,9 +158,7 @@ Result<void> FailedOperations::cancelAgain(Transaction &transaction, Operation c
     canceled.firstAttemptAt = now;
     canceled.cancelRequested = true;
     TRY(m_context.queue.transition(transaction, *queued, canceled));
-    TRY(m_context.attempts.begin(transaction, {canceled}, AttemptTrigger::LeaseRecovered, now));
-    TRY(m_context.attempts.finish(transaction, canceled, 1,
-                                  {AttemptResult::Unknown, 0, clientcode::noReply, {}, false, false}, now));
+    TRY(m_context.attempts.addUnknownAttempt(transaction, canceled, now));
     return m_context.updateSyncStatus(transaction, canceled);
 }
 

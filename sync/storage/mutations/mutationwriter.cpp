@@ -70,6 +70,23 @@ QStringList remotelyWrittenFields(const QStringList &fields, const Record &recor
     return remoteFields;
 }
 
+/// Returns true if \p reason, from the last revision of a removed record, shows that this device deleted it.
+bool isOwnDeletion(RevisionReason reason)
+{
+    return reason == RevisionReason::Deleted || reason == RevisionReason::BulkInsertUndone ||
+           reason == RevisionReason::ConflictResolved;
+}
+
+/// Returns why \p mutation replaces the local state.
+RevisionReason revisionReasonOf(const Mutation &mutation)
+{
+    if (mutation.revertsBulkInsert)
+        return RevisionReason::BulkInsertUndone;
+    if (mutation.isDeletion())
+        return RevisionReason::Deleted;
+    return mutation.resolvesConflict ? RevisionReason::ConflictResolved : RevisionReason::Edited;
+}
+
 /// Returns the operations in \p pending that \p plan does not supersede.
 std::span<const Operation> keptOperations(const PendingOperations &pending, const CoalescingPlan &plan)
 {
@@ -151,14 +168,10 @@ Result<bool> MutationWriter::restore(Transaction &transaction, const Collection 
 {
     Fields base = record.fields;
     if (!deleted && isOwnDeletionRequired) {
-        TRY_ASSIGN(const auto operations, m_context.queue.operationsOf(record.id));
-        const auto deletion =
-            std::find_if(operations.rbegin(), operations.rend(), [](const Operation &operation) {
-                return operation.type == OperationType::Delete && operation.state == OperationState::Done;
-            });
-        if (deletion == operations.rend())
+        TRY_ASSIGN(const auto revisions, m_context.revisions.revisionsOf(record.id, 1));
+        if (revisions.isEmpty() || !isOwnDeletion(revisions.first().reason))
             return false;
-        base = deletion->base.value_or(base);
+        base = revisions.first().fields;
     }
     if (!deleted) {
         TRY_ASSIGN(deleted, m_context.records.insertFromTombstone(transaction, collection, record.id, base));
@@ -325,9 +338,9 @@ Result<void> MutationWriter::write(Transaction &transaction, const Record &befor
     const CoalescingPlan plan = coalesce(mutation, before.server, pending);
     const bool isQueueKnown = std::ranges::all_of(pending.operations, isUnsent);
     const auto kept = keptOperations(pending, plan);
-    const SyncStatus status = !isQueueKnown  ? before.sync
-                              : kept.empty() ? SyncStatus{SyncState::Pending, {}, {}}
-                                             : deriveSyncStatus(kept, false);
+    SyncStatus status = before.sync;
+    if (isQueueKnown)
+        status = kept.empty() ? SyncStatus{SyncState::Pending, {}, {}} : deriveSyncStatus(kept, false);
     TRY(m_context.records.updateLocalState(transaction, before, fields, mutation.isDeletion(), status));
     failpoint(Failpoint::RecordInserted);
     TRY(enqueue(transaction, before, mutation, pending, plan));
@@ -354,11 +367,7 @@ Result<void> MutationWriter::saveRevisions(Transaction &transaction, const Recor
     }
     if (before.deleted || mutation.fields == before.fields)
         return {};
-    const RevisionReason reason = mutation.revertsBulkInsert ? RevisionReason::BulkInsertUndone
-                                  : mutation.isDeletion()    ? RevisionReason::Deleted
-                                  : isResolution             ? RevisionReason::ConflictResolved
-                                                             : RevisionReason::Edited;
-    return m_context.revisions.append(transaction, before, reason, now);
+    return m_context.revisions.append(transaction, before, revisionReasonOf(mutation), now);
 }
 
 Result<void> MutationWriter::enqueue(Transaction &transaction, const Record &before, const Mutation &mutation,

@@ -54,7 +54,7 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
         recovered = expired + orphaned;
     }
     TRY_ASSIGN(auto ready, m_context.queue.ready(now, limit));
-    QList<Operation> abandoned;
+    QList<Operation> reclaimed;
     QList<Operation> others;
     TRY_ASSIGN(const auto probed, scheduleQuotaProbe(transaction));
     QSet<RecordId> changed = recovered + QSet<RecordId>(probed.begin(), probed.end());
@@ -72,10 +72,11 @@ Result<LeaseResult> OperationLeases::acquire(Transaction &transaction, int limit
             TRY(transition(transaction, operation, quarantined));
             continue;
         }
-        (recovered.contains(operation.recordId) ? abandoned : others).append(std::move(operation));
+        (recovered.contains(operation.recordId) ? reclaimed : others).append(std::move(operation));
     }
-    TRY_ASSIGN(auto leases, leaseOperations(transaction, abandoned, AttemptTrigger::LeaseRecovered, now));
-    TRY_ASSIGN(auto acquired, leaseOperations(transaction, others, trigger, now));
+    TRY_ASSIGN(auto leases,
+               leaseOperations(transaction, std::move(reclaimed), AttemptTrigger::LeaseRecovered, now));
+    TRY_ASSIGN(auto acquired, leaseOperations(transaction, std::move(others), trigger, now));
     leases += std::move(acquired);
     for (Lease &lease : leases)
         lease.history = history;
@@ -147,24 +148,23 @@ Result<QSet<RecordId>> OperationLeases::recoverFromDeadOwners(Transaction &trans
     return recovered;
 }
 
-Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
-                                                      const QList<Operation> &operations,
+Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction, QList<Operation> operations,
                                                       AttemptTrigger trigger, Instant now)
 {
     if (operations.isEmpty())
         return QList<Lease>();
-    TRY(m_context.queue.lease(transaction, operations, m_owner, now));
-    TRY(m_context.attempts.begin(transaction, operations, trigger, now));
+    TRY(m_context.queue.lease(transaction, operations, m_owner, trigger, now));
     failpoint(Failpoint::OperationsMoved);
     QList<Lease> leases;
     leases.reserve(operations.size());
-    for (const Operation &operation : operations) {
-        Operation leased = withState(operation, OperationState::Sending);
+    for (Operation &operation : operations) {
+        const bool wasPending = syncStatusOf(operation, 0).state == SyncState::Pending;
+        Operation leased = withState(std::move(operation), OperationState::Sending);
         leased.leaseOwner = m_owner;
         leased.leaseExpiresAt = now + leaseDuration;
-        leased.firstAttemptAt = operation.firstAttemptAt.value_or(now);
+        leased.firstAttemptAt = leased.firstAttemptAt.value_or(now);
         const int attemptNumber = ++leased.attemptCount;
-        if (syncStatusOf(operation, 0).state != SyncState::Pending) // See syncStateSql.
+        if (!wasPending) // See syncStateSql.
             TRY(m_context.records.setStatus(transaction, leased.recordId, syncStatusOf(leased, 0)));
         leases.append({std::move(leased), attemptNumber});
     }
@@ -174,12 +174,7 @@ Result<QList<Lease>> OperationLeases::leaseOperations(Transaction &transaction,
 Result<std::optional<Operation>> OperationLeases::leasedOperation(const Lease &lease) const
 {
     TRY_ASSIGN(const auto stored, m_context.queue.reload(lease.operation));
-    if (!stored)
-        return stored;
-    const bool isSameLease =
-        stored->leaseOwner == lease.operation.leaseOwner && stored->attemptCount == lease.attemptNumber;
-    const bool isValid = stored->state == OperationState::Sending && isSameLease;
-    return isValid ? stored : std::optional<Operation>();
+    return stored && lease.isHeld(*stored) ? stored : std::nullopt;
 }
 
 Result<void> OperationLeases::finishAttempt(Transaction &transaction, const Operation &operation,

@@ -57,7 +57,7 @@ private:
     Result<bool> isPaused(Instant now) const;
     Result<QSet<RecordId>> recoverExpired(Transaction &transaction, Instant now);
     Result<QSet<RecordId>> recoverFromDeadOwners(Transaction &transaction);
-    Result<QList<Lease>> leaseOperations(Transaction &transaction, const QList<Operation> &operations,
+    Result<QList<Lease>> leaseOperations(Transaction &transaction, QList<Operation> operations,
                                          AttemptTrigger trigger, Instant now);
     Result<void> transition(Transaction &transaction, const Operation &from, const Operation &to);
 

@@ -5,6 +5,7 @@
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/record/merge.h"
 #include "sync/storage/mutations/operationleases.h"
+#include "sync/storage/queue/acknowledgmentgroup.h"
 #include "sync/storage/queue/coalescing.h"
 #include "sync/storage/queue/lease.h"
 #include "sync/storage/queue/payload.h"
@@ -12,7 +13,6 @@
 #include "sync/storage/sql/transaction.h"
 
 #include <algorithm>
-#include <functional>
 
 namespace daybook {
 
@@ -20,41 +20,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the next state on a valid path to Done. A late acknowledgment can arrive in any state.
-OperationState nextStateTowardDone(OperationState state)
-{
-    switch (state) {
-    case OperationState::PermanentFailed: return OperationState::Pending;
-    case OperationState::Pending: return OperationState::Sending;
-    case OperationState::Conflict: return OperationState::Superseded;
-    default: return OperationState::Done;
-    }
-}
-
-/// Returns true if the server executed an operation that the user no longer wants and that has not been
-/// compensated yet. If the operation has been purged, this is assumed whenever the acknowledged version is
-/// new.
-bool needsCompensation(const std::optional<Operation> &operation, const std::optional<Record> &record,
-                       const ServerState &server)
-{
-    if (operation)
-        return operation->state == OperationState::Superseded ||
-               operation->state == OperationState::Discarded ||
-               (operation->cancelRequested && operation->state != OperationState::Done);
-    return !record || !record->server || record->server->version < server.version;
-}
-
 /// The server acknowledges the deletion of an unknown record with version 0, which is not a state to store.
 std::optional<ServerState> versionedState(const ServerState &server)
 {
     return server.deleted && server.version == 0 ? std::nullopt : std::optional(server);
-}
-
-bool matchesPayload(const Acknowledgment &acknowledgment)
-{
-    const auto &[lease, outcome, server] = acknowledgment;
-    return server.deleted ? lease.operation.type == OperationType::Delete && server.version > 0
-                          : lease.operation.fields == server.fields;
 }
 
 /// Returns true if the server already has the state that \p operation requests. Returns false for an ordinary
@@ -91,56 +60,80 @@ Result<void> Reconciler::acknowledge(Transaction &transaction, const QList<Ackno
 }
 
 /// Handles the common case in bulk: the operation is still leased, and the server stored exactly its payload.
-/// This takes one statement per record and a few for the whole batch.
+/// This takes a few statements for the whole batch.
 /// \returns the ids of the records that were handled.
 Result<QSet<RecordId>> Reconciler::acknowledgeUnchanged(Transaction &transaction,
                                                         const QList<Acknowledgment> &acknowledgments)
 {
-    QList<Acknowledgment> candidates = acknowledgments;
-    candidates.removeIf(std::not_fn(matchesPayload));
-    if (candidates.isEmpty())
-        return QSet<RecordId>();
-    TRY_ASSIGN(const auto unverifiedSerial,
-               m_context.checkpoints.firstUnverifiedSerial(candidates.constFirst().lease.history));
-    TRY_ASSIGN(const auto syncedIds, m_context.records.markSynced(transaction, candidates, unverifiedSerial));
-    if (syncedIds.isEmpty())
+    QSet<RecordId> syncedIds;
+    const auto groups = AcknowledgmentGroup::ofUnchanged(acknowledgments);
+    if (groups.isEmpty())
         return syncedIds;
-    failpoint(Failpoint::ReconcileHalfDone);
-    candidates.removeIf([&syncedIds](const Acknowledgment &acknowledgment) {
-        return !syncedIds.contains(acknowledgment.lease.operation.recordId);
-    });
-    const Instant now = m_context.clock.now();
-    TRY(m_context.attempts.finish(transaction, candidates, now));
-    TRY(m_context.queue.markDone(transaction, candidates, now));
+    TRY_ASSIGN(const auto unverifiedSerial,
+               m_context.checkpoints.firstUnverifiedSerial(groups.first().first().lease.history));
+    for (const AcknowledgmentGroup &group : groups) {
+        TRY_ASSIGN(const auto ids, m_context.records.markSynced(transaction, group, unverifiedSerial));
+        if (ids.isEmpty())
+            continue;
+        failpoint(Failpoint::ReconcileHalfDone);
+        for (const RecordId &id : ids)
+            syncedIds.insert(id);
+        TRY(m_context.queue.finish(transaction, group.sequencesOf(syncedIds),
+                                   {.at = m_context.clock.now(), .acknowledgment = &group.first().outcome}));
+        failpoint(Failpoint::AttemptClosed);
+    }
     return syncedIds;
 }
 
 Result<void> Reconciler::acknowledge(Transaction &transaction, const Acknowledgment &acknowledgment)
 {
     const auto &[lease, outcome, server] = acknowledgment;
-    Operation operation = lease.operation;
-    const RecordId id = operation.recordId;
+    const RecordId id = lease.operation.recordId;
     TRY_ASSIGN(const bool isPostponed, postponeIfUnordered(transaction, lease, server));
-    if (isPostponed) {
-        // If another process has finished the operation, only the attempt remains to be recorded.
-        TRY_ASSIGN(const auto stored, m_context.queue.reload(operation));
-        if (!stored || stored->state != OperationState::Done)
-            return {};
-    }
-    TRY(m_context.attempts.finish(transaction, operation, lease.attemptNumber, outcome,
+    TRY_ASSIGN(const auto stored, findOperation(lease.operation));
+    // If another process has finished the operation, its attempt is recorded nevertheless.
+    if (isPostponed && (!stored || stored->state != OperationState::Done))
+        return {};
+    TRY(m_context.attempts.finish(transaction, lease.operation, lease.attemptNumber, outcome,
                                   m_context.clock.now()));
     if (isPostponed)
         return {};
-    TRY_ASSIGN(const auto finished, operation.cancelRequested
-                                        ? Result<bool>(false)
-                                        : transition(transaction, operation, OperationState::Done));
-    if (!finished) {
-        TRY_ASSIGN(const auto stored, m_context.queue.reload(operation));
+    if (!stored || !lease.isHeld(*stored) || stored->cancelRequested)
         return acknowledgeLate(transaction, acknowledgment, stored);
-    }
+    TRY(markDone(transaction, *stored, server.version));
     TRY(updateServerState(transaction, id, versionedState(server)));
-    TRY(m_context.queue.setBaseVersion(transaction, id, server.version));
     return m_context.updateSyncStatus(transaction, id, RevisionReason::ChangedRemotely);
+}
+
+/// Reads \p operation again, even if it has finished. Returns an empty value if it has been purged.
+Result<std::optional<Operation>> Reconciler::findOperation(const Operation &operation) const
+{
+    TRY_ASSIGN(const auto queued, m_context.queue.reload(operation));
+    if (queued)
+        return queued;
+    TRY_ASSIGN(const auto finished, m_context.finished.operationsOf(operation.recordId));
+    const auto found = std::ranges::find(finished, operation.id, &Operation::id);
+    return found == finished.end() ? std::nullopt : std::optional(*found);
+}
+
+/// Returns true if the server has executed an \p operation that the user no longer wants and that has not
+/// been compensated yet.
+///
+/// An operation that is no longer stored may have been acknowledged to another worker, or abandoned long ago.
+/// In the first case, the device knows the acknowledged version or a later one.
+Result<bool> Reconciler::needsCompensation(const Acknowledgment &acknowledgment,
+                                           const std::optional<Operation> &operation,
+                                           const std::optional<Record> &record) const
+{
+    if (operation) {
+        const bool isAbandoned =
+            operation->state == OperationState::Superseded || operation->state == OperationState::Discarded;
+        return isAbandoned || (operation->cancelRequested && isUnfinished(operation->state));
+    }
+    if (record)
+        return !record->server || record->server->version < acknowledgment.server.version;
+    TRY_ASSIGN(const auto tombstone, m_context.records.tombstone(acknowledgment.lease.operation.recordId));
+    return !tombstone || tombstone->version < acknowledgment.server.version;
 }
 
 Result<bool> Reconciler::postponeIfUnordered(Transaction &transaction, const Lease &lease,
@@ -173,8 +166,9 @@ Result<void> Reconciler::acknowledgeLate(Transaction &transaction, const Acknowl
                                lease.operation.mayExistOnServer &&
                                outcome.receiptStatus.value_or(outcome.httpStatus) == 200;
     TRY_ASSIGN(const auto unfinished, m_context.queue.unfinishedOperations(id));
-    const bool shouldCompensate = !existedBefore && !conflictsWithUpload(unfinished, lease.operation) &&
-                                  needsCompensation(operation, stored, server);
+    TRY_ASSIGN(const bool isUnwanted, needsCompensation(acknowledgment, operation, stored));
+    const bool shouldCompensate =
+        isUnwanted && !existedBefore && !conflictsWithUpload(unfinished, lease.operation);
     // If the row has been removed locally, insert it as deleted, so that a compensating deletion can be
     // queued.
     const Record local = stored.value_or(Record{lease.operation.collection, id, server.fields, true});
@@ -244,28 +238,16 @@ Result<void> Reconciler::updateServerState(Transaction &transaction, const Recor
     return updated ? Result<void>() : updated.error();
 }
 
-/// Moves \p operation to \p state. Returns false if the stored row no longer matches \p operation.
-Result<bool> Reconciler::transition(Transaction &transaction, Operation &operation, OperationState state)
+/// \p operation must have been read in this transaction.
+Result<void> Reconciler::markDone(Transaction &transaction, const Operation &operation, qint64 version)
 {
-    Operation to = withState(operation, state);
-    to.lastErrorCode.clear();
-    to.lastErrorDetail.clear();
-    to.completedAt = m_context.clock.now();
-    const auto moved = m_context.queue.transition(transaction, operation, to);
-    operation = to;
-    return moved;
-}
-
-Result<void> Reconciler::markDone(Transaction &transaction, Operation operation, qint64 version)
-{
-    if (operation.state == OperationState::Done || operation.state == OperationState::Quarantined)
+    if (!canTransition(operation.state, OperationState::Done))
         return {};
-    while (operation.state != OperationState::Done) {
-        TRY_ASSIGN(const auto moved,
-                   transition(transaction, operation, nextStateTowardDone(operation.state)));
-        if (!moved)
-            return Error{ErrorKind::Internal, u"an operation changed while the write lock was held"_s};
-    }
+    const Instant now = m_context.clock.now();
+    if (isUnfinished(operation.state))
+        TRY(m_context.queue.finish(transaction, {operation.sequence}, {OperationState::Done, now}));
+    else
+        TRY(m_context.finished.markDone(transaction, operation, now));
     return m_context.queue.setBaseVersion(transaction, operation.recordId, version);
 }
 

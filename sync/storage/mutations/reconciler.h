@@ -46,9 +46,12 @@ private:
                                  const std::optional<Operation> &operation);
     Result<void> updateServerState(Transaction &transaction, const RecordId &id,
                                    const std::optional<ServerState> &server);
-    Result<bool> transition(Transaction &transaction, Operation &operation, OperationState state);
+    Result<std::optional<Operation>> findOperation(const Operation &operation) const;
+    Result<bool> needsCompensation(const Acknowledgment &acknowledgment,
+                                   const std::optional<Operation> &operation,
+                                   const std::optional<Record> &record) const;
     Result<void> setErrorCode(Transaction &transaction, const Operation &operation, const QString &code);
-    Result<void> markDone(Transaction &transaction, Operation operation, qint64 version);
+    Result<void> markDone(Transaction &transaction, const Operation &operation, qint64 version);
     Result<void> compensate(Transaction &transaction, const Record &local, const ServerState &acknowledged);
     Result<void> merge(Transaction &transaction, const Operation &conflicting, const Record &record);
     Result<void> applyMerge(Transaction &transaction, const Record &record, const Fields &merged);

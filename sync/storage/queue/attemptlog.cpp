@@ -3,10 +3,8 @@
 #include "sync/internal/protocol/problem.h"
 #include "sync/internal/testhooks/failpoint.h"
 #include "sync/storage/queue/lease.h"
-#include "sync/storage/queue/operationqueue.h"
+#include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/statement.h"
-
-#include <map>
 
 namespace daybook {
 
@@ -14,14 +12,21 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Selects the attempts of one operation. Its parameters are the sequence number, the id and the account. The
-/// id is needed because SQLite reuses the sequence number of a purged operation.
-constexpr QLatin1StringView ofOperationSql("operation_seq = (SELECT seq FROM offline_operations WHERE seq = "
-                                           "? AND operation_id = ? AND account_id = ?)");
+/// Selects the attempts of one operation. Its parameters are the account, the record and the operation.
+constexpr QLatin1StringView
+    ofOperationSql("account_id = @account AND local_entity_id = @record AND operation_id = @operation");
 
-constexpr QLatin1StringView selectAttemptsSql(
-    "SELECT operation_id, attempt_no, trigger, started_at, finished_at, result, http_status, error_code, "
-    "replayed, charged FROM operation_attempts JOIN offline_operations ON seq = operation_seq");
+constexpr QLatin1StringView
+    attemptColumns("operation_id, attempt_no, trigger, started_at, finished_at, result, "
+                   "http_status, error_code, replayed, charged");
+
+/// Returns a query for the attempts in flight, with the columns of `operation_attempts`.
+QString attemptsInFlightSql()
+{
+    return u"SELECT account_id, local_entity_id, operation_id, attempt_count, attempt_trigger, "
+           "lease_expires_at - %1, NULL, NULL, 0, '', 0, 0 FROM offline_operations "
+           "WHERE state " SQL_IS_SENDING " AND lease_expires_at NOTNULL"_s.arg(leaseDuration.count());
+}
 
 Result<Attempt> readAttempt(const Statement &row)
 {
@@ -57,63 +62,62 @@ SyncStatus syncStatusOf(const Operation &head, qint64 backoffAttempts)
     return status;
 }
 
-Result<void> AttemptLog::begin(Transaction &, const QList<Operation> &operations, AttemptTrigger trigger,
-                               Instant now)
+QString allAttemptsSql()
 {
-    return execute(m_connection,
-                   u"INSERT INTO operation_attempts (operation_seq, attempt_no, account_id, "
-                   "trigger, started_at) SELECT seq, attempt_count, account_id, ?, ? "
-                   "FROM offline_operations WHERE seq IN (SELECT value FROM json_each(?))"_s,
-                   trigger, now, sequenceNumbers(operations));
+    return u"(SELECT * FROM operation_attempts UNION ALL %1 UNION ALL "
+           "SELECT account_id, local_entity_id, operation_id, attempt_count, attempt_trigger, "
+           "attempt_started_at, completed_at, %2, attempt_status, '', attempt_replayed, 1 "
+           "FROM finished_operations WHERE state " SQL_IS_DONE " AND attempt_status NOTNULL)"_s.arg(
+               attemptsInFlightSql(), QString::number(int(AttemptResult::Acknowledged)));
 }
 
 Result<void> AttemptLog::finish(Transaction &, const Operation &operation, int number,
                                 const AttemptOutcome &outcome, Instant now)
 {
+    // After a late acknowledgment, the attempt in flight can have a higher number, and stays unfinished.
+    TRY(execute(m_connection,
+                u"INSERT OR IGNORE INTO operation_attempts %1 AND seq = ? AND operation_id = ?"_s.arg(
+                    attemptsInFlightSql()),
+                operation.sequence, operation.id));
     auto result = execute(
         m_connection,
         u"UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
         "error_code = ?, replayed = ?, charged = ? "
         "WHERE %1 AND attempt_no = ? AND (result IS NULL OR (result = ? AND ? = ?))"_s.arg(ofOperationSql),
         now, outcome.result, outcome.httpStatus, outcome.errorCode, outcome.replayed,
-        outcome.countsTowardBackoff, operation.sequence, operation.id, m_account, number,
+        outcome.countsTowardBackoff, m_account, operation.recordId, operation.id, number,
         AttemptResult::LeaseExpired, outcome.result, AttemptResult::Acknowledged);
     failpoint(Failpoint::AttemptClosed);
     return result;
 }
 
-Result<void> AttemptLog::finish(Transaction &, const QList<Acknowledgment> &acknowledgments, Instant now)
+Result<void> AttemptLog::addUnknownAttempt(Transaction &, const Operation &operation, Instant now)
 {
-    // The operations of a batch usually share these values, so that one statement updates all of them.
-    std::map<std::tuple<int, int, bool>, QJsonArray> groups;
-    for (const auto &[lease, outcome, server] : acknowledgments)
-        groups[{lease.attemptNumber, outcome.httpStatus, outcome.replayed}].append(lease.operation.sequence);
-    for (const auto &[values, sequences] : groups) {
-        const auto &[number, status, replayed] = values;
-        TRY(execute(m_connection,
-                    u"UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
-                    "replayed = ?, charged = 1 WHERE attempt_no = ? "
-                    "AND operation_seq IN (SELECT value FROM json_each(?))"_s,
-                    now, AttemptResult::Acknowledged, status, replayed, number, sequences));
-    }
-    failpoint(Failpoint::AttemptClosed);
-    return {};
+    return execute(
+        m_connection,
+        u"INSERT INTO operation_attempts (account_id, local_entity_id, operation_id, attempt_no, "
+        "trigger, started_at, finished_at, result, error_code) VALUES (?, ?, ?, 1, ?, ?, ?, ?, ?)"_s,
+        m_account, operation.recordId, operation.id, AttemptTrigger::LeaseRecovered, now, now,
+        AttemptResult::Unknown, clientcode::noReply);
 }
 
 Result<QList<Attempt>> AttemptLog::attemptsOf(const Operation &operation) const
 {
+    if (operation.attemptCount == 0)
+        return QList<Attempt>();
     return selectAll(m_connection,
-                     u"%1 WHERE %2 ORDER BY attempt_no"_s.arg(selectAttemptsSql, ofOperationSql), readAttempt,
-                     operation.sequence, operation.id, m_account);
+                     u"SELECT %1 FROM %2 WHERE %3 ORDER BY attempt_no"_s.arg(attemptColumns, allAttemptsSql(),
+                                                                             ofOperationSql),
+                     readAttempt, m_account, operation.recordId, operation.id);
 }
 
 Result<QList<Attempt>> AttemptLog::latest(int limit) const
 {
-    return selectAll(
-        m_connection,
-        u"%1 WHERE operation_attempts.account_id = ? "
-        "ORDER BY started_at DESC, operation_seq, attempt_no DESC LIMIT ?"_s.arg(selectAttemptsSql),
-        readAttempt, m_account, limit);
+    return selectAll(m_connection,
+                     u"SELECT %1 FROM %2 WHERE account_id = ? "
+                     "ORDER BY started_at DESC, operation_id, attempt_no DESC LIMIT ?"_s.arg(
+                         attemptColumns, allAttemptsSql()),
+                     readAttempt, m_account, limit);
 }
 
 Result<qint64> AttemptLog::backoffAttemptCount(const Operation &operation) const
@@ -121,24 +125,25 @@ Result<qint64> AttemptLog::backoffAttemptCount(const Operation &operation) const
     return selectOne(
         m_connection,
         u"SELECT count(*) FROM operation_attempts WHERE %1 AND charged = 1"_s.arg(ofOperationSql), readNumber,
-        operation.sequence, operation.id, m_account);
+        m_account, operation.recordId, operation.id);
 }
 
 Result<bool> AttemptLog::mayHaveArrived(const Operation &operation) const
 {
+    if (operation.state == OperationState::Sending)
+        return true;
     // A gateway's response is no evidence about the server behind it, and a 500 may follow a successful
     // commit.
     return selectOne(
         m_connection,
-        u"SELECT max(attempt_no > ifnull((SELECT max(attempt_no) "
-        "FROM operation_attempts WHERE operation_seq = ? AND result = ?), 0) "
-        "AND (result IS NULL OR result IN (?, ?, ?, ?, ?) OR error_code IN (?, ?))) "
-        "FROM operation_attempts WHERE %1"_s.arg(ofOperationSql),
-        [](const Statement &row) -> Result<bool> { return row.flag(0); }, operation.sequence,
-        AttemptResult::NotExecuted, AttemptResult::Unknown, AttemptResult::Unexpected,
+        u"SELECT EXISTS (SELECT 1 FROM operation_attempts WHERE %1 "
+        "AND attempt_no > (SELECT ifnull(max(attempt_no), 0) FROM operation_attempts WHERE %1 AND result = "
+        "?) "
+        "AND (result IN (?, ?, ?, ?, ?) OR error_code IN (?, ?)))"_s.arg(ofOperationSql),
+        [](const Statement &row) -> Result<bool> { return row.flag(0); }, m_account, operation.recordId,
+        operation.id, AttemptResult::NotExecuted, AttemptResult::Unknown, AttemptResult::Unexpected,
         AttemptResult::ServerError, AttemptResult::Aborted, AttemptResult::LeaseExpired,
-        clientcode::unexpectedReply, problemInfo(ProblemCode::OperationInProgress).name, operation.sequence,
-        operation.id, m_account);
+        clientcode::unexpectedReply, problemInfo(ProblemCode::OperationInProgress).name);
 }
 
 } // namespace daybook

@@ -24,6 +24,14 @@ struct Lease
     Operation operation; ///< in state Sending, with this attempt counted
     int attemptNumber = 0;
     HistoryPosition history = {}; ///< read together with the operation, so it covers the base version
+
+    /// Returns false if the lease has been lost, according to the \p stored state of its operation.
+    bool isHeld(const Operation &stored) const
+    {
+        const bool isSameAttempt =
+            stored.leaseOwner == operation.leaseOwner && stored.attemptCount == attemptNumber;
+        return stored.state == OperationState::Sending && isSameAttempt;
+    }
 };
 
 /// The classified result of an attempt, as stored in the attempt log.

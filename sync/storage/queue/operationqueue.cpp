@@ -1,6 +1,7 @@
 #include "sync/storage/queue/operationqueue.h"
 
 #include "sync/storage/queue/lease.h"
+#include "sync/storage/queue/operationrow.h"
 #include "sync/storage/queue/payload.h"
 #include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/statement.h"
@@ -12,15 +13,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Stores Operation::mayExistOnServer at the start of base_json. The merge base, if any, follows it.
-constexpr char mayExistMarker[] = R"({"mayExistOnServer":true})";
-/// Stores Operation::yieldsToServer as the whole of base_json. A create has no merge base.
-constexpr char yieldsMarker[] = R"({"yields":true})";
-
-QString selectOperationsSql(QLatin1StringView condition)
+QString selectOperationsSql(QLatin1StringView source)
 {
-    return u"SELECT %1 FROM offline_operations WHERE account_id = ? AND %2"_s.arg(operationColumns(),
-                                                                                  condition);
+    return u"SELECT %1 FROM offline_operations %2"_s.arg(operationColumns(), source);
 }
 
 /// Returns the unfinished states that may change to \p to, as an SQL list.
@@ -38,68 +33,7 @@ std::optional<QString> nullIfEmpty(const QString &text)
     return text.isEmpty() ? std::nullopt : std::optional(text);
 }
 
-std::optional<OperationId> nullIfEmpty(const OperationId &id)
-{
-    return id.isNull() ? std::nullopt : std::optional(id);
-}
-
 } // namespace
-
-QString operationColumns()
-{
-    return u"seq, operation_id, operation_type, local_entity_id, payload_version, payload_json, "
-           "payload_fingerprint, "
-           "base_version, base_json, state, attempt_count, first_attempt_at, wait_started_at, wait_length, "
-           "lease_owner, lease_expires_at, last_error_code, last_error_detail, superseded_by, created_at, "
-           "completed_at, discard_wanted, collection"_s;
-}
-
-Result<Operation> readOperation(const Schema &schema, const Statement &row)
-{
-    Operation operation;
-    operation.sequence = row.number(0);
-    operation.id = row.id<OperationId>(1);
-    operation.type = static_cast<OperationType>(row.number(2));
-    operation.recordId = row.id<RecordId>(3);
-    operation.payloadVersion = static_cast<int>(row.number(4));
-    operation.payload = row.bytes(5);
-    operation.fingerprint = row.bytes(6);
-    operation.baseVersion = row.optionalNumber(7);
-    operation.state = static_cast<OperationState>(row.number(9));
-    operation.attemptCount = static_cast<int>(row.number(10));
-    operation.firstAttemptAt = row.optionalInstant(11);
-    operation.backoffStartedAt = row.optionalInstant(12);
-    operation.backoffDuration = Milliseconds(row.number(13));
-    operation.leaseOwner = row.text(14);
-    operation.leaseExpiresAt = row.optionalInstant(15);
-    operation.lastErrorCode = row.text(16);
-    operation.lastErrorDetail = row.text(17);
-    if (!row.isNull(18))
-        operation.supersededBy = row.id<OperationId>(18);
-    operation.createdAt = row.instant(19);
-    operation.completedAt = row.optionalInstant(20);
-    operation.cancelRequested = row.flag(21);
-
-    const Collection *collection = schema.find(row.text(22));
-    operation.collection = collection ? *collection : Collection{row.text(22)};
-    if (!collection || !isKnownPayload(operation))
-        return operation;
-    operation.payload = completePayload(operation, std::move(operation.payload));
-    operation.fields = decodePayload(operation);
-    QByteArray base = row.isNull(8) ? QByteArray() : row.bytes(8);
-    operation.yieldsToServer = base == yieldsMarker;
-    operation.mayExistOnServer = operation.yieldsToServer || base.startsWith(mayExistMarker);
-    if (operation.mayExistOnServer)
-        base.remove(0, qsizetype(qstrlen(mayExistMarker)));
-    if (operation.type != OperationType::Create && !base.isEmpty())
-        operation.base = decodeBase(*collection, base);
-    return operation;
-}
-
-auto OperationQueue::reader() const
-{
-    return [this](const Statement &row) { return readOperation(m_schema, row); };
-}
 
 Operation withState(Operation operation, OperationState state)
 {
@@ -111,64 +45,58 @@ Operation withState(Operation operation, OperationState state)
     return operation;
 }
 
-QJsonArray sequenceNumbers(const QList<Operation> &operations)
+/// \p source follows the name of the table. Its first parameter is the account.
+template<typename... Values>
+Result<QList<Operation>> OperationQueue::select(QLatin1StringView source, const Values &...values) const
 {
-    QJsonArray numbers;
-    for (const Operation &operation : operations)
-        numbers.append(operation.sequence);
-    return numbers;
+    return selectAll(
+        m_connection, selectOperationsSql(source),
+        [this](const Statement &row) { return readOperation(m_schema, row); }, m_account, values...);
 }
+
+/// Returns the sequence numbers of the operations of the record \p id that satisfy \p condition.
+template<typename... Values>
+Result<QJsonArray> OperationQueue::sequencesOf(const RecordId &id, const QString &condition,
+                                               const Values &...values) const
+{
+    TRY_ASSIGN(const auto numbers,
+               selectAll(m_connection,
+                         u"SELECT seq FROM offline_operations INDEXED BY operations_of_record "
+                         "WHERE account_id = ? AND local_entity_id = ? AND %1 ORDER BY seq"_s.arg(condition),
+                         readNumber, m_account, id, values...));
+    QJsonArray sequences;
+    std::ranges::copy(numbers, std::back_inserter(sequences));
+    return sequences;
+}
+
+// --- The operations of a record --------------------------------------------------------------------------
 
 Result<std::optional<Operation>> OperationQueue::reload(const Operation &operation) const
 {
-    return selectFirst(m_connection, selectOperationsSql("seq = ? AND operation_id = ?"_L1), reader(),
-                       m_account, operation.sequence, operation.id);
-}
-
-Result<QList<Operation>> OperationQueue::operationsOf(const RecordId &id) const
-{
-    const QString sql =
-        selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state " SQL_IS_UNFINISHED)) +
-        " UNION ALL "_L1 +
-        selectOperationsSql(
-            QLatin1StringView("local_entity_id = ? AND state " SQL_IS_FINISHED " ORDER BY seq"));
-    return selectAll(m_connection, sql, reader(), m_account, id, m_account, id);
+    TRY_ASSIGN(auto found, select("WHERE account_id = ? AND seq = ? AND operation_id = ?"_L1,
+                                  operation.sequence, operation.id));
+    return found.isEmpty() ? std::nullopt : std::optional(found.takeFirst());
 }
 
 Result<QList<Operation>> OperationQueue::unfinishedOperations(const RecordId &id) const
 {
-    return selectAll(m_connection,
-                     selectOperationsSql(QLatin1StringView("local_entity_id = ? AND state " SQL_IS_UNFINISHED
-                                                           " ORDER BY seq")),
-                     reader(), m_account, id);
+    return select("WHERE account_id = ? AND local_entity_id = ? ORDER BY seq"_L1, id);
 }
 
 Result<QList<Operation>> OperationQueue::unfinishedOperationsOfAll(const QList<RecordId> &ids) const
 {
     return selectByIds(
         m_connection,
-        selectOperationsSql(QLatin1StringView("local_entity_id IN (@ids) AND state " SQL_IS_UNFINISHED
-                                              " ORDER BY local_entity_id, seq")),
-        reader(), m_account, ids);
-}
-
-Result<bool> OperationQueue::isLastFinishedDeletion(const RecordId &id) const
-{
-    TRY_ASSIGN(const auto type,
-               selectFirst(m_connection,
-                           u"SELECT operation_type FROM offline_operations WHERE account_id = ? "
-                           "AND local_entity_id = ? AND state " SQL_IS_FINISHED
-                           " ORDER BY seq DESC LIMIT 1"_s,
-                           readNumber, m_account, id));
-    return type == qint64(OperationType::Delete);
+        selectOperationsSql(
+            "WHERE account_id = ? AND local_entity_id IN (@ids) ORDER BY local_entity_id, seq"_L1),
+        [this](const Statement &row) { return readOperation(m_schema, row); }, m_account, ids);
 }
 
 Result<std::optional<Operation>> OperationQueue::head(const RecordId &id) const
 {
-    return selectFirst(m_connection,
-                       selectOperationsSql(QLatin1StringView(
-                           "local_entity_id = ? AND state " SQL_IS_UNFINISHED " ORDER BY seq LIMIT 1")),
-                       reader(), m_account, id);
+    TRY_ASSIGN(auto found,
+               select("WHERE account_id = ? AND local_entity_id = ? ORDER BY seq LIMIT 1"_L1, id));
+    return found.isEmpty() ? std::nullopt : std::optional(found.takeFirst());
 }
 
 Result<void> OperationQueue::append(Transaction &transaction, const Operation &operation,
@@ -181,109 +109,119 @@ Result<void> OperationQueue::append(Transaction &transaction, const Operation &o
     std::optional<QByteArray> base;
     if (operation.base)
         base = encodeBase(*operation.base);
-    if (operation.yieldsToServer)
-        base = yieldsMarker;
-    else if (operation.mayExistOnServer)
-        base = mayExistMarker + base.value_or(QByteArray());
     return transaction.insert(
         {u"offline_operations"_s,
          u"operation_id, account_id, collection, local_entity_id, operation_type, payload_version, "
-         "payload_json, payload_fingerprint, base_version, base_json, state, last_error_code, created_at, is_head"_s,
-         u"?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?"_s},
+         "payload_json, payload_fingerprint, base_version, base_json, may_exist_on_server, yields_to_server, "
+         "state, last_error_code, created_at, is_head"_s,
+         u"?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?"_s},
         toColumns(operation.id, m_account, operation.collection.name, operation.recordId, operation.type,
                   operation.payloadVersion, storedPayload(operation), operation.fingerprint,
-                  operation.baseVersion, base, operation.state, operation.lastErrorCode, operation.createdAt,
-                  *isHead));
+                  operation.baseVersion, base, operation.mayExistOnServer, operation.yieldsToServer,
+                  operation.state, operation.lastErrorCode, operation.createdAt, *isHead));
 }
 
-Result<void> OperationQueue::remove(Transaction &, const Operation &operation)
+Result<void> OperationQueue::removeAll(Transaction &, const RecordId &id)
 {
-    return execute(m_connection, u"DELETE FROM offline_operations WHERE seq = ? AND account_id = ?"_s,
-                   operation.sequence, m_account);
+    TRY(execute(m_connection,
+                u"DELETE FROM operation_attempts WHERE account_id = @account AND local_entity_id = @record "
+                "AND operation_id IN (SELECT operation_id FROM offline_operations "
+                "WHERE account_id = @account AND local_entity_id = @record)"_s,
+                m_account, id));
+    return execute(m_connection,
+                   u"DELETE FROM offline_operations WHERE account_id = ? AND local_entity_id = ?"_s,
+                   m_account, id);
 }
+
+Result<void> OperationQueue::promoteHead(Transaction &, const RecordId &id)
+{
+    return execute(m_connection,
+                   u"UPDATE offline_operations SET is_head = 1 WHERE is_head = 0 AND seq = "
+                   "(SELECT min(seq) FROM offline_operations WHERE account_id = ? AND local_entity_id = ?)"_s,
+                   m_account, id);
+}
+
+Result<void> OperationQueue::setBaseVersion(Transaction &, const RecordId &id, qint64 version)
+{
+    return execute(m_connection,
+                   u"UPDATE offline_operations SET base_version = ? WHERE seq = "
+                   "(SELECT min(seq) FROM offline_operations WHERE account_id = ? AND local_entity_id = ?) "
+                   "AND base_version IS NULL AND operation_type <> ?"_s,
+                   version, m_account, id, OperationType::Create);
+}
+
+// --- State changes ---------------------------------------------------------------------------------------
 
 Result<bool> OperationQueue::transition(Transaction &, const Operation &from, const Operation &to)
 {
-    Q_ASSERT(from.id == to.id && (from.state == to.state || canTransition(from.state, to.state)));
+    Q_ASSERT(from.id == to.id && isUnfinished(to.state));
+    Q_ASSERT(from.state == to.state || canTransition(from.state, to.state));
     return updateOne(m_connection,
                      u"UPDATE offline_operations SET state = ?, attempt_count = ?, "
                      "first_attempt_at = ?, wait_started_at = ?, wait_length = ?, lease_owner = ?, "
-                     "lease_expires_at = ?, last_error_code = ?, last_error_detail = ?, "
-                     "superseded_by = ?, completed_at = ?, discard_wanted = ? "
+                     "lease_expires_at = ?, last_error_code = ?, last_error_detail = ?, discard_wanted = ? "
                      "WHERE seq = ? AND operation_id = ? AND account_id = ? AND state = ? "
                      "AND attempt_count = ? AND lease_owner IS ? AND discard_wanted = ?"_s,
                      to.state, to.attemptCount, to.firstAttemptAt, to.backoffStartedAt, to.backoffDuration,
                      nullIfEmpty(to.leaseOwner), to.leaseExpiresAt, to.lastErrorCode, to.lastErrorDetail,
-                     to.supersededBy, to.completedAt, to.cancelRequested, from.sequence, from.id, m_account,
-                     from.state, from.attemptCount, nullIfEmpty(from.leaseOwner), from.cancelRequested);
+                     to.cancelRequested, from.sequence, from.id, m_account, from.state, from.attemptCount,
+                     nullIfEmpty(from.leaseOwner), from.cancelRequested);
 }
 
 Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operations, const QString &owner,
-                                   Instant now)
+                                   AttemptTrigger trigger, Instant now)
 {
-    // OR FAIL saves the statement journal. Any failure rolls back the whole transaction.
+    // OR FAIL saves the statement journal. Any failure rolls back the whole transaction. NOT INDEXED makes
+    // SQLite look up the sequence numbers instead of scanning the account's operations.
     TRY_ASSIGN(const auto leased,
                executeUpdate(m_connection,
-                             u"UPDATE OR FAIL offline_operations SET state = ?, "
-                             "attempt_count = attempt_count + 1, "
+                             u"UPDATE OR FAIL offline_operations NOT INDEXED SET state = ?, "
+                             "attempt_count = attempt_count + 1, attempt_trigger = ?, "
                              "first_attempt_at = ifnull(first_attempt_at, ?), wait_started_at = NULL, "
                              "wait_length = 0, lease_owner = ?, lease_expires_at = ? WHERE account_id = ? "
-                             "AND state IN (%1) AND seq IN (SELECT value FROM json_each(?))"_s.arg(
-                                 sourceStatesSql(OperationState::Sending)),
-                             OperationState::Sending, now, owner, now + leaseDuration, m_account,
+                             "AND state " SQL_IS_PENDING_OR_RETRY_WAITING
+                             " AND seq IN (SELECT value FROM json_each(?))"_s,
+                             OperationState::Sending, trigger, now, owner, now + leaseDuration, m_account,
                              sequenceNumbers(operations)));
     if (leased != operations.size()) // Cannot happen: the rows were read under the same write lock.
         return Error{ErrorKind::Internal, u"an operation changed while the write lock was held"_s};
     return {};
 }
 
-Result<void> OperationQueue::markDone(Transaction &, const QList<Acknowledgment> &acknowledgments,
-                                      Instant now)
+Result<void> OperationQueue::finish(Transaction &transaction, const QJsonArray &sequences,
+                                    const FinishedOperations::Completion &completion)
 {
-    QJsonArray sequences;
-    for (const Acknowledgment &acknowledgment : acknowledgments)
-        sequences.append(acknowledgment.lease.operation.sequence);
-    // NOT INDEXED makes SQLite look up the sequence numbers instead of scanning all leased operations.
+    if (sequences.isEmpty())
+        return {};
+    TRY(FinishedOperations(m_connection, m_schema, m_account).add(transaction, sequences, completion));
     return execute(m_connection,
-                   QStringLiteral("UPDATE OR FAIL offline_operations NOT INDEXED "
-                                  "SET state = ?, lease_owner = NULL, "
-                                  "lease_expires_at = NULL, last_error_code = '', last_error_detail = '', "
-                                  "completed_at = ? WHERE account_id = ? AND state " SQL_IS_SENDING
-                                  " AND seq IN (SELECT value FROM json_each(?))"),
-                   OperationState::Done, now, m_account, sequences);
+                   u"DELETE FROM offline_operations WHERE seq IN (SELECT value FROM json_each(?))"_s,
+                   sequences);
 }
 
-Result<void> OperationQueue::finishAll(Transaction &, const RecordId &id, OperationState state,
+Result<void> OperationQueue::finishAll(Transaction &transaction, const RecordId &id, OperationState state,
                                        const OperationId &successor, Instant now)
 {
-    return execute(m_connection,
-                   QStringLiteral("UPDATE offline_operations SET state = ?, superseded_by = ?, "
-                                  "completed_at = ?, wait_started_at = NULL, wait_length = 0 "
-                                  "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
-                                  " AND state IN (%1)")
-                       .arg(sourceStatesSql(state)),
-                   state, nullIfEmpty(successor), now, m_account, id);
+    TRY_ASSIGN(const auto sequences, sequencesOf(id, u"state IN (%1)"_s.arg(sourceStatesSql(state))));
+    return finish(transaction, sequences, {state, now, successor});
 }
 
-Result<bool> OperationQueue::supersedeUnsent(Transaction &, const Operation &operation,
+Result<bool> OperationQueue::supersedeUnsent(Transaction &transaction, const Operation &operation,
                                              const OperationId &successor, Instant now)
 {
-    return updateOne(m_connection,
-                     u"UPDATE offline_operations SET state = ?, superseded_by = ?, completed_at = ? "
-                     "WHERE seq = ? AND operation_id = ? AND account_id = ? AND state = ? "
-                     "AND first_attempt_at IS NULL"_s,
-                     OperationState::Superseded, nullIfEmpty(successor), now, operation.sequence,
-                     operation.id, m_account, OperationState::Pending);
+    TRY_ASSIGN(const auto sequences,
+               sequencesOf(operation.recordId,
+                           u"seq = ? AND state " SQL_IS_PENDING " AND first_attempt_at IS NULL"_s,
+                           operation.sequence));
+    TRY(finish(transaction, sequences, {OperationState::Superseded, now, successor}));
+    return !sequences.isEmpty();
 }
 
-Result<void> OperationQueue::discardUnsent(Transaction &, const RecordId &id, Instant now)
+Result<void> OperationQueue::discardUnsent(Transaction &transaction, const RecordId &id, Instant now)
 {
-    return execute(m_connection,
-                   QStringLiteral("UPDATE offline_operations SET state = ?, completed_at = ? "
-                                  "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
-                                  " AND state = ? "
-                                  "AND first_attempt_at IS NULL"),
-                   OperationState::Discarded, now, m_account, id, OperationState::Pending);
+    TRY_ASSIGN(const auto sequences,
+               sequencesOf(id, u"state " SQL_IS_PENDING " AND first_attempt_at IS NULL"_s));
+    return finish(transaction, sequences, {OperationState::Discarded, now});
 }
 
 Result<void> OperationQueue::setCancelRequested(Transaction &, const Operation &operation)
@@ -294,83 +232,64 @@ Result<void> OperationQueue::setCancelRequested(Transaction &, const Operation &
                    operation.sequence, operation.id, m_account);
 }
 
-Result<void> OperationQueue::promoteHead(Transaction &, const RecordId &id)
-{
-    return execute(m_connection,
-                   QStringLiteral("UPDATE offline_operations SET is_head = 1 WHERE is_head = 0 AND seq = "
-                                  "(SELECT min(seq) FROM offline_operations "
-                                  "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
-                                  ")"),
-                   m_account, id);
-}
-
-Result<void> OperationQueue::setBaseVersion(Transaction &, const RecordId &id, qint64 version)
-{
-    return execute(m_connection,
-                   QStringLiteral("UPDATE offline_operations SET base_version = ? WHERE seq = "
-                                  "(SELECT min(seq) FROM offline_operations "
-                                  "WHERE account_id = ? AND local_entity_id = ? AND state " SQL_IS_UNFINISHED
-                                  ") AND base_version IS NULL AND operation_type <> ?"),
-                   version, m_account, id, OperationType::Create);
-}
+// --- Operations by state ---------------------------------------------------------------------------------
 
 Result<QList<Operation>> OperationQueue::ready(Instant now, int limit) const
 {
-    // Each branch is a short scan of its own index, so only the few results have to be sorted.
-    const QString sql =
-        QStringLiteral(
-            "SELECT %1 FROM offline_operations WHERE seq IN ("
-            "SELECT * FROM (SELECT seq FROM offline_operations "
-            "WHERE account_id = ? AND state " SQL_IS_PENDING " AND is_head = 1 ORDER BY seq LIMIT ?) "
-            "UNION ALL SELECT * FROM (SELECT seq FROM offline_operations "
-            "WHERE account_id = ? AND state " SQL_IS_RETRY_WAITING " AND wait_started_at + wait_length <= ? "
-            "ORDER BY wait_started_at + wait_length LIMIT ?) "
-            "UNION ALL SELECT * FROM (SELECT seq FROM offline_operations "
-            "WHERE account_id = ? AND state " SQL_IS_RETRY_WAITING " AND wait_started_at > ? LIMIT ?)) "
-            "ORDER BY state, wait_started_at + wait_length, seq LIMIT ?")
-            .arg(operationColumns());
-    return selectAll(m_connection, sql, reader(), m_account, limit, m_account, now, limit, m_account, now,
-                     limit, limit);
+    TRY_ASSIGN(auto operations, select("WHERE account_id = ? AND state " SQL_IS_PENDING
+                                       " AND is_head = 1 ORDER BY seq LIMIT ?"_L1,
+                                       limit));
+    if (operations.size() == limit)
+        return operations;
+    // A backoff also ends if the clock is set back to before its start. Each branch is a short scan of its
+    // own index, so only the few results have to be sorted.
+    TRY_ASSIGN(auto retries,
+               select("NOT INDEXED WHERE account_id = @account AND seq IN ("
+                      "SELECT * FROM (SELECT seq FROM offline_operations INDEXED BY operations_by_wait_end "
+                      "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING
+                      " AND wait_started_at + wait_length <= @now "
+                      "ORDER BY wait_started_at + wait_length LIMIT @limit) UNION ALL "
+                      "SELECT * FROM (SELECT seq FROM offline_operations INDEXED BY operations_by_wait_start "
+                      "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING
+                      " AND wait_started_at > @now LIMIT @limit)) "
+                      "ORDER BY wait_started_at + wait_length, seq LIMIT @limit"_L1,
+                      now, qint64(limit - operations.size())));
+    operations += std::move(retries);
+    return operations;
 }
 
 Result<QList<Operation>> OperationQueue::withExpiredLease(Instant now) const
 {
-    return selectAll(m_connection,
-                     selectOperationsSql(QLatin1StringView(
-                         "state " SQL_IS_SENDING " AND (lease_expires_at <= ? OR lease_expires_at > ?)")),
-                     reader(), m_account, now, now + leaseDuration);
+    return select("WHERE account_id = ? AND state " SQL_IS_SENDING
+                  " AND (lease_expires_at <= ? OR lease_expires_at > ?)"_L1,
+                  now, now + leaseDuration);
 }
 
 Result<QList<Operation>> OperationQueue::leasedBy(const QString &owner) const
 {
-    return selectAll(m_connection,
-                     selectOperationsSql(QLatin1StringView("state " SQL_IS_SENDING " AND lease_owner = ?")),
-                     reader(), m_account, owner);
+    return select("WHERE account_id = ? AND state " SQL_IS_SENDING " AND lease_owner = ?"_L1, owner);
 }
 
 Result<QList<QString>> OperationQueue::leaseOwnersExcept(const QString &owner) const
 {
-    const auto readOwner = [](const Statement &row) -> Result<QString> { return row.text(0); };
     return selectAll(m_connection,
-                     QStringLiteral("SELECT DISTINCT lease_owner FROM offline_operations "
-                                    "WHERE account_id = ? AND state " SQL_IS_SENDING " AND lease_owner <> ?"),
-                     readOwner, m_account, owner);
+                     u"SELECT DISTINCT lease_owner FROM offline_operations "
+                     "WHERE account_id = ? AND state " SQL_IS_SENDING " AND lease_owner <> ?"_s,
+                     readText, m_account, owner);
 }
 
 Result<QList<Operation>> OperationQueue::backingOff(Instant now, int limit) const
 {
-    return selectAll(m_connection,
-                     selectOperationsSql(QLatin1StringView("state " SQL_IS_RETRY_WAITING
-                                                           " AND wait_started_at + wait_length > ? LIMIT ?")),
-                     reader(), m_account, now, limit);
+    return select("INDEXED BY operations_by_wait_end WHERE account_id = ? AND state " SQL_IS_RETRY_WAITING
+                  " AND wait_started_at + wait_length > ? LIMIT ?"_L1,
+                  now, limit);
 }
 
 Result<QList<Operation>> OperationQueue::held(int limit) const
 {
-    return selectAll(m_connection,
-                     selectOperationsSql(QLatin1StringView(
-                         "state " SQL_IS_RETRY_WAITING " AND wait_started_at IS NULL ORDER BY seq LIMIT ?")),
-                     reader(), m_account, limit);
+    return select("INDEXED BY operations_by_wait_start WHERE account_id = ? AND state " SQL_IS_RETRY_WAITING
+                  " AND wait_started_at IS NULL ORDER BY seq LIMIT ?"_L1,
+                  limit);
 }
 
 Result<bool> OperationQueue::needsQuotaProbe() const
@@ -381,40 +300,34 @@ Result<bool> OperationQueue::needsQuotaProbe() const
     // Unlike IS NOT NULL, the range lets the index skip the held operations.
     TRY_ASSIGN(const auto probe,
                selectFirst(m_connection,
-                           QStringLiteral("SELECT 1 FROM offline_operations WHERE account_id = @account "
-                                          "AND state " SQL_IS_RETRY_WAITING " AND wait_started_at > -1e18 "
-                                          "AND " SQL_HAS_QUOTA_ERROR " UNION ALL "
-                                          "SELECT 1 FROM offline_operations WHERE account_id = @account "
-                                          "AND state " SQL_IS_SENDING " AND " SQL_HAS_QUOTA_ERROR " LIMIT 1"),
+                           u"SELECT 1 FROM offline_operations INDEXED BY operations_by_wait_start "
+                           "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING
+                           " AND wait_started_at > -1e18 AND " SQL_HAS_QUOTA_ERROR " UNION ALL "
+                           "SELECT 1 FROM offline_operations WHERE account_id = @account "
+                           "AND state " SQL_IS_SENDING " AND " SQL_HAS_QUOTA_ERROR " LIMIT 1"_s,
                            readNumber, m_account));
     return !probe;
 }
 
 Result<QList<Operation>> OperationQueue::quarantined() const
 {
-    return selectAll(
-        m_connection,
-        selectOperationsSql(QLatin1StringView("state " SQL_IS_FAILED " AND state " SQL_IS_QUARANTINED)),
-        reader(), m_account);
+    return select("WHERE account_id = ? AND state " SQL_IS_QUARANTINED " ORDER BY seq"_L1);
 }
 
 Result<QList<Operation>> OperationQueue::postponedMerges() const
 {
-    return selectAll(
-        m_connection,
-        selectOperationsSql(QLatin1StringView("state " SQL_IS_FAILED " AND last_error_code = ?")), reader(),
-        m_account, QString(clientcode::outdated));
+    return select("WHERE account_id = ? AND state " SQL_IS_FAILED " AND last_error_code = ?"_L1,
+                  clientcode::outdated);
 }
 
 Result<QList<Operation>> OperationQueue::deletionBlockers() const
 {
-    const QLatin1StringView condition(
-        "state " SQL_IS_FAILED " AND (state " SQL_IS_REJECTED " OR operation_type = ?) AND EXISTS ("
-        "SELECT 1 FROM offline_operations later WHERE later.account_id = offline_operations.account_id "
-        "AND later.local_entity_id = offline_operations.local_entity_id AND later.state " SQL_IS_UNFINISHED
-        " AND later.is_head = 0 AND later.operation_type = ?)");
-    return selectAll(m_connection, selectOperationsSql(condition), reader(), m_account, OperationType::Create,
-                     OperationType::Delete);
+    return select("WHERE account_id = ? AND state " SQL_IS_FAILED " AND (state " SQL_IS_REJECTED
+                  " OR operation_type = ?) AND EXISTS (SELECT 1 FROM offline_operations later "
+                  "WHERE later.account_id = offline_operations.account_id "
+                  "AND later.local_entity_id = offline_operations.local_entity_id "
+                  "AND later.is_head = 0 AND later.operation_type = ?)"_L1,
+                  OperationType::Create, OperationType::Delete);
 }
 
 } // namespace daybook

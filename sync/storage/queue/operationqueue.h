@@ -1,33 +1,19 @@
 #pragma once
 
-#include "sync/core/result.h"
-#include "sync/record/operation.h"
-#include "sync/record/schema.h"
+#include "sync/storage/queue/finishedoperations.h"
 
-#include <QJsonArray>
 #include <QList>
 
 namespace daybook {
 
 class Connection;
-class Statement;
 class Transaction;
-struct Acknowledgment;
 
 /// Returns a copy of \p operation in \p state, with its lease and backoff cleared.
 Operation withState(Operation operation, OperationState state);
 
-/// Returns the sequence numbers of \p operations for `seq IN (SELECT value FROM json_each(?))`, which is much
-/// faster than one statement per operation.
-QJsonArray sequenceNumbers(const QList<Operation> &operations);
-
-/// Returns the comma-separated columns of `offline_operations` that readOperation() expects.
-QString operationColumns();
-/// Reads an operation and decodes its payload. An operation of a collection that \p schema lacks is
-/// unreadable.
-Result<Operation> readOperation(const Schema &schema, const Statement &row);
-
-/// Stores the operations of one account. All state changes follow canTransition().
+/// Stores the unfinished operations of one account. An operation moves to the FinishedOperations in the
+/// transaction that finishes it. All state changes follow canTransition().
 ///
 /// Use it only in the thread of its connection.
 class OperationQueue
@@ -41,31 +27,31 @@ public:
     {
     }
 
-    /// Reads \p operation again. Returns an empty value if it has been purged.
+    /// Reads \p operation again. Returns an empty value if it has left the queue.
     Result<std::optional<Operation>> reload(const Operation &operation) const;
-    Result<QList<Operation>> operationsOf(const RecordId &id) const;         ///< in queue order
     Result<QList<Operation>> unfinishedOperations(const RecordId &id) const; ///< in queue order
     /// Returns the unfinished operations of the distinct \p ids. Those of one record are in queue order.
     Result<QList<Operation>> unfinishedOperationsOfAll(const QList<RecordId> &ids) const;
-    /// Returns true if the last finished operation of the record is a deletion.
-    Result<bool> isLastFinishedDeletion(const RecordId &id) const;
     /// Returns the first unfinished operation of a record.
     Result<std::optional<Operation>> head(const RecordId &id) const;
 
     /// Appends \p operation to the queue. The database assigns its sequence number.
     /// \p isHead saves a query if the caller knows whether the record has no other unfinished operation.
     Result<void> append(Transaction &, const Operation &operation, std::optional<bool> isHead = {});
-    /// Deletes the finished \p operation and its attempts.
-    Result<void> remove(Transaction &, const Operation &operation);
+    /// Deletes the operations of the record \p id and their attempts, without finishing them.
+    Result<void> removeAll(Transaction &, const RecordId &id);
 
-    /// Writes the mutable fields of \p to as a compare-and-swap.
+    /// Writes the mutable fields of \p to, which is unfinished, as a compare-and-swap.
     /// \returns false if the stored state, attempt count, lease owner or cancel flag differs from \p from.
     Result<bool> transition(Transaction &, const Operation &from, const Operation &to);
-    /// Leases \p operations to \p owner and increments their attempt counts. They must come from ready() in
-    /// the same transaction.
-    Result<void> lease(Transaction &, const QList<Operation> &operations, const QString &owner, Instant now);
-    /// Marks the leased operations of \p acknowledgments as done.
-    Result<void> markDone(Transaction &, const QList<Acknowledgment> &acknowledgments, Instant now);
+    /// Leases \p operations to \p owner, which starts an attempt for each. They must come from ready() in the
+    /// same transaction.
+    Result<void> lease(Transaction &, const QList<Operation> &operations, const QString &owner,
+                       AttemptTrigger trigger, Instant now);
+    /// Moves the operations with the \p sequences out of the queue. They must have been read in the same
+    /// transaction.
+    Result<void> finish(Transaction &, const QJsonArray &sequences,
+                        const FinishedOperations::Completion &completion);
     /// Moves each unfinished operation of the record to \p state if canTransition() allows it. \p state must
     /// be Superseded or Discarded. \p successor may be a null id.
     Result<void> finishAll(Transaction &, const RecordId &id, OperationState state,
@@ -106,7 +92,11 @@ public:
     Result<QList<Operation>> deletionBlockers() const;
 
 private:
-    auto reader() const;
+    template<typename... Values>
+    Result<QList<Operation>> select(QLatin1StringView source, const Values &...values) const;
+    template<typename... Values>
+    Result<QJsonArray> sequencesOf(const RecordId &id, const QString &condition,
+                                   const Values &...values) const;
 
     Connection &m_connection;
     const Schema &m_schema;

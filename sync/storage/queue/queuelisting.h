@@ -10,7 +10,7 @@ namespace daybook {
 
 class Connection;
 
-/// Reads the operations of one account for display, in all collections. Changes nothing.
+/// Reads the unfinished operations of one account for display, in all collections. Changes nothing.
 ///
 /// Use it only in the thread of its connection. Call several functions inside a ReadTransaction to get
 /// consistent results.
@@ -38,15 +38,10 @@ public:
     /// Returns the first \p limit unfinished operations in queue order, or all of them if \p limit is -1. If
     /// \p state is set, returns only the operations in that state.
     Result<QList<Operation>> unfinished(std::optional<OperationState> state, int limit) const;
-    /// Returns the \p limit most recently finished operations, newest first.
-    Result<QList<Operation>> recentlyFinished(int limit) const;
-    /// Returns the operation with \p sequence, or an empty value if it has been purged.
+    /// Returns the operation with \p sequence, or an empty value if it has left the queue.
     Result<std::optional<Operation>> operationAt(qint64 sequence) const;
-    /// Returns the progress of the unfinished operations and of all operations after \p sequence, in queue
-    /// order. This is much faster than reading the operations.
-    Result<QList<Progress>> progress(qint64 sequence) const;
-    /// Returns the highest sequence number of any account, or 0 if there are no operations.
-    Result<qint64> lastSequence() const;
+    /// Returns the progress of all operations in queue order. This is much faster than reading them.
+    Result<QList<Progress>> progress() const;
 
 private:
     template<typename... Values>

@@ -1,5 +1,6 @@
 #include "sync/storage/queue/queuemetrics.h"
 
+#include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/queue/lease.h"
 #include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/statement.h"
@@ -17,7 +18,9 @@ namespace {
 /// Returns the earlier instant. An empty value means never.
 std::optional<Instant> earlier(const std::optional<Instant> &a, const std::optional<Instant> &b)
 {
-    return a && b ? std::min(a, b) : (a ? a : b);
+    if (a && b)
+        return std::min(a, b);
+    return a ? a : b;
 }
 
 /// The times at which backing-off or leased operations become ready.
@@ -35,19 +38,22 @@ Result<QueueDeadlines> readQueueDeadlines(const Statement &row)
 
 Result<QueueDeadlines> queueDeadlines(Connection &connection, AccountId account, Instant now)
 {
+    TRY_ASSIGN(const auto pending,
+               selectFirst(connection,
+                           u"SELECT 1 FROM offline_operations "
+                           "WHERE account_id = ? AND state " SQL_IS_PENDING " AND is_head = 1"_s,
+                           readNumber, account));
+    if (pending)
+        return QueueDeadlines{true, {}, {}};
     auto deadlines = selectOne(
         connection,
-        QStringLiteral(
-            "SELECT EXISTS (SELECT 1 FROM offline_operations "
-            "WHERE account_id = @account AND state " SQL_IS_PENDING " AND is_head = 1) "
-            "OR EXISTS (SELECT 1 FROM offline_operations "
-            "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING " AND wait_started_at > @now) "
-            "OR EXISTS (SELECT 1 FROM offline_operations "
-            "WHERE account_id = @account AND state " SQL_IS_SENDING " AND lease_expires_at > @maxLeaseEnd), "
-            "(SELECT min(wait_started_at + wait_length) FROM offline_operations "
-            "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING "), "
-            "(SELECT min(lease_expires_at) FROM offline_operations "
-            "WHERE account_id = @account AND state " SQL_IS_SENDING ")"),
+        u"SELECT EXISTS (SELECT 1 FROM offline_operations INDEXED BY operations_by_wait_start "
+        "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING " AND wait_started_at > @now) "
+        "OR max(lease_expires_at) > @maxLeaseEnd, "
+        "(SELECT min(wait_started_at + wait_length) FROM offline_operations INDEXED BY "
+        "operations_by_wait_end "
+        "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING "), min(lease_expires_at) "
+        "FROM offline_operations WHERE account_id = @account AND state " SQL_IS_SENDING " AND is_head = 1"_s,
         readQueueDeadlines, account, now, now + leaseDuration);
     if (deadlines && deadlines->firstBackoffEnd && *deadlines->firstBackoffEnd <= now)
         deadlines->ready = true;
@@ -111,18 +117,17 @@ Result<QueueSummary> queueSummary(Connection &connection, AccountId account, Ins
                       "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
                       "state " SQL_IS_RETRY_WAITING "), "
                       "rejected, conflicting, quarantined, "
-                      // Among pending operations, the lowest sequence number is the oldest.
+                      // The lowest sequence number is the oldest.
                       "(SELECT created_at FROM offline_operations WHERE account_id = @account AND "
                       "state " SQL_IS_PENDING " AND is_head = 1 ORDER BY seq LIMIT 1), "
                       "(SELECT created_at FROM offline_operations WHERE account_id = @account AND "
                       "state " SQL_IS_PENDING " AND is_head = 0 ORDER BY seq LIMIT 1), "
-                      "(SELECT min(created_at) FROM offline_operations WHERE account_id = @account AND "
-                      "state " SQL_IS_SENDING "), "
+                      "(SELECT created_at FROM offline_operations WHERE account_id = @account AND "
+                      "state " SQL_IS_SENDING " AND is_head = 1 ORDER BY seq LIMIT 1), "
                       // Force the covering index; the planner may choose one without created_at.
                       "(SELECT min(created_at) FROM offline_operations INDEXED BY operations_by_wait_end "
                       "WHERE account_id = @account AND state " SQL_IS_RETRY_WAITING "), "
-                      "(SELECT max(completed_at) FROM offline_operations WHERE account_id = @account AND "
-                      "state " SQL_IS_DONE " AND completed_at IS NOT NULL), "
+                      "(SELECT last_acknowledged_at FROM accounts WHERE account_id = @account), "
                       "(SELECT blocked_until FROM accounts WHERE account_id = @account "
                       "AND @now BETWEEN blocked_at AND blocked_until - 1), "
                       "EXISTS (SELECT 1 FROM offline_operations WHERE account_id = @account AND "
@@ -145,13 +150,12 @@ Result<qint64> awaitingResponseCount(Connection &connection, AccountId account)
     // The condition repeats that of the partial index operations_unanswered literally.
     return selectOne(
         connection,
-        QStringLiteral(
-            "SELECT (SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
-            "state " SQL_IS_SENDING ") + "
-            "(SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
-            "state " SQL_IS_UNFINISHED
-            " AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED')) "
-            "AND state " SQL_IS_PENDING_OR_RETRY_WAITING ")"),
+        QStringLiteral("SELECT (SELECT count(*) FROM offline_operations WHERE account_id = @account AND "
+                       "state " SQL_IS_SENDING ") + "
+                       "(SELECT count(*) FROM offline_operations INDEXED BY operations_unanswered "
+                       "WHERE account_id = @account AND (discard_wanted = 1 OR last_error_code IN "
+                       "('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED')) "
+                       "AND state " SQL_IS_PENDING_OR_RETRY_WAITING ")"),
         readNumber, account);
 }
 
@@ -166,28 +170,32 @@ Result<std::optional<Instant>> nextReadyAt(Connection &connection, AccountId acc
 Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Instant now)
 {
     TRY_ASSIGN(const auto summary, queueSummary(connection, account, now));
-    TRY_ASSIGN(const auto operations,
-               countBy<OperationState>(
-                   connection,
-                   u"SELECT state, count(*) FROM offline_operations WHERE account_id = ? GROUP BY state"_s,
-                   account, [](const Statement &row) { return static_cast<OperationState>(row.number(0)); }));
+    TRY_ASSIGN(
+        const auto operations,
+        countBy<OperationState>(
+            connection,
+            u"SELECT state, count(*) FROM offline_operations WHERE account_id = @account GROUP BY state "
+            "UNION ALL "
+            "SELECT state, count(*) FROM finished_operations WHERE account_id = @account GROUP BY state"_s,
+            account, [](const Statement &row) { return static_cast<OperationState>(row.number(0)); }));
     TRY_ASSIGN(const auto attempts,
                countBy<AttemptResult>(
                    connection,
-                   u"SELECT result, count(*) FROM operation_attempts "
-                   "WHERE account_id = ? AND result IS NOT NULL GROUP BY result"_s,
+                   u"SELECT result, count(*) FROM %1 "
+                   "WHERE account_id = ? AND result IS NOT NULL GROUP BY result"_s.arg(allAttemptsSql()),
                    account, [](const Statement &row) { return static_cast<AttemptResult>(row.number(0)); }));
-    TRY_ASSIGN(const auto failures,
-               countBy<QString>(
-                   connection,
-                   QStringLiteral(
-                       "SELECT last_error_code, count(*) FROM offline_operations WHERE account_id = ? "
-                       "AND state " SQL_IS_FAILED " AND state " SQL_IS_REJECTED " GROUP BY last_error_code"),
-                   account, [](const Statement &row) { return row.text(0); }));
-    TRY_ASSIGN(const auto replays,
-               selectOne(connection,
-                         u"SELECT count(*) FROM operation_attempts WHERE account_id = ? AND replayed = 1"_s,
-                         readNumber, account));
+    TRY_ASSIGN(
+        const auto failures,
+        countBy<QString>(
+            connection,
+            QStringLiteral("SELECT last_error_code, count(*) FROM offline_operations WHERE account_id = ? "
+                           "AND state " SQL_IS_REJECTED " GROUP BY last_error_code"),
+            account, [](const Statement &row) { return row.text(0); }));
+    TRY_ASSIGN(
+        const auto replays,
+        selectOne(connection,
+                  u"SELECT count(*) FROM %1 WHERE account_id = ? AND replayed = 1"_s.arg(allAttemptsSql()),
+                  readNumber, account));
     TRY_ASSIGN(const auto bytes, databaseBytes(connection));
     return QueueMetrics{operations,
                         attempts,

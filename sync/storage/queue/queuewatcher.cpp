@@ -8,28 +8,36 @@ namespace daybook {
 Result<void> QueueWatcher::poll(const std::function<void(const OperationChange &)> &report)
 {
     TRY_ASSIGN(const auto snapshot, ReadTransaction::begin(m_connection));
-    TRY_ASSIGN(const qint64 lastSequence, m_listing.lastSequence());
-    TRY_ASSIGN(const auto rows, m_listing.progress(m_lastSequence.value_or(lastSequence)));
-    const bool isFirstPoll = !std::exchange(m_lastSequence, lastSequence);
-    Known current;
-    for (const QueueListing::Progress &row : rows)
-        current.emplace_hint(current.end(), row.sequence, row);
-    const Known previous = std::exchange(m_known, current);
-    std::erase_if(m_known, [](const auto &row) { return !isUnfinished(row.second.state); });
+    const bool isFirstPoll = !m_position;
+    TRY_ASSIGN(const auto position, m_finished.position());
+    TRY_ASSIGN(const auto finished, m_finished.operationsAfter(m_position.value_or(position)));
+    TRY_ASSIGN(const auto unfinished, m_listing.progress());
+    m_position = position;
+    const Known previous = std::exchange(m_known, {});
 
-    current.insert(previous.begin(), previous.end()); // Adds the operations that have finished.
-    for (const auto &[sequence, row] : current) {
-        const auto before = previous.find(sequence);
-        const bool isNew = before == previous.end();
-        if (!isNew && before->second == row && m_known.contains(sequence))
-            continue;
-        TRY_ASSIGN(const auto operation, m_listing.operationAt(sequence));
+    // Unfinished operations are read only when they are reported, because there can be a million.
+    std::map<qint64, const Operation *> changed;
+    for (const Operation &operation : finished)
+        changed.emplace(operation.sequence, &operation);
+    for (const QueueListing::Progress &row : unfinished) {
+        m_known.emplace_hint(m_known.end(), row.sequence, row);
+        if (const auto before = previous.find(row.sequence);
+            before == previous.end() || before->second != row)
+            changed.emplace(row.sequence, nullptr);
+    }
+
+    for (const auto &[sequence, known] : changed) {
+        TRY_ASSIGN(const auto operation, known ? std::optional(*known) : m_listing.operationAt(sequence));
         if (!operation)
             continue;
-        OperationChange change{*operation, isNew ? std::nullopt : std::optional(before->second.state), {}};
+        OperationChange change{*operation, {}, {}};
+        QueueListing::Progress before;
+        if (const auto found = previous.find(sequence); found != previous.end()) {
+            before = found->second;
+            change.previousState = before.state;
+        }
         if (!isFirstPoll) {
-            TRY_ASSIGN(change.attempts,
-                       finishedAttempts(*operation, isNew ? QueueListing::Progress() : before->second));
+            TRY_ASSIGN(change.attempts, finishedAttempts(*operation, before));
         }
         report(change);
     }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/record/operation.h"
+#include "sync/storage/queue/finishedoperations.h"
 #include "sync/storage/queue/queuelisting.h"
 
 #include <functional>
@@ -16,7 +16,8 @@ public:
     QueueWatcher(Connection &connection, const Schema &schema, AccountId account)
         : m_connection(connection),
           m_account(account),
-          m_listing(connection, schema, account)
+          m_listing(connection, schema, account),
+          m_finished(connection, schema, account)
     {
     }
 
@@ -32,8 +33,9 @@ private:
     Connection &m_connection;
     AccountId m_account;
     QueueListing m_listing;
-    std::optional<qint64> m_lastSequence; ///< empty before the first poll
-    Known m_known;                        ///< the unfinished operations at the previous poll, by sequence
+    FinishedOperations m_finished;
+    std::optional<FinishedOperations::Position> m_position; ///< empty before the first poll
+    Known m_known; ///< the unfinished operations at the previous poll, by sequence
 };
 
 } // namespace daybook

@@ -3,14 +3,13 @@
 #include "sync/record/operation.h"
 
 /// \file
-/// SQL predicates for the column `offline_operations.state`, for use as `"WHERE state " SQL_IS_PENDING`.
+/// SQL predicates for the column `state` of an operation, for use as `"WHERE state " SQL_IS_PENDING`.
 ///
 /// SQLite uses a partial index only if the statement repeats the index's condition literally, so these values
 /// cannot be bound as parameters. They are macros because QStringLiteral() accepts only string literals.
 
 #define SQL_IS_PENDING "= 0"
 #define SQL_IS_SENDING "= 1"
-#define SQL_IS_NOT_SENDING "<> 1"
 #define SQL_IS_RETRY_WAITING "= 2"
 #define SQL_IS_REJECTED "= 3"
 #define SQL_IS_CONFLICT "= 4"
@@ -18,8 +17,7 @@
 #define SQL_IS_DONE "= 6"
 #define SQL_IS_PENDING_OR_RETRY_WAITING "IN (0, 2)"
 #define SQL_IS_FAILED "BETWEEN 3 AND 5" ///< rejected, in conflict or quarantined
-#define SQL_IS_UNFINISHED "<= 5"
-#define SQL_IS_FINISHED "> 5"
+#define SQL_IS_ABANDONED "> 6"          ///< superseded or discarded
 
 /// A condition on the whole row: the last attempt of the operation exceeded the account's quota.
 #define SQL_HAS_QUOTA_ERROR "last_error_code = 'QUOTA_EXCEEDED'"

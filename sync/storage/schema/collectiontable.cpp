@@ -21,7 +21,8 @@ constexpr QLatin1StringView commonColumnDefinitions(
     "deleted INTEGER NOT NULL, sync_state INTEGER NOT NULL, sync_error TEXT NOT NULL, next_attempt_at "
     "INTEGER, "
     "version INTEGER, server_serial INTEGER NOT NULL DEFAULT 0, "
-    "server_deleted INTEGER NOT NULL DEFAULT 0, server_fields TEXT, extra_fields TEXT");
+    "server_deleted INTEGER NOT NULL DEFAULT 0, created_here INTEGER NOT NULL DEFAULT 0, server_fields TEXT, "
+    "extra_fields TEXT");
 
 /// `%1` is the sync state.
 constexpr QLatin1StringView stateColumns(
@@ -158,9 +159,8 @@ Result<FieldValue> CollectionTable::readColumn(const Field &field, const Stateme
 Result<void> CollectionTable::check() const
 {
     static const QString reservedNames =
-        u"accounts, collections, history_of_record, invalid_records, meta, offline_operations, "
-        u"operation_attempts, "
-        "operations_*, record_history, record_tombstones, server_checkpoints, sqlite_*"_s;
+        u"accounts, collections, finished_operations, history_of_record, invalid_records, meta, "
+        "offline_operations, operation_attempts, operations_*, record_history, record_tombstones, server_checkpoints, sqlite_*"_s;
     static const QRegularExpression reserved(QRegularExpression::anchoredPattern(
         QString(reservedNames).replace(", "_L1, "|"_L1).replace(u'*', ".*"_L1)));
     if (reserved.match(m_collection.name).hasMatch())
@@ -276,7 +276,7 @@ Result<Record> CollectionTable::readRecord(const Statement &row) const
     if (row.isNull(5))
         return record;
     TRY_ASSIGN(const Fields serverFields, row.isNull(7) ? fields : readJsonFields(m_collection, row, 7));
-    record.server = ServerState{row.number(5), serverFields, (row.number(6) & tombstoneFlag) != 0};
+    record.server = ServerState{row.number(5), serverFields, row.flag(6)};
     return record;
 }
 

@@ -24,10 +24,6 @@ public:
         QString definition; ///< the type and constraints, for CREATE TABLE and ADD COLUMN
     };
 
-    // The flags in the column `server_deleted`. SQL statements contain these values as literals.
-    static constexpr int tombstoneFlag = 1;
-    static constexpr int createdHereFlag = 2;
-
     explicit CollectionTable(const Collection &collection);
 
     static QList<Column> columnsOf(const Field &field);
@@ -75,10 +71,11 @@ private:
 
 /// Selects the SyncState of a record. The stored state stays Pending while the operation is leased, so that a
 /// push rewrites each record only once.
-inline constexpr QLatin1StringView syncStateSql(
-    "iif(sync_state = 1 AND EXISTS (SELECT 1 FROM (SELECT account_id AS owner, local_entity_id "
-    "FROM offline_operations WHERE state = 1) WHERE owner = account_id AND local_entity_id = local_id), "
-    "2, sync_state)");
+inline constexpr QLatin1StringView
+    syncStateSql("iif(sync_state = 1 AND EXISTS (SELECT 1 FROM (SELECT account_id AS owner, local_entity_id "
+                 "FROM offline_operations INDEXED BY operations_of_record WHERE state = 1) WHERE owner = "
+                 "account_id AND local_entity_id = local_id), "
+                 "2, sync_state)");
 
 /// Returns a parenthesized subquery over the tables of all collections in \p schema. Its columns are
 /// `collection` and the comma-separated \p columns, which all of those tables must have.

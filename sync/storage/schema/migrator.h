@@ -14,7 +14,7 @@ class Connection;
 class Transaction;
 
 /// The `PRAGMA user_version` of a database that matches schema.sql.
-constexpr int latestSchemaVersion = 13;
+constexpr int latestSchemaVersion = 14;
 
 /// Upgrades the tables of schema.sql by one version.
 using SchemaMigration = Result<void> (*)(Connection &, Transaction &);

@@ -15,13 +15,14 @@
 --   next_attempt_at  INTEGER
 --   version          INTEGER  the server version; NULL before the first acknowledgment
 --   server_serial    INTEGER  the serial of the response that delivered the server state
---   server_deleted   INTEGER  flags: 1 if the server state is a tombstone, 2 if this device created the record
+--   server_deleted   INTEGER  1 if the server state is a tombstone
+--   created_here     INTEGER  1 if this device is known to have created the record
 --   server_fields    TEXT     the server state as JSON; NULL if it equals the local state
 --   extra_fields     TEXT     as JSON, the local fields that have no column; NULL if there are none
 --   ...              one typed column per described field, and a second column for the UTC offset of a time
 --
 -- Recovery can identify the columns of a damaged file only by position, so a new column must not precede or follow the
--- fields in an existing table. For this reason, two flags share server_deleted.
+-- fields in an existing table.
 
 CREATE TABLE meta (
     key TEXT PRIMARY KEY,
@@ -53,15 +54,16 @@ CREATE TABLE accounts (
     response_serial INTEGER NOT NULL DEFAULT 0, -- numbers the stored responses
     blocked_at INTEGER,
     reuploaded_count INTEGER, -- changes that a repair has uploaded again; NULL if there is nothing to report
+    last_acknowledged_at INTEGER, -- when the server last acknowledged an operation
     UNIQUE (server_origin, server_account_id)
 ) STRICT;
 
 INSERT INTO accounts (account_id, server_origin, server_account_id, username, display_name, signed_in)
 VALUES (1, '', '', '', '', 0);
 
--- The queue. Rows are addressed by seq, so operation_id needs no index.
+-- The queue: the unfinished operations. Rows are addressed by seq, so operation_id needs no index.
 CREATE TABLE offline_operations (
-    seq INTEGER PRIMARY KEY, -- queue order
+    seq INTEGER PRIMARY KEY AUTOINCREMENT, -- queue order; never reused
     operation_id BLOB NOT NULL, -- the idempotency key
     account_id INTEGER NOT NULL REFERENCES accounts,
     collection TEXT NOT NULL,
@@ -72,49 +74,81 @@ CREATE TABLE offline_operations (
     payload_fingerprint BLOB NOT NULL,
     base_version INTEGER, -- If-Match
     base_json BLOB, -- the merge base
+    may_exist_on_server INTEGER NOT NULL DEFAULT 0,
+    yields_to_server INTEGER NOT NULL DEFAULT 0,
     state INTEGER NOT NULL,
-    is_head INTEGER NOT NULL, -- 1 if the record has no earlier unfinished operation
+    is_head INTEGER NOT NULL, -- 1 if the record has no earlier operation in the queue
     attempt_count INTEGER NOT NULL DEFAULT 0,
     first_attempt_at INTEGER, -- NULL while the operation is unsent
     wait_started_at INTEGER, -- the current backoff
     wait_length INTEGER NOT NULL DEFAULT 0,
     lease_owner TEXT,
-    lease_expires_at INTEGER,
+    lease_expires_at INTEGER, -- leaseDuration after the start of the attempt
+    attempt_trigger INTEGER NOT NULL DEFAULT 0, -- of the latest lease
     last_error_code TEXT NOT NULL DEFAULT '',
     last_error_detail TEXT NOT NULL DEFAULT '',
-    superseded_by BLOB,
     created_at INTEGER NOT NULL,
-    completed_at INTEGER,
     discard_wanted INTEGER NOT NULL DEFAULT 0 -- 1 if cancellation is requested
 ) STRICT;
 
--- Separate indexes keep the lookup of a record's unfinished operations fast, however many are finished.
-CREATE INDEX operations_unfinished_of_record ON offline_operations (account_id, local_entity_id) WHERE state <= 5;
-CREATE INDEX operations_finished_of_record ON offline_operations (account_id, local_entity_id) WHERE state > 5;
-CREATE INDEX operations_pending ON offline_operations (account_id, is_head) WHERE state = 0;
-CREATE UNIQUE INDEX operations_sending ON offline_operations (account_id, local_entity_id) WHERE state = 1;
+CREATE INDEX operations_of_record ON offline_operations (account_id, local_entity_id);
+CREATE INDEX operations_by_state ON offline_operations (account_id, state, is_head);
 CREATE INDEX operations_by_wait_end ON offline_operations (account_id, wait_started_at + wait_length, created_at)
 WHERE state = 2;
 CREATE INDEX operations_by_wait_start ON offline_operations (account_id, wait_started_at) WHERE state = 2;
-CREATE INDEX operations_parked ON offline_operations (account_id, state) WHERE state BETWEEN 3 AND 5;
-CREATE INDEX operations_finished ON offline_operations (account_id, state, completed_at) WHERE completed_at IS NOT NULL;
-CREATE INDEX operations_to_purge ON offline_operations (account_id, seq, completed_at) WHERE state > 5;
-CREATE INDEX operations_unanswered ON offline_operations (account_id, state)
-WHERE state <= 5 AND (discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED'));
+CREATE INDEX operations_unanswered ON offline_operations (account_id)
+WHERE discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED');
 
-CREATE TABLE operation_attempts (
-    operation_seq INTEGER NOT NULL REFERENCES offline_operations ON DELETE CASCADE,
-    attempt_no INTEGER NOT NULL, -- starts at 1
+-- The operations that have left the queue; see FinishedOperations. Most columns are those of the queue.
+CREATE TABLE finished_operations (
     account_id INTEGER NOT NULL REFERENCES accounts,
+    state INTEGER NOT NULL,
+    number INTEGER NOT NULL, -- the order in which the operations of the account have reached this state
+    seq INTEGER NOT NULL,
+    operation_id BLOB NOT NULL,
+    local_entity_id BLOB NOT NULL,
+    collection TEXT NOT NULL,
+    operation_type INTEGER NOT NULL,
+    base_version INTEGER,
+    may_exist_on_server INTEGER NOT NULL DEFAULT 0,
+    yields_to_server INTEGER NOT NULL DEFAULT 0,
+    attempt_count INTEGER NOT NULL DEFAULT 0,
+    first_attempt_at INTEGER,
+    created_at INTEGER NOT NULL,
+    discard_wanted INTEGER NOT NULL DEFAULT 0,
+    completed_at INTEGER NOT NULL,
+    superseded_by BLOB,
+    last_error_code TEXT NOT NULL DEFAULT '',
+    last_error_detail TEXT NOT NULL DEFAULT '',
+    attempt_trigger INTEGER, -- four columns for the last attempt; NULL if operation_attempts has it
+    attempt_started_at INTEGER,
+    attempt_status INTEGER,
+    attempt_replayed INTEGER,
+    payload_version INTEGER NOT NULL,
+    payload_fingerprint BLOB NOT NULL,
+    payload_json BLOB NOT NULL,
+    base_json BLOB,
+    PRIMARY KEY (account_id, state, number)
+) STRICT, WITHOUT ROWID;
+
+-- The acknowledged operations are few enough to scan, and an index would slow down every push.
+CREATE INDEX operations_abandoned ON finished_operations (account_id, local_entity_id) WHERE state > 6;
+
+-- Attempts that their operation's row does not describe; see AttemptLog.
+CREATE TABLE operation_attempts (
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    local_entity_id BLOB NOT NULL,
+    operation_id BLOB NOT NULL,
+    attempt_no INTEGER NOT NULL, -- starts at 1
     trigger INTEGER NOT NULL,
     started_at INTEGER NOT NULL,
-    finished_at INTEGER, -- NULL while the request is in flight
+    finished_at INTEGER, -- NULL if the late response to an earlier attempt has finished the operation
     result INTEGER,
     http_status INTEGER NOT NULL DEFAULT 0,
     error_code TEXT NOT NULL DEFAULT '',
     replayed INTEGER NOT NULL DEFAULT 0,
     charged INTEGER NOT NULL DEFAULT 0, -- 1 if the attempt counts toward the backoff
-    PRIMARY KEY (operation_seq, attempt_no)
+    PRIMARY KEY (account_id, local_entity_id, operation_id, attempt_no)
 ) STRICT, WITHOUT ROWID;
 
 -- The state of a record before each change that overwrote a value. Never sent to the server.

@@ -17,8 +17,9 @@ namespace daybook {
 
 /// The `PRAGMA application_id` of a client database: "Dayb" in ASCII.
 constexpr int storeApplicationId = 0x44617962;
-/// The oldest supported Connection::userVersion(). Lower numbers belong to earlier major versions.
-constexpr int oldestSchemaVersion = 13;
+/// The oldest supported Connection::userVersion(). Lower numbers belong to earlier major versions, or were
+/// never released.
+constexpr int oldestSchemaVersion = 14;
 
 /// Checks the schema \p version of the database at \p path. Fails with StoreTooNew if it exceeds
 /// \p maximumVersion, and with storecode::tooOld if it precedes oldestSchemaVersion.

@@ -1,7 +1,6 @@
 #include "sync/storage/tables/accountrepository.h"
 
 #include "sync/storage/queue/backoffstate.h"
-#include "sync/storage/queue/statesql.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/statement.h"
 
@@ -209,9 +208,7 @@ Result<void> AccountRepository::scheduleRemoval(Transaction &transaction, const 
     if (account.isLocalOnly())
         return Error{ErrorKind::InvalidArgument, u"cannot remove the local-only account"_s};
     TRY_ASSIGN(const auto unsynced,
-               selectFirst(m_connection,
-                           QStringLiteral("SELECT 1 FROM offline_operations "
-                                          "WHERE account_id = ? AND state " SQL_IS_UNFINISHED),
+               selectFirst(m_connection, u"SELECT 1 FROM offline_operations WHERE account_id = ?"_s,
                            readNumber, id));
     if (unsynced && !isLossConfirmed)
         return Error{ErrorKind::Stale, u"the account has new unsynced changes; sync and try again"_s};
@@ -276,8 +273,7 @@ Result<QList<SignedOutAccountSummary>> AccountRepository::signedOutSummaries(con
                          QStringLiteral("SELECT account_id, server_origin, server_account_id, username, "
                                         "display_name, signed_in, "
                                         "(SELECT count(DISTINCT local_entity_id) FROM offline_operations "
-                                        "WHERE account_id = accounts.account_id AND state " SQL_IS_UNFINISHED
-                                        " AND discard_wanted = 0), "
+                                        "WHERE account_id = accounts.account_id AND discard_wanted = 0), "
                                         "EXISTS (SELECT 1 FROM accounts later "
                                         "WHERE later.server_origin = accounts.server_origin "
                                         "AND later.username = accounts.username COLLATE NOCASE "

@@ -1,8 +1,7 @@
 #include "sync/storage/tables/recordtable.h"
 
 #include "sync/internal/protocol/fieldcodec.h"
-#include "sync/storage/queue/lease.h"
-#include "sync/storage/queue/operationqueue.h"
+#include "sync/storage/queue/acknowledgmentgroup.h"
 #include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
@@ -37,10 +36,11 @@ QVariant serverFieldsColumn(const std::optional<ServerState> &server, const Fiel
 InsertSql insertSql(const CollectionTable &table)
 {
     const QStringList columns =
-        QStringList{u"server_serial, account_id"_s, table.storedColumns()} + table.derivedColumns();
+        QStringList{u"server_serial, account_id, created_here"_s, table.storedColumns()} +
+        table.derivedColumns();
     return {table.collection().name, columns.join(", "_L1),
             responseSerialSql +
-                u", ?"_s.repeated(1 + table.recordColumnCount() + table.derivedColumns().size())};
+                u", ?"_s.repeated(2 + table.recordColumnCount() + table.derivedColumns().size())};
 }
 
 Result<RecordId> readRecordId(const Statement &row) { return row.id<RecordId>(0); }
@@ -50,8 +50,8 @@ Result<RecordId> readRecordId(const Statement &row) { return row.id<RecordId>(0)
 RecordTable::RecordTable(Connection &connection, const Schema &schema, AccountId account)
     : m_connection(connection),
       m_account(account),
-      m_locationSql(u"SELECT collection, server_deleted FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(
-          allRecordsSql(schema, u"account_id, local_id, server_deleted"_s)))
+      m_locationSql(u"SELECT collection, created_here FROM %1 WHERE account_id = ? AND local_id = ?"_s.arg(
+          allRecordsSql(schema, u"account_id, local_id, created_here"_s)))
 {
     for (const Collection &collection : schema.collections) {
         const CollectionTable &added = m_tables.emplaceBack(collection);
@@ -182,9 +182,7 @@ Result<qint64> RecordTable::serverSerial(const Record &record) const
 
 Result<std::optional<bool>> RecordTable::isCreatedHere(const RecordId &id) const
 {
-    const auto read = [](const Statement &row) -> Result<bool> {
-        return (row.number(1) & CollectionTable::createdHereFlag) != 0;
-    };
+    const auto read = [](const Statement &row) -> Result<bool> { return row.flag(1); };
     return selectFirst(m_connection, m_locationSql, read, m_account, id);
 }
 
@@ -192,17 +190,16 @@ Result<void> RecordTable::insert(Transaction &transaction, const Record &record,
 {
     const CollectionTable &target = table(record.collection);
     const std::optional<ServerState> &server = record.server;
-    const int flags = (server && server->deleted ? CollectionTable::tombstoneFlag : 0) |
-                      (isCreatedHere ? CollectionTable::createdHereFlag : 0);
     const QVariantList values = QVariantList{toColumn(m_account),
                                              toColumn(m_account),
+                                             isCreatedHere,
                                              toColumn(record.id),
                                              record.deleted,
                                              toColumn(record.sync.state),
                                              toColumn(record.sync.errorCode),
                                              toColumn(record.sync.nextAttemptAt),
                                              server ? server->version : QVariant(),
-                                             flags,
+                                             server && server->deleted,
                                              serverFieldsColumn(server, record.fields)} +
                                 target.fieldValues(record.fields);
     return transaction.insert(m_insertSql[record.collection.name], values);
@@ -210,7 +207,7 @@ Result<void> RecordTable::insert(Transaction &transaction, const Record &record,
 
 Result<void> RecordTable::markCreatedHere(Transaction &, const RecordId &id)
 {
-    return update(id, u"server_deleted = server_deleted | 2"_s);
+    return update(id, u"created_here = 1"_s);
 }
 
 Result<void> RecordTable::remove(Transaction &, const Record &record)
@@ -285,7 +282,7 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
     TRY_ASSIGN(const bool isStored,
                updateOne(m_connection,
                          u"UPDATE %1 SET version = ?, "
-                         "server_fields = ?, server_deleted = (server_deleted & 2) | ?, server_serial = %2 "
+                         "server_fields = ?, server_deleted = ?, server_serial = %2 "
                          "WHERE account_id = ? AND local_id = ? "
                          "AND (ifnull(version, -1) < ? OR server_serial < %3)"_s.arg(
                              table(record.collection).name(), responseSerialSql, repairSerialSql),
@@ -297,53 +294,48 @@ Result<bool> RecordTable::updateServerState(Transaction &transaction, const Reco
     return isStored;
 }
 
-Result<QSet<RecordId>> RecordTable::markSynced(Transaction &transaction,
-                                               const QList<Acknowledgment> &acknowledgments,
-                                               qint64 unverifiedSerial)
+Result<QList<RecordId>> RecordTable::markSynced(Transaction &transaction, const AcknowledgmentGroup &group,
+                                                qint64 unverifiedSerial)
 {
+    // NOT INDEXED makes SQLite look up the sequence numbers instead of scanning all leased operations.
     static const QString qualifies =
-        u"account_id = ? AND local_id = ? AND %1 IS NULL "
-        "AND (version IS NULL OR (version < ? AND server_serial < ?)) "
-        // The acknowledged attempt must match every unfinished operation of the record.
-        "AND (SELECT min(operation_id = ? AND attempt_count = ? AND state " SQL_IS_SENDING
-        " AND discard_wanted = 0) FROM offline_operations WHERE account_id = record.account_id "
-        "AND local_entity_id = record.local_id AND state " SQL_IS_UNFINISHED ")"_s.arg(invalidVersionSql);
-    TRY_ASSIGN(const auto serial,
-               selectOne(m_connection, "SELECT "_L1 + responseSerialSql, readNumber, m_account));
-    QSet<RecordId> syncedIds;
-    for (const CollectionTable &target : std::as_const(m_tables)) {
-        const QString updateSql =
-            u"UPDATE %1 AS record SET version = ?, "
-            "server_serial = ?, server_fields = NULL, server_deleted = (server_deleted & 2) | ?, "
-            "sync_state = 0, sync_error = '', next_attempt_at = NULL WHERE deleted = 0 AND %2"_s.arg(
-                target.name(), qualifies);
-        const QString deleteSql =
-            u"DELETE FROM %1 AS record WHERE deleted = 1 AND %2"_s.arg(target.name(), qualifies);
-        for (const Acknowledgment &acknowledgment : acknowledgments) {
-            const Operation &operation = acknowledgment.lease.operation;
-            const ServerState &server = acknowledgment.server;
-            if (operation.collection.name != target.collection().name)
-                continue;
-            const auto run = [&](const QString &sql, const auto &...values) {
-                return updateOne(m_connection, sql, values..., m_account, operation.recordId, server.version,
-                                 unverifiedSerial, operation.id, acknowledgment.lease.attemptNumber);
-            };
-            const int flags = acknowledgment.isCreation() ? CollectionTable::createdHereFlag : 0;
-            TRY_ASSIGN(const bool isSynced,
-                       server.deleted ? run(deleteSql) : run(updateSql, server.version, serial, flags));
-            if (!isSynced)
-                continue;
-            syncedIds.insert(operation.recordId);
-            if (server.deleted)
-                TRY(updateTombstone(transaction, operation.recordId, server.version));
-        }
+        u"account_id = @account AND local_id IN (SELECT local_entity_id FROM offline_operations AS leased "
+        "NOT INDEXED WHERE seq IN (SELECT value FROM json_each(@sequences)) AND account_id = @account "
+        "AND state " SQL_IS_SENDING " AND attempt_count = @attempt AND discard_wanted = 0 "
+        "AND NOT EXISTS (SELECT 1 FROM offline_operations WHERE account_id = @account "
+        "AND local_entity_id = leased.local_entity_id AND seq > leased.seq)) "
+        "AND %1 IS NULL AND (version IS NULL OR (version < @version AND server_serial < @unverified))"_s.arg(
+            invalidVersionSql);
+    const Acknowledgment &first = group.first();
+    const QString &name = table(first.lease.operation.collection).name();
+    const qint64 version = first.server.version;
+    const int attempt = first.lease.attemptNumber;
+    const QJsonArray sequences = group.sequences();
+    if (!first.server.deleted) {
+        TRY_ASSIGN(const auto serial,
+                   selectOne(m_connection, "SELECT "_L1 + responseSerialSql, readNumber, m_account));
+        return selectAll(
+            m_connection,
+            u"UPDATE OR FAIL %1 AS record SET version = @version, server_serial = @serial, "
+            "created_here = created_here OR @isCreation, server_fields = NULL, server_deleted = 0, "
+            "sync_state = 0, sync_error = '', next_attempt_at = NULL "
+            "WHERE +deleted = 0 AND %2 RETURNING local_id"_s.arg(name, qualifies),
+            readRecordId, version, serial, first.isCreation(), m_account, sequences, attempt,
+            unverifiedSerial);
     }
-    return syncedIds;
+    TRY_ASSIGN(const auto removedIds,
+               selectAll(m_connection,
+                         u"DELETE FROM %1 AS record WHERE deleted = 1 AND %2 RETURNING local_id"_s.arg(
+                             name, qualifies),
+                         readRecordId, m_account, sequences, attempt, version, unverifiedSerial));
+    for (const RecordId &id : removedIds)
+        TRY(updateTombstone(transaction, id, version));
+    return removedIds;
 }
 
 Result<void> RecordTable::clearServerState(Transaction &, const RecordId &id)
 {
-    return update(id, u"version = NULL, server_fields = NULL, server_deleted = server_deleted & 2"_s);
+    return update(id, u"version = NULL, server_fields = NULL, server_deleted = 0"_s);
 }
 
 Result<void> RecordTable::setStatus(Transaction &, const RecordId &id, const SyncStatus &status)

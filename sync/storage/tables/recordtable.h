@@ -13,8 +13,7 @@ namespace daybook {
 class Connection;
 class Statement;
 class Transaction;
-struct Acknowledgment;
-struct Operation;
+class AcknowledgmentGroup;
 
 /// The trace of a removed record. It has no content.
 struct Tombstone
@@ -69,14 +68,14 @@ public:
     Result<bool> updateServerState(Transaction &, const RecordId &id, const ServerState &server);
     /// \p record must be the current content of the row.
     Result<bool> updateServerState(Transaction &, const Record &record, const ServerState &server);
-    /// Marks records as synced and adopts their local state as the server state. Replaces deleted records
-    /// with tombstones.
+    /// Marks the records of \p group as synced and adopts their local state as the server state. Replaces
+    /// deleted records with tombstones.
     ///
     /// A record qualifies if the acknowledged operation still holds its lease and is the record's only
     /// unfinished operation, and if it has no server state from \p unverifiedSerial or later.
     /// \returns the ids of the records that qualified.
-    Result<QSet<RecordId>> markSynced(Transaction &, const QList<Acknowledgment> &acknowledgments,
-                                      qint64 unverifiedSerial);
+    Result<QList<RecordId>> markSynced(Transaction &, const AcknowledgmentGroup &group,
+                                       qint64 unverifiedSerial);
     /// Records that the record does not exist on the server.
     Result<void> clearServerState(Transaction &, const RecordId &id);
     /// A synced record gets the error clientcode::outdated if a newer version of it is an InvalidRecord.

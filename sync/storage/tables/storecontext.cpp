@@ -8,6 +8,7 @@
 #include "sync/storage/tables/accountrepository.h"
 #include "sync/storage/tables/opendatabase.h"
 
+#include <algorithm>
 #include <span>
 #include <utility>
 
@@ -50,6 +51,7 @@ StoreContext::StoreContext(std::unique_ptr<Connection> sqlConnection, const Data
       random(*database.random),
       records(*connection, schema, account.id),
       queue(*connection, schema, account.id),
+      finished(*connection, schema, account.id),
       attempts(*connection, account.id),
       revisions(*connection, schema, account.id),
       checkpoints(*connection, account.id)
@@ -92,7 +94,7 @@ Result<void> StoreContext::applyServerState(Transaction &transaction, const Reco
     if (!record.server) {
         // A deletion is queued only if the server may have had the record, so other devices may still have
         // it.
-        TRY_ASSIGN(const bool wasDeletionQueued, queue.isLastFinishedDeletion(record.id));
+        TRY_ASSIGN(const bool wasDeletionQueued, finished.isLastDeletion(record.id));
         if (wasDeletionQueued)
             TRY(records.updateTombstone(transaction, record.id, Tombstone::missingVersion));
     }
@@ -127,6 +129,19 @@ Result<void> StoreContext::replaceOperations(Transaction &transaction, const Rec
     return successor == nullptr ? Result<void>() : queue.append(transaction, *successor);
 }
 
+Result<QList<Operation>> StoreContext::operationsOf(const RecordId &id) const
+{
+    TRY_ASSIGN(auto operations, queue.unfinishedOperations(id));
+    TRY_ASSIGN(const auto earlier, finished.operationsOf(id));
+    // Outside a transaction, another connection can finish an operation between the two queries.
+    operations.removeIf([&earlier](const Operation &operation) {
+        return std::ranges::count(earlier, operation.id, &Operation::id) > 0;
+    });
+    operations += earlier;
+    std::ranges::sort(operations, {}, &Operation::sequence);
+    return operations;
+}
+
 Result<std::optional<RecordConflict>> StoreContext::conflictOf(const Record &record) const
 {
     TRY_ASSIGN(const auto head, queue.head(record.id));
@@ -152,7 +167,7 @@ Result<RecordDetails> StoreContext::details(const RecordId &id) const
     TRY_ASSIGN(const auto record, records.find(id));
     if (!record)
         return missingRecordError();
-    TRY_ASSIGN(const auto operations, queue.operationsOf(id));
+    TRY_ASSIGN(const auto operations, operationsOf(id));
     RecordDetails details;
     TRY_ASSIGN(details.record, completeRecord(*record));
     for (const Operation &operation : operations) {

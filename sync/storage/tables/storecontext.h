@@ -58,6 +58,8 @@ struct StoreContext
     /// Supersedes all unfinished operations of the record and queues \p successor, which may be null.
     Result<void> replaceOperations(Transaction &transaction, const RecordId &id, const Operation *successor);
 
+    /// Returns the finished and unfinished operations of the record \p id, in queue order.
+    Result<QList<Operation>> operationsOf(const RecordId &id) const;
     /// Returns the conflict of \p record, or no value if it has none.
     Result<std::optional<RecordConflict>> conflictOf(const Record &record) const;
     /// Returns \p record with Record::conflictingFields and Record::account, which readRecord() omits.
@@ -75,6 +77,7 @@ struct StoreContext
     Random &random;
     RecordTable records;
     OperationQueue queue;
+    FinishedOperations finished;
     AttemptLog attempts;
     RevisionLog revisions;
     CheckpointLog checkpoints;

@@ -118,7 +118,8 @@ void TestRobustnessStore::r26_recoversCorruptFile_data()
     };
     QTest::newRow("first page corrupt")
         << withCorruptPage(1) << false << true << syncedCount + unsentCount << true;
-    for (const char *name : {"accounts", "entries", "offline_operations", "entries:id", "operations_pending"})
+    for (const char *name :
+         {"accounts", "entries", "offline_operations", "entries:id", "operations_by_state"})
         QTest::addRow("root page of %s corrupt", name)
             << withCorruptPage(rootPages.value(QString::fromLatin1(name))) << false << false
             << syncedCount + unsentCount << true;

@@ -23,11 +23,11 @@ void TestOperation::transitionsMatchTable_data()
 {
     // An independent copy of the transition table. All other transitions must be rejected.
     static const std::map<OperationState, std::set<OperationState>> allowedTransitions = {
-        {Pending, {Sending, Superseded, Discarded, Quarantined}},
+        {Pending, {Sending, Superseded, Discarded, Quarantined, Done}},
         {Sending, {Sending, Done, RetryWaiting, Pending, PermanentFailed, Conflict}},
         {RetryWaiting, {Sending, Pending, Superseded, Discarded, Quarantined, Done}},
-        {PermanentFailed, {Pending, Superseded, Discarded}},
-        {Conflict, {Superseded, Discarded}},
+        {PermanentFailed, {Pending, Superseded, Discarded, Done}},
+        {Conflict, {Superseded, Discarded, Done}},
         {Superseded, {Done}},
         {Discarded, {Done}},
         {Quarantined, {Pending, Discarded}},

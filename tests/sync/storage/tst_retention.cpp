@@ -15,8 +15,9 @@ using namespace std::chrono_literals;
 
 namespace {
 
-const QString countOperations = QStringLiteral("SELECT count(*) FROM offline_operations");
-const QString countAttempts = QStringLiteral("SELECT count(*) FROM operation_attempts");
+const QString countOperations = QStringLiteral("SELECT count(*) FROM (SELECT seq FROM offline_operations "
+                                               "UNION ALL SELECT seq FROM finished_operations)");
+const QString countAttempts = QStringLiteral("SELECT count(*) FROM ") + allAttemptsSql();
 constexpr auto week = operationRetention;
 
 } // namespace
@@ -32,11 +33,14 @@ private Q_SLOTS:
 
     void purgesFinishedOperationsAfterOneWeek_data();
     void purgesFinishedOperationsAfterOneWeek();
-    void keepsLatestAcknowledgment();
-    void limitsFinishedOperationsBySequence();
+    void keepsTimeOfLatestAcknowledgment();
+    void limitsAbandonedOperationsRegardlessOfClock();
     void keepsOperationsOfUnsyncedEntry_data();
     void keepsOperationsOfUnsyncedEntry();
-    void purgesEntryOperationsInOrder();
+    void boundsLogOfAcknowledgedOperations();
+    void doesNotReuseSequenceNumbers();
+    void restoresOwnDeletionAfterPurge();
+    void lateAcknowledgmentKeepsRecordDeleted();
     void clockJumpKeepsUnfinishedOperations();
     void reconcilesLateAcknowledgmentOfPurgedOperation_data();
     void reconcilesLateAcknowledgmentOfPurgedOperation();
@@ -57,8 +61,8 @@ private:
         while (unwrap(fixture().syncStore->purge(50))) {
         }
     }
-    /// Adds \p count synced entries with finished operations in one transaction.
-    void fill(int count);
+    /// Adds \p count synced entries with operations in the finished \p state, in one transaction.
+    void fill(int count, OperationState state = OperationState::Superseded);
     qint64 fileSize()
     {
         unwrap(
@@ -69,12 +73,11 @@ private:
     std::unique_ptr<StoreFixture> m_fixture;
 };
 
-void TestRetention::fill(int count)
+void TestRetention::fill(int count, OperationState state)
 {
     RecordTable entries(*fixture().connection, fixture().schema, fixture().account.id);
     OperationQueue queue(*fixture().connection, fixture().schema, fixture().account.id);
-    const qint64 lastSequenceNumber =
-        fixture().queryNumber(QStringLiteral("SELECT ifnull(max(seq), 0) FROM offline_operations"));
+    QJsonArray sequences;
     auto transaction = unwrap(Transaction::begin(*fixture().connection));
     for (int i = 0; i < count; ++i) {
         const auto id = RecordId::random(fixture().random);
@@ -84,10 +87,9 @@ void TestRetention::fill(int count)
             {entryCollection(), id, fields, false, makeServerState(1, fields), {SyncState::Synced, {}, {}}}));
         unwrap(queue.append(transaction, makeOperation(entryCollection(), OperationType::Create, id, fields,
                                                        {}, {}, fixture().random, fixture().clock.now())));
+        sequences.append(unwrap(queue.head(id))->sequence);
     }
-    unwrap(execute(*fixture().connection,
-                   QStringLiteral("UPDATE offline_operations SET state = 6, completed_at = ? WHERE seq > ?"),
-                   fixture().clock.now(), lastSequenceNumber));
+    unwrap(queue.finish(transaction, sequences, {state, fixture().clock.now()}));
     unwrap(transaction.commit());
 }
 
@@ -117,19 +119,18 @@ void TestRetention::purgesFinishedOperationsAfterOneWeek()
         unwrap(fixture().store->discardChange(id));
     QCOMPARE(fixture().operations(id), operations);
     const qint64 before = fixture().queryNumber(countAttempts);
-    fixture().addSynced(2); // keeps the latest acknowledgment on another entry
 
     fixture().clock.advance(week - 1ms);
     purge();
     QCOMPARE(fixture().operations(id), operations);
-    QCOMPARE(fixture().queryNumber(countAttempts), before + 1);
+    QCOMPARE(fixture().queryNumber(countAttempts), before);
     fixture().clock.advance(1ms);
     purge();
     QCOMPARE(fixture().operations(id), QString());
-    QCOMPARE(fixture().queryNumber(countAttempts), 1);
+    QCOMPARE(fixture().queryNumber(countAttempts), 0);
 }
 
-void TestRetention::keepsLatestAcknowledgment()
+void TestRetention::keepsTimeOfLatestAcknowledgment()
 {
     const RecordId first = fixture().addSynced(1);
     fixture().clock.advance(1h);
@@ -138,24 +139,22 @@ void TestRetention::keepsLatestAcknowledgment()
     fixture().clock.advance(52 * week);
     purge();
     QCOMPARE(fixture().operations(first), QString());
-    QCOMPARE(fixture().operations(second), QStringLiteral("C:done"));
+    QCOMPARE(fixture().operations(second), QString());
     QCOMPARE(unwrap(fixture().store->queueSummary()).lastAcknowledgedAt, acknowledgedAt);
-    QCOMPARE(unwrap(fixture().store->metrics()).operations,
-             (QMap<OperationState, qint64>{{OperationState::Done, 1}}));
 }
 
-void TestRetention::limitsFinishedOperationsBySequence()
+void TestRetention::limitsAbandonedOperationsRegardlessOfClock()
 {
     const RecordId waiting = fixture().add(1);
     unwrap(fixture().edit(waiting, fieldsWith(2)));
     fixture().clock.advance(100h); // The lowest sequence numbers get the latest completion times.
     fill(30);
     fixture().clock.advance(-100h);
-    fill(maxFinishedOperations - 10);
+    fill(maxAbandonedOperations - 10);
     purge();
     QCOMPARE(fixture().operations(waiting), QStringLiteral("C:superseded C:pending"));
     QCOMPARE(fixture().queryNumber(countOperations + QStringLiteral(" WHERE seq > 2")),
-             maxFinishedOperations);
+             maxAbandonedOperations);
     QCOMPARE(fixture().queryNumber(countOperations + QStringLiteral(" WHERE seq BETWEEN 3 AND 22")), 0);
 }
 
@@ -183,9 +182,6 @@ void TestRetention::keepsOperationsOfUnsyncedEntry()
     QFETCH(QString, steps);
     QFETCH(QString, operations);
     fixture().addSynced(2);
-    fixture().clock.advance(1h);
-    fixture().addSynced(3); // keeps the latest acknowledgment on another entry
-    fixture().clock.advance(-1h);
     const RecordId id = fixture().add(1);
     const bool isUnknown = steps.endsWith(QLatin1String(" unknown"));
     play(fixture(), id, steps.chopped(isUnknown ? 8 : 0));
@@ -200,29 +196,64 @@ void TestRetention::keepsOperationsOfUnsyncedEntry()
     fixture().clock.advance(52 * week);
     purge();
     QCOMPARE(unwrap(fixture().store->details(id)), details);
-    QCOMPARE(fixture().queryNumber(countOperations), details.operations.size() + 1);
+    QCOMPARE(fixture().queryNumber(countOperations), details.operations.size());
 }
 
-/// If the clock is set back, a later operation can look older than its predecessors. It must not be purged
-/// before them.
-void TestRetention::purgesEntryOperationsInOrder()
+/// The limit applies without a purge, to each account separately, and spares abandoned operations.
+void TestRetention::boundsLogOfAcknowledgedOperations()
+{
+    const RecordId retried = fixture().add(1);
+    play(fixture(), retried, QStringLiteral("edit lease timeout due ack"));
+    fill(maxAcknowledgedOperations - 1, OperationState::Done);
+    QCOMPARE(fixture().operations(retried), QStringLiteral("C:superseded C:done"));
+
+    const RecordId newest = fixture().addSynced(2);
+    QCOMPARE(fixture().operations(retried), QStringLiteral("C:superseded"));
+    QCOMPARE(fixture().operations(newest), QStringLiteral("C:done"));
+    QCOMPARE(fixture().queryNumber(countAttempts), 1);
+    QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM offline_operations")), 0);
+
+    fixture().account = fixture().signIn(QStringLiteral("a-2"));
+    fill(maxAcknowledgedOperations + 5, OperationState::Done);
+    QCOMPARE(fixture().queryNumber(countOperations), 2 * maxAcknowledgedOperations + 1);
+}
+
+void TestRetention::doesNotReuseSequenceNumbers()
+{
+    const qint64 first = fixture().lastOperation(fixture().addSynced(1)).sequence;
+    fixture().clock.advance(week);
+    purge();
+    QCOMPARE(fixture().queryNumber(countOperations), 0);
+    QVERIFY(fixture().lastOperation(fixture().add(2)).sequence > first);
+}
+
+/// Importing an export restores the entries that this device has deleted, however many have synced since.
+void TestRetention::restoresOwnDeletionAfterPurge()
 {
     const RecordId id = fixture().add(1);
-    play(fixture(), id, QStringLiteral("lease timeout due reject"));
-    fixture().clock.setNow(fixture().clock.now() + 3 * week);
-    play(fixture(), id, QStringLiteral("edit lease not-executed"));
-    fixture().clock.setNow(fixture().clock.now() - 3 * week);
-    play(fixture(), id, QStringLiteral("lease ack"));
-    fixture().addSynced(2);
-    fixture().clock.advance(2 * week);
-    purge();
-    QCOMPARE(fixture().operations(id), QStringLiteral("C:superseded U:superseded C:done"));
-    unwrap(fixture().edit(id, fieldsWith(5)));
-    unwrap(fixture().store->discardChange(id));
-
-    fixture().clock.advance(2 * week);
-    purge();
+    play(fixture(), id, QStringLiteral("lease ack delete lease ack"));
+    fill(maxAcknowledgedOperations, OperationState::Done);
     QCOMPARE(fixture().operations(id), QString());
+    const auto results = unwrap(fixture().records().insert(
+        entryCollection().name, {{id, fieldsWith(1)}}, {.ifDeleted = InsertPolicy::IfDeleted::RestoreOwn}));
+    QCOMPARE(results.first().outcome, InsertOutcome::Restored);
+    QCOMPARE(fixture().operations(id), QStringLiteral("U:pending"));
+}
+
+/// A suspended worker receives the response to a create that another worker has sent and followed with a
+/// deletion.
+void TestRetention::lateAcknowledgmentKeepsRecordDeleted()
+{
+    const RecordId id = fixture().add(1);
+    const Lease lostLease = fixture().openSyncStore("two")->lease(1, AttemptTrigger::Start)->leases.first();
+    fixture().clock.advance(leaseDuration + 1s);
+    play(fixture(), id, QStringLiteral("lease ack delete lease ack"));
+    fill(maxAcknowledgedOperations, OperationState::Done);
+
+    unwrap(fixture().openSyncStore("two")->recordAcknowledged(
+        {{lostLease, attemptOutcome(AttemptResult::Acknowledged), makeServerState(1, fieldsWith(1))}}));
+    QCOMPARE(fixture().operations(id), QString());
+    QVERIFY(!fixture().store->record(id));
 }
 
 /// With the clock a year ahead, finished operations are purged early, but unfinished operations are kept.
@@ -231,17 +262,16 @@ void TestRetention::clockJumpKeepsUnfinishedOperations()
     const RecordId finishedEntryId = fixture().addSynced(1);
     const RecordId unfinishedEntryId = fixture().addSynced(2);
     play(fixture(), unfinishedEntryId, QStringLiteral("edit lease timeout"));
-    const RecordId lastEntryId = fixture().addSynced(3);
     fixture().clock.setNow(fixture().clock.now() + 52 * week);
     purge();
     fixture().clock.setNow(fixture().clock.now() - 52 * week);
     QCOMPARE(fixture().operations(finishedEntryId), QString());
     QCOMPARE(fixture().operations(unfinishedEntryId), QStringLiteral("C:done U:retry_waiting"));
-    QCOMPARE(fixture().operations(lastEntryId), QStringLiteral("C:done"));
 
     // With the clock a year behind, no operation is old enough.
+    const RecordId lastEntryId = fixture().add(3);
+    play(fixture(), lastEntryId, QStringLiteral("lease ack"));
     fixture().clock.setNow(fixture().clock.now() - 52 * week);
-    fixture().addSynced(4);
     purge();
     QCOMPARE(fixture().operations(lastEntryId), QStringLiteral("C:done"));
 }
@@ -284,12 +314,9 @@ void TestRetention::undoOfPurgedDeletionKeepsId()
 {
     const RecordId id = fixture().add(1);
     play(fixture(), id, QStringLiteral("lease ack delete lease ack"));
-    fixture().clock.advance(1h);
-    fixture().addSynced(2); // keeps the latest acknowledgment on another entry
     fixture().clock.advance(week);
     purge();
     QCOMPARE(fixture().operations(id), QString());
-    unwrap(fixture().store->undo()); // reverts the addition of the second entry
     unwrap(fixture().store->undo());
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("1 waiting"));
     QCOMPARE(fixture().lastOperation(id).baseVersion, 2);
@@ -307,11 +334,11 @@ void TestRetention::countsAndPurgesEveryCollection()
     QCOMPARE(unwrap(fixture().store->metrics()).operations,
              (QMap<OperationState, qint64>{{OperationState::Done, 2}, {OperationState::Superseded, 1}}));
 
-    // The task exists, so its revision and the latest acknowledgment never expire.
+    // The task exists, so its revision never expires.
     fixture().clock.advance(52 * week);
     purge();
     QCOMPARE(fixture().operations(entry), QString());
-    QCOMPARE(fixture().operations(task), QStringLiteral("C:done"));
+    QCOMPARE(fixture().operations(task), QString());
     QCOMPARE(fixture().history(task).size(), 1);
 
     unwrap(fixture().store->remove({task}));
@@ -358,9 +385,8 @@ void TestRetention::purgesInSmallSteps()
         purgedPerStep.append(std::exchange(before, after) - after);
         QCOMPARE(fixture().integrityViolations(), QString());
     }
-    // Each step purges two operations with one attempt each, or the operation with six attempts. The latest
-    // acknowledgment is kept.
-    QCOMPARE(purgedPerStep, (QList<qint64>{2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 1, 0}));
+    // Each step purges two operations with one attempt each, or the operation with six attempts.
+    QCOMPARE(purgedPerStep, (QList<qint64>{2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 1, 1}));
 }
 
 void TestRetention::resumesAfterInterruption()
@@ -373,7 +399,7 @@ void TestRetention::resumesAfterInterruption()
     QCOMPARE(fixture().integrityViolations(), QString());
     fixture().syncStore = fixture().openSyncStore("after a kill");
     purge();
-    QCOMPARE(fixture().queryNumber(countOperations), 1);
+    QCOMPARE(fixture().queryNumber(countOperations), 0);
 }
 
 void TestRetention::statementsUseIndexes()
@@ -387,14 +413,14 @@ void TestRetention::statementsUseIndexes()
     }
     int queries = 0;
     for (const QString &sql : context->connection->preparedStatements()) {
-        if (!sql.contains(QLatin1String(" offline_operations ")))
+        if (!sql.contains(QLatin1String("operation")))
             continue;
         ++queries;
         const QString plan = queryPlan(*context->connection, sql).join(QLatin1Char('\n'));
         QVERIFY2(!plan.contains(QLatin1String("SCAN")) && !plan.contains(QLatin1String("TEMP B-TREE")),
                  qPrintable(sql + QLatin1Char('\n') + plan));
     }
-    QCOMPARE(queries, 2);
+    QCOMPARE(queries, 3);
 }
 
 void TestRetention::shrinksDatabaseFile()
@@ -403,7 +429,7 @@ void TestRetention::shrinksDatabaseFile()
     const qint64 before = fileSize();
     fixture().clock.advance(week);
     purge();
-    QCOMPARE(fixture().queryNumber(countOperations), 1);
+    QCOMPARE(fixture().queryNumber(countOperations), 0);
     const qint64 after = fileSize();
     QVERIFY2(after < before * 2 / 3, qPrintable(QStringLiteral("%1 of %2").arg(after).arg(before)));
     QVERIFY(fixture().queryNumber(QStringLiteral("PRAGMA freelist_count")) <= 256);
@@ -417,7 +443,7 @@ void TestRetention::terminatesWithoutAutoVacuum()
     const qint64 before = fileSize();
     fixture().clock.advance(week);
     purge();
-    QCOMPARE(fixture().queryNumber(countOperations), 1);
+    QCOMPARE(fixture().queryNumber(countOperations), 0);
     QVERIFY(fixture().queryNumber(QStringLiteral("PRAGMA freelist_count")) > 256);
     QCOMPARE(fileSize(), before);
 }
@@ -449,7 +475,7 @@ void TestRetention::doesNotBlockSaves()
     }
     purging->wait();
     QVERIFY(saves > operations / rowsPerStep);
-    QCOMPARE(fixture().queryNumber(countOperations), saves + 1);
+    QCOMPARE(fixture().queryNumber(countOperations), saves);
 }
 
 DAYBOOK_TEST(TestRetention)

@@ -45,7 +45,7 @@ private Q_SLOTS:
         QVERIFY(operationCount() >= 150); // Only one batch is purged.
         QVERIFY(*m_fixture->timer->remainingTime() > 0ms);
         m_fixture->runFor(1s);
-        QCOMPARE(operationCount(), 1); // The latest acknowledged operation is kept.
+        QCOMPARE(operationCount(), 0);
         QVERIFY(m_fixture->timer->timeoutCount() <= 10);
         QVERIFY(!m_fixture->timer->remainingTime());
     }
@@ -59,11 +59,11 @@ private Q_SLOTS:
         m_fixture->clock.setNow(m_fixture->clock.now() + operationRetention); // Expire all operations.
         m_fixture->runFor(59min);
         m_fixture->worker->wake(AttemptTrigger::ExternalChange);
-        QCOMPARE(operationCount(), 11);
+        QCOMPARE(operationCount(), 10);
         m_fixture->runFor(1min);
         m_fixture->worker->wake(AttemptTrigger::ExternalChange);
         m_fixture->runFor(1s);
-        QCOMPARE(operationCount(), 1);
+        QCOMPARE(operationCount(), 0);
     }
 
     void doesNotPurgeWhileSending()
@@ -97,8 +97,8 @@ private Q_SLOTS:
     void retriesFailedPurgeAfterOneHour()
     {
         createExpiredOperations(10);
-        executeSql(
-            "CREATE TRIGGER keep BEFORE DELETE ON offline_operations BEGIN SELECT raise(ABORT, 'kept'); END");
+        executeSql("CREATE TRIGGER keep BEFORE DELETE ON finished_operations BEGIN SELECT raise(ABORT, "
+                   "'kept'); END");
         QTest::failOnWarning(QRegularExpression(QStringLiteral(".")));
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("^purge failed: .*kept")));
         m_fixture->worker->wake(AttemptTrigger::ExternalChange);
@@ -117,7 +117,8 @@ private:
     void executeSql(const char *sql) { QVERIFY(execute(*m_connection, QLatin1String(sql))); }
     qint64 operationCount() const
     {
-        const QString sql = QStringLiteral("SELECT count(*) FROM offline_operations");
+        const QString sql = QStringLiteral(
+            "SELECT (SELECT count(*) FROM offline_operations) + (SELECT count(*) FROM finished_operations)");
         return selectFirst(*m_connection, sql, readNumber).value().value();
     }
 

@@ -354,9 +354,9 @@ private Q_SLOTS:
             QVERIFY(query.exec(
                 QStringLiteral("ALTER TABLE %1 RENAME TO %2").arg(QLatin1String(from), QLatin1String(to))));
         };
-        rename("operation_attempts", "hidden");
+        rename("finished_operations", "hidden");
         m_fixture->serve();
-        rename("hidden", "operation_attempts");
+        rename("hidden", "finished_operations");
         QCOMPARE(failures.count(), 1);
         QCOMPARE(m_fixture->status.connection, ConnectionState::Paused);
         QCOMPARE(m_fixture->operation(ids[0]).state, OperationState::Sending);

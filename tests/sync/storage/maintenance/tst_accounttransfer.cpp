@@ -223,13 +223,14 @@ private Q_SLOTS:
         QCOMPARE(unwrap(erase->discard(unwrap(erase->unsyncedRecords()))), 1);
         int deletions = 0;
         for (const QString &sql : m_transfer->preparedStatements() + erase->preparedStatements()) {
-            if (!sql.startsWith(QLatin1String("DELETE FROM offline_operations")))
+            if (!sql.contains(
+                    QRegularExpression(QStringLiteral(R"(^DELETE FROM \w*operation.* local_entity_id =)"))))
                 continue;
             ++deletions;
             const QString plan = queryPlan(*m_fixture->connection, sql).join(QLatin1Char('\n'));
             QVERIFY2(!plan.contains(QLatin1String("SCAN")), qPrintable(sql + QLatin1Char('\n') + plan));
         }
-        QCOMPARE(deletions, 3);
+        QCOMPARE(deletions, 4); // Queued and abandoned operations, and the attempts of each
     }
 
 private:

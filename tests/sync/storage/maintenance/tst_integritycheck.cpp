@@ -156,9 +156,8 @@ void TestIntegrityCheck::reportsViolation_data()
     row("incomplete index", 0, {},
         "PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = replace(sql, 'BETWEEN 1 AND 6', "
         "'BETWEEN 0 AND 6') WHERE name = 'entries:unsynced'");
-    row("attempt without operation", 0, {},
-        "PRAGMA foreign_keys = OFF; INSERT INTO operation_attempts (operation_seq, attempt_no, account_id, "
-        "trigger, started_at) VALUES (77, 1, 2, 0, 1)");
+    row("operation without account", 0, {},
+        "PRAGMA foreign_keys = OFF; UPDATE finished_operations SET account_id = 77 WHERE seq = 2");
 
     row("synced with a pending operation", 1, entry(12),
         "UPDATE entries SET sync_state = 0 WHERE label = 'waiting'");
@@ -166,43 +165,36 @@ void TestIntegrityCheck::reportsViolation_data()
         "UPDATE entries SET sync_state = 1 WHERE label = 'synced'");
     row("waiting task without operation", 1, entry(0x20), "UPDATE tasks SET sync_state = 1");
     row("operation in local-only account", 1, operation(1, 1),
-        "UPDATE operation_attempts SET account_id = 1 WHERE operation_seq = 1; UPDATE offline_operations SET "
-        "account_id = 1 WHERE seq = 1");
+        "UPDATE operation_attempts SET account_id = 1 WHERE result = 0; "
+        "UPDATE finished_operations SET account_id = 1 WHERE seq = 1");
 
     row("two operations of one entry in flight", 2, entry(13),
-        "DROP INDEX operations_sending; UPDATE offline_operations SET state = 1, lease_owner = 'me', "
-        "lease_expires_at = 9, attempt_count = 1, first_attempt_at = 1, base_version = 1 WHERE seq = 5; "
-        "INSERT INTO operation_attempts (operation_seq, attempt_no, account_id, trigger, started_at) "
-        "SELECT seq, 1, 2, 0, 1 FROM offline_operations WHERE seq = 5");
+        "UPDATE offline_operations SET state = 1, lease_owner = 'me', lease_expires_at = 9, "
+        "attempt_count = 1, first_attempt_at = 1, base_version = 1 WHERE seq = 5");
     row("sending without a lease", 2, operation(4),
         "UPDATE offline_operations SET lease_owner = NULL WHERE seq = 4");
     row("leased without sending", 2, operation(3),
         "UPDATE offline_operations SET lease_expires_at = 9 WHERE seq = 3");
 
-    row("done without completion time", 3, operation(1),
-        "UPDATE offline_operations SET completed_at = NULL WHERE seq = 1");
-    row("pending with completion time", 3, operation(3),
-        "UPDATE offline_operations SET completed_at = 2 WHERE seq = 3");
-    row("unknown collection", 3, operation(10),
-        "UPDATE offline_operations SET collection = 'other', state = 8, completed_at = 2 WHERE seq = 10; "
-        "DELETE FROM entries WHERE label = 'quarantined'");
-    row("unknown state", 3, operation(1), "UPDATE offline_operations SET state = 9 WHERE seq = 1");
+    row("unknown collection", 3, operation(11),
+        "UPDATE finished_operations SET collection = 'other', payload_version = 9 WHERE seq = 11");
+    row("unknown state", 3, operation(1), "UPDATE finished_operations SET state = 9 WHERE seq = 1");
+    row("unfinished outside the queue", 3, operation(1),
+        "UPDATE finished_operations SET state = 0 WHERE seq = 1");
+    row("sequence number would be reused", 3, operation(12, 3), "UPDATE sqlite_sequence SET seq = 11");
     row("successor of another entry", 3, operation(2),
-        "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
+        "UPDATE finished_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
         "WHERE seq = 6) WHERE seq = 2");
     row("superseded by itself", 3, operation(2),
-        "UPDATE offline_operations SET superseded_by = operation_id WHERE seq = 2");
-    row("sending with a successor", 3, operation(4),
-        "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
-        "WHERE seq = 5) WHERE seq = 4");
-    row("missing successor", 3, operation(2),
-        "UPDATE offline_operations SET superseded_by = x'77' WHERE seq = 2");
+        "UPDATE finished_operations SET superseded_by = operation_id WHERE seq = 2");
+    row("discarded with a successor", 3, operation(2),
+        "UPDATE finished_operations SET state = 8 WHERE seq = 2");
     row("head flag set too early", 3, operation(5),
         "UPDATE offline_operations SET is_head = 1 WHERE seq = 5");
     row("head flag missing", 3, operation(3), "UPDATE offline_operations SET is_head = 0 WHERE seq = 3");
 
     row("duplicate operation id", 4, operation(1),
-        "UPDATE offline_operations SET operation_id = (SELECT operation_id FROM offline_operations "
+        "UPDATE offline_operations SET operation_id = (SELECT operation_id FROM finished_operations "
         "WHERE seq = 1) WHERE seq = 12");
     row("attempts without first_attempt_at", 4, operation(4),
         "UPDATE offline_operations SET first_attempt_at = NULL WHERE seq = 4");
@@ -217,25 +209,25 @@ void TestIntegrityCheck::reportsViolation_data()
         "payload_fingerprint FROM offline_operations WHERE seq = 6) WHERE seq = 3");
 
     row("wrong fingerprint of finished operation", 5, operation(1),
-        "UPDATE offline_operations SET payload_fingerprint = zeroblob(32) WHERE seq = 1");
+        "UPDATE finished_operations SET payload_fingerprint = zeroblob(32) WHERE seq = 1");
     row("wrong fingerprint of deletion", 5, operation(9),
         "UPDATE offline_operations SET payload_fingerprint = zeroblob(32) WHERE seq = 9");
     row("modified payload", 5, operation(1),
-        "UPDATE offline_operations SET payload_json = CAST(replace(CAST(payload_json AS TEXT), "
+        "UPDATE finished_operations SET payload_json = CAST(replace(CAST(payload_json AS TEXT), "
         "'secret note', 'other note') AS BLOB) WHERE seq = 1");
     row("unreadable payload", 5, operation(3),
         "UPDATE offline_operations SET payload_json = CAST('{' AS BLOB) WHERE seq = 3");
 
     row("attempt of another account", 6, operation(4),
-        "UPDATE operation_attempts SET account_id = 3 WHERE attempt_no = 2");
+        "UPDATE operation_attempts SET account_id = 3 WHERE result = 2");
     row("attempt count too low", 6, operation(4),
         "UPDATE offline_operations SET attempt_count = 1 WHERE seq = 4");
-    row("missing attempt", 6, operation(4),
-        "DELETE FROM operation_attempts WHERE attempt_no = 1 AND operation_seq = 4");
+    row("missing attempt", 6, operation(4), "DELETE FROM operation_attempts WHERE result = 2");
+    row("attempt without operation", 6, operation(1), "DELETE FROM finished_operations WHERE seq = 1");
     row("unfinished attempt of rejected operation", 6, operation(7),
-        "UPDATE operation_attempts SET finished_at = NULL, result = NULL WHERE operation_seq = 7");
+        "UPDATE operation_attempts SET finished_at = NULL, result = NULL WHERE hex(operation_id) LIKE '%07'");
     row("finished attempt without result", 6, operation(7),
-        "UPDATE operation_attempts SET result = NULL WHERE operation_seq = 7");
+        "UPDATE operation_attempts SET result = NULL WHERE hex(operation_id) LIKE '%07'");
 
     row("synced with different local value", 7, entry(11),
         "UPDATE entries SET server_fields = '{}' WHERE label = 'synced'");
@@ -281,7 +273,7 @@ void TestIntegrityCheck::reportsViolation_data()
         "UPDATE offline_operations SET account_id = 3 WHERE seq = 9; "
         "UPDATE entries SET deleted = 0, sync_state = 0 WHERE label = 'deleted'");
     row("superseded by another account", 8, operation(2),
-        "UPDATE offline_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
+        "UPDATE finished_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
         "WHERE seq = 12) WHERE seq = 2");
     row("history in another account", 8, entry(11, 3), "UPDATE record_history SET account_id = 3");
 

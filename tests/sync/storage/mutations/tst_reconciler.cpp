@@ -284,7 +284,7 @@ void TestReconciler::failedCommitChangesNothing()
     const Lease lease = fixture().lease();
     const Operation before = fixture().lastOperation(id);
     unwrap(execute(*fixture().connection,
-                   QStringLiteral("CREATE TRIGGER fail_write BEFORE UPDATE ON offline_operations "
+                   QStringLiteral("CREATE TRIGGER fail_write BEFORE DELETE ON offline_operations "
                                   "BEGIN SELECT raise(ABORT, 'no'); END")));
     QVERIFY(!fixture()
                  .syncStore

@@ -232,7 +232,7 @@ void TestUndo::restoresPurgedDeletionUnderItsId()
     const RecordId id = fixture().add(100);
     play(fixture(), id, QStringLiteral("lease ack edit lease ack delete lease ack"));
     unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM operation_attempts")));
-    unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM offline_operations")));
+    unwrap(execute(*fixture().connection, QStringLiteral("DELETE FROM finished_operations")));
     play(fixture(), id, QStringLiteral("undo"));
     QCOMPARE(describeEntry(fixture(), id), QStringLiteral("101 waiting"));
     QCOMPARE(fixture().lastOperation(id).baseVersion, 3);
@@ -391,7 +391,7 @@ void TestUndo::failedWriteKeepsHistory()
 {
     const RecordId id = fixture().addSynced(100);
     unwrap(fixture().edit(id, fieldsWith(101)));
-    unwrap(failWrites(*fixture().connection, QStringLiteral("BEFORE UPDATE ON offline_operations")));
+    unwrap(failWrites(*fixture().connection, QStringLiteral("BEFORE DELETE ON offline_operations")));
     QSignalSpy entriesChangedSpy(fixture().store.get(), &EntryStore::recordsChanged);
     const UndoState before = fixture().store->undoState();
     QVERIFY(!fixture().store->undo().has_value());

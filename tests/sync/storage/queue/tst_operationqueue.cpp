@@ -1,3 +1,4 @@
+#include "sync/storage/queue/acknowledgmentgroup.h"
 #include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/queue/operationqueue.h"
 #include "sync/storage/queue/payload.h"
@@ -71,17 +72,18 @@ void TestOperationQueue::transitionRequiresExpectedState()
     const Operation before = unwrap(m_queue->reload(leasedOperation)).value();
     auto transaction = begin();
     QCOMPARE(unwrap(m_queue->transition(transaction, leasedOperation,
-                                        withState(leasedOperation, OperationState::Done))),
+                                        withState(leasedOperation, OperationState::Pending))),
              succeeds);
     const Operation after = unwrap(m_queue->reload(leasedOperation)).value();
-    QCOMPARE(after, succeeds ? withState(leasedOperation, OperationState::Done) : before);
+    QCOMPARE(after, succeeds ? withState(leasedOperation, OperationState::Pending) : before);
 }
 
 void TestOperationQueue::finishAllFollowsStateTable_data()
 {
     QTest::addColumn<OperationState>("from");
     for (const OperationState state : allOperationStates)
-        QTest::newRow(name(state).data()) << state;
+        if (isUnfinished(state))
+            QTest::newRow(name(state).data()) << state;
 }
 void TestOperationQueue::finishAllFollowsStateTable()
 {
@@ -92,8 +94,13 @@ void TestOperationQueue::finishAllFollowsStateTable()
         auto transaction = begin();
         setState(operation.id, from);
         unwrap(m_queue->finishAll(transaction, id, to, {}, fixture().clock.now()));
-        const bool isAllowed = isUnfinished(from) && canTransition(from, to);
-        QCOMPARE(unwrap(m_queue->reload(operation))->state, isAllowed ? to : from);
+        const auto finished =
+            unwrap(FinishedOperations(*fixture().connection, fixture().schema, fixture().account.id)
+                       .operationsOf(id));
+        const auto queued = unwrap(m_queue->unfinishedOperations(id));
+        QCOMPARE(finished.size() + queued.size(), 1);
+        QCOMPARE(canTransition(from, to) ? finished.value(0).state : queued.value(0).state,
+                 canTransition(from, to) ? to : from);
     }
 }
 
@@ -177,6 +184,7 @@ void TestOperationQueue::statementsUseIndexes()
     const QStringList setupStatements = connection->preparedStatements();
     OperationQueue queue(*connection, fixture().schema, fixture().account.id);
     RecordTable entries(*connection, fixture().schema, fixture().account.id);
+    FinishedOperations finished(*connection, fixture().schema, fixture().account.id);
     AttemptLog attempts(*connection, fixture().account.id);
     const Instant now = fixture().clock.now();
     const RecordId id = RecordId::random(fixture().random);
@@ -187,26 +195,24 @@ void TestOperationQueue::statementsUseIndexes()
                               {entryCollection(), id, fields, false, makeServerState(1, fields), {}}));
         unwrap(queue.append(transaction, makeOperation(entryCollection(), OperationType::Create, id, fields,
                                                        {}, {}, fixture().random, now)));
-        const Operation operation = unwrap(queue.head(id)).value();
+        Operation operation = unwrap(queue.head(id)).value();
         unwrap(queue.promoteHead(transaction, id));
         unwrap(queue.setBaseVersion(transaction, id, 1));
         QVERIFY(
             unwrap(queue.transition(transaction, operation, withState(operation, OperationState::Sending))));
-        unwrap(queue.lease(transaction, {}, QStringLiteral("x"), now));
-        unwrap(attempts.begin(transaction, {operation}, AttemptTrigger::Start, now));
-        const Acknowledgment acknowledgment{{operation, 1}, {}, makeServerState(1, fields)};
-        unwrap(entries.markSynced(transaction, {acknowledgment}, 1));
-        unwrap(attempts.finish(transaction, {acknowledgment}, now));
-        unwrap(queue.markDone(transaction, {{{operation}, {}, {}}}, now));
+        unwrap(queue.lease(transaction, {}, QStringLiteral("x"), AttemptTrigger::Start, now));
+        operation.attemptCount = 1;
+        const QList<Acknowledgment> acknowledgments{{{operation, 1}, {}, makeServerState(1, fields)}};
+        unwrap(entries.markSynced(transaction, AcknowledgmentGroup::ofUnchanged(acknowledgments).first(), 1));
         unwrap(attempts.finish(transaction, operation, 1, {}, now));
         unwrap(attempts.backoffAttemptCount(operation));
         unwrap(attempts.mayHaveArrived(operation));
         unwrap(attempts.attemptsOf(operation));
         unwrap(queue.reload(operation));
         unwrap(queue.head(id));
-        unwrap(queue.operationsOf(id));
+        unwrap(finished.operationsOf(id));
         unwrap(queue.unfinishedOperationsOfAll({id, RecordId()}));
-        unwrap(queue.isLastFinishedDeletion(id));
+        unwrap(finished.isLastDeletion(id));
         unwrap(queue.ready(now, 6));
         unwrap(queue.withExpiredLease(now));
         unwrap(queue.leasedBy(QStringLiteral("x")));
@@ -216,6 +222,9 @@ void TestOperationQueue::statementsUseIndexes()
         unwrap(queue.supersedeUnsent(transaction, operation, {}, now));
         unwrap(queue.discardUnsent(transaction, id, now));
         unwrap(queue.finishAll(transaction, id, OperationState::Superseded, {}, now));
+        unwrap(queue.finish(transaction, {operation.sequence}, {OperationState::Done, now}));
+        unwrap(finished.markDone(transaction, operation, now));
+        unwrap(finished.newest(10));
         unwrap(entries.find(id));
         unwrap(entries.idsInState(SyncState::NeedsAttention, QStringLiteral("FORBIDDEN")));
         unwrap(entries.updateLocalState(transaction, id, fields, true));
@@ -231,25 +240,26 @@ void TestOperationQueue::statementsUseIndexes()
             !sql.contains(QLatin1Char(' ')))
             continue;
         const QString plan = queryPlan(*connection, sql).join(QLatin1Char('\n'));
-        const bool scans =
-            plan.contains(QLatin1String("SCAN offline")) || plan.contains(QLatin1String("SCAN entries")) ||
-            plan.contains(QLatin1String("SCAN tasks")) ||
-            plan.contains(QLatin1String("SCAN operation_attempts")) ||
-            plan.contains(QLatin1String("operations_pending (account_id=?)")) || // all pending operations
-            plan.contains(QLatin1String("operations_unfinished_of_record (account_id=?)"));
-        QVERIFY2(!scans, qPrintable(sql + QLatin1Char('\n') + plan));
+        // Scans a table, the rows of an account, or the index of all operations in one state.
+        static const QRegularExpression scan(
+            QStringLiteral(R"(SCAN (offline|finished|entries|tasks|operation_attempts|leased|record\b)|)"
+                           R"((operations_by_state|of_record|abandoned|PRIMARY KEY|:id) \(account_id=\?\))"));
+        QVERIFY2(!plan.contains(scan), qPrintable(sql + QLatin1Char('\n') + plan));
+        const bool isForOneRecord = sql.contains(QLatin1String("local_entity_id = ?"));
+        QVERIFY2(!isForOneRecord || !plan.contains(QLatin1String("operations_by_state")),
+                 qPrintable(sql + QLatin1Char('\n') + plan));
     }
-    // Each branch of the ready() query must use its own index.
-    const auto readyQueryUses = [&](const char *index) {
+    // Each query of ready() must use its own index.
+    const auto readyQueryUses = [&](const char *condition, const char *index) {
         for (const QString &sql : connection->preparedStatements())
-            if (sql.startsWith(QLatin1String("SELECT")) &&
-                sql.contains(QLatin1String("UNION ALL SELECT * FROM (SELECT seq")))
+            if (sql.contains(QLatin1String(condition)))
                 return queryPlan(*connection, sql).join(QLatin1Char('\n')).contains(QLatin1String(index));
         return false;
     };
-    QVERIFY(readyQueryUses("INDEX operations_pending (account_id=? AND is_head=?)"));
-    QVERIFY(readyQueryUses("INDEX operations_by_wait_end (account_id=? AND <expr><?)"));
-    QVERIFY(readyQueryUses("INDEX operations_by_wait_start (account_id=? AND wait_started_at>?)"));
+    QVERIFY(readyQueryUses("is_head = 1 ORDER BY seq",
+                           "operations_by_state (account_id=? AND state=? AND is_head=?)"));
+    QVERIFY(readyQueryUses("LIMIT @limit", "operations_by_wait_end (account_id=? AND <expr><?)"));
+    QVERIFY(readyQueryUses("LIMIT @limit", "operations_by_wait_start (account_id=? AND wait_started_at>?)"));
 }
 
 void TestOperationQueue::restoresStoredPayload()

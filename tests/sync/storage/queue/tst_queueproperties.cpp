@@ -36,7 +36,11 @@ void installViolationTriggers(Connection &connection)
 {
     const ViolationTrigger triggers[] = {
         {"INSERT", QStringLiteral("new.state <> 0"), "'inserted in state ' || new.state"},
-        {"DELETE", QStringLiteral("old.state <= 5"), "'deleted in state ' || old.state"},
+        {"DELETE",
+         QStringLiteral("NOT EXISTS (SELECT 1 FROM finished_operations WHERE seq = old.seq AND (old.state, "
+                        "state) IN (VALUES %1))")
+             .arg(allowedTransitions()),
+         "'left the queue in state ' || old.state"},
         {"UPDATE", QStringLiteral("(old.state, new.state) NOT IN (VALUES %1)").arg(allowedTransitions()),
          "old.state || ' changed to ' || new.state"},
         {"UPDATE",
