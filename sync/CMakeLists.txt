@@ -2,9 +2,11 @@
 add_library(daybook_core STATIC
   core/clock.cpp core/clock.h
   core/decimal.cpp core/decimal.h
+  core/error.h
   core/global.h
   core/ids.cpp core/ids.h
   core/offsetdatetime.cpp core/offsetdatetime.h
+  core/progress.h
   core/random.cpp core/random.h
   core/result.h
   core/account/account.h

@@ -21,7 +21,7 @@ Result<T> responseOf(const AccountFuture<T> &request)
     const AccountResult<T> result = waitFor(request);
     if (!result)
         return toCommandError(result.error());
-    return static_cast<const Result<T> &>(result);
+    return result;
 }
 
 void printCredentials(Console &console, const QString &jsonKey, const QList<Credential> &credentials)

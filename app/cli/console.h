@@ -1,5 +1,6 @@
 #pragma once
 
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 #include <QJsonObject>

@@ -4,6 +4,7 @@
 
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Ids>
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 #include <memory>

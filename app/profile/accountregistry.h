@@ -3,6 +3,7 @@
 #include "models/entry/signedoutaccount.h"
 
 #include <DaybookSync/AccountManager>
+#include <DaybookSync/Progress>
 
 namespace daybook {
 

@@ -4,6 +4,7 @@
 #include "models/conversion/version2file.h"
 
 #include <DaybookSync/Account>
+#include <DaybookSync/Progress>
 
 /// \file
 /// Converts the data of Daybook 2.0 into the accounts of a data folder; see compatibility.md. The functions

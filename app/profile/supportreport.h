@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/Clock>
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 #include <optional>

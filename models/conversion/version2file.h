@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/CarriedRecords>
+#include <DaybookSync/Progress>
 
 #include <QCoreApplication>
 #include <QSqlDatabase>

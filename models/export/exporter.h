@@ -3,6 +3,7 @@
 #include "models/query/exportscope.h"
 
 #include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 #include <QList>

@@ -58,9 +58,8 @@ Result<Fields> readImportedFields(const JsonValue &object, const JsonValue *nest
 
 ExportedRow parseJsonEntry(const JsonElement &element)
 {
-    const Decoded<JsonValue> json = daybook::readJson(element.text);
-    const auto *value = std::get_if<JsonValue>(&json);
-    if (value == nullptr)
+    const Decoded<JsonValue> value = daybook::readJson(element.text);
+    if (!value)
         return invalidJsonRow(element.line);
     ObjectReader members(*value);
     const auto fields = readImportedFields(*value, members.any("fields"_L1));

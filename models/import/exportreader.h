@@ -3,6 +3,8 @@
 #include "models/import/csvexportparser.h"
 #include "models/tracker/trackermapping.h"
 
+#include <DaybookSync/Progress>
+
 #include <QCoreApplication>
 
 class QIODevice;

@@ -3,6 +3,7 @@
 #include "models/import/types/importtypes.h"
 
 #include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 namespace daybook {

@@ -3,6 +3,8 @@
 #include "models/import/importwriter.h"
 #include "models/import/planning/importplan.h"
 
+#include <DaybookSync/Progress>
+
 namespace daybook {
 
 class EntryStore;

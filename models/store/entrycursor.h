@@ -2,6 +2,7 @@
 
 #include "models/query/exportscope.h"
 
+#include <DaybookSync/Progress>
 #include <DaybookSync/RecordReader>
 
 namespace daybook {

@@ -5,6 +5,7 @@
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
 
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 namespace daybook {

@@ -3,6 +3,7 @@
 #include "models/statistics/fieldscale.h"
 #include "models/statistics/reading.h"
 
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 namespace daybook {

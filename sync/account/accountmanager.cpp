@@ -115,7 +115,7 @@ public:
     AccountFuture<SignInResult> signIn()
     {
         if (m_manager.database.path.isEmpty())
-            finish(notOpenError());
+            finish(AccountError(notOpenError()));
         else if (!isCanceled())
             m_client.signIn(m_input.server, m_input.username, m_input.password);
         return future();
@@ -124,7 +124,7 @@ public:
     AccountFuture<SignInResult> signUp(const QString &displayName, const QString &invitation)
     {
         if (m_manager.database.path.isEmpty())
-            finish(notOpenError());
+            finish(AccountError(notOpenError()));
         else
             m_client.signUp(m_input.server, m_input.username, m_input.password, displayName, invitation);
         return future();
@@ -142,7 +142,7 @@ private:
             return QTimer::singleShot(Milliseconds(100), this, [this] { continueAfterDiscard(); });
         lock->unlock();
         if (const auto handled = isCanceled() ? Result<void>() : handleSession(); !handled)
-            finish(handled.error());
+            finish(AccountError(handled.error()));
     }
 
     /// Decides what the new session means for the accounts in the database.
@@ -196,7 +196,7 @@ private:
         auto *credentials = new CredentialStore(scope, this);
         credentials->store(m_session.tokens, [this, credentials, onStored](const Result<void> &stored) {
             if (!stored)
-                finish(stored.error());
+                finish(AccountError(stored.error()));
             else if (!credentials->isPersistent() &&
                      m_manager.options.tokenFallback == AccountOptions::TokenFallback::None)
                 finish(
@@ -403,10 +403,10 @@ AccountFuture<T> AccountManagerPrivate::request(Signal succeeded, Function funct
     };
     const Result<Account> account = shownAccount ? shownAccount() : q.current();
     if (!account) {
-        finish(account.error());
+        finish(AccountError(account.error()));
     } else if (account->isLocalOnly()) {
-        finish(Error{ErrorKind::Credentials,
-                     errorDetail(QT_TRANSLATE_NOOP("Error", "no account is signed in"))});
+        finish(AccountError(
+            {ErrorKind::Credentials, errorDetail(QT_TRANSLATE_NOOP("Error", "no account is signed in"))}));
     } else {
         auto *client = new AccountClient(
             *account, std::make_unique<CredentialStore>(credentialScope(*account)), createTransport(), call);

@@ -4,6 +4,7 @@
 #include <DaybookSync/AccountError>
 #include <DaybookSync/Credential>
 #include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Progress>
 #include <DaybookSync/Record>
 #include <DaybookSync/RecordDifference>
 #include <DaybookSync/Result>

@@ -2,6 +2,7 @@
 
 #include "sync/account/credentialstore.h"
 #include "sync/account/tokenprovider.h"
+#include "sync/core/progress.h"
 #include "sync/core/result.h"
 #include "sync/internal/protocol/changemessages.h"
 #include "sync/network/transport.h"

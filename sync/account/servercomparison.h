@@ -2,6 +2,7 @@
 
 #include "sync/account/credentialstore.h"
 #include "sync/core/account/account.h"
+#include "sync/core/progress.h"
 #include "sync/core/result.h"
 #include "sync/network/transport.h"
 #include "sync/record/databasehandle.h"

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <DaybookSync/Global>
 #include <DaybookSync/Result>
 
 #include <QList>

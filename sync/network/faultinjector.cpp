@@ -35,8 +35,7 @@ void corruptIfMatch(TransportRequest &request, const Fault &fault, QSet<QUuid> &
     }
     if (request.purpose.kind != RequestPurpose::Kind::Batch)
         return;
-    const auto decoded = decodeBatch(request.body);
-    const auto *elements = std::get_if<std::vector<BatchElement>>(&decoded);
+    const auto elements = decodeBatch(request.body);
     if (!elements)
         return;
     std::vector<BatchOperation> operations;

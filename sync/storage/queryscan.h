@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/core/progress.h"
 #include "sync/core/result.h"
 #include "sync/internal/textsearch.h"
 #include "sync/record/querydata.h"

@@ -2,6 +2,7 @@
 
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Operation>
+#include <DaybookSync/Progress>
 #include <DaybookSync/Query>
 #include <DaybookSync/QueueSummary>
 #include <DaybookSync/Record>

@@ -3,6 +3,7 @@
 #include <DaybookSync/Account>
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Operation>
+#include <DaybookSync/Progress>
 #include <DaybookSync/QueueMetrics>
 #include <DaybookSync/Record>
 #include <DaybookSync/RecordConflict>

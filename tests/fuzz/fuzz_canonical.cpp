@@ -9,15 +9,12 @@ namespace {
 
 void checkRoundTrip(const Collection &collection, const QByteArray &body)
 {
-    const Decoded<RecordRequest> decoded = decodeRecordRequest(collection, OperationType::Create, body);
-    const auto *request = std::get_if<RecordRequest>(&decoded);
-    if (request == nullptr || checkRecordRequest(collection, *request))
+    const Decoded<RecordRequest> request = decodeRecordRequest(collection, OperationType::Create, body);
+    if (!request || checkRecordRequest(collection, *request))
         return;
-    const Decoded<RecordRequest> roundTrip =
+    const Decoded<RecordRequest> copy =
         decodeRecordRequest(collection, OperationType::Create, encodeRecordRequest(*request));
-    const auto *copy = std::get_if<RecordRequest>(&roundTrip);
-    if (copy == nullptr || *copy != *request ||
-        fingerprint(collection, *copy) != fingerprint(collection, *request))
+    if (!copy || *copy != *request || fingerprint(collection, *copy) != fingerprint(collection, *request))
         std::abort();
 }
 

@@ -10,15 +10,14 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t siz
 {
     const QByteArray text(reinterpret_cast<const char *>(data), static_cast<qsizetype>(size));
     const Decoded<JsonValue> decodedJson = readJson(text);
-    if (const auto *problem = std::get_if<Problem>(&decodedJson)) {
-        if (problem->status() != 400 && problem->status() != 422)
+    if (!decodedJson) {
+        if (const int status = decodedJson.error().status(); status != 400 && status != 422)
             std::abort();
         return 0;
     }
-    const QByteArray serializedJson = serializeJson(std::get<JsonValue>(decodedJson));
+    const QByteArray serializedJson = serializeJson(*decodedJson);
     const Decoded<JsonValue> roundTrip = readJson(serializedJson);
-    if (!std::holds_alternative<JsonValue>(roundTrip) ||
-        serializeJson(std::get<JsonValue>(roundTrip)) != serializedJson)
+    if (!roundTrip || serializeJson(*roundTrip) != serializedJson)
         std::abort();
     return 0;
 }

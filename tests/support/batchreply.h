@@ -18,7 +18,7 @@ inline QList<TransportRequest> unpackBatch(const TransportRequest &batch)
 {
     QList<TransportRequest> requests;
     const auto decoded = decodeBatch(batch.body);
-    for (const BatchElement &element : std::get<std::vector<BatchElement>>(decoded)) {
+    for (const BatchElement &element : *decoded) {
         const BatchOperation &operation = element.operation;
         TransportRequest request = batch;
         request.method = operation.method;

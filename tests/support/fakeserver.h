@@ -30,8 +30,7 @@ public:
             return stored->first == request.body
                        ? createdReply(stored->second, "true")
                        : problemReply(409, "IDEMPOTENCY_KEY_REUSED_WITH_DIFFERENT_PAYLOAD");
-        const auto decoded = decodeRecordRequest(entryCollection(), OperationType::Create, request.body);
-        const auto *create = std::get_if<RecordRequest>(&decoded);
+        const auto create = decodeRecordRequest(entryCollection(), OperationType::Create, request.body);
         if (!create)
             return problemReply(422, "VALIDATION_FAILED");
         RecordResource entry;

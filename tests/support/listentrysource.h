@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/query/entryfilter.h"
+#include "sync/core/progress.h"
 #include "sync/core/result.h"
 #include "sync/record/query.h"
 #include "sync/record/querydata.h"

@@ -3,6 +3,7 @@
 #include "ui/report/pagelayout.h"
 #include "ui/report/report.h"
 
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 #include <QCoreApplication>

@@ -41,9 +41,9 @@ AccountController::AccountController(TransactionExecutor &executor, Authenticato
 void AccountController::signUp(const ServerRequest &request, ResponseCallback respond)
 {
     const Decoded<SignUpRequest> decoded = decodeJsonBody(request, decodeSignUp);
-    if (const auto *problem = std::get_if<Problem>(&decoded))
-        return respond(problemResponse(*problem));
-    const auto &signUpRequest = std::get<SignUpRequest>(decoded);
+    if (!decoded)
+        return respond(problemResponse(decoded.error()));
+    const SignUpRequest &signUpRequest = *decoded;
     if (!m_isRegistrationOpen && signUpRequest.invitation.isEmpty())
         return respond(
             problemResponse({ProblemCode::RegistrationClosed,
@@ -74,9 +74,9 @@ ServerResponse AccountController::signUpWithinLimit(const SignUpRequest &request
 void AccountController::signIn(const ServerRequest &request, ResponseCallback respond)
 {
     const Decoded<SignInRequest> decoded = decodeJsonBody(request, decodeSignIn);
-    if (const auto *problem = std::get_if<Problem>(&decoded))
-        return respond(problemResponse(*problem));
-    const auto &signInRequest = std::get<SignInRequest>(decoded);
+    if (!decoded)
+        return respond(problemResponse(decoded.error()));
+    const SignInRequest &signInRequest = *decoded;
     const auto check = [this, signInRequest] { return m_accounts.signIn(signInRequest); };
     m_passwordWorker.enqueue(signInRequest.username, request, check, std::move(respond));
 }
@@ -84,13 +84,13 @@ void AccountController::signIn(const ServerRequest &request, ResponseCallback re
 void AccountController::refresh(const ServerRequest &request, ResponseCallback respond)
 {
     const Decoded<QString> token = decodeJsonBody(request, decodeRefresh);
-    if (const auto *problem = std::get_if<Problem>(&token))
-        return respond(problemResponse(*problem));
-    const auto rotate = [this, token = std::get<QString>(token)](Transaction &transaction) {
+    if (!token)
+        return respond(problemResponse(token.error()));
+    const auto rotate = [this, token = *token](Transaction &transaction) {
         const Decoded<SessionResource> session = m_authenticator.sessions(transaction).refresh(token);
-        if (const auto *problem = std::get_if<Problem>(&session))
-            return problemResponse(*problem);
-        return jsonResponse(200, encodeSession(std::get<SessionResource>(session)));
+        if (!session)
+            return problemResponse(session.error());
+        return jsonResponse(200, encodeSession(*session));
     };
     const auto onCommitted = [respond = std::move(respond)](ServerResponse response) {
         failpoint(Failpoint::ServerCommitted);
@@ -125,14 +125,15 @@ void AccountController::handleWithPassword(
     const auto actor = std::make_shared<Actor>();
     const auto identify = [actor, decoded](Transaction &, const Actor &authenticated) {
         *actor = authenticated;
-        const auto *problem = std::get_if<Problem>(decoded.get());
-        return problem ? problemResponse(*problem) : ServerResponse{204, {}, {}, {}};
+        if (!decoded->has_value())
+            return problemResponse(decoded->error());
+        return ServerResponse{204, {}, {}, {}};
     };
     const auto onAuthenticated = [this, actor, decoded, request, handler,
                                   respond = std::move(respond)](const ServerResponse &authResponse) {
         if (authResponse.status >= 300)
             return respond(authResponse);
-        const auto check = [this, actor, handler, body = std::get<Body>(*decoded)] {
+        const auto check = [this, actor, handler, body = decoded->value()] {
             return (m_accounts.*handler)(*actor, body);
         };
         m_passwordWorker.enqueue(
@@ -181,13 +182,13 @@ void AccountController::createApiToken(const ServerRequest &request, ResponseCal
 {
     const auto create = [this, decoded = decodeJsonBody(request, decodeApiTokenRequest)](
                             Transaction &transaction, const Actor &actor) {
-        if (const auto *problem = std::get_if<Problem>(&decoded))
-            return problemResponse(*problem);
+        if (!decoded)
+            return problemResponse(decoded.error());
         const Decoded<NewApiToken> token =
-            m_authenticator.sessions(transaction).createApiToken(actor, std::get<ApiTokenRequest>(decoded));
-        if (const auto *problem = std::get_if<Problem>(&token))
-            return problemResponse(*problem);
-        return jsonResponse(201, encodeNewApiToken(std::get<NewApiToken>(token)));
+            m_authenticator.sessions(transaction).createApiToken(actor, *decoded);
+        if (!token)
+            return problemResponse(token.error());
+        return jsonResponse(201, encodeNewApiToken(*token));
     };
     m_executor.write(deviceTask(request, create, std::move(respond)));
 }
@@ -196,10 +197,10 @@ void AccountController::createPairing(const ServerRequest &request, ResponseCall
 {
     const auto create = [this, decoded = decodeJsonBody(request, decodePairingRequest)](
                             Transaction &transaction, const Actor &actor) {
-        if (const auto *problem = std::get_if<Problem>(&decoded))
-            return problemResponse(*problem);
-        return jsonResponse(201, encodePairing(m_authenticator.sessions(transaction)
-                                                   .createPairing(actor, std::get<PairingRequest>(decoded))));
+        if (!decoded)
+            return problemResponse(decoded.error());
+        return jsonResponse(
+            201, encodePairing(m_authenticator.sessions(transaction).createPairing(actor, *decoded)));
     };
     m_executor.write(deviceTask(request, create, std::move(respond)));
 }
@@ -207,12 +208,12 @@ void AccountController::createPairing(const ServerRequest &request, ResponseCall
 void AccountController::pairPhone(const ServerRequest &request, ResponseCallback respond)
 {
     const Decoded<PhoneSessionRequest> decoded = decodeJsonBody(request, decodePhoneSessionRequest);
-    if (const auto *problem = std::get_if<Problem>(&decoded))
-        return respond(problemResponse(*problem));
+    if (!decoded)
+        return respond(problemResponse(decoded.error()));
     if (const auto delay = m_codeLimiter.tryAcquire(request.clientKey.toUtf8(), m_clock.steady());
         delay.count() > 0)
         return respond(rateLimitedResponse(u"Too many codes were entered. Try again later."_s, delay));
-    const auto pair = [this, body = std::get<PhoneSessionRequest>(decoded)](Transaction &transaction) {
+    const auto pair = [this, body = *decoded](Transaction &transaction) {
         const std::optional<PhoneSession> session = m_authenticator.sessions(transaction).pairPhone(body);
         if (!session)
             return problemResponse({ProblemCode::InvalidCredentials,

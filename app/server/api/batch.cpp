@@ -75,12 +75,10 @@ Decoded<Batch> Batch::parse(const Schema &schema, const ServerRequest &request)
         return *problem;
     if (request.body.size() > maximumBatchBytes)
         return Problem{ProblemCode::PayloadTooLarge, u"A batch must not exceed 1 MiB."_s};
-    const Decoded<std::vector<BatchElement>> elements = decodeBatch(request.body);
-    if (const auto *problem = std::get_if<Problem>(&elements))
-        return *problem;
+    TRY_ASSIGN(const std::vector<BatchElement> elements, decodeBatch(request.body));
     Batch batch;
     batch.m_prefersMinimalResults = request.headerValues(header::prefer).contains(minimalPreference);
-    for (const BatchElement &element : std::get<std::vector<BatchElement>>(elements))
+    for (const BatchElement &element : elements)
         batch.m_elements.push_back(parseElement(schema, element));
     return batch;
 }
@@ -88,22 +86,18 @@ Decoded<Batch> Batch::parse(const Schema &schema, const ServerRequest &request)
 Batch::Element Batch::parseElement(const Schema &schema, const BatchElement &element)
 {
     const ServerRequest request = toStandaloneRequest(element.operation);
-    const auto routed = route(schema, request);
-    const auto *matchedRoute = std::get_if<Route>(&routed);
-    Element parsed{element.operation.operationId, element.recordId, {}};
-    if (const RecordId pathId = recordIdFromTarget(request.target); !pathId.isNull())
-        parsed.recordId = pathId;
-    if (!matchedRoute || element.problem) {
-        parsed.operation =
-            element.problem ? problemResponse(*element.problem) : std::get<ServerResponse>(routed);
-        return parsed;
-    }
-    Decoded<RecordOperation> operation = parseOperation(*matchedRoute, request);
-    if (const auto *problem = std::get_if<Problem>(&operation))
-        parsed.operation = problemResponse(*problem);
-    else
-        parsed.operation = std::get<RecordOperation>(std::move(operation));
-    return parsed;
+    const QString &operationId = element.operation.operationId;
+    const RecordId pathId = recordIdFromTarget(request.target);
+    const RecordId recordId = pathId.isNull() ? element.recordId : pathId;
+    if (element.problem)
+        return {operationId, recordId, problemResponse(*element.problem)};
+    const auto matched = route(schema, request);
+    if (!matched)
+        return {operationId, recordId, matched.error()};
+    Decoded<RecordOperation> operation = parseOperation(*matched, request);
+    if (!operation)
+        return {operationId, recordId, problemResponse(operation.error())};
+    return {operationId, recordId, *std::move(operation)};
 }
 
 ServerResponse Batch::execute(Transaction &transaction, const GateFactory &createGate,
@@ -117,9 +111,8 @@ ServerResponse Batch::execute(Transaction &transaction, const GateFactory &creat
     const auto executeDirectly = [&] {
         QList<const RecordOperation *> operations;
         for (std::size_t i = 0; i < m_elements.size(); ++i) {
-            if (const auto *operation = std::get_if<RecordOperation>(&m_elements[i].operation);
-                operation && !rejections[i])
-                operations += operation;
+            if (const auto &operation = m_elements[i].operation; operation && !rejections[i])
+                operations += &*operation;
         }
         IdempotencyGate gate = createGate();
         gate.beginBatch(operations);
@@ -138,7 +131,7 @@ ServerResponse Batch::execute(Transaction &transaction, const GateFactory &creat
 
     std::vector<BatchResult> results;
     for (std::size_t i = 0; i < m_elements.size(); ++i) {
-        if (const auto *operation = std::get_if<RecordOperation>(&m_elements[i].operation))
+        if (const auto &operation = m_elements[i].operation)
             observer(operation->request.type, outcomes[i].response);
         results.push_back(toResult(m_elements[i], outcomes[i]));
     }
@@ -153,13 +146,13 @@ Batch::executeElements(const std::vector<std::optional<ServerResponse>> &rejecti
     QSet<RecordId> failedRecords;
     ResponseBudget budget;
     for (const Element &element : m_elements) {
-        const auto *operation = std::get_if<RecordOperation>(&element.operation);
+        const auto &operation = element.operation;
         if (budget.isExhausted())
             outcomes.push_back({batchFullResponse()});
         else if (const auto &rejection = rejections[outcomes.size()])
             outcomes.push_back({*rejection});
-        else if (operation == nullptr)
-            outcomes.push_back({std::get<ServerResponse>(element.operation)});
+        else if (!operation)
+            outcomes.push_back({operation.error()});
         else if (failedRecords.contains(element.recordId))
             outcomes.push_back(run(*operation, dependencyFailedProblem()));
         else
@@ -175,7 +168,7 @@ BatchResult Batch::toResult(const Element &element, const OperationResult &resul
 {
     if (!m_prefersMinimalResults || result.changeNumber == 0)
         return toBatchResult(element.operationId, result.response);
-    const QByteArray &fingerprint = std::get<RecordOperation>(element.operation).fingerprint;
+    const QByteArray &fingerprint = element.operation->fingerprint;
     return {.operationId = element.operationId,
             .status = result.response.status,
             .confirmation = BatchConfirmation{result.version, result.changeNumber,
@@ -195,7 +188,7 @@ QByteArrayList Batch::operationIds() const
 {
     QByteArrayList ids;
     for (const Element &element : m_elements)
-        if (const auto *operation = std::get_if<RecordOperation>(&element.operation))
+        if (const auto &operation = element.operation)
             ids.append(operation->id);
     return ids;
 }

@@ -39,7 +39,7 @@ private:
         QString operationId; ///< as sent by the client; null if missing
         RecordId recordId;
         /// The parsed operation, or the error response if the element is invalid.
-        std::variant<RecordOperation, ServerResponse> operation;
+        Result<RecordOperation, ServerResponse> operation;
     };
 
     /// Has the parameters of IdempotencyGate::execute().

@@ -92,8 +92,8 @@ struct ChangeFeed::Poll
           parameters(parseFeedRequest(httpRequest)),
           responder(std::move(respond))
     {
-        if (const auto *parsed = std::get_if<FeedRequest>(&parameters))
-            deadline = std::chrono::steady_clock::now() + parsed->wait;
+        if (parameters)
+            deadline = std::chrono::steady_clock::now() + parameters->wait;
     }
 
     Decoded<FeedRequest> currentParameters()
@@ -106,7 +106,7 @@ struct ChangeFeed::Poll
     void advanceTo(const QString &cursor)
     {
         const std::lock_guard lock(cursorMutex);
-        std::get<FeedRequest>(parameters).query.cursor = ChangeCursor::fromString(cursor);
+        parameters->query.cursor = ChangeCursor::fromString(cursor);
     }
 
     const ServerRequest request;
@@ -143,21 +143,19 @@ void ChangeFeed::check(const PollPointer &poll, Pass pass)
     // this check's snapshot, which would look like a restored database.
     const auto findPage = [this, poll, pass, hasResult, parameters = poll->currentParameters()](
                               Transaction &transaction, const Actor &actor) {
-        if (const auto *problem = std::get_if<Problem>(&parameters))
-            return problemResponse(*problem);
+        if (!parameters)
+            return problemResponse(parameters.error());
         if (pass == Pass::First) {
             poll->accountId = actor.account.accountId.toLatin1();
             poll->actor = actor;
         }
-        const auto changes =
-            findChanges(transaction, m_schema, actor, std::get<FeedRequest>(parameters).query);
-        if (const auto *problem = std::get_if<Problem>(&changes))
-            return problemResponse(*problem);
-        const auto &page = std::get<ChangePage>(changes);
-        *hasResult = !page.changes.empty() || transaction.hasFailed();
+        const Decoded<ChangePage> page = findChanges(transaction, m_schema, actor, parameters->query);
+        if (!page)
+            return problemResponse(page.error());
+        *hasResult = !page->changes.empty() || transaction.hasFailed();
         if (!*hasResult)
-            poll->advanceTo(page.nextCursor);
-        return jsonResponse(200, encodeChangePage(page));
+            poll->advanceTo(page->nextCursor);
+        return jsonResponse(200, encodeChangePage(*page));
     };
     const AccessRule rule{AccountHeader::Optional, AccessScope::ReadOnly};
     const auto handler = pass == Pass::First

@@ -149,10 +149,10 @@ void RecordController::handleOperation(OperationType type, const Route &route, c
         callback(std::move(response));
     };
     Decoded<RecordOperation> parsed = parseRecordOperation(route.collection, type, route.recordId, request);
-    if (const auto *problem = std::get_if<Problem>(&parsed))
+    if (!parsed)
         return respondIfAuthenticated(
-            request, [problem = *problem] { return problemResponse(problem); }, std::move(respond));
-    const auto operation = std::make_shared<RecordOperation>(std::get<RecordOperation>(std::move(parsed)));
+            request, [problem = parsed.error()] { return problemResponse(problem); }, std::move(respond));
+    const auto operation = std::make_shared<RecordOperation>(*std::move(parsed));
     const auto execute = [this, operation](Transaction &transaction, const Actor &actor) {
         return gate(transaction, actor).execute(*operation).response;
     };
@@ -169,10 +169,10 @@ void RecordController::handleOperation(OperationType type, const Route &route, c
 void RecordController::handleBatch(const ServerRequest &request, ResponseCallback respond)
 {
     Decoded<Batch> parsed = Batch::parse(m_schema, request);
-    if (const auto *problem = std::get_if<Problem>(&parsed))
+    if (!parsed)
         return respondIfAuthenticated(
-            request, [problem = *problem] { return problemResponse(problem); }, std::move(respond));
-    const auto batch = std::make_shared<const Batch>(std::get<Batch>(std::move(parsed)));
+            request, [problem = parsed.error()] { return problemResponse(problem); }, std::move(respond));
+    const auto batch = std::make_shared<const Batch>(*std::move(parsed));
     const auto results = std::make_shared<std::vector<std::pair<OperationType, ServerResponse>>>();
     const auto execute = [this, batch, results](Transaction &transaction, const Actor &actor) {
         results->clear(); // The transaction may be retried.
@@ -208,9 +208,9 @@ void RecordController::handleDraft(const DraftDecoder &decode, AccessRule rule, 
     const auto unsupported = checkJsonContent(request);
     const auto execute = [this, decoded = unsupported ? *unsupported : decode(request.body)](
                              Transaction &transaction, const Actor &actor, const QByteArray &key) {
-        if (const auto *problem = std::get_if<Problem>(&decoded))
-            return problemResponse(*problem);
-        const auto &draft = std::get<RecordDraft>(decoded);
+        if (!decoded)
+            return problemResponse(decoded.error());
+        const RecordDraft &draft = *decoded;
         ServerResponse response = executeDraft(transaction, actor, key, draft);
         const auto record = decodeRecord(draft.collection, response.body);
         if (record && draft.origin == RecordDraft::Origin::Phone)
@@ -230,8 +230,7 @@ void RecordController::handleDefinitions(const DefinitionLister &list, const Ser
     const auto handler = [this, list](Transaction &transaction, const Actor &actor) {
         const RecordRepository records(transaction, m_schema, actor.id);
         const Decoded<QByteArray> body = list(draftContext(records, actor));
-        const auto *problem = std::get_if<Problem>(&body);
-        return problem ? problemResponse(*problem) : jsonResponse(200, std::get<QByteArray>(body));
+        return body ? jsonResponse(200, *body) : problemResponse(body.error());
     };
     m_executor.read(
         makeTask(m_authenticator.withAuthAndRateLimit(request, phoneAccess, handler), std::move(respond)));
@@ -263,10 +262,10 @@ void RecordController::submitKeyedWrite(OperationType type, AccessRule rule, con
     const auto accountId = std::make_shared<QByteArray>();
     const auto execute = [accountId, key = parseIdempotencyKey(request),
                           handler = std::move(handler)](Transaction &transaction, const Actor &actor) {
-        if (const auto *problem = std::get_if<Problem>(&key))
-            return problemResponse(*problem);
+        if (!key)
+            return problemResponse(key.error());
         *accountId = actor.account.accountId.toLatin1();
-        return handler(transaction, actor, std::get<QByteArray>(key));
+        return handler(transaction, actor, *key);
     };
     const auto onCommitted = [this, type, accountId, respond = std::move(respond)](ServerResponse response) {
         failpoint(Failpoint::ServerCommitted);
@@ -312,13 +311,13 @@ ServerResponse RecordController::executeDraft(Transaction &transaction, const Ac
         return gate(transaction, actor).execute(operation).response;
     const Decoded<CompletedDraft> completed = draft.complete(draftContext(records, actor));
     // A retry is replayed even if the draft can no longer be completed.
-    if (const auto *problem = std::get_if<Problem>(&completed))
-        return gate(transaction, actor).execute(operation, *problem).response;
-    operation.request.fields = std::get<CompletedDraft>(completed).fields;
+    if (!completed)
+        return gate(transaction, actor).execute(operation, completed.error()).response;
+    operation.request.fields = completed->fields;
     const OperationResult result =
         gate(transaction, actor).execute(operation, checkRecordRequest(draft.collection, operation.request));
     if (result.changeNumber != 0) {
-        for (const Record &companion : std::get<CompletedDraft>(completed).companions)
+        for (const Record &companion : completed->companions)
             writeCompanion(transaction, actor, operation, companion);
     }
     return result.response;
@@ -376,9 +375,9 @@ void RecordController::submitGateCall(GateCall call, AccountHeader accountHeader
 {
     const Decoded<QByteArray> key = parseIdempotencyKey(request);
     const auto handler = [this, call, key](Transaction &transaction, const Actor &actor) {
-        if (const auto *problem = std::get_if<Problem>(&key))
-            return problemResponse(*problem);
-        return (gate(transaction, actor).*call)(std::get<QByteArray>(key));
+        if (!key)
+            return problemResponse(key.error());
+        return (gate(transaction, actor).*call)(*key);
     };
     submitWrite(request, m_authenticator.withAuthAndRateLimit(request, {accountHeader}, handler),
                 std::move(respond));

@@ -68,12 +68,10 @@ RequestLogContext makeLogContext(const Schema &schema, const ServerRequest &requ
 {
     RequestLogContext context;
     context.peer = request.clientKey;
-    const auto routed = route(schema, request);
-    if (const auto *matched = std::get_if<Route>(&routed))
+    if (const auto matched = route(schema, request))
         context.route = name(*matched);
-    const Decoded<QByteArray> key = parseIdempotencyKey(request);
-    if (const auto *parsed = std::get_if<QByteArray>(&key))
-        context.keyHash = shortHash(*parsed);
+    if (const Decoded<QByteArray> key = parseIdempotencyKey(request))
+        context.keyHash = shortHash(*key);
     return context;
 }
 

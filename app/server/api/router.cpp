@@ -107,26 +107,25 @@ RecordId recordIdFromTarget(const QByteArray &target)
         .value_or(RecordId());
 }
 
-std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequest &request)
+Result<Route, ServerResponse> route(const Schema &schema, const ServerRequest &request)
 {
     const QByteArray path = stripQuery(request.target);
     const QByteArray parent = path.left(path.lastIndexOf('/'));
     const QByteArray segment = path.mid(parent.size() + 1);
     const PathParameter parameter = parameterKind(parent, segment);
     const QByteArray &fixedPath = parameter == NoParameter ? path : parent;
-    const auto addressed = collectionAt(schema, fixedPath);
-    if (const auto *problem = std::get_if<Problem>(&addressed))
-        return problemResponse(*problem);
-    const auto &collection = std::get<Collection>(addressed);
+    const Decoded<Collection> collection = collectionAt(schema, fixedPath);
+    if (!collection)
+        return problemResponse(collection.error());
     const QByteArray method = request.method == "HEAD" ? "GET" : request.method; // HttpServer omits the body.
     QByteArrayList allowed;
     for (const RouteDefinition &definition : routeTable) {
         const bool pathMatches =
-            definition.path != nullptr ? fixedPath == definition.path : !collection.name.isEmpty();
+            definition.path != nullptr ? fixedPath == definition.path : !collection->name.isEmpty();
         if (!pathMatches || definition.parameter != parameter)
             continue;
         if (method == definition.method)
-            return Route{definition.endpoint, collection, recordIdFromTarget(segment),
+            return Route{definition.endpoint, *collection, recordIdFromTarget(segment),
                          QString::fromLatin1(segment)};
         allowed.append(definition.method);
         if (allowed.last() == "GET")

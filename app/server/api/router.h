@@ -6,8 +6,6 @@
 #include <DaybookSync/Ids>
 #include <DaybookSync/Schema>
 
-#include <variant>
-
 namespace daybook::server {
 
 /// The endpoints of the HTTP API.
@@ -62,7 +60,7 @@ RecordId recordIdFromTarget(const QByteArray &target);
 
 /// Returns the route for the method and path of \p request. Ignores the query. Returns a 404 or 405 response
 /// if there is no such route, and a 400 response if the path has an invalid collection name.
-std::variant<Route, ServerResponse> route(const Schema &schema, const ServerRequest &request);
+Result<Route, ServerResponse> route(const Schema &schema, const ServerRequest &request);
 
 /// Returns the method and path as in openapi.json, such as `PUT /v1/collections/{name}/records/{id}`.
 QByteArray name(const Route &route);

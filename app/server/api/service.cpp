@@ -160,9 +160,9 @@ Service::~Service() = default;
 void Service::handle(const ServerRequest &request, ResponseCallback respond)
 {
     const auto routed = route(d->options.schema, request);
-    if (const auto *rejection = std::get_if<ServerResponse>(&routed))
-        return respond(*rejection);
-    const auto &matched = std::get<Route>(routed);
+    if (!routed)
+        return respond(routed.error());
+    const Route &matched = *routed;
     switch (matched.endpoint) {
     case Endpoint::SignUp: return d->accountController.signUp(request, std::move(respond));
     case Endpoint::DeleteAccount: return d->deleteAccount(request, std::move(respond));
@@ -229,9 +229,9 @@ void Service::handle(const ServerRequest &request, ResponseCallback respond)
 void Service::handleAdmin(const ServerRequest &request, ResponseCallback respond)
 {
     const auto routed = route(d->options.schema, request);
-    if (const auto *rejection = std::get_if<ServerResponse>(&routed))
-        return respond(*rejection);
-    switch (std::get<Route>(routed).endpoint) {
+    if (!routed)
+        return respond(routed.error());
+    switch (routed->endpoint) {
     case Endpoint::Live: return respond(livenessResponse());
     case Endpoint::Ready: return d->handleReadiness(std::move(respond));
     case Endpoint::ReadMetrics: return respond(d->metricsResponse());
@@ -243,9 +243,9 @@ Result<void> Service::addAccount(const QString &username, const QString &passwor
 {
     // Use the protocol decoder, so that the same validation applies as for a sign-up request.
     const Decoded<SignUpRequest> decoded = decodeSignUp(encodeSignUp({username, password, displayName}));
-    if (const auto *problem = std::get_if<Problem>(&decoded))
-        return Error{ErrorKind::InvalidArgument, firstErrorDetail(*problem)};
-    return toResult(d->accounts.signUp(std::get<SignUpRequest>(decoded)));
+    if (!decoded)
+        return Error{ErrorKind::InvalidArgument, firstErrorDetail(decoded.error())};
+    return toResult(d->accounts.signUp(*decoded));
 }
 
 Result<QList<Credential>> Service::changePassword(const QString &username, const QString &newPassword)

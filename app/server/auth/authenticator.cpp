@@ -62,24 +62,23 @@ TransactionalHandler Authenticator::withAuth(const ServerRequest &request, Acces
 {
     return [this, request, rule, handler = std::move(handler)](Transaction &transaction) {
         const Decoded<Actor> actor = sessions(transaction).authenticate(request);
-        if (const auto *problem = std::get_if<Problem>(&actor)) {
+        if (!actor) {
             // If the previous attempt may have committed, a 401 would wrongly imply that it did not.
             if (transaction.isPreviousCommitInDoubt())
                 transaction.requestRetry();
-            return problemResponse(*problem);
+            return problemResponse(actor.error());
         }
         if (transaction.needsRestartAsWrite())
             return ServerResponse{};
-        const auto &authenticated = std::get<Actor>(actor);
-        if (const auto problem = checkAccess(authenticated, rule))
+        if (const auto problem = checkAccess(*actor, rule))
             return problemResponse(*problem);
-        if (const auto problem = checkAccount(request, authenticated, rule.accountHeader))
+        if (const auto problem = checkAccount(request, *actor, rule.accountHeader))
             return problemResponse(*problem);
-        const QByteArray accountId = authenticated.account.accountId.toLatin1();
-        AccountHistory history(transaction, authenticated.id);
+        const QByteArray accountId = actor->account.accountId.toLatin1();
+        AccountHistory history(transaction, actor->id);
         if (const auto rejection = history.checkRequest(request))
             return withAccountHeader(*rejection, accountId);
-        ServerResponse response = handler(transaction, authenticated);
+        ServerResponse response = handler(transaction, *actor);
         response.headers.emplaceBack(header::checkpoint, history.current().toText());
         return withAccountHeader(std::move(response), accountId);
     };

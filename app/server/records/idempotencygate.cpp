@@ -119,7 +119,7 @@ OperationResult IdempotencyGate::execute(const RecordOperation &operation,
     }
     failpoint(Failpoint::ServerClaimed);
     // If-Match is validated only now, because a retry must be replayed even if its If-Match is invalid.
-    const auto *problem = std::get_if<Problem>(&operation.expectedVersion);
+    const auto *problem = operation.expectedVersion ? nullptr : &operation.expectedVersion.error();
     if (problem == nullptr && blocker)
         problem = &*blocker;
     if (problem != nullptr) {
@@ -131,11 +131,11 @@ OperationResult IdempotencyGate::execute(const RecordOperation &operation,
     Decoded<OperationResult> outcome = isFull && operation.request.type != OperationType::Delete
                                            ? quotaExceededProblem()
                                            : executeOperation(m_records, operation, m_now);
-    if (const auto *rejection = std::get_if<Problem>(&outcome)) {
+    if (!outcome) {
         releaseClaim(operation.id);
-        return {problemResponse(*rejection)};
+        return {problemResponse(outcome.error())};
     }
-    auto result = std::get<OperationResult>(std::move(outcome));
+    OperationResult result = *std::move(outcome);
     if (isFull && result.response.status >= 400) {
         releaseClaim(operation.id);
         return {withReplayHeaders(std::move(result.response), false, m_now)};

@@ -103,8 +103,7 @@ Decoded<OperationResult> executeOperation(RecordRepository &records, const Recor
             return keyReusedProblem();
         return rejectOperation(collection, type, existing);
     }
-    if (existing->resource.version != std::get<qint64>(operation.expectedVersion) ||
-        (isDelete && existing->deleted))
+    if (existing->resource.version != *operation.expectedVersion || (isDelete && existing->deleted))
         return rejectOperation(collection, type, existing);
     return changeRecord(records, *existing, operation, now);
 }

@@ -53,11 +53,10 @@ Decoded<RecordRequest> parseRecordBody(const Collection &collection, OperationTy
     }
     if (const auto problem = checkJsonContent(request))
         return *problem;
-    Decoded<RecordRequest> decoded = decodeRecordRequest(collection, type, request.body);
-    if (const auto *content = std::get_if<RecordRequest>(&decoded))
-        if (const auto problem = checkRecordRequest(collection, *content))
-            return *problem;
-    return decoded;
+    TRY_ASSIGN(RecordRequest content, decodeRecordRequest(collection, type, request.body));
+    if (const auto problem = checkRecordRequest(collection, content))
+        return *problem;
+    return content;
 }
 
 } // namespace
@@ -70,14 +69,10 @@ QByteArray RecordOperation::fingerprintWith(const Fields &fields) const
 Decoded<RecordOperation> parseRecordOperation(const Collection &collection, OperationType type,
                                               const RecordId &pathId, const ServerRequest &request)
 {
-    const Decoded<QByteArray> key = parseIdempotencyKey(request);
-    if (const auto *problem = std::get_if<Problem>(&key))
-        return *problem;
-    const Decoded<RecordRequest> body = parseRecordBody(collection, type, request);
-    if (const auto *problem = std::get_if<Problem>(&body))
-        return *problem;
+    TRY_ASSIGN(const QByteArray key, parseIdempotencyKey(request));
+    TRY_ASSIGN(const RecordRequest body, parseRecordBody(collection, type, request));
 
-    RecordOperation operation{std::get<QByteArray>(key), collection, std::get<RecordRequest>(body), {}};
+    RecordOperation operation{key, collection, body, {}};
     if (type != OperationType::Create) {
         operation.request.id = pathId;
         operation.expectedVersion = parseIfMatch(request);

@@ -237,11 +237,11 @@ Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const Dra
     ReadingBuilder builder(context, trackers, tracker, context.isApiToken ? sensorId : QString());
     if (const auto error = addValues(request, tracker, builder))
         return validationFailed({*error});
-    Decoded<CompletedDraft> result = builder.complete(entry);
-    if (auto *completed = std::get_if<CompletedDraft>(&result); completed && !binding)
-        completed->companions.append(
+    TRY_ASSIGN(CompletedDraft completed, builder.complete(entry));
+    if (!binding)
+        completed.companions.append(
             {bindingCollection(), bindingId, {{u"tracker"_s, tracker.id.toString()}}});
-    return result;
+    return completed;
 }
 
 } // namespace
@@ -254,10 +254,7 @@ const Collection &bindingCollection()
 
 Decoded<RecordDraft> decodeReadingRequest(const QByteArray &body)
 {
-    const Decoded<ReadingRequest> decoded = decodeRequest(body, readReadingRequest);
-    if (const auto *problem = std::get_if<Problem>(&decoded))
-        return *problem;
-    const auto &request = std::get<ReadingRequest>(decoded);
+    TRY_ASSIGN(const ReadingRequest request, decodeRequest(body, readReadingRequest));
     Fields requested = request.entry;
     if (request.unixTime)
         requested.set(u"time"_s, OffsetDateTime{*request.unixTime});

@@ -3,6 +3,8 @@
 #include "models/import/planning/destinationplanner.h"
 #include "models/import/readers/importsource.h"
 
+#include <DaybookSync/Progress>
+
 namespace daybook {
 
 /// A profile that the user has confirmed for a header and its destinations.

@@ -3,6 +3,8 @@
 #include "models/import/profile/rowparser.h"
 #include "models/import/profile/timereader.h"
 
+#include <DaybookSync/Progress>
+
 #include <QCoreApplication>
 
 namespace daybook {

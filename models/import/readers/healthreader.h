@@ -2,6 +2,7 @@
 
 #include "models/import/parsers/table.h"
 
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 class QIODevice;

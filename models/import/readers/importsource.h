@@ -3,6 +3,8 @@
 #include "models/import/parsers/table.h"
 #include "models/import/types/importtypes.h"
 
+#include <DaybookSync/Progress>
+
 #include <QCoreApplication>
 
 class QIODevice;

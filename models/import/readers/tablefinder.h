@@ -3,6 +3,8 @@
 #include "models/import/parsers/table.h"
 #include "models/import/types/importtypes.h"
 
+#include <DaybookSync/Progress>
+
 namespace daybook {
 
 /// The structure of a CSV file or a sheet.

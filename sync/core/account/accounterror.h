@@ -43,24 +43,8 @@ struct AccountError : Error
     bool operator==(const AccountError &) const = default;
 };
 
-/// A Result whose error is an AccountError.
+/// The result of a request of AccountManager. Converts to a Result<T>, which keeps only the Error.
 template<typename T>
-class [[nodiscard]] AccountResult : public Result<T>
-{
-public:
-    using Result<T>::Result;
-    AccountResult() = default;
-    AccountResult(Result<T> result) : Result<T>(std::move(result)) {}
-    AccountResult(const AccountError &error)
-        : Result<T>(Error{error.kind, error.detail, error.code}),
-          m_details(error)
-    {
-    }
-
-    AccountError error() const { return m_details.value_or(Result<T>::error()); }
-
-private:
-    std::optional<AccountError> m_details;
-};
+using AccountResult = Result<T, AccountError>;
 
 } // namespace daybook

@@ -99,9 +99,9 @@ bool isEncodable(const OffsetDateTime &time)
 Result<JsonValue> parseFieldJson(const QByteArray &json)
 {
     Decoded<JsonValue> parsed = readJson(json);
-    if (const auto *problem = std::get_if<Problem>(&parsed))
-        return Error{ErrorKind::InvalidArgument, problem->detail};
-    return std::get<JsonValue>(std::move(parsed));
+    if (!parsed)
+        return Error{ErrorKind::InvalidArgument, parsed.error().detail};
+    return *std::move(parsed);
 }
 
 /// Returns true if upper bounds show that \p fields are within the limits. Most records then need not be

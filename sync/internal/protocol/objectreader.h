@@ -74,10 +74,8 @@ template<typename Read>
 auto decodeRequest(const QByteArray &body, Read read)
     -> Decoded<decltype(read(std::declval<ObjectReader &>()))>
 {
-    const Decoded<JsonValue> json = readJson(body);
-    if (const auto *problem = std::get_if<Problem>(&json))
-        return *problem;
-    ObjectReader members(*std::get_if<JsonValue>(&json));
+    TRY_ASSIGN(const JsonValue json, readJson(body));
+    ObjectReader members(json);
     auto message = read(members);
     members.rejectUnknownMembers();
     if (!members.isValid())
@@ -92,10 +90,9 @@ auto decodeResponse(const QByteArray &body, Read read)
     -> std::optional<decltype(read(std::declval<ObjectReader &>()))>
 {
     const Decoded<JsonValue> json = readJson(body);
-    const auto *value = std::get_if<JsonValue>(&json);
-    if (!value)
+    if (!json)
         return std::nullopt;
-    ObjectReader members(*value);
+    ObjectReader members(*json);
     auto message = read(members);
     if (!members.isValid())
         return std::nullopt;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/ids.h"
+#include "sync/core/result.h"
 #include "sync/record/collection.h"
 
 #include <QByteArray>
@@ -8,7 +9,6 @@
 #include <QString>
 
 #include <optional>
-#include <variant>
 
 namespace daybook {
 
@@ -110,7 +110,7 @@ struct Problem
 
 /// A decoded request, or the Problem (400 or 422) to send in response.
 template<typename T>
-using Decoded = std::variant<T, Problem>;
+using Decoded = Result<T, Problem>;
 
 /// Returns a VALIDATION_FAILED problem that lists \p errors.
 Problem validationFailed(const QList<ValidationError> &errors);

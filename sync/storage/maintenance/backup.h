@@ -1,6 +1,7 @@
 #pragma once
 
 #include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Progress>
 #include <DaybookSync/RestoreReport>
 #include <DaybookSync/Result>
 

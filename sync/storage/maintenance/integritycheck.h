@@ -2,6 +2,7 @@
 
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/IntegrityReport>
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 
 namespace daybook {

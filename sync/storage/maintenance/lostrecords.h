@@ -2,6 +2,7 @@
 
 #include <DaybookSync/Account>
 #include <DaybookSync/DatabaseHandle>
+#include <DaybookSync/Progress>
 #include <DaybookSync/Result>
 #include <DaybookSync/Snapshot>
 

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "sync/core/account/account.h"
+#include "sync/core/progress.h"
 #include "sync/record/databasehandle.h"
 #include "sync/record/record.h"
 

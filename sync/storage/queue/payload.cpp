@@ -10,8 +10,7 @@ constexpr QByteArrayView idMemberStart(R"(,"id":")");
 
 std::optional<Fields> requestFields(const Collection &collection, OperationType type, const QByteArray &body)
 {
-    const Decoded<RecordRequest> decoded = decodeRecordRequest(collection, type, body);
-    const auto *request = std::get_if<RecordRequest>(&decoded);
+    const Decoded<RecordRequest> request = decodeRecordRequest(collection, type, body);
     return request ? std::optional(request->fields) : std::nullopt;
 }
 

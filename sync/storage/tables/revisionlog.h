@@ -1,5 +1,6 @@
 #pragma once
 
+#include "sync/core/progress.h"
 #include "sync/core/result.h"
 #include "sync/record/history/recorddetails.h"
 #include "sync/record/recordchange.h"

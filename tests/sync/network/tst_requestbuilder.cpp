@@ -133,16 +133,16 @@ void TestRequestBuilder::buildsSessionRequests()
     const TransportRequest signUp =
         signUpRequest(origin, QStringLiteral("kim"), QStringLiteral("correct horse"), QStringLiteral("Kim"));
     QCOMPARE(signUp.url.path(), QStringLiteral("/v1/accounts"));
-    QCOMPARE(std::get<SignUpRequest>(decodeSignUp(signUp.body)).displayName, QStringLiteral("Kim"));
+    QCOMPARE(decodeSignUp(signUp.body)->displayName, QStringLiteral("Kim"));
 
     const TransportRequest signIn =
         signInRequest(origin, QStringLiteral("kim"), QStringLiteral("correct horse"), QStringLiteral("desk"));
     QCOMPARE(signIn.url.path(), QStringLiteral("/v1/sessions"));
-    QCOMPARE(std::get<SignInRequest>(decodeSignIn(signIn.body)).deviceName, QStringLiteral("desk"));
+    QCOMPARE(decodeSignIn(signIn.body)->deviceName, QStringLiteral("desk"));
 
     const TransportRequest refresh = refreshRequest(origin, QStringLiteral("refresh-1"));
     QCOMPARE(refresh.url.path(), QStringLiteral("/v1/sessions/refresh"));
-    QCOMPARE(std::get<QString>(decodeRefresh(refresh.body)), QStringLiteral("refresh-1"));
+    QCOMPARE(*decodeRefresh(refresh.body), QStringLiteral("refresh-1"));
     for (const TransportRequest &request : {signUp, signIn, refresh}) {
         QCOMPARE(request.method, QByteArray("POST"));
         QCOMPARE(headerValue(request, "Content-Type"), QByteArray("application/json"));

@@ -330,9 +330,7 @@ private Q_SLOTS:
         fixture().entryHandler = [&](const TransportRequest &request) {
             if (headerValue(request, "If-Match") == versionTag(entry.version)) {
                 entry.fields =
-                    std::get<RecordRequest>(
-                        decodeRecordRequest(entryCollection(), OperationType::Update, request.body))
-                        .fields;
+                    decodeRecordRequest(entryCollection(), OperationType::Update, request.body)->fields;
                 ++entry.version;
                 return serverReply(
                     200, encodeRecord(entry),

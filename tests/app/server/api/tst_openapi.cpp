@@ -32,20 +32,19 @@ using Accepts = std::function<bool(const QByteArray &)>;
 template<typename T>
 Accepts accepts(Decoded<T> (*decode)(const QByteArray &))
 {
-    return [decode](const QByteArray &body) { return std::holds_alternative<T>(decode(body)); };
+    return [decode](const QByteArray &body) { return decode(body).has_value(); };
 }
 
 Accepts acceptsRecord(const Collection &collection, OperationType type)
 {
     return [collection, type](const QByteArray &body) {
-        return std::holds_alternative<RecordRequest>(decodeRecordRequest(collection, type, body));
+        return decodeRecordRequest(collection, type, body).has_value();
     };
 }
 
 bool acceptsBatch(const QByteArray &body)
 {
-    const auto batch = decodeBatch(body);
-    const auto *elements = std::get_if<std::vector<BatchElement>>(&batch);
+    const auto elements = decodeBatch(body);
     return elements && !elements->empty() && !elements->front().problem &&
            !elements->front().operation.operationId.isNull();
 }
@@ -320,7 +319,7 @@ private:
     void validate(const ServerRequest &request, const ServerResponse &response)
     {
         const auto routed = route(m_fixture.options.schema, request);
-        const QString operation = QString::fromLatin1(name(std::get<Route>(routed)));
+        const QString operation = QString::fromLatin1(name(*routed));
         m_observed.insert(
             (operation + u' ' + QString::number(response.status) + u' ' + problemCode(response)).trimmed());
         if (const QString violation = m_api->validateResponse(operation, response); !violation.isEmpty())

@@ -26,8 +26,7 @@ void TestBatchMessages::batchRoundTrips()
          {},
          R"({"value":0.10000000000000000001,"note":"\u0007\"ä"})"},
         {QStringLiteral("k2"), "DELETE", "/v1/collections/tasks/records/1", "\"3\"", {}}};
-    const auto decodedBatch = decodeBatch(encodeBatch(sentOperations));
-    const auto *elements = std::get_if<std::vector<BatchElement>>(&decodedBatch);
+    const auto elements = decodeBatch(encodeBatch(sentOperations));
     QVERIFY(elements);
     QCOMPARE(elements->size(), sentOperations.size());
     for (size_t i = 0; i < sentOperations.size(); ++i) {
@@ -41,7 +40,7 @@ void TestBatchMessages::extractsRecordIdFromInvalidBody()
     const QByteArray path = "/v1/collections/tasks/records";
     const QByteArray body = R"({"id":"4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12","nonsense":[null,true]})";
     const auto decodedBatch = decodeBatch(encodeBatch({{QStringLiteral("k"), "POST", path, {}, body}}));
-    const BatchElement &element = std::get<std::vector<BatchElement>>(decodedBatch).front();
+    const BatchElement &element = decodedBatch->front();
     QCOMPARE(element.recordId.toString(), QStringLiteral("4dd2eacd-6a86-4d08-a7ab-fd53a05b8c12"));
     QCOMPARE(element.operation.body, body);
 }

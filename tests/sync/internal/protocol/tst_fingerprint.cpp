@@ -74,7 +74,7 @@ void TestFingerprint::isIndependentOfDescriptorAndFormatting()
     const QByteArray expected =
         fingerprint(taskCollection(), {OperationType::Update, recordId(), fullTaskFields(u"a"_s)});
     for (const Collection &collection : {taskCollection(), Collection{u"tasks"_s}}) {
-        auto request = std::get<RecordRequest>(decodeRecordRequest(collection, OperationType::Update, body));
+        auto request = *decodeRecordRequest(collection, OperationType::Update, body);
         request.id = recordId();
         QCOMPARE(fingerprint(collection, request), expected);
     }
@@ -108,9 +108,8 @@ void TestFingerprint::ignoresJsonFormatting_data()
 void TestFingerprint::ignoresJsonFormatting()
 {
     QFETCH(QByteArray, members);
-    const auto decodedRequest = decodeRecordRequest(sampleCollection(), OperationType::Update,
-                                                    R"({"schemaVersion":2,"fields":{)" + members + "}}");
-    const auto *request = std::get_if<RecordRequest>(&decodedRequest);
+    const auto request = decodeRecordRequest(sampleCollection(), OperationType::Update,
+                                             R"({"schemaVersion":2,"fields":{)" + members + "}}");
     QVERIFY(request);
     const Fields plainFields = sampleOf("1.5", "2026-01-13T07:10:00Z", {}, {});
     QCOMPARE(sampleFingerprint(OperationType::Update, recordId(), request->fields),

@@ -127,11 +127,11 @@ void TestJsonReader::rejectsInvalidJson()
 {
     QFETCH(QByteArray, text);
     const auto result = readJson(text);
-    const auto *problem = std::get_if<Problem>(&result);
-    QVERIFY(problem);
-    QCOMPARE(problem->code, ProblemCode::MalformedJson);
-    QCOMPARE(problem->status(), 400);
-    QVERIFY(!problem->detail.isEmpty());
+    QVERIFY(!result);
+    const Problem &problem = result.error();
+    QCOMPARE(problem.code, ProblemCode::MalformedJson);
+    QCOMPARE(problem.status(), 400);
+    QVERIFY(!problem.detail.isEmpty());
 }
 
 void TestJsonReader::acceptsValidJson_data()
@@ -152,7 +152,7 @@ void TestJsonReader::acceptsValidJson_data()
 void TestJsonReader::acceptsValidJson()
 {
     QFETCH(QByteArray, text);
-    QVERIFY(std::holds_alternative<JsonValue>(readJson(text)));
+    QVERIFY(readJson(text));
 }
 
 void TestJsonReader::preservesNumberDigits_data()
@@ -189,8 +189,8 @@ void TestJsonReader::preservesNumberDigits()
     for (const QByteArray &text :
          {number, R"({"a":)" + number + '}', '[' + number + " , 1, 2, 3, 4, 5, 6, 7, 8, 9]"}) {
         const auto result = readJson(text);
-        const auto *value = std::get_if<JsonValue>(&result);
-        QVERIFY2(value, text.constData());
+        QVERIFY2(result, text.constData());
+        const JsonValue *value = &*result;
         if (const auto *object = std::get_if<JsonObject>(&value->content))
             value = &object->front().value;
         else if (const auto *array = std::get_if<JsonArray>(&value->content))
@@ -222,16 +222,14 @@ void TestJsonReader::decodesStrings()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, expected);
-    const auto result = readJson(text);
-    const auto *value = std::get_if<JsonValue>(&result);
+    const auto value = readJson(text);
     QVERIFY(value);
     QCOMPARE(std::get<JsonString>(value->content).toString(), expected);
 }
 
 void TestJsonReader::preservesStructure()
 {
-    const auto result = readJson(R"({"z":null,"a":[true,{"b":"x"},[]],"\uFEFFm":{}})");
-    const auto *value = std::get_if<JsonValue>(&result);
+    const auto value = readJson(R"({"z":null,"a":[true,{"b":"x"},[]],"\uFEFFm":{}})");
     QVERIFY(value);
     const JsonObject &object = members(*value);
     QCOMPARE(object.size(), size_t(3));
@@ -249,17 +247,17 @@ void TestJsonReader::preservesStructure()
 void TestJsonReader::reportsDuplicateKey()
 {
     const auto result = readJson(R"({"value":1,"value":2})");
-    QVERIFY(std::get<Problem>(result).detail.contains(u"\"value\""_s));
+    QVERIFY(result.error().detail.contains(u"\"value\""_s));
 }
 
 void TestJsonReader::reportsPointerOfExponentOverflow()
 {
     const auto result = readJson(R"({"a/b~c":[0,{"value":1e99999999999}]})");
-    const auto *problem = std::get_if<Problem>(&result);
-    QVERIFY(problem);
-    QCOMPARE(problem->code, ProblemCode::ValidationFailed);
-    QCOMPARE(problem->errors.size(), 1);
-    QCOMPARE(problem->errors.first().pointer, u"/a~1b~0c/1/value"_s);
+    QVERIFY(!result);
+    const Problem &problem = result.error();
+    QCOMPARE(problem.code, ProblemCode::ValidationFailed);
+    QCOMPARE(problem.errors.size(), 1);
+    QCOMPARE(problem.errors.first().pointer, u"/a~1b~0c/1/value"_s);
 }
 
 void TestJsonReader::readsLongStringsAndKeys()
@@ -267,8 +265,7 @@ void TestJsonReader::readsLongStringsAndKeys()
     // Longer than the parser's buffer, with escapes throughout.
     const QString expected = u"é\n日"_s.repeated(20'000);
     const QByteArray escapedText = QByteArray(R"(\u00e9\n日)").repeated(20'000);
-    const auto result = readJson("{\"" + escapedText + "\":\"" + escapedText + "\"}");
-    const auto *value = std::get_if<JsonValue>(&result);
+    const auto value = readJson("{\"" + escapedText + "\":\"" + escapedText + "\"}");
     QVERIFY(value);
     QCOMPARE(members(*value).front().name.toString(), expected);
     QCOMPARE(std::get<JsonString>(members(*value).front().value.content).toString(), expected);

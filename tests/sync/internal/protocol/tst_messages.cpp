@@ -30,12 +30,11 @@ RecordResource sampleEntry()
 /// Decodes and checks \p body like the server.
 Decoded<RecordRequest> decodeCreate(const QByteArray &body)
 {
-    auto decoded = decodeRecordRequest(sampleCollection(), OperationType::Create, body);
-    if (const auto *request = std::get_if<RecordRequest>(&decoded)) {
-        if (const auto problem = checkRecordRequest(sampleCollection(), *request))
-            return *problem;
-    }
-    return decoded;
+    TRY_ASSIGN(const RecordRequest request,
+               decodeRecordRequest(sampleCollection(), OperationType::Create, body));
+    if (const auto problem = checkRecordRequest(sampleCollection(), request))
+        return *problem;
+    return request;
 }
 
 Decoded<RecordRequest> decodeUpdate(const QByteArray &body)
@@ -67,8 +66,8 @@ template<typename T>
 QStringList errorPointers(const Decoded<T> &decoded)
 {
     QStringList pointers;
-    if (const auto *problem = std::get_if<Problem>(&decoded))
-        for (const ValidationError &member : problem->errors)
+    if (!decoded)
+        for (const ValidationError &member : decoded.error().errors)
             pointers.append(member.pointer);
     return pointers;
 }
@@ -76,8 +75,7 @@ QStringList errorPointers(const Decoded<T> &decoded)
 template<typename T>
 std::optional<ProblemCode> problemCode(const Decoded<T> &decoded)
 {
-    const auto *problem = std::get_if<Problem>(&decoded);
-    return problem ? std::optional(problem->code) : std::nullopt;
+    return decoded ? std::nullopt : std::optional(decoded.error().code);
 }
 
 } // namespace
@@ -131,19 +129,17 @@ void TestMessages::encodesEntryRequests()
 void TestMessages::entryRequestsRoundTrip()
 {
     const auto create = decodeCreate(encodeSample(OperationType::Create));
-    QVERIFY(std::holds_alternative<RecordRequest>(create));
-    QCOMPARE(std::get<RecordRequest>(create),
-             (RecordRequest{OperationType::Create, entryId(), sampleFields()}));
+    QVERIFY(create);
+    QCOMPARE(*create, (RecordRequest{OperationType::Create, entryId(), sampleFields()}));
     const auto update = decodeUpdate(encodeSample(OperationType::Update));
-    QVERIFY(std::holds_alternative<RecordRequest>(update));
-    QCOMPARE(std::get<RecordRequest>(update), (RecordRequest{OperationType::Update, {}, sampleFields()}));
+    QVERIFY(update);
+    QCOMPARE(*update, (RecordRequest{OperationType::Update, {}, sampleFields()}));
 }
 
 void TestMessages::absentAndNullStringsAreEmpty()
 {
     for (const char *texts : {"", R"(,"category":null,"note":null)", R"(,"category":"","note":"")"}) {
-        const auto decodedRequest = decodeCreate(createBody(sampleMembers() + texts));
-        const auto *request = std::get_if<RecordRequest>(&decodedRequest);
+        const auto request = decodeCreate(createBody(sampleMembers() + texts));
         QVERIFY(request);
         QCOMPARE(request->fields.names(), QStringList({u"recordedAt"_s, u"value"_s}));
         QCOMPARE(request->fields.get<Decimal>(u"value"_s).thousandths(), 120'000);
@@ -373,15 +369,15 @@ void TestMessages::rejectsInvalidReceipts()
 void TestMessages::accountRequestsRoundTrip()
 {
     const SignUpRequest signUp{u"Zoë"_s, u"pass word\n\"8\""_s, u"Zoë B."_s};
-    QCOMPARE(std::get<SignUpRequest>(decodeSignUp(encodeSignUp(signUp))), signUp);
+    QCOMPARE(*decodeSignUp(encodeSignUp(signUp)), signUp);
     const SignInRequest signIn{u"Zoë"_s, u"pass word"_s, u"desk"_s};
-    QCOMPARE(std::get<SignInRequest>(decodeSignIn(encodeSignIn(signIn))), signIn);
-    QCOMPARE(std::get<QString>(decodeRefresh(encodeRefresh(u"token"_s))), u"token"_s);
+    QCOMPARE(*decodeSignIn(encodeSignIn(signIn)), signIn);
+    QCOMPARE(*decodeRefresh(encodeRefresh(u"token"_s)), u"token"_s);
     const AccountResource account{u"12"_s, u"zoe"_s, QString()};
     QCOMPARE(decodeAccount(encodeAccount(account)), std::optional(account));
 
     const auto bare = decodeSignUp(R"({"username":"a","password":"12345678"})");
-    QCOMPARE(std::get<SignUpRequest>(bare).displayName, QString());
+    QCOMPARE(bare->displayName, QString());
 }
 
 void TestMessages::validatesSignUp_data()

@@ -102,9 +102,9 @@ void TestProtocolProperties::requestsRoundTrip()
         const RecordRequest request = entryRequest(OperationType::Create, id, *arbitraryFields());
         const auto decodedRequest =
             decodeRecordRequest(entryCollection(), OperationType::Create, encode(request));
-        RC_ASSERT(std::holds_alternative<RecordRequest>(decodedRequest));
-        RC_ASSERT(std::get<RecordRequest>(decodedRequest) == request);
-        RC_ASSERT(encode(std::get<RecordRequest>(decodedRequest)) == encode(request));
+        RC_ASSERT(decodedRequest.has_value());
+        RC_ASSERT(*decodedRequest == request);
+        RC_ASSERT(encode(*decodedRequest) == encode(request));
     });
     QVERIFY(holds);
 }
@@ -145,8 +145,8 @@ void TestProtocolProperties::fingerprintIgnoresJsonFormatting()
         const auto body = alternativeEncoding(fields, *gen::inRange(-9, 1));
         const auto decodedRequest = decodeUpdate(body);
         RC_LOG() << body.toStdString();
-        RC_ASSERT(std::holds_alternative<RecordRequest>(decodedRequest));
-        const auto &decodedFields = std::get<RecordRequest>(decodedRequest).fields;
+        RC_ASSERT(decodedRequest.has_value());
+        const auto &decodedFields = decodedRequest->fields;
         RC_ASSERT(EntryFields::from(decodedFields) == fields);
         RC_ASSERT(fingerprint(entryCollection(), entryRequest(OperationType::Update, id, decodedFields)) ==
                   fingerprint(entryCollection(), entryRequest(OperationType::Update, id, fields)));
@@ -160,12 +160,13 @@ void TestProtocolProperties::corruptedBodyIsRejectedOrRoundTrips()
         QByteArray body = encode(entryRequest(OperationType::Update, {}, *arbitraryFields()));
         body[*gen::inRange<qsizetype>(0, body.size())] = *gen::arbitrary<char>();
         const auto decodeResult = decodeUpdate(body);
-        if (const auto *problem = std::get_if<Problem>(&decodeResult)) {
-            RC_ASSERT(problem->status() == 400 || problem->status() == 422);
+        if (!decodeResult) {
+            const int status = decodeResult.error().status();
+            RC_ASSERT(status == 400 || status == 422);
             return;
         }
-        const auto &request = std::get<RecordRequest>(decodeResult);
-        RC_ASSERT(std::get<RecordRequest>(decodeUpdate(encode(request))) == request);
+        const auto &request = *decodeResult;
+        RC_ASSERT(*decodeUpdate(encode(request)) == request);
     });
     QVERIFY(holds);
 }

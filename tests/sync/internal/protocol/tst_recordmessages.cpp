@@ -54,9 +54,8 @@ private Q_SLOTS:
     {
         QFETCH(const Collection, collection);
         QFETCH(const QByteArray, body);
-        const auto decoded = decodeRecordRequest(collection, OperationType::Update, body);
-        const auto *request = std::get_if<RecordRequest>(&decoded);
-        const auto problem = request ? checkRecordRequest(collection, *request) : std::get<Problem>(decoded);
+        const auto request = decodeRecordRequest(collection, OperationType::Update, body);
+        const auto problem = request ? checkRecordRequest(collection, *request) : request.error();
         QVERIFY(problem);
         QCOMPARE(problem->status(), 422);
         QTEST(problem->errors.first().pointer, "pointer");

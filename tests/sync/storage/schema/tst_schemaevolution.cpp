@@ -165,9 +165,9 @@ private:
             return m_responses.value(operation.id);
         ServerState &state = m_server[operation.recordId];
         const bool isDeletion = operation.type == OperationType::Delete;
-        const RecordRequest request = isDeletion ? RecordRequest()
-                                                 : std::get<RecordRequest>(decodeRecordRequest(
-                                                       collection(), operation.type, operation.payload));
+        const RecordRequest request =
+            isDeletion ? RecordRequest()
+                       : *decodeRecordRequest(collection(), operation.type, operation.payload);
         if (operation.baseVersion.value_or(0) != state.version)
             return {};
         state = makeServerState(state.version + 1, request.fields, isDeletion);
