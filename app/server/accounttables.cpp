@@ -18,8 +18,9 @@ QString timeText(std::optional<Instant> time)
 
 QString sizeText(qint64 bytes)
 {
-    return bytes < 1000 ? u"%1B"_s.arg(bytes)
-                        : QLocale::c().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat).remove(u' ');
+    if (bytes < 1000)
+        return u"%1B"_s.arg(bytes);
+    return QLocale::c().formattedDataSize(bytes, 1, QLocale::DataSizeSIFormat).remove(u' ');
 }
 
 QString quotaText(std::optional<qint64> bytes)
@@ -57,11 +58,12 @@ QStringList accountTable(const QList<AccountSummary> &accounts)
     for (const AccountSummary &summary : accounts) {
         const QList<Credential> &credentials = summary.credentials;
         const auto devices = std::ranges::count(credentials, false, &Credential::isApiToken);
-        rows.append({summary.account.username, summary.isDisabled ? u"disabled"_s : u"enabled"_s,
-                     QString::number(devices), QString::number(credentials.size() - devices),
-                     timeText(summary.createdAt), timeText(credentials.value(0).lastUsedAt),
-                     summary.storedBytes ? sizeText(*summary.storedBytes) : u"-"_s,
-                     quotaText(summary.quotaBytes), summary.account.displayName});
+        const QString state = summary.isDisabled ? u"disabled"_s : u"enabled"_s;
+        const QString size = summary.storedBytes ? sizeText(*summary.storedBytes) : u"-"_s;
+        rows.append({summary.account.username, state, QString::number(devices),
+                     QString::number(credentials.size() - devices), timeText(summary.createdAt),
+                     timeText(credentials.value(0).lastUsedAt), size, quotaText(summary.quotaBytes),
+                     summary.account.displayName});
     }
     return alignColumns(rows);
 }
@@ -81,11 +83,12 @@ QStringList affectedTokenLines(const QList<Credential> &tokens)
     QStringList lines;
     for (const Credential &token : tokens) {
         const QString name = escapeControlCharacters(toSingleLine(token.name));
-        lines.append(
-            token.scope == AccessScope::ReadOnly
-                ? u"Revoked the read-only token '%1'."_s.arg(name)
-                : u"The add-only token '%1' is still valid. To revoke it, use \"session revoke %2\"."_s.arg(
-                      name, token.id));
+        if (token.scope == AccessScope::ReadOnly)
+            lines.append(u"Revoked the read-only token '%1'."_s.arg(name));
+        else
+            lines.append(
+                u"The add-only token '%1' is still valid. To revoke it, use \"session revoke %2\"."_s.arg(
+                    name, token.id));
     }
     return lines;
 }

@@ -44,8 +44,9 @@ QString resolvedPath(const QString &path)
         return file.canonicalFilePath();
     const QFileInfo target(file.isSymLink() ? file.symLinkTarget() : file.absoluteFilePath());
     const QDir folder = target.dir();
-    return folder.exists() ? QDir::cleanPath(QDir(folder.canonicalPath()).filePath(target.fileName()))
-                           : QDir::cleanPath(target.filePath());
+    if (!folder.exists())
+        return QDir::cleanPath(target.filePath());
+    return QDir::cleanPath(QDir(folder.canonicalPath()).filePath(target.fileName()));
 }
 
 /// Returns the first file of the database \p path that exists, or an empty string.
@@ -203,10 +204,12 @@ QStringList describeDiscardedChanges(const QString &replacedPath, const QString 
         " GROUP BY p.actor_id HAVING count(record_id) > 0 OR restored_id IS NULL ORDER BY username",
         std::array{SqlValue(entryCollection().name), SqlValue(bindingCollection().name)});
     QStringList lines;
-    while (rows->next())
-        lines += u"  %1: %2, including %3 from sensors or phones%4"_s.arg(
-            rows->text(0), QString::number(rows->integer(2)), QString::number(rows->integer(3)),
-            rows->integer(1) != 0 ? u" (the account is not in the backup)"_s : QString());
+    while (rows->next()) {
+        lines += u"  %1: %2, including %3 from sensors or phones"_s.arg(
+            rows->text(0), QString::number(rows->integer(2)), QString::number(rows->integer(3)));
+        if (rows->integer(1) != 0)
+            lines.last() += u" (the account is not in the backup)"_s;
+    }
     QStringList returned;
     const auto deleted = (*database)->query(
         "SELECT username FROM restored.accounts WHERE password_hash <> '' AND account_id NOT IN"
@@ -302,8 +305,8 @@ Result<BackupReport> restoreDatabase(const ServiceOptions &options, const QStrin
     TRY(renameAll(renames));
     TRY(flushToDisk(folder));
     currentFiles.clear(); // The locks would block SQLite.
-    return BackupReport{*violations, QFile::exists(replacedPath) ? replacedPath : QString(),
-                        describeDiscardedChanges(replacedPath, databasePath)};
+    const QString keptPath = QFile::exists(replacedPath) ? replacedPath : QString();
+    return BackupReport{*violations, keptPath, describeDiscardedChanges(replacedPath, databasePath)};
 }
 
 } // namespace daybook::server

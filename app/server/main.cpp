@@ -65,8 +65,9 @@ Result<std::unique_ptr<Service>> openService(const ServerOptions &options, const
     ServiceOptions serviceOptions = options.service;
     if (options.command != Serve) {
         serviceOptions.databaseTimeLimit = TimeLimit::None;
-        const auto existing = openReadOnly(
-            path, options.command == BeginEpoch ? RequiredSchema::CurrentOrOlder : RequiredSchema::Current);
+        const RequiredSchema required =
+            options.command == BeginEpoch ? RequiredSchema::CurrentOrOlder : RequiredSchema::Current;
+        const auto existing = openReadOnly(path, required);
         if (!existing && (options.command != AddAccount || existing.error().kind != ErrorKind::NotFound))
             return withDatabaseName(existing.error(), path);
     }
@@ -274,11 +275,13 @@ int addAccountOrChangePassword(const ServerOptions &options, const Clock &clock)
         std::printf("Changed the password of %s.\n", qPrintable(options.username));
         report(affectedTokenLines(*tokens));
     }
-    std::printf(isNewDatabase
-                    ? "Created the new database %s. If your server uses another database, repeat the "
-                      "command with --config or --database.\n"
-                    : "Database: %s\n",
-                qPrintable(withoutPassword(location)));
+    const QString shownLocation = withoutPassword(location);
+    if (isNewDatabase)
+        std::printf("Created the new database %s. If your server uses another database, repeat the "
+                    "command with --config or --database.\n",
+                    qPrintable(shownLocation));
+    else
+        std::printf("Database: %s\n", qPrintable(shownLocation));
     return Success;
 }
 

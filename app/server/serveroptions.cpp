@@ -123,7 +123,8 @@ Result<void> setAllowedOrigins(ServerOptions &options, const QString &value)
         if (!url.isValid() || url.scheme().isEmpty() || url.host().isEmpty() || url.path().size() > 1 ||
             url.hasQuery() || url.hasFragment() || !url.userInfo().isEmpty())
             return invalidValue(item, "origins, such as https://example.org,http://localhost:3000");
-        if (url.port() == (url.scheme() == "https"_L1 ? 443 : 80))
+        const int defaultPort = url.scheme() == "https"_L1 ? 443 : 80;
+        if (url.port() == defaultPort)
             url.setPort(-1); // Browsers omit the default port (RFC 6454, 6.2).
         options.http.allowedOrigins += url.toEncoded(QUrl::RemovePath);
     }

@@ -8,6 +8,7 @@
 #include <QUrlQuery>
 
 #include <algorithm>
+#include <limits>
 
 namespace daybook::server {
 
@@ -21,6 +22,8 @@ constexpr int maxLongPollSeconds = 30;
 /// Devices and API tokens are counted separately, so that tokens cannot block the devices of their owner.
 constexpr int maxLongPollsPerScope = 64;
 constexpr int maxLongPollsPerCredential = maxLongPollsPerScope / 2;
+/// The Retry-After of a long poll that exceeds these limits.
+constexpr std::chrono::seconds longPollRetryAfter(5);
 
 struct FeedRequest
 {
@@ -28,15 +31,19 @@ struct FeedRequest
     std::chrono::seconds wait{};
 };
 
-/// Parses a decimal number and clamps it to \p max. Returns nothing if \p text is not a number or is less
-/// than \p min.
-std::optional<int> parseClampedNumber(const QString &text, int min, int max)
+/// Parses a decimal number and clamps it to \p max. Returns \p defaultValue if \p text is empty, and nothing
+/// if \p text is not a number or is less than \p min.
+std::optional<int> parseClampedNumber(const QString &text, int defaultValue, int min, int max)
 {
-    const bool isNumber = !text.isEmpty() && std::all_of(text.begin(), text.end(), [](QChar c) {
-        return c >= QLatin1Char('0') && c <= QLatin1Char('9');
-    });
-    const int number = text.size() > 9 ? max : std::min(text.toInt(), max);
-    return isNumber && number >= min ? std::optional(number) : std::nullopt;
+    if (text.isEmpty())
+        return defaultValue;
+    const bool isNumber = std::all_of(text.begin(), text.end(),
+                                      [](QChar c) { return c >= QLatin1Char('0') && c <= QLatin1Char('9'); });
+    const bool fitsInInt = text.size() <= std::numeric_limits<int>::digits10;
+    const int number = fitsInInt ? std::min(text.toInt(), max) : max;
+    if (!isNumber || number < min)
+        return std::nullopt;
+    return number;
 }
 
 Decoded<FeedRequest> parseFeedRequest(const ServerRequest &request)
@@ -70,10 +77,8 @@ Decoded<FeedRequest> parseFeedRequest(const ServerRequest &request)
                            u"The skip parameter must be a range of change numbers, such as 41-140."_s};
         query.skipped = *range;
     }
-    const auto limit = parseClampedNumber(
-        text("limit").isEmpty() ? QString::number(defaultPageChanges) : text("limit"), 1, maximumPageChanges);
-    const auto wait =
-        parseClampedNumber(text("wait").isEmpty() ? u"0"_s : text("wait"), 0, maxLongPollSeconds);
+    const auto limit = parseClampedNumber(text("limit"), defaultPageChanges, 1, maximumPageChanges);
+    const auto wait = parseClampedNumber(text("wait"), 0, 0, maxLongPollSeconds);
     if (!limit || !wait)
         return Problem{ProblemCode::MalformedRequest,
                        u"The limit and wait parameters must be integers; limit must be at least 1."_s};
@@ -178,8 +183,7 @@ void ChangeFeed::startLongPoll(const PollPointer &poll)
 {
     if (!registerLongPoll(poll))
         return poll->responder.respond(withAccountHeader(
-            rateLimitedResponse(u"Too many long polls are open."_s, std::chrono::seconds(5)),
-            poll->accountId));
+            rateLimitedResponse(u"Too many long polls are open."_s, longPollRetryAfter), poll->accountId));
     const auto remaining = poll->deadline - std::chrono::steady_clock::now();
     // A weak pointer lets a completed poll be freed before the timer fires.
     m_timer.schedule(std::chrono::ceil<std::chrono::milliseconds>(remaining),

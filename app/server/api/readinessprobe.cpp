@@ -37,7 +37,8 @@ void ReadinessProbe::startWrite()
 {
     // After a failed commit, write as much as the largest request. A nearly full disk may still accept small
     // writes.
-    const QString content(m_executor.lastCommitFailed() ? maxRequestBodyBytes : 0, QLatin1Char('x'));
+    const qsizetype contentSize = m_executor.lastCommitFailed() ? maxRequestBodyBytes : 0;
+    const QString content(contentSize, QLatin1Char('x'));
     const auto write = [content](Transaction &transaction) {
         // Use a unique row, so that a stalled process cannot block the probes of other processes.
         const QString name = QUuid::createUuid().toString();

@@ -206,8 +206,9 @@ void RecordController::handleDraft(const DraftDecoder &decode, AccessRule rule, 
     if (!decode)
         return respond(unknownPathResponse());
     const auto unsupported = checkJsonContent(request);
-    const auto execute = [this, decoded = unsupported ? *unsupported : decode(request.body)](
-                             Transaction &transaction, const Actor &actor, const QByteArray &key) {
+    const Decoded<RecordDraft> decoded = unsupported ? *unsupported : decode(request.body);
+    const auto execute = [this, decoded](Transaction &transaction, const Actor &actor,
+                                         const QByteArray &key) {
         if (!decoded)
             return problemResponse(decoded.error());
         const RecordDraft &draft = *decoded;
@@ -246,11 +247,14 @@ void RecordController::handlePhoneDeletion(const RecordId &phoneId, const Server
         RecordRepository records(transaction, m_schema, actor.id);
         records.lock();
         const std::optional<StoredRecord> record = records.find(id);
-        const RecordOperation operation{.id = phoneKeyPrefix + key,
-                                        .collection = record ? record->collection : Collection(),
-                                        .request = {.type = OperationType::Delete, .id = id},
-                                        .fingerprint = tokenHash(id.toString()),
-                                        .expectedVersion = record ? record->resource.version : 0};
+        RecordOperation operation{.id = phoneKeyPrefix + key,
+                                  .collection = {},
+                                  .request = {.type = OperationType::Delete, .id = id},
+                                  .fingerprint = tokenHash(id.toString())};
+        if (record) {
+            operation.collection = record->collection;
+            operation.expectedVersion = record->resource.version;
+        }
         return gate(transaction, actor).execute(operation, checkPhoneDeletion(record, expectedHash)).response;
     };
     submitKeyedWrite(OperationType::Delete, phoneAccess, request, execute, std::move(respond));
@@ -279,10 +283,13 @@ void RecordController::submitKeyedWrite(OperationType type, AccessRule rule, con
 
 DraftContext RecordController::draftContext(const RecordRepository &records, const Actor &actor) const
 {
-    const auto find = [&records](const RecordId &id) {
+    const auto find = [&records](const RecordId &id) -> std::optional<Record> {
         const std::optional<StoredRecord> stored = records.find(id);
-        return stored && !stored->deleted ? std::optional(stored->toRecord()) : std::nullopt;
+        if (!stored || stored->deleted)
+            return std::nullopt;
+        return stored->toRecord();
     };
+    const bool isPhone = actor.scope == AccessScope::Phone;
     return {.now = m_clock.now(),
             .timeZone = actor.timeZone,
             .records = [&records](const QString &name) { return records.all(name); },
@@ -290,7 +297,7 @@ DraftContext RecordController::draftContext(const RecordRepository &records, con
             .accountId = actor.account.accountId,
             .sender = actor.sessionName,
             .isApiToken = actor.scope == AccessScope::AddOnly,
-            .grants = actor.scope == AccessScope::Phone ? std::optional(actor.grants) : std::nullopt};
+            .grants = isPhone ? std::optional(actor.grants) : std::nullopt};
 }
 
 ServerResponse RecordController::executeDraft(Transaction &transaction, const Actor &actor,

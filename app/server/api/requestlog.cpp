@@ -80,9 +80,10 @@ void logRequest(const RequestLogContext &context, const ServerResponse &response
 {
     JsonWriter line;
     line.text("route"_L1, QString::fromLatin1(context.route)).number("status"_L1, qint64(response.status));
-    if (const auto problem =
-            response.status >= 400 ? decodeProblem(response.body, response.status) : std::nullopt)
-        line.text("code"_L1, problemInfo(problem->code).name);
+    if (response.status >= 400) {
+        if (const auto problem = decodeProblem(response.body, response.status))
+            line.text("code"_L1, problemInfo(problem->code).name);
+    }
     line.number("microseconds"_L1, std::chrono::duration_cast<std::chrono::microseconds>(elapsed).count());
     if (!context.keyHash.isEmpty())
         line.text("key"_L1, QString::fromLatin1(context.keyHash));
@@ -98,8 +99,8 @@ void logRequest(const RequestLogContext &context, const ServerResponse &response
 void installJsonLogger(const QString &level)
 {
     const auto rule = [&level](const char *type, const char *levels) {
-        return u"daybook.*.%1=%2\n"_s.arg(QLatin1StringView(type),
-                                          QLatin1StringView(levels).contains(level) ? u"true"_s : u"false"_s);
+        const bool isEnabled = QLatin1StringView(levels).contains(level);
+        return u"daybook.*.%1=%2\n"_s.arg(QLatin1StringView(type), isEnabled ? u"true"_s : u"false"_s);
     };
     QLoggingCategory::setFilterRules(rule("debug", "debug") + rule("info", "debug info"));
     qInstallMessageHandler(writeJsonLogLine);

@@ -12,6 +12,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// The length of a Credential::id, in hexadecimal digits.
+constexpr qsizetype credentialIdDigits = 16;
+
 /// The kinds of segments that can follow the path of a route.
 enum PathParameter { NoParameter, RecordParameter, CredentialParameter, FileParameter };
 
@@ -67,7 +70,7 @@ PathParameter parameterKind(const QByteArray &parent, const QByteArray &segment)
 {
     if (parent == path::webApp)
         return FileParameter;
-    if (segment.size() == 16 && QByteArray::fromHex(segment).toHex() == segment)
+    if (segment.size() == credentialIdDigits && QByteArray::fromHex(segment).toHex() == segment)
         return CredentialParameter;
     return recordIdFromTarget(segment).isNull() ? NoParameter : RecordParameter;
 }
@@ -90,12 +93,12 @@ Decoded<Collection> collectionAt(const Schema &schema, const QByteArray &path)
 QByteArray routeName(const RouteDefinition &definition)
 {
     const QByteArray method = QByteArray(definition.method) + ' ';
-    const bool hasId = definition.parameter != NoParameter;
+    const char *id = definition.parameter == NoParameter ? "" : "/{id}";
     if (definition.parameter == FileParameter)
         return method + definition.path + "/{file}";
     if (definition.path != nullptr)
-        return method + definition.path + (hasId ? "/{id}" : "");
-    return method + path::collections + "/{name}/records" + (hasId ? "/{id}" : "");
+        return method + definition.path + id;
+    return method + path::collections + "/{name}/records" + id;
 }
 
 } // namespace
@@ -120,8 +123,8 @@ Result<Route, ServerResponse> route(const Schema &schema, const ServerRequest &r
     const QByteArray method = request.method == "HEAD" ? "GET" : request.method; // HttpServer omits the body.
     QByteArrayList allowed;
     for (const RouteDefinition &definition : routeTable) {
-        const bool pathMatches =
-            definition.path != nullptr ? fixedPath == definition.path : !collection->name.isEmpty();
+        const bool isRecordRoute = definition.path == nullptr;
+        const bool pathMatches = isRecordRoute ? !collection->name.isEmpty() : fixedPath == definition.path;
         if (!pathMatches || definition.parameter != parameter)
             continue;
         if (method == definition.method)

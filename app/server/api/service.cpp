@@ -285,8 +285,9 @@ Result<QString> Service::addWebhook(const QString &url, const QString &username)
     TRY(toResult(d->executor->writeBlocking([&](Transaction &transaction) {
         added = WebhookRepository(transaction).add(url, secret, username, d->clock.now());
     })));
-    return added ? Result<QString>(secret)
-                 : Error{ErrorKind::NotFound, u"No account with this username exists."_s};
+    if (!added)
+        return Error{ErrorKind::NotFound, u"No account with this username exists."_s};
+    return secret;
 }
 
 Result<QStringList> Service::webhookSummaries()

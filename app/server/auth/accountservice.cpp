@@ -137,16 +137,18 @@ AccountService::AccountService(TransactionExecutor &executor, const Authenticato
 
 Result<Invitation> AccountService::invite(std::chrono::seconds lifetime, const QString &username)
 {
-    std::optional<StoredAccount> stored;
+    Invitation invitation;
+    std::optional<qint64> actorId;
     if (!username.isEmpty()) {
+        std::optional<StoredAccount> stored;
         TRY(toResult(findAccount(username, stored)));
         if (!stored)
             return unknownAccountError();
+        invitation.username = stored->account.username;
+        actorId = stored->actorId;
     }
-    Invitation invitation{{}, {}, stored ? stored->account.username : QString()};
     TRY(toResult(m_executor.writeBlocking([&](Transaction &transaction) {
-        invitation.code = InvitationRepository(transaction, m_clock.now())
-                              .create(lifetime, stored ? std::optional(stored->actorId) : std::nullopt);
+        invitation.code = InvitationRepository(transaction, m_clock.now()).create(lifetime, actorId);
     })));
     return invitation;
 }
@@ -161,7 +163,7 @@ Result<std::optional<Invitation>> AccountService::inviteFirstAccount(std::chrono
         if (!transaction.isWritable())
             return transaction.restartAsWrite();
         invitation =
-            Invitation{{}, InvitationRepository(transaction, m_clock.now()).create(lifetime, {}, true)};
+            Invitation{{}, InvitationRepository(transaction, m_clock.now()).createForFirstAccount(lifetime)};
     })));
     return invitation;
 }
@@ -187,14 +189,17 @@ ServerResponse AccountService::signUp(const SignUpRequest &request)
     if (const Outcome outcome = findAccount(invitation->username, stored); outcome != Outcome::Committed)
         return storageErrorResponse(outcome);
     const bool isSameUser = usernameKey(request.username) == usernameKey(invitation->username);
-    if (!invitation->isUsed)
-        return stored && isSameUser ? resetPassword(request, *stored)
-                                    : invitationRejected(ProblemCode::InvitationInvalid);
+    if (!invitation->isUsed) {
+        if (!stored || !isSameUser)
+            return invitationRejected(ProblemCode::InvitationInvalid);
+        return resetPassword(request, *stored);
+    }
     // Verify the password for any username, so that timing does not reveal which account has used the
     // invitation.
     const bool isRetry = stored && verifyPassword(request.password, stored->passwordHash) && isSameUser;
-    return isRetry ? jsonResponse(200, encodeAccount(stored->account))
-                   : invitationRejected(ProblemCode::InvitationUsed);
+    if (!isRetry)
+        return invitationRejected(ProblemCode::InvitationUsed);
+    return jsonResponse(200, encodeAccount(stored->account));
 }
 
 ServerResponse AccountService::resetPassword(const SignUpRequest &request, const StoredAccount &stored)
@@ -245,9 +250,8 @@ ServerResponse AccountService::createAccount(const SignUpRequest &request)
     const Outcome outcome = m_executor.writeBlocking([&](Transaction &transaction) {
         InvitationRepository invitations(transaction, m_clock.now());
         const bool isInvited = !request.invitation.isEmpty();
-        const std::optional<qint64> actorId = !isInvited || invitations.lockUnused(request.invitation)
-                                                  ? insertAccount(transaction, account, passwordHash)
-                                                  : std::nullopt;
+        const bool isAllowed = !isInvited || invitations.lockUnused(request.invitation);
+        const auto actorId = isAllowed ? insertAccount(transaction, account, passwordHash) : std::nullopt;
         added = actorId.has_value();
         if (!actorId)
             return;
@@ -279,7 +283,9 @@ std::optional<qint64> AccountService::insertAccount(Transaction &transaction, co
                       account.displayName, QString::fromLatin1(passwordHash),
                       toEpochMilliseconds(m_clock.now())})
             .hasAffectedRows();
-    return isAdded && AccountState::create(transaction, actorId) ? std::optional(actorId) : std::nullopt;
+    if (!isAdded || !AccountState::create(transaction, actorId))
+        return std::nullopt;
+    return actorId;
 }
 
 ServerResponse AccountService::signIn(const SignInRequest &request)
@@ -429,8 +435,8 @@ Outcome AccountService::finishRemoval(qint64 actorId, const std::stop_token &sto
 
 Result<void> AccountService::setQuota(const QString &username, std::optional<qint64> bytes)
 {
-    return updateAccount("UPDATE accounts SET quota_bytes = ? WHERE username_key = ?",
-                         bytes ? SqlValue(*bytes) : SqlValue(), username);
+    const SqlValue quota = bytes ? SqlValue(*bytes) : SqlValue();
+    return updateAccount("UPDATE accounts SET quota_bytes = ? WHERE username_key = ?", quota, username);
 }
 
 Result<void> AccountService::setDisabled(const QString &username, bool isDisabled)

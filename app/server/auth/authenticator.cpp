@@ -38,10 +38,10 @@ std::optional<Problem> checkAccess(const Actor &actor, AccessRule rule)
         return std::nullopt;
     if (actor.scope == AccessScope::Phone)
         return Problem{ProblemCode::Forbidden, u"A phone can use only the requests under /v1/phone."_s};
-    return Problem{ProblemCode::Forbidden,
-                   actor.scope == AccessScope::AddOnly
-                       ? u"This API token is add-only. Use it with POST /v1/readings."_s
-                       : u"This API token is read-only. Use it with GET /v1/changes."_s};
+    if (actor.scope == AccessScope::AddOnly)
+        return Problem{ProblemCode::Forbidden,
+                       u"This API token is add-only. Use it with POST /v1/readings."_s};
+    return Problem{ProblemCode::Forbidden, u"This API token is read-only. Use it with GET /v1/changes."_s};
 }
 
 } // namespace

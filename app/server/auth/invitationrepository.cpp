@@ -4,16 +4,34 @@
 
 namespace daybook::server {
 
-QString InvitationRepository::create(std::chrono::seconds lifetime, std::optional<qint64> actorId,
-                                     bool isForFirstAccount)
+namespace {
+
+constexpr std::chrono::days expiredInvitationRetention(30);
+/// Invitation::code has two hexadecimal digits for each byte.
+constexpr qsizetype invitationCodeBytes = 16;
+
+} // namespace
+
+QString InvitationRepository::create(std::chrono::seconds lifetime, std::optional<qint64> actorId)
+{
+    return insert(lifetime, actorId, Purpose::Regular);
+}
+
+QString InvitationRepository::createForFirstAccount(std::chrono::seconds lifetime)
+{
+    return insert(lifetime, std::nullopt, Purpose::FirstAccount);
+}
+
+QString InvitationRepository::insert(std::chrono::seconds lifetime, std::optional<qint64> actorId,
+                                     Purpose purpose)
 {
     m_transaction.execute("DELETE FROM invitations WHERE expires_at < ?",
-                          {toEpochMilliseconds(m_now - std::chrono::days(30))});
-    const QString code = QString::fromLatin1(tokenHash(newToken()).left(16).toHex());
+                          {toEpochMilliseconds(m_now - expiredInvitationRetention)});
+    const QString code = QString::fromLatin1(tokenHash(newToken()).left(invitationCodeBytes).toHex());
+    const SqlValue actor = actorId ? SqlValue(*actorId) : SqlValue();
     m_transaction.execute(
         "INSERT INTO invitations (code_hash, actor_id, first_account, expires_at) VALUES (?, ?, ?, ?)",
-        {tokenHash(code), actorId ? SqlValue(*actorId) : SqlValue(), isForFirstAccount,
-         toEpochMilliseconds(m_now + lifetime)});
+        {tokenHash(code), actor, purpose == Purpose::FirstAccount, toEpochMilliseconds(m_now + lifetime)});
     return code;
 }
 

@@ -22,8 +22,9 @@ public:
 
     /// Returns a new code, which resets the password of \p actorId or, without one, creates an account. Also
     /// purges the codes that expired more than 30 days ago.
-    QString create(std::chrono::seconds lifetime, std::optional<qint64> actorId,
-                   bool isForFirstAccount = false);
+    QString create(std::chrono::seconds lifetime, std::optional<qint64> actorId);
+    /// Like create() without an account, but revokeFirstAccountInvitations() revokes the code.
+    QString createForFirstAccount(std::chrono::seconds lifetime);
     std::optional<StoredInvitation> find(const QString &code);
     /// Locks \p code, and returns whether it exists and is unused.
     bool lockUnused(const QString &code);
@@ -35,6 +36,10 @@ public:
     void revokeAll();
 
 private:
+    enum class Purpose { Regular, FirstAccount };
+
+    QString insert(std::chrono::seconds lifetime, std::optional<qint64> actorId, Purpose purpose);
+
     Transaction &m_transaction;
     Instant m_now;
 };

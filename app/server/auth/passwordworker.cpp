@@ -15,6 +15,14 @@ constexpr std::size_t maxQueuedClients = 256;
 constexpr std::size_t maxQueuedAttemptsPerClient = 16;
 constexpr int maxKnownPairs = 10000;
 
+// Each limit allows a burst of failed attempts, and then one attempt per interval.
+constexpr int pairFailureBurst = 10;
+constexpr std::chrono::seconds pairFailureInterval(30);
+constexpr int clientFailureBurst = 30;
+constexpr std::chrono::seconds clientFailureInterval(10);
+constexpr int usernameFailureBurst = 50;
+constexpr std::chrono::seconds usernameFailureInterval(60);
+
 /// The shipped fail2ban filter matches this line. It omits the username, which the client controls and which
 /// may be a mistyped password.
 void logFailedAttempt(const QByteArray &client)
@@ -26,9 +34,9 @@ void logFailedAttempt(const QByteArray &client)
 
 PasswordWorker::PasswordWorker(const Clock &clock)
     : m_clock(clock),
-      m_pairLimiter(10, std::chrono::seconds(30)),
-      m_clientLimiter(30, std::chrono::seconds(10)),
-      m_usernameLimiter(50, std::chrono::seconds(60)),
+      m_pairLimiter(pairFailureBurst, pairFailureInterval),
+      m_clientLimiter(clientFailureBurst, clientFailureInterval),
+      m_usernameLimiter(usernameFailureBurst, usernameFailureInterval),
       m_knownPairs(maxKnownPairs),
       m_thread([this](const std::stop_token &stopToken) {
           while (const std::optional<Attempt> attempt = takeNext(stopToken))
@@ -63,14 +71,17 @@ void PasswordWorker::enqueue(const QString &username, const ServerRequest &reque
     const bool isNewClient = queue == m_queues.end();
     const bool isFull =
         isNewClient ? m_queues.size() >= maxQueuedClients : queue->size() >= maxQueuedAttemptsPerClient;
-    if (m_isStopped || isFull) {
+    if (isFull) {
         lock.unlock();
-        return respond(isFull ? problemResponse({ProblemCode::RateLimited,
-                                                 u"The server is handling too many password checks."_s})
-                              : shuttingDownResponse());
+        return respond(problemResponse(
+            {ProblemCode::RateLimited, u"The server is handling too many password checks."_s}));
     }
-    (isNewClient ? m_queues.emplace_back() : *queue)
-        .push_back({usernameKey(username).toUtf8(), client, std::move(check), std::move(respond)});
+    if (m_isStopped) {
+        lock.unlock();
+        return respond(shuttingDownResponse());
+    }
+    std::deque<Attempt> &clientQueue = isNewClient ? m_queues.emplace_back() : *queue;
+    clientQueue.push_back({usernameKey(username).toUtf8(), client, std::move(check), std::move(respond)});
     m_hasAttempts.notify_one();
 }
 

@@ -306,17 +306,19 @@ QList<Credential> SessionRepository::list(qint64 actorId, qint64 currentSessionI
         " FROM sessions WHERE actor_id = ? AND (scope IN ('add', 'read') OR last_used_at >= ?)"
         " ORDER BY last_used_at DESC, session_id DESC",
         {actorId, idleCutoff()});
-    while (rows.next())
+    while (rows.next()) {
+        std::optional<Instant> lastUsedAt;
+        if (rows.integer(4) != 0)
+            lastUsedAt = fromEpochMilliseconds(rows.integer(4));
         credentials.append({.id = rows.text(0),
                             .name = rows.text(1),
                             .scope = rows.required(accessScopeFromName(rows.text(2))),
                             .createdAt = fromEpochMilliseconds(rows.integer(3)),
-                            .lastUsedAt = rows.integer(4) == 0
-                                              ? std::nullopt
-                                              : std::optional(fromEpochMilliseconds(rows.integer(4))),
+                            .lastUsedAt = lastUsedAt,
                             .isCurrent = rows.integer(5) == currentSessionId,
                             .deviceId = rows.text(6),
                             .deviceName = rows.text(7)});
+    }
     return credentials;
 }
 

@@ -37,9 +37,9 @@ QByteArray headerValue(const ServerResponse &response, const char *name)
 
 bool isKeyReused(const ServerResponse &response)
 {
-    const auto problem = response.status == problemInfo(ProblemCode::IdempotencyKeyReused).status
-                             ? decodeProblem(response.body, response.status)
-                             : std::nullopt;
+    if (response.status != problemInfo(ProblemCode::IdempotencyKeyReused).status)
+        return false;
+    const auto problem = decodeProblem(response.body, response.status);
     return problem && problem->code == ProblemCode::IdempotencyKeyReused;
 }
 

@@ -26,8 +26,9 @@ boost::beast::string_view toView(const QByteArray &bytes)
 QString forwardedClient(const ServerRequest &request)
 {
     const QList<QByteArray> lines = request.headerValues("X-Forwarded-For");
-    const QString key =
-        lines.isEmpty() ? QString() : clientKey(lines.last().split(',').last().trimmed().toStdString());
+    if (lines.isEmpty())
+        return unknownClientKey;
+    const QString key = clientKey(lines.last().split(',').last().trimmed().toStdString());
     return key.isEmpty() ? unknownClientKey : key;
 }
 

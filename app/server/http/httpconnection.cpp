@@ -92,7 +92,9 @@ void HttpConnection::start()
         self->m_socket.set_option(net::ip::tcp::no_delay(true), ignored);
         self->startDeadline(self->m_context->limits.requestTimeout);
         self->m_stream.async_handshake([self](error_code error) {
-            error || self->m_deadlineExpired ? self->close() : self->awaitRequest();
+            if (error || self->m_deadlineExpired)
+                return self->close();
+            self->awaitRequest();
         });
     });
 }
@@ -134,7 +136,9 @@ void HttpConnection::readHeader()
     const HeaderScan scan = scanHeader(bufferedInput(m_buffer), m_context->limits);
     if (scan.problem)
         return reject(*scan.problem);
-    scan.complete ? parseHeader() : receive(readChunkSize, &HttpConnection::readHeader);
+    if (scan.complete)
+        return parseHeader();
+    receive(readChunkSize, &HttpConnection::readHeader);
 }
 
 /// Appends up to \p maxBytes to the buffer and then calls \p next.
@@ -278,7 +282,10 @@ void HttpConnection::write(ServerResponse response)
             return self->close();
         self->m_response = {};
         self->m_largeResponseSlot.reset();
-        self->m_responseOptions.keepAlive ? self->awaitRequest() : self->linger();
+        if (self->m_responseOptions.keepAlive)
+            self->awaitRequest();
+        else
+            self->linger();
     });
 }
 
@@ -289,7 +296,9 @@ void HttpConnection::linger()
     m_phase = Phase::Lingering;
     startDeadline(m_context->limits.lingerTimeout);
     m_stream.async_shutdown([self = shared_from_this()](error_code) {
-        self->m_deadlineExpired ? self->close() : self->discardInput();
+        if (self->m_deadlineExpired)
+            return self->close();
+        self->discardInput();
     });
     // async_shutdown() has already sent the TLS close_notify. Do not wait for the peer's reply.
     error_code ignored;
@@ -301,7 +310,9 @@ void HttpConnection::discardInput()
     m_buffer.clear();
     m_socket.async_read_some(m_buffer.prepare(readChunkSize),
                              [self = shared_from_this()](error_code error, std::size_t) {
-                                 error || self->m_deadlineExpired ? self->close() : self->discardInput();
+                                 if (error || self->m_deadlineExpired)
+                                     return self->close();
+                                 self->discardInput();
                              });
 }
 

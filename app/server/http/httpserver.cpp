@@ -166,8 +166,11 @@ void HttpServer::Private::startConnection(tcp::socket socket, const tcp::endpoin
     const bool isProxy = std::ranges::any_of(
         options.trustedProxies, [&address](const AddressRange &range) { return range.contains(address); });
     const QString client = isProxy ? QString() : clientKey(address);
-    if (!context->registry.canAccept(client))
-        return context->tls ? void() : rejectConnection(std::move(socket));
+    if (!context->registry.canAccept(client)) {
+        if (!context->tls)
+            rejectConnection(std::move(socket));
+        return;
+    }
     const auto connection = std::make_shared<HttpConnection>(std::move(socket), client, context);
     context->registry.add(connection, client);
     connection->start();

@@ -56,7 +56,8 @@ std::string_view originForm(std::string_view target)
 std::size_t bodyLimit(std::string_view received, const HttpLimits &limits)
 {
     const std::string_view target = originForm(requestTarget(received));
-    return target.substr(0, target.find('?')) == path::batch ? limits.maxBatchBytes : limits.maxBodyBytes;
+    const bool isBatch = target.substr(0, target.find('?')) == path::batch;
+    return isBatch ? limits.maxBatchBytes : limits.maxBodyBytes;
 }
 
 HeaderScan scanHeader(std::string_view received, const HttpLimits &limits)

@@ -49,6 +49,15 @@ struct TableChecksum
     }
 };
 
+SqlValue::Type columnType(const QByteArray &declaredType)
+{
+    if (declaredType == "INTEGER")
+        return SqlValue::Type::Integer;
+    if (declaredType == "BLOB")
+        return SqlValue::Type::Blob;
+    return SqlValue::Type::Text;
+}
+
 /// Returns the tables of the current schema in the order of their creation, which satisfies foreign keys.
 Result<QList<TableLayout>> currentTableLayouts()
 {
@@ -68,13 +77,12 @@ Result<QList<TableLayout>> currentTableLayouts()
         {});
     QList<TableLayout> tables;
     while (rows->next()) {
-        using enum SqlValue::Type;
         if (tables.isEmpty() || tables.last().name != rows->bytes(0))
             tables.append({rows->bytes(0)});
         TableLayout &table = tables.last();
         table.columns += rows->bytes(1);
-        table.types += rows->bytes(2) == "INTEGER" ? Integer : rows->bytes(2) == "BLOB" ? Blob : Text;
-        if (table.types.last() == Integer && rows->integer(3) != 0)
+        table.types += columnType(rows->bytes(2));
+        if (table.types.last() == SqlValue::Type::Integer && rows->integer(3) != 0)
             table.integerKeys += rows->bytes(1);
     }
     if (rows->failure())
@@ -88,7 +96,9 @@ SqlValue columnValue(const ResultSet &row, int column, SqlValue::Type type)
         return {};
     if (type == SqlValue::Type::Integer)
         return row.integer(column);
-    return type == SqlValue::Type::Text ? SqlValue::fromUtf8(row.bytes(column)) : SqlValue(row.bytes(column));
+    if (type == SqlValue::Type::Text)
+        return SqlValue::fromUtf8(row.bytes(column));
+    return row.bytes(column);
 }
 
 /// The source or the target of a copy. Errors name the database. Closing it rolls back its transaction.
@@ -155,9 +165,12 @@ Result<void> CopyConnection::checkIsEmpty()
     const std::optional<int> version = m_database->schemaVersion();
     if (!version)
         return statementError();
-    const char *selectTables = m_isPostgres ? "SELECT 1 FROM pg_tables WHERE schemaname = current_schema()"
-                                            : "SELECT 1 FROM sqlite_schema";
-    TRY_ASSIGN(const qint64 found, execute(*version > 0 ? "SELECT 1 FROM accounts LIMIT 1" : selectTables));
+    const char *selectContent = "SELECT 1 FROM sqlite_schema";
+    if (*version > 0)
+        selectContent = "SELECT 1 FROM accounts LIMIT 1";
+    else if (m_isPostgres)
+        selectContent = "SELECT 1 FROM pg_tables WHERE schemaname = current_schema()";
+    TRY_ASSIGN(const qint64 found, execute(selectContent));
     if (found != 0)
         return error(u"The target is not empty. Choose a new database."_s, ErrorKind::Rejected);
     return {};
@@ -341,7 +354,10 @@ Result<void> copyTableRows(const TableLayout &table, CopyConnection &source, Cop
 
 Result<void> checkPostgresIsUnused(Database &database)
 {
-    for (int attempt = 0; attempt < 20; ++attempt) { // A session ends shortly after its client disconnects.
+    // Wait for about a second, because a session ends shortly after its client disconnects.
+    constexpr int maxChecks = 20;
+    constexpr std::chrono::milliseconds checkInterval(50);
+    for (int check = 0; check < maxChecks; ++check) {
         database.run("SELECT pg_stat_clear_snapshot()"); // A transaction caches pg_stat_activity.
         const auto rows = database.query(
             "SELECT 1 FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()"
@@ -352,7 +368,7 @@ Result<void> checkPostgresIsUnused(Database &database)
                          u"Cannot query PostgreSQL. Check the connection, and run the command again."_s};
         if (!rows->next())
             return {};
-        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+        std::this_thread::sleep_for(checkInterval);
     }
     return Error{ErrorKind::StoreBusy,
                  u"The database is in use. Stop the server on all computers, restart PgBouncer if you use "

@@ -42,7 +42,9 @@ qint64 storedBytesIn(Transaction &transaction, const OperationRange &range)
     Rows rows = transaction.execute("SELECT count(*), sum(length(response_body)) FROM idempotency_records"
                                     " WHERE actor_id = ? AND operation_id > ? AND operation_id <= ?",
                                     {range.actorId, range.after, range.last});
-    return rows.next() ? rows.integer(0) * operationOverheadBytes + rows.integer(1) : 0;
+    if (!rows.next())
+        return 0;
+    return rows.integer(0) * operationOverheadBytes + rows.integer(1);
 }
 
 /// Deletes the expired idempotency records in \p range and stores the creation time of the newest of them.
@@ -192,9 +194,12 @@ RetentionJob::Outcome RetentionJob::processAccounts(AccountFilter filter, const 
         while (rows.next())
             actorIds.append(rows.integer(0));
     });
-    for (const qint64 actorId : std::as_const(actorIds))
-        outcome = std::max(outcome, isRemoval ? m_accounts.finishRemoval(actorId, stopToken)
-                                              : purgeAccount(actorId, stopToken));
+    for (const qint64 actorId : std::as_const(actorIds)) {
+        if (isRemoval)
+            outcome = std::max(outcome, m_accounts.finishRemoval(actorId, stopToken));
+        else
+            outcome = std::max(outcome, purgeAccount(actorId, stopToken));
+    }
     return outcome;
 }
 

@@ -8,8 +8,8 @@ std::optional<AccountState> AccountState::read(Transaction &transaction, qint64 
         "SELECT last_change, lowest_version, stored_bytes FROM account_state WHERE actor_id = ?";
     static const QByteArray selectForUpdate = select + " FOR NO KEY UPDATE";
     const bool needsLock = locking == Locking::ForUpdate && transaction.hasConcurrentWriters();
-    if (Rows rows = transaction.execute((needsLock ? selectForUpdate : select).constData(), {actorId});
-        rows.next())
+    const QByteArray &sql = needsLock ? selectForUpdate : select;
+    if (Rows rows = transaction.execute(sql.constData(), {actorId}); rows.next())
         return AccountState{rows.integer(0), rows.integer(1), rows.integer(2)};
     return create(transaction, actorId) ? read(transaction, actorId, locking) : std::nullopt;
 }

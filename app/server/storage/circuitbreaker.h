@@ -33,7 +33,7 @@ public:
         const std::lock_guard lock(m_mutex);
         if (!m_probeAt.contains(worker))
             qCWarning(lcServer, "The Citus worker with group ID %lld is unavailable", worker);
-        m_probeAt.insert(worker, QDeadlineTimer(std::chrono::seconds(1)));
+        m_probeAt.insert(worker, QDeadlineTimer(probeDelay));
     }
 
     void recordSuccess(qint64 worker)
@@ -43,6 +43,8 @@ public:
     }
 
 private:
+    static constexpr std::chrono::seconds probeDelay{1};
+
     mutable std::mutex m_mutex;
     QHash<qint64, QDeadlineTimer> m_probeAt;
 };

@@ -21,8 +21,9 @@ std::optional<int> Database::queryInt(const char *sql)
 
 QDeadlineTimer Database::statementDeadline() const
 {
-    return m_timeLimit == TimeLimit::None ? QDeadlineTimer(QDeadlineTimer::Forever)
-                                          : QDeadlineTimer(statementTimeout);
+    if (m_timeLimit == TimeLimit::None)
+        return QDeadlineTimer(QDeadlineTimer::Forever);
+    return QDeadlineTimer(statementTimeout);
 }
 
 } // namespace daybook::server

@@ -71,7 +71,9 @@ public:
     virtual bool endMigration(int version) = 0;
 
 protected:
-    explicit Database(bool concurrentWriters) : m_hasConcurrentWriters(concurrentWriters) {}
+    enum class Writers { Single, Concurrent };
+
+    explicit Database(Writers writers) : m_hasConcurrentWriters(writers == Writers::Concurrent) {}
 
     /// Returns the first column of the first row, or nothing on failure.
     std::optional<int> queryInt(const char *sql);

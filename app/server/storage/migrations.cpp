@@ -196,7 +196,9 @@ QByteArray snapshotHash(const QString &path)
 {
     QFile file(path);
     QCryptographicHash hash(QCryptographicHash::Sha256);
-    return file.open(QIODevice::ReadOnly) && hash.addData(&file) ? hash.result() : QByteArray();
+    if (!file.open(QIODevice::ReadOnly) || !hash.addData(&file))
+        return {};
+    return hash.result();
 }
 
 /// Renames the snapshot of an earlier upgrade at \p path, because the database may have lost data since then.
@@ -258,9 +260,9 @@ Result<void> runMigration(Database &database, const QString &location, std::span
         return Error{ErrorKind::StoreUnavailable,
                      u"Cannot write the snapshot %1 before upgrading the schema. Check the free disk "
                      "space and the permissions of the folder. The database is unchanged."_s.arg(path)};
-    return applyMigrations(database, migrations, *version) && database.endMigration(latestVersion)
-               ? Result<void>()
-               : failure;
+    if (!applyMigrations(database, migrations, *version) || !database.endMigration(latestVersion))
+        return failure;
+    return {};
 }
 
 } // namespace

@@ -108,8 +108,8 @@ struct PostgresParameters
                 integers.push_back(qToBigEndian(value.integer));
                 append(bigintOid, reinterpret_cast<const char *>(&integers.back()), sizeof(qint64));
             } else {
-                append(value.type == SqlValue::Type::Text ? textOid : byteaOid, value.bytes.constData(),
-                       static_cast<int>(value.bytes.size()));
+                const Oid oid = value.type == SqlValue::Type::Text ? textOid : byteaOid;
+                append(oid, value.bytes.constData(), static_cast<int>(value.bytes.size()));
             }
         }
     }
@@ -199,9 +199,10 @@ QString withoutPassword(const QString &location)
     if (!isPostgres(location))
         return location;
     const auto parts = matchPostgresUrl(location);
-    const QString user = parts.captured(1);
-    return u"postgresql://"_s + (user.isEmpty() ? user : user + QLatin1Char('@')) + parts.captured(3) +
-           QLatin1Char('/') + parts.captured(4);
+    QString userPrefix = parts.captured(1);
+    if (!userPrefix.isEmpty())
+        userPrefix += QLatin1Char('@');
+    return u"postgresql://"_s + userPrefix + parts.captured(3) + QLatin1Char('/') + parts.captured(4);
 }
 
 Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &url)
@@ -221,8 +222,9 @@ Result<std::unique_ptr<PostgresDatabase>> PostgresDatabase::open(const QString &
     database->setTimeLimit(TimeLimit::PerStatement); // A pooler accepts connections while PostgreSQL hangs.
     const bool isConnected = database->isOpen() && PQsetnonblocking(connection, 1) == 0;
     const auto processId = isConnected ? database->queryInt("SELECT pg_backend_pid()") : std::nullopt;
-    auto distributedCount =
-        processId ? database->queryInt("SELECT count(to_regclass('pg_dist_partition'))") : std::nullopt;
+    std::optional<int> distributedCount;
+    if (processId)
+        distributedCount = database->queryInt("SELECT count(to_regclass('pg_dist_partition'))");
     if (distributedCount == 1)
         distributedCount = database->queryInt(
             "SELECT count(*) FROM pg_dist_partition WHERE logicalrelid = to_regclass('account_state')");
@@ -272,7 +274,9 @@ std::optional<Failure> PostgresDatabase::commit()
 {
     const std::optional<Failure> failure = execute("COMMIT");
     // With Citus, a worker may have committed although the coordinator reports an error.
-    return m_isDistributed && failure && failure != Failure::NoResponse ? Failure::Retryable : failure;
+    if (m_isDistributed && failure && failure != Failure::NoResponse)
+        return Failure::Retryable;
+    return failure;
 }
 
 std::optional<Failure> PostgresDatabase::execute(const char *sql)
@@ -304,7 +308,9 @@ bool PostgresDatabase::waitForResult(QDeadlineTimer deadline)
         const int flushStatus = PQflush(m_connection);
         if (m_hasTimedOut || flushStatus < 0)
             return false;
-        pollfd descriptor{socket(), static_cast<short>(flushStatus == 0 ? POLLIN : POLLIN | POLLOUT), 0};
+        pollfd descriptor{socket(), POLLIN, 0};
+        if (flushStatus != 0)
+            descriptor.events = POLLIN | POLLOUT;
         ::poll(&descriptor, 1, postgresPollIntervalMs);
         if (PQconsumeInput(m_connection) == 0)
             return false;

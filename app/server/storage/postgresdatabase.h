@@ -46,7 +46,9 @@ public:
     QByteArrayList takeNotifications();
 
 private:
-    explicit PostgresDatabase(pg_conn *connection) : Database(true), m_connection(connection) {}
+    explicit PostgresDatabase(pg_conn *connection) : Database(Writers::Concurrent), m_connection(connection)
+    {
+    }
 
     std::optional<Failure> begin(const char *sql);
     /// Waits for the last result of \p sql. \p sendStatus is the return value of libpq's send function.

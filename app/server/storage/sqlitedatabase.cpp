@@ -141,10 +141,12 @@ Result<std::unique_ptr<Database>> SqliteDatabase::open(const QString &path, Open
     const bool isReadOnly = mode == OpenMode::ReadOnly;
     if (isReadOnly && !QFile::exists(path))
         return Error{ErrorKind::NotFound, u"The database file does not exist."_s};
-    TRY(isReadOnly ? Result<void>() : createPrivateFile(path));
+    if (!isReadOnly)
+        TRY(createPrivateFile(path));
     std::unique_ptr<SqliteDatabase> database(new SqliteDatabase);
     sqlite3 *&connection = database->m_connection;
-    const int flags = SQLITE_OPEN_NOMUTEX | (isReadOnly ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE);
+    const int access = isReadOnly ? SQLITE_OPEN_READONLY : SQLITE_OPEN_READWRITE;
+    const int flags = SQLITE_OPEN_NOMUTEX | access;
     // A read-only connection queries the journal mode, which fails if the file is not a database.
     const char *settings = isReadOnly ? "PRAGMA journal_mode" : sqliteWriterSettings;
     if (sqlite3_open_v2(QFile::encodeName(path).constData(), &connection, flags, nullptr) != SQLITE_OK ||
@@ -166,7 +168,7 @@ int SqliteDatabase::isOverdue(void *database)
 {
     const auto *self = static_cast<const SqliteDatabase *>(database);
     // A slow COMMIT that has ended the transaction must not be reported as failed.
-    return self->m_deadline.hasExpired() && sqlite3_get_autocommit(self->m_connection) == 0 ? 1 : 0;
+    return self->m_deadline.hasExpired() && sqlite3_get_autocommit(self->m_connection) == 0;
 }
 
 SqliteDatabase::~SqliteDatabase()

@@ -29,7 +29,7 @@ public:
     bool endMigration(int version) override;
 
 private:
-    SqliteDatabase() : Database(false) {}
+    SqliteDatabase() : Database(Writers::Single) {}
 
     /// The progress handler. Returns 1 to interrupt the current statement of \p database.
     static int isOverdue(void *database);

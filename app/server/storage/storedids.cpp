@@ -9,7 +9,9 @@ constexpr qsizetype uuidBytes = 16;
 
 std::optional<RecordId> unpackRecordId(const QByteArray &stored)
 {
-    return stored.size() == uuidBytes ? std::optional(RecordId(QUuid::fromRfc4122(stored))) : std::nullopt;
+    if (stored.size() != uuidBytes)
+        return std::nullopt;
+    return RecordId(QUuid::fromRfc4122(stored));
 }
 
 QByteArray packKey(const QByteArray &key)
@@ -22,8 +24,9 @@ QByteArray packKey(const QByteArray &key)
 
 QByteArray unpackKey(const QByteArray &stored)
 {
-    return stored.size() == uuidBytes ? QUuid::fromRfc4122(stored).toByteArray(QUuid::WithoutBraces)
-                                      : stored.trimmed();
+    if (stored.size() != uuidBytes)
+        return stored.trimmed();
+    return QUuid::fromRfc4122(stored).toByteArray(QUuid::WithoutBraces);
 }
 
 } // namespace daybook::server

@@ -13,8 +13,10 @@ TransactionExecutor::Task makeTask(TransactionalHandler handler, ResponseCallbac
                 *response = handler(transaction);
             },
             [response, respond = std::move(respond)](TransactionExecutor::Outcome outcome) {
-                respond(outcome == TransactionExecutor::Outcome::Committed ? std::move(*response)
-                                                                           : storageErrorResponse(outcome));
+                if (outcome == TransactionExecutor::Outcome::Committed)
+                    respond(std::move(*response));
+                else
+                    respond(storageErrorResponse(outcome));
             }};
 }
 

@@ -28,6 +28,7 @@ constexpr std::chrono::milliseconds failFastPeriod(500);
 constexpr std::chrono::seconds slowConnectThreshold(1);
 /// How long to keep reconnecting after the connection was lost during COMMIT.
 constexpr std::chrono::seconds lostCommitTimeout(2);
+constexpr std::chrono::milliseconds reconnectPause(50);
 
 using SteadyClock = std::chrono::steady_clock;
 using Outcome = TransactionExecutor::Outcome;
@@ -152,13 +153,18 @@ TransactionExecutor::TransactionExecutor(const QString &location, const Database
       m_isDistributed(database.isDistributed())
 {
     const bool concurrentWriters = database.hasConcurrentWriters();
-    const int readerCount = concurrentWriters ? postgresReaderCount : sqliteReaderCount;
-    for (int i = 0; i < (m_isDistributed ? citusThreadCount : readerCount); ++i)
+    int readerCount = concurrentWriters ? postgresReaderCount : sqliteReaderCount;
+    if (m_isDistributed)
+        readerCount = citusThreadCount;
+    for (int i = 0; i < readerCount; ++i)
         m_readers.emplace_back([this] { runTasks(m_reads, Access::Read); });
-    for (int i = 0; concurrentWriters && i < (m_isDistributed ? citusThreadCount : postgresWriterCount); ++i)
-        m_writers.emplace_back([this] { runTasks(m_writes, Access::Write); });
-    if (!concurrentWriters)
+    if (concurrentWriters) {
+        const int writerCount = m_isDistributed ? citusThreadCount : postgresWriterCount;
+        for (int i = 0; i < writerCount; ++i)
+            m_writers.emplace_back([this] { runTasks(m_writes, Access::Write); });
+    } else {
         m_writers.emplace_back([this] { runGroupCommit(); });
+    }
 }
 
 TransactionExecutor::~TransactionExecutor()
@@ -181,7 +187,7 @@ Database *TransactionExecutor::ensureConnected(Connection &connection,
             qCWarning(lcServer, "%s", qUtf8Printable(opened.error().detail));
             break;
         } else {
-            std::this_thread::sleep_for(std::chrono::milliseconds(50));
+            std::this_thread::sleep_for(reconnectPause);
         }
     }
     return connection.database.get();
@@ -244,8 +250,8 @@ std::optional<TransactionExecutor::Outcome> TransactionExecutor::runWithRetries(
             SteadyClock::now() < m_unavailableUntil.load())
             break;
         const auto startedAt = SteadyClock::now();
-        Database *database =
-            ensureConnected(connection, isCommitInDoubt ? lostCommitTimeout : lostCommitTimeout.zero());
+        const auto reconnectTimeout = isCommitInDoubt ? lostCommitTimeout : std::chrono::seconds(0);
+        Database *database = ensureConnected(connection, reconnectTimeout);
         if (database == nullptr) {
             if (!isCommitInDoubt && SteadyClock::now() - startedAt > slowConnectThreshold)
                 m_unavailableUntil = SteadyClock::now() + failFastPeriod;
@@ -279,7 +285,9 @@ std::optional<TransactionExecutor::Outcome> TransactionExecutor::runWithRetries(
         m_unavailableUntil = SteadyClock::now() + failFastPeriod;
     }
     const Outcome outcome = toOutcome(failure);
-    return isCommitInDoubt && outcome == Outcome::Unavailable ? Outcome::Unknown : outcome;
+    if (isCommitInDoubt && outcome == Outcome::Unavailable)
+        return Outcome::Unknown;
+    return outcome;
 }
 
 // Callbacks run only after the whole group has committed or failed.

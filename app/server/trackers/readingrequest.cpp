@@ -58,10 +58,16 @@ Result<Decimal> toRoundedDecimal(const JsonValue *json)
     return Decimal::fromJsonNumber(QByteArray::number(*value, 'f', 3).toStdString());
 }
 
+/// Like ObjectReader::object(), but records no error if the member is absent or null.
+const JsonValue *optionalObject(ObjectReader &members, QAnyStringView name)
+{
+    return members.any(name) ? members.object(name) : nullptr;
+}
+
 Fields readValues(ObjectReader &members)
 {
     Fields values;
-    const JsonValue *object = members.any("values") ? members.object("values") : nullptr;
+    const JsonValue *object = optionalObject(members, "values");
     if (object == nullptr)
         return values;
     for (const JsonMember &member : std::get<JsonObject>(object->content)) {
@@ -78,7 +84,8 @@ void readReadingTime(ObjectReader &members, ReadingRequest &request)
     const JsonValue *json = members.any("recordedAt");
     const std::optional<double> seconds = numericValue(json);
     // Other numbers are probably milliseconds, a date such as 20260501, or from a clock that was never set.
-    if (seconds && *seconds >= 1e9 && *seconds < 1e10)
+    const bool hasTenDigits = seconds && *seconds >= 1e9 && *seconds < 1e10;
+    if (hasTenDigits)
         request.unixTime = fromEpochMilliseconds(qRound64(*seconds * 1000));
     else if (seconds)
         members.reject("recordedAt",
@@ -103,7 +110,7 @@ ReadingRequest readReadingRequest(ObjectReader &members)
     else if (members.any("value") || (request.values.isEmpty() && entry.note.isEmpty()))
         members.reject("value", value.error().detail);
     request.unit = members.optionalText("unit", maximumUnitCodePoints);
-    if (const JsonValue *units = members.any("units") ? members.object("units") : nullptr)
+    if (const JsonValue *units = optionalObject(members, "units"))
         request.units = *fieldsFromJson({}, *units);
     for (const auto &[name, unit] : std::as_const(request.units)) {
         if (!request.values.contains(name) ||
@@ -170,7 +177,9 @@ std::optional<TrackerField> fieldNamed(const Tracker &tracker, const QString &na
     fields.removeIf(
         [folded = foldCase(name)](const TrackerField &field) { return foldCase(field.name) != folded; });
     const TrackerField *field = fields.size() == 1 ? &fields.constFirst() : tracker.field(name);
-    return field && !field->isHidden ? std::optional(*field) : std::nullopt;
+    if (!field || field->isHidden)
+        return std::nullopt;
+    return *field;
 }
 
 std::optional<ValidationError> addValues(const ReadingRequest &request, const Tracker &tracker,
@@ -224,9 +233,11 @@ Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const Dra
     const RecordId bindingId(QUuid::createUuidV5(QUuid(context.accountId), sensorId));
     const std::optional<Record> binding = context.record(bindingId);
     const TrackerList trackers(*records);
-    const std::optional<RecordId> knownId =
-        binding ? RecordId::fromString(binding->fields.get<QString>(u"tracker"_s))
-                : trackerIdNamed(trackers, request.trackerName);
+    std::optional<RecordId> knownId;
+    if (binding)
+        knownId = RecordId::fromString(binding->fields.get<QString>(u"tracker"_s));
+    else
+        knownId = trackerIdNamed(trackers, request.trackerName);
     Tracker tracker = trackers.forId(knownId.value_or(newTrackerId(bindingId)));
     if (!tracker.record && tracker.id != defaultTracker().id) {
         tracker = trackerFor(request, tracker.id);

@@ -60,9 +60,10 @@ HttpClient::Response toResponse(const Transfer &transfer, CURLcode result)
     curl_easy_getinfo(transfer.easy.get(), CURLINFO_RETRY_AFTER, &retryAfter);
     response.status = static_cast<int>(status);
     response.retryAfter = std::chrono::seconds(retryAfter);
-    if (status == 0)
-        response.errorText =
-            transfer.isAddressBlocked ? "the host resolves to a private address" : curl_easy_strerror(result);
+    if (status == 0 && transfer.isAddressBlocked)
+        response.errorText = "the host resolves to a private address";
+    else if (status == 0)
+        response.errorText = curl_easy_strerror(result);
     return response;
 }
 

@@ -63,7 +63,8 @@ void WebhookDispatcher::updateMetrics()
     const auto readStats = [&stats](Transaction &transaction) { stats = Outbox(transaction).stats(); };
     if (m_executor.readBlocking(readStats) != TransactionExecutor::Outcome::Committed)
         return; // Keep the previous values instead of reporting zero.
-    m_metrics.setOutboxStats(stats.depth, stats.depth > 0 ? m_clock.now() - stats.oldestAt : Milliseconds(0));
+    const auto oldestAge = stats.depth > 0 ? m_clock.now() - stats.oldestAt : Milliseconds(0);
+    m_metrics.setOutboxStats(stats.depth, oldestAge);
 }
 
 /// A scan of the whole outbox needs all Citus workers. While one of them fails, scans the recently active
@@ -177,8 +178,10 @@ void WebhookDispatcher::handleResponse(Delivery &delivery, OutboxEvent &event,
     delivery.batch.isActive = delivery.batch.isActive && response.status != 410;
     delivery.retryAfter = std::max<Milliseconds>(
         delivery.retryAfter, std::min<std::chrono::seconds>(response.retryAfter, maxRetryAfter));
-    delivery.lastFailure =
-        response.status > 0 ? "HTTP status " + QByteArray::number(response.status) : response.errorText;
+    if (response.status > 0)
+        delivery.lastFailure = "HTTP status " + QByteArray::number(response.status);
+    else
+        delivery.lastFailure = response.errorText;
 }
 
 bool WebhookDispatcher::commitResults(const Delivery &delivery)
@@ -188,8 +191,11 @@ bool WebhookDispatcher::commitResults(const Delivery &delivery)
     const bool hasDelivered =
         std::any_of(batch.events.begin(), batch.events.end(),
                     [](const OutboxEvent &event) { return event.state == OutboxEvent::State::Delivered; });
-    const int previousFailures = hasDelivered ? 0 : batch.failures;
-    const int failures = hasFailed ? previousFailures + 1 : delivery.hasSent ? 0 : previousFailures;
+    int failures = hasDelivered ? 0 : batch.failures;
+    if (hasFailed)
+        ++failures;
+    else if (delivery.hasSent)
+        failures = 0;
     const Milliseconds backoff = hasFailed ? backoffDelay(failures, maxWebhookBackoff) : Milliseconds(0);
     const Instant availableAt = m_clock.now() + std::max(backoff, delivery.retryAfter);
     const auto outcome = m_executor.writeBlocking(
@@ -204,8 +210,9 @@ bool WebhookDispatcher::commitResults(const Delivery &delivery)
 
 Milliseconds WebhookDispatcher::backoffDelay(int failures, Milliseconds maxDelay)
 {
+    constexpr int maxDoublings = 12; // Keeps the shift from overflowing.
     const Milliseconds ceiling =
-        std::min<Milliseconds>(maxDelay, std::chrono::seconds(1) * (1 << std::min(failures, 12)));
+        std::min<Milliseconds>(maxDelay, std::chrono::seconds(1) * (1 << std::min(failures, maxDoublings)));
     return ceiling / 2 + std::chrono::floor<Milliseconds>(ceiling / 2 * m_random.nextDouble());
 }
 
