@@ -133,15 +133,19 @@ public:
 private:
     using Outcome = SignInResult::Outcome;
 
+    static constexpr Milliseconds discardPollInterval{100};
+
     /// Waits for a running discard, because the sync after the sign-in would send its remaining changes.
     void continueAfterDiscard()
     {
         const auto lock = createDiscardLock(m_manager.database);
         if (QFile::exists(lock->fileName()) && !lock->tryLock(0) &&
             lock->error() == QLockFile::LockFailedError)
-            return QTimer::singleShot(Milliseconds(100), this, [this] { continueAfterDiscard(); });
+            return QTimer::singleShot(discardPollInterval, this, [this] { continueAfterDiscard(); });
         lock->unlock();
-        if (const auto handled = isCanceled() ? Result<void>() : handleSession(); !handled)
+        if (isCanceled())
+            return;
+        if (const auto handled = handleSession(); !handled)
             finish(AccountError(handled.error()));
     }
 
@@ -157,12 +161,13 @@ private:
             if (isMoveConfirmed && remote.serverAccountId != m_movedAccountId) {
                 revoke({Outcome::DifferentAccount, remote, current});
             } else if (moved && isMoveConfirmed) {
-                const bool usedFile = CredentialStore(m_manager.credentialScope(*moved)).usesFile();
-                storeTokens(usedFile, [this, previous = *moved] { changeServer(previous); });
+                if (CredentialStore(m_manager.credentialScope(*moved)).usesFile())
+                    m_input.isTokenFileAllowed = true;
+                storeTokens([this, previous = *moved] { changeServer(previous); });
             } else if (moved) {
                 revoke({Outcome::ServerMoved, remote, *moved});
             } else {
-                storeTokens(false, [this, current, isKnown] { finish(commit(current, !isKnown)); });
+                storeTokens([this, current, isKnown] { finish(commit(current, !isKnown)); });
             }
             return {};
         });
@@ -178,7 +183,7 @@ private:
         m_client.signOut(m_session.account.serverOrigin, m_session.tokens);
     }
 
-    void storeTokens(bool usedFile, const std::function<void()> &onStored)
+    void storeTokens(const std::function<void()> &onStored)
     {
         const Account &account = m_session.account;
         // A sign-out that still waits for the keychain would remove the new tokens.
@@ -187,7 +192,7 @@ private:
                 delete ending.call;
         }
         CredentialScope scope = m_manager.credentialScope(account);
-        scope.isFileAllowed = usedFile || m_input.isTokenFileAllowed ||
+        scope.isFileAllowed = m_input.isTokenFileAllowed ||
                               m_manager.options.tokenFallback == AccountOptions::TokenFallback::PrivateFile;
         {
             const std::lock_guard lock(m_manager.sessions->mutex);
@@ -217,8 +222,8 @@ private:
         Account signedOut = previous;
         signedOut.signedIn = false;
         const bool isReplacement = isNew && AccountRepository::canReplace(signedOut, account);
-        return activate(
-            {isReplacement ? Outcome::ReplacesAccount : Outcome::SignedIn, account, signedOut, isNew});
+        const Outcome outcome = isReplacement ? Outcome::ReplacesAccount : Outcome::SignedIn;
+        return activate({outcome, account, signedOut, isNew});
     }
 
     /// Removes the previous tokens first, because nothing refers to the previous address afterward. They are
@@ -380,7 +385,8 @@ QFuture<EndedSession> AccountManagerPrivate::endSession(const Account &account, 
             const auto markEnded = [&account](AccountRepository &accounts, Transaction &transaction) {
                 return accounts.clearPendingRevocation(transaction, account.id);
             };
-            revoke(cleared ? write(markEnded) : cleared, tokens ? *tokens : std::nullopt);
+            const Result<void> removal = cleared ? write(markEnded) : cleared;
+            revoke(removal, tokens ? *tokens : std::nullopt);
         });
     });
     return call->future();
@@ -476,7 +482,10 @@ AccountFuture<bool> AccountManager::hasSession(const Account &account)
     auto *call = new PendingCall<AccountResult<bool>>(this);
     auto *credentials = new CredentialStore(d->credentialScope(account), call);
     credentials->load([call](const Result<std::optional<TokenPair>> &tokens) {
-        call->finish(tokens ? Result<bool>(tokens->has_value()) : tokens.error());
+        if (tokens)
+            call->finish(tokens->has_value());
+        else
+            call->finish(AccountError(tokens.error()));
     });
     return call->future();
 }

@@ -19,6 +19,16 @@ namespace {
 
 constexpr qsizetype maxDeviceNameLength = 64;
 
+std::optional<AccountResource> accountInReply(const TransportReply &reply)
+{
+    return isServerSuccess(reply) ? decodeAccount(reply.body) : std::nullopt;
+}
+
+std::optional<SessionResource> sessionInReply(const TransportReply &reply)
+{
+    return isServerSuccess(reply) ? decodeSession(reply.body) : std::nullopt;
+}
+
 /// Normalizes \p input for Account::serverOrigin, so that each server has exactly one origin string.
 Result<QString> canonicalOrigin(const QString &input)
 {
@@ -84,9 +94,7 @@ void AuthClient::signUp(const QString &serverOrigin, const QString &username, co
         return failLater(origin.error());
     d->call = d->transport->send(signUpRequest(*origin, username, password, displayName, invitation),
                                  [this, origin = *origin](const TransportReply &reply) {
-                                     const auto account =
-                                         isServerSuccess(reply) ? decodeAccount(reply.body) : std::nullopt;
-                                     if (account) {
+                                     if (const auto account = accountInReply(reply)) {
                                          failpoint(Failpoint::AccountCreated);
                                          Q_EMIT signedUp(toAccount(origin, *account));
                                      } else {
@@ -103,9 +111,7 @@ void AuthClient::signIn(const QString &serverOrigin, const QString &username, co
     const QString device = QSysInfo::machineHostName().left(maxDeviceNameLength);
     d->call = d->transport->send(signInRequest(*origin, username, password, device),
                                  [this, origin = *origin](const TransportReply &reply) {
-                                     const auto session =
-                                         isServerSuccess(reply) ? decodeSession(reply.body) : std::nullopt;
-                                     if (session) {
+                                     if (const auto session = sessionInReply(reply)) {
                                          failpoint(Failpoint::SessionStarted);
                                          Q_EMIT signedIn({toAccount(origin, session->account),
                                                           {session->accessToken, session->refreshToken}});
@@ -135,7 +141,7 @@ void AuthClient::signOut(const QString &serverOrigin, const TokenPair &tokens)
 void AuthClient::refreshAndSignOut(const QString &origin, const QString &refreshToken)
 {
     const auto handleReply = [this, origin](const TransportReply &reply) {
-        if (const auto session = isServerSuccess(reply) ? decodeSession(reply.body) : std::nullopt)
+        if (const auto session = sessionInReply(reply))
             signOut(origin, {session->accessToken, {}}); // Omitting the refresh token prevents a loop.
         else if (isTokenRejected(reply))
             Q_EMIT signedOut();

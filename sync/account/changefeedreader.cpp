@@ -87,8 +87,8 @@ Result<ChangePage> ChangeFeedReader::fetchPage(const QString &cursor)
         } else if (response.kind == SessionExpired || response.kind == AccountMismatch) {
             return signInRequiredError();
         } else {
-            return requestError(response.kind == Rejected ? ErrorKind::Rejected : ErrorKind::Network,
-                                response.outcome.errorDetail, response.outcome.errorCode);
+            const ErrorKind kind = response.kind == Rejected ? ErrorKind::Rejected : ErrorKind::Network;
+            return requestError(kind, response.outcome.errorDetail, response.outcome.errorCode);
         }
     }
 }

@@ -55,10 +55,12 @@ QString sessionKey(const CredentialScope &scope)
 QString sessionFolder(const QString &applicationName)
 {
     const QString folder = qEnvironmentVariable(sessionFolderVariable);
+    if (!folder.isEmpty())
+        return folder;
     // On Windows, the configuration folder is also the data folder, which must contain no tokens.
-    return !folder.isEmpty() ? folder
-                             : QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) +
-                                   u'/' + applicationName + (isWindows ? u"-sessions"_s : u"/sessions"_s);
+    const QString suffix = isWindows ? u"-sessions"_s : u"/sessions"_s;
+    return QStandardPaths::writableLocation(QStandardPaths::GenericConfigLocation) + u'/' + applicationName +
+           suffix;
 }
 
 void createKeychainMarker(const QString &path)

@@ -101,7 +101,10 @@ private:
         TRY_ASSIGN(const auto states, selectAll(m_connection, sql.arg(table.name()), readState, m_account));
         for (const auto &[id, state] : states) {
             TRY(m_feed.reportProgress());
-            ++(isUnsynced(state) ? m_result.unsyncedCount : m_result.comparedCount);
+            if (isUnsynced(state))
+                ++m_result.unsyncedCount;
+            else
+                ++m_result.comparedCount;
             if (isUnsynced(state) || m_serverIds.contains(id))
                 continue;
             TRY_ASSIGN(const auto record, m_records.find(id));
@@ -122,11 +125,13 @@ private:
             return {};
         if (isNewer)
             m_newerIds.insert(id);
-        m_result.differences.append(
-            {record ? DifferenceKind::DifferentContent : DifferenceKind::MissingLocally,
-             record ? record->collection : remote.collection, id,
-             record ? std::optional(record->fields) : std::nullopt,
-             remote.deleted ? std::nullopt : std::optional(remote.record.fields)});
+        const auto remoteFields = remote.deleted ? std::nullopt : std::optional(remote.record.fields);
+        if (record)
+            m_result.differences.append(
+                {DifferenceKind::DifferentContent, record->collection, id, record->fields, remoteFields});
+        else
+            m_result.differences.append(
+                {DifferenceKind::MissingLocally, remote.collection, id, std::nullopt, remoteFields});
         return {};
     }
 
@@ -136,8 +141,9 @@ private:
         if (!m_newerIds.isEmpty() && !m_pullCursor.isEmpty()) {
             const auto pendingIds = idsAfter(m_pullCursor);
             // A server rejects the cursor after a restore. A higher version then need not be newer.
-            if (!pendingIds)
-                return pendingIds.error().kind == ErrorKind::Rejected ? Result<void>() : pendingIds.error();
+            if (!pendingIds && pendingIds.error().kind == ErrorKind::Rejected)
+                return {};
+            TRY(pendingIds);
             m_newerIds.intersect(*pendingIds);
         }
         for (RecordDifference &difference : m_result.differences) {

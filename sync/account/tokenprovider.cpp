@@ -24,7 +24,7 @@ constexpr Milliseconds recentRefreshPeriod = std::chrono::minutes(1);
 
 std::optional<SessionResource> decodeRefreshReply(const TransportReply &reply)
 {
-    return isServerSuccess(reply) && reply.status == 200 ? decodeSession(reply.body) : std::nullopt;
+    return isServerOk(reply) ? decodeSession(reply.body) : std::nullopt;
 }
 
 } // namespace

@@ -151,7 +151,11 @@ std::optional<Decimal> parseWithSeparators(const QString &text, const Separators
     // Users type ".5", "5." and "007", which are not valid JSON numbers.
     while (whole.startsWith('0'))
         whole.remove(0, 1);
-    const QByteArray json = (negative ? "-" : "") + (whole.isEmpty() ? "0" : whole) + '.' + fraction + '0';
+    if (whole.isEmpty())
+        whole = "0";
+    if (negative)
+        whole.prepend('-');
+    const QByteArray json = whole + '.' + fraction + '0';
     const auto value = Decimal::fromJsonNumber({json.constData(), static_cast<size_t>(json.size())});
     return value ? std::optional(*value) : std::nullopt;
 }
@@ -202,13 +206,17 @@ QList<Decimal> Decimal::parseCandidates(const QString &text, const QLocale &loca
     const Separators localSeparators = localeSeparators(locale);
     // If the decimal separator is a comma, users may group with points even if the locale does not.
     const bool pointMayBeGroupSeparator = localSeparators.decimal == u',' && input.contains(u'.');
-    const auto localValue = parseWithSeparators(
-        input, pointMayBeGroupSeparator ? Separators{u'.', u','} : localSeparators, locale);
+    const Separators separators = pointMayBeGroupSeparator ? Separators{u'.', u','} : localSeparators;
+    const auto localValue = parseWithSeparators(input, separators, locale);
     const auto pointValue = parseWithSeparators(input, {u',', u'.'}, locale);
+    if (localValue && pointValue && pointMayBeGroupSeparator)
+        return {*localValue, *pointValue};
+    if (localValue)
+        return {*localValue};
     // If the locale does not use commas in numbers, as in Switzerland, 1,234 can have either meaning.
-    if (!localValue)
-        return pointValue && !parseWithDecimalComma(input) ? QList{*pointValue} : QList<Decimal>();
-    return pointMayBeGroupSeparator && pointValue ? QList{*localValue, *pointValue} : QList{*localValue};
+    if (pointValue && !parseWithDecimalComma(input))
+        return {*pointValue};
+    return {};
 }
 
 std::optional<Decimal> Decimal::parseWithDecimalComma(const QString &text)
@@ -233,8 +241,10 @@ Result<Decimal> Decimal::fromUserText(const QString &text, const QLocale &locale
 
 QString Decimal::toString() const
 {
-    const qint64 magnitude = m_thousandths < 0 ? -m_thousandths : m_thousandths;
-    std::string text(m_thousandths < 0 ? 1 : 0, '-');
+    const qint64 magnitude = qAbs(m_thousandths);
+    std::string text;
+    if (m_thousandths < 0)
+        text += '-';
     text += std::to_string(magnitude / 1000);
     if (magnitude % 1000 != 0) {
         text.append(1, '.').append(std::to_string(1000 + magnitude % 1000), 1); // Keeps leading zeros.

@@ -156,7 +156,8 @@ QString OffsetDateTime::toRfc3339() const
     if (const minutes magnitude = abs(utcOffset); magnitude == minutes(0)) {
         text.append('Z');
     } else {
-        appendPadded(text, utcOffset < minutes(0) ? "-" : "+", magnitude / hours(1), 2);
+        const char *sign = utcOffset < minutes(0) ? "-" : "+";
+        appendPadded(text, sign, magnitude / hours(1), 2);
         appendPadded(text, ":", (magnitude % hours(1)).count(), 2);
     }
     return QString::fromLatin1(text.data(), text.size());

@@ -130,7 +130,7 @@ public:
     FaultyCall(FaultyTransport &transport, const TransportRequest &request, const QList<Fault> &faults,
                Transport::Handler handler)
         : m_transport(transport),
-          m_recording(transport.injector.log(), request, faults, false),
+          m_recording(transport.injector.log(), request, faults, TrafficLog::Origin::Client),
           m_purpose(request.purpose),
           m_deadline(request.timeout),
           m_handler(std::move(handler))
@@ -184,7 +184,7 @@ private:
     {
         ++m_unfinishedCount;
         Copy &copy = m_copies.emplace_back();
-        copy.recording.emplace(m_transport.injector.log(), request, QList{fault}, true);
+        copy.recording.emplace(m_transport.injector.log(), request, QList{fault}, TrafficLog::Origin::Copy);
         copy.call = m_transport.network->send(request, [this, &copy](const TransportReply &reply) {
             copy.recording->finish(reply, reply);
             finishRequest();
@@ -214,7 +214,8 @@ private:
     void deliver()
     {
         // An outage also ends the requests that were in flight when it began.
-        const TransportReply reply = m_call && isDisconnected() ? lostReply() : m_delivered;
+        const bool isCutOff = m_call && isDisconnected();
+        const TransportReply reply = isCutOff ? lostReply() : m_delivered;
         m_recording.finish(m_response, reply);
         std::exchange(m_handler, nullptr)(reply); // The handler may destroy this object.
     }

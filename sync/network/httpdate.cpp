@@ -64,6 +64,7 @@ std::optional<Milliseconds> clockOffset(const TransportReply &reply, Instant sen
     // receivedAt precedes sentAt if the local clock was set back during the request.
     if (!date || receivedAt < sentAt)
         return std::nullopt;
+    // The Date header has whole seconds, so assume the middle of that second.
     const Instant serverTime = *date + Milliseconds(500);
     return serverTime - (sentAt + (receivedAt - sentAt) / 2);
 }

@@ -31,9 +31,11 @@ Transport::Handler withProxyErrors(const Result<QNetworkProxy> &proxy, Transport
     return [proxy, handler = std::move(handler)](TransportReply reply) {
         if (reply.completion == TransportReply::Completion::NotConnected) {
             reply.isProxyFailure = true;
-            reply.errorText = proxy ? u"%1 (proxy %2:%3)"_s.arg(reply.errorText, proxy->hostName(),
-                                                                QString::number(proxy->port()))
-                                    : proxy.error().detail;
+            if (proxy)
+                reply.errorText = u"%1 (proxy %2:%3)"_s.arg(reply.errorText, proxy->hostName(),
+                                                            QString::number(proxy->port()));
+            else
+                reply.errorText = proxy.error().detail;
         }
         handler(reply);
     };

@@ -55,8 +55,10 @@ Result<QNetworkProxy> parseProxy(const QString &name, const QString &value)
         return Error{
             ErrorKind::Network,
             u"the variable %1 must have the form http://HOST:PORT or socks5://HOST:PORT"_s.arg(name)};
-    return QNetworkProxy(isSocks ? QNetworkProxy::Socks5Proxy : QNetworkProxy::HttpProxy, url.host(),
-                         static_cast<quint16>(url.port(isSocks ? 1080 : 80)), url.userName(), url.password());
+    const auto type = isSocks ? QNetworkProxy::Socks5Proxy : QNetworkProxy::HttpProxy;
+    const int defaultPort = isSocks ? 1080 : 80;
+    return QNetworkProxy(type, url.host(), static_cast<quint16>(url.port(defaultPort)), url.userName(),
+                         url.password());
 }
 
 /// Returns the address of the PAC script that is enabled in the desktop's settings, or an empty string.

@@ -63,12 +63,15 @@ QByteArray httpMethodFor(OperationType type)
 /// Returns the parts of the request for \p operation, which are the same for every attempt.
 BatchOperation requestParts(const Operation &operation)
 {
-    const bool isCreate = operation.type == OperationType::Create;
-    return {operation.id.toString(), httpMethodFor(operation.type),
-            isCreate ? path::records(operation.collection)
-                     : path::record(operation.collection, operation.recordId),
-            operation.baseVersion && !isCreate ? versionTag(*operation.baseVersion) : QByteArray(),
-            operation.payload};
+    BatchOperation parts{operation.id.toString(), httpMethodFor(operation.type), {}, {}, operation.payload};
+    if (operation.type == OperationType::Create) {
+        parts.path = path::records(operation.collection);
+        return parts;
+    }
+    parts.path = path::record(operation.collection, operation.recordId);
+    if (operation.baseVersion)
+        parts.ifMatch = versionTag(*operation.baseVersion);
+    return parts;
 }
 
 /// Returns a `DELETE /v1/receipts` request. The server returns the receipt if it has executed the operation,

@@ -63,8 +63,9 @@ QLatin1StringView notReachableErrorCode(const TransportReply &reply)
 {
     if (!reply.untrustedCertificate)
         return reply.isProxyFailure ? clientcode::proxyFailed : clientcode::notReachable;
-    return reply.untrustedCertificate->hasChanged ? clientcode::certificateChanged
-                                                  : clientcode::certificateUntrusted;
+    if (reply.untrustedCertificate->hasChanged)
+        return clientcode::certificateChanged;
+    return clientcode::certificateUntrusted;
 }
 
 ClassifiedResponse classifyIncomplete(const TransportReply &reply)
@@ -145,8 +146,9 @@ std::optional<ClassifiedResponse> classifyServerError(const TransportReply &repl
         return classifyErrorCode(reply, codeInfo.name, formatProblemDetail(problem->detail, problem->errors),
                                  codeInfo.retryable);
     }
-    const auto unknown =
-        hasProtocolHeader(reply) ? decodeUnknownProblem(reply.body, reply.status) : std::nullopt;
+    if (!hasProtocolHeader(reply))
+        return std::nullopt;
+    const auto unknown = decodeUnknownProblem(reply.body, reply.status);
     if (!unknown)
         return std::nullopt;
     return classifyErrorCode(reply, unknown->code, formatProblemDetail(unknown->detail, unknown->errors),
@@ -214,10 +216,13 @@ std::optional<ServerState> recordState(const Operation &operation, const Transpo
         return state;
     // UTC offsets may differ, because the server ignores them when a create finds an existing record.
     const bool isSameContent = differingFields(record->fields, state.fields).isEmpty();
-    if (isReplayed(reply)) // The server erases the fields in the stored responses of a deleted record.
-        return isSameContent || record->fields.isEmpty() ? std::optional(state) : std::nullopt;
-    state.fields = record->fields;
-    return isSameContent ? std::optional(state) : std::nullopt;
+    // The server erases the fields in the stored responses of a deleted record.
+    const bool isErased = isReplayed(reply) && record->fields.isEmpty();
+    if (!isSameContent && !isErased)
+        return std::nullopt;
+    if (!isReplayed(reply))
+        state.fields = record->fields;
+    return state;
 }
 
 /// A 204 response has no body, so the ETag and Idempotent-Replayed headers must validate it.
@@ -242,7 +247,9 @@ std::optional<ServerState> acknowledgedState(const Operation &operation, const T
 {
     const auto state =
         operation.type == OperationType::Delete ? deletedState(reply) : recordState(operation, reply);
-    return state && isPossibleSuccess(operation, reply.status, state->version) ? state : std::nullopt;
+    if (!state || !isPossibleSuccess(operation, reply.status, state->version))
+        return std::nullopt;
+    return state;
 }
 
 ServerState toServerState(const CurrentRecord &current)
@@ -306,8 +313,9 @@ ClassifiedResponse classifyRecordRejection(const Operation &operation, const Tra
     case ProblemCode::VersionConflict:
     case ProblemCode::ClientEntryIdTaken:
         // Merging and resolving both require the current server state.
-        return problem.current ? asConflict(rejected, toServerState(*problem.current))
-                               : unexpectedResponse(reply);
+        if (!problem.current)
+            return unexpectedResponse(reply);
+        return asConflict(rejected, toServerState(*problem.current));
     default: return rejected;
     }
 }
@@ -326,9 +334,10 @@ TransportReply toTransportReply(const BatchResult &result, const TransportReply 
 ClassifiedResponse classifyResult(const Operation &operation, const BatchResult *result,
                                   const TransportReply &batchReply, Instant now)
 {
-    if (!result || !result->confirmation)
-        return classifyResponse(operation, result ? toTransportReply(*result, batchReply) : TransportReply(),
-                                now);
+    if (!result)
+        return classifyResponse(operation, TransportReply(), now);
+    if (!result->confirmation)
+        return classifyResponse(operation, toTransportReply(*result, batchReply), now);
     const auto &[version, changeNumber, fingerprint] = *result->confirmation;
     if (!operation.fields || fingerprint != operation.fingerprint.left(shortFingerprintBytes) ||
         !isPossibleSuccess(operation, result->status, version))
@@ -353,8 +362,7 @@ ClassifiedResponse asBatchRejected(ClassifiedResponse response)
 
 std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportReply &reply)
 {
-    auto page =
-        isServerSuccess(reply) && reply.status == 200 ? decodeChangePage(schema, reply.body) : std::nullopt;
+    auto page = isServerOk(reply) ? decodeChangePage(schema, reply.body) : std::nullopt;
     const bool makesNoProgress =
         page && (page->nextCursor.isEmpty() || (page->hasMore && page->changes.empty()));
     return makesNoProgress ? std::nullopt : std::move(page);
@@ -370,6 +378,8 @@ bool isServerSuccess(const TransportReply &reply)
     return reply.completion == Completion::Complete && reply.status >= 200 && reply.status < 300 &&
            hasProtocolHeader(reply);
 }
+
+bool isServerOk(const TransportReply &reply) { return isServerSuccess(reply) && reply.status == 200; }
 
 std::optional<Problem> decodeServerProblem(const TransportReply &reply, const Collection &collection)
 {
@@ -412,19 +422,19 @@ ClassifiedResponse classifyResponse(const Operation &operation, const TransportR
         return withoutBackoff(makeResponse(Kind::OverQuota, AttemptResult::Deferred, reply,
                                            problemInfo(problem->code).name, problem->detail));
     const ClassifiedResponse result = classifyError(reply, problem, now);
-    return problem && result.kind == Kind::Rejected
-               ? classifyRecordRejection(operation, reply, *problem, result)
-               : result;
+    if (problem && result.kind == Kind::Rejected)
+        return classifyRecordRejection(operation, reply, *problem, result);
+    return result;
 }
 
 QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const TransportReply &reply, Instant now)
 {
-    const bool isServerResponse = isServerSuccess(reply) && reply.status == 200;
-    const auto results = isServerResponse ? decodeBatchResults(reply.body) : std::nullopt;
+    const auto results = isServerOk(reply) ? decodeBatchResults(reply.body) : std::nullopt;
     if (!results) {
-        const ClassifiedResponse failure = classifyFailure(reply, now);
-        return QList<ClassifiedResponse>(leases.size(),
-                                         failure.kind == Kind::Rejected ? asBatchRejected(failure) : failure);
+        ClassifiedResponse failure = classifyFailure(reply, now);
+        if (failure.kind == Kind::Rejected)
+            failure = asBatchRejected(failure);
+        return QList<ClassifiedResponse>(leases.size(), failure);
     }
     QHash<QString, const BatchResult *> resultsById;
     for (const BatchResult &result : *results)
@@ -438,8 +448,10 @@ QList<ClassifiedResponse> classifyBatch(const QList<Lease> &leases, const Transp
         // The server defers the remaining operations if the records in earlier results fill the response.
         const bool isResponseFull = hasProgress && response.kind == Kind::DependencyFailed;
         hasProgress |= response.serverState.has_value();
-        responses.append(isResponseFull || response.kind == Kind::ReceiptRequired ? asBatchRejected(response)
-                                                                                  : response);
+        if (isResponseFull || response.kind == Kind::ReceiptRequired)
+            responses.append(asBatchRejected(response));
+        else
+            responses.append(response);
     }
     return responses;
 }

@@ -78,6 +78,8 @@ std::optional<ChangePage> parseChangePage(const Schema &schema, const TransportR
 bool hasProtocolHeader(const TransportReply &reply);
 /// Returns true if \p reply is a complete 2xx response from a Daybook server.
 bool isServerSuccess(const TransportReply &reply);
+/// Like isServerSuccess(), but accepts only the status 200.
+bool isServerOk(const TransportReply &reply);
 /// Returns the problem in \p reply if it is a complete response from a Daybook server. See decodeProblem().
 std::optional<Problem> decodeServerProblem(const TransportReply &reply, const Collection &collection = {});
 

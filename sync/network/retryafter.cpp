@@ -24,8 +24,9 @@ std::optional<Milliseconds> retryAfter(const TransportReply &reply, Instant now)
         bool fits = false;
         const qint64 seconds = text.toLongLong(&fits);
         const auto limit = std::chrono::duration_cast<std::chrono::seconds>(maximumRetryAfter);
-        return fits && seconds < limit.count() ? Milliseconds(std::chrono::seconds(seconds))
-                                               : maximumRetryAfter;
+        if (!fits || seconds >= limit.count())
+            return maximumRetryAfter;
+        return Milliseconds(std::chrono::seconds(seconds));
     }
     const std::optional<Instant> until = fromHttpDate(text, now);
     if (!until)

@@ -82,14 +82,14 @@ qsizetype bodyBytes(const HttpExchange &exchange)
 } // namespace
 
 TrafficLog::Recording::Recording(TrafficLog &log, const TransportRequest &request, const QList<Fault> &faults,
-                                 bool isCopy)
+                                 Origin origin)
     : m_log(log),
       m_accessToken(request.header("Authorization").split(' ').last()),
       m_startedAt(log.m_clock.steady())
 {
     m_exchange.purpose = request.purpose;
     m_exchange.faults = faults;
-    m_exchange.isCopy = isCopy;
+    m_exchange.isCopy = origin == Origin::Copy;
     m_exchange.startedAt = log.m_clock.now();
     m_exchange.method = request.method;
     m_exchange.url = request.url;

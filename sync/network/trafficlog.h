@@ -20,13 +20,16 @@ public:
     static constexpr qsizetype maxExchanges = 1000;
     static constexpr qsizetype maxBodyBytes = 8 * 1024 * 1024; ///< for all bodies together
 
+    /// The sender of a request: the client, or a fault that sends a second copy. See HttpExchange::isCopy.
+    enum class Origin { Client, Copy };
+
     /// Records one request for as long as it is in flight.
     class Recording
     {
     public:
-        /// Adds \p request to \p log, which must outlive this object. See HttpExchange for \p faults and
-        /// \p isCopy.
-        Recording(TrafficLog &log, const TransportRequest &request, const QList<Fault> &faults, bool isCopy);
+        /// Adds \p request to \p log, which must outlive this object. See HttpExchange for \p faults.
+        Recording(TrafficLog &log, const TransportRequest &request, const QList<Fault> &faults,
+                  Origin origin);
         /// Marks the request as aborted unless finish() was called.
         ~Recording();
         Q_DISABLE_COPY_MOVE(Recording)

@@ -86,7 +86,9 @@ std::optional<double> realOfValue(const FieldValue &value)
     bool isNumber = false;
     const auto *text = std::get_if<JsonText>(&value);
     const double real = text ? text->json.toDouble(&isNumber) : 0;
-    return isNumber && std::isfinite(real) ? std::optional(real) : std::nullopt;
+    if (!isNumber || !std::isfinite(real))
+        return std::nullopt;
+    return real;
 }
 
 /// Returns true if \p value is a decimal of \p scale. Each decimal with 15 digits has a double of its own.
@@ -113,9 +115,9 @@ std::optional<qint64> integerOfVariant(const QVariant &value)
     case QMetaType::LongLong: return value.toLongLong();
     case QMetaType::ULong:
     case QMetaType::ULongLong:
-        return value.toULongLong() <= quint64(std::numeric_limits<qint64>::max())
-                   ? std::optional(value.toLongLong())
-                   : std::nullopt;
+        if (value.toULongLong() > quint64(std::numeric_limits<qint64>::max()))
+            return {};
+        return value.toLongLong();
     default: return {};
     }
 }
@@ -124,12 +126,14 @@ std::optional<double> realOfVariant(const QVariant &value)
 {
     if (value.metaType() == QMetaType::fromType<Decimal>())
         return realOfValue(value.value<Decimal>());
-    if (const auto integer = integerOfVariant(value))
-        return *integer >= -maxExactInteger && *integer <= maxExactInteger ? std::optional(double(*integer))
-                                                                           : std::nullopt;
+    if (const auto integer = integerOfVariant(value)) {
+        const bool isExact = *integer >= -maxExactInteger && *integer <= maxExactInteger;
+        return isExact ? std::optional(double(*integer)) : std::nullopt;
+    }
     const bool isFloatingPoint = value.typeId() == QMetaType::Double || value.typeId() == QMetaType::Float;
-    return isFloatingPoint && std::isfinite(value.toDouble()) ? std::optional(value.toDouble())
-                                                              : std::nullopt;
+    if (!isFloatingPoint || !std::isfinite(value.toDouble()))
+        return std::nullopt;
+    return value.toDouble();
 }
 
 /// Returns the nearest decimal of \p scale if \p value differs from it only by the rounding errors of binary
@@ -155,7 +159,9 @@ QDate dateOfValue(const FieldValue &value)
     const auto *text = std::get_if<QString>(&value);
     // QDate::fromString() is slow, and also accepts other separators and trailing text.
     const auto fits = [](QChar c, QChar pattern) {
-        return pattern == u'0' ? c >= u'0' && c <= u'9' : c == pattern;
+        if (pattern == u'0')
+            return c >= u'0' && c <= u'9';
+        return c == pattern;
     };
     const bool isFullDate = text && std::ranges::equal(*text, QStringView(u"0000-00-00"), fits);
     const auto number = [text](qsizetype from, qsizetype to) {
@@ -256,9 +262,10 @@ std::optional<FieldValue> convertVariant(Field::Type type, const QVariant &value
         break;
     case Field::Real:
     case Field::Decimal:
-        if (const auto real = realOfVariant(value))
-            return numberValue(
-                QByteArray::number(*real, type == Field::Real ? 'g' : 'f', QLocale::FloatingPointShortest));
+        if (const auto real = realOfVariant(value)) {
+            const char format = type == Field::Real ? 'g' : 'f';
+            return numberValue(QByteArray::number(*real, format, QLocale::FloatingPointShortest));
+        }
         break;
     case Field::Date:
         if (value.typeId() == QMetaType::QDate)
@@ -307,24 +314,28 @@ bool Field::accepts(const FieldValue &value) const
 
 Result<void> Field::check(const FieldValue &value) const
 {
-    if (std::holds_alternative<std::monostate>(value))
-        return isRequired ? Error{ErrorKind::InvalidArgument,
-                                  errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 is required")).arg(name)}
-                          : Result<void>();
+    if (std::holds_alternative<std::monostate>(value)) {
+        if (!isRequired)
+            return {};
+        return Error{ErrorKind::InvalidArgument,
+                     errorDetail(QT_TRANSLATE_NOOP("Error", "the %1 is required")).arg(name)};
+    }
     if (!accepts(value))
         return typeError(*this);
     if (type == TextSet)
         for (const QStringList texts = toVariant(value).toStringList(); const QString &text : texts)
             TRY(checkText(text, maximumCodePoints, name));
-    return type == Text ? checkText(std::get<QString>(value), maximumCodePoints, name) : Result<void>();
+    if (type == Text)
+        return checkText(std::get<QString>(value), maximumCodePoints, name);
+    return {};
 }
 
 Result<FieldValue> Field::fromVariant(const QVariant &value) const
 {
     if (value.isNull())
         return FieldValue();
-    const std::optional<FieldValue> converted =
-        convertVariant(type, type == Decimal ? withoutRoundingError(value, scale) : value);
+    const QVariant rounded = type == Decimal ? withoutRoundingError(value, scale) : value;
+    const std::optional<FieldValue> converted = convertVariant(type, rounded);
     if (!converted || !(std::holds_alternative<std::monostate>(*converted) || accepts(*converted)))
         return typeError(*this);
     return *converted;

@@ -14,7 +14,9 @@ bool isSameValue(const FieldValue &a, const FieldValue &b)
 {
     const auto *timeA = std::get_if<OffsetDateTime>(&a);
     const auto *timeB = std::get_if<OffsetDateTime>(&b);
-    return timeA && timeB ? timeA->instant == timeB->instant : a == b;
+    if (timeA && timeB)
+        return timeA->instant == timeB->instant;
+    return a == b;
 }
 
 } // namespace

@@ -22,8 +22,10 @@ Members splitMembers(const FieldValue &value)
     for (qsizetype i = 1, start = 1, depth = 0, stringCount = 0; i < json.size(); ++i) {
         if (json[i] == '"') {
             const qsizetype quote = i;
-            for (++i; i < json.size() && json[i] != '"'; ++i)
-                i += json[i] == '\\' ? 1 : 0;
+            for (++i; i < json.size() && json[i] != '"'; ++i) {
+                if (json[i] == '\\')
+                    ++i; // Skip the escaped character.
+            }
             if (stringCount++ == 0)
                 key = QJsonDocument::fromJson('[' + json.mid(quote, i + 1 - quote) + ']')
                           .array()

@@ -45,16 +45,17 @@ Result<QueryData::CheckedCondition> checkCondition(const Field &field, Query::Op
 
     const Field element = op == Query::Contains ? Field{field.name} : field;
     QueryData::CheckedCondition condition{field, op, {}};
-    for (const QVariantList values = op == Query::In ? value.toList() : QVariantList{value};
-         const QVariant &operand : values) {
+    const QVariantList operands = op == Query::In ? value.toList() : QVariantList{value};
+    for (const QVariant &operand : operands) {
         if (operand.isNull() && !isEquality)
             return conditionError(field, u"needs a value"_s);
         TRY_ASSIGN(condition.values.emplaceBack(), element.fromVariant(operand));
     }
     // Comparing only with true makes an absent Boolean count as false.
-    if (field.type == Field::Boolean && condition.values.first() != FieldValue(true))
-        return QueryData::CheckedCondition{
-            field, op == Query::Equal ? Query::NotEqual : Query::Equal, {true}};
+    if (field.type == Field::Boolean && condition.values.first() != FieldValue(true)) {
+        const auto negated = op == Query::Equal ? Query::NotEqual : Query::Equal;
+        return QueryData::CheckedCondition{field, negated, {true}};
+    }
     return condition;
 }
 
@@ -73,16 +74,20 @@ SortValue SortValue::of(Field::Type type, const FieldValue &value)
         return {toEpochMilliseconds(time->instant)};
     if (const auto *flag = std::get_if<bool>(&value))
         return {*flag ? 1 : 0};
-    // A double cannot distinguish all integers.
-    if (const auto *decimal = std::get_if<Decimal>(&value))
-        return {type == Field::Integer ? decimal->thousandths() / 1000
-                                       : orderedBits(double(decimal->thousandths()) / 1000)};
+    if (const auto *decimal = std::get_if<Decimal>(&value)) {
+        if (type == Field::Integer) // A double cannot distinguish all integers.
+            return {decimal->thousandths() / 1000};
+        return {orderedBits(double(decimal->thousandths()) / 1000)};
+    }
     const auto *json = std::get_if<JsonText>(&value);
     if (!json)
         return {};
     bool isNumber = false;
-    const qint64 number = type == Field::Integer ? json->json.toLongLong(&isNumber)
-                                                 : orderedBits(json->json.toDouble(&isNumber));
+    qint64 number = 0;
+    if (type == Field::Integer)
+        number = json->json.toLongLong(&isNumber);
+    else
+        number = orderedBits(json->json.toDouble(&isNumber));
     return isNumber ? SortValue{number} : SortValue{.text = QString::fromUtf8(json->json)};
 }
 
@@ -123,9 +128,9 @@ bool QueryData::isLastOrderInSql(const Collection &descriptor) const
     if (orders.isEmpty() || orders.last().key)
         return false;
     const QString name = orders.last().fields.value(0);
-    const Field *field = descriptor.field(name);
-    return field ? field->type != Field::Text && supportsOperator(field->type, Query::Equal)
-                 : descriptor.derivedField(name) != nullptr;
+    if (const Field *field = descriptor.field(name))
+        return field->type != Field::Text && supportsOperator(field->type, Query::Equal);
+    return descriptor.derivedField(name) != nullptr;
 }
 
 QStringList QueryData::searchedFields(const Collection &descriptor) const

@@ -14,7 +14,9 @@ QVariantMap Record::values() const { return collection.toValues(fields); }
 
 QVariantMap Record::serverValues() const
 {
-    return server && !server->deleted ? collection.toValues(server->fields) : QVariantMap();
+    if (!server || server->deleted)
+        return {};
+    return collection.toValues(server->fields);
 }
 
 bool Record::operator==(const Record &other) const

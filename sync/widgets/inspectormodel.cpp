@@ -52,8 +52,9 @@ QVariant InspectorModel::data(const QModelIndex &index, int role) const
 
 QVariant InspectorModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? m_columns.at(section).title
-                                                                    : QVariant();
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole)
+        return {};
+    return m_columns.at(section).title;
 }
 
 void InspectorModel::replaceRows(const QList<qint64> &keys, const std::function<void()> &assign)

@@ -19,8 +19,9 @@ QString queuedTypeText(OperationType type)
 {
     if (type == OperationType::Create)
         return QueueModel::tr("Create", "operation type");
-    return type == OperationType::Update ? QueueModel::tr("Edit", "operation type")
-                                         : QueueModel::tr("Delete", "operation type");
+    if (type == OperationType::Update)
+        return QueueModel::tr("Edit", "operation type");
+    return QueueModel::tr("Delete", "operation type");
 }
 
 /// Describes a record with the name of its collection and the values of its text fields.
@@ -82,24 +83,27 @@ QVariant QueueModel::cell(int row, int column, int role) const
         return {};
     if (!isFinished)
         return badgeIcon(deriveSyncStatus({&operation, 1}, false).state);
-    return operation.state == OperationState::Done ? badgeIcon(SyncState::Synced)
-                                                   : themedIcon("close"_L1, Severity::Muted);
+    if (operation.state == OperationState::Done)
+        return badgeIcon(SyncState::Synced);
+    return themedIcon("close"_L1, Severity::Muted);
 }
 
 QString QueueModel::text(const Operation &operation, int column) const
 {
     switch (column) {
     case RecordColumn:
-        if (const auto &fields = operation.fields ? operation.fields : operation.base)
-            return m_describer ? m_describer(operation.collection, *fields)
-                               : textFieldsOf(operation.collection, *fields);
+        if (const auto &fields = operation.fields ? operation.fields : operation.base) {
+            if (m_describer)
+                return m_describer(operation.collection, *fields);
+            return textFieldsOf(operation.collection, *fields);
+        }
         return operation.collection.name + u' ' + operation.recordId.toString();
     case TypeColumn: return queuedTypeText(operation.type);
     case KeyColumn: return shortIdText(operation.id.uuid());
     case StateColumn:
-        return operation.cancelRequested && isUnfinished(operation.state)
-                   ? tr("Canceling")
-                   : operationStateText(operation.state);
+        if (operation.cancelRequested && isUnfinished(operation.state))
+            return tr("Canceling");
+        return operationStateText(operation.state);
     case AttemptsColumn: return QLocale().toString(operation.attemptCount);
     case LeaseColumn:
         return operation.leaseExpiresAt ? durationText(*operation.leaseExpiresAt - m_clock.now()) : QString();

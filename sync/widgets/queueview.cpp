@@ -33,8 +33,10 @@ QueueView::QueueView(const Clock &clock, QWidget *parent)
     setupUi();
     updateButtons();
     connect(m_stateFilter, &QComboBox::currentIndexChanged, this, [this](int index) {
-        m_request.state =
-            index > 0 ? std::optional(allOperationStates.at(static_cast<size_t>(index) - 1)) : std::nullopt;
+        if (index > 0)
+            m_request.state = allOperationStates.at(static_cast<size_t>(index) - 1);
+        else
+            m_request.state.reset();
         m_request.limit = QueueRequest::pageSize;
         Q_EMIT requestChanged();
     });

@@ -114,7 +114,9 @@ void fillEditor(QWidget *editor, const QModelIndex &index)
 QString fullDateText(QDate date, const QLocale &locale)
 {
     QString format = locale.dateFormat(QLocale::ShortFormat);
-    return locale.toString(date, format.count(u'y') == 2 ? format.replace(u'y', "yy"_L1) : format);
+    if (format.count(u'y') == 2)
+        format.replace(u'y', "yy"_L1);
+    return locale.toString(date, format);
 }
 
 /// Includes the UTC offset of \p time unless it is the local one.
@@ -175,9 +177,10 @@ void RecordDelegate::setModelData(QWidget *editor, QAbstractItemModel *model, co
 bool RecordDelegate::eventFilter(QObject *editor, QEvent *event)
 {
     // A spin box restores its previous value at the end of the input, unless clear() has emptied it.
-    if (auto *spinBox = endsInput(*event) ? qobject_cast<QAbstractSpinBox *>(editor) : nullptr;
-        spinBox && isEmptySpinBox(*spinBox))
-        spinBox->clear();
+    if (endsInput(*event)) {
+        if (auto *spinBox = qobject_cast<QAbstractSpinBox *>(editor); spinBox && isEmptySpinBox(*spinBox))
+            spinBox->clear();
+    }
     // An empty date editor accepts no typing, and would step from its minimum, which is in 1752 by default.
     auto *dateEdit = startsDateInput(*event) ? qobject_cast<QDateTimeEdit *>(editor) : nullptr;
     if (dateEdit && dateEdit->isEnabled() && !dateEdit->isReadOnly() && showsAbsentDate(*dateEdit)) {

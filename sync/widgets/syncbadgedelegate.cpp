@@ -144,7 +144,9 @@ void SyncBadgeDelegate::initStyleOption(QStyleOptionViewItem *option, const QMod
     option->decorationSize = iconSize;
     // Show only the icon if too little of the label would fit. A size hint has no rectangle yet.
     const int textWidth = option->rect.width() - iconSize.width();
-    const bool isNarrow = !option->rect.isNull() && textWidth < option->fontMetrics.averageCharWidth() * 6;
+    constexpr int minLabelCharacters = 6;
+    const bool isNarrow =
+        !option->rect.isNull() && textWidth < option->fontMetrics.averageCharWidth() * minLabelCharacters;
     option->text = isNarrow ? QString() : shown->label;
 
     const auto *view = qobject_cast<const QAbstractItemView *>(option->widget);
@@ -160,8 +162,10 @@ bool SyncBadgeDelegate::helpEvent(QHelpEvent *event, QAbstractItemView *view,
     if (event->type() != QEvent::ToolTip)
         return QStyledItemDelegate::helpEvent(event, view, option, index);
     QString text = index.data(Qt::ToolTipRole).toString();
-    if (const std::optional<Badge> shown = text.isEmpty() ? badge(index) : std::nullopt)
-        text = badgeToolTip(shown->status, systemClock().now());
+    if (text.isEmpty()) {
+        if (const std::optional<Badge> shown = badge(index))
+            text = badgeToolTip(shown->status, systemClock().now());
+    }
     if (!text.isEmpty())
         text = u"<p style='white-space: pre-wrap'>%1</p>"_s.arg(text.toHtmlEscaped());
     QToolTip::showText(event->globalPos(), text, view, view->visualRect(index));
@@ -195,10 +199,9 @@ QString badgeLabel(const SyncStatus &status, Instant now, const SyncBlocker &blo
     if (status.state != SyncState::RetryWaiting || !next || *next <= now)
         return SyncBadge::tr(row.label);
     const Milliseconds remaining = *next - now;
-    return remaining > std::chrono::minutes(1)
-               ? SyncBadge::tr("Retry at %1").arg(timeText(*next, now))
-               : SyncBadge::tr("Retry in %1 s")
-                     .arg(std::chrono::ceil<std::chrono::seconds>(remaining).count());
+    if (remaining > std::chrono::minutes(1))
+        return SyncBadge::tr("Retry at %1").arg(timeText(*next, now));
+    return SyncBadge::tr("Retry in %1 s").arg(std::chrono::ceil<std::chrono::seconds>(remaining).count());
 }
 
 BadgeText badgeText(const SyncStatus &status, Instant now, const SyncBlocker &blocker)

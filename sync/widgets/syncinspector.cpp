@@ -205,9 +205,12 @@ void SyncInspector::Private::linkSelections()
     });
     connect(traffic, &TrafficView::requestSelected, &q, [this](const RequestPurpose &purpose) {
         QSet<QUuid> ids;
-        for (qsizetype i = 0; i < purpose.records.size(); ++i) // A pull has records, but no operations.
-            ids.insert(i < purpose.operations.size() ? purpose.operations[i].uuid()
-                                                     : purpose.records[i].uuid());
+        for (qsizetype i = 0; i < purpose.records.size(); ++i) {
+            if (i < purpose.operations.size())
+                ids.insert(purpose.operations[i].uuid());
+            else // A pull has records, but no operations.
+                ids.insert(purpose.records[i].uuid());
+        }
         queue->highlight(ids, ids.isEmpty() ? std::nullopt : std::optional(purpose.records.first()));
         selectRecords(purpose.records);
     });
@@ -428,8 +431,11 @@ void SyncInspector::showEvent(QShowEvent *event)
 void SyncInspector::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    const bool isWide = width() >= fontMetrics().averageCharWidth() * 160;
-    const bool isTall = height() >= fontMetrics().height() * 27;
+    // The queue gets a pane of its own if the panes fit side by side or one above the other.
+    constexpr int minSideBySideCharacters = 160;
+    constexpr int minStackedLines = 27;
+    const bool isWide = width() >= fontMetrics().averageCharWidth() * minSideBySideCharacters;
+    const bool isTall = height() >= fontMetrics().height() * minStackedLines;
     d->splitter->setOrientation(isWide ? Qt::Horizontal : Qt::Vertical);
     d->setQueueTabbed(!isWide && !isTall);
 }

@@ -45,20 +45,24 @@ QString exchangeStatusText(const HttpExchange &exchange)
     //: %1 is an HTTP status that the server sent, but that the client did not receive.
     if (!exchange.error.isEmpty())
         return TrafficModel::tr("%1 lost").arg(exchange.status);
-    return exchange.replayedCount > 0 ? TrafficModel::tr("%1 replayed").arg(exchange.status)
-                                      : QString::number(exchange.status);
+    if (exchange.replayedCount > 0)
+        return TrafficModel::tr("%1 replayed").arg(exchange.status);
+    return QString::number(exchange.status);
 }
 
 QIcon exchangeIcon(const HttpExchange &exchange)
 {
-    if (!exchange.duration || exchange.isAborted)
-        return themedIcon(exchange.isAborted ? "interrupted"_L1 : "waiting"_L1, Severity::Muted);
+    if (exchange.isAborted)
+        return themedIcon("interrupted"_L1, Severity::Muted);
+    if (!exchange.duration)
+        return themedIcon("waiting"_L1, Severity::Muted);
     if (!exchange.error.isEmpty())
         return themedIcon("unreachable"_L1, Severity::Warning);
     if (exchange.replayedCount > 0)
         return themedIcon("replayed"_L1, Severity::Information);
-    return exchange.status < 300 ? themedIcon("synced"_L1, Severity::Muted)
-                                 : themedIcon("needs-attention"_L1, Severity::Error);
+    if (exchange.status < 300)
+        return themedIcon("synced"_L1, Severity::Muted);
+    return themedIcon("needs-attention"_L1, Severity::Error);
 }
 
 QString exchangeFaultText(const HttpExchange &exchange)
@@ -164,13 +168,14 @@ QVariant TrafficModel::cell(int row, int column, int role) const
     if (role != Qt::DisplayRole && !isToolTip)
         return {};
     switch (column) {
-    case TimeColumn:
-        return toUtcDateTime(exchange.startedAt)
-            .toLocalTime()
-            .toString(isToolTip ? u"yyyy-MM-dd HH:mm:ss.zzz" : u"HH:mm:ss");
-    case RequestColumn:
-        return QString::fromLatin1(exchange.method) + u' ' +
-               (isToolTip ? exchange.url.toString() : resourceText(exchange.url));
+    case TimeColumn: {
+        const QStringView format = isToolTip ? u"yyyy-MM-dd HH:mm:ss.zzz" : u"HH:mm:ss";
+        return toUtcDateTime(exchange.startedAt).toLocalTime().toString(format);
+    }
+    case RequestColumn: {
+        const QString target = isToolTip ? exchange.url.toString() : resourceText(exchange.url);
+        return QString::fromLatin1(exchange.method) + u' ' + target;
+    }
     case KeyColumn: return exchangeKeyText(exchange.purpose);
     case StatusColumn: return exchangeStatusText(exchange);
     case DurationColumn: return exchange.duration ? preciseDurationText(*exchange.duration) : QString();

@@ -137,9 +137,9 @@ void TrafficView::reset()
 void TrafficView::updateDetails()
 {
     const int row = m_details->isHidden() ? -1 : m_table->selectedRow();
-    const auto shown =
-        row < 0 ? std::pair(qint64(0), false)
-                : std::pair(m_model.exchangeAt(row).number, m_model.exchangeAt(row).duration.has_value());
+    std::pair<qint64, bool> shown(0, false);
+    if (row >= 0)
+        shown = {m_model.exchangeAt(row).number, m_model.exchangeAt(row).duration.has_value()};
     if (std::exchange(m_shownExchange, shown) != shown)
         m_details->setPlainText(row < 0 ? QString() : m_model.detailsText(row));
 }

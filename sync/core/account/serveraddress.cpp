@@ -13,7 +13,8 @@ QString canonicalServerAddress(const QString &text)
     if (!url.isValid() || !(isHttps || url.scheme() == "http"_L1) || url.host().isEmpty() ||
         !url.userInfo().isEmpty() || url.hasQuery() || url.hasFragment())
         return {};
-    if (url.port() == (isHttps ? 443 : 80))
+    const int defaultPort = isHttps ? 443 : 80;
+    if (url.port() == defaultPort)
         url.setPort(-1);
     QString address = url.toString(QUrl::FullyEncoded | QUrl::RemoveUserInfo | QUrl::NormalizePathSegments);
     while (address.endsWith(u'/'))

@@ -92,7 +92,8 @@ Result<Fault> parseFaultKind(QStringView text)
         const QString syntax = QLatin1StringView(faultKindNames.at(index));
         const FaultOption candidate = splitFaultOption(syntax);
         const bool hasParameter = !candidate.value.isNull();
-        if ((hasParameter ? kind.name : text) != candidate.name)
+        const QStringView name = hasParameter ? kind.name : text;
+        if (name != candidate.name)
             continue;
         Fault fault{static_cast<Fault::Kind>(index)};
         if (hasParameter)
@@ -129,8 +130,9 @@ Result<void> checkFaultTarget(const Fault &fault)
     if (!requiresOperations(fault) ||
         (target != Pull && target != Refresh && !(target == Receipts && fault.corruptsIfMatch())))
         return {};
+    const QLatin1StringView receiptsOption(fault.corruptsIfMatch() ? "" : ", on=receipts");
     return invalidFaultError(u"\"%1\" can affect no request; use on=push, on=batch%2 or on=all"_s.arg(
-        fault.toText(), QLatin1StringView(fault.corruptsIfMatch() ? "" : ", on=receipts")));
+        fault.toText(), receiptsOption));
 }
 
 Result<void> applyFaultOption(Fault &fault, QStringView text)

@@ -106,8 +106,10 @@ QJsonObject harEntry(const HttpExchange &exchange, HarContent content)
     response[u"status"_s] = exchange.status;
     response[u"statusText"_s] = QString();
     response[u"redirectURL"_s] = QString();
-    if (!exchange.duration || !exchange.error.isEmpty())
-        response[u"_error"_s] = exchange.duration ? exchange.error : u"the request is in flight"_s;
+    if (!exchange.duration)
+        response[u"_error"_s] = u"the request is in flight"_s;
+    else if (!exchange.error.isEmpty())
+        response[u"_error"_s] = exchange.error;
 
     QJsonArray faults;
     for (const Fault &fault : exchange.faults)

@@ -44,7 +44,8 @@ Result<ServerProbe::Response> ServerProbe::send(const Operation &operation) cons
     std::optional<QString> loadedToken;
     CredentialStore credentials(credentialsOf(m_database));
     credentials.load([&loadedToken](const Result<std::optional<TokenPair>> &tokens) {
-        loadedToken = tokens && *tokens ? (*tokens)->accessToken : QString();
+        const bool hasTokens = tokens && tokens->has_value();
+        loadedToken = hasTokens ? (*tokens)->accessToken : QString();
     });
     TRY_ASSIGN(const QString token, waitForValue(loadedToken, m_progress));
 

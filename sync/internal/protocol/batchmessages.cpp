@@ -26,7 +26,9 @@ QString readNullableText(ObjectReader &members, QLatin1StringView name)
     const QString text = members.optionalText(name);
     const JsonValue *value = members.any(name);
     const bool isText = value && std::holds_alternative<JsonString>(value->content);
-    return isText && text.isNull() ? u""_s : text;
+    if (isText && text.isNull())
+        return u""_s;
+    return text;
 }
 
 QByteArray readBody(ObjectReader &members)
@@ -65,8 +67,10 @@ QByteArray encodeResult(const BatchResult &result)
 {
     const QByteArrayView jsonNull = "null";
     JsonWriter writer;
-    result.operationId.isNull() ? writer.rawJson(operationId, jsonNull)
-                                : writer.text(operationId, result.operationId);
+    if (result.operationId.isNull())
+        writer.rawJson(operationId, jsonNull);
+    else
+        writer.text(operationId, result.operationId);
     writer.number(member::status, result.status);
     if (!result.confirmation)
         return writer.rawJson(headers, encodeBatchHeaders(result))

@@ -13,7 +13,9 @@ std::optional<Checkpoint> Checkpoint::fromText(const QByteArray &text)
 {
     const QByteArrayList parts = text.split('-');
     const Checkpoint checkpoint{parts.value(0).toLongLong(), parts.value(1).toLongLong(nullptr, 16)};
-    return !checkpoint.isNull() && checkpoint.toText() == text ? std::optional(checkpoint) : std::nullopt;
+    if (checkpoint.isNull() || checkpoint.toText() != text)
+        return std::nullopt;
+    return checkpoint;
 }
 
 QByteArray encodeCheckpoints(const QList<Checkpoint> &checkpoints)

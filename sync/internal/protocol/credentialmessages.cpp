@@ -11,6 +11,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int maximumTimeZoneCodePoints = 64;
+constexpr int minimumNonceLength = 32;
+constexpr int maximumNonceCodePoints = 128;
 
 JsonWriter writeCredential(const Credential &credential)
 {
@@ -26,6 +28,13 @@ JsonWriter writeCredential(const Credential &credential)
     return writer.boolean("current", credential.isCurrent);
 }
 
+std::optional<Instant> readLastUsedAt(ObjectReader &members)
+{
+    if (!members.has("lastUsedAt"))
+        return std::nullopt;
+    return members.time("lastUsedAt").instant;
+}
+
 /// Returns no value if the scope is unknown.
 std::optional<Credential> readCredential(ObjectReader &members)
 {
@@ -36,8 +45,7 @@ std::optional<Credential> readCredential(ObjectReader &members)
                       members.text("name"),
                       *scope,
                       members.time("createdAt").instant,
-                      members.has("lastUsedAt") ? std::optional(members.time("lastUsedAt").instant)
-                                                : std::nullopt,
+                      readLastUsedAt(members),
                       members.boolean("current"),
                       members.optionalText("deviceId"),
                       members.optionalText("deviceName")};
@@ -150,10 +158,10 @@ std::optional<Pairing> decodePairing(const QByteArray &body)
 Decoded<PhoneSessionRequest> decodePhoneSessionRequest(const QByteArray &body)
 {
     return decodeRequest(body, [](ObjectReader &members) {
-        PhoneSessionRequest request{members.text("code"), members.text("nonce", 128),
+        PhoneSessionRequest request{members.text("code"), members.text("nonce", maximumNonceCodePoints),
                                     members.optionalText("previousToken")};
-        if (request.nonce.size() < 32 && members.isValid())
-            members.reject("nonce", u"must have at least 32 characters"_s);
+        if (request.nonce.size() < minimumNonceLength && members.isValid())
+            members.reject("nonce", u"must have at least %1 characters"_s.arg(minimumNonceLength));
         return request;
     });
 }

@@ -160,7 +160,8 @@ QString TreeBuilder::pointer() const
     for (const JsonValue *container : m_stack) {
         if (const auto *array = std::get_if<JsonArray>(&container->content)) {
             const bool hasOpenElement = container != m_stack.back();
-            pointer += jsonPointerSegment(QString::number(array->size() - (hasOpenElement ? 1 : 0)));
+            const std::size_t index = hasOpenElement ? array->size() - 1 : array->size();
+            pointer += jsonPointerSegment(QString::number(index));
         } else {
             pointer += jsonPointerSegment(std::get<JsonObject>(container->content).back().name.toString());
         }

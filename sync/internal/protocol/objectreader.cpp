@@ -61,9 +61,13 @@ template<typename T>
 const T *ObjectReader::required(QAnyStringView name, QLatin1StringView typeName)
 {
     const JsonValue *value = read(name);
-    const T *content = value ? std::get_if<T>(&value->content) : nullptr;
+    if (!value) {
+        reject(name, u"is required"_s);
+        return nullptr;
+    }
+    const T *content = std::get_if<T>(&value->content);
     if (!content)
-        reject(name, value ? u"must be %1"_s.arg(typeName) : u"is required"_s);
+        reject(name, u"must be %1"_s.arg(typeName));
     return content;
 }
 
@@ -165,7 +169,9 @@ const JsonArray &ObjectReader::array(QAnyStringView name)
 const JsonValue *ObjectReader::any(QAnyStringView name)
 {
     const JsonValue *value = read(name);
-    return value && !value->isNull() ? value : nullptr;
+    if (!value || value->isNull())
+        return nullptr;
+    return value;
 }
 
 QStringList ObjectReader::texts(QAnyStringView name)

@@ -70,8 +70,9 @@ std::optional<Problem> checkRecordRequest(const Collection &collection, const Re
     for (const Field &spec : collection.fields)
         if (const auto checked = spec.check(request.fields.value(spec.name)); !checked)
             return validationFailed({{pointer + jsonPointerSegment(spec.name), checked.error().detail}});
-    if (const auto checked = collection.validate ? collection.validate(request.fields) : Result<void>();
-        !checked)
+    if (!collection.validate)
+        return {};
+    if (const auto checked = collection.validate(request.fields); !checked)
         return validationFailed({{pointer, checked.error().detail}});
     return {};
 }

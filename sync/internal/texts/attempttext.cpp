@@ -158,7 +158,9 @@ QString attemptResultText(const Attempt &attempt)
         text = AttemptText::tr("%1: %2").arg(text, problemText(attempt.errorCode).reason);
     if (attempt.replayed)
         text = AttemptText::tr("%1 (replayed response)").arg(text);
-    return attempt.httpStatus > 0 ? AttemptText::tr("%1 (HTTP %2)").arg(text).arg(attempt.httpStatus) : text;
+    if (attempt.httpStatus > 0)
+        text = AttemptText::tr("%1 (HTTP %2)").arg(text).arg(attempt.httpStatus);
+    return text;
 }
 
 QString shortIdText(const QUuid &id) { return id.toString(QUuid::WithoutBraces).right(8); }

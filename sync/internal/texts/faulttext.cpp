@@ -68,9 +68,9 @@ QString faultStatusText(const Fault &fault)
     if (fault.status == 409 && fault.retryAfter)
         return FaultText::tr("409: operation in progress");
     const auto *row = std::ranges::find(faultStatusInfos, fault.status, &FaultStatusInfo::status);
-    return row == faultStatusInfos.end()
-               ? QString::number(fault.status)
-               : FaultText::tr("%1: %2").arg(fault.status).arg(FaultText::tr(row->text));
+    if (row == faultStatusInfos.end())
+        return QString::number(fault.status);
+    return FaultText::tr("%1: %2").arg(fault.status).arg(FaultText::tr(row->text));
 }
 
 } // namespace
@@ -82,8 +82,9 @@ QString faultEffectText(const Fault &fault)
         text = text.arg(fault.latency.count());
     if (fault.kind == Fault::Kind::Status)
         text = text.arg(faultStatusText(fault));
-    return fault.retryAfter ? FaultText::tr("%1, retry after %2 s").arg(text).arg(fault.retryAfter->count())
-                            : text;
+    if (fault.retryAfter)
+        text = FaultText::tr("%1, retry after %2 s").arg(text).arg(fault.retryAfter->count());
+    return text;
 }
 
 QString faultTargetText(Fault::Target target)

@@ -11,9 +11,9 @@ constexpr QLatin1StringView announcerObjectName("announcer");
 
 QAccessibleInterface *createAnnouncerInterface(const QString &, QObject *object)
 {
-    return object->objectName() == announcerObjectName
-               ? new QAccessibleWidget(static_cast<QWidget *>(object), QAccessible::Notification)
-               : nullptr;
+    if (object->objectName() != announcerObjectName)
+        return nullptr;
+    return new QAccessibleWidget(static_cast<QWidget *>(object), QAccessible::Notification);
 }
 
 } // namespace

@@ -25,7 +25,9 @@ QLayoutItem *FlowLayout::itemAt(int index) const { return m_items.value(index); 
 
 QLayoutItem *FlowLayout::takeAt(int index)
 {
-    return index >= 0 && index < m_items.size() ? m_items.takeAt(index) : nullptr;
+    if (index < 0 || index >= m_items.size())
+        return nullptr;
+    return m_items.takeAt(index);
 }
 
 int FlowLayout::count() const { return static_cast<int>(m_items.size()); }

@@ -44,8 +44,9 @@ private:
         const QPalette palette = QGuiApplication::palette();
         if (mode == QIcon::Disabled)
             return palette.color(QPalette::Disabled, QPalette::WindowText);
-        return mode == QIcon::Selected ? palette.color(QPalette::HighlightedText)
-                                       : severityColor(m_severity, palette);
+        if (mode == QIcon::Selected)
+            return palette.color(QPalette::HighlightedText);
+        return severityColor(m_severity, palette);
     }
 
     QPixmap render(const QSize &size, const QColor &color) const

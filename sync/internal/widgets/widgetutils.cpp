@@ -47,7 +47,12 @@ QScrollArea *createScrollArea(QWidget *contents)
     return area;
 }
 
-int pageMargin(const QWidget &page) { return page.width() < 50 * page.fontMetrics().height() ? 12 : 24; }
+int pageMargin(const QWidget &page)
+{
+    constexpr int narrowWidthInLineHeights = 50;
+    const bool isNarrow = page.width() < narrowWidthInLineHeights * page.fontMetrics().height();
+    return isNarrow ? 12 : 24;
+}
 
 QString plainToolTip(const QString &text)
 {
@@ -68,8 +73,10 @@ void assignMissingMnemonics(const QWidget &window)
     QString usedTexts;
     for (const QAbstractButton *button : window.findChildren<QAbstractButton *>())
         usedTexts += button->text();
-    for (const QLabel *label : labels)
-        usedTexts += label->buddy() ? label->text() : QString();
+    for (const QLabel *label : labels) {
+        if (label->buddy())
+            usedTexts += label->text();
+    }
     const auto isFree = [&usedTexts](QChar c) {
         return c.unicode() < 128 && c.isLetter() && !usedTexts.contains(u"&"_s + c, Qt::CaseInsensitive);
     };
@@ -78,10 +85,12 @@ void assignMissingMnemonics(const QWidget &window)
         QString text = label->text();
         if (!label->buddy() || text.contains(u'&'))
             continue;
-        if (const auto letter = std::find_if(text.cbegin(), text.cend(), isFree); letter != text.cend())
+        if (const auto letter = std::find_if(text.cbegin(), text.cend(), isFree); letter != text.cend()) {
             text.insert(letter - text.cbegin(), u'&');
-        else if (const auto other = std::ranges::find_if(alphabet, isFree); other != alphabet.end())
-            text.insert(text.size() - (text.endsWith(u':') ? 1 : 0), u"(&%1)"_s.arg(*other));
+        } else if (const auto other = std::ranges::find_if(alphabet, isFree); other != alphabet.end()) {
+            const qsizetype beforeColon = text.endsWith(u':') ? text.size() - 1 : text.size();
+            text.insert(beforeColon, u"(&%1)"_s.arg(*other));
+        }
         label->setText(text);
         usedTexts += text;
     }

@@ -14,9 +14,9 @@ std::optional<MergeResult> mergeSides(const RecordConflict &conflict, KeptVersio
     if (!conflict.base || !conflict.isBaseReliable || !conflict.local || !conflict.remote)
         return {};
     const bool isLocal = kept == KeptVersion::Local;
-    const MergeResult merged =
-        mergeFields(conflict.collection, *conflict.base, isLocal ? *conflict.local : *conflict.remote,
-                    isLocal ? *conflict.remote : *conflict.local);
+    const Fields &keptFields = isLocal ? *conflict.local : *conflict.remote;
+    const Fields &otherFields = isLocal ? *conflict.remote : *conflict.local;
+    const MergeResult merged = mergeFields(conflict.collection, *conflict.base, keptFields, otherFields);
     // If no field conflicts, the automatic merge has failed because its result was invalid or too large.
     if (merged.isConflictFree() || !conflict.collection.check(merged.fields))
         return {};
@@ -29,7 +29,9 @@ QStringList RecordConflict::conflictingFields() const
 {
     if (const auto merged = mergeSides(*this, KeptVersion::Local))
         return merged->conflicts;
-    return local && remote ? differingFields(*local, *remote) : QStringList();
+    if (!local || !remote)
+        return {};
+    return differingFields(*local, *remote);
 }
 
 std::optional<RecordConflict> findConflict(const RecordDetails &details)
@@ -60,11 +62,12 @@ std::optional<ConflictResolution> makeResolution(const RecordConflict &conflict,
     // With a copy, restoring the deleted original would double the record.
     if (kept == KeptVersion::Both && !conflict.remote)
         kept = KeptVersion::Local;
-    if (const auto merged = kept == KeptVersion::Both ? std::nullopt : mergeSides(conflict, kept))
+    if (kept == KeptVersion::Both)
+        return ConflictResolution{conflict.id, conflict.serverVersion, conflict.remote, conflict.local};
+    if (const auto merged = mergeSides(conflict, kept))
         return ConflictResolution{conflict.id, conflict.serverVersion, merged->fields, {}};
-    return ConflictResolution{conflict.id, conflict.serverVersion,
-                              kept == KeptVersion::Local ? conflict.local : conflict.remote,
-                              kept == KeptVersion::Both ? conflict.local : std::nullopt};
+    const std::optional<Fields> &fields = kept == KeptVersion::Local ? conflict.local : conflict.remote;
+    return ConflictResolution{conflict.id, conflict.serverVersion, fields, {}};
 }
 
 } // namespace daybook

@@ -6,9 +6,9 @@ namespace {
 
 QList<RecordChange> inRevertOrder(const QList<RecordChange> &changes, UndoHistory::Dependency dependency)
 {
-    return dependency == UndoHistory::Dependency::None
-               ? changes
-               : QList<RecordChange>(changes.rbegin(), changes.rend());
+    if (dependency == UndoHistory::Dependency::None)
+        return changes;
+    return QList<RecordChange>(changes.rbegin(), changes.rend());
 }
 
 } // namespace
@@ -51,9 +51,9 @@ void UndoHistory::markReverted(Direction direction, const QList<RecordChange> &i
         from.removeLast();
     else
         from.last().changes = remaining;
+    const Direction opposite = direction == Direction::Undo ? Direction::Redo : Direction::Undo;
     if (!inverse.isEmpty())
-        stack(direction == Direction::Undo ? Direction::Redo : Direction::Undo)
-            .append({kind, inRevertOrder(inverse, dependency), dependency});
+        stack(opposite).append({kind, inRevertOrder(inverse, dependency), dependency});
     updateState();
 }
 
