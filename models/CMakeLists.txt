@@ -40,13 +40,15 @@ add_library(daybook_tracker STATIC
   tracker/checkedentry.cpp tracker/checkedentry.h
   tracker/payment.cpp tracker/payment.h
   tracker/paymentmatcher.cpp tracker/paymentmatcher.h
+  tracker/storedtracker.h
   tracker/tracker.cpp tracker/tracker.h
   tracker/trackerdisplay.cpp tracker/trackerdisplay.h
   tracker/trackerfield.cpp tracker/trackerfield.h
   tracker/trackerlist.cpp tracker/trackerlist.h
   tracker/trackermapping.cpp tracker/trackermapping.h
-  tracker/trackerrecord.cpp
+  tracker/trackerrecord.cpp tracker/trackerrecord.h
   tracker/trackersettings.cpp tracker/trackersettings.h
+  tracker/trackerview.cpp tracker/trackerview.h
   tracker/unusualvalue.cpp tracker/unusualvalue.h
   tracker/valuetext.cpp tracker/valuetext.h
   tracker/editing/trackermerge.cpp tracker/editing/trackermerge.h

@@ -180,8 +180,9 @@ Result<ExitCode> runAddPhone(const CommandContext &context, const PhoneArguments
     else if (requiresPlainHttpConsent(url))
         console.printWarning(
             u"Without HTTPS, the page cannot start offline, and entries are sent unencrypted."_s);
-    if (std::ranges::any_of(chosen,
-                            [](const Tracker &tracker) { return tracker.record && !tracker.record->server; }))
+    if (std::ranges::any_of(chosen, [](const Tracker &tracker) {
+            return tracker.stored.record && !tracker.stored.record->server;
+        }))
         console.printWarning(u"The phone shows only synced trackers. Run 'daybook-cli sync'."_s);
     return ExitCode::Success;
 }

@@ -8,6 +8,8 @@
 #include "app/profile/conversion.h"
 #include "models/export/exporter.h"
 #include "models/store/daybookschema.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/text.h"
 
 #include <DaybookSync/Account>

@@ -101,7 +101,7 @@ Result<Tracker> findTracker(const TrackerList &trackers, const QString &name)
 {
     TRY_ASSIGN(const auto tracker, resolveTracker(trackers, name));
     // A merged tracker is listed again if it has late settings, which another merge moves.
-    if (tracker && (tracker->isMerged() ? tracker->isListed() : tracker->isInUse()))
+    if (tracker && (tracker->isMerged() ? isListed(*tracker) : tracker->isInUse()))
         return *tracker;
     if (tracker && tracker->isMerged())
         return Error{ErrorKind::NotFound, u"'%1' was merged into '%2'. Use that name."_s.arg(

@@ -4,6 +4,8 @@
 #include "models/calendar/timeresolver.h"
 #include "models/entry/fieldtext.h"
 #include "models/import/parsers/datetimeparser.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "models/tracker/valuetext.h"
 
 #include <QJsonArray>
@@ -617,7 +619,7 @@ Result<ExitCode> runShow(const CommandContext &context, const QString &entryId)
     QString text = details ? toLine(details->record, trackers) : u"deleted  %1\n"_s.arg(id.toString());
     if (details && details->record.collection.name == entryCollection().name) {
         const EntryFields entry = EntryFields::from(details->record.fields);
-        if (const Tracker tracker = trackers.forId(entry.trackerId); tracker.record)
+        if (const Tracker tracker = trackers.forId(entry.trackerId); tracker.stored.record)
             text += toText(tracker, entry);
     }
     if (const auto conflict = details ? findConflict(*details) : std::nullopt) {

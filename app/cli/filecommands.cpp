@@ -36,7 +36,7 @@ Result<QList<RecordId>> reportTrackerIds(const TrackerList &trackers, const QStr
             ids += tracker.id;
     }
     for (const Tracker &tracker : trackers.listed()) {
-        if (names.isEmpty() && tracker.latestEntryAt && !tracker.isArchived())
+        if (names.isEmpty() && tracker.stored.latestEntryAt && !tracker.isArchived())
             ids += tracker.id;
     }
     if (ids.isEmpty())

@@ -4,6 +4,7 @@
 #include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/calculator.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 
@@ -225,7 +226,7 @@ QString formatFields(const Collection &collection, const Fields &fields, const T
     if (collection.name == profileCollection().name)
         return u"import profile"_s;
     if (collection.name == trackerCollection().name) {
-        const Tracker tracker = Tracker::from({collection, {}, fields});
+        const Tracker tracker = decodeTracker({collection, {}, fields});
         return toSingleLine("tracker  "_L1 + describeTracker(tracker).join("; "_L1));
     }
     const bool isRule = collection.name == recurrenceCollection().name;
@@ -357,15 +358,17 @@ QJsonObject toJson(const Tracker &tracker)
             {u"monthStart"_s, tracker.monthStartDay},
             {u"group"_s, tracker.group},
             {u"state"_s, trackerStateName(tracker.state)},
-            {u"latestEntryAt"_s, tracker.latestEntryAt ? tracker.latestEntryAt->toString() : QJsonValue()},
-            {u"syncState"_s, tracker.record ? QString(name(tracker.record->sync.state)) : QJsonValue()}};
+            {u"latestEntryAt"_s,
+             tracker.stored.latestEntryAt ? tracker.stored.latestEntryAt->toString() : QJsonValue()},
+            {u"syncState"_s,
+             tracker.stored.record ? QString(name(tracker.stored.record->sync.state)) : QJsonValue()}};
 }
 
 QString toText(const Tracker &tracker)
 {
     QStringList lines = describeTracker(tracker);
-    if (tracker.record && isUnsynced(tracker.record->sync.state))
-        lines.first() += u"  [%1]"_s.arg(name(tracker.record->sync.state));
+    if (tracker.stored.record && isUnsynced(tracker.stored.record->sync.state))
+        lines.first() += u"  [%1]"_s.arg(name(tracker.stored.record->sync.state));
     std::ranges::transform(lines, lines.begin(), toSingleLine);
     return lines.join("\n  "_L1) + u'\n';
 }

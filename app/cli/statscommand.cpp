@@ -2,7 +2,7 @@
 #include "app/cli/sharedoptions.h"
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
-#include "models/tracker/calculator.h"
+#include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 
@@ -295,7 +295,7 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
         period = Period::lastDays(*arguments.lastDays, Calendar(settings).dayAt(context.clock.now()));
     if (!arguments.comparedTracker.isEmpty())
         return runComparison(context, arguments, ReadingQuery(*reader), trackers, period.range);
-    if (arguments.label && tracker.focusedOn().kind == TrackerKind::Meter)
+    if (arguments.label && TrackerView(tracker).kind == TrackerKind::Meter)
         return Error{ErrorKind::InvalidArgument,
                      u"The consumption of a meter needs all readings. Omit --label."_s};
     const bool isSplit = arguments.bucketUnit.has_value();
@@ -303,7 +303,7 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
     QStringList texts;
     QStringList omissions;
     bool isSmall = false;
-    for (const QString &fieldKey : viewKeys(tracker)) {
+    for (const QString &fieldKey : TrackerView::keysOf(tracker)) {
         const StatisticsRequest request{tracker.id, period, arguments.bucketUnit, fieldKey, arguments.label};
         TRY_ASSIGN(const auto statistics, ReadingQuery(*reader).statistics(request, context.clock.now()));
         for (const auto &[reading, field, verdict] : statistics.irregularReadings) {

@@ -4,6 +4,7 @@
 #include "app/cli/sharedoptions.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
 
@@ -390,7 +391,7 @@ QDate defaultTargetStart(const Tracker &original, const Tracker &changed, const 
                 .range.from;
     }
     const bool hasHadTarget = std::ranges::any_of(original.fields, &TrackerField::hasHadTarget);
-    return hasHadTarget && original.latestEntryAt ? today : QDate();
+    return hasHadTarget && original.stored.latestEntryAt ? today : QDate();
 }
 
 /// Fails if \p changed cannot convert entries that \p original can.
@@ -777,7 +778,7 @@ Result<std::optional<Instant>> deletionTime(const EntryStore &store, const Track
     TRY_ASSIGN(const auto revisions, store.revisions(tracker.id));
     TrackerState later = tracker.state;
     for (const Revision &revision : revisions) {
-        const TrackerState state = Tracker::from({trackerCollection(), tracker.id, revision.fields}).state;
+        const TrackerState state = decodeTracker({trackerCollection(), tracker.id, revision.fields}).state;
         if (std::exchange(later, state) == TrackerState::Deleted && state != TrackerState::Deleted)
             return std::optional(revision.replacedAt);
     }
@@ -915,7 +916,7 @@ Result<ExitCode> runSampleData(const CommandContext &context)
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     const SampleData sample = createSampleData(context.clock.now());
     // The record remains after the user has renamed, merged or deleted the tracker.
-    if (trackers.forId(sample.trackers.first().id).record)
+    if (trackers.forId(sample.trackers.first().id).stored.record)
         return reportSampleData(context.console, 0, 0);
     if (!trackers.listed().isEmpty())
         return Error{ErrorKind::Rejected, u"Sample data can only be added to an empty account. Use --data "

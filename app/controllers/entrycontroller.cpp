@@ -1,6 +1,8 @@
 #include "app/controllers/entrycontroller.h"
 
 #include "app/controllers/accountsession.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
@@ -48,10 +50,10 @@ QString revertedText(const QList<RecordChange> &changes, const TrackerList &trac
             return EntryController::tr("The settings of the tracker were changed back.");
         if (change.collection != trackerCollection().name)
             return EntryController::tr("The settings were changed back.");
-        const Tracker tracker = Tracker::from(
+        const Tracker tracker = decodeTracker(
             {trackerCollection(), change.id, change.before.value_or(change.after.value_or(Fields()))});
         const bool isRemoved =
-            (!change.before || tracker.isRemoved()) && !trackers.forId(tracker.id).latestEntryAt;
+            (!change.before || tracker.isRemoved()) && !trackers.forId(tracker.id).stored.latestEntryAt;
         return (isRemoved ? EntryController::tr("The tracker “%1” was removed.")
                           : EntryController::tr("The previous state of the tracker “%1” was restored."))
             .arg(tracker.title());

@@ -2,6 +2,7 @@
 
 #include "app/controllers/preferences.h"
 #include "models/query/entryfilter.h"
+#include "models/tracker/trackerview.h"
 
 namespace daybook {
 
@@ -98,7 +99,7 @@ std::optional<ReminderScheduler::Slot> ReminderScheduler::latestSlot(const Track
 /// Returns true after a read error, because the next check tries again.
 bool ReminderScheduler::isDone(const Tracker &tracker, const Slot &slot, QDate today) const
 {
-    const Tracker view = tracker.focusedOn();
+    const TrackerView view(tracker);
     if (const auto index = targetFieldIndex(view);
         index && view.kind == TrackerKind::Amount && view.visibleFields().at(*index).hasPositiveMinimum()) {
         const auto summary = m_summaries.constFind(tracker.id);

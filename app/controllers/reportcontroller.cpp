@@ -46,7 +46,7 @@ void ReportController::openDialog(const std::optional<RecordId> &trackerId, cons
         if (comparison
                 ? tracker.id == comparison->first.trackerId || tracker.id == comparison->second.trackerId
             : trackerId ? tracker.id == *trackerId
-                        : tracker.latestEntryAt && !tracker.isArchived())
+                        : tracker.stored.latestEntryAt && !tracker.isArchived())
             request.trackerIds += tracker.id;
     }
     const Tracker current = trackers->forId(trackerId.value_or(RecordId()));

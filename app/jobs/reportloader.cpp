@@ -3,7 +3,7 @@
 #include "models/query/entryfilter.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingquery.h"
-#include "models/tracker/calculator.h"
+#include "models/tracker/trackerview.h"
 
 #include <DaybookSync/RecordReader>
 
@@ -70,7 +70,7 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
     QList<StatisticsRequest> parts;
     for (const RecordId &id : request.trackerIds) {
         const Tracker tracker = trackers.forId(id);
-        for (const QString &fieldKey : viewKeys(tracker))
+        for (const QString &fieldKey : TrackerView::keysOf(tracker))
             parts.append({id,
                           reportPeriodOf(request.range, calendar.withMonthStart(tracker.monthStartDay)),
                           {},

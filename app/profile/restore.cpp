@@ -1,6 +1,7 @@
 #include "app/profile/restore.h"
 
 #include "models/store/entrystore.h"
+#include "models/tracker/trackerrecord.h"
 
 #include <DaybookSync/Backup>
 
@@ -18,12 +19,12 @@ Fields restoredTracker(Fields saved, const Record &current)
             definitions.set(key, definition);
         saved.set(map, objectOf(definitions));
     }
-    Tracker restored = Tracker::from({current.collection, current.id, saved});
-    for (const Tracker later = Tracker::from(current); const TrackerField &field : later.fields) {
+    Tracker restored = decodeTracker({current.collection, current.id, saved});
+    for (const Tracker later = decodeTracker(current); const TrackerField &field : later.fields) {
         if (TrackerField *same = restored.field(field.key); same && field.hasHadOtherUnit)
             same->hasHadOtherUnit = true;
     }
-    return restored.toFields();
+    return encodeTracker(restored);
 }
 
 Fields withNewerData(const Fields &saved, const Record &current)
@@ -66,9 +67,9 @@ Result<void> skipInactiveDays(const DatabaseHandle &database, const RestoreReque
         if (tracker == candidates.end())
             continue;
         Tracker restored = *tracker;
-        restored.setState(Tracker::from(difference.saved).state, today);
+        restored.setState(decodeTracker(difference.saved).state, today);
         tracker->recurrences = restored.recurrences;
-        TRY(records.apply(MutationKind::Edit, tracker->toChanges()));
+        TRY(records.apply(MutationKind::Edit, trackerChanges(*tracker)));
     }
     return {};
 }

@@ -2,6 +2,8 @@
 
 #include "models/conversion/version2rules.h"
 #include "models/tracker/trackerlist.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/textsearch.h"
 
 namespace daybook {
@@ -177,7 +179,7 @@ private:
         QList<Record> records;
         for (const Version2Tracker &old : m_trackers) {
             trackers.insert(old.tracker().id, old.tracker());
-            records += old.tracker().toRecords();
+            records += encodeTrackerRecords(old.tracker());
         }
         const TrackerList list(records);
         forEach("tracker_settings"_L1, [&](const CarriedRecord &record, const Fields &fields) {
@@ -204,7 +206,7 @@ private:
     void writeTracker(const Tracker &tracker)
     {
         const bool isDisputed = m_disputedTrackers.contains(tracker.id) || m_conflicts.contains(tracker.id);
-        for (const QList<Record> records = tracker.toRecords(); const Record &record : records) {
+        for (const QList<Record> records = encodeTrackerRecords(tracker); const Record &record : records) {
             Fields fields = record.fields;
             const bool isSetting = record.collection.name == trackerSettingCollection().name;
             if (isSetting && tracker.isMerged()) // Otherwise the setting would count as a late arrival.

@@ -2,6 +2,7 @@
 
 #include "models/entry/importedid.h"
 #include "models/tracker/calculator.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/textsearch.h"
 
 #include <QRegularExpression>
@@ -210,7 +211,7 @@ void Version2Tracker::setState(const Fields &record)
         m_tracker.mergedInto = idOf(record.get<QString>(u"mergedInto"_s));
         for (const QString &key : merged.names())
             m_tracker.mergedFields.insert(key, merged.get<QString>(key));
-        m_tracker.mergedProperties = m_tracker.movableProperties();
+        m_tracker.mergedProperties = movableProperties(m_tracker);
     }
 }
 

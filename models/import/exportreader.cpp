@@ -6,6 +6,8 @@
 #include "models/import/parsers/jsonarraysplitter.h"
 #include "models/import/readers/importsource.h"
 #include "models/store/entrystore.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/objectreader.h"
 
@@ -213,7 +215,7 @@ Result<void> ExportReader::restoreTrackers()
     for (const Tracker &exported : std::as_const(m_report.exportedTrackers)) {
         TRY_ASSIGN(const auto changes, changesToRestore(exported));
         TRY(saveDefinitions(changes));
-        m_report.restoredTrackers += !changes.isEmpty() && exported.isListed() ? 1 : 0;
+        m_report.restoredTrackers += !changes.isEmpty() && isListed(exported) ? 1 : 0;
     }
     return {};
 }
@@ -225,8 +227,8 @@ Result<QList<RecordChange>> ExportReader::changesToRestore(const Tracker &export
     const bool isDefault = exported.id == defaultTracker().id;
     const bool isRevived = existing.state == TrackerState::Deleted && exported.state != TrackerState::Deleted;
     QList<RecordChange> changes;
-    if (existing.record || (isDefault && existing.isInUse())) {
-        for (const Tracker definition = Tracker::from(*exported.record);
+    if (existing.stored.record || (isDefault && existing.isInUse())) {
+        for (const Tracker definition = decodeTracker(*exported.stored.record);
              const TrackerField &field : definition.fields) {
             if (!existing.field(field.key))
                 existing.fields += field;
@@ -236,32 +238,33 @@ Result<QList<RecordChange>> ExportReader::changesToRestore(const Tracker &export
             existing.setState(exported.state, today);
             existing.mergedInto = exported.mergedInto;
             existing.mergedFields = exported.mergedFields;
-            existing.mergedProperties = existing.isMerged() ? existing.movableProperties() : Fields();
+            existing.mergedProperties = existing.isMerged() ? movableProperties(existing) : Fields();
         }
-        changes = existing.toChanges();
+        changes = trackerChanges(existing);
         // Settings apply only to a tracker that has a record.
-        if (changes.isEmpty() && !existing.record)
-            changes.append({existing.id, existing.toFields(), existing.toFields(), trackerCollection().name});
+        if (changes.isEmpty() && !existing.stored.record)
+            changes.append(
+                {existing.id, encodeTracker(existing), encodeTracker(existing), trackerCollection().name});
     } else {
-        // Undo returns the record to this state; see Tracker::toChanges().
-        const Fields &fields = exported.record->fields;
+        // Undo returns the record to this state; see trackerChanges().
+        const Fields &fields = exported.stored.record->fields;
         const Fields before = isDefault
-                                  ? defaultTracker().toFields()
+                                  ? encodeTracker(defaultTracker())
                                   : Fields(fields).set(u"state"_s, trackerStateName(TrackerState::Deleted));
         changes.append({exported.id, before, fields, trackerCollection().name});
     }
 
     QList<RecordChange> additions;
     const Collection &settings = trackerSettingCollection();
-    for (const auto &[id, setting] : exported.storedSettings.asKeyValueRange())
+    for (const auto &[id, setting] : exported.stored.settings.asKeyValueRange())
         additions.append({id, settings.implicitState(setting), setting, settings.name});
-    for (const auto &[id, rule] : exported.storedRules.asKeyValueRange())
+    for (const auto &[id, rule] : exported.stored.rules.asKeyValueRange())
         additions.append({id, std::nullopt, rule, recurrenceCollection().name});
     for (const RecordChange &addition : std::as_const(additions)) {
         // A setting that the user has removed keeps its record, and stays removed.
         TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {addition.id}));
         if (states.first() == IdState::Unused ||
-            (isRevived && !existing.storedSettings.contains(addition.id)))
+            (isRevived && !existing.stored.settings.contains(addition.id)))
             changes += addition;
     }
     return changes;
@@ -276,7 +279,7 @@ Result<void> ExportReader::mapToChosenTracker(const QList<RecordId> &sourceIds)
     if (const QList<Tracker> candidates = m_trackers.candidatesFor(name); !target && candidates.size() == 1)
         target = candidates.first();
     for (const RecordId &id : sourceIds) {
-        const Tracker source = exported.forId(id).record ? exported.forId(id) : m_trackers.forId(id);
+        const Tracker source = exported.forId(id).stored.record ? exported.forId(id) : m_trackers.forId(id);
         const TrackerMapping mapping =
             target ? TrackerMapping::propose(source, *target) : TrackerMapping::toNewTracker(source, name);
         const bool hasOneField =
@@ -294,7 +297,7 @@ Result<void> ExportReader::mapToChosenTracker(const QList<RecordId> &sourceIds)
     if (!target)
         return {};
     m_report.exportedTrackers = {*target};
-    return saveDefinitions(target->toChanges());
+    return saveDefinitions(trackerChanges(*target));
 }
 
 Result<void> ExportReader::saveDefinitions(const QList<RecordChange> &changes)
@@ -316,7 +319,7 @@ Result<void> ExportReader::checkNewEntry(ImportedEntry &entry)
         TRY_ASSIGN(draft, mapping->apply(draft));
         tracker = mapping->target;
     } else if (const auto restored = std::ranges::find(exported, tracker.id, &Tracker::id);
-               restored != exported.end() && !tracker.record) {
+               restored != exported.end() && !tracker.stored.record) {
         tracker = *restored;
     }
     TRY_ASSIGN(const CheckedEntry checked, checkEntry(draft, tracker));

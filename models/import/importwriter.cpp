@@ -2,6 +2,7 @@
 
 #include "models/entry/entryscan.h"
 #include "models/store/entrystore.h"
+#include "models/tracker/trackerrecord.h"
 
 #include <DaybookSync/Collection>
 
@@ -102,7 +103,7 @@ Result<QList<RecordChange>> ImportWriter::write(const QList<CheckedRow> &rows)
     QList<NewRecord> dueEntries;
     for (const CheckedRow &row : rows) {
         if (m_destinations.contains(row.trackerId()))
-            updates += m_destinations.take(row.trackerId()).toChanges();
+            updates += trackerChanges(m_destinations.take(row.trackerId()));
         if (const RecordChange &change = row.change(); change.before)
             updates += change;
         else if (change.after->contains(u"rule"_s))

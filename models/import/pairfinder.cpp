@@ -32,7 +32,7 @@ Result<QHash<RecordId, RecordId>> pairedEntryIds(const EntryStore &store)
 Result<QList<Entry>> expectedPayments(const EntryStore &store, const Tracker &tracker, DateRange days)
 {
     QList<Entry> expected;
-    if (tracker.spendingField() && tracker.latestEntryAt) {
+    if (tracker.spendingField() && tracker.stored.latestEntryAt) {
         TRY_ASSIGN(auto ids, store.entryIds({.trackerId = tracker.id,
                                              .from = days.from.addDays(-maxPairDistance),
                                              .to = days.to.addDays(maxPairDistance)}));

@@ -164,9 +164,9 @@ Result<void> RowMatcher::match(const Progress &progress)
             trackerIds += series.tracker.id;
     }
     for (const RecordId &id : m_request.skipDuplicates ? trackerIds : QList<RecordId>()) {
-        if (m_plan.tracker(id).latestEntryAt)
+        if (m_plan.tracker(id).stored.latestEntryAt)
             TRY(matchContents(id, progress));
-        if (m_plan.tracker(id).record)
+        if (m_plan.tracker(id).stored.record)
             TRY(matchPairs(id));
     }
 
@@ -703,7 +703,7 @@ Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
 {
     const Row firstRow = rowAt(rows.first());
     const Tracker &tracker = m_plan.tracker(firstRow.destination().trackerId);
-    if ((m_plan.options().overruledChecks & ImportOptions::FarValues) != 0 || !tracker.latestEntryAt)
+    if ((m_plan.options().overruledChecks & ImportOptions::FarValues) != 0 || !tracker.stored.latestEntryAt)
         return {};
     const QList<qsizetype> sample = spreadSample(rows, 9);
     qsizetype farCount = 0;

@@ -4,16 +4,7 @@
 
 namespace daybook {
 
-Tracker CalculatedReadings::inputView(Tracker view)
-{
-    const QString key = view.fields.takeLast().key;
-    const QList<TrackerField> inputs = Calculator(view, key).inputs();
-    for (TrackerField &field : view.fields)
-        field.isHidden = std::ranges::find(inputs, field.key, &TrackerField::key) == inputs.end();
-    return view;
-}
-
-CalculatedReadings::CalculatedReadings(ReadingSource &source, const Tracker &view)
+CalculatedReadings::CalculatedReadings(ReadingSource &source, const TrackerView &view)
     : m_source(source),
       m_calculator(view, view.fields.last().key),
       m_inputs(m_calculator.inputs())

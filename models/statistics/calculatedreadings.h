@@ -9,11 +9,9 @@ namespace daybook {
 class CalculatedReadings final : public ReadingSource
 {
 public:
-    /// Returns \p view, the trackerView() of a calculated field, with the inputs as its visible fields.
-    static Tracker inputView(Tracker view);
-
-    /// \p source provides the readings of inputView(), and must outlive this object.
-    CalculatedReadings(ReadingSource &source, const Tracker &view);
+    /// \p view shows a calculated field. \p source provides the readings of its TrackerView::inputView(), and
+    /// must outlive this object.
+    CalculatedReadings(ReadingSource &source, const TrackerView &view);
 
     Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) override;
     Result<QList<Reading>> readings(const QList<qint64> &keys) override;

@@ -12,7 +12,7 @@ struct CorrelationRequest
     struct Side
     {
         RecordId trackerId;
-        QString fieldKey = {}; ///< see trackerView()
+        QString fieldKey = {}; ///< see TrackerView
 
         bool operator==(const Side &) const = default;
     };

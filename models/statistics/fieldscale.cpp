@@ -44,7 +44,7 @@ FieldScale::FieldScale(const TrackerField &field) : m_field(field)
             {target.from, limit(target.minimum, -tolerance), limit(target.maximum, tolerance)});
 }
 
-std::vector<FieldScale> FieldScale::forView(const Tracker &view)
+std::vector<FieldScale> FieldScale::forView(const TrackerView &view)
 {
     std::vector<FieldScale> scales;
     for (const TrackerField &field : view.visibleFields()) {

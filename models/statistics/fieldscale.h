@@ -2,6 +2,7 @@
 
 #include "models/tracker/calculator.h"
 #include "models/tracker/trackerfield.h"
+#include "models/tracker/trackerview.h"
 
 #include <limits>
 #include <vector>
@@ -31,8 +32,8 @@ public:
     };
 
     explicit FieldScale(const TrackerField &field);
-    /// Returns a scale for each visible field of \p view, a result of trackerView().
-    static std::vector<FieldScale> forView(const Tracker &view);
+    /// Returns a scale for each visible field of \p view.
+    static std::vector<FieldScale> forView(const TrackerView &view);
 
     static qint64 stepsPerUnit(const TrackerField &field) { return field.isDuration() ? 3600 : 1'000'000; }
     qint64 stepsPerUnit() const { return stepsPerUnit(m_field); }

@@ -663,7 +663,7 @@ bool hasMorningAndEvening(const TrackerStatistics &statistics)
 
 SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary, const QLocale &locale)
 {
-    const Tracker tracker = definition.focusedOn();
+    const TrackerView tracker(definition);
     SummaryText text{unknownFigure()};
     if (!summary.latest) {
         text.when = text.line = FigureText::tr("No entries yet");

@@ -20,8 +20,8 @@ class Series
 public:
     using Observer = std::function<void(const Reading &)>;
 
-    /// \p tracker is a Tracker::focusedOn() view. \p history lasts from its first entry to today.
-    Series(const Tracker &tracker, const Calendar &calendar, const DateRange &history)
+    /// \p history lasts from the first entry of \p tracker to today.
+    Series(const TrackerView &tracker, const Calendar &calendar, const DateRange &history)
         : m_kind(tracker.kind),
           m_calendar(calendar),
           m_history(history),

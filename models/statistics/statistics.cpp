@@ -66,7 +66,7 @@ Result<std::optional<OutermostReading>> findOutermostReading(ReadingSource &sour
     return outermost;
 }
 
-std::unique_ptr<Series> createSeries(const Tracker &tracker, const Calendar &calendar,
+std::unique_ptr<Series> createSeries(const TrackerView &tracker, const Calendar &calendar,
                                      const DateRange &history)
 {
     if (tracker.kind == TrackerKind::Meter)
@@ -113,7 +113,7 @@ Bucket bucketOf(const Series &series, const Period &period, const DateRange &day
 }
 
 /// Returns \p tracker with the targets and goals that applied on \p day.
-Tracker withTargetsOf(QDate day, Tracker tracker)
+TrackerView withTargetsOf(QDate day, TrackerView tracker)
 {
     for (TrackerField &field : tracker.fields) {
         field = field.asOf(day);
@@ -391,7 +391,7 @@ Result<std::optional<GoalProgress>> findGoalProgress(ReadingSource &source, cons
 }
 
 /// Returns the current streak. Reads more of the history only while the streak reaches back that far.
-Result<int> readCurrentStreak(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
+Result<int> readCurrentStreak(ReadingSource &source, const TrackerView &tracker, const Calendar &calendar,
                               const DateRange &wholeHistory)
 {
     const QDate today = wholeHistory.to;
@@ -410,7 +410,7 @@ Result<int> readCurrentStreak(ReadingSource &source, const Tracker &tracker, con
 }
 
 /// Sets the members of \p summary that apply only to amounts and meters.
-Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, const Tracker &tracker,
+Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, const TrackerView &tracker,
                              const Calendar &calendar)
 {
     const QDate today = summary.today;
@@ -597,13 +597,13 @@ QList<int> percentagesOf(const QList<Rational> &parts)
     return percentages;
 }
 
-Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracker &view, const Period &period,
-                                            const Calendar &accountCalendar, Instant now,
-                                            std::optional<PeriodUnit> bucketUnit)
+Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const TrackerView &view,
+                                            const Period &period, const Calendar &accountCalendar,
+                                            Instant now, std::optional<PeriodUnit> bucketUnit)
 {
     const Calendar calendar = accountCalendar.withMonthStart(view.monthStartDay);
     TRY_ASSIGN(const QDate today, findToday(entries, view, calendar, now));
-    const Tracker tracker =
+    const TrackerView tracker =
         period.range.to.isValid() && period.range.to < today ? withTargetsOf(period.range.to, view) : view;
     DailyTotals totals(entries, calendar.dayStartHour());
     ReadingSource &source = tracker.kind == TrackerKind::DailyTotal ? totals : entries;
@@ -679,7 +679,7 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
     return statistics;
 }
 
-Result<TrackerSummary> computeSummary(ReadingSource &entries, const Tracker &tracker,
+Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView &tracker,
                                       const Calendar &accountCalendar, Instant now)
 {
     const Calendar calendar = accountCalendar.withMonthStart(tracker.monthStartDay);

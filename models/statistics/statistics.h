@@ -2,6 +2,7 @@
 
 #include "models/statistics/reading.h"
 #include "models/statistics/suspects.h"
+#include "models/tracker/trackerview.h"
 #include "models/tracker/unusualvalue.h"
 #include "models/units/rational.h"
 
@@ -109,7 +110,7 @@ struct StatisticsRequest
     Period period = {};
     /// If empty, the unit follows the length of the period: days for a month, and months for a year.
     std::optional<PeriodUnit> bucketUnit = {};
-    QString fieldKey = {}; ///< see trackerView()
+    QString fieldKey = {}; ///< see TrackerView
     /// Counts only the entries with this label, ignoring case. A meter ignores it, and an amount then has no
     /// target.
     std::optional<QString> label = {};
@@ -199,8 +200,8 @@ struct TrackerStatistics
     static constexpr int maxBuckets = 10'000;
     static constexpr int maxHabitDays = 372;
 
-    /// The Tracker::focusedOn() view, with the targets and goals that applied at the end of the period.
-    Tracker tracker = {};
+    /// Has the targets and goals that applied at the end of the period.
+    TrackerView tracker = {};
     Calendar calendar{};
     QDate today = {};
     Period period = {}; ///< as requested
@@ -300,17 +301,16 @@ std::optional<Rational> targetLimit(const TrackerField &field);
 /// Returns the shares of \p parts, which add up to 100 if any part is positive. Other parts get 0.
 QList<int> percentagesOf(const QList<Rational> &parts);
 
-/// Computes the statistics of \p tracker, which is a trackerView(), from \p source. See
-/// StatisticsRequest for \p bucketUnit.
+/// Computes the statistics of \p tracker from \p source. See StatisticsRequest for \p bucketUnit.
 ///
 /// Fails with InvalidArgument if the period ends before it starts or has more than
 /// TrackerStatistics::maxBuckets buckets, and with any error of \p source.
-Result<TrackerStatistics> computeStatistics(ReadingSource &source, const Tracker &tracker,
+Result<TrackerStatistics> computeStatistics(ReadingSource &source, const TrackerView &tracker,
                                             const Period &period, const Calendar &calendar, Instant now,
                                             std::optional<PeriodUnit> bucketUnit = {});
 /// Computes the summary of the view \p tracker. Except for a meter, scans only recent readings and those of
 /// the current streak.
-Result<TrackerSummary> computeSummary(ReadingSource &source, const Tracker &tracker, const Calendar &calendar,
-                                      Instant now);
+Result<TrackerSummary> computeSummary(ReadingSource &source, const TrackerView &tracker,
+                                      const Calendar &calendar, Instant now);
 
 } // namespace daybook

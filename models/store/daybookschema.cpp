@@ -3,6 +3,8 @@
 #include "models/calendar/accountsettings.h"
 #include "models/entry/entry.h"
 #include "models/tracker/tracker.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 
 using namespace Qt::StringLiterals;
 

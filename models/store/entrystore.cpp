@@ -2,6 +2,7 @@
 
 #include "models/entry/importedid.h"
 #include "models/store/dueitems.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "sync/internal/textsearch.h"
 
@@ -41,7 +42,7 @@ Result<Tracker> reactivated(const RecordReader &reader, Tracker tracker, QDate t
         reader.records(
             Query(trackerSettingCollection().name).where(u"tracker"_s, Query::Equal, tracker.id.toString())));
     for (const Record &setting : settings)
-        tracker.addSetting(setting);
+        addStoredSetting(tracker, setting);
     return tracker;
 }
 
@@ -102,17 +103,17 @@ QList<RecordChange> mergedSourceChanges(const TrackerMapping &mapping)
 {
     Tracker source = mapping.source;
     source.recurrences.clear();
-    source.storedRules.clear();
+    source.stored.rules.clear();
     if (source.id ==
         defaultTracker().id) { // A later entry without a tracker has nothing to do with the target.
         source.setState(TrackerState::Deleted, {});
-        return source.record ? source.toChanges() : QList<RecordChange>();
+        return source.stored.record ? trackerChanges(source) : QList<RecordChange>();
     }
     source.setState(TrackerState::Merged, {});
     source.mergedInto = mapping.target.id;
     source.mergedFields = mapping.keys;
-    source.mergedProperties = source.movableProperties();
-    return source.toChanges() + copiedSettingChanges(source);
+    source.mergedProperties = movableProperties(source);
+    return trackerChanges(source) + copiedSettingChanges(source);
 }
 
 /// Returns the whole period of \p item, so that it stays skipped if the rule gets another day. Returns only
@@ -251,7 +252,7 @@ Result<void> EntryStore::restoreEntries(const QList<RecordId> &ids)
             if (!selected.intersects({own.begin(), own.end()}))
                 continue;
             tracker.setState(TrackerState::Active, day);
-            changes += tracker.toChanges();
+            changes += trackerChanges(tracker);
         }
         return apply(MutationKind::Add, changes);
     };
@@ -306,18 +307,18 @@ Result<TrackerList> EntryStore::trackers() const
 Result<QList<RecordChange>> EntryStore::changesToSave(const Tracker &tracker) const
 {
     // A stored placeholder would conflict with the record that is still to arrive.
-    const bool isPlaceholder = !tracker.record && tracker.id != defaultTracker().id &&
+    const bool isPlaceholder = !tracker.stored.record && tracker.id != defaultTracker().id &&
                                tracker.name == Tracker::placeholder(tracker.id).name;
-    const auto changes = isPlaceholder ? QList<RecordChange>() : tracker.toChanges();
+    const auto changes = isPlaceholder ? QList<RecordChange>() : trackerChanges(tracker);
     if (!changes.isEmpty())
-        TRY(tracker.checkEdit());
+        TRY(checkTracker(tracker));
     return changes;
 }
 
 Result<void> EntryStore::checkName(const Tracker &tracker) const
 {
     // Reading all trackers is unnecessary for most changes.
-    const Tracker stored = tracker.record ? Tracker::from(*tracker.record) : Tracker::placeholder(tracker.id);
+    const Tracker stored = storedDefinition(tracker);
     if (foldCase(stored.name) == foldCase(tracker.name))
         return {};
     TRY_ASSIGN(const auto all, trackers());
@@ -330,22 +331,23 @@ Result<void> EntryStore::checkName(const Tracker &tracker) const
 Result<void> EntryStore::saveTracker(const Tracker &tracker, QDate targetStart)
 {
     TRY(checkName(tracker));
-    TRY(tracker.checkEdit());
-    return apply(tracker.isInUse() ? MutationKind::Edit : MutationKind::Add, tracker.toChanges(targetStart));
+    TRY(checkTracker(tracker));
+    return apply(tracker.isInUse() ? MutationKind::Edit : MutationKind::Add,
+                 trackerChanges(tracker, targetStart));
 }
 
 Result<void> EntryStore::archiveTracker(Tracker tracker)
 {
     TRY_ASSIGN(const QDate day, today());
     tracker.setState(TrackerState::Archived, day);
-    return apply(MutationKind::Edit, tracker.toChanges());
+    return apply(MutationKind::Edit, trackerChanges(tracker));
 }
 
 Result<void> EntryStore::restoreTracker(Tracker tracker)
 {
     TRY_ASSIGN(const QDate day, today());
     tracker.setState(TrackerState::Active, day);
-    return apply(MutationKind::Edit, tracker.toChanges());
+    return apply(MutationKind::Edit, trackerChanges(tracker));
 }
 
 // --- Recurring entries -------------------------------------------------------------------------------------
@@ -370,7 +372,7 @@ Result<void> EntryStore::saveRecurrence(Tracker tracker, Recurrence rule)
     }
     if (!tracker.isActive() && tracker.inactiveSince.isNull())
         tracker.inactiveSince = day;
-    return apply(MutationKind::Edit, tracker.toChanges());
+    return apply(MutationKind::Edit, trackerChanges(tracker));
 }
 
 Result<void> EntryStore::skipDueItems(const QList<DueItem> &items)
@@ -415,7 +417,7 @@ Result<void> EntryStore::correctUnits(Tracker edited, const QList<UnitCorrection
     TRY(checkName(edited));
     TRY_ASSIGN(auto lastChanges, changesToSave(edited));
     if (!lastChanges.isEmpty())
-        lastChanges = edited.toChanges(targetStart);
+        lastChanges = trackerChanges(edited, targetStart);
     TRY_ASSIGN(const auto listed,
                ids ? Result<QList<RecordId>>(*ids) : entryIds({.trackerId = edited.id}, oldestFirst));
     const auto correct = [&](EntryFields &entry) -> Result<void> {
@@ -450,7 +452,7 @@ Result<void> EntryStore::combineFields(const Tracker &tracker, const QString &fr
     const auto combine = [&](EntryFields &entry) {
         return entry.trackerId == tracker.id ? combineValues(entry, fromKey, toKey) : Result<void>();
     };
-    return checkAndEditEntries({}, ids, combine, combined.toChanges());
+    return checkAndEditEntries({}, ids, combine, trackerChanges(combined));
 }
 
 Result<void> EntryStore::mergeTracker(const TrackerMapping &mapping, const MergeAnswers &answers,
@@ -536,7 +538,7 @@ Result<void> EntryStore::deleteTracker(const Tracker &tracker)
     Tracker deleted = tracker;
     deleted.setState(TrackerState::Deleted, day);
     // A tracker without a record disappears with its entries.
-    const auto changes = tracker.record ? deleted.toChanges() : QList<RecordChange>();
+    const auto changes = tracker.stored.record ? trackerChanges(deleted) : QList<RecordChange>();
     return applyInBatches(MutationKind::Delete, changes, ids, [&tracker](const Record &record) {
         return EntryFields::from(record.fields).trackerId == tracker.id ? std::nullopt
                                                                         : std::optional(record.fields);
@@ -574,7 +576,7 @@ Result<void> EntryStore::moveEntries(const QList<RecordId> &ids, const QList<Tra
 
 bool EntryStore::lacksSystemSettings(const TrackerList &trackers, const AccountSettings &settings) const
 {
-    const auto hasRecord = [](const Tracker &tracker) { return tracker.record.has_value(); };
+    const auto hasRecord = [](const Tracker &tracker) { return tracker.stored.record.has_value(); };
     return !account().isLocalOnly() && !settings.automaticWeekStart &&
            std::ranges::any_of(trackers.listed(), hasRecord);
 }

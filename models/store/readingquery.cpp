@@ -22,7 +22,8 @@ QList<Tracker> trackersToSummarize(const TrackerList &list)
     for (const Tracker &tracker : listed)
         ranking.push_back(&tracker);
     const auto rank = [](const Tracker *tracker) {
-        return std::tuple(!tracker->isArchived(), tracker->record.has_value(), tracker->latestEntryAt);
+        return std::tuple(!tracker->isArchived(), tracker->stored.record.has_value(),
+                          tracker->stored.latestEntryAt);
     };
     std::stable_sort(ranking.begin(), ranking.end(),
                      [&rank](const Tracker *a, const Tracker *b) { return rank(b) < rank(a); });
@@ -52,7 +53,7 @@ Tracker withUniqueFieldNames(const Tracker &tracker)
 
 /// Returns the sum of the due items of \p tracker in \p period, or 0 unless its \p view has a budget for that
 /// period.
-Result<Rational> readDueTotal(const RecordReader &reader, const Tracker &tracker, const Tracker &view,
+Result<Rational> readDueTotal(const RecordReader &reader, const Tracker &tracker, const TrackerView &view,
                               const Period &period)
 {
     const TrackerField field = view.visibleFields().at(targetFieldIndex(view).value_or(0));
@@ -110,7 +111,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     TRY_ASSIGN(const auto settingRecords, m_reader.records(settingCollection().name));
     const Tracker tracker = withUniqueFieldNames(trackers.forId(request.trackerId));
     const auto compute = [&](const QString &fieldKey) -> Result<TrackerStatistics> {
-        Tracker view = trackerView(tracker, fieldKey);
+        TrackerView view(tracker, fieldKey);
         const auto label = view.kind == TrackerKind::Meter ? std::nullopt : request.label;
         for (TrackerField &field : view.fields) {
             if (label && view.kind == TrackerKind::Amount) { // The target is for the total of all labels.
@@ -119,8 +120,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
             }
         }
         const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
-        ReadingScanner scanner(m_reader, isCalculated ? CalculatedReadings::inputView(view) : view,
-                               m_progress, label);
+        ReadingScanner scanner(m_reader, isCalculated ? view.inputView() : view, m_progress, label);
         std::optional<CalculatedReadings> results;
         ReadingSource *source = &scanner;
         if (isCalculated)
@@ -185,7 +185,7 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
-        const Tracker view = tracker.focusedOn();
+        const TrackerView view(tracker);
         ReadingScanner source(m_reader, view, m_progress);
         auto summary = computeSummary(source, view, calendar, now);
         if (!summary && summary.error().kind == ErrorKind::InvalidValue)

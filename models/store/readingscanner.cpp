@@ -24,7 +24,7 @@ QString cursorText(const RecordCursor &row, int index)
 
 } // namespace
 
-ReadingScanner::ReadingScanner(const RecordReader &reader, const Tracker &tracker, Progress progress,
+ReadingScanner::ReadingScanner(const RecordReader &reader, const TrackerView &tracker, Progress progress,
                                const std::optional<QString> &label)
     : m_reader(reader),
       m_tracker(tracker),

@@ -17,9 +17,9 @@ class ValueIterator;
 class ReadingScanner final : public ReadingSource
 {
 public:
-    /// \p tracker is a Tracker::focusedOn() view. A scan fails with
-    /// Canceled if \p progress cancels it. If \p label is set, a scan omits the entries with another label.
-    ReadingScanner(const RecordReader &reader, const Tracker &tracker, Progress progress,
+    /// A scan fails with Canceled if \p progress cancels it. If \p label is set, a scan omits the entries
+    /// with another label.
+    ReadingScanner(const RecordReader &reader, const TrackerView &tracker, Progress progress,
                    const std::optional<QString> &label = {});
 
     Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) override;
@@ -42,7 +42,7 @@ private:
     const Member &memberFor(const ValueIterator &value);
 
     const RecordReader &m_reader;
-    Tracker m_tracker;
+    TrackerView m_tracker;
     std::vector<FieldScale> m_scales; ///< by visible field
     Progress m_progress;
     std::optional<QString> m_label; ///< folded

@@ -342,27 +342,4 @@ QString Calculator::unitsText(const Tracker &tracker, const QString &formula)
     return parts.join(u", "_s);
 }
 
-Tracker trackerView(const Tracker &tracker, const QString &fieldKey)
-{
-    const CalculatedField *calculated = tracker.calculatedField(fieldKey);
-    if (!calculated)
-        return tracker.focusedOn(fieldKey);
-    Tracker view = tracker;
-    for (TrackerField &field : view.fields) {
-        field.aggregation = tracker.aggregationOf(field);
-        field.isHidden = true;
-    }
-    view.kind = Calculator(tracker, fieldKey).kind();
-    view.fields += calculated->toField();
-    return view;
-}
-
-QStringList viewKeys(const Tracker &tracker)
-{
-    QStringList keys = tracker.leadingFieldKeys();
-    for (const CalculatedField &field : tracker.shownCalculatedFields())
-        keys += field.key;
-    return keys;
-}
-
 } // namespace daybook

@@ -63,11 +63,4 @@ private:
     std::shared_ptr<Private> d;
 };
 
-/// Returns Tracker::focusedOn() for \p fieldKey, which can also be the key of a calculated field. The view
-/// then has that field as its only visible one.
-Tracker trackerView(const Tracker &tracker, const QString &fieldKey);
-
-/// Returns Tracker::leadingFieldKeys(), followed by the keys of Tracker::shownCalculatedFields().
-QStringList viewKeys(const Tracker &tracker);
-
 } // namespace daybook

@@ -10,6 +10,26 @@ using namespace Qt::StringLiterals;
 
 namespace daybook {
 
+namespace {
+
+const QStringList &trackerStateNames()
+{
+    static const QStringList names{u"active"_s, u"archived"_s, u"deleted"_s, u"merged"_s};
+    return names;
+}
+
+} // namespace
+
+QString trackerStateName(TrackerState state) { return trackerStateNames().at(static_cast<int>(state)); }
+
+std::optional<TrackerState> trackerStateFromName(const QString &name)
+{
+    const qsizetype index = trackerStateNames().indexOf(name);
+    if (index < 0)
+        return {};
+    return static_cast<TrackerState>(index);
+}
+
 QString uniqueKey(const QString &readablePart, Random &random)
 {
     const QString digits = QString::number(random.next64() >> 24U, 32).rightJustified(8, u'0');
@@ -73,14 +93,9 @@ void Tracker::setState(TrackerState newState, QDate today)
 
 QString Tracker::title() const
 {
-    return namesakeNumber > 0 ? u"%1 (%2)"_s.arg(name, QString::number(namesakeNumber)) : name;
-}
-
-bool Tracker::isListed() const
-{
-    const bool hasLateSettings = isMerged() && (!storedSettings.isEmpty() || !storedRules.isEmpty() ||
-                                                !uncopiedProperties().isEmpty());
-    return !isRemoved() || latestEntryAt || hasLateSettings;
+    if (stored.namesakeNumber <= 0)
+        return name;
+    return u"%1 (%2)"_s.arg(name, QString::number(stored.namesakeNumber));
 }
 
 QString Tracker::uniqueNameOf(const TrackerField &field) const
@@ -188,7 +203,7 @@ void Tracker::addField(TrackerField field, Random &random)
     QString words = foldCase(field.name).split(separators, Qt::SkipEmptyParts).join(u'_');
     if (words.isEmpty())
         words = u"value"_s;
-    field.key = record || latestEntryAt ? uniqueKey(words, random) : words;
+    field.key = stored.exists() ? uniqueKey(words, random) : words;
     for (int counter = 2; this->field(field.key); ++counter)
         field.key = words + u'_' + QString::number(counter);
     fields += field;
@@ -199,35 +214,6 @@ TrackerKind Tracker::aggregationOf(const TrackerField &field) const
     return field.aggregation.value_or(field.type == FieldType::CheckMark ? TrackerKind::Amount
                                       : field.type == FieldType::Rating  ? TrackerKind::Measurement
                                                                          : kind);
-}
-
-Tracker Tracker::focusedOn(const QString &fieldKey) const
-{
-    const QList<TrackerField> visible = visibleFields();
-    if (visible.isEmpty())
-        return *this;
-    const auto found = std::ranges::find(visible, fieldKey, &TrackerField::key);
-    const TrackerField &leading = found == visible.end() ? visible.first() : *found;
-    Tracker view = *this;
-    view.kind = aggregationOf(leading);
-    bool isReached = false;
-    for (TrackerField &field : view.fields) {
-        isReached = isReached || field.key == leading.key;
-        field.isHidden = field.isHidden || !isReached || aggregationOf(field) != view.kind;
-    }
-    return view;
-}
-
-QStringList Tracker::leadingFieldKeys() const
-{
-    QStringList keys;
-    QList<TrackerKind> kinds;
-    for (const TrackerField &field : visibleFields()) {
-        if (!kinds.contains(aggregationOf(field)))
-            keys += field.key;
-        kinds += aggregationOf(field);
-    }
-    return keys;
 }
 
 std::optional<Occurrence> Tracker::ownOccurrence(const EntryFields &entry) const

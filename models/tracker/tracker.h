@@ -2,6 +2,7 @@
 
 #include "models/calendar/recurrence.h"
 #include "models/entry/entry.h"
+#include "models/tracker/storedtracker.h"
 #include "models/tracker/trackerfield.h"
 
 #include <DaybookSync/Random>
@@ -21,10 +22,6 @@ constexpr int maximumUnitCodePoints = 16;
 /// Values of Error::code.
 inline constexpr QLatin1StringView duplicateTrackerName{"DUPLICATE_TRACKER_NAME"};
 inline constexpr QLatin1StringView incompatibleTrackers{"INCOMPATIBLE_TRACKERS"};
-
-/// Return the descriptors of the collections `trackers` and `tracker_settings`. See trackers.md.
-const Collection &trackerCollection();
-const Collection &trackerSettingCollection();
 
 /// The times at which the user wants to be reminded of a tracker.
 struct Reminder
@@ -67,8 +64,12 @@ enum class TrackerState { Active, Archived, Deleted, Merged };
 
 /// Returns `active`, `archived`, `deleted` or `merged`, as used in records and on the command line.
 QString trackerStateName(TrackerState state);
+std::optional<TrackerState> trackerStateFromName(const QString &name);
 
 /// Describes the entries that name its id, and has their settings and rules.
+///
+/// A tracker is a value. To edit it, change a copy and pass the copy to EntryStore::saveTracker().
+/// trackerrecord.h converts it from and to records, and TrackerView prepares it for statistics.
 struct Tracker
 {
     RecordId id = {}; ///< an older tracker has a lower id; see newTracker()
@@ -96,38 +97,11 @@ struct Tracker
     Fields mergedProperties = {};             ///< the movableProperties() that the merge has copied
     QList<RecordId> distinctFrom = {};        ///< the namesakes that the user does not want to merge
 
-    std::optional<Record> record = {}; ///< the stored state with its sync status; the merge base for an edit
-    QMap<RecordId, Fields> storedSettings = {};  ///< the merge bases for edits of the settings
-    QMap<RecordId, Fields> storedRules = {};     ///< the merge bases for edits of `recurrences`
-    std::optional<EntryTime> latestEntryAt = {}; ///< empty if the tracker has no entries
-    /// Distinguishes listed trackers with the same name in title(). It is never stored, and is 0 for the
-    /// oldest.
-    int namesakeNumber = 0;
+    StoredTracker stored = {}; ///< the merge bases for an edit of the other members
 
     /// Returns the tracker for the entries of \p id while its record has not arrived. It has a field for each
     /// of \p values.
     static Tracker placeholder(const RecordId &id, const EntryValues &values = {});
-    /// Converts \p record of trackerCollection(). A malformed property gets its default, so that it hides no
-    /// entry.
-    static Tracker from(const Record &record);
-    /// Adds \p stored, a record of trackerSettingCollection() or recurrenceCollection(). Ignores it if it is
-    /// invalid.
-    void addSetting(const Record &stored);
-    /// Returns the fields of `record` with the changes of this tracker, except for its settings and rules.
-    Fields toFields() const;
-    /// Returns the changes for RecordStore::apply() that store this tracker with its settings and rules. The
-    /// list is empty if nothing has changed since the tracker was read.
-    ///
-    /// A changed target applies from \p targetStart, or for all time if that is null.
-    QList<RecordChange> toChanges(QDate targetStart = {}) const;
-    /// Returns all records that describe this tracker, starting with its own. They have no sync status.
-    QList<Record> toRecords() const;
-    /// Checks the rules that only a local edit must satisfy. A merge with another device's edit may break
-    /// them.
-    Result<void> checkEdit() const;
-
-    /// Returns true if \p edited is a rating whose entries belong to a scale of another size.
-    bool rescalesRating(const TrackerField &edited) const;
 
     /// Sets `state`. The rules of a tracker that becomes active skip the days on which it was not.
     void setState(TrackerState newState, QDate today);
@@ -136,17 +110,9 @@ struct Tracker
     bool isMerged() const { return state == TrackerState::Merged; }
     bool isRemoved() const { return state == TrackerState::Deleted || isMerged(); }
 
-    /// Returns the members of the record that a merge copies to its target, such as the reminder.
-    Fields movableProperties() const;
-    /// Returns the movableProperties() that no merge has copied. An offline device can set them after a
-    /// merge.
-    Fields uncopiedProperties() const;
-
-    QString title() const; ///< `name` with its `namesakeNumber`
-    /// Returns false for a removed tracker, unless it has entries, or settings that arrived after its merge.
-    bool isListed() const;
+    QString title() const; ///< `name` with its StoredTracker::namesakeNumber
     /// Returns true if the tracker has entries, or a record and is not removed.
-    bool isInUse() const { return latestEntryAt || (record && !isRemoved()); }
+    bool isInUse() const { return stored.latestEntryAt || (stored.record && !isRemoved()); }
     /// Returns the name of \p field, with a number as in `Fat (2)` if an earlier visible field has that name.
     QString uniqueNameOf(const TrackerField &field) const;
     /// Returns two visible fields with the same name, as two devices can add them; see
@@ -178,13 +144,6 @@ struct Tracker
     /// Returns how the values of \p field are combined. Unless the field specifies that, check marks are
     /// summed, ratings are averaged, and other fields follow `kind`.
     TrackerKind aggregationOf(const TrackerField &field) const;
-    /// Returns the view of this tracker that statistics need: its `kind` applies to all visible fields.
-    ///
-    /// The view starts with the field \p fieldKey, or with the first visible field if the key is not visible.
-    /// It hides the earlier fields and those with another aggregation. Never save a view.
-    Tracker focusedOn(const QString &fieldKey = {}) const;
-    /// Returns the key of the first visible field of each aggregation. Their views cover all visible fields.
-    QStringList leadingFieldKeys() const;
 
     /// Returns the occurrence of \p entry if its rule is one of `recurrences`. Otherwise the entry is like a
     /// typed one, because it was moved here or a merge has dropped its rule.

@@ -1,6 +1,8 @@
 #include "models/tracker/trackerlist.h"
 
 #include "models/tracker/trackermapping.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/textsearch.h"
 
 #include <QHash>
@@ -19,7 +21,7 @@ void numberNamesakes(QMap<RecordId, Tracker> &trackers)
     QList<Tracker *> namesakes;
     for (const bool isRemoved : {false, true}) { // A merged or deleted tracker never takes the plain name.
         for (Tracker &tracker : trackers) {
-            if (!tracker.isListed() || tracker.isRemoved() != isRemoved)
+            if (!isListed(tracker) || tracker.isRemoved() != isRemoved)
                 continue;
             const QString name = foldCase(tracker.name);
             if (titles.contains(name))
@@ -31,7 +33,7 @@ void numberNamesakes(QMap<RecordId, Tracker> &trackers)
     for (Tracker *tracker : std::as_const(namesakes)) {
         int &number = lastNumbers[foldCase(tracker->name)];
         do
-            tracker->namesakeNumber = number = std::max(number, 1) + 1;
+            tracker->stored.namesakeNumber = number = std::max(number, 1) + 1;
         while (titles.contains(foldCase(tracker->title())));
     }
 }
@@ -43,7 +45,7 @@ QByteArray positionOf(const Tracker &tracker)
     if (!tracker.position.isEmpty())
         return tracker.position.toLatin1();
     return foldText(tracker.name).toUtf8().toHex() + "00" +
-           QByteArray::number(tracker.namesakeNumber + 1, 16).rightJustified(4, '0') + '8';
+           QByteArray::number(tracker.stored.namesakeNumber + 1, 16).rightJustified(4, '0') + '8';
 }
 
 /// Returns a fraction between \p lower and \p upper. An empty \p upper means 1.
@@ -88,26 +90,26 @@ TrackerList::TrackerList(const QList<Record> &records, const QList<EntryFields> 
         if (record.deleted)
             continue;
         if (record.collection.name == trackerCollection().name)
-            m_trackers.insert(record.id, Tracker::from(record));
+            m_trackers.insert(record.id, decodeTracker(record));
         else
             settings += record;
     }
     for (const EntryFields &entry : latestEntries) {
         if (!m_trackers.contains(entry.trackerId))
             m_trackers.insert(entry.trackerId, Tracker::placeholder(entry.trackerId, entry.values));
-        m_trackers[entry.trackerId].latestEntryAt = entry.recordedAt;
+        m_trackers[entry.trackerId].stored.latestEntryAt = entry.recordedAt;
     }
     for (const Record &setting : std::as_const(settings)) {
         const auto id = RecordId::fromString(setting.fields.get<QString>(u"tracker"_s));
         if (const auto tracker = m_trackers.find(id.value_or(RecordId()));
-            tracker != m_trackers.end() && tracker->record)
-            tracker->addSetting(setting);
+            tracker != m_trackers.end() && tracker->stored.record)
+            addStoredSetting(*tracker, setting);
     }
     numberNamesakes(m_trackers);
     QMultiMap<std::pair<QString, int>, Tracker> byName;
     for (const Tracker &tracker : std::as_const(m_trackers)) {
-        if (tracker.isListed())
-            byName.insert({foldText(tracker.name), tracker.namesakeNumber}, tracker);
+        if (isListed(tracker))
+            byName.insert({foldText(tracker.name), tracker.stored.namesakeNumber}, tracker);
     }
     m_listed = byName.values();
 }
@@ -192,7 +194,7 @@ QList<Tracker> TrackerList::candidatesFor(const QString &name) const
     if (!found.isEmpty())
         return found;
     // The number in a title is not stable, so a title means all trackers with its name.
-    if (const auto titled = findByTitle(name); titled && titled->namesakeNumber > 0)
+    if (const auto titled = findByTitle(name); titled && titled->stored.namesakeNumber > 0)
         return named(titled->name);
     const auto id = RecordId::fromString(name);
     for (const Tracker &tracker : m_trackers) {
@@ -248,6 +250,14 @@ EntryFields TrackerList::followMerges(EntryFields entry) const
     return entry;
 }
 
+bool isListed(const Tracker &tracker)
+{
+    if (!tracker.isRemoved() || tracker.stored.latestEntryAt)
+        return true;
+    return tracker.isMerged() && (!tracker.stored.settings.isEmpty() || !tracker.stored.rules.isEmpty() ||
+                                  !uncopiedProperties(tracker).isEmpty());
+}
+
 Tracker newTracker(Tracker definition, Instant now, Random &random)
 {
     Tracker tracker = std::move(definition);
@@ -264,15 +274,11 @@ Tracker newTracker(Tracker definition, Instant now, Random &random)
     tracker.recurrences.clear();
     tracker.position.clear();
     tracker.distinctFrom.clear();
-    tracker.record.reset();
-    tracker.storedSettings.clear();
-    tracker.storedRules.clear();
-    tracker.latestEntryAt.reset();
-    tracker.namesakeNumber = 0;
+    tracker.stored = {};
     return tracker;
 }
 
-bool isAvailableOnPhone(const Tracker &tracker) { return tracker.record && tracker.isActive(); }
+bool isAvailableOnPhone(const Tracker &tracker) { return tracker.stored.record && tracker.isActive(); }
 
 QStringList phoneGrants(const QList<Tracker> &trackers, bool includesAll)
 {

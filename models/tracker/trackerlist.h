@@ -13,7 +13,7 @@ public:
     /// \p latestEntries, which has the newest entry of each tracker.
     explicit TrackerList(const QList<Record> &records, const QList<EntryFields> &latestEntries = {});
 
-    /// Returns the trackers for which Tracker::isListed() is true, including archived ones, sorted by name.
+    /// Returns the trackers for which isListed() is true, including archived ones, sorted by name.
     QList<Tracker> listed() const { return m_listed; }
     /// Returns listed() by Tracker::group, and within a group in the order that the user has chosen.
     QList<Tracker> ordered() const;
@@ -55,6 +55,9 @@ private:
     QMap<RecordId, Tracker> m_trackers;
     QList<Tracker> m_listed;
 };
+
+/// Returns false for a removed \p tracker, unless it has entries, or settings that arrived after its merge.
+bool isListed(const Tracker &tracker);
 
 /// Returns \p definition as a new tracker with an id that starts with the time \p now, and with a color if it
 /// has none. It has the settings of \p definition, except for sensors and rules.

@@ -99,8 +99,8 @@ bool TrackerMapping::needsSpendingSigns(const TrackerField &from) const
 {
     const TrackerField *to = target.field(keys.value(from.key));
     // A new tracker is a copy of the source, and has its convention.
-    return to && !from.isIncome && (target.record || target.latestEntryAt) && isCurrency(from.unit) &&
-           isCurrency(to->unit) && target.aggregationOf(*to) == TrackerKind::Amount;
+    return to && !from.isIncome && target.stored.exists() && isCurrency(from.unit) && isCurrency(to->unit) &&
+           target.aggregationOf(*to) == TrackerKind::Amount;
 }
 
 Result<void> TrackerMapping::check() const

@@ -1,6 +1,5 @@
-// Converts a Tracker from and to its record. trackers.md describes it.
+#include "models/tracker/trackerrecord.h"
 
-#include "models/tracker/tracker.h"
 #include "models/tracker/trackersettings.h"
 
 #include <DaybookSync/Collection>
@@ -14,12 +13,6 @@ namespace daybook {
 namespace {
 
 constexpr int stateMergeGroup = 1;
-
-const QStringList &trackerStateNames()
-{
-    static const QStringList names{u"active"_s, u"archived"_s, u"deleted"_s, u"merged"_s};
-    return names;
-}
 
 Error trackerError(const QString &detail) { return {ErrorKind::InvalidArgument, detail}; }
 
@@ -142,7 +135,7 @@ QList<TrackerField> withUnitChangesMarked(const Tracker &edited, const Tracker &
     QList<TrackerField> fields = edited.fields;
     for (TrackerField &field : fields) {
         const TrackerField *old = stored.field(field.key);
-        if (edited.latestEntryAt && old && !old->displayUnit().isEmpty() &&
+        if (edited.stored.latestEntryAt && old && !old->displayUnit().isEmpty() &&
             !isSpellingOf(old->displayUnit(), field.displayUnit()))
             field.hasHadOtherUnit = true;
     }
@@ -173,8 +166,7 @@ FieldValue encodeReminder(const std::optional<Reminder> &reminder)
 
 void decodeState(const Fields &stored, Tracker &tracker)
 {
-    const qsizetype index = trackerStateNames().indexOf(stored.get<QString>(u"state"_s));
-    tracker.state = index < 0 ? TrackerState::Active : static_cast<TrackerState>(index);
+    tracker.state = trackerStateFromName(stored.get<QString>(u"state"_s)).value_or(TrackerState::Active);
     tracker.inactiveSince = QDate::fromString(stored.get<QString>(u"inactiveSince"_s), Qt::ISODate);
     if (!tracker.isMerged())
         return;
@@ -228,8 +220,6 @@ Result<void> checkNameAndUnit(const QString &name, const QString &unit)
 
 } // namespace
 
-QString trackerStateName(TrackerState state) { return trackerStateNames().at(static_cast<int>(state)); }
-
 const Collection &trackerCollection()
 {
     static const Collection collection{
@@ -253,11 +243,11 @@ const Collection &trackerCollection()
                    {.name = u"mergedFields"_s, .type = Field::Json, .mergeGroup = stateMergeGroup},
                    {.name = u"mergedProperties"_s, .type = Field::Json, .mergeGroup = stateMergeGroup},
                    {.name = u"distinctFrom"_s, .type = Field::TextSet}},
-        .implicitState = [](const Fields &) { return defaultTracker().toFields(); }};
+        .implicitState = [](const Fields &) { return encodeTracker(defaultTracker()); }};
     return collection;
 }
 
-Tracker Tracker::from(const Record &record)
+Tracker decodeTracker(const Record &record)
 {
     const Fields &stored = record.fields;
     Tracker tracker{
@@ -277,13 +267,13 @@ Tracker Tracker::from(const Record &record)
         .position = stored.get<QString>(u"position"_s),
         .person = stored.get<QString>(u"person"_s),
         .isJournal = stored.get<bool>(u"journal"_s),
-        .record = record};
+        .stored = {.record = record}};
     if (tracker.name.isEmpty())
-        tracker.name = placeholder(record.id).name;
+        tracker.name = Tracker::placeholder(record.id).name;
     if (!isValidColor(tracker.color))
         tracker.color = defaultTracker().color;
     if (tracker.fields.isEmpty())
-        tracker.fields = placeholder(record.id).fields;
+        tracker.fields = Tracker::placeholder(record.id).fields;
     // Two devices can each remove one of the last two fields.
     if (std::ranges::all_of(tracker.fields, &TrackerField::isHidden))
         tracker.fields.first().isHidden = false;
@@ -296,21 +286,100 @@ Tracker Tracker::from(const Record &record)
     return tracker;
 }
 
-Fields Tracker::toFields() const
+Tracker storedDefinition(const Tracker &tracker)
 {
-    const Tracker original = record ? from(*record) : Tracker();
-    Fields stored = encodeProperties(*this);
-    if (record)
-        stored = withChanges(record->fields, encodeProperties(original), stored);
-    stored.set(u"fields"_s, encodeDefinitions(withUnitChangesMarked(*this, original),
-                                              stored.value(u"fields"_s), decodeField));
-    return stored.set(u"formulas"_s,
-                      encodeDefinitions(calculatedFields, stored.value(u"formulas"_s), decodeFormula));
+    return tracker.stored.record ? decodeTracker(*tracker.stored.record) : Tracker::placeholder(tracker.id);
 }
 
-Fields Tracker::movableProperties() const
+Fields encodeTracker(const Tracker &tracker)
 {
-    const Fields all = toFields();
+    const std::optional<Record> &record = tracker.stored.record;
+    const Tracker original = record ? decodeTracker(*record) : Tracker();
+    Fields encoded = encodeProperties(tracker);
+    if (record)
+        encoded = withChanges(record->fields, encodeProperties(original), encoded);
+    encoded.set(u"fields"_s, encodeDefinitions(withUnitChangesMarked(tracker, original),
+                                               encoded.value(u"fields"_s), decodeField));
+    return encoded.set(u"formulas"_s, encodeDefinitions(tracker.calculatedFields,
+                                                        encoded.value(u"formulas"_s), decodeFormula));
+}
+
+QList<Record> encodeTrackerRecords(const Tracker &tracker)
+{
+    QList<Record> records{Record{trackerCollection(), tracker.id, encodeTracker(tracker)}};
+    for (const auto settings = encodeSettings(tracker);
+         const auto &[settingId, setting] : settings.asKeyValueRange())
+        records += Record{trackerSettingCollection(), settingId, setting};
+    for (const Recurrence &rule : tracker.recurrences)
+        records += Record{recurrenceCollection(), rule.id, rule.toFields(tracker.id)};
+    return records;
+}
+
+QList<RecordChange> trackerChanges(const Tracker &tracker, QDate targetStart)
+{
+    const std::optional<Record> &record = tracker.stored.record;
+    const bool isDefault = tracker.id == defaultTracker().id;
+    const Fields after = encodeTracker(tracker);
+    // Undoing the creation keeps the record, because another device may have added entries.
+    Fields before = Fields(after).set(u"state"_s, trackerStateName(TrackerState::Deleted));
+    if (record)
+        before = record->fields;
+    else if (isDefault)
+        before = encodeTracker(defaultTracker());
+    QList<RecordChange> changes = settingChanges(tracker, targetStart);
+    const bool isBuiltIn = isDefault && changes.isEmpty();
+    if (before != after || (!record && !isBuiltIn))
+        changes.prepend({tracker.id, before, after, trackerCollection().name});
+    return changes;
+}
+
+Result<void> checkTracker(const Tracker &tracker)
+{
+    TRY(checkNameAndUnit(tracker.name, {}));
+    if (!isValidColor(tracker.color))
+        return trackerError(u"the color must have the form #rrggbb"_s);
+    if (tracker.targetPeriod == PeriodUnit::Year)
+        return trackerError(u"the target period must be day, week or month"_s);
+    if (tracker.monthStartDay < 1 || tracker.monthStartDay > 31)
+        return trackerError(u"a month must start on a day from 1 to 31"_s);
+    if (tracker.reminder && !decodeReminder(membersOf(encodeReminder(tracker.reminder))))
+        return trackerError(u"the time of the reminder must have the form HH:MM"_s);
+    if (tracker.reminder && !Schedule::fromString(tracker.reminder->days.toString()))
+        return trackerError(u"a reminder needs at least one day"_s);
+    const qsizetype count = tracker.visibleFields().size();
+    if (count == 0 || count > maximumTrackerFields)
+        return trackerError(u"a tracker must have 1 to %1 fields"_s.arg(maximumTrackerFields));
+    if (tracker.calculatedFields.size() > maximumCalculatedFields)
+        return trackerError(
+            u"a tracker can have at most %1 calculated fields"_s.arg(maximumCalculatedFields));
+    for (const TrackerField &field : tracker.fields) {
+        TRY(checkNameAndUnit(field.name, field.unit));
+        if (field.key.isEmpty() || tracker.field(field.key) != &field)
+            return trackerError(u"each field needs a key of its own"_s);
+        if (!TrackerField().setFormat(field.format()))
+            return trackerError(u"%1 has an invalid format"_s.arg(field.name));
+        if (field.upperLimit() && field.lowerLimit() > field.upperLimit())
+            return trackerError(u"the minimum of a target must not exceed its maximum"_s);
+        if (rescalesRating(tracker, field))
+            return trackerError(
+                u"another scale would change the meaning of the ratings in %1; add a new field instead"_s.arg(
+                    field.name));
+    }
+    return {};
+}
+
+bool rescalesRating(const Tracker &tracker, const TrackerField &edited)
+{
+    if (!tracker.stored.record || !tracker.stored.latestEntryAt || edited.type != FieldType::Rating)
+        return false;
+    const Tracker original = storedDefinition(tracker);
+    const TrackerField *old = original.field(edited.key);
+    return old && old->type == FieldType::Rating && old->ratingWords.size() != edited.ratingWords.size();
+}
+
+Fields movableProperties(const Tracker &tracker)
+{
+    const Fields all = encodeTracker(tracker);
     Fields movable;
     for (const QString &property : {u"reminder"_s, u"monthStartDay"_s, u"groupName"_s, u"person"_s,
                                     u"journal"_s, u"defaultValue"_s, u"formulas"_s})
@@ -318,77 +387,9 @@ Fields Tracker::movableProperties() const
     return movable;
 }
 
-Fields Tracker::uncopiedProperties() const { return withChanges({}, mergedProperties, movableProperties()); }
-
-QList<RecordChange> Tracker::toChanges(QDate targetStart) const
+Fields uncopiedProperties(const Tracker &tracker)
 {
-    const Fields after = toFields();
-    // Undoing the creation keeps the record, because another device may have added entries.
-    Fields before = Fields(after).set(u"state"_s, trackerStateName(TrackerState::Deleted));
-    if (record)
-        before = record->fields;
-    else if (id == defaultTracker().id)
-        before = defaultTracker().toFields();
-    QList<RecordChange> changes = settingChanges(*this, targetStart);
-    const bool isBuiltIn = id == defaultTracker().id && changes.isEmpty();
-    if (before != after || (!record && !isBuiltIn))
-        changes.prepend({id, before, after, trackerCollection().name});
-    return changes;
-}
-
-QList<Record> Tracker::toRecords() const
-{
-    QList<Record> records{Record{trackerCollection(), id, toFields()}};
-    for (const auto settings = encodeSettings(*this);
-         const auto &[settingId, setting] : settings.asKeyValueRange())
-        records += Record{trackerSettingCollection(), settingId, setting};
-    for (const Recurrence &rule : recurrences)
-        records += Record{recurrenceCollection(), rule.id, rule.toFields(id)};
-    return records;
-}
-
-bool Tracker::rescalesRating(const TrackerField &edited) const
-{
-    if (!record || !latestEntryAt || edited.type != FieldType::Rating)
-        return false;
-    const Tracker stored = from(*record);
-    const TrackerField *old = stored.field(edited.key);
-    return old && old->type == FieldType::Rating && old->ratingWords.size() != edited.ratingWords.size();
-}
-
-Result<void> Tracker::checkEdit() const
-{
-    TRY(checkNameAndUnit(name, {}));
-    if (!isValidColor(color))
-        return trackerError(u"the color must have the form #rrggbb"_s);
-    if (targetPeriod == PeriodUnit::Year)
-        return trackerError(u"the target period must be day, week or month"_s);
-    if (monthStartDay < 1 || monthStartDay > 31)
-        return trackerError(u"a month must start on a day from 1 to 31"_s);
-    if (reminder && !decodeReminder(membersOf(encodeReminder(reminder))))
-        return trackerError(u"the time of the reminder must have the form HH:MM"_s);
-    if (reminder && !Schedule::fromString(reminder->days.toString()))
-        return trackerError(u"a reminder needs at least one day"_s);
-    const qsizetype count = visibleFields().size();
-    if (count == 0 || count > maximumTrackerFields)
-        return trackerError(u"a tracker must have 1 to %1 fields"_s.arg(maximumTrackerFields));
-    if (calculatedFields.size() > maximumCalculatedFields)
-        return trackerError(
-            u"a tracker can have at most %1 calculated fields"_s.arg(maximumCalculatedFields));
-    for (const TrackerField &field : fields) {
-        TRY(checkNameAndUnit(field.name, field.unit));
-        if (field.key.isEmpty() || this->field(field.key) != &field)
-            return trackerError(u"each field needs a key of its own"_s);
-        if (!TrackerField().setFormat(field.format()))
-            return trackerError(u"%1 has an invalid format"_s.arg(field.name));
-        if (field.upperLimit() && field.lowerLimit() > field.upperLimit())
-            return trackerError(u"the minimum of a target must not exceed its maximum"_s);
-        if (rescalesRating(field))
-            return trackerError(
-                u"another scale would change the meaning of the ratings in %1; add a new field instead"_s.arg(
-                    field.name));
-    }
-    return {};
+    return withChanges({}, tracker.mergedProperties, movableProperties(tracker));
 }
 
 } // namespace daybook

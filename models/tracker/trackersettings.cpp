@@ -2,6 +2,8 @@
 
 #include "models/tracker/trackersettings.h"
 
+#include "models/tracker/trackerrecord.h"
+
 #include <DaybookSync/Collection>
 
 using namespace Qt::StringLiterals;
@@ -162,29 +164,29 @@ QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart)
     return settings;
 }
 
-void Tracker::addSetting(const Record &stored)
+void addStoredSetting(Tracker &tracker, const Record &setting)
 {
-    if (stored.collection.name == recurrenceCollection().name) {
-        if (const auto rule = Recurrence::from(stored)) {
-            recurrences += *rule;
-            storedRules.insert(rule->id, rule->toFields(id));
+    if (setting.collection.name == recurrenceCollection().name) {
+        if (const auto rule = Recurrence::from(setting)) {
+            tracker.recurrences += *rule;
+            tracker.stored.rules.insert(rule->id, rule->toFields(tracker.id));
         }
         return;
     }
     const bool isInEffect =
-        stored.fields.contains(u"value"_s) && !(isMerged() && stored.fields.get<bool>(u"copied"_s));
-    if (!isInEffect || !decodeSetting(stored.fields, *this))
+        setting.fields.contains(u"value"_s) && !(tracker.isMerged() && setting.fields.get<bool>(u"copied"_s));
+    if (!isInEffect || !decodeSetting(setting.fields, tracker))
         return;
-    storedSettings.insert(stored.id, stored.fields);
-    if (stored.fields.get<QString>(u"kind"_s) == settingkind::target)
-        applyTargetHistories();
+    tracker.stored.settings.insert(setting.id, setting.fields);
+    if (setting.fields.get<QString>(u"kind"_s) == settingkind::target)
+        tracker.applyTargetHistories();
 }
 
 QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart)
 {
     // Comparing with the decoded records, instead of the records themselves, finds only the user's changes.
-    Tracker original = tracker.record ? Tracker::from(*tracker.record) : Tracker::placeholder(tracker.id);
-    for (const auto &[id, setting] : tracker.storedSettings.asKeyValueRange())
+    Tracker original = storedDefinition(tracker);
+    for (const auto &[id, setting] : tracker.stored.settings.asKeyValueRange())
         decodeSetting(setting, original);
     original.applyTargetHistories();
     QMap<RecordId, Fields> previous = encodeSettings(original);
@@ -195,14 +197,14 @@ QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart)
          const auto &[id, after] : settings.asKeyValueRange()) {
         if (previous.take(id) != after)
             changes.append(
-                {id, tracker.storedSettings.value(id, inactiveSetting(after)), after, settingsName});
+                {id, tracker.stored.settings.value(id, inactiveSetting(after)), after, settingsName});
     }
-    for (const auto &[id, stored] : tracker.storedSettings.asKeyValueRange()) {
+    for (const auto &[id, stored] : tracker.stored.settings.asKeyValueRange()) {
         if (previous.contains(id))
             changes.append({id, stored, inactiveSetting(stored), settingsName});
     }
 
-    QMap<RecordId, Fields> rules = tracker.storedRules;
+    QMap<RecordId, Fields> rules = tracker.stored.rules;
     for (const Recurrence &rule : tracker.recurrences) {
         const auto before = rules.contains(rule.id) ? std::optional(rules.take(rule.id)) : std::nullopt;
         if (const Fields after = rule.toFields(tracker.id); before != after)
@@ -216,7 +218,7 @@ QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart)
 QList<RecordChange> copiedSettingChanges(const Tracker &source)
 {
     QList<RecordChange> changes;
-    for (const auto &[id, stored] : source.storedSettings.asKeyValueRange())
+    for (const auto &[id, stored] : source.stored.settings.asKeyValueRange())
         changes.append({id, stored, Fields(stored).set(u"copied"_s, true), trackerSettingCollection().name});
     return changes;
 }

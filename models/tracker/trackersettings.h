@@ -4,6 +4,9 @@
 
 namespace daybook {
 
+/// Returns the descriptor of the collection `tracker_settings`. See trackers.md.
+const Collection &trackerSettingCollection();
+
 /// The values of the field `kind` of trackerSettingCollection().
 namespace settingkind {
 inline constexpr QLatin1StringView target("target");
@@ -17,10 +20,13 @@ inline constexpr QLatin1StringView sensor("sensor");
 /// Returns the id of the record for TrackerField::sensors, so that the server need not read other settings.
 RecordId sensorSettingId(const RecordId &trackerId, const QString &fieldKey, const QString &sensorKey);
 
+/// Adds \p setting, a record of trackerSettingCollection() or recurrenceCollection(), to \p tracker and to
+/// its merge bases. Ignores an invalid record.
+void addStoredSetting(Tracker &tracker, const Record &setting);
 /// Returns the records of trackerSettingCollection() for \p tracker by id. A changed target applies from
 /// \p targetStart, or for all time if that is null.
 QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart = {});
-/// Returns the part of Tracker::toChanges() that stores settings and rules.
+/// Returns the part of trackerChanges() that stores settings and rules.
 QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart);
 /// Returns the changes that mark the settings of \p source as copied by a merge. A merged tracker ignores
 /// such settings, so its other settings have arrived after the merge.

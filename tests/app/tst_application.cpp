@@ -2,6 +2,7 @@
 
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/storage/maintenance/integritycheck_p.h"
 #include "sync/storage/sql/transaction.h"
@@ -157,7 +158,7 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     QFETCH(const QString, page);
     if (!page.isEmpty() && !page.isLower()) {
         const Tracker namesake = newTracker(testtrackers::simple(qPrintable(page)));
-        unwrap(static_cast<RecordStore &>(store()).apply(MutationKind::Add, namesake.toChanges()));
+        unwrap(static_cast<RecordStore &>(store()).apply(MutationKind::Add, trackerChanges(namesake)));
         WAIT_VERIFY(window().state().trackers().named(page).size() == 2);
     }
     WAIT_VERIFY(store().settings()->automaticWeekStart && store().queueSummary()->unfinished() == 0);

@@ -165,7 +165,7 @@ private:
     void showTracker(ApplicationFixture &client) const
     {
         client.start();
-        WAIT_VERIFY(client.window().state().trackers().forId(m_tracker.id).record);
+        WAIT_VERIFY(client.window().state().trackers().forId(m_tracker.id).stored.record);
         client.window().showTracker(m_tracker.id);
     }
 

@@ -8,6 +8,7 @@
 #include "models/store/daybookschema.h"
 #include "models/store/entrycursor.h"
 #include "models/store/entrystore.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/core/clock.h"
 #include "sync/internal/testhooks/failpoint.h"
@@ -428,7 +429,8 @@ void TestImporter::jsonRestoresTrackers()
     QCOMPARE(runImport(paths("other"), path("all.json"), false).restoredTrackers, 2);
     QCOMPARE(runImport(paths("other"), path("all.json")).restoredTrackers, 2);
     const TrackerList restored = unwrap(target->trackers());
-    QVERIFY(restored.forId(idOf("a")).toFields() == unwrap(source->trackers()).forId(idOf("a")).toFields());
+    QVERIFY(encodeTracker(restored.forId(idOf("a"))) ==
+            encodeTracker(unwrap(source->trackers()).forId(idOf("a"))));
     QCOMPARE(restored.forId(idOf("b")).name, u"cc"_s);
     QCOMPARE(restored.named(u"cc"_s).size(), 2);
     QCOMPARE(runImport(paths("other"), path("all.json")).importedCount(), 0);
@@ -519,9 +521,9 @@ void TestImporter::roundTripKeepsEverything()
     for (const RecordId &id : {tracker.id, merged.id}) {
         const Tracker original = unwrap(source->trackers()).forId(id);
         const Tracker restored = unwrap(target->trackers()).forId(id);
-        QCOMPARE(encodeFields(restored.toFields()), encodeFields(original.toFields()));
-        QCOMPARE(restored.storedSettings, original.storedSettings);
-        QCOMPARE(restored.storedRules, original.storedRules);
+        QCOMPARE(encodeFields(encodeTracker(restored)), encodeFields(encodeTracker(original)));
+        QCOMPARE(restored.stored.settings, original.stored.settings);
+        QCOMPARE(restored.stored.rules, original.stored.rules);
     }
     QCOMPARE(runImport(paths("other"), file).importedCount(), 0);
 

@@ -2,6 +2,7 @@
 
 #include "app/controllers/preferences.h"
 #include "app/profile/profilepaths.h"
+#include "models/tracker/trackerrecord.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"
 #include "tests/support/testing.h"
@@ -177,8 +178,8 @@ private Q_SLOTS:
         deleted.state = TrackerState::Deleted;
         Fixture fixture({deleted});
         QCOMPARE(fixture.checkAt(january(12, 20)), QString());
-        fixture.scheduler->setTrackers(TrackerList(deleted.toRecords(), {{deleted.id, QDate(2026, 1, 10)}}),
-                                       0);
+        fixture.scheduler->setTrackers(
+            TrackerList(encodeTrackerRecords(deleted), {{deleted.id, QDate(2026, 1, 10)}}), 0);
         QCOMPARE(fixture.checkAt(january(12, 21)), u"Run"_s);
     }
 

@@ -1,4 +1,5 @@
 #include "app/desktop/application.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/keyboarddriver.h"
 #include "tests/app/windowdriver.h"
@@ -147,7 +148,7 @@ public:
     /// Adds the values 1 to \p count to the simple() tracker \p name, and creates it if necessary.
     void storeEntries(const char *name, int count, const QDateTime &time = daysAgo(0)) const
     {
-        if (!store().trackers()->forId(idOf(name)).record)
+        if (!store().trackers()->forId(idOf(name)).stored.record)
             QVERIFY(store().saveTracker(simple(name)));
         for (int i = 1; i <= count; ++i) {
             const Instant instant = fromEpochMilliseconds(time.addSecs(-i).toMSecsSinceEpoch());
@@ -237,7 +238,7 @@ public:
     /// Stores \p tracker without checking its name, as a sync would.
     void receive(const Tracker &tracker) const
     {
-        QVERIFY(static_cast<RecordStore &>(store()).apply(MutationKind::Edit, tracker.toChanges()));
+        QVERIFY(static_cast<RecordStore &>(store()).apply(MutationKind::Edit, trackerChanges(tracker)));
     }
 
     bool isSynced() const { return store().queueSummary()->unfinished() == 0; }

@@ -358,7 +358,7 @@ private:
                                    withLocalOffset(systemClock().now() + Milliseconds(ids.size())),
                                    {{u"value"_s, value}}});
         m_fixture->reload();
-        [&] { WAIT_VERIFY(window().state().trackers().forId(tracker.id).record); }();
+        [&] { WAIT_VERIFY(window().state().trackers().forId(tracker.id).stored.record); }();
         window().showTracker(tracker.id);
         return ids;
     }

@@ -1,6 +1,7 @@
 #include "tests/bench/storesetup.h"
 
 #include "models/store/daybookschema.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/core/clock.h"
 #include "sync/storage/queue/operationqueue.h"
 #include "sync/storage/queue/payload.h"
@@ -116,7 +117,7 @@ Result<Durations> fillEntries(Connection &connection, AccountId account, qint64 
         for (const Tracker &tracker : trackers) {
             TRY_ASSIGN(const auto stored, table.find(tracker.id));
             if (!stored)
-                TRY(insertSynced(transaction, tracker.toRecords().constFirst()));
+                TRY(insertSynced(transaction, encodeTrackerRecords(tracker).constFirst()));
         }
         return {};
     }));

@@ -393,7 +393,7 @@ private Q_SLOTS:
         sync(twin);
         QCOMPARE(stateOf(twin, u"stale"_s), u"7"_s);
         const auto renamed = unwrap(openStore(twin)->trackers()).findByTitle(u"Mass"_s);
-        QVERIFY(renamed && renamed->record->sync.state == SyncState::Synced);
+        QVERIFY(renamed && renamed->stored.record->sync.state == SyncState::Synced);
     }
 
     void interruptedConversionKeepsItsDestination()

@@ -1,4 +1,5 @@
 #include "models/import/planning/importplan.h"
+#include "models/tracker/trackerrecord.h"
 
 #include <QBuffer>
 
@@ -72,7 +73,7 @@ extern "C" int LLVMFuzzerTestOneInput(const unsigned char *data, std::size_t siz
     if (!plan.build({}) || report.question)
         return 0;
     for (const Tracker &tracker : plan.trackers())
-        require(trackerCollection().check(tracker.toFields()).has_value());
+        require(trackerCollection().check(encodeTracker(tracker)).has_value());
     require(parseProfiles(report.profileJson).has_value());
     for (const ImportPlan::Part &part : plan.parts()) {
         for (const RowEntry &entry : part.reader->entries())

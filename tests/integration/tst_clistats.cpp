@@ -1,5 +1,6 @@
 #include "app/profile/profilepaths.h"
 #include "models/store/entrystore.h"
+#include "models/tracker/trackerrecord.h"
 #include "tests/support/installation.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -73,7 +74,7 @@ private Q_SLOTS:
         RecordStore &records = **store;
         Tracker body = simple("Body");
         body.fields = {{u"fat~a"_s, u"Fat"_s, u"kg"_s}, {u"fat~b"_s, u"Fat"_s, u"kg"_s}};
-        QVERIFY(records.apply(MutationKind::Edit, body.toChanges()));
+        QVERIFY(records.apply(MutationKind::Edit, trackerChanges(body)));
         for (const Quantity &second : {quantity("21000", "g"), quantity("3", "bags")})
             QVERIFY(records.create(entryCollection().name,
                                    EntryFields{body.id,

@@ -4,6 +4,7 @@
 #include "models/import/importer.h"
 #include "models/store/dueitems.h"
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/storefixture.h"
 
@@ -138,7 +139,7 @@ bool TrackerUser::performRandomAction()
 std::optional<Tracker> TrackerUser::randomTracker()
 {
     QList<Tracker> trackers = unwrap(m_store->trackers()).listed();
-    trackers.removeIf([](const Tracker &tracker) { return !tracker.record; });
+    trackers.removeIf([](const Tracker &tracker) { return !tracker.stored.record; });
     return trackers.isEmpty() ? std::nullopt : std::optional(pick(trackers));
 }
 
@@ -443,7 +444,7 @@ void TrackerUser::checkEntries()
     const TrackerList trackers = unwrap(m_store->trackers());
     for (const Entry &entry : unwrap(m_store->entries())) {
         const Tracker tracker = trackers.forId(entry.fields.trackerId);
-        if (!tracker.record || !tracker.undefinedValues(entry.fields).isEmpty())
+        if (!tracker.stored.record || !tracker.undefinedValues(entry.fields).isEmpty())
             continue;
         if (const QString violation = m_oracle.check(shownEntry(tracker, entry.fields)); !violation.isEmpty())
             m_trace.fail(violation);
@@ -464,7 +465,7 @@ QStringList TrackerUser::checkFinalState()
         }
         for (const DueItem &item : dueItemsOf(tracker))
             lines += QString::fromUtf8(encodeFields(item.entry));
-        for (const Record &record : tracker.toRecords())
+        for (const Record &record : encodeTrackerRecords(tracker))
             lines += QString::fromUtf8(encodeFields(record.fields));
     }
     violations += m_oracle.checkCompleteness(notes);

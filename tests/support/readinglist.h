@@ -12,7 +12,7 @@ class ReadingList final : public ReadingSource
 {
 public:
     /// Treats all \p entries as entries of \p tracker. They can be in any order.
-    ReadingList(const Tracker &tracker, const QList<Entry> &entries)
+    ReadingList(const TrackerView &tracker, const QList<Entry> &entries)
     {
         const std::vector<FieldScale> scales = FieldScale::forView(tracker);
         for (const Entry &entry : entries) {

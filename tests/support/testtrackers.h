@@ -2,6 +2,7 @@
 
 #include "models/tracker/checkedentry.h"
 #include "models/tracker/trackerlist.h"
+#include "models/tracker/trackerrecord.h"
 
 /// Trackers and entries for tests.
 namespace daybook::testtrackers {
@@ -67,7 +68,7 @@ inline TrackerList listOf(const QList<Tracker> &trackers)
 {
     QList<Record> records;
     for (const Tracker &tracker : trackers)
-        records += tracker.toRecords();
+        records += encodeTrackerRecords(tracker);
     return TrackerList(records);
 }
 

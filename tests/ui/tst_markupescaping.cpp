@@ -1,4 +1,5 @@
 #include "models/items/attemptmodel.h"
+#include "models/tracker/trackerrecord.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
@@ -64,8 +65,8 @@ private Q_SLOTS:
         local.fields.first().name = m_markup;
         Tracker remote = local;
         remote.fields.first().unit = u"kg"_s;
-        verifyLiteral(
-            ConflictDialog({local.id, {}, local.toFields(), remote.toFields(), 1, trackerCollection()}));
+        verifyLiteral(ConflictDialog(
+            {local.id, {}, encodeTracker(local), encodeTracker(remote), 1, trackerCollection()}));
     }
 
     void signOutDialogShowsServerTextLiterally() { verifyLiteral(SignOutDialog(m_state)); }

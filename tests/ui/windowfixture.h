@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/items/entrytablemodel.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"
@@ -144,7 +145,7 @@ public:
         QList<EntryFields> entries;
         for (const QString &name : names) {
             const Tracker tracker = testtrackers::simple(qUtf8Printable(name));
-            records += tracker.toRecords();
+            records += encodeTrackerRecords(tracker);
             entries.append({tracker.id, OffsetDateTime{latestEntryAt, {}}});
         }
         window.state().setTrackers(TrackerList(records, entries));

@@ -2,6 +2,8 @@
 
 #include "models/tracker/payment.h"
 #include "models/tracker/tracker.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/widgets/themedicon.h"
 
 #include <QAction>

@@ -110,7 +110,7 @@ bool EntryForm::hasUnsavedChanges() const
     };
     for (const auto &[id, stored] : m_drafts.asKeyValueRange()) {
         // The user cannot return to the draft of a deleted tracker.
-        if (hasInput(stored) && (!id || m_trackers.forId(*id).isListed()))
+        if (hasInput(stored) && (!id || isListed(m_trackers.forId(*id))))
             return true;
     }
     return hasInput(draft());

@@ -204,7 +204,7 @@ QList<EntryInputs::BoundInput> EntryInputs::boundInputs() const
 void EntryInputs::setTrackers(const TrackerList &trackers)
 {
     m_trackers = trackers;
-    if (m_newTracker && trackers.forId(m_newTracker->id).record)
+    if (m_newTracker && trackers.forId(m_newTracker->id).stored.record)
         m_newTracker.reset();
     m_chooser->setSuggestions(activeTrackerNames(trackers));
     m_chooser->setPlaceholderText(trackers.forId(defaultTracker().id).title());

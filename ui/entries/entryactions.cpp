@@ -178,7 +178,7 @@ void EntryActions::moveToTracker()
         std::optional<Tracker> target = all.findByTitle(name);
         QList<TrackerMapping> mappings;
         const auto widest = std::ranges::max_element(sources, {}, [](const Tracker &source) {
-            return std::pair(source.fields.size(), source.record.has_value());
+            return std::pair(source.fields.size(), source.stored.record.has_value());
         });
         if (!target && widest != sources.end()) {
             mappings += TrackerMapping::toNewTracker(*widest, name);

@@ -552,7 +552,7 @@ QString EntryBrowser::placeholderText() const
 /// Returns true if removing the search, the period and the sync filter can reveal entries.
 bool EntryBrowser::mayHideEntries() const
 {
-    if (m_scope.trackerId && !m_state.trackers().forId(*m_scope.trackerId).latestEntryAt)
+    if (m_scope.trackerId && !m_state.trackers().forId(*m_scope.trackerId).stored.latestEntryAt)
         return false;
     return filter() != EntryFilter{.trackerId = m_scope.trackerId};
 }

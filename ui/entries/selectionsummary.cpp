@@ -1,6 +1,7 @@
 #include "ui/entries/selectionsummary.h"
 
 #include "models/statistics/figuretext.h"
+#include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/entries/entrytableview.h"
@@ -117,7 +118,7 @@ void SelectionSummary::showSummary(bool hasTotals)
         }
         parts += tr("Sum %1").arg(joinValues(fields, sums, locale()));
         // The label elides its end, so the more useful figure comes first.
-        parts.insert(m_tracker->focusedOn().kind == TrackerKind::Amount ? 2 : 1,
+        parts.insert(TrackerView(*m_tracker).kind == TrackerKind::Amount ? 2 : 1,
                      tr("Mean %1").arg(joinValues(fields, means, locale())));
     }
     if (hasTotals && m_leftOutCount > 0)

@@ -31,8 +31,8 @@ QList<const Tracker *> recentTrackers(const QList<Tracker> &listed)
     }
     // A tracker without entries was probably just created.
     std::ranges::stable_sort(recent, std::greater(), [](const Tracker *tracker) {
-        return tracker->latestEntryAt ? tracker->latestEntryAt->sortKey()
-                                      : std::numeric_limits<qint64>::max();
+        return tracker->stored.latestEntryAt ? tracker->stored.latestEntryAt->sortKey()
+                                             : std::numeric_limits<qint64>::max();
     });
     recent.resize(std::min<qsizetype>(recent.size(), OverviewPage::maxCards));
     std::ranges::sort(recent);
@@ -157,7 +157,7 @@ void OverviewPage::updateCards(bool keepsPositions)
     const auto placeExistingCards = [&] {
         for (const TrackerCard *card : std::as_const(m_cards)) {
             const Tracker tracker = m_state.trackers().forId(card->tracker().id);
-            const bool exists = (tracker.record || tracker.latestEntryAt) && tracker.isListed();
+            const bool exists = tracker.stored.exists() && isListed(tracker);
             if (!card->text().isEmpty() || (keepsPositions && exists && !tracker.isArchived()))
                 place(tracker);
         }

@@ -1,6 +1,7 @@
 #include "ui/overview/trackercard.h"
 
 #include "models/statistics/figuretext.h"
+#include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/inlinemessage.h"
@@ -106,7 +107,8 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     setAccessibleName(tracker.title());
     m_name->setText(tracker.title());
     m_name->setToolTip(plainToolTip(tracker.title()));
-    const SyncState syncState = tracker.record ? tracker.record->sync.state : SyncState::LocalOnly;
+    const SyncState syncState =
+        tracker.stored.record ? tracker.stored.record->sync.state : SyncState::LocalOnly;
     m_syncIcon->setIcon(badgeIcon(syncState));
     m_syncIcon->setToolTip(tr("The changes to this tracker are not synced."));
     m_syncIcon->setVisible(isUnsynced(syncState));
@@ -119,7 +121,7 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     m_target->setToolTip(plainToolTip(texts.target));
     m_streak->setText(texts.streak);
     m_sparklineArea->setVisible(m_summary.sparkline.size() > 1);
-    const Tracker view = tracker.focusedOn();
+    const TrackerView view(tracker);
     const bool hasGoal = isAveraged(view.kind) && view.visibleFields().constFirst().goal();
     const bool hasTarget = targetFieldIndex(view) || hasGoal;
     m_target->setVisible(hasTarget);

@@ -1,6 +1,6 @@
 #include "ui/pages/entrypage.h"
 
-#include "models/tracker/calculator.h"
+#include "models/tracker/trackerview.h"
 #include "models/units/unit.h"
 #include "sync/internal/textsearch.h"
 #include "sync/internal/widgets/elidedlabel.h"
@@ -43,7 +43,7 @@ constexpr QLatin1StringView lengthKeyPrefix("period-");
 /// Returns a rolling length, unless \p tracker has a budget for a calendar period.
 PeriodSelector::Length defaultLengthOf(const Tracker &tracker)
 {
-    const Tracker view = tracker.focusedOn();
+    const TrackerView view(tracker);
     const QList<TrackerField> fields = view.visibleFields();
     if (isAveraged(view.kind)) // Reaching a goal takes months.
         return fields.first().goal() ? PeriodSelector::Last90Days : PeriodSelector::Last30Days;
@@ -292,7 +292,7 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
 
 void EntryPage::updateFieldBox()
 {
-    const bool hasSeveralViews = m_tracker && (viewKeys(*m_tracker).size() > 1);
+    const bool hasSeveralViews = m_tracker && (TrackerView::keysOf(*m_tracker).size() > 1);
     QList<TrackerField> fields = hasSeveralViews ? m_tracker->visibleFields() : QList<TrackerField>();
     for (const CalculatedField &field :
          hasSeveralViews ? m_tracker->shownCalculatedFields() : QList<CalculatedField>())
@@ -473,8 +473,8 @@ void EntryPage::showInitialPeriod()
     // A traveler's date can be ahead of the account's. A habit stays on today, which the user wants to check.
     if (const QDate ownToday = m_state.summaries().value(m_tracker->id).today; ownToday > day)
         day = ownToday;
-    else if (m_tracker->latestEntryAt && !m_tracker->focusedOn().isHabit())
-        day = std::min(day, calendar.dayOf(*m_tracker->latestEntryAt));
+    else if (m_tracker->stored.latestEntryAt && !TrackerView(*m_tracker).isHabit())
+        day = std::min(day, calendar.dayOf(*m_tracker->stored.latestEntryAt));
     m_periodSelector->showDays({day, day});
 }
 

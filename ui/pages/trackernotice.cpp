@@ -66,7 +66,7 @@ bool TrackerNotice::ask(const QString &question, const Answers &answers)
 
 bool TrackerNotice::askAboutLateData()
 {
-    if (!m_tracker.isRemoved() || !m_tracker.isListed())
+    if (!m_tracker.isRemoved() || !isListed(m_tracker))
         return false;
     Tracker target = m_tracker;
     for (QSet<RecordId> visited{target.id}; target.isMerged() && !visited.contains(target.mergedInto);
@@ -76,12 +76,13 @@ bool TrackerNotice::askAboutLateData()
                         targetId = m_tracker.isMerged() ? target.id : RecordId()] {
         Q_EMIT mergeRequested(sourceId, targetId);
     };
-    const Answers answers{{m_tracker.latestEntryAt ? tr("Move Entries…") : tr("Move Settings…"), merge},
-                          {tr("Restore Tracker"), [this] { Q_EMIT restoreRequested(); }}};
+    const Answers answers{
+        {m_tracker.stored.latestEntryAt ? tr("Move Entries…") : tr("Move Settings…"), merge},
+        {tr("Restore Tracker"), [this] { Q_EMIT restoreRequested(); }}};
     if (!m_tracker.isMerged())
         return ask(tr("This tracker was deleted, but it still has these entries."), answers);
     const QString question =
-        m_tracker.latestEntryAt
+        m_tracker.stored.latestEntryAt
             ? tr("This tracker was merged into “%1”, but it still has these entries.")
             : tr("This tracker was merged into “%1”, but another device has changed its settings.");
     return ask(question.arg(target.title()), answers);
@@ -197,7 +198,7 @@ bool TrackerNotice::askAboutFields()
 bool TrackerNotice::askAboutCurrency()
 {
     const QString symbol = CurrencyDialog::ambiguousSymbol(m_tracker);
-    if (symbol.isEmpty() || !m_tracker.record)
+    if (symbol.isEmpty() || !m_tracker.stored.record)
         return false;
     return ask(tr("Which currency does “%1” mean in this tracker?").arg(symbol),
                {{tr("Choose Currency…"), [this] { Q_EMIT currencyChoiceRequested(); }}});

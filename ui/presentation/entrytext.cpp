@@ -4,6 +4,8 @@
 #include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
 #include "models/statistics/figuretext.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 
 #include <QCoreApplication>
 
@@ -136,7 +138,7 @@ QString recordTitle(const Record &record, const TrackerList &trackers)
 {
     const auto name = record.fields.get<QString>(u"name"_s);
     if (record.collection.name == trackerCollection().name)
-        return EntryText::tr("Tracker “%1”").arg(Tracker::from(record).name);
+        return EntryText::tr("Tracker “%1”").arg(decodeTracker(record).name);
     const QString owner = owningTracker(record.fields, trackers).title();
     if (record.collection.name == trackerSettingCollection().name)
         return EntryText::tr("%1 of “%2”").arg(settingKindTitle(record.fields), owner);

@@ -4,6 +4,7 @@
 #include "models/items/datetimeformat.h"
 #include "models/statistics/figuretext.h"
 #include "models/tracker/calculator.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "models/tracker/valuetext.h"
 
@@ -22,7 +23,7 @@ struct TrackerRecord
     Q_DECLARE_TR_FUNCTIONS(TrackerRecord)
 };
 
-Tracker trackerIn(const Fields &record) { return Tracker::from({trackerCollection(), {}, record}); }
+Tracker trackerIn(const Fields &record) { return decodeTracker({trackerCollection(), {}, record}); }
 
 QString commaSeparated(QStringList parts)
 {
@@ -312,7 +313,7 @@ QString trackerSettingText(const Fields &setting, const Tracker &tracker, const 
     else if (const CalculatedField *calculated = tracker.calculatedField(key))
         field = calculated->toField();
     Tracker decoded{.kind = tracker.kind, .fields = {field}, .calculatedFields = {CalculatedField{key}}};
-    decoded.addSetting({trackerSettingCollection(), {}, setting});
+    addStoredSetting(decoded, {trackerSettingCollection(), {}, setting});
 
     QStringList parts = settingValueTexts(decoded, locale);
     if (from.isValid())

@@ -73,7 +73,7 @@ QVariant SidebarModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const Tracker *tracker = trackerAt(index);
-    const SyncStatus sync = tracker && tracker->record ? tracker->record->sync : SyncStatus();
+    const SyncStatus sync = tracker && tracker->stored.record ? tracker->stored.record->sync : SyncStatus();
     const bool hasBadge = isUnsynced(sync.state);
     const auto description = [&] {
         QStringList lines{title(index), detail(index)};
@@ -194,9 +194,9 @@ QString SidebarModel::detail(const QModelIndex &index) const
     if (const auto summary = m_summaries.constFind(tracker->id); summary != m_summaries.cend())
         return summaryText(*tracker, *summary).line;
     // Only the most recently used trackers have a summary.
-    if (m_summaries.isEmpty() || !tracker->latestEntryAt)
+    if (m_summaries.isEmpty() || !tracker->stored.latestEntryAt)
         return {};
-    return QLocale().toString(tracker->latestEntryAt->date(), QLocale::ShortFormat);
+    return QLocale().toString(tracker->stored.latestEntryAt->date(), QLocale::ShortFormat);
 }
 
 } // namespace daybook

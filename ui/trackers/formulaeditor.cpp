@@ -106,7 +106,7 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
     for (const QLineEdit *edit : {row.name, row.formula, row.unit}) {
         connect(edit, &QLineEdit::textEdited, row.error, &InlineMessage::clear);
         connect(edit, &QLineEdit::textEdited, this, &FormulaEditor::edited);
-        if (tracker.latestEntryAt)
+        if (tracker.stored.latestEntryAt)
             connect(edit, &QLineEdit::textChanged, this,
                     [row] { row.changeDate->setVisible(isConstantChanged(row)); });
     }

@@ -178,7 +178,7 @@ std::optional<Tariff> TariffDialog::tariffOf(const Row &row) const
 bool TariffDialog::replacesPastPrice(const Row &row) const
 {
     const auto typed = tariffOf(row);
-    if (!typed || !row.stored || !m_tracker.latestEntryAt || row.stored->from >= m_today)
+    if (!typed || !row.stored || !m_tracker.stored.latestEntryAt || row.stored->from >= m_today)
         return false;
     return typed->price != row.stored->price || typed->standingCharge != row.stored->standingCharge ||
            typed->period != row.stored->period;

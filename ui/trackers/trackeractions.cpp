@@ -1,6 +1,7 @@
 #include "ui/trackers/trackeractions.h"
 
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/currencydialog.h"
@@ -234,8 +235,8 @@ void TrackerActions::move(int step)
 void TrackerActions::saveEdited(const Tracker &edited, QDate targetStart)
 {
     const Tracker original =
-        edited.record ? Tracker::from(*edited.record) : m_state.trackers().forId(edited.id);
-    if (!edited.record && edited == original) // Do not store a placeholder.
+        edited.stored.record ? decodeTracker(*edited.stored.record) : m_state.trackers().forId(edited.id);
+    if (!edited.stored.record && edited == original) // Do not store a placeholder.
         return closeDialogs();
     const QList<UnitCorrection> changes = changedUnits(original, edited);
     if (changes.isEmpty())

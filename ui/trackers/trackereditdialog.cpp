@@ -329,7 +329,7 @@ void TrackerEditDialog::updateRows()
 {
     const auto kind = static_cast<TrackerKind>(m_kind->currentIndex());
     QString kindNote = kindExplanation(kind);
-    if (kind != m_tracker.kind && m_tracker.latestEntryAt)
+    if (kind != m_tracker.kind && m_tracker.stored.latestEntryAt)
         kindNote += u' ' + tr("The values of existing entries stay unchanged.");
     m_kindNote->setText(kindNote);
     m_kind->setAccessibleDescription(kindNote);
@@ -339,9 +339,9 @@ void TrackerEditDialog::updateRows()
     const bool isPeriodChanged =
         period != m_tracker.targetPeriod || m_targetDays->schedule() != m_tracker.targetDays;
     m_form->setRowVisible(m_appliesToPast,
-                          m_tracker.latestEntryAt && (isPeriodChanged || m_fields->isTargetChanged()));
+                          m_tracker.stored.latestEntryAt && (isPeriodChanged || m_fields->isTargetChanged()));
     const bool hasPastTarget =
-        m_tracker.latestEntryAt && std::ranges::any_of(m_tracker.fields, &TrackerField::hasHadTarget);
+        m_tracker.stored.latestEntryAt && std::ranges::any_of(m_tracker.fields, &TrackerField::hasHadTarget);
     if (!m_isPastChosen)
         m_appliesToPast->setChecked(!hasPastTarget && !m_fields->hasOnlyBudgets());
     m_targetNote->setText(

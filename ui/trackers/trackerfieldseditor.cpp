@@ -1,5 +1,6 @@
 #include "ui/trackers/trackerfieldseditor.h"
 
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/accessibility.h"
 #include "sync/internal/widgets/inlinemessage.h"
@@ -429,7 +430,7 @@ bool TrackerFieldsEditor::applyTo(Tracker &tracker)
         const std::optional<TrackerField> field = readRow(row);
         if (!field)
             return false;
-        if (tracker.rescalesRating(*field)) {
+        if (rescalesRating(tracker, *field)) {
             row.error->showError(tr("Another scale would change the meaning of the ratings in “%1”. Keep the "
                                     "number of ratings, or add a new field.")
                                      .arg(field->name));

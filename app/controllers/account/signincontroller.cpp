@@ -65,7 +65,7 @@ void SignInController::openDialog(const Account &account)
     const bool hasEntries =
         m_window.browser().table().model()->rowCount() > 0 ||
         std::ranges::any_of(m_window.state().trackers().listed(),
-                            [](const Tracker &tracker) { return tracker.latestEntryAt.has_value(); });
+                            [](const Tracker &tracker) { return tracker.stored.latestEntryAt.has_value(); });
     createDialog(account, current.isLocalOnly() && hasEntries);
     if (const auto summary = summarizeAccounts(m_paths)) { // The list affects the size of the dialog.
         m_dialog->setSignedOutAccounts(summary->signedOutAccounts);

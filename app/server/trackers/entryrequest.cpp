@@ -1,6 +1,7 @@
 #include "app/server/trackers/entryrequest.h"
 
 #include "app/server/trackers/readingbuilder.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/protocol/jsonwriter.h"
 
 namespace daybook::server {

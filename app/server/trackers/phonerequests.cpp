@@ -2,6 +2,7 @@
 
 #include "app/server/trackers/entrydraft.h"
 #include "models/tracker/checkedentry.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/protocol/jsonwriter.h"
 #include "sync/internal/protocol/objectreader.h"
 
@@ -33,7 +34,7 @@ public:
     /// one.
     bool contains(const Tracker &tracker) const
     {
-        return tracker.record && (m_includesAll || m_targets.contains(mergeTarget(tracker)));
+        return tracker.stored.record && (m_includesAll || m_targets.contains(mergeTarget(tracker)));
     }
 
 private:

@@ -1,6 +1,7 @@
 #include "app/server/trackers/readingbuilder.h"
 
 #include "models/tracker/checkedentry.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 
 #include <array>
@@ -75,8 +76,8 @@ Decoded<CompletedDraft> ReadingBuilder::complete(EntryFields entry) const
     CompletedDraft completed{checked->fields(), m_newPins};
     // Any other target of a merge is a placeholder for a record that a device has yet to upload.
     const bool isDefinedHere = target.id == m_tracker.id || target.id == defaultTracker().id;
-    if (!target.record && isDefinedHere)
-        completed.companions.prepend({trackerCollection(), target.id, target.toFields()});
+    if (!target.stored.record && isDefinedHere)
+        completed.companions.prepend({trackerCollection(), target.id, encodeTracker(target)});
     return completed;
 }
 
@@ -89,7 +90,7 @@ std::optional<QString> ReadingBuilder::pinnedUnit(const FieldLocation &source) c
     for (std::array locations{fieldAfterMerges(m_trackers, source), source};
          auto &[tracker, field] : locations) {
         if (const auto setting = m_context.record(sensorSettingId(tracker.id, field.key, m_sensorId)))
-            tracker.addSetting(*setting);
+            addStoredSetting(tracker, *setting);
         if (const auto &sensors = tracker.field(field.key)->sensors; sensors.contains(m_sensorId))
             return sensors.value(m_sensorId).unit;
     }

@@ -2,6 +2,7 @@
 
 #include "app/server/trackers/readingbuilder.h"
 #include "models/calendar/accountsettings.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/protocol/fieldcodec.h"
 #include "sync/internal/protocol/objectreader.h"
 #include "sync/internal/textsearch.h"
@@ -165,7 +166,7 @@ std::optional<RecordId> trackerIdNamed(const TrackerList &trackers, const QStrin
         return candidates.first().id;
     // Devices show the default tracker without storing its record.
     const Tracker builtIn = trackers.forId(defaultTracker().id);
-    if (candidates.isEmpty() && !builtIn.record && foldCase(builtIn.name) == foldCase(name))
+    if (candidates.isEmpty() && !builtIn.stored.record && foldCase(builtIn.name) == foldCase(name))
         return builtIn.id;
     return {};
 }
@@ -239,9 +240,9 @@ Decoded<CompletedDraft> completeReading(const ReadingRequest &request, const Dra
     else
         knownId = trackerIdNamed(trackers, request.trackerName);
     Tracker tracker = trackers.forId(knownId.value_or(newTrackerId(bindingId)));
-    if (!tracker.record && tracker.id != defaultTracker().id) {
+    if (!tracker.stored.record && tracker.id != defaultTracker().id) {
         tracker = trackerFor(request, tracker.id);
-        if (const auto valid = tracker.checkEdit(); !valid)
+        if (const auto valid = checkTracker(tracker); !valid)
             return validationFailed({{u"/values"_s, valid.error().detail}});
     }
 

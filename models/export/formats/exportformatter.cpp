@@ -1,6 +1,8 @@
 #include "models/export/formats/exportformatter.h"
 
 #include "models/export/formats/csvformat.h"
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/protocol/jsonwriter.h"
 
 #include <utility>
@@ -84,7 +86,7 @@ void ExportFormatter::addColumnsFor(const QList<Record> &entries)
         }
         const EntryFields entry = EntryFields::from(record.fields);
         const Tracker &tracker = useTracker(entry.trackerId);
-        m_hasDefinitionColumn = m_hasDefinitionColumn || tracker.record;
+        m_hasDefinitionColumn = m_hasDefinitionColumn || tracker.stored.record;
         addValueKeys(tracker, entry.values, m_valueKeys);
         addValueKeys(tracker, entry.replacedReadings, m_replacedReadingKeys);
     }
@@ -113,10 +115,10 @@ QByteArrayList ExportFormatter::encodeDefinitions(const RecordId &trackerId, QSe
     for (const RecordId &id :
          encodedIds.contains(trackerId) ? QList<RecordId>() : m_trackers.originsOf(trackerId)) {
         const Tracker tracker = m_trackers.forId(id);
-        if (tracker.record && !encodedIds.contains(id)) {
-            add(trackerCollection(), {{id, tracker.record->fields}});
-            add(trackerSettingCollection(), tracker.storedSettings);
-            add(recurrenceCollection(), tracker.storedRules);
+        if (tracker.stored.record && !encodedIds.contains(id)) {
+            add(trackerCollection(), {{id, tracker.stored.record->fields}});
+            add(trackerSettingCollection(), tracker.stored.settings);
+            add(recurrenceCollection(), tracker.stored.rules);
         }
         encodedIds += id;
     }

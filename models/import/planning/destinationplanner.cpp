@@ -3,6 +3,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/export/formats/csvformat.h"
 #include "models/import/planning/profilesuggester.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
 
@@ -137,7 +138,7 @@ bool DestinationPlanner::isDefined(const Tracker &candidate) const
 {
     if (m_planned.contains(candidate.id))
         return true;
-    return candidate.record ? candidate.isInUse() : candidate.id == defaultTracker().id;
+    return candidate.stored.record ? candidate.isInUse() : candidate.id == defaultTracker().id;
 }
 
 /// Asks if a new field would get an ambiguous currency, or if values would lose their unit. \p isEarlier is
@@ -417,8 +418,8 @@ Tracker DestinationPlanner::define(const SourceFields &fields, const QString &na
         tracker.addField(primary);
     if (Phrase(primary.name).has(Term::Value))
         tracker.fields.first().key = defaultTracker().fields.first().key;
-    SeededRandom random(seedOf(m_seed + name.toUtf8() + encodeFields(tracker.toFields())));
-    while (tracker.id.isNull() || m_trackers.forId(tracker.id).record)
+    SeededRandom random(seedOf(m_seed + name.toUtf8() + encodeFields(encodeTracker(tracker))));
+    while (tracker.id.isNull() || m_trackers.forId(tracker.id).stored.record)
         tracker = newTracker(tracker, time, random);
     return tracker;
 }

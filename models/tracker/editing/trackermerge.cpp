@@ -1,6 +1,7 @@
 #include "models/tracker/editing/trackermerge.h"
 
 #include "models/tracker/calculator.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/textsearch.h"
 
@@ -208,7 +209,7 @@ void SettingMerger::mergeField(const TrackerField &from)
                    to.sensors[sensorKey].unit, unitInTarget(sensor.unit), std::identity());
     }
     const bool hasOtherUnit =
-        m_mapping.source.latestEntryAt && unitInTarget(from.displayUnit()) != to.displayUnit();
+        m_mapping.source.stored.latestEntryAt && unitInTarget(from.displayUnit()) != to.displayUnit();
     to.hasHadOtherUnit = to.hasHadOtherUnit || from.hasHadOtherUnit || hasOtherUnit;
     to.canRunBackward = to.canRunBackward || from.canRunBackward;
     m_result.target.applyTargetHistories();
@@ -216,7 +217,7 @@ void SettingMerger::mergeField(const TrackerField &from)
 
 void SettingMerger::mergeProperties()
 {
-    const Tracker source = Tracker::from({trackerCollection(), {}, m_mapping.source.uncopiedProperties()});
+    const Tracker source = decodeTracker({trackerCollection(), {}, uncopiedProperties(m_mapping.source)});
     Tracker &target = m_result.target;
     target.skippedDays += m_mapping.source.skippedDays;
     mergeValue(u"reminder"_s, tr("Reminder"), target.reminder, source.reminder,
@@ -247,7 +248,7 @@ void SettingMerger::mergeProperties()
 void SettingMerger::mergeFormulas()
 {
     Tracker &target = m_result.target;
-    const Tracker copied = Tracker::from({trackerCollection(), {}, m_mapping.source.mergedProperties});
+    const Tracker copied = decodeTracker({trackerCollection(), {}, m_mapping.source.mergedProperties});
     const auto isCopied = [&](const QString &key) {
         const CalculatedField *earlier = copied.calculatedField(key);
         return earlier && earlier->formula == m_mapping.source.calculatedField(key)->formula;
@@ -297,7 +298,7 @@ void SettingMerger::mergeRules()
         return parts.join(u", "_s);
     };
     // A rule keeps its record, because entries name it. Saving the target moves or deletes that record.
-    target.storedRules.insert(m_mapping.source.storedRules);
+    target.stored.rules.insert(m_mapping.source.stored.rules);
     QList<Recurrence> unpaired = std::exchange(target.recurrences, {});
     for (Recurrence rule : std::as_const(m_mapping.source.recurrences)) {
         bool isMovable = true;
@@ -308,7 +309,7 @@ void SettingMerger::mergeRules()
                 term.entry.values = moved->values;
         }
         if (!isMovable) { // Like an entry, it stays until its field arrives.
-            target.storedRules.remove(rule.id);
+            target.stored.rules.remove(rule.id);
             continue;
         }
         const auto twin = std::ranges::find_if(

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "models/tracker/trackerrecord.h"
+#include "models/tracker/trackersettings.h"
 #include "sync/internal/protocol/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "tests/app/server/servicefixture.h"
@@ -37,7 +39,7 @@ inline int storeRecord(ServiceFixture &fixture, const TestAccount &account, cons
 /// Creates or replaces the record of \p tracker, without its settings, and returns the status.
 inline int storeTracker(ServiceFixture &fixture, const TestAccount &account, const Tracker &tracker)
 {
-    return storeRecord(fixture, account, {trackerCollection(), tracker.id, tracker.toFields()});
+    return storeRecord(fixture, account, {trackerCollection(), tracker.id, encodeTracker(tracker)});
 }
 
 /// Returns the trackers on the server with their settings.

@@ -3,6 +3,7 @@
 #include "models/import/profilestore.h"
 #include "models/import/rowidentity.h"
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/trackerrecord.h"
 #include "tests/support/files.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
@@ -116,12 +117,12 @@ TrackerList trackersWith(const QList<std::pair<QString, QList<TrackerField>>> &d
     QList<Record> records;
     for (const auto &[name, fields] : definitions) {
         Tracker tracker = newTracker({.name = name, .fields = fields});
-        records += tracker.toRecords();
+        records += encodeTrackerRecords(tracker);
     }
     for (const TrackerTemplate &predefined : trackerTemplates(QLocale::c())) {
         const Tracker tracker = newTracker(predefined.tracker);
         if (QStringList{u"gas"_s, u"sleep"_s, u"expenses"_s}.contains(predefined.id))
-            records += tracker.toRecords();
+            records += encodeTrackerRecords(tracker);
     }
     return TrackerList(records);
 }

@@ -69,8 +69,9 @@ struct Scenario
 
     Result<TrackerStatistics> compute(const Period &period, std::optional<PeriodUnit> unit = {}) const
     {
-        ReadingList source(tracker, entries);
-        return computeStatistics(source, tracker, period, calendar, timeOf(now).instant, unit);
+        const TrackerView view(tracker);
+        ReadingList source(view, entries);
+        return computeStatistics(source, view, period, calendar, timeOf(now).instant, unit);
     }
     TrackerStatistics month(int month) const
     {
@@ -78,8 +79,9 @@ struct Scenario
     }
     TrackerSummary summary() const
     {
-        ReadingList source(tracker, entries);
-        return *computeSummary(source, tracker, calendar, timeOf(now).instant);
+        const TrackerView view(tracker);
+        ReadingList source(view, entries);
+        return *computeSummary(source, view, calendar, timeOf(now).instant);
     }
 
     Tracker tracker;

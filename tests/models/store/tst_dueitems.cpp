@@ -226,7 +226,7 @@ private Q_SLOTS:
         const TrackerMapping mapping = TrackerMapping::propose(f.tracker("Other"), f.tracker());
         unwrap(f.store->mergeTracker(mapping, {{TrackerMerge::of(mapping).openQuestions.at(0).key, answer}}));
         QTEST(f.due(), "due");
-        QVERIFY(!f.tracker("Other").isListed());
+        QVERIFY(!isListed(f.tracker("Other")));
         unwrap(f.store->undo());
         QCOMPARE(f.due(), u"3/1"_s);
         QCOMPARE(f.tracker("Other").recurrences.size(), 1);

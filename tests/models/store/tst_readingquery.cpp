@@ -1,5 +1,6 @@
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
+#include "models/tracker/trackerrecord.h"
 #include "tests/support/inspectedreader.h"
 #include "tests/support/readinglist.h"
 #include "tests/support/testing.h"
@@ -62,7 +63,7 @@ private Q_SLOTS:
             QCOMPARE(std::exchange(stored.notes, {}).size(), stored.overall.count);
             QCOMPARE(std::exchange(stored.usedLabels, {}).size(), tracker.kind == TrackerKind::Meter ? 0 : 2);
             QCOMPARE(stored.tracker.kind, tracker.kind);
-            ReadingList source(tracker, entries);
+            ReadingList source(TrackerView(tracker), entries);
             QCOMPARE(withoutKeys(stored),
                      withoutKeys(unwrap(computeStatistics(source, stored.tracker, period, calendar, now()))));
         }
@@ -93,7 +94,7 @@ private Q_SLOTS:
 
         child = unwrap(m_fixture->store->trackers()).forId(child.id);
         child.fields[0].unit = u"bags"_s;
-        unwrap(m_fixture->records().apply(MutationKind::Edit, child.toChanges()));
+        unwrap(m_fixture->records().apply(MutationKind::Edit, trackerChanges(child)));
         QVERIFY(unwrap(query().statistics({child.id}, now()))
                     .omissions.contains({Omission::Kind::Formula, u"bmi"_s}));
     }
@@ -102,7 +103,7 @@ private Q_SLOTS:
     {
         Tracker body = simple("Body");
         body.fields = {{u"fat~a"_s, u"Fat"_s}, {u"fat~b"_s, u"Fat"_s}};
-        unwrap(m_fixture->records().apply(MutationKind::Edit, body.toChanges()));
+        unwrap(m_fixture->records().apply(MutationKind::Edit, trackerChanges(body)));
         const auto second = unwrap(query().statistics({.trackerId = body.id, .fieldKey = u"fat~b"_s}, now()));
         QCOMPARE(second.tracker.visibleFields().constFirst().name, u"Fat (2)"_s);
     }

@@ -1,5 +1,6 @@
 #include "models/entry/importedid.h"
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
@@ -445,7 +446,7 @@ private Q_SLOTS:
                             void (*change)(Tracker &)) {
             Tracker remote = defaultTracker();
             change(remote);
-            QTest::newRow(name) << remote.toFields() << state << QString::fromLatin1(definition);
+            QTest::newRow(name) << encodeTracker(remote) << state << QString::fromLatin1(definition);
         };
         row("renamed", SyncState::Pending, "Mine: Value (kg)", [](Tracker &t) { t.name = u"Mine"_s; });
         row("further field", SyncState::Pending, "General: Value (kg), Fat",
@@ -468,7 +469,7 @@ private Q_SLOTS:
         QStringList fields;
         for (const TrackerField &field : merged.visibleFields())
             fields += field.title();
-        QTEST(merged.record.value().sync.state, "state");
+        QTEST(merged.stored.record.value().sync.state, "state");
         QTEST(merged.name + ": "_L1 + fields.join(", "_L1), "definition");
         QCOMPARE(f.integrityViolations(), QString());
     }
@@ -477,11 +478,11 @@ private Q_SLOTS:
     {
         Fixture f;
         const Tracker tracker = f.create(definition(u"gas"_s, u"Gas"_s));
-        f.acknowledge(f.lease(), makeServerState(1, tracker.toFields()));
+        f.acknowledge(f.lease(), makeServerState(1, encodeTracker(tracker)));
         unwrap(f.store->remove({tracker.id}));
         f.acknowledge(f.lease(), makeServerState(2, {}, true));
         Tracker again = tracker;
-        again.record.reset();
+        again.stored.record.reset();
         unwrap(f.store->saveTracker(again));
         QCOMPARE(f.summary(), u"Gas[]"_s);
         QCOMPARE(f.lastOperation(tracker.id).baseVersion, 2);

@@ -2,6 +2,7 @@
 #include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/paymentmatcher.h"
 #include "models/tracker/trackerlist.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/unusualvalue.h"
 #include "models/tracker/valuetext.h"
 #include "sync/record/merge.h"
@@ -34,7 +35,7 @@ private Q_SLOTS:
         Tracker deleted = newTracker(simple("Weight"), Instant());
         deleted.state = TrackerState::Deleted;
         const Tracker replacement = newTracker(simple("Weight"));
-        const TrackerList trackers(deleted.toRecords() + replacement.toRecords(),
+        const TrackerList trackers(encodeTrackerRecords(deleted) + encodeTrackerRecords(replacement),
                                    {entryOf(deleted, QDate(2026, 1, 1), {"1"})});
         QCOMPARE(trackers.forId(replacement.id).title(), u"Weight"_s);
         QCOMPARE(trackers.forId(deleted.id).title(), u"Weight (2)"_s);
@@ -48,13 +49,13 @@ private Q_SLOTS:
         for (int i = 0; i < count; ++i) {
             Tracker tracker = newTracker(simple("Weight"), fromEpochMilliseconds(i));
             tracker.name = i == 1 ? u"Weight (2)"_s : u"Weight"_s;
-            records.append(Record{trackerCollection(), tracker.id, tracker.toFields()});
+            records.append(Record{trackerCollection(), tracker.id, encodeTracker(tracker)});
         }
         const TrackerList trackers(records, {});
         for (int i = 0; i < count; ++i) {
             const Tracker tracker = trackers.forId(records.at(i).id);
             QCOMPARE(tracker.title(), i == 0 ? u"Weight"_s : u"Weight (%1)"_s.arg(i + 1));
-            QCOMPARE(tracker.toFields(), records.at(i).fields);
+            QCOMPARE(encodeTracker(tracker), records.at(i).fields);
         }
     }
 
@@ -63,14 +64,14 @@ private Q_SLOTS:
         for (const TrackerTemplate &item : trackerTemplates()) {
             Tracker tracker = fromTemplate(item.id);
             tracker.reminder = Reminder{{QTime(7, 5), QTime(19, 0)}, {0b101}};
-            QVERIFY(trackerCollection().check(tracker.toFields()));
-            QVERIFY(tracker.checkEdit());
+            QVERIFY(trackerCollection().check(encodeTracker(tracker)));
+            QVERIFY(checkTracker(tracker));
             Tracker decoded = listOf({tracker}).forId(tracker.id);
-            QVERIFY(decoded.toChanges().isEmpty());
+            QVERIFY(trackerChanges(decoded).isEmpty());
             for (TrackerField &field : decoded.fields)
                 field.targetHistory.clear();
-            decoded.record.reset();
-            decoded.storedSettings.clear();
+            decoded.stored.record.reset();
+            decoded.stored.settings.clear();
             QVERIFY2(decoded == tracker, qPrintable(item.id));
         }
     }
@@ -104,7 +105,7 @@ private Q_SLOTS:
     void rejectsInvalidDefinition()
     {
         QFETCH(Tracker, tracker);
-        QVERIFY(!tracker.checkEdit());
+        QVERIFY(!checkTracker(tracker));
     }
 
     void neverReusesFieldKey()
@@ -120,7 +121,7 @@ private Q_SLOTS:
         Tracker tracker = fromTemplate(u"habit"_s);
         tracker.fields[0].isHidden = true;
         for (int count = 0; count <= maximumTrackerFields + 1; ++count) {
-            QCOMPARE(bool(tracker.checkEdit()), count >= 1 && count <= maximumTrackerFields);
+            QCOMPARE(bool(checkTracker(tracker)), count >= 1 && count <= maximumTrackerFields);
             tracker.addField({.key = {}, .name = u"Count"_s});
         }
     }
@@ -140,11 +141,11 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, fields);
         const Fields stored{{u"fields"_s, JsonText{fields}}, {u"kind"_s, u"new"_s}, {u"state"_s, u"new"_s}};
-        const Tracker tracker = Tracker::from({trackerCollection(), idOf("Weight"), stored});
-        QVERIFY(tracker.isListed());
+        const Tracker tracker = decodeTracker({trackerCollection(), idOf("Weight"), stored});
+        QVERIFY(isListed(tracker));
         QCOMPARE(formatValues(tracker, {.values = {{u"weight"_s, quantity("80", "kg")}}}, QLocale::c()),
                  u"80 kg"_s);
-        QCOMPARE(tracker.toFields().get<QString>(u"kind"_s), u"new"_s);
+        QCOMPARE(encodeTracker(tracker).get<QString>(u"kind"_s), u"new"_s);
     }
 
     void propertiesOfFieldMergeSeparately()
@@ -155,12 +156,13 @@ private Q_SLOTS:
         Tracker remote = base;
         remote.fields[0].unit = u"lb"_s;
         const auto merge = [&] {
-            return mergeFields(trackerCollection(), base.toFields(), local.toFields(), remote.toFields());
+            return mergeFields(trackerCollection(), encodeTracker(base), encodeTracker(local),
+                               encodeTracker(remote));
         };
         QVERIFY(merge().isConflictFree());
         remote.fields[0].name = u"Heft"_s;
         QVERIFY(!merge().isConflictFree());
-        QCOMPARE(Tracker::from({trackerCollection(), base.id, merge().fields}).fields[0].title(),
+        QCOMPARE(decodeTracker({trackerCollection(), base.id, merge().fields}).fields[0].title(),
                  u"Mass (lb)"_s);
     }
 

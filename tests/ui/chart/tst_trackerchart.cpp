@@ -231,8 +231,9 @@ private:
                                         const Period &period = {{{2026, 1, 1}, {2026, 1, 31}},
                                                                 PeriodUnit::Month})
     {
-        ReadingList source(tracker, entries);
-        return *computeStatistics(source, tracker, period, Calendar(), SyntheticEntrySource::newest());
+        const TrackerView view(tracker);
+        ReadingList source(view, entries);
+        return *computeStatistics(source, view, period, Calendar(), SyntheticEntrySource::newest());
     }
 };
 

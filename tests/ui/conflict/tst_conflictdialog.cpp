@@ -1,4 +1,5 @@
 #include "models/entry/fieldtext.h"
+#include "models/tracker/trackerrecord.h"
 #include "ui/conflict/conflictdialog.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
@@ -141,13 +142,14 @@ private Q_SLOTS:
         local.fields.first().unit = u"kPa"_s;
         Tracker remote = base;
         remote.fields.first().unit = u"bar"_s;
-        open({base.id, base.toFields(), local.toFields(), remote.toFields(), 4, trackerCollection()});
+        open({base.id, encodeTracker(base), encodeTracker(local), encodeTracker(remote), 4,
+              trackerCollection()});
         VERIFY_CONTAINS(visibleText(*m_dialog, "headlineLabel"), "Blood Pressure");
         QCOMPARE(optionTexts(), (QStringList{u"kPa"_s, u"bar"_s}));
         QVERIFY(labels().contains(u"Systolic: Unit"_s));
         QVERIFY(button("keepBothButton")->isHidden());
         QTest::mouseClick(visibleOptions().first(), Qt::LeftButton);
-        QCOMPARE(save().fields, std::optional(local.toFields()));
+        QCOMPARE(save().fields, std::optional(encodeTracker(local)));
 
         const auto weekStart = [](const QString &day) {
             return Fields{{u"name"_s, u"weekStart"_s}, {u"value"_s, day}};
@@ -171,7 +173,8 @@ private Q_SLOTS:
         remote.fields[0].unit = u"kPa"_s;
         remote.addField({.key = {}, .name = u"Cuff"_s, .unit = u"cm"_s});
         remote.distinctFrom = {idOf("two")};
-        open({base.id, base.toFields(), local.toFields(), remote.toFields(), 4, trackerCollection()});
+        open({base.id, encodeTracker(base), encodeTracker(local), encodeTracker(remote), 4,
+              trackerCollection()});
         QVERIFY(checkedTexts().contains(u"kPa"_s) && checkedTexts().contains(u"Cuff (cm)"_s));
         findOption("Upper")->click();
         QVERIFY(!button("saveButton")->isEnabled());
@@ -181,7 +184,7 @@ private Q_SLOTS:
         expected.fields[0].name = u"Upper"_s;
         expected.fields[1].decimals = 1;
         expected.distinctFrom += local.distinctFrom;
-        QCOMPARE(save().fields.value_or(Fields()), expected.toFields());
+        QCOMPARE(save().fields.value_or(Fields()), encodeTracker(expected));
     }
 
     void describesRecordsInWords_data()
@@ -203,7 +206,7 @@ private Q_SLOTS:
                 Tracker tracker = bloodPressure();
                 tracker.fields[0].minimum = tracker.fields[0].maximum = std::nullopt;
                 edit(tracker, side);
-                return tracker.toRecords().constLast();
+                return encodeTrackerRecords(tracker).constLast();
             };
             QTest::newRow(name) << recordOf(1) << recordOf(2) << translated(title) << text;
         };

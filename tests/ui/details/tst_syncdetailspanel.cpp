@@ -1,4 +1,5 @@
 #include "models/entry/fieldtext.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/texts/attempttext.h"
 #include "sync/internal/texts/timetext.h"
 #include "sync/widgets/syncbadgedelegate.h"
@@ -105,7 +106,7 @@ private Q_SLOTS:
         VERIFY_CONTAINS(labelText("headlineLabel"), "Blood Pressure", "72.5 mmHg");
 
         m_details.record.collection = trackerCollection();
-        m_details.record.fields = tracker.toFields();
+        m_details.record.fields = encodeTracker(tracker);
         m_panel->setDetails(m_details);
         VERIFY_CONTAINS(labelText("fieldsLabel"), "Diastolic", "bpm");
         QVERIFY(!labelText("fieldsLabel").contains(u'{'));

@@ -1,4 +1,5 @@
 #include "models/entry/fieldtext.h"
+#include "models/tracker/trackerrecord.h"
 #include "ui/editor/entryeditdialog.h"
 
 #include "sync/internal/widgets/inlinemessage.h"

@@ -1,3 +1,4 @@
+#include "models/tracker/trackerrecord.h"
 #include "ui/mainwindow/mainwindow.h"
 
 #include "sync/internal/texts/faulttext.h"

@@ -1,3 +1,4 @@
+#include "models/tracker/trackerrecord.h"
 #include "ui/overview/overviewpage.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
@@ -37,7 +38,7 @@ Record recordOf(const Tracker &tracker, SyncState state = SyncState::Synced)
 {
     return {.collection = trackerCollection(),
             .id = tracker.id,
-            .fields = tracker.toFields(),
+            .fields = encodeTracker(tracker),
             .sync = {state, {}, {}}};
 }
 

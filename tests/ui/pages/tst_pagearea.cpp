@@ -1,4 +1,5 @@
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/trackerrecord.h"
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/details/syncdetailspanel.h"
@@ -173,9 +174,9 @@ private Q_SLOTS:
         entry.id = tracker.id;
         entry.sync = {state, QStringLiteral("FORBIDDEN"), {}};
         RecordDetails details = WindowFixture::detailsOf(entry);
-        const ServerState server{2, tracker.toFields()};
+        const ServerState server{2, encodeTracker(tracker)};
         tracker.name = QStringLiteral("Mass");
-        details.record = {trackerCollection(), entry.id, tracker.toFields(), false, server, entry.sync};
+        details.record = {trackerCollection(), entry.id, encodeTracker(tracker), false, server, entry.sync};
         connect(&window().browser(), &EntryBrowser::detailsRequested, &window(),
                 [this, details](const std::optional<RecordId> &id) {
                     if (id == details.record.id)

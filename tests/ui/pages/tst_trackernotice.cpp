@@ -1,3 +1,4 @@
+#include "models/tracker/trackerrecord.h"
 #include "ui/pages/trackernotice.h"
 
 #include "tests/support/testing.h"
@@ -29,7 +30,7 @@ struct Fixture
     {
         QList<Record> records;
         for (const Tracker &tracker : stored)
-            records += tracker.toRecords();
+            records += encodeTrackerRecords(tracker);
         const EntryFields entry{stored.first().id, QDate(2026, 1, 13)};
         const TrackerList trackers(records, QList<EntryFields>(hasEntries ? 1 : 0, entry));
         notice.setTracker(trackers.forId(entry.trackerId), trackers);
@@ -116,7 +117,7 @@ private Q_SLOTS:
 
     void answersApplyToSelectedUnlikelyEntries()
     {
-        TrackerStatistics statistics{weight(u"kg"_s, 1)};
+        TrackerStatistics statistics{TrackerView(weight(u"kg"_s, 1))};
         for (const char *value : {"728", "731", "735"})
             statistics.unlikelyEntries.append(
                 {{idOf(value), entryOf(statistics.tracker, QDate(2026, 1, 13), {value})},

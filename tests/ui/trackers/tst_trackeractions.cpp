@@ -1,4 +1,5 @@
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testing.h"
@@ -49,7 +50,7 @@ struct Fixture
         trackers.insert(tracker.id, tracker);
         QList<Record> records;
         for (const Tracker &stored : std::as_const(trackers))
-            records += stored.toRecords();
+            records += encodeTrackerRecords(stored);
         state.setTrackers(TrackerList(records, {{currentId, QDate(2026, 1, 1)}}));
     }
 
@@ -262,7 +263,7 @@ private Q_SLOTS:
         f.actions->setUnitCounts({});
         QCOMPARE(f.saved.size(), 1);
         QCOMPARE(f.saved[0].fields[0].maximum, quantity("80", "kg"));
-        QCOMPARE(f.saved[0].toChanges(f.targetStart).size(), 1);
+        QCOMPARE(trackerChanges(f.saved[0], f.targetStart).size(), 1);
     }
 
     void templateNumbersTakeTypedUnit()
@@ -374,7 +375,7 @@ private Q_SLOTS:
         f.actions->editPrices();
         f.click("acceptButton");
         QCOMPARE(f.saved.size(), 1);
-        QVERIFY(f.saved[0].toChanges().isEmpty());
+        QVERIFY(trackerChanges(f.saved[0]).isEmpty());
     }
 
     void invalidInputStaysAtField_data()
@@ -436,7 +437,7 @@ private Q_SLOTS:
         QVERIFY(!f.actions->hasUnsavedChanges());
         f.click("acceptButton");
         QCOMPARE(f.saved.size(), 1);
-        QVERIFY(f.saved[0].toChanges(f.targetStart).isEmpty());
+        QVERIFY(trackerChanges(f.saved[0], f.targetStart).isEmpty());
     }
 
     void removedFieldKeepsKeyAndCanBeRestored()
@@ -479,7 +480,7 @@ private Q_SLOTS:
         f.type("nameEdit", u"Bathroom"_s);
         f.click("acceptButton");
         changed.name = u"Bathroom"_s;
-        QVERIFY(f.saved.value(0).toFields() == changed.toFields());
+        QVERIFY(encodeTracker(f.saved.value(0)) == encodeTracker(changed));
     }
 
     void mergeOffersOnlyCompatibleTrackers()

@@ -1,4 +1,5 @@
 #include "app/server/trackers/daybookendpoints.h"
+#include "models/tracker/trackerrecord.h"
 #include "tests/app/server/phonehelpers.h"
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/testing.h"
@@ -33,8 +34,8 @@ private Q_SLOTS:
             defaultTracker(), *OffsetDateTime::fromRfc3339("2026-01-13T09:10:00+09:00"), {"120"});
         expected.note = u"n"_s;
         QVERIFY(storedEntries(*m_fixture) == QList{expected});
-        QVERIFY(storedTrackers(*m_fixture).forId(defaultTracker().id).record.value().fields ==
-                defaultTracker().toFields());
+        QVERIFY(storedTrackers(*m_fixture).forId(defaultTracker().id).stored.record.value().fields ==
+                encodeTracker(defaultTracker()));
         QCOMPARE(m_fixture->send(makeRequest(receipt("k"), m_ann)).status, 200);
         QCOMPARE(post("next", simpleEntryJson(entryTwo)).status, 201);
         QCOMPARE(m_fixture->records().size(), std::size_t(3));

@@ -2,6 +2,7 @@
 #include "app/server/trackers/readingrequest.h"
 #include "models/calendar/accountsettings.h"
 #include "models/tracker/editing/unitcorrection.h"
+#include "models/tracker/trackerrecord.h"
 #include "sync/internal/protocol/credentialmessages.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "tests/app/server/phonehelpers.h"
@@ -437,7 +438,7 @@ private Q_SLOTS:
     void nameOfDefaultTrackerCreatesNoNamesake()
     {
         QCOMPARE(postValue("1", {}, "general"), u"General value=1"_s);
-        QVERIFY(storedTrackers(*m_fixture).forId(defaultTracker().id).record);
+        QVERIFY(storedTrackers(*m_fixture).forId(defaultTracker().id).stored.record);
     }
 
 private:
@@ -453,7 +454,7 @@ private:
 
     void storeWithSettings(const Tracker &tracker)
     {
-        for (const Record &record : tracker.toRecords())
+        for (const Record &record : encodeTrackerRecords(tracker))
             QVERIFY(storeRecord(*m_fixture, m_ann, record) < 300);
     }
 
@@ -461,7 +462,7 @@ private:
     void changeUnit(const RecordId &id, const QString &unit)
     {
         Tracker tracker = storedTrackers(*m_fixture).forId(id);
-        tracker.latestEntryAt = QDate(2026, 1, 13);
+        tracker.stored.latestEntryAt = QDate(2026, 1, 13);
         tracker.fields[0].unit = unit;
         QCOMPARE(store(tracker), 200);
     }
