@@ -22,10 +22,9 @@ constexpr int maxRecentEntries = 2000;
 /// Rows are usually stored in this order, and SQLite is fastest at appending to an index.
 const EntryOrder oldestFirst{.direction = Qt::AscendingOrder};
 
-RecordEdit editOf(const Entry &original, const EntryFields &edited)
+std::optional<qint64> versionOf(const std::optional<ServerState> &server)
 {
-    return {original.id, original.fields,
-            original.server ? std::optional(original.server->version) : std::nullopt, edited};
+    return server ? std::optional(server->version) : std::nullopt;
 }
 
 Error settledPeriodError() { return {ErrorKind::Stale, u"the item has been added already"_s}; }
@@ -104,8 +103,8 @@ QList<RecordChange> mergedSourceChanges(const TrackerMapping &mapping)
     Tracker source = mapping.source;
     source.recurrences.clear();
     source.stored.rules.clear();
-    if (source.id ==
-        defaultTracker().id) { // A later entry without a tracker has nothing to do with the target.
+    // A later entry without a tracker has nothing to do with the target.
+    if (source.id == defaultTracker().id) {
         source.setState(TrackerState::Deleted, {});
         return source.stored.record ? trackerChanges(source) : QList<RecordChange>();
     }
@@ -214,7 +213,7 @@ Result<void> EntryStore::addEntries(const QList<CheckedEntry> &entries)
 Result<void> EntryStore::editEntry(const Entry &original, const CheckedEntry &edited,
                                    const std::optional<Tracker> &tracker)
 {
-    const RecordEdit edit = editOf(original, edited.fields());
+    const RecordEdit edit{original.id, original.fields, versionOf(original.server), edited.fields()};
     if (!tracker)
         return update(edit);
     return transaction([&]() -> Result<void> {
@@ -232,8 +231,7 @@ Result<void> EntryStore::restoreRevision(const Record &current, const Revision &
         for (const QString &name : {u"rule"_s, u"period"_s, u"importedRow"_s})
             earlier.set(name, current.fields.value(name));
     }
-    const auto version = current.server ? std::optional(current.server->version) : std::nullopt;
-    return update({current.id, current.fields, version, earlier});
+    return update({current.id, current.fields, versionOf(current.server), earlier});
 }
 
 Result<void> EntryStore::restoreEntries(const QList<RecordId> &ids)
@@ -309,7 +307,9 @@ Result<QList<RecordChange>> EntryStore::changesToSave(const Tracker &tracker) co
     // A stored placeholder would conflict with the record that is still to arrive.
     const bool isPlaceholder = !tracker.stored.record && tracker.id != defaultTracker().id &&
                                tracker.name == Tracker::placeholder(tracker.id).name;
-    const auto changes = isPlaceholder ? QList<RecordChange>() : trackerChanges(tracker);
+    if (isPlaceholder)
+        return QList<RecordChange>();
+    const auto changes = trackerChanges(tracker);
     if (!changes.isEmpty())
         TRY(checkTracker(tracker));
     return changes;
@@ -332,8 +332,8 @@ Result<void> EntryStore::saveTracker(const Tracker &tracker, QDate targetStart)
 {
     TRY(checkName(tracker));
     TRY(checkTracker(tracker));
-    return apply(tracker.isInUse() ? MutationKind::Edit : MutationKind::Add,
-                 trackerChanges(tracker, targetStart));
+    const MutationKind kind = tracker.isInUse() ? MutationKind::Edit : MutationKind::Add;
+    return apply(kind, trackerChanges(tracker, targetStart));
 }
 
 Result<void> EntryStore::archiveTracker(Tracker tracker)
@@ -418,8 +418,12 @@ Result<void> EntryStore::correctUnits(Tracker edited, const QList<UnitCorrection
     TRY_ASSIGN(auto lastChanges, changesToSave(edited));
     if (!lastChanges.isEmpty())
         lastChanges = trackerChanges(edited, targetStart);
-    TRY_ASSIGN(const auto listed,
-               ids ? Result<QList<RecordId>>(*ids) : entryIds({.trackerId = edited.id}, oldestFirst));
+    QList<RecordId> listed;
+    if (ids) {
+        listed = *ids;
+    } else {
+        TRY_ASSIGN(listed, entryIds({.trackerId = edited.id}, oldestFirst));
+    }
     const auto correct = [&](EntryFields &entry) -> Result<void> {
         if (entry.trackerId != edited.id)
             return {};
@@ -505,8 +509,9 @@ Result<QList<RecordId>> EntryStore::findDuplicates(const TrackerMapping &mapping
                 const RecordId twinRow = toScope.apply(fromScope.apply(row));
                 const RecordId twin = targetRows.take(twinRow);
                 // A typed entry that is paired with its row is never the copy.
-                const RecordId copy =
-                    std::max(id == row ? id : RecordId(), twin == twinRow ? twin : RecordId());
+                const RecordId sourceCopy = id == row ? id : RecordId();
+                const RecordId targetCopy = twin == twinRow ? twin : RecordId();
+                const RecordId copy = std::max(sourceCopy, targetCopy);
                 if (twin.isNull() || copy.isNull())
                     continue;
                 TRY(progress().check());
@@ -540,8 +545,8 @@ Result<void> EntryStore::deleteTracker(const Tracker &tracker)
     // A tracker without a record disappears with its entries.
     const auto changes = tracker.stored.record ? trackerChanges(deleted) : QList<RecordChange>();
     return applyInBatches(MutationKind::Delete, changes, ids, [&tracker](const Record &record) {
-        return EntryFields::from(record.fields).trackerId == tracker.id ? std::nullopt
-                                                                        : std::optional(record.fields);
+        const bool isOwn = EntryFields::from(record.fields).trackerId == tracker.id;
+        return isOwn ? std::nullopt : std::optional(record.fields);
     });
 }
 
@@ -648,7 +653,9 @@ Result<void> EntryStore::editEntries(const QList<RecordChange> &changes, const Q
         EntryFields edited = original;
         if (record.collection.name == entryCollection().name)
             TRY(edit(edited));
-        return std::optional(edited == original ? record.fields : Fields(edited));
+        if (edited == original)
+            return std::optional(record.fields);
+        return std::optional(Fields(edited));
     };
     return applyInBatches(MutationKind::Edit, changes, ids, transform, lastChanges);
 }
@@ -693,7 +700,10 @@ Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, cons
     const auto nearest = [&](Qt::SortOrder direction) -> Result<QList<Entry>> {
         const bool isEarlier = direction == Qt::DescendingOrder;
         EntryFilter filter{.trackerId = tracker.id};
-        (isEarlier ? filter.to : filter.from) = time.date();
+        if (isEarlier)
+            filter.to = time.date();
+        else
+            filter.from = time.date();
         for (int limit = pageSize;; limit *= 2) {
             TRY_ASSIGN(auto found, entries(filter, {.direction = direction}, limit));
             const bool isComplete = found.size() < limit;
@@ -706,10 +716,10 @@ Result<AdjacentEntries> EntryStore::adjacentEntries(const Tracker &tracker, cons
     };
     TRY_ASSIGN(const auto earlier, nearest(Qt::DescendingOrder));
     const Instant now = handle().clock->now();
-    if (!tracker.spendingField() &&
-        std::ranges::none_of(tracker.fields, [&tracker](const TrackerField &field) {
-            return tracker.aggregationOf(field) == TrackerKind::Meter;
-        }))
+    const auto isMeter = [&tracker](const TrackerField &field) {
+        return tracker.aggregationOf(field) == TrackerKind::Meter;
+    };
+    if (!tracker.spendingField() && std::ranges::none_of(tracker.fields, isMeter))
         return AdjacentEntries{earlier, {}, now};
     TRY_ASSIGN(const auto later, nearest(Qt::AscendingOrder));
     return AdjacentEntries{earlier, later, now};

@@ -87,7 +87,9 @@ Result<QList<EntryNote>> readNotes(const RecordReader &reader, const TrackerStat
     if (statistics.tracker.spendingField()) // The note of a payment only describes that payment.
         query = query.where(u"values"_s, Query::Equal, {});
     TRY_ASSIGN(const QList<Record> records, reader.records(query.limit(maxNotes + 1)));
-    for (const Record &record : records.size() > maxNotes ? QList<Record>() : records) {
+    if (records.size() > maxNotes)
+        return notes;
+    for (const Record &record : records) {
         const EntryFields entry = EntryFields::from(record.fields);
         const bool hasValues = !entry.values.isEmpty();
         const bool isFiltered = statistics.label && foldCase(entry.label) != foldCase(*statistics.label);
@@ -120,7 +122,8 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
             }
         }
         const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
-        ReadingScanner scanner(m_reader, isCalculated ? view.inputView() : view, m_progress, label);
+        const TrackerView scanned = isCalculated ? view.inputView() : view;
+        ReadingScanner scanner(m_reader, scanned, m_progress, label);
         std::optional<CalculatedReadings> results;
         ReadingSource *source = &scanner;
         if (isCalculated)
@@ -158,8 +161,8 @@ Result<Correlation> ReadingQuery::correlation(const CorrelationRequest &request,
 {
     TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
     // Tomorrow in UTC is today or later in every time zone.
-    const QDate last =
-        request.range.to.isValid() ? request.range.to : EntryTime(OffsetDateTime{now, {}}).date().addDays(1);
+    const QDate tomorrow = EntryTime(OffsetDateTime{now, {}}).date().addDays(1);
+    const QDate last = request.range.to.isValid() ? request.range.to : tomorrow;
     const DateRange range{std::max(request.range.from, last.addDays(1 - Correlation::maxDays)), last};
     const auto valuesOf = [&](const CorrelationRequest::Side &side, int offset) -> Result<DayValues> {
         const Period period{{range.from.addDays(offset), range.to.addDays(offset)}};
@@ -168,7 +171,8 @@ Result<Correlation> ReadingQuery::correlation(const CorrelationRequest &request,
         return DayValues::from(trackers.forId(side.trackerId), days);
     };
     TRY_ASSIGN(const DayValues first, valuesOf(request.first, 0));
-    TRY_ASSIGN(const DayValues second, valuesOf(request.second, request.isNextDay ? 1 : 0));
+    const int secondOffset = request.isNextDay ? 1 : 0;
+    TRY_ASSIGN(const DayValues second, valuesOf(request.second, secondOffset));
     return Correlation{first, second, request.isNextDay};
 }
 

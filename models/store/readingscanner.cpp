@@ -92,7 +92,8 @@ Reading ReadingScanner::emptyReading() const
 {
     Reading reading;
     reading.values.resize(qsizetype(m_scales.size()));
-    reading.replacedValues.resize(m_tracker.kind == TrackerKind::Meter ? qsizetype(m_scales.size()) : 0);
+    if (m_tracker.kind == TrackerKind::Meter)
+        reading.replacedValues.resize(qsizetype(m_scales.size()));
     return reading;
 }
 

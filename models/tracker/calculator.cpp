@@ -12,6 +12,9 @@ namespace daybook {
 
 namespace {
 
+/// Results must be smaller, so that their millionths fit into 64 bits.
+constexpr double resultLimit = 1e12;
+
 /// A field in a stored formula, which has the form `{KEY@UNIT}`.
 struct Reference
 {
@@ -54,6 +57,14 @@ std::optional<Rational> inCurrentUnit(const CalculatedField &field, const Consta
 {
     const auto conversion = conversionBetween(value.unit, field.unit);
     return conversion ? std::optional((*conversion)(value.number)) : std::nullopt;
+}
+
+/// Returns the conversion from \p source to the unit of \p reference. A reference without a unit uses the
+/// display unit.
+std::optional<UnitConversion> conversionFor(const Reference &reference, const TrackerField &source)
+{
+    const QString unit = reference.unit.isEmpty() ? source.displayUnit() : reference.unit;
+    return conversionBetween(source.displayUnit(), unit);
 }
 
 mu::string_type toParserText(const QString &text)
@@ -108,8 +119,9 @@ void Calculator::Private::addStep(const CalculatedField &field, QStringList depe
     auto step = std::make_unique<Step>();
     if (field.isConstant() && !field.constants.isEmpty()) {
         for (const ConstantValue &constant : field.constants) {
-            const auto number = inCurrentUnit(field, constant);
-            step->constants.append({constant.from, number ? number->toDouble() : qQNaN()});
+            const auto converted = inCurrentUnit(field, constant);
+            const double number = converted ? converted->toDouble() : qQNaN();
+            step->constants.append({constant.from, number});
         }
         step->constants.first().from = {};
         step->result = &values[field.key];
@@ -119,10 +131,7 @@ void Calculator::Private::addStep(const CalculatedField &field, QStringList depe
     for (const Reference &reference : referencesIn(field.formula)) {
         const auto source = namedField(tracker, reference.key);
         const CalculatedField *calculated = tracker.calculatedField(reference.key);
-        const auto conversion =
-            source ? conversionBetween(source->displayUnit(),
-                                       reference.unit.isEmpty() ? source->displayUnit() : reference.unit)
-                   : std::nullopt;
+        const auto conversion = source ? conversionFor(reference, *source) : std::nullopt;
         if (!source)
             problem =
                 tr("The formula of “%1” uses a field that was removed. Correct the formula.").arg(field.name);
@@ -159,10 +168,11 @@ void Calculator::Private::addStep(const CalculatedField &field, QStringList depe
             return;
         }
     }
-    problem = (expression.isEmpty()
-                   ? tr("Enter a number or a formula for “%1”.")
-                   : tr("The formula of “%1” is incomplete. Put +, -, *, / or ^ between each two values."))
-                  .arg(field.name);
+    if (expression.isEmpty())
+        problem = tr("Enter a number or a formula for “%1”.").arg(field.name);
+    else
+        problem = tr("The formula of “%1” is incomplete. Put +, -, *, / or ^ between each two values.")
+                      .arg(field.name);
 }
 
 Calculator::Calculator(const Tracker &tracker, const QString &fieldKey) : d(std::make_shared<Private>())
@@ -180,7 +190,7 @@ Calculator::Calculator(const Tracker &tracker, const QString &fieldKey) : d(std:
         d->inputs += field;
         d->hasAmounts = d->hasAmounts || isAmount;
         sample += std::sqrt(double(sample.size()) * 10 + 7);
-        doubled += sample.last() * (isAmount ? 2 : 1);
+        doubled += isAmount ? sample.last() * 2 : sample.last();
     }
     const auto result = evaluate(sample, {});
     const auto doubledResult = evaluate(doubled, {});
@@ -195,7 +205,8 @@ bool Calculator::isRatio() const { return d->isRatio; }
 
 TrackerKind Calculator::kind() const
 {
-    return d->hasAmounts && !d->isRatio ? TrackerKind::Amount : TrackerKind::Measurement;
+    const bool isSummed = d->hasAmounts && !d->isRatio;
+    return isSummed ? TrackerKind::Amount : TrackerKind::Measurement;
 }
 
 std::optional<double> Calculator::evaluate(const QList<double> &values, QDate day) const
@@ -210,7 +221,7 @@ std::optional<double> Calculator::evaluate(const QList<double> &values, QDate da
         // The first evaluation has found all syntax errors.
         *step->result =
             step->constants.isEmpty() ? step->parser.Eval() : settingOn(step->constants, day)->number;
-        if (!std::isfinite(*step->result) || std::abs(*step->result) >= 1e12)
+        if (!std::isfinite(*step->result) || std::abs(*step->result) >= resultLimit)
             return {};
     }
     return *d->steps.back()->result;
@@ -257,11 +268,14 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
         const QString word = token.captured().toLower();
         const auto number =
             token.hasCaptured(u"number"_s) ? Rational::fromUserText(word, locale) : std::nullopt;
+        qsizetype consumed = token.capturedLength();
         if (field != fields.end()) {
             const auto old = std::ranges::find(previous, field->key, &Reference::key);
             const bool keepsUnit = old != previous.end() && !old->unit.isEmpty() &&
                                    conversionBetween(field->displayUnit(), old->unit);
-            formula += u'{' + field->key + u'@' + (keepsUnit ? old->unit : field->displayUnit()) + u'}';
+            const QString unit = keepsUnit ? old->unit : field->displayUnit();
+            formula += u'{' + field->key + u'@' + unit + u'}';
+            consumed = field->name.size();
         } else if (number) {
             formula += number->toString(6);
         } else if (symbols.contains(word) || synonyms.contains(word)) {
@@ -280,7 +294,7 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
                          tr("“%1” is not a field. Use numbers, + - * / ^ and these names: %2.")
                              .arg(token.captured(), names.join(u", "_s))};
         }
-        rest.remove(0, field != fields.end() ? field->name.size() : token.capturedLength());
+        rest.remove(0, consumed);
     }
     return formula;
 }

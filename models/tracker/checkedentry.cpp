@@ -33,10 +33,13 @@ std::optional<UnusualValue> findSamePayment(const Tracker &tracker, const EntryF
     for (const QList<Entry> others = adjacent.earlier + adjacent.later; const Entry &other : others) {
         const bool repeatsRule = other.fields.occurrence && !matchPayments(tracker, {other}, typed).isEmpty();
         const bool repeatsRow = other.id.isDerived() && !matchPayments(tracker, typed, {other}).isEmpty();
-        if (const auto payment = repeatsRule || repeatsRow ? paymentOf(tracker, other.fields) : std::nullopt)
-            return UnusualValue{
-                UnusualValue::Reason::SamePayment,    *tracker.spendingField(),      false, {},
-                {payment->amount, payment->currency}, other.fields.recordedAt.date()};
+        if (!repeatsRule && !repeatsRow)
+            continue;
+        if (const auto payment = paymentOf(tracker, other.fields))
+            return UnusualValue{.reason = UnusualValue::Reason::SamePayment,
+                                .field = *tracker.spendingField(),
+                                .adjacentValue = {payment->amount, payment->currency},
+                                .adjacentDate = other.fields.recordedAt.date()};
     }
     return {};
 }

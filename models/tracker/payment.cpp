@@ -31,15 +31,20 @@ std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entr
             currencies += value.unit;
         return value.number.thousandths();
     };
-    const qint64 spent = amountOf(spending->key) * (spending->spendingSign < 0 ? -1 : 1);
+    const int spendingSign = spending->spendingSign < 0 ? -1 : 1;
+    const qint64 spent = amountOf(spending->key) * spendingSign;
     qint64 income = 0;
     for (const QStringList keys = incomeKeys(tracker); const QString &key : keys)
         income += amountOf(key);
     const auto amount = Decimal::fromThousandths(std::abs(spent) + income);
     if (!amount || income < 0 || (spent == 0) == (income == 0) || currencies.size() != 1)
         return {};
-    using enum PaymentKind;
-    return Payment{income > 0 ? Income : spent > 0 ? Spending : Refund, *amount, *currencies.cbegin()};
+    const QString &currency = *currencies.cbegin();
+    if (income > 0)
+        return Payment{PaymentKind::Income, *amount, currency};
+    if (spent > 0)
+        return Payment{PaymentKind::Spending, *amount, currency};
+    return Payment{PaymentKind::Refund, *amount, currency};
 }
 
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind)
@@ -55,8 +60,10 @@ EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKi
     const bool isNegative = !isIncome && (kind == PaymentKind::Spending) == (spending.spendingSign < 0);
     for (const QString &key : keys)
         entry.values.remove(key);
-    const Decimal number = *Decimal::fromThousandths(payment->amount.thousandths() * (isNegative ? -1 : 1));
-    entry.values.insert(isIncome ? keys.first() : spending.key, {number, payment->currency});
+    const int sign = isNegative ? -1 : 1;
+    const Decimal number = *Decimal::fromThousandths(payment->amount.thousandths() * sign);
+    const QString &key = isIncome ? keys.first() : spending.key;
+    entry.values.insert(key, {number, payment->currency});
     return entry;
 }
 

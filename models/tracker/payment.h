@@ -15,7 +15,10 @@ struct Payment
     QString currency = {};
 
     /// Returns the money that the user has spent, in thousandths. It is negative for money received.
-    qint64 outflow() const { return amount.thousandths() * (kind == PaymentKind::Spending ? 1 : -1); }
+    qint64 outflow() const
+    {
+        return kind == PaymentKind::Spending ? amount.thousandths() : -amount.thousandths();
+    }
 };
 
 /// Returns no value unless \p entry has either an amount in the Tracker::spendingField() of \p tracker, or

@@ -51,9 +51,9 @@ bool haveEqualValues(const Tracker &tracker, const EntryFields &a, const EntryFi
 {
     return std::equal(a.values.keyBegin(), a.values.keyEnd(), b.values.keyBegin(), b.values.keyEnd()) &&
            std::ranges::all_of(tracker.fields, [&](const TrackerField &field) {
-               const auto number = field.toDisplay(a.value(field.key));
-               return number ? number == field.toDisplay(b.value(field.key))
-                             : a.value(field.key) == b.value(field.key);
+               if (const auto number = field.toDisplay(a.value(field.key)))
+                   return number == field.toDisplay(b.value(field.key));
+               return a.value(field.key) == b.value(field.key);
            });
 }
 
@@ -84,7 +84,9 @@ std::optional<Similarity> similarityOf(const Tracker &tracker, const MatchCandid
         return Similarity::TextAndNearAmount;
     // A salary varies, and the bank names the employer instead of the user's note.
     const bool isSalary = a.occurrence && expected.payment->outflow() < 0 && actual.entry->hasImportedRow();
-    return isNear && isSalary ? std::optional(Similarity::NearIncome) : std::nullopt;
+    if (isNear && isSalary)
+        return Similarity::NearIncome;
+    return {};
 }
 
 /// Returns the dates that another record of \p expected can have, apart from a late booking.
@@ -96,7 +98,9 @@ DateRange usualDays(const MatchCandidate &expected)
     if (!expected.payment || !period.isBounded())
         return {date, date};
     // A monthly payment can be made before a weekend or a holiday, even in the previous month.
-    const int margin = period.dayCount() > 7 ? 5 : 0;
+    constexpr int maxShiftDays = 5;
+    const bool isLongerThanWeek = period.dayCount() > 7;
+    const int margin = isLongerThanWeek ? maxShiftDays : 0;
     return {std::min(period.from, date.addDays(-margin)), std::max(period.to, date.addDays(margin))};
 }
 
@@ -116,13 +120,15 @@ QList<PaymentPair> matchPayments(const Tracker &tracker, const QList<Entry> &exp
     for (qsizetype index = 0; index < expected.size(); ++index) {
         const MatchCandidate first(tracker, expected[index]);
         const DateRange usual = usualDays(first);
-        const DateRange booking{first.date(), first.date().addDays(first.payment ? maxBookingDelay : 0)};
+        const int bookingDelay = first.payment ? maxBookingDelay : 0;
+        const DateRange booking{first.date(), first.date().addDays(bookingDelay)};
         const auto end = byDate.upper_bound(std::max(usual.to, booking.to));
         for (auto other = byDate.lower_bound(usual.from); other != end; ++other) {
             const auto &[date, second] = *other;
             const bool isBooking = second.entry->hasImportedRow() && booking.contains(date);
-            const auto similarity =
-                isBooking || usual.contains(date) ? similarityOf(tracker, first, second) : std::nullopt;
+            if (!isBooking && !usual.contains(date))
+                continue;
+            const auto similarity = similarityOf(tracker, first, second);
             if (!similarity)
                 continue;
             // A bank books equal payments in their order. The nearest date would leave the first without a
@@ -150,7 +156,8 @@ EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry
 {
     // Only the user knows whether money received is income or a refund.
     const auto payment = paymentOf(tracker, typed);
-    typed.values.insert((payment ? withPaymentKind(tracker, row.fields, payment->kind) : row.fields).values);
+    const EntryFields booked = payment ? withPaymentKind(tracker, row.fields, payment->kind) : row.fields;
+    typed.values.insert(booked.values);
     typed.importedRow = row.id;
     typed.bookingDate = row.fields.recordedAt.date();
     if (typed.note.isEmpty())

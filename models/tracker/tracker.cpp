@@ -131,7 +131,8 @@ void Tracker::applyTargetHistories()
         fields, [](const TrackerField &field) { return field.hasTarget() && !field.isHidden; });
     if (leading != fields.end())
         targetPeriod = leading->targetHistory.last().period;
-    targetDays = (leading == fields.end() ? fields.first() : *leading).targetHistory.last().days;
+    const TrackerField &scheduled = leading == fields.end() ? fields.first() : *leading;
+    targetDays = scheduled.targetHistory.last().days;
 }
 
 QList<TrackerField> Tracker::visibleFields() const
@@ -190,9 +191,9 @@ bool Tracker::isExcused(QDate day) const
 {
     const auto field = std::ranges::find_if(
         fields, [](const TrackerField &other) { return other.hasTarget() && !other.isHidden; });
-    const Target target = field != fields.end() && field->targetHistory.size() > 1
-                              ? field->targetOn(day)
-                              : Target{.period = targetPeriod, .days = targetDays};
+    Target target{.period = targetPeriod, .days = targetDays};
+    if (field != fields.end() && field->targetHistory.size() > 1)
+        target = field->targetOn(day);
     return skippedDays.contains(day) || (target.period == PeriodUnit::Day && !target.days.includes(day));
 }
 
@@ -211,9 +212,15 @@ void Tracker::addField(TrackerField field, Random &random)
 
 TrackerKind Tracker::aggregationOf(const TrackerField &field) const
 {
-    return field.aggregation.value_or(field.type == FieldType::CheckMark ? TrackerKind::Amount
-                                      : field.type == FieldType::Rating  ? TrackerKind::Measurement
-                                                                         : kind);
+    if (field.aggregation)
+        return *field.aggregation;
+    switch (field.type) {
+    case FieldType::CheckMark: return TrackerKind::Amount;
+    case FieldType::Rating: return TrackerKind::Measurement;
+    case FieldType::Number:
+    case FieldType::Duration: break;
+    }
+    return kind;
 }
 
 std::optional<Occurrence> Tracker::ownOccurrence(const EntryFields &entry) const

@@ -88,8 +88,8 @@ struct SearchedNumber
         // A list rounds a converted value to fewer digits.
         const Rational millionths(std::llround(shown * 1e6), 1'000'000);
         const bool isRounded = conversion.factor != 1 && !conversion.field.isDuration();
-        const double rounded =
-            millionths.toString(isRounded ? shownDecimals(conversion.field, millionths) : 3).toDouble();
+        const int decimals = isRounded ? shownDecimals(conversion.field, millionths) : 3;
+        const double rounded = millionths.toString(decimals).toDouble();
         return rounded == magnitude || std::floor(rounded) == magnitude;
     }
 };
@@ -166,7 +166,8 @@ Query TrackerDisplay::orderByValue(const Query &query, const QString &fieldKey, 
         constexpr int digits = 15; // Hides the binary error, so that 100 g equals 0.1 kg.
         for (ValueIterator value(values.back()); value.next();) {
             const auto &conversion = converter->conversionFor(storedTextOf(values.front()), value);
-            if (key.empty() ? conversion.isFirstField : value.key() == key)
+            const bool isSortField = key.empty() ? conversion.isFirstField : value.key() == key;
+            if (isSortField)
                 return JsonText{QByteArray::number(conversion(value), 'g', digits)};
         }
         return {};

@@ -23,7 +23,9 @@ QString trackerKindName(TrackerKind kind) { return trackerKindNames().at(static_
 std::optional<TrackerKind> trackerKindFromName(const QString &name)
 {
     const qsizetype index = trackerKindNames().indexOf(name);
-    return index < 0 ? std::nullopt : std::optional(static_cast<TrackerKind>(index));
+    if (index < 0)
+        return {};
+    return static_cast<TrackerKind>(index);
 }
 
 QString TrackerField::title() const
@@ -37,8 +39,9 @@ QString TrackerField::format() const
     case FieldType::Duration: return u"duration"_s;
     case FieldType::CheckMark: return u"check"_s;
     case FieldType::Rating:
-        return ratingWords.join(QString()).isEmpty() ? "rating"_L1 + QString::number(ratingWords.size())
-                                                     : "rating="_L1 + ratingWords.join(u',');
+        if (ratingWords.join(QString()).isEmpty())
+            return "rating"_L1 + QString::number(ratingWords.size());
+        return "rating="_L1 + ratingWords.join(u',');
     case FieldType::Number: break;
     }
     return decimals ? QString::number(*decimals) : u"auto"_s;
@@ -56,10 +59,14 @@ bool TrackerField::setFormat(const QString &text)
         return false;
     for (QString &word : words)
         word = word.simplified();
-    type = isRating                ? FieldType::Rating
-           : text == "duration"_L1 ? FieldType::Duration
-           : text == "check"_L1    ? FieldType::CheckMark
-                                   : FieldType::Number;
+    if (isRating)
+        type = FieldType::Rating;
+    else if (text == "duration"_L1)
+        type = FieldType::Duration;
+    else if (text == "check"_L1)
+        type = FieldType::CheckMark;
+    else
+        type = FieldType::Number;
     decimals = match.hasCaptured(1) ? std::optional(text.toInt()) : std::nullopt;
     ratingWords = words;
     return true;
@@ -67,7 +74,8 @@ bool TrackerField::setFormat(const QString &text)
 
 QString TrackerField::displayUnit() const
 {
-    return isDuration() && dimensionOf(unit) != Dimension::Time ? u"h"_s : unit;
+    const bool lacksTimeUnit = isDuration() && dimensionOf(unit) != Dimension::Time;
+    return lacksTimeUnit ? u"h"_s : unit;
 }
 
 bool TrackerField::accepts(const QString &other) const
@@ -125,8 +133,12 @@ Result<Quantity> TrackerField::normalized(Quantity value) const
 
 std::optional<Goal> TrackerField::goal(QDate day) const
 {
-    const Goal *found = day.isNull() && !goals.isEmpty() ? &goals.last() : settingOn(goals, day);
-    return found && toDisplay(found->value) ? std::optional(*found) : std::nullopt;
+    if (goals.isEmpty())
+        return {};
+    const Goal *found = day.isNull() ? &goals.last() : settingOn(goals, day);
+    if (!found || !toDisplay(found->value))
+        return {};
+    return *found;
 }
 
 void TrackerField::setGoal(const std::optional<Quantity> &value, QDate day)
@@ -162,8 +174,11 @@ TrackerField TrackerField::asOf(QDate day) const
 
 Rational TrackerField::targetFactor() const
 {
-    return Rational(spendingSign < 0 && !isIncome && !minimum && maximum && maximum->number > Decimal() ? -1
-                                                                                                        : 1);
+    const bool isSpendingNegative = spendingSign < 0 && !isIncome;
+    const bool hasPositiveBudget = !minimum && maximum && maximum->number > Decimal();
+    if (isSpendingNegative && hasPositiveBudget)
+        return Rational(-1);
+    return Rational(1);
 }
 
 int TrackerField::compareWithTarget(const Rational &value) const
@@ -172,7 +187,8 @@ int TrackerField::compareWithTarget(const Rational &value) const
     if (const auto lower = lowerLimit(); lower && value + tolerance < *lower)
         return -1;
     const auto upper = upperLimit();
-    return upper && value * targetFactor() - tolerance > *upper ? 1 : 0;
+    const bool isAbove = upper && value * targetFactor() - tolerance > *upper;
+    return isAbove ? 1 : 0;
 }
 
 int TrackerField::compareAsShown(const Rational &value,

@@ -32,9 +32,10 @@ void numberNamesakes(QMap<RecordId, Tracker> &trackers)
     QHash<QString, int> lastNumbers;
     for (Tracker *tracker : std::as_const(namesakes)) {
         int &number = lastNumbers[foldCase(tracker->name)];
-        do
-            tracker->stored.namesakeNumber = number = std::max(number, 1) + 1;
-        while (titles.contains(foldCase(tracker->title())));
+        do {
+            number = std::max(number, 1) + 1;
+            tracker->stored.namesakeNumber = number;
+        } while (titles.contains(foldCase(tracker->title())));
     }
 }
 
@@ -54,8 +55,8 @@ QByteArray positionBetween(const QByteArray &lower, const QByteArray &upper)
     QByteArray digits;
     for (bool isBounded = lower < upper;;) {
         const int low = lower.mid(digits.size(), 1).toInt(nullptr, 16);
-        const int high =
-            isBounded && digits.size() < upper.size() ? upper.mid(digits.size(), 1).toInt(nullptr, 16) : 16;
+        const bool hasUpperDigit = isBounded && digits.size() < upper.size();
+        const int high = hasUpperDigit ? upper.mid(digits.size(), 1).toInt(nullptr, 16) : 16;
         if (high - low > 1)
             return digits + QByteArray::number((low + high) / 2, 16);
         digits += QByteArray::number(low, 16);
@@ -138,9 +139,9 @@ std::optional<Tracker> TrackerList::moved(Tracker tracker, int step) const
         return {};
     group.remove(index);
     const qsizetype next = index + step;
-    tracker.position =
-        QString::fromLatin1(positionBetween(next > 0 ? positionOf(group.at(next - 1)) : QByteArray(),
-                                            next < group.size() ? positionOf(group.at(next)) : QByteArray()));
+    const QByteArray lower = next > 0 ? positionOf(group.at(next - 1)) : QByteArray();
+    const QByteArray upper = next < group.size() ? positionOf(group.at(next)) : QByteArray();
+    tracker.position = QString::fromLatin1(positionBetween(lower, upper));
     return tracker;
 }
 

@@ -86,9 +86,10 @@ bool TrackerMapping::isCompatible(const TrackerField &from, const TrackerField &
 {
     // A meter reading is no amount, and a rating is no check mark, even without a unit.
     const auto category = [](const Tracker &tracker, const TrackerField &field) {
-        const TrackerKind kind = tracker.aggregationOf(field);
-        return std::tuple(kind == TrackerKind::DailyTotal ? TrackerKind::Measurement : kind,
-                          field.ratingWords.size(), field.isIncome);
+        TrackerKind kind = tracker.aggregationOf(field);
+        if (kind == TrackerKind::DailyTotal)
+            kind = TrackerKind::Measurement;
+        return std::tuple(kind, field.ratingWords.size(), field.isIncome);
     };
     return isUndescribed(source, from) ||
            ((from.displayUnit().isEmpty() || to.accepts(from.displayUnit())) &&
@@ -112,7 +113,8 @@ Result<void> TrackerMapping::check() const
     qsizetype addedCount = 0;
     for (const TrackerField &from : source.fields) {
         const TrackerField *to = target.field(keys.value(from.key));
-        addedCount += !from.isHidden && (!to || to->isHidden) ? 1 : 0;
+        if (!from.isHidden && (!to || to->isHidden))
+            ++addedCount;
         if (!to)
             continue;
         if (used.contains(to->key))
@@ -123,9 +125,11 @@ Result<void> TrackerMapping::check() const
             return mappingError(tr("“%1” cannot become “%2”, because their units or kinds differ. Choose "
                                    "another tracker or field.")
                                     .arg(from.title(), to->title()));
-        if (needsSpendingSigns(from) && (from.spendingSign == 0 || to->spendingSign == 0))
-            return mappingError(tr("Specify whether spending is positive or negative in “%1”.")
-                                    .arg((from.spendingSign == 0 ? source : target).title()));
+        if (needsSpendingSigns(from) && (from.spendingSign == 0 || to->spendingSign == 0)) {
+            const Tracker &withoutSign = from.spendingSign == 0 ? source : target;
+            return mappingError(
+                tr("Specify whether spending is positive or negative in “%1”.").arg(withoutSign.title()));
+        }
     }
     if (target.visibleFields().size() + addedCount > maximumTrackerFields)
         return mappingError(

@@ -26,6 +26,13 @@ FieldValue trueOrAbsent(bool flag) { return flag ? FieldValue(true) : FieldValue
 
 FieldValue wholeNumber(int number) { return *Decimal::fromThousandths(qint64(number) * 1000); }
 
+FieldValue numberOrAbsent(int number, int defaultNumber)
+{
+    return number == defaultNumber ? FieldValue() : wholeNumber(number);
+}
+
+FieldValue textOrAbsent(const QString &text) { return text.isEmpty() ? FieldValue() : text; }
+
 int boundedNumber(const Fields &object, const QString &name, int minimum, int maximum)
 {
     return int(std::clamp<qint64>(object.get<Decimal>(name).thousandths() / 1000, minimum, maximum));
@@ -69,14 +76,15 @@ TrackerField decodeField(const QString &key, const Fields &object)
 
 Fields encodeDefinition(const TrackerField &field)
 {
+    const QString kind = field.aggregation ? trackerKindName(*field.aggregation) : QString();
     return {{u"name"_s, field.name},
             {u"unit"_s, canonicalUnit(field.unit)},
             {u"format"_s, field.format()},
             {u"removed"_s, trueOrAbsent(field.isHidden)},
             {u"hadOtherUnit"_s, trueOrAbsent(field.hasHadOtherUnit)},
-            {u"kind"_s, field.aggregation ? trackerKindName(*field.aggregation) : QString()},
+            {u"kind"_s, kind},
             {u"netMeter"_s, trueOrAbsent(field.canRunBackward)},
-            {u"spendingSign"_s, field.spendingSign == 0 ? FieldValue() : wholeNumber(field.spendingSign)},
+            {u"spendingSign"_s, numberOrAbsent(field.spendingSign, 0)},
             {u"income"_s, trueOrAbsent(field.isIncome)}};
 }
 
@@ -188,34 +196,34 @@ Fields encodeProperties(const Tracker &tracker)
     QStringList distinct;
     for (const RecordId &id : tracker.distinctFrom)
         distinct += id.toString();
-    return {
-        {u"name"_s, tracker.name},
-        {u"color"_s, tracker.color},
-        {u"kind"_s, trackerKindName(tracker.kind)},
-        {u"period"_s, periodUnitName(tracker.targetPeriod)},
-        {u"monthStartDay"_s, tracker.monthStartDay == 1 ? FieldValue() : wholeNumber(tracker.monthStartDay)},
-        {u"defaultValue"_s,
-         tracker.fields.value(0).isHidden ? FieldValue() : encodeQuantity(tracker.defaultValue)},
-        {u"reminder"_s, encodeReminder(tracker.reminder)},
-        {u"groupName"_s, tracker.group},
-        {u"position"_s, tracker.position},
-        {u"person"_s, tracker.person},
-        {u"journal"_s, trueOrAbsent(tracker.isJournal)},
-        {u"state"_s, trackerStateName(tracker.state)},
-        {u"inactiveSince"_s, tracker.inactiveSince.toString(Qt::ISODate)},
-        {u"mergedInto"_s, tracker.isMerged() ? tracker.mergedInto.toString() : QString()},
-        {u"mergedFields"_s, objectOf(merged)},
-        {u"mergedProperties"_s, objectOf(tracker.mergedProperties)},
-        {u"distinctFrom"_s, textSet(distinct)}};
+    const bool isFirstFieldHidden = tracker.fields.value(0).isHidden;
+    const FieldValue defaultValue = isFirstFieldHidden ? FieldValue() : encodeQuantity(tracker.defaultValue);
+    const QString mergedInto = tracker.isMerged() ? tracker.mergedInto.toString() : QString();
+    return {{u"name"_s, tracker.name},
+            {u"color"_s, tracker.color},
+            {u"kind"_s, trackerKindName(tracker.kind)},
+            {u"period"_s, periodUnitName(tracker.targetPeriod)},
+            {u"monthStartDay"_s, numberOrAbsent(tracker.monthStartDay, 1)},
+            {u"defaultValue"_s, defaultValue},
+            {u"reminder"_s, encodeReminder(tracker.reminder)},
+            {u"groupName"_s, tracker.group},
+            {u"position"_s, tracker.position},
+            {u"person"_s, tracker.person},
+            {u"journal"_s, trueOrAbsent(tracker.isJournal)},
+            {u"state"_s, trackerStateName(tracker.state)},
+            {u"inactiveSince"_s, tracker.inactiveSince.toString(Qt::ISODate)},
+            {u"mergedInto"_s, mergedInto},
+            {u"mergedFields"_s, objectOf(merged)},
+            {u"mergedProperties"_s, objectOf(tracker.mergedProperties)},
+            {u"distinctFrom"_s, textSet(distinct)}};
 }
 
 Result<void> checkNameAndUnit(const QString &name, const QString &unit)
 {
     TRY((
         Field{.name = u"name"_s, .isRequired = true, .maximumCodePoints = maximumTrackerNameCodePoints}.check(
-            name.isEmpty() ? FieldValue() : name)));
-    return Field{.name = u"unit"_s, .maximumCodePoints = maximumUnitCodePoints}.check(
-        unit.isEmpty() ? FieldValue() : unit);
+            textOrAbsent(name))));
+    return Field{.name = u"unit"_s, .maximumCodePoints = maximumUnitCodePoints}.check(textOrAbsent(unit));
 }
 
 } // namespace

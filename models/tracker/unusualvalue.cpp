@@ -20,6 +20,8 @@ struct Plausibility
 
 /// The number of earlier values with which a value is compared.
 constexpr qsizetype maxComparedValues = 10;
+/// An entry that is further in the future is unusual. The limit exceeds the longest month.
+constexpr std::chrono::days maxTimeAhead(32);
 
 /// A value that its field can convert.
 struct Sample
@@ -55,8 +57,9 @@ std::optional<Sample> sampleOf(const TrackerField &field, const EntryFields &ent
 bool isImplausibleWeight(const TrackerField &field, const Quantity &value)
 {
     constexpr int maxKilograms = 400;
-    const auto conversion =
-        field.key == u"weight" ? conversionBetween(value.unit, QStringLiteral("kg")) : std::nullopt;
+    if (field.key != u"weight")
+        return false;
+    const auto conversion = conversionBetween(value.unit, QStringLiteral("kg"));
     return conversion && (*conversion)(Rational(value.number)) > Rational(maxKilograms);
 }
 
@@ -64,13 +67,13 @@ bool isImplausibleWeight(const TrackerField &field, const Quantity &value)
 bool isFarFrom(const TrackerField &field, double value, const QList<Sample> &earlier)
 {
     const auto [lowest, highest] = std::ranges::minmax(earlier, {}, &Sample::number);
-    // Ratios mean nothing near zero, or on a rating scale up to 10.
-    if (lowest.number <= 0 || std::max(value, highest.number) <= 10)
+    // Ratios mean nothing near zero, or on a rating scale.
+    if (lowest.number <= 0 || std::max(value, highest.number) <= maximumRating)
         return false;
     // A misplaced decimal point changes a value by a factor of 10, and pounds are 2.2 times kilograms. Half
     // of the difference leaves room for real changes.
-    const double factor =
-        dimensionOf(field.displayUnit()) == Dimension::Mass || field.key == u"weight" ? 1.6 : 5;
+    const bool isMass = dimensionOf(field.displayUnit()) == Dimension::Mass || field.key == u"weight";
+    const double factor = isMass ? 1.6 : 5;
     return value >= highest.number * factor || value * factor <= lowest.number;
 }
 
@@ -80,18 +83,17 @@ bool isTooFast(const Sample &reading, const QList<Sample> &earlier)
 {
     // Heating uses about ten times as much in winter as in summer.
     constexpr double factor = 20;
+    constexpr std::chrono::hours minHistory(20); // The usual rate needs readings of about a day.
+    const auto elapsed = [](const Sample &from, const Sample &to) -> Milliseconds {
+        return approximateInstant(to.recordedAt) - approximateInstant(from.recordedAt);
+    };
     // Consumption within a day is too uneven to be judged.
-    const auto rate = [](const Sample &from, const Sample &to) {
-        return (to.number - from.number) /
-               double(std::max<Milliseconds>(approximateInstant(to.recordedAt) -
-                                                 approximateInstant(from.recordedAt),
-                                             std::chrono::days(1))
-                          .count());
+    const auto rate = [&elapsed](const Sample &from, const Sample &to) {
+        const auto duration = std::max<Milliseconds>(elapsed(from, to), std::chrono::days(1));
+        return (to.number - from.number) / double(duration.count());
     };
     const double usual = rate(earlier.last(), earlier.first());
-    return usual > 0 &&
-           approximateInstant(earlier.first().recordedAt) - approximateInstant(earlier.last().recordedAt) >=
-               std::chrono::hours(20) &&
+    return usual > 0 && elapsed(earlier.last(), earlier.first()) >= minHistory &&
            rate(earlier.first(), reading) >= usual * factor;
 }
 
@@ -107,15 +109,23 @@ std::optional<UnusualValue> findSwappedPair(const Tracker &tracker, const QList<
     const auto order = [&](const EntryFields &values) {
         const auto first = sampleOf(fields[0], values);
         const auto second = sampleOf(fields[1], values);
-        return first && second ? first->number <=> second->number : std::partial_ordering::equivalent;
+        if (!first || !second)
+            return std::partial_ordering::equivalent;
+        return first->number <=> second->number;
     };
     const auto isDescending = [&](const Entry &other) { return std::is_gt(order(other.fields)); };
     const bool isPressure = fields[0].key == u"systolic" && fields[1].key == u"diastolic";
-    if (!std::is_lt(order(entry)) ||
-        !(isPressure || (earlier.size() >= 3 && std::ranges::all_of(earlier, isDescending))))
+    if (!std::is_lt(order(entry)))
         return {};
-    return UnusualValue{UnusualValue::Reason::Swapped, fields[0], false, entry.values.value(fields[0].key),
-                        entry.values.value(fields[1].key)};
+    constexpr qsizetype minExamples = 3;
+    const bool isFirstHigher =
+        isPressure || (earlier.size() >= minExamples && std::ranges::all_of(earlier, isDescending));
+    if (!isFirstHigher)
+        return {};
+    return UnusualValue{.reason = UnusualValue::Reason::Swapped,
+                        .field = fields[0],
+                        .value = entry.values.value(fields[0].key),
+                        .adjacentValue = entry.values.value(fields[1].key)};
 }
 
 std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const TrackerField &field,
@@ -131,9 +141,9 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
     };
     // In a replacement, the old meter continues the series.
     const auto continuation = [&](const EntryFields &fields) {
-        return sampleOf(field,
-                        isReplacement(fields) ? fields.replacedReading(field.key) : fields.value(field.key),
-                        fields.recordedAt);
+        if (isReplacement(fields))
+            return sampleOf(field, fields.replacedReading(field.key), fields.recordedAt);
+        return sampleOf(field, fields);
     };
     // A meter reading without a time fits among the readings of its date by its value.
     const auto hasKnownOrder = [&](const EntryFields &other) {
@@ -157,13 +167,13 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
     };
     const bool hasEarlier = value && !earlier.isEmpty();
     if (value && !hasEarlier && isImplausibleWeight(field, value->typed))
-        return UnusualValue{Implausible, field, false, value->typed, {}};
+        return UnusualValue{.reason = Implausible, .field = field, .value = value->typed};
     if (!isMeter) { // A nap is much shorter than a night.
         const bool isPart =
             kind == TrackerKind::DailyTotal && hasEarlier && value->number < earlier.first().number;
-        return hasEarlier && !isPart && isFarFrom(field, value->number, earlier)
-                   ? std::optional(compared(FarFromPreviousValues))
-                   : std::nullopt;
+        if (hasEarlier && !isPart && isFarFrom(field, value->number, earlier))
+            return compared(FarFromPreviousValues);
+        return {};
     }
     if (field.canRunBackward)
         return {};
@@ -177,11 +187,18 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
             break;
     }
     if (const auto own = sampleOf(field, entry); own && next && own->number > next->number)
-        return UnusualValue{AboveNextReading, field, false, own->typed, next->typed};
-    // The readings of a new meter multiply quickly.
-    if (hasEarlier && earlier.first().number >= 1000 && value->number >= earlier.first().number * 5)
+        return UnusualValue{
+            .reason = AboveNextReading, .field = field, .value = own->typed, .adjacentValue = next->typed};
+    if (!hasEarlier)
+        return {};
+    constexpr double minComparedReading = 1000; // The readings of a new meter multiply quickly.
+    constexpr double farFactor = 5;             // Half of the effect of a misplaced decimal point.
+    const double previous = earlier.first().number;
+    if (previous >= minComparedReading && value->number >= previous * farFactor)
         return compared(FarFromPreviousValues);
-    return hasEarlier && isTooFast(*value, earlier) ? std::optional(compared(HighConsumption)) : std::nullopt;
+    if (isTooFast(*value, earlier))
+        return compared(HighConsumption);
+    return {};
 }
 
 bool isCatchAll(const Tracker &tracker)
@@ -196,7 +213,8 @@ std::optional<UnusualValue> findUnusualStart(const Tracker &tracker, const QList
     const auto compare = [&](qsizetype index, qsizetype earlier) {
         return findUnusualValue(tracker, entries[index].fields, {{entries[earlier]}});
     };
-    auto unusual = entries.size() >= 3 && !entries[1].fields.isConfirmed ? compare(1, 0) : std::nullopt;
+    const bool isComparable = entries.size() >= 3 && !entries[1].fields.isConfirmed;
+    auto unusual = isComparable ? compare(1, 0) : std::nullopt;
     if (!unusual || !compare(2, 0) || compare(2, 1) || findUnusualValue(tracker, entries[1].fields, {}))
         return findUnusualValue(tracker, entries.first().fields, {});
     unusual->reason = UnusualValue::Reason::Implausible;
@@ -211,12 +229,10 @@ QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const
     const auto mark = [&](const Entry &copy, const Entry &kept) {
         const auto payment = paymentOf(tracker, kept.fields);
         if (payment && !kept.fields.isConfirmed)
-            repeated.insert(copy.id, {UnusualValue::Reason::SamePayment,
-                                      *tracker.spendingField(),
-                                      false,
-                                      {},
-                                      {payment->amount, payment->currency},
-                                      kept.fields.recordedAt.date()});
+            repeated.insert(copy.id, {.reason = UnusualValue::Reason::SamePayment,
+                                      .field = *tracker.spendingField(),
+                                      .adjacentValue = {payment->amount, payment->currency},
+                                      .adjacentDate = kept.fields.recordedAt.date()});
     };
     QList<Entry> rows;
     QList<Entry> recurring;
@@ -228,8 +244,10 @@ QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const
         entry.fields.occurrence = tracker.ownOccurrence(entry.fields);
         if (entry.id.isDerived())
             rows += entry;
+        else if (entry.fields.occurrence)
+            recurring += entry;
         else
-            (entry.fields.occurrence ? recurring : typed) += entry;
+            typed += entry;
     }
     for (const QList<Entry> expected = recurring + typed;
          const PaymentPair &pair : matchPayments(tracker, expected, rows))
@@ -262,8 +280,10 @@ QString UnusualValue::question(const QLocale &locale) const
     QString text;
     switch (reason) {
     case Reason::BelowPreviousReading:
-        text = isOldMeter ? Plausibility::tr("%1 is below the previous reading, %2. Is it correct?")
-                          : Plausibility::tr("%1 is below the previous reading, %2. Was the meter replaced?");
+        if (isOldMeter)
+            text = Plausibility::tr("%1 is below the previous reading, %2. Is it correct?");
+        else
+            text = Plausibility::tr("%1 is below the previous reading, %2. Was the meter replaced?");
         break;
     case Reason::AboveNextReading:
         text = Plausibility::tr("%1 is above the next reading, %2. Is it correct?");
@@ -296,17 +316,17 @@ std::optional<UnusualValue> findUnusualValue(const Tracker &tracker, const Entry
 {
     const QList<TrackerField> fields = tracker.visibleFields();
     std::optional<UnusualValue> first;
-    // The entries of the default tracker are unrelated to each other.
-    for (const TrackerField &field : isCatchAll(tracker) ? QList<TrackerField>() : fields) {
-        const auto unusual = findUnusualFieldValue(tracker, field, entry, adjacent);
-        if (unusual && (!first || (unusual->isOutOfOrder() && !first->isOutOfOrder())))
-            first = unusual;
+    if (!isCatchAll(tracker)) { // The entries of the default tracker are unrelated to each other.
+        for (const TrackerField &field : fields) {
+            const auto unusual = findUnusualFieldValue(tracker, field, entry, adjacent);
+            if (unusual && (!first || (unusual->isOutOfOrder() && !first->isOutOfOrder())))
+                first = unusual;
+        }
     }
     if (!first)
         first = findSwappedPair(tracker, fields, entry, adjacent.earlier.mid(0, maxComparedValues));
-    if (!first && adjacent.now &&
-        approximateInstant(entry.recordedAt) > *adjacent.now + std::chrono::days(32))
-        first = UnusualValue{UnusualValue::Reason::InFuture, fields.first(), false, {}, {}};
+    if (!first && adjacent.now && approximateInstant(entry.recordedAt) > *adjacent.now + maxTimeAhead)
+        first = UnusualValue{.reason = UnusualValue::Reason::InFuture, .field = fields.first()};
     return first;
 }
 
@@ -319,10 +339,13 @@ QList<UnlikelyEntry> findUnlikelyEntries(const Tracker &tracker, const QList<Ent
         const Entry &entry = entries[i];
         if (entry.fields.values.isEmpty())
             continue;
-        auto unusual = adjacent.earlier.isEmpty() ? findUnusualStart(tracker, entries.mid(i, 3))
-                                                  : findUnusualValue(tracker, entry.fields, adjacent);
+        std::optional<UnusualValue> unusual;
         if (repeated.contains(entry.id))
             unusual = repeated.value(entry.id);
+        else if (adjacent.earlier.isEmpty())
+            unusual = findUnusualStart(tracker, entries.mid(i, 3));
+        else
+            unusual = findUnusualValue(tracker, entry.fields, adjacent);
         if (unusual && !entry.fields.isConfirmed) {
             unlikely.append({entry, *unusual});
             continue;

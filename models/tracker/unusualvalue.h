@@ -29,10 +29,10 @@ struct UnusualValue
 
     Reason reason;
     TrackerField field;
-    bool isOldMeter; ///< `value` is the last reading of a replaced meter
-    Quantity value;
+    bool isOldMeter = false; ///< `value` is the last reading of a replaced meter
+    Quantity value = {};
     /// The next reading for AboveNextReading, the second value for Swapped, and otherwise the previous value.
-    Quantity adjacentValue;
+    Quantity adjacentValue = {};
     QDate adjacentDate = {}; ///< of the other entry, for SamePayment
 
     bool isOutOfOrder() const { return reason <= Reason::AboveNextReading; }

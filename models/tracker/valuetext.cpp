@@ -106,18 +106,24 @@ std::optional<qint64> parseTimeSpan(const QString &text, const QLocale &locale)
         int hour = match.captured(index).toInt();
         isHalfDay = isHalfDay && hour <= 12 && !match.captured(index).startsWith(u'0');
         if (match.hasCaptured(index + 2))
-            hour = hour % 12 + (match.captured(index + 2).toLower() == u"p" ? 12 : 0);
+            hour %= 12;
+        if (match.captured(index + 2).toLower() == u"p")
+            hour += 12;
         return hour * 60 + match.captured(index + 1).toInt();
     };
     const int start = minutesAt(1);
     const int minutes = minutesAt(4) - start + 2 * 24 * 60;
-    return minutes % (isHalfDay ? 12 * 60 : 24 * 60) * 60;
+    const int clockHours = isHalfDay ? 12 : 24;
+    return minutes % (clockHours * 60) * 60;
 }
 
 /// Parses a sum of numbers, each of which can have the currency of \p field.
 std::optional<Decimal> parseSum(const TrackerField &field, const QString &text, const QLocale &locale)
 {
+    constexpr int maxTerms = 1000; // The sum of that many decimals cannot overflow.
     const QStringList terms = text.split(u'+');
+    if (terms.size() > maxTerms)
+        return {};
     qint64 sum = 0;
     for (QString term : terms) {
         static const QRegularExpression money(
@@ -126,7 +132,7 @@ std::optional<Decimal> parseSum(const TrackerField &field, const QString &text, 
         if (isCurrency(field.unit) && isSpellingOf(match.captured(2) + match.captured(4), field.unit))
             term = match.captured(1) + match.captured(3);
         const auto number = Decimal::fromUserText(term, locale);
-        if (!number || terms.size() > 1000)
+        if (!number)
             return {};
         sum += number->thousandths();
     }
@@ -142,7 +148,8 @@ Result<Quantity> parseDuration(const TrackerField &field, const QString &text, c
     const auto hours = Decimal::fromUserText(hoursText, locale);
     // The sign of "-0:30" is lost in the hours, so append a digit to find it.
     const auto signedHours = Decimal::fromUserText(hoursText + u'1', locale);
-    const int sign = signedHours && signedHours->thousandths() < 0 ? -1 : 1;
+    const bool isNegative = signedHours && signedHours->thousandths() < 0;
+    const int sign = isNegative ? -1 : 1;
     if (parts.size() > 2 || !hours || hours->thousandths() % 1000 != 0)
         return invalid;
     Rational value(*hours);
@@ -159,19 +166,36 @@ Result<Quantity> parseDuration(const TrackerField &field, const QString &text, c
 Result<Quantity> parseSymbol(const TrackerField &field, const QString &text, const QLocale &locale)
 {
     const bool isRating = field.type == FieldType::Rating;
-    for (int point = isRating ? 1 : 0; point <= (isRating ? field.ratingWords.size() : 1); ++point) {
+    const int lowest = isRating ? 1 : 0;
+    const qsizetype highest = isRating ? field.ratingWords.size() : 1;
+    for (int point = lowest; point <= highest; ++point) {
         const Decimal number = *Decimal::fromThousandths(qint64(point) * 1000);
-        const QStringList spellings{number.toString(), number.toUserText(locale),
-                                    formatValue(field, Rational(number), locale),
-                                    isRating     ? field.ratingWords.at(point - 1)
-                                    : point == 1 ? u"x"_s
-                                                 : QString()};
+        QStringList spellings{number.toString(), number.toUserText(locale),
+                              formatValue(field, Rational(number), locale)};
+        if (isRating)
+            spellings += field.ratingWords.at(point - 1);
+        else if (point == 1)
+            spellings += u"x"_s;
         if (!text.isEmpty() && spellings.contains(text, Qt::CaseInsensitive))
             return field.displayed(number);
     }
     // Text that is no number gets the same error as a number that is on no scale.
     const auto number = Decimal::fromUserText(text, locale);
-    return checkValue(field, field.displayed(number ? *number : *Decimal::fromThousandths(-1)));
+    const Decimal offScale = number ? *number : *Decimal::fromThousandths(-1);
+    return checkValue(field, field.displayed(offScale));
+}
+
+/// Returns the weight of the whole number \p stones and of less than a stone in \p pounds, in pounds.
+std::optional<Quantity> parseStones(const QString &stones, const QString &pounds, const QLocale &locale)
+{
+    const auto rest = Decimal::fromUserText(pounds, locale);
+    if (!rest || rest->thousandths() >= poundsPerStone * 1000)
+        return {};
+    const auto total =
+        Decimal::fromThousandths(rest->thousandths() + stones.toLongLong() * poundsPerStone * 1000);
+    if (!total)
+        return {};
+    return Quantity(*total, u"lb"_s);
 }
 
 /// Returns no value unless \p text is a number followed by a unit that \p field accepts.
@@ -179,18 +203,46 @@ std::optional<Quantity> parseWithUnit(const TrackerField &field, const QString &
 {
     static const QRegularExpression stones(uR"(\A(\d{1,9}) ?st ?(\d[\d.,]*)(?: ?lbs?)?\z)"_s);
     static const QRegularExpression numberAndUnit(uR"(\A([^\p{L}°℃℉]*\d) ?([\p{L}°℃℉%].*)\z)"_s);
-    const QRegularExpressionMatch compound = stones.match(text);
-    const QRegularExpressionMatch match = compound.hasMatch() ? compound : numberAndUnit.match(text);
-    const QString unit = compound.hasMatch() ? u"lb"_s : canonicalUnit(match.captured(2));
-    auto number = Decimal::fromUserText(match.captured(compound.hasMatch() ? 2 : 1), locale);
-    if (number && compound.hasMatch())
-        number = number->thousandths() < poundsPerStone * 1000
-                     ? Decimal::fromThousandths(number->thousandths() +
-                                                match.captured(1).toLongLong() * poundsPerStone * 1000)
-                     : Error();
+    if (const QRegularExpressionMatch compound = stones.match(text); compound.hasMatch()) {
+        if (!field.accepts(u"lb"_s))
+            return {};
+        return parseStones(compound.captured(1), compound.captured(2), locale);
+    }
+    const QRegularExpressionMatch match = numberAndUnit.match(text);
+    const QString unit = canonicalUnit(match.captured(2));
+    const auto number = Decimal::fromUserText(match.captured(1), locale);
     if (!number || !field.accepts(unit))
         return {};
     return Quantity(*number, dimensionOf(unit) ? unit : field.unit);
+}
+
+/// Works like parseValue(), but does not normalize the result.
+Result<Quantity> parseNumberOrDuration(const TrackerField &field, const QString &text, const QLocale &locale)
+{
+    const QString trimmed = text.trimmed();
+    const auto number = Decimal::fromUserText(text, locale);
+    if (!number) {
+        if (const auto withOwnUnit = parseWithUnit(field, trimmed, locale))
+            return *withOwnUnit;
+    }
+    if (field.isDuration()) {
+        auto seconds = parseTimeSpan(trimmed, locale);
+        if (!seconds)
+            seconds = parseTimeUnits(trimmed);
+        if (seconds) {
+            const auto toDisplayUnit =
+                conversionBetween(u"s"_s, field.displayUnit()).value_or(UnitConversion());
+            return durationQuantity(field, toDisplayUnit(Rational(*seconds)));
+        }
+        if (text.contains(u':'))
+            return parseDuration(field, trimmed, locale);
+    } else if (!number) {
+        if (const auto sum = parseSum(field, trimmed, locale))
+            return field.displayed(*sum);
+    }
+    if (!number)
+        return number.error();
+    return field.displayed(*number);
 }
 
 } // namespace
@@ -200,21 +252,24 @@ QString formatNumber(const TrackerField &field, const Rational &value, int maxDe
     const auto format = [&](const Rational &magnitude) {
         if (field.isDuration())
             return formatDuration(magnitude, locale);
-        return field.unit == stonesAndPounds
-                   ? formatStones(magnitude, maxDecimals, locale)
-                   : localizedNumber(magnitude.toString(maxDecimals, field.decimals.value_or(0)), locale);
+        if (field.unit == stonesAndPounds)
+            return formatStones(magnitude, maxDecimals, locale);
+        return localizedNumber(magnitude.toString(maxDecimals, field.decimals.value_or(0)), locale);
     };
     const QString text = format(value.abs());
-    return value.sign() < 0 && text != format({}) ? locale.negativeSign() + text : text;
+    const bool needsSign = value.sign() < 0 && text != format({}); // A value that rounds to zero has none.
+    return needsSign ? locale.negativeSign() + text : text;
 }
 
 int shownDecimals(const TrackerField &field, const Rational &value)
 {
-    // A value from statistics has six fraction digits.
-    const Rational typed = value * Rational(field.unit == stonesAndPounds ? poundsPerStone : 1);
-    if (typed.toString(field.unit == stonesAndPounds ? 4 : 6) == typed.toString(3))
+    const bool isStones = field.unit == stonesAndPounds;
+    const Rational typed = isStones ? value * Rational(poundsPerStone) : value;
+    // A value from statistics has six fraction digits. The conversion to pounds leaves four exact ones.
+    const int exactDecimals = isStones ? 4 : 6;
+    if (typed.toString(exactDecimals) == typed.toString(3))
         return 3;
-    const Rational threshold(field.decimals ? 100 : 1000);
+    const Rational threshold(field.decimals ? 100 : 1000); // Three or four significant digits.
     int decimals = 0;
     for (Rational scaled = value.abs(); decimals < 3 && scaled < threshold; ++decimals)
         scaled = scaled * Rational(10);
@@ -233,8 +288,9 @@ QString formatGrouped(const TrackerField &field, const Rational &value, const QL
     if (field.type == FieldType::CheckMark && (value.sign() == 0 || value == Rational(1)))
         return value.sign() == 0 ? u"✗"_s : checkMark.toString();
     const QString number = formatNumber(field, value, shownDecimals(field, value), locale);
-    const QString word =
-        field.ratingWords.isEmpty() ? QString() : field.ratingWords.value(value.toString().toInt() - 1);
+    if (field.ratingWords.isEmpty())
+        return number;
+    const QString word = field.ratingWords.value(value.toString().toInt() - 1);
     return word.isEmpty() ? number : number + u' ' + word;
 }
 
@@ -263,8 +319,8 @@ QString withUnit(const QString &number, const QString &unit, const QLocale &loca
         std::ranges::any_of(symbol, [](QChar c) { return c.category() == QChar::Symbol_Currency; });
     if (!isSymbol || !locale.toCurrencyString(1, symbol).startsWith(symbol))
         return number + u' ' + symbol;
-    const qsizetype signLength = !number.isEmpty() && u"+-−"_s.contains(number.front()) ? 1 : 0;
-    return QString(number).insert(signLength, symbol);
+    const bool hasSign = !number.isEmpty() && u"+-−"_s.contains(number.front());
+    return QString(number).insert(hasSign ? 1 : 0, symbol);
 }
 
 QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers, const QLocale &locale)
@@ -274,11 +330,15 @@ QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers
     for (qsizetype i = 0; i < fields.size(); ++i) {
         if (!numbers.at(i).isEmpty())
             group += numbers.at(i);
-        if (!group.isEmpty() && fields.at(i).isIncome)
-            groups += fields.at(i).name + u' ' + withUnit(group.takeLast(), fields.at(i).unit, locale);
-        else if (!group.isEmpty() && (i + 1 == fields.size() || fields.at(i + 1).unit != fields.at(i).unit ||
-                                      fields.at(i + 1).isIncome))
-            groups += withUnit(std::exchange(group, {}).join(u'/'), fields.at(i).unit, locale);
+        if (group.isEmpty())
+            continue;
+        const TrackerField &field = fields.at(i);
+        const bool endsGroup =
+            i + 1 == fields.size() || fields.at(i + 1).unit != field.unit || fields.at(i + 1).isIncome;
+        if (field.isIncome)
+            groups += field.name + u' ' + withUnit(group.takeLast(), field.unit, locale);
+        else if (endsGroup)
+            groups += withUnit(std::exchange(group, {}).join(u'/'), field.unit, locale);
     }
     return groups.join(u", "_s);
 }
@@ -308,27 +368,12 @@ bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale)
 
 Result<Quantity> parseValue(const TrackerField &field, const QString &text, const QLocale &locale)
 {
-    const QString trimmed = text.trimmed();
     if (field.type == FieldType::CheckMark || field.type == FieldType::Rating)
-        return parseSymbol(field, trimmed, locale);
+        return parseSymbol(field, text.trimmed(), locale);
     if (field.isDuration() && mayBeHoursAndMinutes(text, locale))
         return valueError(u"write a duration with a colon or a decimal separator"_s);
-    const auto number = Decimal::fromUserText(text, locale);
-    const std::optional<Quantity> withOwnUnit = number ? std::nullopt : parseWithUnit(field, trimmed, locale);
-    Result<Quantity> value = number ? Result<Quantity>(field.displayed(*number)) : number.error();
-    const auto sum = number || field.isDuration() ? std::nullopt : parseSum(field, trimmed, locale);
-    const auto span = field.isDuration() ? parseTimeSpan(trimmed, locale) : std::nullopt;
-    if (withOwnUnit)
-        value = *withOwnUnit;
-    else if (sum)
-        value = field.displayed(*sum);
-    else if (const auto seconds = span || !field.isDuration() ? span : parseTimeUnits(trimmed))
-        value = durationQuantity(
-            field,
-            conversionBetween(u"s"_s, field.displayUnit()).value_or(UnitConversion())(Rational(*seconds)));
-    else if (field.isDuration() && text.contains(u':'))
-        value = parseDuration(field, trimmed, locale);
-    return value ? field.normalized(*value) : value;
+    TRY_ASSIGN(const Quantity value, parseNumberOrDuration(field, text, locale));
+    return field.normalized(value);
 }
 
 QStringList splitValues(const QString &text)
@@ -353,7 +398,9 @@ QStringList possibleMeanings(const QString &text, qsizetype fieldCount, const QL
         return {text};
     const QString grouped = QString(text).replace(groupSpace, u"\\1"_s);
     const QString separate = QString(text).replace(groupSpace, u"\\1/"_s);
-    return splitValues(separate).size() > fieldCount ? QStringList{grouped} : QStringList{grouped, separate};
+    if (splitValues(separate).size() > fieldCount)
+        return {grouped};
+    return {grouped, separate};
 }
 
 Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
@@ -365,10 +412,9 @@ Result<void> parseValues(const Tracker &tracker, const QString &text, EntryField
         return Error{ErrorKind::InvalidValue, u"write either %1"_s.arg(meanings.join(" or "_L1))};
     // With one field, a space can be a group separator in any locale.
     // Income needs a slash, because it must be explicit.
-    const QStringList texts = (fields.size() == 1 || fields.at(1).isIncome) &&
-                                      (!text.contains(u'/') || splitValues(text).size() == 1)
-                                  ? QStringList{text}
-                                  : splitValues(meanings.first());
+    const bool expectsOneValue = fields.size() == 1 || fields.at(1).isIncome;
+    const bool isOneValue = expectsOneValue && (!text.contains(u'/') || splitValues(text).size() == 1);
+    const QStringList texts = isOneValue ? QStringList{text} : splitValues(meanings.first());
     if (texts.size() > fields.size())
         return Error{
             ErrorKind::InvalidValue,

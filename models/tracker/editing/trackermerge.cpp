@@ -77,6 +77,7 @@ private:
     MergeAnswer ask(const MergeQuestion &question);
     Target converted(const TrackerField &from, Target target) const;
     QString targetText(const TrackerField &field, const Target &target) const;
+    QString tariffText(const Tariff &tariff) const;
 
     /// A value for which \p text is empty is not set, and contradicts nothing.
     template<typename Value, typename Text>
@@ -161,11 +162,26 @@ QString SettingMerger::targetText(const TrackerField &field, const Target &targe
     return parts.join(u", "_s);
 }
 
+QString SettingMerger::tariffText(const Tariff &tariff) const
+{
+    const auto money = [&](const Rational &amount) {
+        return withUnit(formatNumber({.key = {}, .decimals = 2}, amount, 6, m_locale), tariff.currency,
+                        m_locale);
+    };
+    const QString price = money(tariff.price) + u'/' + tariff.unit;
+    if (tariff.standingCharge.sign() == 0)
+        return price;
+    if (tariff.period == PeriodUnit::Day)
+        return tr("%1 and %2 per day").arg(price, money(tariff.standingCharge));
+    return tr("%1 and %2 per month").arg(price, money(tariff.standingCharge));
+}
+
 void SettingMerger::mergeField(const TrackerField &from)
 {
     TrackerField &to = *m_result.target.field(m_mapping.keys.value(from.key));
     const auto unitInTarget = [&](const QString &unit) {
-        return unit.isEmpty() && from.displayUnit().isEmpty() ? to.displayUnit() : unit;
+        const bool hasNoUnit = unit.isEmpty() && from.displayUnit().isEmpty();
+        return hasNoUnit ? to.displayUnit() : unit;
     };
 
     QList<Target> targets = chosenTargets(from);
@@ -189,18 +205,7 @@ void SettingMerger::mergeField(const TrackerField &from)
     for (Tariff &tariff : tariffs)
         tariff.unit = unitInTarget(tariff.unit);
     mergeHistory("prices:"_L1 + from.key, tr("Prices for %1").arg(to.name), to.tariffs, tariffs,
-                 [&](const Tariff &tariff) {
-                     const auto money = [&](const Rational &amount) {
-                         return withUnit(formatNumber({.key = {}, .decimals = 2}, amount, 6, m_locale),
-                                         tariff.currency, m_locale);
-                     };
-                     const QString price = money(tariff.price) + u'/' + tariff.unit;
-                     const QString pattern = tariff.period == PeriodUnit::Day ? tr("%1 and %2 per day")
-                                                                              : tr("%1 and %2 per month");
-                     return tariff.standingCharge.sign() == 0
-                                ? price
-                                : pattern.arg(price, money(tariff.standingCharge));
-                 });
+                 [this](const Tariff &tariff) { return tariffText(tariff); });
 
     for (const auto &[sensorKey, sensor] : from.sensors.asKeyValueRange()) {
         if (!to.sensors.contains(sensorKey))
@@ -316,8 +321,11 @@ void SettingMerger::mergeRules()
             unpaired, [&rule](const Recurrence &own) { return areSimilarRules(own, rule); });
         if (twin != unpaired.end()) {
             Recurrence other = unpaired.takeAt(twin - unpaired.begin());
-            const MergeAnswer answer =
-                ask({"rule:"_L1 + rule.id.toString(), tr("Recurring entry"), text(other), text(rule), true});
+            const MergeAnswer answer = ask({.key = "rule:"_L1 + rule.id.toString(),
+                                            .subject = tr("Recurring entry"),
+                                            .targetText = text(other),
+                                            .sourceText = text(rule),
+                                            .allowsBoth = true});
             if (answer == MergeAnswer::Target)
                 std::swap(rule, other);
             if (answer == MergeAnswer::Both) {

@@ -35,8 +35,8 @@ QList<TrackerTemplate> TrackerTemplates::create(const QLocale &locale)
     const Quantity one(*Decimal::fromThousandths(1000), {});
 
     static const QStringList currenciesWithoutFraction{u"CLP"_s, u"ISK"_s, u"JPY"_s, u"KRW"_s, u"VND"_s};
-    const int currencyDecimals =
-        currenciesWithoutFraction.contains(locale.currencySymbol(QLocale::CurrencyIsoCode)) ? 0 : 2;
+    const QString currency = locale.currencySymbol(QLocale::CurrencyIsoCode);
+    const int currencyDecimals = currenciesWithoutFraction.contains(currency) ? 0 : 2;
     const auto meter = [](const QString &name, int colorIndex, const QString &unit) {
         return templateTracker(name, colorIndex, Meter, {{u"reading"_s, tr("Reading"), unit}},
                                PeriodUnit::Month);
@@ -46,32 +46,38 @@ QList<TrackerTemplate> TrackerTemplates::create(const QLocale &locale)
                                {{u"glucose"_s, tr("Glucose"), unit, decimals}});
     };
     const bool isImperial = locale.measurementSystem() == QLocale::ImperialUSSystem;
-    const TrackerField weight{u"weight"_s, tr("Weight"), isImperial ? u"lb"_s : u"kg"_s, 1};
+    const QString weightUnit = isImperial ? u"lb"_s : u"kg"_s;
+    const QString heightUnit = isImperial ? u"in"_s : u"m"_s;
+    const QString fuelUnit = isImperial ? u"US gal"_s : u"L"_s;
+    const QString distanceUnit = isImperial ? u"mi"_s : u"km"_s;
+    const TrackerField weight{u"weight"_s, tr("Weight"), weightUnit, 1};
     const TrackerField amount{.key = u"amount"_s,
                               .name = tr("Amount"),
-                              .unit = locale.currencySymbol(QLocale::CurrencyIsoCode),
+                              .unit = currency,
                               .decimals = currencyDecimals,
                               .spendingSign = 1};
-    const auto money = [&amount](const QString &key, const QString &name, bool isIncome) {
+    const auto money = [&amount](const QString &key, const QString &name) {
         TrackerField field = amount;
         field.key = key;
         field.name = name;
-        field.isIncome = isIncome;
         return field;
     };
+    TrackerField income = money(u"income"_s, tr("Income"));
+    income.isIncome = true;
     Tracker bmi = templateTracker(tr("Weight and BMI"), 1, Measurement, {weight});
     // The user must enter the height, because any default would give a plausible but wrong result.
-    bmi.calculatedFields = {{u"height"_s, tr("Height"), isImperial ? u"in"_s : u"m"_s},
+    bmi.calculatedFields = {{u"height"_s, tr("Height"), heightUnit},
                             {u"bmi"_s, tr("BMI"), {}, 1, u"{weight@kg} / {height@m}^2"_s}};
     Tracker fuel = templateTracker(tr("Car"), 9, Amount,
-                                   {{u"fuel"_s, tr("Fuel"), isImperial ? u"US gal"_s : u"L"_s},
-                                    {u"distance"_s, tr("Distance"), isImperial ? u"mi"_s : u"km"_s},
-                                    money(u"cost"_s, tr("Cost"), false)},
+                                   {{u"fuel"_s, tr("Fuel"), fuelUnit},
+                                    {u"distance"_s, tr("Distance"), distanceUnit},
+                                    money(u"cost"_s, tr("Cost"))},
                                    PeriodUnit::Month);
-    fuel.calculatedFields = {isImperial ? CalculatedField{u"economy"_s, tr("Economy"), u"mpg"_s, 1,
-                                                          u"{distance@mi} / {fuel@US gal}"_s}
-                                        : CalculatedField{u"economy"_s, tr("Economy"), u"L/100 km"_s, 2,
-                                                          u"{fuel@L} / {distance@km} * 100"_s}};
+    const CalculatedField imperialEconomy{u"economy"_s, tr("Economy"), u"mpg"_s, 1,
+                                          u"{distance@mi} / {fuel@US gal}"_s};
+    const CalculatedField metricEconomy{u"economy"_s, tr("Economy"), u"L/100 km"_s, 2,
+                                        u"{fuel@L} / {distance@km} * 100"_s};
+    fuel.calculatedFields = {isImperial ? imperialEconomy : metricEconomy};
     const TrackerField mood{.key = u"mood"_s,
                             .name = tr("Mood"),
                             .type = FieldType::Rating,
@@ -100,8 +106,7 @@ QList<TrackerTemplate> TrackerTemplates::create(const QLocale &locale)
                          {{.key = u"count"_s, .name = tr("Count"), .decimals = 0, .minimum = one}},
                          PeriodUnit::Day, one)},
         {u"budget"_s, tr("Spending, income and balance"),
-         templateTracker(tr("Budget"), 2, Amount, {amount, money(u"income"_s, tr("Income"), true)},
-                         PeriodUnit::Month)},
+         templateTracker(tr("Budget"), 2, Amount, {amount, income}, PeriodUnit::Month)},
         {u"bmi"_s, tr("Calculated from your height"), bmi},
         {u"fuel"_s, tr("Fuel economy per trip"), fuel},
         {u"mood"_s, tr("A rating and a note"), templateTracker(tr("Mood"), 7, Measurement, {mood})},
