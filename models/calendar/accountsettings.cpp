@@ -17,16 +17,19 @@ RecordId settingId(const QString &name) { return RecordId(QUuid::createUuidV5(se
 Fields storedSetting(const QList<Record> &records, const QString &name)
 {
     const auto record = std::ranges::find(records, settingId(name), &Record::id);
-    return record == records.end() || record->deleted ? Fields{{u"name"_s, name}} : record->fields;
+    if (record == records.end() || record->deleted)
+        return Fields{{u"name"_s, name}};
+    return record->fields;
 }
 
 /// Returns the text of each setting by name. The text of a default is empty.
 QMap<QString, QString> settingTexts(const AccountSettings &settings)
 {
-    return {
-        {u"weekStart"_s, settings.weekStart ? QString::number(*settings.weekStart) : QString()},
-        {u"dayStartHour"_s, settings.dayStartHour != 0 ? QString::number(settings.dayStartHour) : QString()},
-        {u"timeZone"_s, QString::fromUtf8(settings.timeZone)}};
+    const QString weekStart = settings.weekStart ? QString::number(*settings.weekStart) : QString();
+    const QString hour = settings.dayStartHour != 0 ? QString::number(settings.dayStartHour) : QString();
+    return {{u"weekStart"_s, weekStart},
+            {u"dayStartHour"_s, hour},
+            {u"timeZone"_s, QString::fromUtf8(settings.timeZone)}};
 }
 
 constexpr QLatin1StringView automaticSetting("automatic");
@@ -40,8 +43,9 @@ Fields implicitSetting(const Fields &fields)
 std::optional<Qt::DayOfWeek> parseDayOfWeek(const QString &text)
 {
     const int day = text.toInt();
-    return day >= Qt::Monday && day <= Qt::Sunday ? std::optional(static_cast<Qt::DayOfWeek>(day))
-                                                  : std::nullopt;
+    if (day < Qt::Monday || day > Qt::Sunday)
+        return {};
+    return static_cast<Qt::DayOfWeek>(day);
 }
 
 } // namespace

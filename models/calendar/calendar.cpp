@@ -61,8 +61,8 @@ Period Period::shifted(int count) const
 
 Calendar::Calendar(const AccountSettings &settings) : m_settings(settings)
 {
-    if (const QByteArray id = settings.timeZone.isEmpty() ? settings.automaticTimeZone : settings.timeZone;
-        !id.isEmpty())
+    const QByteArray id = settings.timeZone.isEmpty() ? settings.automaticTimeZone : settings.timeZone;
+    if (!id.isEmpty())
         m_timeZone = QTimeZone(id);
 }
 
@@ -108,15 +108,21 @@ Instant Calendar::startOf(QDate day) const
     const auto isFirstMinute = [&](auto time) {
         return dayAt(time) >= day && dayAt(time - minutes(1)) < day;
     };
-    const int offset = m_timeZone.isValid() ? m_timeZone.offsetFromUtc(toUtcDateTime(utcStart)) / 60
-                                            : static_cast<int>(withLocalOffset(utcStart).utcOffset.count());
-    if (const auto usual = utcStart - minutes(offset); isFirstMinute(usual))
+    const auto utcOffset = [&]() -> minutes {
+        if (!m_timeZone.isValid())
+            return withLocalOffset(utcStart).utcOffset;
+        return duration_cast<minutes>(seconds(m_timeZone.offsetFromUtc(toUtcDateTime(utcStart))));
+    };
+    if (const auto usual = utcStart - utcOffset(); isFirstMinute(usual))
         return usual;
     auto before = utcStart - days(1);
     auto within = utcStart + days(1);
     while (within - before > minutes(1)) {
         const auto middle = before + (within - before) / 2;
-        (dayAt(middle) >= day ? within : before) = middle;
+        if (dayAt(middle) >= day)
+            within = middle;
+        else
+            before = middle;
     }
     return within;
 }
@@ -128,8 +134,9 @@ Period Calendar::period(PeriodUnit unit, QDate day) const
     case PeriodUnit::Week:
         return periodStartingOn(day.addDays(-((day.dayOfWeek() - weekStart() + 7) % 7)), unit);
     case PeriodUnit::Month:
-        return monthStartingIn(day.addMonths(day < dayInMonth(day, m_monthStartDay) ? -1 : 0),
-                               m_monthStartDay);
+        if (day < dayInMonth(day, m_monthStartDay))
+            return monthStartingIn(day.addMonths(-1), m_monthStartDay);
+        return monthStartingIn(day, m_monthStartDay);
     case PeriodUnit::Year: return periodStartingOn(day.addDays(1 - day.dayOfYear()), unit);
     }
     Q_UNREACHABLE();

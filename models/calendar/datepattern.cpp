@@ -24,15 +24,26 @@ QString namedDateFormat(const QLocale &locale, QStringView fields)
     const QStringList tokens = splitDateFormat(locale.dateFormat(QLocale::LongFormat));
     for (const QString &token : tokens) {
         const bool isField = QStringView(u"yMd").contains(token.front());
+        const bool isWeekday = token.startsWith(u"ddd");
         if (isField)
-            isWanted = fields.contains(token.startsWith(u"ddd") ? QChar(u'E') : token.front());
-        if (isWanted && isField)
-            format += std::exchange(suffix, {}) + (token == u"MMMM" ? u"MMM"_s : token);
-        else if (isWanted)
+            isWanted = fields.contains(isWeekday ? QChar(u'E') : token.front());
+        if (!isWanted)
+            continue;
+        if (isField) {
+            format += std::exchange(suffix, {});
+            format += token == u"MMMM" ? u"MMM"_s : token;
+        } else {
             suffix += token;
+        }
     }
     static const QRegularExpression separator(uR"('?[\h,\x{060C}].*)"_s);
     return format + suffix.remove(separator);
+}
+
+int expandTwoDigitYear(int twoDigits)
+{
+    constexpr int firstYearOf1900s = 69;
+    return twoDigits < firstYearOf1900s ? 2000 + twoDigits : 1900 + twoDigits;
 }
 
 } // namespace daybook

@@ -14,4 +14,7 @@ QStringList splitDateFormat(const QString &format);
 /// example, `Md` gives `MMM d` in the United States and `d. MMM` in Germany.
 QString namedDateFormat(const QLocale &locale, QStringView fields);
 
+/// Returns the year from 1969 to 2068 that ends in \p twoDigits, like strptime() in POSIX.
+int expandTwoDigitYear(int twoDigits);
+
 } // namespace daybook

@@ -94,8 +94,10 @@ QDate Recurrence::next(QDate day) const
 {
     for (qsizetype i = &termOn(day) - terms.constData();; ++i) {
         const QDate found = terms[i].next(day);
-        if (i + 1 == terms.size() || found < terms[i + 1].from)
-            return until.isValid() && found > until ? QDate() : found;
+        const bool isInTerm = i + 1 == terms.size() || found < terms[i + 1].from;
+        const bool isAfterEnd = until.isValid() && found > until;
+        if (isInTerm)
+            return isAfterEnd ? QDate() : found;
     }
 }
 
@@ -130,7 +132,9 @@ void Recurrence::setTerm(Term term, QDate today)
         const QDate phase = old.schedule.interval == term.schedule.interval ? old.from : QDate();
         // Correcting a rule that has no occurrence yet must not create a past one.
         const QDate earliest = next(start()) > today ? std::min(term.from, today) : QDate();
-        if (unit == PeriodUnit::Day ? old.schedule == term.schedule : old.periodUnit() == unit)
+        const bool hasSamePeriods =
+            old.periodUnit() == unit && (unit != PeriodUnit::Day || old.schedule == term.schedule);
+        if (hasSamePeriods)
             term.from = std::max(earliest, occurrencePeriodStart(unit, old.schedule.next(term.from, phase)));
     }
     terms.removeIf([&term](const Term &other) { return other.from >= term.from; });

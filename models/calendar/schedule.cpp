@@ -24,7 +24,8 @@ QDate dayInMonth(QDate month, int dayOfMonth)
 
 bool Schedule::includes(QDate day, QDate start) const
 {
-    if (isMonthly() ? day != dayInMonth(day, dayOfMonth) : !hasWeekday(day.dayOfWeek()))
+    const bool isMatchingDay = isMonthly() ? day == dayInMonth(day, dayOfMonth) : hasWeekday(day.dayOfWeek());
+    if (!isMatchingDay)
         return false;
     // Julian day 0 is a Monday.
     const auto periodOf = [this](QDate date) {
@@ -47,17 +48,20 @@ QString Schedule::toString() const
         if (hasWeekday(day))
             days += QLocale::c().dayName(day, QLocale::ShortFormat).toLower();
     }
-    const QString text = isMonthly()            ? QString::number(dayOfMonth)
-                         : weekdays == everyDay ? u"daily"_s
-                                                : days.join(u',');
+    QString text = days.join(u',');
+    if (isMonthly())
+        text = QString::number(dayOfMonth);
+    else if (weekdays == everyDay)
+        text = u"daily"_s;
     return interval == 1 ? text : text + u'/' + QString::number(interval);
 }
 
 std::optional<Schedule> Schedule::fromString(const QString &text)
 {
     const QString days = text.section(u'/', 0, 0);
-    Schedule schedule{.dayOfMonth = days.toInt(),
-                      .interval = text.contains(u'/') ? text.section(u'/', 1).toInt() : 1};
+    Schedule schedule{.dayOfMonth = days.toInt()};
+    if (text.contains(u'/'))
+        schedule.interval = text.section(u'/', 1).toInt();
     if (schedule.dayOfMonth < 0 || schedule.dayOfMonth > 31 || schedule.interval < 1 ||
         schedule.interval > maxInterval)
         return {};
@@ -77,11 +81,12 @@ std::optional<Schedule> Schedule::fromString(const QString &text)
 
 QString scheduleText(const Schedule &schedule, const QLocale &locale)
 {
-    if (schedule.isMonthly())
-        return (schedule.interval == 1
-                    ? ScheduleText::tr("Monthly on day %1")
-                    : ScheduleText::tr("Every %n month(s) on day %1", nullptr, schedule.interval))
-            .arg(locale.toString(schedule.dayOfMonth));
+    if (schedule.isMonthly()) {
+        const QString day = locale.toString(schedule.dayOfMonth);
+        if (schedule.interval == 1)
+            return ScheduleText::tr("Monthly on day %1").arg(day);
+        return ScheduleText::tr("Every %n month(s) on day %1", nullptr, schedule.interval).arg(day);
+    }
     QStringList days;
     for (int day = Qt::Monday; day <= Qt::Sunday; ++day) {
         if (schedule.hasWeekday(day))

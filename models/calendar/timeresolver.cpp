@@ -6,7 +6,8 @@ OffsetDateTime TimeResolver::at(Instant instant)
 {
     const auto day = std::chrono::floor<std::chrono::days>(instant);
     const std::chrono::minutes offset = offsetAtStartOf(day);
-    return {instant, offset == offsetAtStartOf(day + std::chrono::days(1)) ? offset : queryOffset(instant)};
+    const bool changesOnThatDay = offset != offsetAtStartOf(day + std::chrono::days(1));
+    return {instant, changesOnThatDay ? queryOffset(instant) : offset};
 }
 
 QList<OffsetDateTime> TimeResolver::resolve(Instant clockTime)
@@ -32,8 +33,9 @@ std::chrono::minutes TimeResolver::queryOffset(Instant instant) const
 std::chrono::minutes TimeResolver::offsetAtStartOf(std::chrono::sys_days day)
 {
     const qint64 key = day.time_since_epoch().count();
-    const auto cached = m_dayOffsets.constFind(key);
-    return cached != m_dayOffsets.cend() ? *cached : *m_dayOffsets.insert(key, queryOffset(day));
+    if (const auto cached = m_dayOffsets.constFind(key); cached != m_dayOffsets.cend())
+        return *cached;
+    return *m_dayOffsets.insert(key, queryOffset(day));
 }
 
 Instant clockTimeOf(QDate date, Milliseconds timeOfDay)

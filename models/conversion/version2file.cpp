@@ -140,10 +140,13 @@ Result<void> Version2File::openCopy()
         return fileError(tr("The file %1 cannot be read. Check its name and its permissions."));
     // See https://www.sqlite.org/fileformat.html for the offsets. SQLite fills an incomplete last page with
     // zeros.
-    const QByteArray header = file.read(100);
-    if (header.mid(68, 4) != "Dayb")
+    constexpr int headerSize = 100;
+    constexpr int pageSizeOffset = 16;
+    constexpr int applicationIdOffset = 68;
+    const QByteArray header = file.read(headerSize);
+    if (header.mid(applicationIdOffset, 4) != "Dayb")
         return damageError();
-    if (const int pageSize = qFromBigEndian<quint16>(header.constData() + 16);
+    if (const int pageSize = qFromBigEndian<quint16>(header.constData() + pageSizeOffset);
         pageSize == 0 || file.size() % pageSize != 0)
         return damageError();
 

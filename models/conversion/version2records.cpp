@@ -153,7 +153,8 @@ private:
         } else if (occurrence && !record.local) {
             m_deletedOccurrences += *occurrence;
         }
-        write(record.collection, occurrence ? occurrence->entryId() : record.id, converted, record.relation);
+        const RecordId id = occurrence ? occurrence->entryId() : record.id;
+        write(record.collection, id, converted, record.relation);
         return {};
     }
 
@@ -211,8 +212,9 @@ private:
             const bool isSetting = record.collection.name == trackerSettingCollection().name;
             if (isSetting && tracker.isMerged()) // Otherwise the setting would count as a late arrival.
                 fields.set(u"copied"_s, true);
+            const bool isInConflict = isSetting ? isDisputed : m_conflicts.contains(record.id);
             Relation relation = Relation::Descendant;
-            if (isSetting ? isDisputed : m_conflicts.contains(record.id))
+            if (isInConflict)
                 relation = Relation::Conflict;
             else if (record.id == tracker.id && !m_definedTrackers.contains(tracker.id))
                 relation = Relation::Original;

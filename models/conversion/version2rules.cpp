@@ -9,8 +9,11 @@ namespace {
 /// Returns the period of \p unit that contains \p day, whatever the schedule of the rule is now.
 Occurrence periodOfRule(const RecordId &ruleId, PeriodUnit unit, QDate day)
 {
-    const Schedule schedule{unit == PeriodUnit::Week ? 1 : Schedule::everyDay,
-                            unit == PeriodUnit::Month ? 1 : 0};
+    Schedule schedule;
+    if (unit == PeriodUnit::Week)
+        schedule.weekdays = 1;
+    else if (unit == PeriodUnit::Month)
+        schedule.dayOfMonth = 1;
     return Recurrence{ruleId, {{{}, schedule, day}}}.occurrenceOn(day);
 }
 

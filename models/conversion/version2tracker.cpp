@@ -63,6 +63,21 @@ std::optional<Reminder> convertReminder(const Fields &record)
     return reminder.times.contains(QTime()) ? std::nullopt : std::optional(reminder);
 }
 
+/// Returns the name of a tracker whose record has only a \p key.
+QString nameForVersion2Key(QString key)
+{
+    return key.isEmpty() ? defaultTracker().name : key.remove(randomKeyPart());
+}
+
+/// Returns the color of a tracker whose record has only a \p key.
+QString colorForVersion2Key(const QString &key)
+{
+    if (key.isEmpty())
+        return defaultTracker().color;
+    const uint hash = QUuid::createUuidV5(version2TrackerNamespace, foldCase(key)).data1;
+    return trackerColors().at(hash % trackerColors().size());
+}
+
 QString withCanonicalUnits(const QString &formula)
 {
     static const QRegularExpression unitPattern(uR"(@([^{}]*)\})"_s);
@@ -101,21 +116,19 @@ Version2Tracker::Version2Tracker(const Fields &record)
 {
     const auto key = record.get<QString>(u"key"_s);
     if (m_tracker.name.isEmpty())
-        m_tracker.name = key.isEmpty() ? defaultTracker().name : QString(key).remove(randomKeyPart());
-    if (m_tracker.color.isEmpty()) {
-        const uint hash = QUuid::createUuidV5(version2TrackerNamespace, foldCase(key)).data1;
-        m_tracker.color =
-            key.isEmpty() ? defaultTracker().color : trackerColors().at(hash % trackerColors().size());
-    }
+        m_tracker.name = nameForVersion2Key(key);
+    if (m_tracker.color.isEmpty())
+        m_tracker.color = colorForVersion2Key(key);
     if (m_tracker.kind == TrackerKind::Measurement && record.get<bool>(u"dailyTotal"_s))
         m_tracker.kind = TrackerKind::DailyTotal;
     addFields(record);
     addFormulas(membersOf(record.value(u"formulas"_s)));
     if (record.contains(u"defaultValue"_s)) {
-        const auto typed = parseVersion2Quantity(record.get<QString>(u"typedDefaultValue"_s));
+        QList<Quantity> typedCopies;
+        if (const auto typed = parseVersion2Quantity(record.get<QString>(u"typedDefaultValue"_s)))
+            typedCopies += *typed;
         m_tracker.defaultValue =
-            convert(m_tracker.fields.constFirst(), record.get<Decimal>(u"defaultValue"_s),
-                    typed ? QList{*typed} : QList<Quantity>());
+            convert(m_tracker.fields.constFirst(), record.get<Decimal>(u"defaultValue"_s), typedCopies);
     }
     setState(record);
 }
@@ -163,9 +176,10 @@ void Version2Tracker::addField(const QString &key, const Fields &initial, const 
         field.unit = shown;
     field.hasHadOtherUnit = field.displayUnit() != storedUnit;
 
-    const auto limit = [&](const QString &name) {
-        return initial.contains(name) ? std::optional(convert(field, initial.get<Decimal>(name)))
-                                      : std::nullopt;
+    const auto limit = [&](const QString &name) -> std::optional<Quantity> {
+        if (!initial.contains(name))
+            return {};
+        return convert(field, initial.get<Decimal>(name));
     };
     field.targetHistory.append({{}, limit(u"minimum"_s), limit(u"maximum"_s), m_tracker.targetPeriod});
     const QString goal = option(u"goals"_s);
@@ -184,8 +198,9 @@ void Version2Tracker::addFormulas(const Fields &formulas)
                               withCanonicalUnits(object.get<QString>(u"formula"_s))};
         // A constant was a formula without fields. One that is too large for a setting stays a formula.
         if (!field.formula.isEmpty() && !field.formula.contains(u'{')) {
+            constexpr double maxConstant = 1e9;
             const auto number = Calculator({.calculatedFields = {field}}, key).evaluate({}, {});
-            if (number && std::abs(*number) < 1e9) {
+            if (number && std::abs(*number) < maxConstant) {
                 field.formula.clear();
                 field.constants.append({{}, Rational(std::llround(*number * 1e6), 1'000'000), field.unit});
             }
@@ -271,9 +286,10 @@ std::optional<Quantity> Version2Tracker::convertText(const TrackerField &field, 
 Result<EntryFields> Version2Tracker::contentOf(const Fields &entry) const
 {
     static constexpr QLatin1StringView replacedSuffix(":replaced");
-    TRY_ASSIGN(Fields numbers, entry.contains(u"values"_s)
-                                   ? decodeFields({}, entry.get<JsonText>(u"values"_s).json)
-                                   : Fields());
+    Fields numbers;
+    if (entry.contains(u"values"_s)) {
+        TRY_ASSIGN(numbers, decodeFields({}, entry.get<JsonText>(u"values"_s).json));
+    }
     // A member with the key of the first field was displayed as a value without a definition.
     const QString &firstKey = m_tracker.fields.first().key;
     numbers.set(firstKey + "~2"_L1, numbers.value(firstKey));
@@ -292,10 +308,10 @@ Result<EntryFields> Version2Tracker::contentOf(const Fields &entry) const
     for (const QStringList keys = numbers.names(); const QString &key : keys) {
         const auto number = numbers.get<Decimal>(key);
         const bool isReplaced = key.endsWith(replacedSuffix);
-        if (const TrackerField *field =
-                m_tracker.field(isReplaced ? key.chopped(replacedSuffix.size()) : key))
-            (isReplaced ? content.replacedReadings : content.values)
-                .insert(field->key, convert(*field, number, typedCopies.value(key)));
+        const QString fieldKey = isReplaced ? key.chopped(replacedSuffix.size()) : key;
+        EntryValues &values = isReplaced ? content.replacedReadings : content.values;
+        if (const TrackerField *field = m_tracker.field(fieldKey))
+            values.insert(field->key, convert(*field, number, typedCopies.value(key)));
         else
             content.values.insert(key, {number, {}});
     }

@@ -66,9 +66,10 @@ Instant clockOf(const EntryTime &time)
 
 qint64 encodeClock(const EntryTime &time)
 {
-    const auto &exact = time.time();
-    return (toEpochMilliseconds(clockOf(time)) << clockShift) +
-           (exact ? hasTimeFlag + offsetBias + exact->utcOffset.count() : 0);
+    qint64 encoded = toEpochMilliseconds(clockOf(time)) << clockShift;
+    if (const auto &exact = time.time())
+        encoded += hasTimeFlag + offsetBias + exact->utcOffset.count();
+    return encoded;
 }
 
 EntryTime decodeClock(qint64 encoded)

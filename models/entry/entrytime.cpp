@@ -24,8 +24,8 @@ EntryTime::EntryTime(const OffsetDateTime &time) : m_date(dateOnClock(time, 0)),
 Result<EntryTime> EntryTime::fromString(const QString &text)
 {
     const bool isDate = text.size() == "YYYY-MM-DD"_L1.size();
-    TRY_ASSIGN(const auto time,
-               OffsetDateTime::fromRfc3339(text.toStdString() + (isDate ? "T00:00:00Z" : "")));
+    const char *missingTime = isDate ? "T00:00:00Z" : "";
+    TRY_ASSIGN(const auto time, OffsetDateTime::fromRfc3339(text.toStdString() + missingTime));
     return isDate ? EntryTime(dateOnClock(time, 0)) : EntryTime(time);
 }
 
@@ -39,8 +39,8 @@ qint64 EntryTime::sortKey() const
     // A UTC offset is less than a day, so the instants of one date lie within three days of UTC.
     constexpr Milliseconds span = days(3);
     const qint64 dayNumber = QDate::fromJulianDay(epochJulianDay).daysTo(m_date);
-    const Milliseconds position =
-        m_time ? m_time->instant - Instant(days(dayNumber - 1)) : span - Milliseconds(1);
+    const Instant spanStart{days(dayNumber - 1)};
+    const Milliseconds position = m_time ? m_time->instant - spanStart : span - Milliseconds(1);
     return dayNumber * span.count() + position.count();
 }
 

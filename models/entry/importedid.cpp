@@ -18,7 +18,8 @@ RecordId IdScope::apply(const RecordId &id) const
     constexpr uint nonVariantBits = 0x3f; // RFC 9562, section 4.1
     QUuid uuid = id.uuid();
     for (int i = 0; uchar & byte : uuid.data4) {
-        byte ^= uchar(uchar(m_mask[i]) & (i == 0 ? nonVariantBits : 0xffU));
+        const uint changeableBits = i == 0 ? nonVariantBits : 0xffU;
+        byte ^= uchar(uchar(m_mask[i]) & changeableBits);
         ++i;
     }
     return RecordId(uuid);

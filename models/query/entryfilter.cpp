@@ -11,7 +11,9 @@ QList<SyncState> syncStatesOf(EntryFilter::Sync sync)
     using enum SyncState;
     if (sync == EntryFilter::Sync::NotSynced)
         return {Pending, Sending, AwaitingReply, RetryWaiting, NeedsAttention, Conflict};
-    return {sync == EntryFilter::Sync::Conflicts ? Conflict : NeedsAttention};
+    if (sync == EntryFilter::Sync::Conflicts)
+        return {Conflict};
+    return {NeedsAttention};
 }
 
 } // namespace
@@ -32,9 +34,9 @@ Query EntryFilter::toQuery(const EntryOrder &order) const
     const bool startsAtMidnight = dayStartHour == 0;
     if (from.isValid())
         query = query.where(sortKeyField, Query::Greater, EntryTime(from.addDays(-1)).sortKey());
+    const QDate lastDate = startsAtMidnight ? to : to.addDays(1);
     if (to.isValid())
-        query = query.where(sortKeyField, Query::LessOrEqual,
-                            EntryTime(startsAtMidnight ? to : to.addDays(1)).sortKey());
+        query = query.where(sortKeyField, Query::LessOrEqual, EntryTime(lastDate).sortKey());
     if (from.isValid() && !startsAtMidnight)
         query = query.where(clockField, Query::GreaterOrEqual, firstClockOf(from, dayStartHour));
     if (to.isValid() && !startsAtMidnight)

@@ -74,7 +74,9 @@ QString Rational::toString(int maxDecimals, int minDecimals) const
         text.chop(1);
     if (decimals > 0)
         text.insert(text.size() - decimals, u'.');
-    return sign() < 0 && magnitude != 0 ? u'-' + text : text;
+    if (sign() < 0 && magnitude != 0)
+        text.prepend(u'-');
+    return text;
 }
 
 Rational Rational::operator+(const Rational &other) const

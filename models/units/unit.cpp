@@ -106,14 +106,18 @@ const KnownUnit *findKnownUnit(const QString &unit)
         QHash<QString, const KnownUnit *> units;
         for (const KnownUnit &known : knownUnits) {
             // In lowercase, the prefix for mega would mean milli.
-            for (const QStringView spelling : known.spellings.split(u','))
-                units.insert(spelling.startsWith(u'M') ? spelling.toString() : spelling.toString().toLower(),
-                             &known);
+            for (const QStringView spelling : known.spellings.split(u',')) {
+                const QString text = spelling.toString();
+                const QString key = text.startsWith(u'M') ? text : text.toLower();
+                units.insert(key, &known);
+            }
         }
         return units;
     }();
     const KnownUnit *exact = bySpelling.value(unit);
-    return exact || ambiguousSymbols().contains(unit) ? exact : bySpelling.value(unit.toLower());
+    if (exact || ambiguousSymbols().contains(unit))
+        return exact;
+    return bySpelling.value(unit.toLower());
 }
 
 } // namespace
@@ -148,7 +152,9 @@ QString unitSymbol(const QString &unit, const QLocale &locale)
         isSpellingOf(locale.currencySymbol(), unit))
         return locale.currencySymbol();
     const KnownUnit *known = findKnownUnit(unit);
-    const QString symbol = known ? known->spellings.toString().section(u',', 1, 1) : QString();
+    if (!known)
+        return unit;
+    const QString symbol = known->spellings.toString().section(u',', 1, 1);
     return symbol.size() == 1 ? symbol : unit;
 }
 
