@@ -35,8 +35,10 @@ Reading CalculatedReadings::calculate(Reading reading) const
     }
     if (values.size() < m_inputs.size())
         reading.inputs.clear();
-    const auto result = m_calculator.evaluate(values, reading.recordedAt.date());
-    reading.values = {result ? std::optional<qint64>(std::llround(*result * 1e6)) : std::nullopt};
+    std::optional<qint64> millionths;
+    if (const auto result = m_calculator.evaluate(values, reading.recordedAt.date()))
+        millionths = std::llround(*result * 1e6);
+    reading.values = {millionths};
     return reading;
 }
 

@@ -22,6 +22,15 @@ QList<double> centeredRanks(const QList<Rational> &values)
     return ranks;
 }
 
+/// Returns true if the coefficient \p rho of \p count pairs is large enough to report.
+bool isClearRelation(double rho, int count)
+{
+    constexpr double minMagnitude = 0.2;
+    // Without a relation, the coefficient is about normal with a variance of 1 / (n - 1).
+    constexpr double zAtFivePercent = 1.96;
+    return std::abs(rho) >= std::max(minMagnitude, zAtFivePercent / std::sqrt(count - 1));
+}
+
 } // namespace
 
 DayValues DayValues::from(const Tracker &tracker, const TrackerStatistics &statistics)
@@ -30,8 +39,8 @@ DayValues DayValues::from(const Tracker &tracker, const TrackerStatistics &stati
     DayValues days{titleOf(tracker, field), field};
     const bool isMean = isAveraged(statistics.tracker.kind);
     for (const Bucket &bucket : statistics.buckets) {
-        if (const auto &value = isMean ? bucket.fields.first().mean : bucket.fields.first().total;
-            value && (isMean || !bucket.isPartial))
+        const auto &value = isMean ? bucket.fields.first().mean : bucket.fields.first().total;
+        if (value && (isMean || !bucket.isPartial))
             days.values.insert(bucket.range.from, *value);
     }
     return days;
@@ -47,8 +56,8 @@ QList<std::pair<Rational, Rational>> Correlation::pairs() const
 {
     QList<std::pair<Rational, Rational>> found;
     for (const auto &[day, value] : first.values.asKeyValueRange()) {
-        if (const auto other = second.values.constFind(day.addDays(isNextDay ? 1 : 0));
-            other != second.values.cend())
+        const QDate otherDay = isNextDay ? day.addDays(1) : day;
+        if (const auto other = second.values.constFind(otherDay); other != second.values.cend())
             found.emplaceBack(value, *other);
     }
     return found;
@@ -68,7 +77,9 @@ std::optional<double> Correlation::coefficient() const
     const QList<double> x = centeredRanks(xs);
     const QList<double> y = centeredRanks(ys);
     const double spread = std::sqrt(product(x, x) * product(y, y));
-    return x.size() < minDays || spread == 0 ? std::nullopt : std::optional(product(x, y) / spread);
+    if (x.size() < minDays || spread == 0)
+        return {};
+    return product(x, y) / spread;
 }
 
 QString Correlation::sentence(const QLocale &locale) const
@@ -82,16 +93,19 @@ QString Correlation::sentence(const QLocale &locale) const
     if (!rho)
         return tr("One of the values was the same on all %Ln day(s), so there is nothing to compare.",
                   nullptr, count);
-    // Without a relation, the coefficient is about normal with a variance of 1 / (n - 1). This is the 5%
-    // level.
-    const bool isClear = std::abs(*rho) >= std::max(0.2, 1.96 / std::sqrt(count - 1));
-    const QString finding =
-        !isClear    ? tr("There is no clear relation between “%1” and “%2”.")
-        : isNextDay ? (*rho > 0 ? tr("When “%1” was higher, “%2” tended to be higher on the next day.")
-                                : tr("When “%1” was higher, “%2” tended to be lower on the next day."))
-                    : (*rho > 0 ? tr("When “%1” was higher, “%2” tended to be higher on the same day.")
-                                : tr("When “%1” was higher, “%2” tended to be lower on the same day."));
-    QStringList sentences{finding.arg(first.title, second.title),
+    const bool isClear = isClearRelation(*rho, count);
+    const auto finding = [&] {
+        if (!isClear)
+            return tr("There is no clear relation between “%1” and “%2”.");
+        if (isNextDay && *rho > 0)
+            return tr("When “%1” was higher, “%2” tended to be higher on the next day.");
+        if (isNextDay)
+            return tr("When “%1” was higher, “%2” tended to be lower on the next day.");
+        if (*rho > 0)
+            return tr("When “%1” was higher, “%2” tended to be higher on the same day.");
+        return tr("When “%1” was higher, “%2” tended to be lower on the same day.");
+    };
+    QStringList sentences{finding().arg(first.title, second.title),
                           tr("The rank correlation is %1 over %Ln day(s).", nullptr, count)
                               .arg(locale.toString(std::round(*rho * 100) / 100 + 0.0, 'f', 2))};
     if (isClear)

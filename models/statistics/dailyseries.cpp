@@ -20,9 +20,13 @@ Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, con
                 tally.addInputs(reading.inputs, day);
             if (!value)
                 continue;
-            if (scale.field().type != FieldType::CheckMark)
+            if (scale.field().type != FieldType::CheckMark) {
                 tally.add(*value, scale.compareWithTarget(*value, day));
-            else if (const qint64 mark = *value > 0 ? scale.stepsPerUnit() : 0; mark > tally.maximum) {
+                continue;
+            }
+            // A check mark counts once per day.
+            const qint64 mark = *value > 0 ? scale.stepsPerUnit() : 0;
+            if (mark > tally.maximum) {
                 tally = {};
                 tally.add(mark, scale.compareWithTarget(mark, day));
             }
@@ -47,12 +51,12 @@ Bucket DailySeries::bucket(const DateRange &days) const
                 elapsedSum.add(day->second[field].sum);
         }
         FieldStatistics statistics = tally.toStatistics(m_scales[field], m_kind);
+        // A day before the first entry or in the future is unknown rather than 0.
         if (statistics.total && elapsedDays > 0)
             statistics.dailyMean =
                 elapsedSum.dividedBy(m_scales[field].stepsPerUnit()) / Rational(elapsedDays);
         else if (statistics.count == 0)
-            statistics.total
-                .reset(); // A day before the first entry or in the future is unknown rather than 0.
+            statistics.total.reset();
         bucket.fields.append(statistics);
         bucket.count = std::max(bucket.count, statistics.count);
     }
@@ -69,8 +73,9 @@ QList<MovingAverage> DailySeries::movingAverages(size_t field, const DateRange &
         const QDate firstDay = day.addDays(-6);
         while (!window.isEmpty() && window.first().day < firstDay)
             sum = sum - window.takeFirst().value;
-        auto next = m_days.lower_bound(window.isEmpty() ? firstDay : window.last().day.addDays(1));
-        for (; next != m_days.end() && next->first <= day; ++next) {
+        const QDate firstNewDay = window.isEmpty() ? firstDay : window.last().day.addDays(1);
+        for (auto next = m_days.lower_bound(firstNewDay); next != m_days.end() && next->first <= day;
+             ++next) {
             const Tally &tally = next->second[field];
             if (tally.count == 0)
                 continue;
@@ -79,8 +84,11 @@ QList<MovingAverage> DailySeries::movingAverages(size_t field, const DateRange &
         }
         if (window.isEmpty())
             continue;
-        const auto mean = m_scales[field].isRatio() ? bucket({firstDay, day}).fields[qsizetype(field)].mean
-                                                    : sum / Rational(window.size());
+        std::optional<Rational> mean;
+        if (m_scales[field].isRatio())
+            mean = bucket({firstDay, day}).fields[qsizetype(field)].mean;
+        else
+            mean = sum / Rational(window.size());
         if (mean)
             averages.append({day, *mean});
     }

@@ -31,7 +31,8 @@ Result<void> DailyTotals::scan(const DateRange &dates, Qt::SortOrder order, cons
         total.recordedAt = day;
         if (!isNew)
             total.inconvertible += reading.inconvertible;
-        total.key = isAscending ? reading.key : total.key;
+        if (isAscending)
+            total.key = reading.key;
         for (qsizetype field = 0; field < reading.values.size() && !isNew; ++field) {
             if (const auto &value = reading.values[field]) {
                 total.values[field] = total.values[field].value_or(0) + *value;

@@ -32,14 +32,16 @@ qint64 FieldScale::Converter::steps(qint64 thousandths) const
 FieldScale::FieldScale(const TrackerField &field) : m_field(field)
 {
 
-    const qint64 tolerance =
-        TrackerField::targetToleranceMillionths * stepsPerUnit() / 1'000'000 / (field.isDuration() ? 2 : 1);
+    qint64 tolerance = TrackerField::targetToleranceMillionths * stepsPerUnit() / 1'000'000;
+    if (field.isDuration())
+        tolerance /= 2;
     const auto limit = [&](const std::optional<Quantity> &value, qint64 margin) {
         const std::optional<qint64> converted = steps(value);
         return converted ? std::optional(*converted + margin) : std::nullopt;
     };
     const QList<Target> current{{{}, field.minimum, field.maximum}};
-    for (const Target &target : field.targetHistory.size() > 1 ? field.targetHistory : current)
+    const QList<Target> &targets = field.targetHistory.size() > 1 ? field.targetHistory : current;
+    for (const Target &target : targets)
         m_limits.push_back(
             {target.from, limit(target.minimum, -tolerance), limit(target.maximum, tolerance)});
 }
@@ -64,8 +66,9 @@ std::optional<Rational> FieldScale::ratioOf(const QList<double> &inputSums, qint
     for (qsizetype i = 0; i < inputSums.size(); ++i)
         means += inputSums[i] / double(count) / double(stepsPerUnit(inputs[i]));
     const auto result = m_ratio->evaluate(means, day);
-    return result ? std::optional(Rational(std::llround(*result * double(stepsPerUnit())), stepsPerUnit()))
-                  : std::nullopt;
+    if (!result)
+        return {};
+    return Rational(std::llround(*result * double(stepsPerUnit())), stepsPerUnit());
 }
 
 std::optional<FieldScale::Converter> FieldScale::converterFor(const QString &unit) const

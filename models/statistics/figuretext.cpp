@@ -33,10 +33,8 @@ int pluralCount(qint64 count)
 /// Returns the sign of \p value after rounding it for display.
 int displayedSign(const TrackerField &field, const Rational &value, int decimals)
 {
-    return formatNumber(field, value, decimals, QLocale::c()) ==
-                   formatNumber(field, {}, decimals, QLocale::c())
-               ? 0
-               : value.sign();
+    const QString zero = formatNumber(field, {}, decimals, QLocale::c());
+    return formatNumber(field, value, decimals, QLocale::c()) == zero ? 0 : value.sign();
 }
 
 QString formatMagnitude(const TrackerField &field, const Rational &value, int decimals, const QLocale &locale)
@@ -55,6 +53,9 @@ int roundedDecimals(const TrackerField &field, const Rational &value)
     return std::max(decimals, field.decimals.value_or(0));
 }
 
+/// Rounds the duration \p value to sixtieths of its unit, such as hours to whole minutes.
+Rational roundedToSixtieths(const Rational &value) { return (value * Rational(60)).rounded() / Rational(60); }
+
 QString quantityText(const TrackerField &field, const QString &number, const QLocale &locale)
 {
     return withUnit(number, field.unit, locale);
@@ -68,24 +69,26 @@ QString exactQuantity(const TrackerField &field, const Rational &value, const QL
 /// Formats the total of an amount exactly, and rounds the interpolated total of a meter.
 QString formatTotal(TrackerKind kind, const TrackerField &field, const Rational &total, const QLocale &locale)
 {
-    return kind == TrackerKind::Meter ? formatRounded(field, total, locale)
-                                      : formatExact(field, total, locale);
+    if (kind == TrackerKind::Meter)
+        return formatRounded(field, total, locale);
+    return formatExact(field, total, locale);
 }
 
 /// Formats `current - previous` with a sign, to the precision at which the larger of both is displayed.
 QString formatChange(TrackerKind kind, const TrackerField &field, const Rational &current,
                      const Rational &previous, const QLocale &locale)
 {
+    const bool isExact = kind == TrackerKind::Amount;
+    const Rational larger = std::max(current.abs(), previous.abs());
     Rational change = current - previous;
-    if (field.isDuration() && kind != TrackerKind::Amount &&
-        std::max(current.abs(), previous.abs()) >= Rational(1))
-        change = (change * Rational(60)).rounded() / Rational(60);
-    const int decimals = kind == TrackerKind::Amount
-                             ? shownDecimals(field, change)
-                             : roundedDecimals(field, std::max(current.abs(), previous.abs()));
+    if (field.isDuration() && !isExact && larger >= Rational(1))
+        change = roundedToSixtieths(change);
+    const int decimals = isExact ? shownDecimals(field, change) : roundedDecimals(field, larger);
     const QString magnitude = formatMagnitude(field, change, decimals, locale);
     const int sign = displayedSign(field, change, decimals);
-    return sign == 0 ? magnitude : (sign < 0 ? u'\u2212' : u'+') + magnitude;
+    if (sign == 0)
+        return magnitude;
+    return sign < 0 ? u'\u2212' + magnitude : u'+' + magnitude;
 }
 
 /// Returns the primary field and the following fields with the same unit, such as systolic and diastolic.
@@ -98,50 +101,77 @@ QList<TrackerField> headlineFields(const Tracker &tracker)
     return fields.first(isPair ? maxCount : 1);
 }
 
-QString dateText(QDate day, bool withYear, const QLocale &locale)
+QString dateWithYear(QDate day, const QLocale &locale)
 {
-    return locale.toString(day, namedDateFormat(locale, withYear ? QStringView(u"yMd") : QStringView(u"Md")));
+    return locale.toString(day, namedDateFormat(locale, u"yMd"));
 }
 
-QString dayRangeText(const DateRange &days, bool withYear, const QLocale &locale)
+QString dateWithoutYear(QDate day, const QLocale &locale)
+{
+    return locale.toString(day, namedDateFormat(locale, u"Md"));
+}
+
+/// Formats \p day with its year, unless that is the year of \p today.
+QString dateText(QDate day, QDate today, const QLocale &locale)
+{
+    return day.year() == today.year() ? dateWithoutYear(day, locale) : dateWithYear(day, locale);
+}
+
+QString joinDates(const QString &from, const QString &to) { return from + u" \u2013 "_s + to; }
+
+/// Formats \p days so that a common year appears once, as in `Dec 21 – Dec 27, 2026`.
+QString dayRangeWithYear(const DateRange &days, const QLocale &locale)
 {
     if (days.from == days.to)
-        return dateText(days.from, withYear, locale);
-    const bool spansYears = days.from.year() != days.to.year();
-    // A common month or year appears once, as in "Dec 21–27", "21–27 Dec" and "Dec 21 – Dec 27, 2026".
-    if (!withYear && !spansYears && days.from.month() == days.to.month()) {
-        const QString day = namedDateFormat(locale, u"d");
-        const QString dayAndMonth = namedDateFormat(locale, u"Md");
-        const bool isDayFirst = dayAndMonth.startsWith(u'd');
-        return locale.toString(days.from, isDayFirst ? day : dayAndMonth) + u'\u2013' +
-               locale.toString(days.to, isDayFirst ? dayAndMonth : day);
-    }
+        return dateWithYear(days.from, locale);
+    if (days.from.year() != days.to.year())
+        return joinDates(dateWithYear(days.from, locale), dateWithYear(days.to, locale));
     const bool isYearFirst = namedDateFormat(locale, u"yMd").startsWith(u'y');
-    return dateText(days.from, spansYears || (withYear && isYearFirst), locale) + u" \u2013 "_s +
-           dateText(days.to, spansYears || (withYear && !isYearFirst), locale);
+    if (isYearFirst)
+        return joinDates(dateWithYear(days.from, locale), dateWithoutYear(days.to, locale));
+    return joinDates(dateWithoutYear(days.from, locale), dateWithYear(days.to, locale));
+}
+
+/// Formats \p days so that a common month appears once, as in `Dec 21–27` and `21–27 Dec`. Shows the years
+/// only if they differ.
+QString shortDayRange(const DateRange &days, const QLocale &locale)
+{
+    if (days.from == days.to)
+        return dateWithoutYear(days.from, locale);
+    if (days.from.year() != days.to.year())
+        return dayRangeWithYear(days, locale);
+    if (days.from.month() != days.to.month())
+        return joinDates(dateWithoutYear(days.from, locale), dateWithoutYear(days.to, locale));
+    const QString day = namedDateFormat(locale, u"d");
+    const QString dayAndMonth = namedDateFormat(locale, u"Md");
+    const bool isDayFirst = dayAndMonth.startsWith(u'd');
+    if (isDayFirst)
+        return locale.toString(days.from, day) + u'\u2013' + locale.toString(days.to, dayAndMonth);
+    return locale.toString(days.from, dayAndMonth) + u'\u2013' + locale.toString(days.to, day);
 }
 
 /// Returns a short name for the days of \p bucket, such as `November`.
 QString bucketName(const Bucket &bucket, QDate today, const QLocale &locale)
 {
     const bool isWhole = bucket.range == bucket.period.range;
-    const bool needsYear = bucket.range.to.year() != today.year();
-    if (isWhole && bucket.period.unit == PeriodUnit::Month && bucket.period.monthStartDay == 1 && !needsYear)
+    if (bucket.range.to.year() != today.year())
+        return isWhole ? periodText(bucket.period, locale) : dayRangeWithYear(bucket.range, locale);
+    if (isWhole && bucket.period.unit == PeriodUnit::Month && bucket.period.monthStartDay == 1)
         return locale.standaloneMonthName(bucket.range.from.month());
-    return isWhole && needsYear ? periodText(bucket.period, locale)
-                                : dayRangeText(bucket.range, needsYear, locale);
+    return shortDayRange(bucket.range, locale);
 }
 
 QString ageText(QDate day, QDate today, const QLocale &locale)
 {
+    constexpr int maxAgeInDays = 29;
     const qint64 age = day.daysTo(today);
     if (age == 0)
         return FigureText::tr("today");
     if (age == 1)
         return FigureText::tr("yesterday");
-    if (age > 1 && age < 30)
+    if (age > 1 && age <= maxAgeInDays)
         return FigureText::tr("%n day(s) ago", nullptr, pluralCount(age));
-    return dateText(day, day.year() != today.year(), locale);
+    return dateText(day, today, locale);
 }
 
 QString readingCountText(qint64 count)
@@ -162,8 +192,9 @@ QString periodCountText(PeriodUnit unit, qint64 count)
 {
     if (unit == PeriodUnit::Day)
         return FigureText::tr("%Ln day(s)", nullptr, pluralCount(count));
-    return unit == PeriodUnit::Week ? FigureText::tr("%Ln week(s)", nullptr, pluralCount(count))
-                                    : FigureText::tr("%Ln month(s)", nullptr, pluralCount(count));
+    if (unit == PeriodUnit::Week)
+        return FigureText::tr("%Ln week(s)", nullptr, pluralCount(count));
+    return FigureText::tr("%Ln month(s)", nullptr, pluralCount(count));
 }
 
 /// Describes how far the measured \p value is from the target range.
@@ -173,13 +204,15 @@ QString targetDistanceText(const TrackerField &field, const Rational &value, con
         value, [&](const Rational &number) { return formatRounded(field, number, locale); });
     if (comparison == 0)
         return FigureText::tr("in range");
-    Rational distance =
-        value - (comparison < 0 ? field.lowerLimit() : field.upperLimit()).value_or(Rational());
+    const std::optional<Rational> limit = comparison < 0 ? field.lowerLimit() : field.upperLimit();
+    Rational distance = value - limit.value_or(Rational());
     if (field.isDuration() && distance.abs() >= Rational(1, 60) && value.abs() >= Rational(1))
-        distance = (distance * Rational(60)).rounded() / Rational(60);
+        distance = roundedToSixtieths(distance);
     const QString text =
         quantityText(field, formatMagnitude(field, distance, roundedDecimals(field, value), locale), locale);
-    return (comparison < 0 ? FigureText::tr("%1 below range") : FigureText::tr("%1 above range")).arg(text);
+    if (comparison < 0)
+        return FigureText::tr("%1 below range").arg(text);
+    return FigureText::tr("%1 above range").arg(text);
 }
 
 /// Describes how far \p total is from the target of an amount or meter. A budget also counts \p dueTotal.
@@ -195,32 +228,54 @@ QString targetProgressText(TrackerKind kind, const TrackerField &field, const Ra
         field, formatTotal(kind, field, (expected * field.targetFactor() - limit).abs(), locale), locale);
     if (comparison < 0)
         return FigureText::tr("%1 to go").arg(distance);
+    if (dueTotal.sign() != 0 && comparison > 0)
+        return FigureText::tr("%1 over after due items").arg(distance);
     if (dueTotal.sign() != 0)
-        return (comparison > 0 ? FigureText::tr("%1 over after due items")
-                               : FigureText::tr("%1 left after due items"))
-            .arg(distance);
+        return FigureText::tr("%1 left after due items").arg(distance);
+    if (comparison > 0 && minimum)
+        return FigureText::tr("%1 above range").arg(distance);
     if (comparison > 0)
-        return (minimum ? FigureText::tr("%1 above range") : FigureText::tr("%1 over budget")).arg(distance);
-    if (!maximum || field.hasPositiveMinimum())
-        return maximum ? FigureText::tr("in range") : FigureText::tr("goal reached");
+        return FigureText::tr("%1 over budget").arg(distance);
+    if (!maximum)
+        return FigureText::tr("goal reached");
+    if (field.hasPositiveMinimum())
+        return FigureText::tr("in range");
     return FigureText::tr("%1 left of %2").arg(distance, exactQuantity(field, *maximum, locale));
 }
 
-/// Returns the first of \p texts for a budget, the second for a goal, and the third for a range.
-QString textForTarget(const Tracker &tracker, const QStringList &texts)
+/// The wording of a text for each kind of target.
+struct TargetWording
+{
+    QString budget;
+    QString goal;
+    QString range;
+};
+
+QString textForTarget(const Tracker &tracker, const TargetWording &texts)
 {
     const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
     if (isAveraged(tracker.kind) || (field.lowerLimit() && field.upperLimit()))
-        return texts.at(2);
-    return texts.at(field.upperLimit() ? 0 : 1);
+        return texts.range;
+    return field.upperLimit() ? texts.budget : texts.goal;
 }
 
 QString goalDistanceText(const TrackerField &field, const GoalProgress &progress, const QLocale &locale)
 {
-    return progress.remaining().sign() == 0
-               ? FigureText::tr("goal reached")
-               : FigureText::tr("%1 to go")
-                     .arg(quantityText(field, formatRounded(field, progress.remaining(), locale), locale));
+    const Rational remaining = progress.remaining();
+    if (remaining.sign() == 0)
+        return FigureText::tr("goal reached");
+    return FigureText::tr("%1 to go")
+        .arg(quantityText(field, formatRounded(field, remaining, locale), locale));
+}
+
+/// Names the direction from the start to the current value, or to the goal if the value has not changed.
+QString goalDirectionText(const TrackerField &field, const GoalProgress &progress)
+{
+    const Rational &end = progress.current == progress.start ? progress.goal : progress.current;
+    const bool isDown = end < progress.start;
+    if (dimensionOf(field.unit) == Dimension::Mass)
+        return isDown ? FigureText::tr("Lost") : FigureText::tr("Gained");
+    return isDown ? FigureText::tr("Down") : FigureText::tr("Up");
 }
 
 /// Creates the figures for one TrackerStatistics.
@@ -261,11 +316,12 @@ public:
     {
         const bool isMeter = m_tracker.kind == TrackerKind::Meter;
         const auto flow = cashFlowOf(m_tracker, m_statistics.overall);
-        QList<Figure> figures{total(u"total"_s,
-                                    isMeter ? FigureText::tr("Consumption")
-                                    : flow  ? FigureText::tr("Spending")
-                                            : FigureText::tr("Total"),
-                                    m_statistics.overall)};
+        QString title = FigureText::tr("Total");
+        if (isMeter)
+            title = FigureText::tr("Consumption");
+        else if (flow)
+            title = FigureText::tr("Spending");
+        QList<Figure> figures{total(u"total"_s, title, m_statistics.overall)};
         figures << calculated() << costFigures();
         if (!m_statistics.irregularReadings.isEmpty())
             figures << fallingReading();
@@ -280,18 +336,15 @@ public:
         }
         if (flow)
             figures << cashFigures(*flow);
-        else if (hasStreak || figures.size() < maxFigures)
-            figures << (hasStreak ? streak() : dailyAverage());
+        else if (hasStreak)
+            figures << streak();
+        else if (figures.size() < maxFigures)
+            figures << dailyAverage();
         if (const auto &previous = m_statistics.previous; previous && figures.size() < maxFigures) {
-            // A running or partly covered period is not comparable with the total of a whole period.
-            const Figure difference =
-                isMeter ? change(*previous, &FieldStatistics::dailyMean, FigureText::tr("Change per day"))
-                        : change(m_statistics.previousToDate.value_or(*previous), &FieldStatistics::total,
-                                 FigureText::tr("Change"));
             if (figures.size() + 2 <= maxFigures)
                 figures << total(u"previous"_s, bucketName(*previous, m_statistics.today, m_locale),
                                  *previous);
-            figures << difference;
+            figures << changeOfTotal(*previous);
         }
         return figures;
     }
@@ -309,8 +362,9 @@ private:
         if (numbers.first().isEmpty())
             return unknownFigure();
         numbers.removeAll(QString());
-        return numbers.size() == 1 ? quantityText(m_fields.first(), numbers.first(), m_locale)
-                                   : numbers.join(u'/');
+        if (numbers.size() > 1)
+            return numbers.join(u'/');
+        return quantityText(m_fields.first(), numbers.first(), m_locale);
     }
 
     QString roundedHeadline(const Bucket &bucket, std::optional<Rational> FieldStatistics::*member) const
@@ -324,9 +378,9 @@ private:
     Figure mean(const QString &id, const QString &title, const Bucket &bucket) const
     {
         const qint64 count = bucket.fields.first().count;
-        return {id, title, roundedHeadline(bucket, &FieldStatistics::mean),
-                m_tracker.kind == TrackerKind::DailyTotal ? periodCountText(PeriodUnit::Day, count)
-                                                          : readingCountText(count)};
+        const bool countsDays = m_tracker.kind == TrackerKind::DailyTotal;
+        const QString detail = countsDays ? periodCountText(PeriodUnit::Day, count) : readingCountText(count);
+        return {id, title, roundedHeadline(bucket, &FieldStatistics::mean), detail};
     }
 
     QList<Figure> calculated() const
@@ -343,13 +397,8 @@ private:
     QList<Figure> goalFigures(const GoalProgress &progress) const
     {
         const TrackerField &field = m_fields.first();
-        const bool isMass = dimensionOf(field.unit) == Dimension::Mass;
         const Rational change = progress.current - progress.start;
-        const bool isDown = (change.sign() == 0 ? progress.goal - progress.start : change).sign() < 0;
-        const QString title = isDown ? (isMass ? FigureText::tr("Lost") : FigureText::tr("Down"))
-                                     : (isMass ? FigureText::tr("Gained") : FigureText::tr("Up"));
-        const QString since =
-            dateText(progress.startDay, progress.startDay.year() != m_statistics.today.year(), m_locale);
+        const QString since = dateText(progress.startDay, m_statistics.today, m_locale);
         Figure rate{u"rate"_s, FigureText::tr("Per week"), unknownFigure(),
                     FigureText::tr("after the first week")};
         if (const auto perWeek = progress.changePerWeek()) {
@@ -358,7 +407,7 @@ private:
             rate.detail = FigureText::tr("since %1").arg(since);
         }
         return {
-            {u"progress"_s, title,
+            {u"progress"_s, goalDirectionText(field, progress),
              quantityText(field,
                           formatMagnitude(field, change, roundedDecimals(field, progress.start), m_locale),
                           m_locale),
@@ -385,18 +434,19 @@ private:
 
     QList<Figure> costFigures() const
     {
-        const QString unpriced = FigureText::tr("some prices are missing");
+        const auto detail = [](const Cost &cost, const QString &usualText) {
+            return cost.lacksPrice ? FigureText::tr("some prices are missing") : usualText;
+        };
         QList<Figure> figures;
         if (const auto &cost = m_statistics.overall.cost)
             figures.append({u"cost"_s, FigureText::tr("Cost"), formatCost(*cost, m_locale),
-                            cost->lacksPrice ? unpriced : FigureText::tr("with standing charge"),
-                            cost->lacksPrice});
+                            detail(*cost, FigureText::tr("with standing charge")), cost->lacksPrice});
         if (const auto &forecast = m_statistics.forecast) {
             const QString amount =
                 withUnit(formatNumber({}, forecast->total, 0, m_locale), forecast->currency, m_locale);
             figures.append({u"forecast"_s, FigureText::tr("Estimate for %1").arg(m_statistics.today.year()),
                             u"≈ "_s + amount,
-                            forecast->lacksPrice ? unpriced : FigureText::tr("forecast for the whole year"),
+                            detail(*forecast, FigureText::tr("forecast for the whole year")),
                             forecast->lacksPrice});
         }
         return figures;
@@ -417,8 +467,10 @@ private:
         const TrackerField &field = m_fields.first();
         const MovingAverage &latest = averages.last();
         figure.value = quantityText(field, formatRounded(field, latest.value, m_locale), m_locale);
-        figure.detail = field.hasTarget() ? targetDistanceText(field, latest.value, m_locale)
-                                          : ageText(latest.day, m_statistics.today, m_locale);
+        if (field.hasTarget())
+            figure.detail = targetDistanceText(field, latest.value, m_locale);
+        else
+            figure.detail = ageText(latest.day, m_statistics.today, m_locale);
         return figure;
     }
 
@@ -437,8 +489,9 @@ private:
     Figure shareInTarget(const TargetCounts &counts, const QString &totalText) const
     {
         Figure figure{u"inTarget"_s,
-                      textForTarget(m_tracker, {FigureText::tr("Within budget"),
-                                                FigureText::tr("Goal reached"), FigureText::tr("In range")}),
+                      textForTarget(m_tracker, {.budget = FigureText::tr("Within budget"),
+                                                .goal = FigureText::tr("Goal reached"),
+                                                .range = FigureText::tr("In range")}),
                       unknownFigure()};
         if (counts.total() > 0) {
             figure.value = formatPercentage(counts.percentages().at(1), m_locale);
@@ -458,13 +511,22 @@ private:
         const QString value = headline([&](const TrackerField &field, qsizetype index) {
             const std::optional<Rational> &current = m_statistics.overall.fields[index].*member;
             const std::optional<Rational> &before = previous.fields[index].*member;
-            return current && before ? formatChange(m_tracker.kind, field, *current, *before, m_locale)
-                                     : QString();
+            if (!current || !before)
+                return QString();
+            return formatChange(m_tracker.kind, field, *current, *before, m_locale);
         });
-        const bool isPartlyCovered = m_tracker.kind == TrackerKind::Meter && previous.isPartial;
-        const QString detail =
-            isPartlyCovered ? FigureText::tr("compared with part of %1") : FigureText::tr("compared with %1");
-        return {u"change"_s, title, value, detail.arg(name)};
+        if (m_tracker.kind == TrackerKind::Meter && previous.isPartial)
+            return {u"change"_s, title, value, FigureText::tr("compared with part of %1").arg(name)};
+        return {u"change"_s, title, value, FigureText::tr("compared with %1").arg(name)};
+    }
+
+    /// A running or partly covered period is not comparable with the total of a whole period.
+    Figure changeOfTotal(const Bucket &previous) const
+    {
+        if (m_tracker.kind == TrackerKind::Meter)
+            return change(previous, &FieldStatistics::dailyMean, FigureText::tr("Change per day"));
+        return change(m_statistics.previousToDate.value_or(previous), &FieldStatistics::total,
+                      FigureText::tr("Change"));
     }
 
     Figure total(const QString &id, const QString &title, const Bucket &bucket) const
@@ -473,31 +535,32 @@ private:
             const std::optional<Rational> &total = bucket.fields[index].total;
             return total ? formatTotal(m_tracker.kind, field, *total, m_locale) : QString();
         });
-        if (m_tracker.kind == TrackerKind::Amount)
-            return {id, title, value,
-                    FigureText::tr(
-                        "%Ln entry(s)", nullptr,
-                        pluralCount(m_tracker.hasIncome() ? bucket.fields.first().count : bucket.count))};
+        if (m_tracker.kind == TrackerKind::Amount) {
+            const qint64 count = m_tracker.hasIncome() ? bucket.fields.first().count : bucket.count;
+            return {id, title, value, FigureText::tr("%Ln entry(s)", nullptr, pluralCount(count))};
+        }
         if (!bucket.fields.first().total)
             return {id, title, value, FigureText::tr("not enough readings")};
-        return {id, title, value,
-                bucket.isPartial ? FigureText::tr("partly covered by readings")
-                                 : readingCountText(bucket.count)};
+        if (bucket.isPartial)
+            return {id, title, value, FigureText::tr("partly covered by readings")};
+        return {id, title, value, readingCountText(bucket.count)};
     }
 
     Figure targetProgress(qsizetype index) const
     {
         const TrackerField &field = m_fields[index];
         Figure figure{u"target"_s,
-                      textForTarget(m_tracker, {FigureText::tr("Budget"), FigureText::tr("Goal"),
-                                                FigureText::tr("Range")}),
+                      textForTarget(m_tracker, {.budget = FigureText::tr("Budget"),
+                                                .goal = FigureText::tr("Goal"),
+                                                .range = FigureText::tr("Range")}),
                       unknownFigure(), targetText(field, m_locale)};
         const std::optional<Rational> &total = m_statistics.overall.fields[index].total;
         if (!total)
             return figure;
         if (const auto limit = targetLimit(field); limit && limit->sign() > 0) {
+            constexpr int maxPercentage = 99'999; // The conversion to int must not overflow.
             const Rational percentage = std::clamp(*total * field.targetFactor() * Rational(100) / *limit,
-                                                   Rational(-99'999), Rational(99'999));
+                                                   Rational(-maxPercentage), Rational(maxPercentage));
             figure.value = formatPercentage(static_cast<int>(percentage.rounded().toDouble()), m_locale);
         }
         figure.detail = targetProgressText(m_tracker.kind, field, *total, m_statistics.dueTotal, m_locale);
@@ -524,13 +587,17 @@ private:
     {
         const IrregularReading &first = m_statistics.irregularReadings.first();
         const QDate day = m_statistics.calendar.dayOf(first.reading.recordedAt);
-        const bool isSuspect = first.verdict == MeterVerdict::Suspect;
-        return {u"fallingReading"_s,
-                isSuspect ? FigureText::tr("Suspect reading") : FigureText::tr("Reading fell"),
-                dateText(day, day.year() != m_statistics.today.year(), m_locale),
-                isSuspect ? FigureText::tr("left out of the figures")
-                          : FigureText::tr("typo or replaced meter?"),
-                true};
+        Figure figure{.id = u"fallingReading"_s,
+                      .value = dateText(day, m_statistics.today, m_locale),
+                      .isWarning = true};
+        if (first.verdict == MeterVerdict::Suspect) {
+            figure.title = FigureText::tr("Suspect reading");
+            figure.detail = FigureText::tr("left out of the figures");
+        } else {
+            figure.title = FigureText::tr("Reading fell");
+            figure.detail = FigureText::tr("typo or replaced meter?");
+        }
+        return figure;
     }
 
     const TrackerStatistics &m_statistics;
@@ -549,19 +616,24 @@ void describeLatest(SummaryText &text, const Tracker &tracker, const Reading &la
         const std::optional<qint64> steps = latest.values.value(numbers.size());
         const Rational value = fromSteps(field, steps.value_or(0));
         const bool isSymbol = field.type == FieldType::CheckMark || field.type == FieldType::Rating;
-        numbers.append(!steps     ? QString()
-                       : isSymbol ? formatValue(field, value, locale)
-                                  : formatNumber(field, value, shownDecimals(field, value), locale));
+        if (!steps)
+            numbers.append(QString());
+        else if (isSymbol)
+            numbers.append(formatValue(field, value, locale));
+        else
+            numbers.append(formatExact(field, value, locale));
         if (steps && field.hasTarget() && isAveraged(tracker.kind) && comparison.value_or(0) == 0) {
             comparison = field.compareWithTarget(value);
             text.target = targetDistanceText(field, value, locale);
         }
     }
-    text.value = latest.hasValues() && !numbers.join(QString()).isEmpty()
-                     ? joinValues(fields, numbers, locale)
-                     : unknownFigure();
+    constexpr int maxNoteLength = 40;
     if (tracker.isJournal && !latest.note.isEmpty())
-        text.value = latest.note.simplified().left(40);
+        text.value = latest.note.simplified().left(maxNoteLength);
+    else if (latest.hasValues() && !numbers.join(QString()).isEmpty())
+        text.value = joinValues(fields, numbers, locale);
+    else
+        text.value = unknownFigure();
     text.when = text.lastEntry;
     text.line = text.value + u" \u00b7 "_s + text.when;
 }
@@ -573,10 +645,12 @@ void describeTotal(SummaryText &text, const Tracker &tracker, const TrackerSumma
     const Rational total = summary.total.value_or(Rational());
     const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
     const QString number = formatTotal(tracker.kind, field, total, locale);
-    text.value = field.hasPositiveMinimum()
-                     ? FigureText::tr("%1 of %2")
-                           .arg(number, exactQuantity(field, field.lowerLimit().value_or(Rational()), locale))
-                     : quantityText(field, number, locale);
+    if (field.hasPositiveMinimum()) {
+        const QString minimum = exactQuantity(field, field.lowerLimit().value_or(Rational()), locale);
+        text.value = FigureText::tr("%1 of %2").arg(number, minimum);
+    } else {
+        text.value = quantityText(field, number, locale);
+    }
     text.when = runningPeriodText(summary.period);
     if (summary.omittedCount > 0)
         //: %1 is a period, such as "this month".
@@ -597,7 +671,9 @@ QString limitsText(const TrackerField &field, const QString &unit, const QLocale
         return withUnit(number(*minimum) + u'\u2013' + number(*maximum), unit, locale);
     if (minimum)
         return FigureText::tr("at least %1").arg(withUnit(number(*minimum), unit, locale));
-    return maximum ? FigureText::tr("at most %1").arg(withUnit(number(*maximum), unit, locale)) : QString();
+    if (maximum)
+        return FigureText::tr("at most %1").arg(withUnit(number(*maximum), unit, locale));
+    return {};
 }
 
 } // namespace
@@ -617,8 +693,8 @@ QString omissionText(const Tracker &tracker, const Omission &omission, const QLo
             .arg(calculated->name, Calculator(tracker, calculated->key).problem());
     const TrackerField *field = tracker.field(omission.fieldKey);
     const QString name = field ? tracker.uniqueNameOf(*field) : omission.fieldKey;
-    const QString unit =
-        omission.unit.isEmpty() ? FigureText::tr("no unit") : unitSymbol(omission.unit, locale);
+    const bool hasUnit = !omission.unit.isEmpty();
+    const QString unit = hasUnit ? unitSymbol(omission.unit, locale) : FigureText::tr("no unit");
     const int count = pluralCount(omission.count);
     QString text;
     switch (omission.kind) {
@@ -657,8 +733,8 @@ bool hasMorningAndEvening(const TrackerStatistics &statistics)
     constexpr int minReadings = 3;
     const qint64 rarer =
         std::min(statistics.dayPart(DayPart::Morning).count, statistics.dayPart(DayPart::Evening).count);
-    return headlineFields(tracker).size() > 1 ||
-           (rarer >= minReadings && rarer * 5 >= statistics.overall.count);
+    const bool isAtLeastAFifth = rarer * 5 >= statistics.overall.count;
+    return headlineFields(tracker).size() > 1 || (rarer >= minReadings && isAtLeastAFifth);
 }
 
 SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary, const QLocale &locale)
@@ -689,16 +765,17 @@ QString periodText(const Period &period, const QLocale &locale)
     if (from.isNull() && to.isNull())
         return FigureText::tr("All Time");
     if (from.isNull())
-        return FigureText::tr("Until %1").arg(dateText(to, true, locale));
+        return FigureText::tr("Until %1").arg(dateWithYear(to, locale));
     if (to.isNull())
-        return FigureText::tr("Since %1").arg(dateText(from, true, locale));
-    if (period.unit == PeriodUnit::Month &&
-        period.monthStartDay == 1) { // Some languages inflect the month after a day.
+        return FigureText::tr("Since %1").arg(dateWithYear(from, locale));
+    if (period.unit == PeriodUnit::Month && period.monthStartDay == 1) {
+        // Some languages inflect the month after a day.
         const QString month = locale.standaloneMonthName(from.month()).replace(u'\'', u"''"_s);
         return locale.toString(from, namedDateFormat(locale, u"yM").replace(u"MMM"_s, u"'%1'"_s.arg(month)));
     }
-    return period.unit == PeriodUnit::Year ? locale.toString(from, namedDateFormat(locale, u"y"))
-                                           : dayRangeText(period.range, true, locale);
+    if (period.unit == PeriodUnit::Year)
+        return locale.toString(from, namedDateFormat(locale, u"y"));
+    return dayRangeWithYear(period.range, locale);
 }
 
 QString targetText(const TrackerField &field, const QLocale &locale)
@@ -720,8 +797,8 @@ QString formatRounded(const TrackerField &field, const Rational &value, const QL
 {
     // The seconds of a mean are noise, unless the durations are short.
     const bool omitsSeconds = field.isDuration() && value.abs() >= Rational(1);
-    return formatNumber(field, omitsSeconds ? (value * Rational(60)).rounded() / Rational(60) : value,
-                        roundedDecimals(field, value), locale);
+    const Rational shown = omitsSeconds ? roundedToSixtieths(value) : value;
+    return formatNumber(field, shown, roundedDecimals(field, value), locale);
 }
 
 QString formatCost(const Cost &cost, const QLocale &locale)

@@ -41,8 +41,10 @@ std::vector<MeterVerdict> MeterSeries::judge(const Curve &curve)
             if (!isEnd)
                 readings.push_back(curve[index].replaced.value_or(0));
             const std::vector<MeterVerdict> judged = judgeMeterReadings(std::exchange(readings, {}));
-            for (size_t i = first; i < index; ++i)
-                verdicts[i] = curve[i].replaced ? verdicts[i] : judged[i - first];
+            for (size_t i = first; i < index; ++i) {
+                if (!curve[i].replaced)
+                    verdicts[i] = judged[i - first];
+            }
             if (!isEnd && judged.back() != MeterVerdict::Valid)
                 verdicts[index] = MeterVerdict::Restart;
         }
@@ -96,19 +98,17 @@ void MeterSeries::arrange(size_t field, Curve untimed)
 void MeterSeries::accumulate(size_t field)
 {
     Curve &curve = m_curves[field];
-    const std::vector<MeterVerdict> verdicts =
-        m_scales[field].field().canRunBackward ? std::vector<MeterVerdict>(curve.size()) : judge(curve);
+    const bool canFall = m_scales[field].field().canRunBackward;
+    const auto verdicts = canFall ? std::vector(curve.size(), MeterVerdict::Valid) : judge(curve);
     size_t validCount = 0;
     qsizetype firstOpen = m_irregularities.size(); // The first whose next valid reading is still unknown.
     for (size_t index = 0; index < verdicts.size(); ++index) {
         Point point = curve[index];
         const Point *previous = validCount > 0 ? &curve[validCount - 1] : nullptr;
-        if (verdicts[index] != MeterVerdict::Valid)
-            m_irregularities.append({point.key,
-                                     qsizetype(field),
-                                     verdicts[index],
-                                     point.at,
-                                     {previous ? previous->at : point.at, point.at}});
+        if (verdicts[index] != MeterVerdict::Valid) {
+            const TimeWindow affected{previous ? previous->at : point.at, point.at};
+            m_irregularities.append({point.key, qsizetype(field), verdicts[index], point.at, affected});
+        }
         if (verdicts[index] == MeterVerdict::Suspect)
             continue;
         for (; firstOpen < m_irregularities.size(); ++firstOpen)
@@ -232,20 +232,22 @@ std::optional<Cost> MeterSeries::cost(const DateRange &days, const UsageFunction
             continue;
         for (DateRange part{days.from}; part.from <= days.to; part.from = part.to.addDays(1)) {
             const auto next = std::ranges::upper_bound(tariffs, part.from, std::less(), &Tariff::from);
-            part.to = std::min({days.to, dayInMonth(part.from, 31),
-                                next == tariffs.end() ? days.to : next->from.addDays(-1)});
+            part.to = std::min(days.to, dayInMonth(part.from, 31));
+            if (next != tariffs.end())
+                part.to = std::min(part.to, next->from.addDays(-1));
             const auto [total, coverage] = usageOf(field, part);
             if (coverage.sign() == 0 && total.sign() == 0)
                 continue;
             const Tariff *tariff = settingOn(tariffs, part.from);
-            const auto conversion =
-                tariff ? conversionBetween(definition.displayUnit(), tariff->unit) : std::nullopt;
+            std::optional<UnitConversion> conversion;
+            if (tariff)
+                conversion = conversionBetween(definition.displayUnit(), tariff->unit);
             if (!conversion || canonicalUnit(tariff->currency) != canonicalUnit(cost.currency)) {
                 cost.lacksPrice = true;
                 continue;
             }
-            const Rational periods(part.dayCount(),
-                                   tariff->period == PeriodUnit::Day ? 1 : part.from.daysInMonth());
+            const int daysPerCharge = tariff->period == PeriodUnit::Day ? 1 : part.from.daysInMonth();
+            const Rational periods(part.dayCount(), daysPerCharge);
             cost.total = cost.total + total * conversion->factor * tariff->price +
                          tariff->standingCharge * periods * coverage;
             isKnown = true;
@@ -271,9 +273,9 @@ std::optional<Cost> MeterSeries::forecast(QDate today) const
         // The same days of the previous year have the same season.
         const DateRange earlierDays{days.from.addYears(-1), days.to.addYears(-1)};
         const Usage earlier = usage(field, earlierDays);
-        const Rational perDay = earlier.coverage == Rational(1)
-                                    ? earlier.total / Rational(earlierDays.dayCount())
-                                    : recent.total / coveredDays;
+        Rational perDay = recent.total / coveredDays;
+        if (earlier.coverage == Rational(1))
+            perDay = earlier.total / Rational(earlierDays.dayCount());
         const Usage known = usage(field, days);
         return Usage{known.total + perDay * Rational(days.dayCount()) * (Rational(1) - known.coverage),
                      Rational(1)};

@@ -37,8 +37,9 @@ DateRange enclosingDays(const DateRange &a, const DateRange &b)
 QDate dayOfReading(const Reading &reading, const Tracker &tracker, const Calendar &calendar)
 {
     const auto &time = reading.recordedAt.time();
-    return tracker.kind == TrackerKind::Meter && time ? calendar.dayAt(time->instant)
-                                                      : calendar.dayOf(reading.recordedAt);
+    if (tracker.kind == TrackerKind::Meter && time)
+        return calendar.dayAt(time->instant);
+    return calendar.dayOf(reading.recordedAt);
 }
 
 /// The time and the day of the first or last reading.
@@ -57,8 +58,10 @@ Result<std::optional<OutermostReading>> findOutermostReading(ReadingSource &sour
         const QDate day = dayOfReading(reading, tracker, calendar);
         if (!outermost)
             outermost = {reading.recordedAt, day};
-        outermost->day =
-            order == Qt::AscendingOrder ? std::min(outermost->day, day) : std::max(outermost->day, day);
+        if (order == Qt::AscendingOrder)
+            outermost->day = std::min(outermost->day, day);
+        else
+            outermost->day = std::max(outermost->day, day);
         // With a day start hour or in the time zone of a meter, a later reading can belong to an earlier day.
         const bool isDayTheDate = tracker.kind != TrackerKind::Meter && calendar.dayStartHour() == 0;
         return !isDayTheDate && std::abs(outermost->at.date().daysTo(reading.recordedAt.date())) <= 1;
@@ -77,20 +80,27 @@ std::unique_ptr<Series> createSeries(const TrackerView &tracker, const Calendar 
 /// Replaces the unbounded limits of \p range with those of \p entryDays.
 DateRange boundedRange(const DateRange &range, const DateRange &entryDays)
 {
-    const QDate from = range.from.isValid()
-                           ? range.from
-                           : std::min(entryDays.from, range.to.isValid() ? range.to : entryDays.to);
-    return {from, range.to.isValid() ? range.to : std::max(entryDays.to, from)};
+    DateRange bounded = range;
+    if (!range.from.isValid()) {
+        const QDate lastDay = range.to.isValid() ? range.to : entryDays.to;
+        bounded.from = std::min(entryDays.from, lastDay);
+    }
+    if (!range.to.isValid())
+        bounded.to = std::max(entryDays.to, bounded.from);
+    return bounded;
 }
 
 PeriodUnit defaultBucketUnit(const DateRange &days)
 {
+    constexpr int twoMonths = 2 * 31;
+    constexpr int halfYear = 26 * 7;
+    constexpr int sixYears = 6 * 366;
     const qint64 count = days.dayCount();
-    if (count <= 62)
+    if (count <= twoMonths)
         return PeriodUnit::Day;
-    if (count <= 26 * 7)
+    if (count <= halfYear)
         return PeriodUnit::Week;
-    return count <= 6 * 366 ? PeriodUnit::Month : PeriodUnit::Year;
+    return count <= sixYears ? PeriodUnit::Month : PeriodUnit::Year;
 }
 
 /// Returns the periods of \p unit that overlap \p days, but stops after \p limit periods.
@@ -132,6 +142,24 @@ struct TargetOutcome
     std::optional<int> comparison; ///< empty if the period had no target
 };
 
+/// Returns the unit of the periods to which the target of \p field applied on \p day.
+PeriodUnit targetUnitOn(QDate day, const Tracker &tracker, const TrackerField &field)
+{
+    return field.targetHistory.size() > 1 ? field.targetOn(day).period : tracker.targetPeriod;
+}
+
+/// Returns true if \p period misses its target but is left out. See "Scheduled and skipped days" in
+/// statistics.md.
+bool isExcusedMiss(const Tracker &tracker, const Period &period, int comparison)
+{
+    if (comparison == 0)
+        return false;
+    if (period.unit == PeriodUnit::Day)
+        return tracker.isExcused(period.range.from);
+    const auto isInPeriod = [&period](QDate day) { return period.range.contains(day); };
+    return comparison < 0 && std::ranges::any_of(tracker.skippedDays, isInPeriod);
+}
+
 /// Compares the target periods that overlap \p days with the target. Omits a period whose result is still
 /// open: a partial period can only reach a minimum or exceed a maximum. A period has the target of its last
 /// day. Also omits a period that misses the target but is excused.
@@ -146,19 +174,17 @@ QList<TargetOutcome> targetOutcomes(const Series &series, const Tracker &tracker
         const Bucket bucket = series.bucket(period.range);
         const std::optional<Rational> &total = bucket.fields.at(index).total;
         const TrackerField field = current.asOf(period.range.to);
-        const bool hasOtherPeriod =
-            field.targetHistory.size() > 1 && field.targetOn(period.range.to).period != tracker.targetPeriod;
-        if (!field.hasTarget() || hasOtherPeriod)
+        const bool hasOtherPeriod = targetUnitOn(period.range.to, tracker, field) != tracker.targetPeriod;
+        if (!field.hasTarget() || hasOtherPeriod) {
             outcomes.append({period.range, {}});
-        if (!total || !field.hasTarget() || hasOtherPeriod)
+            continue;
+        }
+        if (!total)
             continue;
         const int comparison = field.compareWithTarget(*total);
-        const auto isSkipped = [&period](QDate day) { return period.range.contains(day); };
-        if (comparison != 0 && (period.unit == PeriodUnit::Day
-                                    ? tracker.isExcused(period.range.from)
-                                    : comparison < 0 && std::ranges::any_of(tracker.skippedDays, isSkipped)))
-            continue;
-        if (!bucket.isPartial || comparison > 0 || (comparison == 0 && field.hasPositiveMinimum()))
+        const bool isDecided =
+            !bucket.isPartial || comparison > 0 || (comparison == 0 && field.hasPositiveMinimum());
+        if (isDecided && !isExcusedMiss(tracker, period, comparison))
             outcomes.append({period.range, comparison});
     }
     return outcomes;
@@ -282,7 +308,8 @@ private:
         for (const auto &[spelling, tally] : std::as_const(groups))
             totals.append({spelling, tally.count, tally.sum.dividedBy(m_scales.front().stepsPerUnit())});
         const TrackerField &field = m_scales.front().field();
-        const Rational sign(field.spendingSign < 0 && !field.isIncome ? -1 : 1);
+        const bool isNegativeSpending = field.spendingSign < 0 && !field.isIncome;
+        const Rational sign(isNegativeSpending ? -1 : 1);
         std::stable_sort(totals.begin(), totals.end(), [&sign](const LabelTotal &a, const LabelTotal &b) {
             return a.total * sign > b.total * sign;
         });
@@ -322,10 +349,12 @@ void addMovingAverages(TrackerStatistics &statistics, const DailySeries &series,
     const QDate lastDay = std::clamp(statistics.today, entryDays.to, entryDays.to.addDays(6));
     const DateRange days = commonDays(statistics.overall.range, {entryDays.from, lastDay});
     statistics.averageStep = static_cast<int>(std::max<qint64>(days.dayCount(), 0) / maxMovingAverages + 1);
-    for (size_t field = 0; field < series.scales().size(); ++field)
-        statistics.averages.append(days.from <= days.to
-                                       ? series.movingAverages(field, days, statistics.averageStep)
-                                       : QList<MovingAverage>());
+    for (size_t field = 0; field < series.scales().size(); ++field) {
+        QList<MovingAverage> averages;
+        if (days.from <= days.to)
+            averages = series.movingAverages(field, days, statistics.averageStep);
+        statistics.averages.append(averages);
+    }
 }
 
 /// \p history lasts from the first entry to today.
@@ -343,25 +372,30 @@ void addTargetPeriods(TrackerStatistics &statistics, const Series &series, const
     }
 }
 
+/// \p field has the target of \p day. \p history lasts from the first entry to today.
+HabitDay::State habitStateOn(QDate day, const Rational &total, const Tracker &tracker,
+                             const TrackerField &field, const DateRange &history)
+{
+    const bool isDaily = field.hasPositiveMinimum() && targetUnitOn(day, tracker, field) == PeriodUnit::Day;
+    const bool isBegun = total.sign() > 0;
+    if (isBegun && (!isDaily || field.compareWithTarget(total) >= 0))
+        return HabitDay::Done;
+    if (tracker.skippedDays.contains(day))
+        return HabitDay::Skipped;
+    if (isBegun)
+        return HabitDay::Begun;
+    const bool wasDue = isDaily && day >= history.from && day < history.to && !tracker.isExcused(day);
+    return wasDue ? HabitDay::Missed : HabitDay::Open;
+}
+
 void addHabitDays(TrackerStatistics &statistics, const Series &series, const DateRange &history)
 {
     const Tracker &tracker = statistics.tracker;
     const TrackerField current = tracker.visibleFields().constFirst();
     for (QDate day = statistics.overall.range.from; day <= statistics.overall.range.to;
          day = day.addDays(1)) {
-        const TrackerField field = current.asOf(day);
-        const PeriodUnit period =
-            field.targetHistory.size() > 1 ? field.targetOn(day).period : tracker.targetPeriod;
-        const bool isDaily = field.hasPositiveMinimum() && period == PeriodUnit::Day;
         const Rational total = series.bucket({day, day}).fields.constFirst().total.value_or(Rational());
-        const bool isDue = isDaily && day >= history.from && day < history.to && !tracker.isExcused(day);
-        const bool isDone = total.sign() > 0 && (!isDaily || field.compareWithTarget(total) >= 0);
-        statistics.habitDays[day] = {isDone                              ? HabitDay::Done
-                                     : tracker.skippedDays.contains(day) ? HabitDay::Skipped
-                                     : total.sign() > 0                  ? HabitDay::Begun
-                                     : isDue                             ? HabitDay::Missed
-                                                                         : HabitDay::Open,
-                                     total};
+        statistics.habitDays[day] = {habitStateOn(day, total, tracker, current.asOf(day), history), total};
     }
 }
 
@@ -382,8 +416,10 @@ Result<std::optional<GoalProgress>> findGoalProgress(ReadingSource &source, cons
             if (!reading.values.front() || !days.contains(day))
                 return true;
             const Rational value = fromSteps(field, *reading.values.front());
-            progress = {progress ? progress->startDay : day, progress ? progress->start : value, day, value,
-                        *goalValue};
+            if (!progress)
+                progress = {day, value, day, value, *goalValue};
+            progress->currentDay = day;
+            progress->current = value;
             return false;
         }));
     }
@@ -409,17 +445,25 @@ Result<int> readCurrentStreak(ReadingSource &source, const TrackerView &tracker,
     }
 }
 
+/// Returns the value of TrackerSummary::period.
+Period summaryPeriodOf(const Tracker &tracker, const Calendar &calendar, QDate today)
+{
+    if (targetFieldIndex(tracker) || tracker.targetPeriod == PeriodUnit::Day)
+        return calendar.period(tracker.targetPeriod, today);
+    const int dayCount = tracker.targetPeriod == PeriodUnit::Week ? 7 : 30;
+    return Period::lastDays(dayCount, today);
+}
+
 /// Sets the members of \p summary that apply only to amounts and meters.
 Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, const TrackerView &tracker,
                              const Calendar &calendar)
 {
     const QDate today = summary.today;
-    summary.period = targetFieldIndex(tracker) || tracker.targetPeriod == PeriodUnit::Day
-                         ? calendar.period(tracker.targetPeriod, today)
-                         : Period::lastDays(tracker.targetPeriod == PeriodUnit::Week ? 7 : 30, today);
+    summary.period = summaryPeriodOf(tracker, calendar, today);
     const Period lastPoint = calendar.period(std::min(tracker.targetPeriod, PeriodUnit::Week), today);
     TRY_ASSIGN(const auto first, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
-    const DateRange history{first ? std::min(first->day, today) : today, today};
+    const QDate firstDay = first ? first->day : today;
+    const DateRange history{std::min(firstDay, today), today};
     const auto series = createSeries(tracker, calendar, history);
     const qsizetype index = targetFieldIndex(tracker).value_or(0);
     const TrackerField field = tracker.visibleFields().at(index);
@@ -521,15 +565,17 @@ Rational GoalProgress::remaining() const
 {
     const Rational distance = goal - current;
     const bool isPassed = distance.sign() * (goal - start).sign() < 0;
-    return isPassed || distance.abs() < Rational(TrackerField::targetToleranceMillionths, 1'000'000)
-               ? Rational()
-               : distance.abs();
+    if (isPassed || distance.abs() < Rational(TrackerField::targetToleranceMillionths, 1'000'000))
+        return {};
+    return distance.abs();
 }
 
 int GoalProgress::percentage() const
 {
-    if (remaining().sign() == 0 || start == goal)
-        return remaining().sign() == 0 ? 100 : 0;
+    if (remaining().sign() == 0)
+        return 100;
+    if (start == goal)
+        return 0;
     return int(
         std::clamp(((current - start) * Rational(100) / (goal - start)).rounded().toDouble(), 0.0, 99.0));
 }
@@ -537,7 +583,9 @@ int GoalProgress::percentage() const
 std::optional<Rational> GoalProgress::changePerWeek() const
 {
     const qint64 days = startDay.daysTo(currentDay);
-    return days < 7 ? std::nullopt : std::optional((current - start) * Rational(7, days));
+    if (days < 7)
+        return {};
+    return (current - start) * Rational(7, days);
 }
 
 std::optional<CashFlow> cashFlowOf(const Tracker &tracker, const Bucket &bucket)
@@ -546,9 +594,8 @@ std::optional<CashFlow> cashFlowOf(const Tracker &tracker, const Bucket &bucket)
     if (!tracker.hasIncome() || !tracker.spendingField() ||
         tracker.spendingField()->key != fields.first().key)
         return {};
-    CashFlow flow{bucket.fields.first().total.value_or(Rational()) *
-                      Rational(fields.first().spendingSign < 0 ? -1 : 1),
-                  {}};
+    const Rational sign(fields.first().spendingSign < 0 ? -1 : 1);
+    CashFlow flow{bucket.fields.first().total.value_or(Rational()) * sign, {}};
     for (qsizetype i = 0; i < fields.size(); ++i) {
         if (isIncomeFor(fields[i], fields.first()))
             flow.income = flow.income + bucket.fields[i].total.value_or(Rational());
@@ -577,8 +624,10 @@ std::optional<Rational> targetLimit(const TrackerField &field)
 QList<int> percentagesOf(const QList<Rational> &parts)
 {
     Rational sum;
-    for (const Rational &part : parts)
-        sum = part.sign() > 0 ? sum + part : sum;
+    for (const Rational &part : parts) {
+        if (part.sign() > 0)
+            sum = sum + part;
+    }
     QList<int> percentages(parts.size());
     std::vector<std::pair<Rational, qsizetype>> remainders;
     for (qsizetype index = 0; index < parts.size(); ++index) {
@@ -603,8 +652,8 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
 {
     const Calendar calendar = accountCalendar.withMonthStart(view.monthStartDay);
     TRY_ASSIGN(const QDate today, findToday(entries, view, calendar, now));
-    const TrackerView tracker =
-        period.range.to.isValid() && period.range.to < today ? withTargetsOf(period.range.to, view) : view;
+    const bool hasEnded = period.range.to.isValid() && period.range.to < today;
+    const TrackerView tracker = hasEnded ? withTargetsOf(period.range.to, view) : view;
     DailyTotals totals(entries, calendar.dayStartHour());
     ReadingSource &source = tracker.kind == TrackerKind::DailyTotal ? totals : entries;
     TRY_ASSIGN(const auto foundFirst, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
@@ -653,13 +702,14 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
         statistics.buckets.append(bucketOf(*series, bucketPeriod, commonDays(bucketPeriod.range, days)));
     if (period.range.isBounded())
         addPreviousPeriod(statistics, *series);
-    if (hasTargetPeriods)
-        addTargetPeriods(statistics, *series, foundFirst ? history : DateRange{today.addDays(1), today});
+    if (hasTargetPeriods) {
+        const DateRange noDays{today.addDays(1), today};
+        addTargetPeriods(statistics, *series, foundFirst ? history : noDays);
+    }
     if (isAveraged(tracker.kind))
         addMovingAverages(statistics, static_cast<const DailySeries &>(*series), {first.day, last.day});
-    TRY_ASSIGN(statistics.goal,
-               findGoalProgress(source, tracker, calendar,
-                                period.range.to.isValid() ? std::min(days.to, today) : today));
+    const QDate lastGoalDay = hasEnded ? period.range.to : today;
+    TRY_ASSIGN(statistics.goal, findGoalProgress(source, tracker, calendar, lastGoalDay));
     addFieldOmissions(statistics);
     if (tracker.isHabit() && days.dayCount() <= TrackerStatistics::maxHabitDays)
         addHabitDays(statistics, *series, history);
@@ -689,7 +739,8 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView 
     ReadingSource &source = tracker.kind == TrackerKind::DailyTotal ? totals : entries;
     const TrackerField leading = tracker.visibleFields().constFirst();
     // Without a limit, a field that is never filled in would cause a scan of the whole history.
-    int remaining = 1000;
+    constexpr int maxScannedReadings = 1000;
+    int remaining = maxScannedReadings;
     std::optional<qint64> latestKey;
     bool hasValues = false;
     TRY(source.scan({}, Qt::DescendingOrder, [&](const Reading &reading) {
@@ -698,8 +749,9 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView 
         hasValues = hasValues || reading.values.front();
         if (const auto &value = reading.values.front(); value && isAveraged(tracker.kind))
             summary.sparkline.prepend(fromSteps(leading, *value).toDouble());
-        return --remaining > 0 &&
-               (isAveraged(tracker.kind) ? summary.sparkline.size() < sparklineReadings : !hasValues);
+        if (--remaining <= 0)
+            return false;
+        return isAveraged(tracker.kind) ? summary.sparkline.size() < sparklineReadings : !hasValues;
     }));
     if (latestKey) {
         TRY_ASSIGN(const QList<Reading> latest, source.readings({*latestKey}));

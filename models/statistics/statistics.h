@@ -24,7 +24,15 @@ struct TargetCounts
 
     qint64 total() const { return below + within + above; }
     /// Counts one result of compareWithTarget().
-    void add(int comparison) { ++(comparison < 0 ? below : comparison > 0 ? above : within); }
+    void add(int comparison)
+    {
+        if (comparison < 0)
+            ++below;
+        else if (comparison > 0)
+            ++above;
+        else
+            ++within;
+    }
     /// Returns the shares below, within and above. They add up to 100 unless total() is 0.
     QList<int> percentages() const;
 

@@ -40,8 +40,9 @@ private:
     size_t explainFall(size_t fallen)
     {
         const std::optional<size_t> highStart = startOfHighReadings(fallen);
-        const std::optional<size_t> lowEnd =
-            followsExtraDigit(fallen) ? std::nullopt : endOfLowReadings(fallen);
+        std::optional<size_t> lowEnd;
+        if (!followsExtraDigit(fallen))
+            lowEnd = endOfLowReadings(fallen);
         if (!highStart && !lowEnd) {
             m_verdicts[fallen] = MeterVerdict::Restart;
             m_valid.clear();
@@ -89,10 +90,11 @@ private:
                    m_readings[index + 1] > m_readings[index - 1];
         };
         for (size_t index = fallen + 1; index < m_readings.size() && m_laterMaxima[index] >= level; ++index) {
-            if (m_readings[index] >= level && !isSpike(index))
-                return compensates(m_readings[index] - m_readings[index - 1], level - m_readings[fallen])
-                           ? std::optional(index)
-                           : std::nullopt;
+            if (m_readings[index] < level || isSpike(index))
+                continue;
+            const qint64 jump = m_readings[index] - m_readings[index - 1];
+            const qint64 fall = level - m_readings[fallen];
+            return compensates(jump, fall) ? std::optional(index) : std::nullopt;
         }
         const bool isLastValue = std::ranges::all_of(
             m_readings.subspan(fallen), [&](qint64 value) { return value == m_readings[fallen]; });
@@ -103,8 +105,10 @@ private:
     size_t errorCount(size_t begin, size_t end) const
     {
         size_t count = 1;
-        for (size_t index = begin + 1; index < end; ++index)
-            count += m_readings[index] != m_readings[index - 1] ? 1U : 0U;
+        for (size_t index = begin + 1; index < end; ++index) {
+            if (m_readings[index] != m_readings[index - 1])
+                ++count;
+        }
         return count;
     }
 

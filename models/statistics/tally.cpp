@@ -36,8 +36,9 @@ void Tally::addInputs(const QList<double> &inputs, QDate day, qint64 readingCoun
 
 std::optional<Rational> Tally::mean(const FieldScale &scale) const
 {
-    return scale.isRatio() ? scale.ratioOf(inputSums, inputCount, lastInputDay)
-                           : sum.dividedBy(count * scale.stepsPerUnit());
+    if (scale.isRatio())
+        return scale.ratioOf(inputSums, inputCount, lastInputDay);
+    return sum.dividedBy(count * scale.stepsPerUnit());
 }
 
 FieldStatistics Tally::toStatistics(const FieldScale &scale, TrackerKind kind) const

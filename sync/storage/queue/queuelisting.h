@@ -1,6 +1,5 @@
 #pragma once
 
-#include "sync/core/progress.h"
 #include "sync/core/result.h"
 #include "sync/record/operation.h"
 #include "sync/record/schema.h"
