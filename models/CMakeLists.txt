@@ -68,6 +68,7 @@ pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
 pkg_check_modules(libzip REQUIRED IMPORTED_TARGET libzip)
 add_library(daybook_formats STATIC
   export/formats/csvformat.cpp export/formats/csvformat.h
+  export/formats/exportformat.h
   export/formats/exportformatter.cpp export/formats/exportformatter.h
   export/formats/spreadsheetformatter.cpp export/formats/spreadsheetformatter.h
   import/parsers/codepage.cpp import/parsers/codepage.h

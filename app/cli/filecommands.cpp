@@ -145,8 +145,9 @@ Result<ExitCode> runExport(const CommandContext &context, const ExportArguments 
     }};
     if (arguments.path == "-"_L1) {
         // A program that reads the output may write to the same terminal, so show no progress.
+        const ExportFormat format = console.isJson() ? ExportFormat::Json : ExportFormat::Csv;
         TRY(streamEntries(
-            context.paths.database(account.id), scope, console.isJson(),
+            context.paths.database(account.id), scope, format,
             [&console](const QByteArray &chunk) { console.writeData(chunk); }, layout));
         return ExitCode::Success;
     }

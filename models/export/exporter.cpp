@@ -25,7 +25,10 @@ struct Exporter
     Q_DECLARE_TR_FUNCTIONS(Exporter)
 };
 
-bool isJsonPath(const QString &path) { return path.endsWith(".json"_L1, Qt::CaseInsensitive); }
+ExportFormat exportFormatOf(const QString &path)
+{
+    return path.endsWith(".json"_L1, Qt::CaseInsensitive) ? ExportFormat::Json : ExportFormat::Csv;
+}
 
 /// Returns the separator that spreadsheets expect between cells. Excel uses a regional setting of Windows.
 QLatin1Char listSeparator(const QLocale &locale)
@@ -60,22 +63,26 @@ struct PreparedExport
     }
 };
 
-Result<PreparedExport> prepareExport(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
-                                     ExportLayout layout, const Progress &progress)
+Result<PreparedExport> prepareExport(const DatabaseHandle &database, const ExportScope &scope,
+                                     ExportFormat format, ExportLayout layout, const Progress &progress)
 {
     TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
     TRY_ASSIGN(auto cursor, EntryCursor::open(database, scope, progress));
-    ExportFormatter formatter(
-        isJson, scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part, trackers);
+    const auto content = scope.isEverything() ? ExportFormatter::Everything : ExportFormatter::Part;
+    ExportFormatter formatter(format, content, trackers);
+    const bool hasColumns = format == ExportFormat::Csv;
     std::optional<SpreadsheetFormatter> spreadsheet;
-    if (layout == ExportLayout::Spreadsheet && !isJson)
+    if (layout == ExportLayout::Spreadsheet && hasColumns)
         spreadsheet.emplace(trackers, QLocale(), listSeparator(QLocale()));
-    while (!isJson) {
+    while (hasColumns) {
         TRY_ASSIGN(const auto entries, cursor->next());
         TRY(progress.check());
         if (entries.isEmpty())
             break;
-        spreadsheet ? spreadsheet->addColumnsFor(entries) : formatter.addColumnsFor(entries);
+        if (spreadsheet)
+            spreadsheet->addColumnsFor(entries);
+        else
+            formatter.addColumnsFor(entries);
     }
     cursor->rewind();
     return PreparedExport{std::move(cursor), formatter, spreadsheet};
@@ -96,8 +103,8 @@ Result<void> writeDurably(const QString &path, const ChunkSource &nextChunk)
 {
     QSaveFile file(path);
     const auto lastError = [&] {
-        return writeError(path,
-                          file.error() == QFileDevice::NoError ? qt_error_string() : file.errorString());
+        const QString reason = file.error() == QFileDevice::NoError ? qt_error_string() : file.errorString();
+        return writeError(path, reason);
     };
     if (!file.open(QIODevice::WriteOnly) || !restrictToOwner(file))
         return lastError();
@@ -117,12 +124,13 @@ Result<void> writeDurably(const QString &path, const ChunkSource &nextChunk)
 Result<void> writeFile(const QString &path, ExistingFile existing, const ChunkSource &nextChunk)
 {
     QFile placeholder(path); // Reserves the name, so that no other process can create the file.
-    if (existing == ExistingFile::Fail && !placeholder.open(QIODevice::WriteOnly | QIODevice::NewOnly))
-        return placeholder.exists()
-                   ? Error{ErrorKind::InvalidArgument,
-                           Exporter::tr("The file %1 already exists. Choose another name.").arg(path),
-                           u"FILE_ERROR"_s}
-                   : writeError(path, placeholder.errorString());
+    if (existing == ExistingFile::Fail && !placeholder.open(QIODevice::WriteOnly | QIODevice::NewOnly)) {
+        if (!placeholder.exists())
+            return writeError(path, placeholder.errorString());
+        return Error{ErrorKind::InvalidArgument,
+                     Exporter::tr("The file %1 already exists. Choose another name.").arg(path),
+                     u"FILE_ERROR"_s};
+    }
     placeholder.close(); // Windows cannot replace an open file.
     const auto written = writeDurably(path, nextChunk);
     if (!written && existing == ExistingFile::Fail)
@@ -141,7 +149,7 @@ Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &e
                           ExistingFile existing, const Progress &progress)
 {
     TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
-    ExportFormatter formatter(isJsonPath(path), ExportFormatter::UnsyncedChanges, trackers);
+    ExportFormatter formatter(exportFormatOf(path), ExportFormatter::UnsyncedChanges, trackers);
     formatter.addColumnsFor(entries);
     QByteArray text = formatter.header();
     for (const Record &entry : entries) {
@@ -155,7 +163,7 @@ Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &e
 Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &scope, const QString &path,
                              ExistingFile existing, const Progress &progress, ExportLayout layout)
 {
-    TRY_ASSIGN(auto source, prepareExport(database, scope, isJsonPath(path), layout, progress));
+    TRY_ASSIGN(auto source, prepareExport(database, scope, exportFormatOf(path), layout, progress));
     TRY_ASSIGN(const qint64 total, source.cursor->count());
     QByteArray header = source.header();
     bool isComplete = false;
@@ -167,15 +175,16 @@ Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &
         count += entries.size();
         TRY(progress.report({count, double(count) / double(std::max<qint64>(total, 1))}));
         isComplete = entries.isEmpty();
-        return std::exchange(header, {}) + (isComplete ? source.formatter.footer() : source.format(entries));
+        const QByteArray chunk = isComplete ? source.formatter.footer() : source.format(entries);
+        return std::exchange(header, {}) + chunk;
     }));
     return count;
 }
 
-Result<void> streamEntries(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
+Result<void> streamEntries(const DatabaseHandle &database, const ExportScope &scope, ExportFormat format,
                            const std::function<void(const QByteArray &)> &write, ExportLayout layout)
 {
-    TRY_ASSIGN(auto source, prepareExport(database, scope, isJson, layout, {}));
+    TRY_ASSIGN(auto source, prepareExport(database, scope, format, layout, {}));
     write(source.header());
     for (;;) {
         TRY_ASSIGN(const auto entries, source.cursor->next());

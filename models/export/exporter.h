@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/export/formats/exportformat.h"
 #include "models/query/exportscope.h"
 
 #include <DaybookSync/DatabaseHandle>
@@ -46,8 +47,7 @@ Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &
                              ExportLayout layout = ExportLayout::Complete);
 
 /// Produces the same content as exportEntries(), but passes it to \p write in chunks.
-/// The format is JSON if \p isJson is true, and otherwise CSV.
-Result<void> streamEntries(const DatabaseHandle &database, const ExportScope &scope, bool isJson,
+Result<void> streamEntries(const DatabaseHandle &database, const ExportScope &scope, ExportFormat format,
                            const std::function<void(const QByteArray &)> &write,
                            ExportLayout layout = ExportLayout::Complete);
 

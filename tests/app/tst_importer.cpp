@@ -401,9 +401,9 @@ void TestImporter::exportsScopeWithValuesAndNames()
                                     unwrap(EntryTime::fromString(u"2026-04-03T10:00:00Z"_s)),
                                     {{u"low"_s, quantity("2.5", "lb")}, {u"high"_s, quantity("3")}}})));
     unwrap(store->addEntry(checked(entryOf(defaultTracker(), QDate(2026, 4, 4), {"4"}))));
-    const auto exported = [this](const ExportScope &scope, bool isJson = false) {
+    const auto exported = [this](const ExportScope &scope, ExportFormat format = ExportFormat::Csv) {
         QByteArray text;
-        unwrap(streamEntries(paths().database(accountOf(paths())), scope, isJson,
+        unwrap(streamEntries(paths().database(accountOf(paths())), scope, format,
                              [&text](const QByteArray &chunk) { text += chunk; }));
         return withoutIds(text);
     };
@@ -414,7 +414,7 @@ void TestImporter::exportsScopeWithValuesAndNames()
     QCOMPARE(
         exported(newest),
         QByteArray("date,time,tracker,values.value,values.value.unit,note\r\n2026-04-04,,General,4,,\r\n"));
-    QVERIFY(!exported(newest, true).contains("Renamed"));
+    QVERIFY(!exported(newest, ExportFormat::Json).contains("Renamed"));
 }
 
 void TestImporter::jsonRestoresTrackers()

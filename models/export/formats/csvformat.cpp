@@ -49,10 +49,10 @@ QString toCsvRow(const QStringList &cells, QLatin1Char separator)
     QStringList encoded;
     encoded.reserve(cells.size());
     for (const QString &cell : cells) {
-        const bool isPlain = std::none_of(cell.begin(), cell.end(), [](QChar c) { return needsQuotes(c); });
-        encoded += isPlain ? cell
-                           : QLatin1Char('"') + QString(cell).replace(QLatin1Char('"'), "\"\""_L1) +
-                                 QLatin1Char('"');
+        if (std::ranges::any_of(cell, needsQuotes))
+            encoded += u'"' + QString(cell).replace(u'"', "\"\""_L1) + u'"';
+        else
+            encoded += cell;
     }
     return encoded.join(separator) + "\r\n"_L1;
 }
@@ -64,7 +64,8 @@ QString escapeFormula(const QString &text)
 
 QString unescapeFormula(const QString &text)
 {
-    return text.startsWith(QLatin1Char('\'')) && looksLikeFormula(text) ? text.mid(1) : text;
+    const bool isEscaped = text.startsWith(QLatin1Char('\'')) && looksLikeFormula(text);
+    return isEscaped ? text.mid(1) : text;
 }
 
 } // namespace daybook

@@ -47,8 +47,10 @@ QStringList valueCells(const EntryValues &values, const QStringList &keys)
 {
     QStringList cells;
     for (const QString &key : keys) {
-        const Quantity value = values.value(key);
-        cells << (values.contains(key) ? value.number.toString() : QString()) << escapeFormula(value.unit);
+        if (const auto value = values.constFind(key); value != values.cend())
+            cells << value->number.toString() << escapeFormula(value->unit);
+        else
+            cells << QString() << QString();
     }
     return cells;
 }
@@ -70,8 +72,8 @@ Result<Record> decodeExportedDefinition(const QByteArray &json)
     return Error{ErrorKind::InvalidArgument, u"a definition needs an id and a known collection"_s};
 }
 
-ExportFormatter::ExportFormatter(bool isJson, Content content, TrackerList trackers)
-    : m_isJson(isJson),
+ExportFormatter::ExportFormatter(ExportFormat fileFormat, Content content, TrackerList trackers)
+    : m_format(fileFormat),
       m_content(content),
       m_trackers(std::move(trackers))
 {
@@ -94,15 +96,17 @@ void ExportFormatter::addColumnsFor(const QList<Record> &entries)
 
 const Tracker &ExportFormatter::useTracker(const RecordId &trackerId)
 {
-    const auto used = m_usedTrackers.find(trackerId);
-    return used != m_usedTrackers.end() ? *used
-                                        : *m_usedTrackers.insert(trackerId, m_trackers.forId(trackerId));
+    if (const auto used = m_usedTrackers.find(trackerId); used != m_usedTrackers.end())
+        return *used;
+    return *m_usedTrackers.insert(trackerId, m_trackers.forId(trackerId));
 }
 
 /// Returns the records of the tracker \p trackerId, unless it is in \p encodedIds, and adds it there.
 /// Includes the trackers that were merged into it, because the ids of imported rows depend on them.
 QByteArrayList ExportFormatter::encodeDefinitions(const RecordId &trackerId, QSet<RecordId> &encodedIds) const
 {
+    if (encodedIds.contains(trackerId))
+        return {};
     QByteArrayList objects;
     const auto add = [&objects](const Collection &collection, const QMap<RecordId, Fields> &records) {
         for (const auto &[id, fields] : records.asKeyValueRange())
@@ -112,8 +116,7 @@ QByteArrayList ExportFormatter::encodeDefinitions(const RecordId &trackerId, QSe
                            .rawJson("fields"_L1, encodeFields(fields))
                            .object();
     };
-    for (const RecordId &id :
-         encodedIds.contains(trackerId) ? QList<RecordId>() : m_trackers.originsOf(trackerId)) {
+    for (const RecordId &id : m_trackers.originsOf(trackerId)) {
         const Tracker tracker = m_trackers.forId(id);
         if (tracker.stored.record && !encodedIds.contains(id)) {
             add(trackerCollection(), {{id, tracker.stored.record->fields}});
@@ -137,7 +140,7 @@ QStringList ExportFormatter::optionalColumns() const
 
 QByteArray ExportFormatter::header() const
 {
-    if (m_isJson)
+    if (m_format == ExportFormat::Json)
         return "{\"entries\":[";
     QStringList names = {u"date"_s, u"time"_s, u"tracker"_s};
     names << valueColumnNames(valuesColumnPrefix, m_valueKeys)
@@ -158,20 +161,24 @@ QByteArray ExportFormatter::format(const QList<Record> &entries)
     for (const Record &entry : entries) {
         const Tracker &tracker =
             useTracker(RecordId::fromString(entry.fields.get<QString>(u"tracker"_s)).value_or(RecordId()));
-        if (m_isJson)
+        if (m_format == ExportFormat::Json) {
             text += std::exchange(m_isFirst, false) ? "\n" : ",\n";
-        text += m_isJson ? toJsonText(entry, tracker) : toCsvRow(toCells(entry, tracker)).toUtf8();
+            text += toJsonText(entry, tracker);
+        } else {
+            text += toCsvRow(toCells(entry, tracker)).toUtf8();
+        }
     }
     return text;
 }
 
 QByteArray ExportFormatter::footer() const
 {
-    if (!m_isJson)
+    if (m_format != ExportFormat::Json)
         return {};
     QByteArrayList lines;
     QSet<RecordId> encodedIds;
-    for (const Tracker &tracker : m_content == Everything ? m_trackers.listed() : m_usedTrackers.values())
+    const QList<Tracker> exported = m_content == Everything ? m_trackers.listed() : m_usedTrackers.values();
+    for (const Tracker &tracker : exported)
         lines += encodeDefinitions(tracker.id, encodedIds);
     if (lines.isEmpty())
         return "\n]}\n";

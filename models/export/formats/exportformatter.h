@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/export/formats/exportformat.h"
 #include "models/tracker/trackerlist.h"
 
 #include <QSet>
@@ -19,7 +20,7 @@ public:
         UnsyncedChanges, ///< like Part, but each entry also has its change type, error code and version
     };
 
-    ExportFormatter(bool isJson, Content content, TrackerList trackers);
+    ExportFormatter(ExportFormat fileFormat, Content content, TrackerList trackers);
 
     /// Adds the CSV columns that \p entries need. Pass all entries before calling header().
     void addColumnsFor(const QList<Record> &entries);
@@ -34,7 +35,7 @@ private:
     QByteArray toJsonText(const Record &entry, const Tracker &tracker) const;
     QStringList toCells(const Record &entry, const Tracker &tracker);
 
-    bool m_isJson;
+    ExportFormat m_format;
     Content m_content;
     TrackerList m_trackers;
     QMap<RecordId, Tracker> m_usedTrackers;

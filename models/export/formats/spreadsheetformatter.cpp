@@ -48,7 +48,8 @@ QList<std::pair<QString, QString>> SpreadsheetFormatter::valuesOf(const EntryFie
         if (!value)
             return;
         // A spreadsheet cannot calculate with "12 st 8".
-        field.unit = field.unit == stonesAndPounds ? u"lb"_s : field.unit;
+        if (field.unit == stonesAndPounds)
+            field.unit = u"lb"_s;
         const auto number = field.toDisplay(value);
         // The title has the code of a currency, because its symbol can be ambiguous.
         const QString unit = number ? field.unit : value->unit;
@@ -57,7 +58,8 @@ QList<std::pair<QString, QString>> SpreadsheetFormatter::valuesOf(const EntryFie
         for (int count = 2; std::ranges::count(values, title, &std::pair<QString, QString>::first) > 0;
              ++count)
             title = u"%1 %2%3"_s.arg(name, QString::number(count), suffix);
-        values.emplaceBack(title, number ? cellText(field, *number) : value->number.toUserText(m_locale));
+        const QString cell = number ? cellText(field, *number) : value->number.toUserText(m_locale);
+        values.emplaceBack(title, cell);
     };
     const Tracker tracker = m_trackers.forId(entry.trackerId);
     for (const TrackerField &field : tracker.fields) {
@@ -123,8 +125,9 @@ QByteArray SpreadsheetFormatter::format(const QList<Record> &entries) const
         const auto &time = entry.recordedAt.time();
         const QTime clock = time ? time->wallClock().time() : QTime();
         const bool hasMilliseconds = m_keepsMilliseconds && clock.msec() > 0;
+        const Qt::DateFormat clockFormat = hasMilliseconds ? Qt::ISODateWithMs : Qt::ISODate;
         QStringList cells = {m_locale.toString(entry.recordedAt.date(), m_dateFormat),
-                             clock.toString(hasMilliseconds ? Qt::ISODateWithMs : Qt::ISODate),
+                             clock.toString(clockFormat),
                              escapeFormula(m_trackers.forId(entry.trackerId).title())};
         const qsizetype firstValue = cells.size();
         cells.resize(firstValue + m_valueTitles.size());
