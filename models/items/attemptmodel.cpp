@@ -123,7 +123,8 @@ QVariant AttemptModel::data(const QModelIndex &index, int role) const
     if (!checkIndex(index, CheckIndexOption::IndexIsValid))
         return {};
     const QModelIndex operation = index.parent();
-    const OperationDetails &details = m_operations[operation.isValid() ? operation.row() : index.row()];
+    const int operationRow = operation.isValid() ? operation.row() : index.row();
+    const OperationDetails &details = m_operations[operationRow];
     if (role == OperationRole)
         return QVariant::fromValue(details.operation);
     if (role == AttemptRole && operation.isValid())

@@ -23,11 +23,11 @@ QString withOffset(const QString &text, const OffsetDateTime &recordedAt)
     return isUnambiguous ? text : text + QLatin1Char(' ') + offsetText(recordedAt);
 }
 
-/// Returns the locale's long date format with abbreviated names. A weekday that is attached to the preceding
-/// word is not abbreviated.
-QString dayFormat(const QLocale &locale, bool withYear)
+/// Returns the namedDateFormat() of \p fields with an abbreviated weekday. A weekday that is attached to the
+/// preceding word is not abbreviated.
+QString dayFormat(const QLocale &locale, QStringView fields)
 {
-    QString format = namedDateFormat(locale, withYear ? QStringView(u"yMdE") : QStringView(u"MdE"));
+    QString format = namedDateFormat(locale, fields);
     static const QRegularExpression weekday(QStringLiteral(R"((?<!\p{L})dddd)"));
     if (locale.language() != QLocale::Korean) // In Korean, only a single syllable would remain.
         format.replace(weekday, u"ddd"_s);
@@ -48,8 +48,9 @@ QString dateTimeText(const EntryTime &recordedAt, const QLocale &locale)
 QString timeOfDayText(const EntryTime &recordedAt, const QLocale &locale)
 {
     const auto &time = recordedAt.time();
-    return time ? withOffset(locale.toString(time->wallClock().time(), timeFormat(locale)), *time)
-                : QString();
+    if (!time)
+        return {};
+    return withOffset(locale.toString(time->wallClock().time(), timeFormat(locale)), *time);
 }
 
 QString dayText(QDate day, QDate today, const QLocale &locale)
@@ -58,7 +59,9 @@ QString dayText(QDate day, QDate today, const QLocale &locale)
         return DateTimeFormat::tr("Today");
     if (day == today.addDays(-1))
         return DateTimeFormat::tr("Yesterday");
-    return locale.toString(day, dayFormat(locale, day.year() != today.year()));
+    if (day.year() == today.year())
+        return locale.toString(day, dayFormat(locale, u"MdE"));
+    return locale.toString(day, dayFormat(locale, u"yMdE"));
 }
 
 bool hasLocalOffset(const OffsetDateTime &recordedAt)
@@ -68,7 +71,9 @@ bool hasLocalOffset(const OffsetDateTime &recordedAt)
 
 QString offsetText(const OffsetDateTime &recordedAt)
 {
-    return u"UTC"_s + (recordedAt.utcOffset.count() == 0 ? QString() : recordedAt.toRfc3339().right(6));
+    if (recordedAt.utcOffset.count() == 0)
+        return u"UTC"_s;
+    return u"UTC"_s + recordedAt.toRfc3339().right("+hh:mm"_L1.size());
 }
 
 } // namespace daybook

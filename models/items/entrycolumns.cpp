@@ -45,6 +45,22 @@ QString withVisibleLineBreaks(const QString &text)
     return text.trimmed().replace(lineBreaks, u" ↵ "_s).simplified();
 }
 
+QString namedValueText(const QString &name, const QString &value)
+{
+    return EntryColumns::tr("%1: %2").arg(name, value);
+}
+
+/// Returns a text such as `Pulse: 64` for each value of \p entry that has no definition.
+QStringList undefinedValueTexts(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
+{
+    QStringList texts;
+    const EntryValues undefined = tracker.undefinedValues(entry);
+    for (const auto &[key, value] : undefined.asKeyValueRange())
+        texts += namedValueText(key.section(randomKeySeparator, 0, 0),
+                                withUnit(value.number.toUserText(locale), value.unit, locale));
+    return texts;
+}
+
 } // namespace
 
 QString readingText(const Tracker &tracker, const TrackerField &field, const EntryFields &entry,
@@ -52,9 +68,10 @@ QString readingText(const Tracker &tracker, const TrackerField &field, const Ent
 {
     const auto value = entry.value(field.key);
     const QString text = value ? cellNumber(field, *value, locale) : QString();
-    const auto oldReading =
-        tracker.aggregationOf(field) == TrackerKind::Meter ? entry.replacedReading(field.key) : std::nullopt;
-    return oldReading ? cellNumber(field, *oldReading, locale) + u" → "_s + text : text;
+    const auto oldReading = entry.replacedReading(field.key);
+    if (oldReading && tracker.aggregationOf(field) == TrackerKind::Meter)
+        return cellNumber(field, *oldReading, locale) + u" → "_s + text;
+    return text;
 }
 
 QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
@@ -69,25 +86,18 @@ QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLo
     return joinValues(fields, numbers, locale);
 }
 
-QStringList otherValueTexts(const Tracker &tracker, const EntryFields &entry, bool includesHidden,
-                            const QLocale &locale)
+QStringList otherValueTexts(const Tracker &tracker, const EntryFields &entry, const QLocale &locale)
 {
     QStringList texts;
-    const auto add = [&](const QString &name, const QString &value) {
-        texts += EntryColumns::tr("%1: %2").arg(name, value);
-    };
-    for (const TrackerField &field : includesHidden ? tracker.fields : QList<TrackerField>()) {
+    for (const TrackerField &field : tracker.fields) {
         if (const auto value = entry.value(field.key); value && field.isHidden)
-            add(field.name, formatQuantity(field, *value, locale));
+            texts += namedValueText(field.name, formatQuantity(field, *value, locale));
         const bool isShown = !field.isHidden && tracker.aggregationOf(field) == TrackerKind::Meter;
         if (const auto value = entry.replacedReading(field.key); value && !isShown)
-            add(EntryColumns::tr("%1 (old meter)").arg(field.name), formatQuantity(field, *value, locale));
+            texts += namedValueText(EntryColumns::tr("%1 (old meter)").arg(field.name),
+                                    formatQuantity(field, *value, locale));
     }
-    const EntryValues undefined = tracker.undefinedValues(entry);
-    for (const auto &[key, value] : undefined.asKeyValueRange())
-        add(key.section(randomKeySeparator, 0, 0),
-            withUnit(value.number.toUserText(locale), value.unit, locale));
-    return texts;
+    return texts + undefinedValueTexts(tracker, entry, locale);
 }
 
 EntryColumns::EntryColumns(TrackerList trackers, const std::optional<RecordId> &trackerId, Calendar calendar)
@@ -117,9 +127,10 @@ int EntryColumns::count() const { return commonCount() + std::max(static_cast<in
 
 const TrackerField *EntryColumns::trackerField(int column) const
 {
+    if (column != EntryTableModel::Value && column < commonCount())
+        return nullptr;
     const int position = column == EntryTableModel::Value ? 0 : column - commonCount() + 1;
-    const bool isValue = column == EntryTableModel::Value || column >= commonCount();
-    return isValue && position < m_fields.size() ? &m_fields[position] : nullptr;
+    return position < m_fields.size() ? &m_fields[position] : nullptr;
 }
 
 Tracker EntryColumns::trackerOf(const EntryFields &entry) const
@@ -217,8 +228,11 @@ QString EntryColumns::noteText(const EntryFields &entry) const
         entry.values.firstKey() == m_fields.first().key)
         return entry.note;
     const Tracker tracker = trackerOf(entry);
-    QStringList parts =
-        otherValueTexts(tracker, entry, readingsText(tracker, entry, QLocale()).isEmpty(), QLocale());
+    QStringList parts;
+    if (readingsText(tracker, entry, QLocale()).isEmpty())
+        parts = otherValueTexts(tracker, entry, QLocale());
+    else
+        parts = undefinedValueTexts(tracker, entry, QLocale());
     if (!entry.note.isEmpty())
         parts += entry.note;
     return parts.join(u" · "_s);
@@ -239,9 +253,13 @@ QString EntryColumns::describeValues(int column, const EntryFields &entry) const
         if (tracker.aggregationOf(field) == TrackerKind::Meter && oldReading)
             line = tr("Meter replaced. The old meter ended at %1, and the new meter started at %2.")
                        .arg(formatQuantity(field, *oldReading), line);
-        else if (const int comparison = compareWithTarget(tracker, field, entry); comparison != 0)
-            line = (comparison < 0 ? tr("%1, below the range") : tr("%1, above the range")).arg(line);
-        lines += fields.size() > 1 ? tr("%1: %2").arg(tracker.uniqueNameOf(field), line) : line;
+        else if (const int comparison = compareWithTarget(tracker, field, entry); comparison < 0)
+            line = tr("%1, below the range").arg(line);
+        else if (comparison > 0)
+            line = tr("%1, above the range").arg(line);
+        if (fields.size() > 1)
+            line = namedValueText(tracker.uniqueNameOf(field), line);
+        lines += line;
     }
     return lines.join(u'\n');
 }

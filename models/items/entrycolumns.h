@@ -16,10 +16,8 @@ QString readingText(const Tracker &tracker, const TrackerField &field, const Ent
 /// Joins the readingText() of all visible fields with their units.
 QString readingsText(const Tracker &tracker, const EntryFields &entry, const QLocale &locale);
 
-/// Returns a text such as `Pulse: 64` for each value of \p entry that has no definition. If \p includesHidden
-/// is true, also for each other value that readingsText() omits.
-QStringList otherValueTexts(const Tracker &tracker, const EntryFields &entry, bool includesHidden,
-                            const QLocale &locale);
+/// Returns a text such as `Pulse: 64` for each value of \p entry that readingsText() omits.
+QStringList otherValueTexts(const Tracker &tracker, const EntryFields &entry, const QLocale &locale);
 
 /// Describes the columns of EntryTableModel, and formats their cells.
 class EntryColumns

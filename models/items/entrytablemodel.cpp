@@ -120,7 +120,9 @@ QVariant EntryTableModel::data(const QModelIndex &index, int role) const
     if (role == Qt::TextAlignmentRole)
         return QVariant(m_columns.alignment(index.column()));
     const bool isText = role == Qt::DisplayRole || role == Qt::ToolTipRole || role == Qt::AccessibleTextRole;
-    const auto shown = isText || role >= EntryRole ? entry(index.row()) : std::nullopt;
+    if (!isText && role < EntryRole)
+        return {};
+    const auto shown = entry(index.row());
     // The rows of the previous tracker remain until the scan has finished, but do not fit the new columns.
     if (!shown || ((isText || role == TargetRole) && !m_columns.appliesTo(shown->fields)))
         return {};
@@ -156,7 +158,9 @@ QVariant EntryTableModel::headerData(int section, Qt::Orientation orientation, i
     case Qt::AccessibleTextRole: return m_columns.fullTitle(section);
     case Qt::TextAlignmentRole: return QVariant(m_columns.alignment(section));
     case Qt::InitialSortOrderRole:
-        return section == Day || section == Time ? Qt::DescendingOrder : Qt::AscendingOrder;
+        if (section == Day || section == Time)
+            return Qt::DescendingOrder;
+        return Qt::AscendingOrder;
     default: return {};
     }
 }

@@ -64,7 +64,7 @@ struct DateFormatReader
             if (!readNumber(letter, token.size(), token.size()))
                 return false;
             if (token.size() == 2)
-                fields[letter] += fields[letter] < 69 ? 2000 : 1900;
+                fields[letter] = expandTwoDigitYear(fields[letter]);
             return true;
         default: return readLiteral(token.remove(u'\''));
         }
@@ -117,9 +117,12 @@ QTime parseTypedTime(const QString &text, const QLocale &locale)
         if (!reader.read(format) || !reader.text.isEmpty())
             continue;
         const int hour = reader.fields.value('h');
-        const int half = reader.fields.value('a');
-        if (half == 0 || hour <= 12)
-            return {half == 0 ? hour : hour % 12 + (half - 1) * 12, reader.fields.value('m')};
+        const int minute = reader.fields.value('m');
+        const int half = reader.fields.value('a'); // 1 for AM, 2 for PM, and 0 for a 24-hour time
+        if (half == 0)
+            return {hour, minute};
+        if (hour <= 12)
+            return {hour % 12 + (half - 1) * 12, minute};
     }
     return {};
 }

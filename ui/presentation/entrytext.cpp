@@ -46,7 +46,7 @@ QString entryMemberText(const Fields &fields, const QString &name, const Tracker
         return yesOrNoText(entry.isConfirmed);
     if (name != u"values")
         return formatFieldValue(fields.value(name), locale);
-    return (QStringList{readingsText(tracker, entry, locale)} + otherValueTexts(tracker, entry, true, locale))
+    return (QStringList{readingsText(tracker, entry, locale)} + otherValueTexts(tracker, entry, locale))
         .join(u'\n')
         .trimmed();
 }
@@ -166,9 +166,8 @@ QString headlineText(const Collection &collection, const Fields &fields, const T
     const Tracker tracker = trackers.forId(entry.trackerId);
     QString values = readingsText(tracker, entry, locale);
     if (values.isEmpty())
-        values =
-            (otherValueTexts(tracker, entry, true, locale) + QStringList(entry.note.simplified().left(40)))
-                .constFirst();
+        values = (otherValueTexts(tracker, entry, locale) + QStringList(entry.note.simplified().left(40)))
+                     .constFirst();
     return titledLine(tracker.title(), values);
 }
 
@@ -190,7 +189,7 @@ QStringList detailLines(const Collection &collection, const Fields &fields, cons
     QStringList lines;
     if (holdsEntries(collection)) {
         const EntryFields entry = EntryFields::from(fields);
-        lines = otherValueTexts(trackers.forId(entry.trackerId), entry, true, locale);
+        lines = otherValueTexts(trackers.forId(entry.trackerId), entry, locale);
     }
     for (const Field &field : collection.fields) {
         const QString title = recordFieldTitle(collection, field.name);
