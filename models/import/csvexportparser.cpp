@@ -32,8 +32,9 @@ ProfileSuggester::Suggestion detectNotation(const Table &table, const CsvFormat 
     ImportOptions options{.format = format, .undetectedRoles = {ColumnRole::Value}};
     const QMap<QString, ColumnRole> roles{{u"date"_s, ColumnRole::Time}, {u"time"_s, ColumnRole::TimeOfDay}};
     for (int i = 0; i < table.header.size(); ++i)
-        options.roles[{0, i}] =
-            valueColumns.contains(i) ? ColumnRole::Value : roles.value(table.header[i], ColumnRole::Ignored);
+        options.roles[{0, i}] = roles.value(table.header[i], ColumnRole::Ignored);
+    for (const int column : valueColumns)
+        options.roles[{0, column}] = ColumnRole::Value;
     auto suggestion = ProfileSuggester(table, 0, options, TrackerList())
                           .suggest({.format = {.decimalPoint = u'.'}}, false, QDate::currentDate());
     suggestion.profile.inheritsDate = suggestion.profile.passesMidnight = false;
@@ -68,9 +69,9 @@ std::optional<ImportQuestion> CsvExportParser::question() const
     using Topic = ImportQuestion::Topic;
     const auto &open = m_suggestion.question;
     // The roles of the columns are known, and entries with only a note need no column of values.
-    return open && QList{Topic::DecimalPoint, Topic::DateOrder, Topic::Year}.contains(open->topic)
-               ? open
-               : std::nullopt;
+    if (open && QList{Topic::DecimalPoint, Topic::DateOrder, Topic::Year}.contains(open->topic))
+        return open;
+    return {};
 }
 
 QString CsvExportParser::text(const CsvRow &row, const QString &name) const
@@ -81,14 +82,17 @@ QString CsvExportParser::text(const CsvRow &row, const QString &name) const
 std::optional<Decimal> CsvExportParser::number(const CsvRow &row, int index) const
 {
     const auto cell = parseQuantity(row.cell(index), format().decimalPoint.value_or(u'.'));
-    return cell && cell->unit.isEmpty() ? std::optional(cell->value) : std::nullopt;
+    if (!cell || !cell->unit.isEmpty())
+        return {};
+    return cell->value;
 }
 
 std::optional<EntryTime> CsvExportParser::readTime(const CsvRow &row)
 {
     const QString date = text(row, u"date"_s);
     const QString time = text(row, u"time"_s);
-    if (const auto exact = EntryTime::fromString(time.isEmpty() ? date : date + u'T' + time))
+    const QString dateTime = time.isEmpty() ? date : date + u'T' + time;
+    if (const auto exact = EntryTime::fromString(dateTime))
         return *exact;
     const auto read = m_times.read(row);
     if (!read)
@@ -102,9 +106,8 @@ ExportedRow CsvExportParser::parse(const CsvRow &row, const QList<Tracker> &trac
 {
     using enum SkippedRow::Reason;
     const auto skipped = [&](SkippedRow::Reason reason, int index = -1) {
-        return SkippedRow{row.line, reason,
-                          index < 0 ? row.excerpt(m_table.separator) : row.cell(index).toString(),
-                          m_table.header.value(index)};
+        const QString excerpt = index < 0 ? row.excerpt(m_table.separator) : row.cell(index).toString();
+        return SkippedRow{row.line, reason, excerpt, m_table.header.value(index)};
     };
     if (text(row, u"date"_s) == u"date")
         return skipped(NotAnEntry);
@@ -116,8 +119,10 @@ ExportedRow CsvExportParser::parse(const CsvRow &row, const QList<Tracker> &trac
     const auto time = readTime(row);
     if (!time)
         return skipped(InvalidTime, m_times.invalidColumn());
-    const auto trackerId = RecordId::fromString(text(row, trackerIdColumnName));
-    EntryFields values{trackerId ? *trackerId : idOfTrackerNamed(trackers, text(row, u"tracker"_s)), *time};
+    auto trackerId = RecordId::fromString(text(row, trackerIdColumnName));
+    if (!trackerId)
+        trackerId = idOfTrackerNamed(trackers, text(row, u"tracker"_s));
+    EntryFields values{*trackerId, *time};
     if (values.trackerId.isNull())
         return skipped(Malformed, column(u"tracker"_s));
     for (const auto &[index, unitIndex] : m_unitColumns.asKeyValueRange()) {
@@ -147,8 +152,10 @@ ExportedRow CsvExportParser::parse(const CsvRow &row, const QList<Tracker> &trac
             fields.set(field.name, cell.compare(u"false", Qt::CaseInsensitive) != 0);
         else if (const auto value = parseFieldValue(field, cell))
             fields.set(field.name, *value);
+        else if (field.type == Field::Text)
+            return skipped(InvalidText, column(field.name));
         else
-            return skipped(field.type == Field::Text ? InvalidText : InvalidValue, column(field.name));
+            return skipped(InvalidValue, column(field.name));
     }
     const auto prepared = prepareFields(entryCollection(), fields);
     if (!prepared)

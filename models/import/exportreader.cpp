@@ -50,7 +50,10 @@ Result<Fields> readImportedFields(const JsonValue &object, const JsonValue *nest
 {
     const Collection &collection = entryCollection();
     TRY_ASSIGN(const Fields topLevel, fieldsFromJson(collection, object));
-    TRY_ASSIGN(Fields fields, nested ? fieldsFromJson(collection, *nested) : Result<Fields>(Fields()));
+    Fields fields;
+    if (nested) {
+        TRY_ASSIGN(fields, fieldsFromJson(collection, *nested));
+    }
     for (const auto &[name, value] : topLevel) {
         if (collection.field(name))
             fields.set(name, value);
@@ -125,19 +128,19 @@ Result<void> ExportReader::readJson(QIODevice &device)
     const auto isDefinition = [](const JsonElement &element) {
         return QLatin1StringView(element.arrayName) == definitionsColumnName;
     };
-    TRY(forEachJsonElement(device, true, [&](const JsonElement &element) {
+    TRY(forEachJsonElement(device, Pass::Definitions, [&](const JsonElement &element) {
         if (isDefinition(element))
             readDefinition(element.text, element.line);
         return Result<void>();
     }));
     TRY(restoreTrackers());
-    TRY(forEachJsonElement(device, false, [&](const JsonElement &element) {
+    TRY(forEachJsonElement(device, Pass::Entries, [&](const JsonElement &element) {
         return isDefinition(element) ? Result<void>() : append(parseJsonEntry(element));
     }));
     return flush();
 }
 
-Result<void> ExportReader::forEachJsonElement(QIODevice &device, bool isFirstPass,
+Result<void> ExportReader::forEachJsonElement(QIODevice &device, Pass pass,
                                               const std::function<Result<void>(const JsonElement &)> &visit)
 {
     JsonArraySplitter splitter;
@@ -149,9 +152,10 @@ Result<void> ExportReader::forEachJsonElement(QIODevice &device, bool isFirstPas
                     .arg(device.errorString()));
         for (const JsonElement &element : splitter.read(chunk))
             TRY(visit(element));
-        TRY(m_progress.report({.fraction = isFirstPass ? 0 : double(device.pos()) / double(device.size())}));
+        const double fraction = pass == Pass::Entries ? double(device.pos()) / double(device.size()) : 0;
+        TRY(m_progress.report({.fraction = fraction}));
     }
-    if (isFirstPass && !splitter.isComplete())
+    if (pass == Pass::Definitions && !splitter.isComplete())
         m_report.skip(invalidJsonRow(splitter.line()));
     return {};
 }
@@ -215,7 +219,8 @@ Result<void> ExportReader::restoreTrackers()
     for (const Tracker &exported : std::as_const(m_report.exportedTrackers)) {
         TRY_ASSIGN(const auto changes, changesToRestore(exported));
         TRY(saveDefinitions(changes));
-        m_report.restoredTrackers += !changes.isEmpty() && isListed(exported) ? 1 : 0;
+        if (!changes.isEmpty() && isListed(exported))
+            ++m_report.restoredTrackers;
     }
     return {};
 }
@@ -248,9 +253,11 @@ Result<QList<RecordChange>> ExportReader::changesToRestore(const Tracker &export
     } else {
         // Undo returns the record to this state; see trackerChanges().
         const Fields &fields = exported.stored.record->fields;
-        const Fields before = isDefault
-                                  ? encodeTracker(defaultTracker())
-                                  : Fields(fields).set(u"state"_s, trackerStateName(TrackerState::Deleted));
+        Fields before = fields;
+        if (isDefault)
+            before = encodeTracker(defaultTracker());
+        else
+            before.set(u"state"_s, trackerStateName(TrackerState::Deleted));
         changes.append({exported.id, before, fields, trackerCollection().name});
     }
 
@@ -344,9 +351,11 @@ Result<void> ExportReader::append(ExportedRow row)
         return {};
     }
     const bool isRestored = entry->id && m_mappings.isEmpty();
-    if (const auto checked = isRestored ? Result<void>() : checkNewEntry(*entry); !checked) {
-        m_report.skip({entry->line, SkippedRow::Reason::InvalidValue, checked.error().detail});
-        return {};
+    if (!isRestored) {
+        if (const auto checked = checkNewEntry(*entry); !checked) {
+            m_report.skip({entry->line, SkippedRow::Reason::InvalidValue, checked.error().detail});
+            return {};
+        }
     }
     m_batch += *entry;
     return m_batch.size() == ImportWriter::batchSize ? flush() : Result<void>();
@@ -362,11 +371,10 @@ Result<void> ExportReader::flush()
         const EntryFields entry = EntryFields::from(batch[i].fields);
         if (outcome == ImportOutcome::Added || outcome == ImportOutcome::Changed)
             m_report.accept(entry, outcome == ImportOutcome::Changed);
+        else if (outcome == ImportOutcome::Deleted)
+            m_report.skip(batch[i].line, SkippedRow::Reason::Deleted, entry);
         else
-            m_report.skip(batch[i].line,
-                          outcome == ImportOutcome::Deleted ? SkippedRow::Reason::Deleted
-                                                            : SkippedRow::Reason::Existing,
-                          entry);
+            m_report.skip(batch[i].line, SkippedRow::Reason::Existing, entry);
     }
     return {};
 }

@@ -39,7 +39,10 @@ public:
     Result<void> readCsv(const Table &table); ///< fails like readJson()
 
 private:
-    Result<void> forEachJsonElement(QIODevice &device, bool isFirstPass,
+    /// The first pass over a JSON file reports a truncated file, and the second pass reports the progress.
+    enum class Pass { Definitions, Entries };
+
+    Result<void> forEachJsonElement(QIODevice &device, Pass pass,
                                     const std::function<Result<void>(const JsonElement &)> &visit);
     void readDefinition(const QByteArray &json, qint64 line);
     Result<void> restoreTrackers();

@@ -25,6 +25,7 @@ struct Importer
 };
 
 constexpr qint64 fingerprintedSize = 4 * 1024 * 1024;
+constexpr qsizetype inputHeadSize = 65'536;
 
 /// The file or the pasted text of an ImportRequest.
 struct ImportInput
@@ -46,15 +47,18 @@ struct ImportInput
         QIODevice &device = *input.device;
         const bool isRegular = device.open(QIODevice::ReadOnly) && !device.isSequential();
         input.head = isRegular ? device.read(fingerprintedSize) : QByteArray();
-        if (!isRegular || input.head.size() != std::min(device.size(), fingerprintedSize) || !device.seek(0))
+        if (!isRegular || input.head.size() != std::min(device.size(), fingerprintedSize) ||
+            !device.seek(0)) {
+            const bool isSpecialFile = device.isOpen() && !isRegular;
+            const QString reason = isSpecialFile ? Importer::tr("not a regular file") : device.errorString();
             return importFileError(
                 Importer::tr(
                     "Cannot read %1 (%2). Check the file and its permissions, or choose another file.")
-                    .arg(request.path, device.isOpen() && !isRegular ? Importer::tr("not a regular file")
-                                                                     : device.errorString()));
+                    .arg(request.path, reason));
+        }
         input.fingerprint = QCryptographicHash::hash(input.head + QByteArray::number(device.size()),
                                                      QCryptographicHash::Sha256);
-        input.head.truncate(65'536);
+        input.head.truncate(inputHeadSize);
         return input;
     }
 };
@@ -77,8 +81,10 @@ public:
     {
         TRY_ASSIGN(m_input, ImportInput::open(m_request));
         TRY_ASSIGN(m_store, EntryStore::open(m_database));
-        TRY_ASSIGN(m_writer, ImportWriter::open(m_database, m_request.skipDuplicates));
+        TRY_ASSIGN(m_writer, ImportWriter::open(m_database));
         TRY_ASSIGN(m_context.trackers, m_store->trackers());
+        if (!m_request.skipDuplicates)
+            m_writer->keepDuplicates();
         if (m_request.restoresDeleted)
             m_writer->restoreDeletedEntries();
         const Result<void> result = read();
@@ -90,12 +96,17 @@ public:
     }
 
 private:
+    static constexpr double analysisShare = 0.3; ///< of the progress of an import that writes entries
+    // The fractions of the analysis at which its stages end. The matching of the rows takes the rest.
+    static constexpr double endOfReading = 0.6;
+    static constexpr double endOfPlanning = 0.8;
+
     /// Returns the progress of the part of the work between the fractions \p from and \p to.
     Progress stage(double from, double to) const
     {
         return {[this, from, to](const Progress::Value &value) {
-                    std::ignore = m_progress.report(
-                        {m_report.isWritten ? m_report.added : 0, from + (to - from) * value.fraction});
+                    const qint64 count = m_report.isWritten ? m_report.added : 0;
+                    std::ignore = m_progress.report({count, from + (to - from) * value.fraction});
                 },
                 m_progress.shouldCancel};
     }
@@ -118,13 +129,13 @@ private:
         if (m_request.usesSavedProfiles) {
             TRY_ASSIGN(m_context.confirmedProfiles, confirmedProfiles(*m_store));
         }
-        const double share = m_request.writeEntries ? 0.3 : 1;
-        TRY(readSource(stage(0, share * 0.6)));
+        const double share = m_request.writeEntries ? analysisShare : 1;
+        TRY(readSource(stage(0, share * endOfReading)));
         if (const QList<Table> &tables = m_report.source->tables; tables.size() == 1 &&
                                                                   m_request.profileJson.isEmpty() &&
                                                                   ExportReader::isCsvExport(tables.first()))
             return readExport([&tables](ExportReader &reader) { return reader.readCsv(tables.first()); },
-                              share * 0.6);
+                              share * endOfReading);
         return importTables(share);
     }
 
@@ -152,9 +163,9 @@ private:
         });
         QList<CsvFormat> tried = {{}};
         for (const ConfirmedProfile &confirmed : std::as_const(m_context.confirmedProfiles)) {
-            const CsvFormat format{m_report.source->question ? confirmed.profile.format.encoding
-                                                             : QByteArray(),
-                                   confirmed.profile.format.separator};
+            CsvFormat format{.separator = confirmed.profile.format.separator};
+            if (m_report.source->question) // The detected encoding is uncertain.
+                format.encoding = confirmed.profile.format.encoding;
             if (m_report.source->format.encoding.isEmpty() ||
                 (isKnown && !isConfirmed(*m_report.source, confirmed)) || tried.contains(format))
                 continue;
@@ -183,11 +194,11 @@ private:
             return counts ? counts->keys() : QStringList();
         };
         ImportPlan plan(m_request.options, m_context, m_report);
-        TRY(plan.build(stage(share * 0.6, share * 0.8)));
+        TRY(plan.build(stage(share * endOfReading, share * endOfPlanning)));
         if (m_report.question)
             return {};
         RowMatcher matcher(*m_store, m_context.trackers, plan, m_request, m_report);
-        TRY(matcher.match(stage(share * 0.8, share)));
+        TRY(matcher.match(stage(share * endOfPlanning, share)));
         if (m_report.needsConfirmation && isImported())
             m_report.notices += Importer::tr("This file was imported before. If it was read wrongly, undo "
                                              "that import or delete its entries first.");
@@ -212,9 +223,7 @@ private:
             nextBatch = prepareBatch(i + ImportWriter::batchSize);
             TRY_ASSIGN(const auto changes, m_writer->write(rows));
             const qint64 before = m_report.importedCount();
-            for (const RecordChange &change : changes)
-                (change.before ? m_report.changed : m_report.added) +=
-                    change.after && change.collection == entryCollection().name ? 1 : 0;
+            countWrittenEntries(changes);
             record(changes);
             // An interrupted import continues with the same profile.
             if (before == 0 && m_report.importedCount() > 0)
@@ -228,11 +237,26 @@ private:
         return {};
     }
 
+    void countWrittenEntries(const QList<RecordChange> &changes)
+    {
+        for (const RecordChange &change : changes) {
+            if (!change.after || change.collection != entryCollection().name)
+                continue;
+            if (change.before)
+                ++m_report.changed;
+            else
+                ++m_report.added;
+        }
+    }
+
     /// Returns true if the file has added an entry that still exists.
     bool isImported() const
     {
         const auto digests = m_history.addedBy(m_input.fingerprint);
-        const auto states = m_store->idStates(digests ? digests->keys().mid(0, 100) : QList<RecordId>());
+        if (!digests)
+            return false;
+        constexpr qsizetype maxCheckedIds = 100;
+        const auto states = m_store->idStates(digests->keys().mid(0, maxCheckedIds));
         return states && states->contains(IdState::Present);
     }
 
@@ -245,9 +269,10 @@ private:
         }
     }
 
-    void record(const QList<RecordChange> &changes)
+    /// Adds \p changes to the report, for the undo history of the window.
+    void collect(const QList<RecordChange> &changes)
     {
-        for (const RecordChange &change : m_request.collectsChanges ? changes : QList<RecordChange>()) {
+        for (const RecordChange &change : changes) {
             if (change.collection != entryCollection().name) {
                 m_trackerChanges.prepend(change);
                 continue;
@@ -257,6 +282,12 @@ private:
             if (m_report.changes.size() <= UndoHistory::maxChanges)
                 m_report.changes += change;
         }
+    }
+
+    void record(const QList<RecordChange> &changes)
+    {
+        if (m_request.collectsChanges)
+            collect(changes);
         if (!m_history.record(m_input.fingerprint, changes) && !std::exchange(m_isHistoryIncomplete, true))
             m_report.notices +=
                 Importer::tr("The command line cannot undo this import. Check the free space and "
@@ -326,8 +357,10 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
         QList<RecordChange> changes;
         for (const Record &record : records) {
             const bool isFirstVersion = record.server && record.server->version == 1;
-            TRY_ASSIGN(const bool isOwn,
-                       isFirstVersion ? store->isCreatedHere(record.id) : Result<bool>(true));
+            bool isOwn = true;
+            if (isFirstVersion) {
+                TRY_ASSIGN(isOwn, store->isCreatedHere(record.id));
+            }
             const EntryFields entry = EntryFields::from(record.fields);
             const bool isSelected = request.options.tracker.isEmpty() ||
                                     std::ranges::count(named, entry.trackerId, &Tracker::id) > 0;
@@ -354,8 +387,12 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
                 return undone.error();
             changes = store->takeUndoHistory().next(UndoHistory::Direction::Redo);
         }
-        for (const RecordChange &change : std::as_const(changes))
-            ++(change.before && change.after ? result.unpaired : result.removed);
+        for (const RecordChange &change : std::as_const(changes)) {
+            if (change.before && change.after)
+                ++result.unpaired;
+            else
+                ++result.removed;
+        }
     }
     if (request.writeEntries)
         TRY(store->flush());

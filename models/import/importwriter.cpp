@@ -46,17 +46,16 @@ Result<QList<IdState>> importedIdStates(const RecordStore &store, const QList<Re
     return states;
 }
 
-Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const DatabaseHandle &database, bool skipDuplicates)
+Result<std::unique_ptr<ImportWriter>> ImportWriter::open(const DatabaseHandle &database)
 {
     TRY_ASSIGN(auto store, EntryStore::open(database));
     // An fsync after every batch would dominate the import time and delay other writers.
     TRY(store->setFlushesEachCommit(false));
-    return std::unique_ptr<ImportWriter>(new ImportWriter(std::move(store), skipDuplicates));
+    return std::unique_ptr<ImportWriter>(new ImportWriter(std::move(store)));
 }
 
-ImportWriter::ImportWriter(std::unique_ptr<EntryStore> store, bool skipDuplicates)
+ImportWriter::ImportWriter(std::unique_ptr<EntryStore> store)
     : m_store(std::move(store)),
-      m_skipDuplicates(skipDuplicates),
       m_comparedFields(entryCollection().fields)
 {
 }
@@ -73,7 +72,7 @@ Result<qint64> ImportWriter::add(const QList<ImportedEntry> &entries)
     TRY(loadRevisions());
     qint64 added = 0;
     TRY(m_store->transaction([&]() -> Result<void> {
-        TRY_ASSIGN(added, process(entries, false));
+        TRY_ASSIGN(added, process(entries, Mode::Write));
         return {};
     }));
     m_undoableChanges = takeChanges();
@@ -138,7 +137,7 @@ Result<void> ImportWriter::flush() { return m_store->flush(); }
 Result<qint64> ImportWriter::count(const QList<ImportedEntry> &entries)
 {
     TRY(loadRevisions());
-    return process(entries, true);
+    return process(entries, Mode::DryRun);
 }
 
 /// Returns an empty value if the record \p id does not exist.
@@ -150,7 +149,7 @@ Result<std::optional<Record>> ImportWriter::findRecord(const RecordId &id) const
     return record ? std::optional(*record) : std::nullopt;
 }
 
-Result<qint64> ImportWriter::process(const QList<ImportedEntry> &entries, bool isDryRun)
+Result<qint64> ImportWriter::process(const QList<ImportedEntry> &entries, Mode mode)
 {
     m_outcomes.clear();
     qint64 accepted = 0;
@@ -160,7 +159,7 @@ Result<qint64> ImportWriter::process(const QList<ImportedEntry> &entries, bool i
         if (decision.outcome != ImportOutcome::Added && decision.outcome != ImportOutcome::Changed)
             continue;
         ++accepted;
-        if (!isDryRun)
+        if (mode == Mode::Write)
             TRY(write(entry, decision));
     }
     return accepted;
@@ -179,13 +178,16 @@ Result<ImportWriter::Decision> ImportWriter::decideForDerivedId(const ImportedEn
 {
     TRY_ASSIGN(const QList<IdState> states, importedIdStates(*m_store, {*entry.id}));
     const IdState state = states.first();
-    const Decision addition{ImportOutcome::Added, state == IdState::Present ? RecordId() : *entry.id};
+    const RecordId id = state == IdState::Present ? RecordId() : *entry.id;
+    const Decision addition{ImportOutcome::Added, id};
     if (!m_skipDuplicates)
         return addition;
     TRY_ASSIGN(const bool hasContent, isDuplicate(entry));
     if (hasContent || state == IdState::Present)
         return Decision{ImportOutcome::Existing};
-    return state == IdState::Deleted && !m_restoresDeleted ? Decision{ImportOutcome::Deleted} : addition;
+    if (state == IdState::Deleted && !m_restoresDeleted)
+        return Decision{ImportOutcome::Deleted};
+    return addition;
 }
 
 Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &decision)
@@ -196,13 +198,15 @@ Result<void> ImportWriter::write(const ImportedEntry &entry, const Decision &dec
         TRY(m_store->insert(entryCollection().name, {{decision.id, entry.fields}}, derivedIdPolicy));
         return {};
     }
-    // The newest revision of a deleted entry is its last state.
-    TRY_ASSIGN(const auto revisions,
-               decision.id.isNull() ? QList<Revision>() : m_store->revisions(decision.id));
-    Fields fields = revisions.isEmpty() ? entry.fields : withStoredParts(entry, revisions.first().fields);
+    Fields fields = entry.fields;
     if (decision.id.isNull()) { // A copy settles no period, and belongs to no row.
         for (const QString &name : {u"rule"_s, u"period"_s, u"importedRow"_s, u"confirmed"_s})
             fields.set(name, {});
+    } else {
+        // The newest revision of a deleted entry is its last state.
+        TRY_ASSIGN(const auto revisions, m_store->revisions(decision.id));
+        if (!revisions.isEmpty())
+            fields = withStoredParts(entry, revisions.first().fields);
     }
     TRY(m_store->insert(entryCollection().name, {{decision.id, fields}},
                         {.ifDeleted = InsertPolicy::IfDeleted::RestoreOwn}));
@@ -249,10 +253,12 @@ qint64 ImportWriter::countOccurrence(const Fields &fields)
 Result<std::optional<RecordId>> ImportWriter::idToAdd(const ImportedEntry &entry)
 {
     const std::optional<RecordId> skipped;
-    TRY_ASSIGN(const auto stored,
-               entry.id ? findRecord(*entry.id) : Result<std::optional<Record>>(std::nullopt));
+    std::optional<Record> stored;
+    if (entry.id) {
+        TRY_ASSIGN(stored, findRecord(*entry.id));
+    }
     const bool isInUse = stored && (!stored->deleted || stored->sync.state == SyncState::Conflict);
-    const RecordId id = entry.id && !isInUse ? *entry.id : RecordId();
+    const RecordId id = isInUse ? RecordId() : entry.id.value_or(RecordId());
     if (!m_skipDuplicates)
         return std::optional(id);
     const bool isPresent = isInUse && !entry.baseVersion;
@@ -281,8 +287,8 @@ Result<bool> ImportWriter::isDuplicate(const ImportedEntry &entry)
     // An edited entry also matches by its revisions, except for a discarded change that this row is meant to
     // apply again.
     const FormerOwners edited = m_revisions.value(contentKey(entry.fields));
-    return stored + (entry.baseVersion ? edited.notDiscarded : edited.all).size() >=
-           countOccurrence(entry.fields);
+    const QSet<RecordId> &formerOwners = entry.baseVersion ? edited.notDiscarded : edited.all;
+    return stored + formerOwners.size() >= countOccurrence(entry.fields);
 }
 
 /// Returns the number of entries whose compared fields equal \p fields. Uses the index on the time.
@@ -309,7 +315,8 @@ Result<qint64> ImportWriter::countStoredEntries(const Fields &fields) const
         bool isEqual = true;
         for (int i = 0; i < loadedNames.size(); ++i)
             isEqual = isEqual && cursor.value(i) == content.value(loadedNames[i]);
-        count += isEqual ? 1 : 0;
+        if (isEqual)
+            ++count;
     }
 }
 
@@ -348,7 +355,10 @@ Fields ImportWriter::comparedContent(const Fields &fields) const
     for (const Field &field : m_comparedFields) {
         const FieldValue value = fields.value(field.name);
         const auto *time = std::get_if<OffsetDateTime>(&value);
-        content.set(field.name, time ? OffsetDateTime{time->instant, {}} : value);
+        if (time)
+            content.set(field.name, OffsetDateTime{time->instant, {}});
+        else
+            content.set(field.name, value);
     }
     return content;
 }

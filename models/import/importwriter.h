@@ -32,11 +32,10 @@ public:
     /// \p id is null if the entry needs a new id. \p stored is the merge base of an update.
     CheckedRow(const RecordId &id, const CheckedEntry &entry, const std::optional<Fields> &stored = {})
         : m_trackerId(entry.fields().trackerId),
-          m_change{id, stored,
-                   stored ? entryCollection().withUnknownFields(entry.fields(), *stored)
-                          : Fields(entry.fields()),
-                   entryCollection().name}
+          m_change{id, stored, Fields(entry.fields()), entryCollection().name}
     {
+        if (stored)
+            m_change.after = entryCollection().withUnknownFields(*m_change.after, *stored);
     }
 
     const RecordId &trackerId() const { return m_trackerId; }
@@ -61,15 +60,17 @@ public:
 
     /// Opens the database like EntryStore::open().
     ///
-    /// If \p skipDuplicates is true, rows whose id or content the account already has are skipped, even if
-    /// the stored entry was edited later. Each stored entry matches only one row: two equal rows become two
-    /// entries, and importing the same file again adds nothing.
-    static Result<std::unique_ptr<ImportWriter>> open(const DatabaseHandle &database, bool skipDuplicates);
+    /// By default, rows whose id or content the account already has are skipped, even if the stored entry was
+    /// edited later. Each stored entry matches only one row: two equal rows become two entries, and importing
+    /// the same file again adds nothing.
+    static Result<std::unique_ptr<ImportWriter>> open(const DatabaseHandle &database);
     ~ImportWriter();
 
     /// Excludes the field \p name from duplicate detection, because the file has no column for it. Call this
     /// before add() and count().
     void ignoreField(const QString &name);
+    /// Adds entries even if the account already has their id or content. Call this before add() and count().
+    void keepDuplicates() { m_skipDuplicates = false; }
     /// Adds entries with a derived id even if the user has deleted them.
     void restoreDeletedEntries() { m_restoresDeleted = true; }
     /// Sets the trackers that write() saves, each together with its first entry.
@@ -112,9 +113,11 @@ private:
         std::optional<Record> edited = {}; ///< set for ImportOutcome::Changed
     };
 
-    ImportWriter(std::unique_ptr<EntryStore> store, bool skipDuplicates);
-    /// Decides on each of \p entries, and applies the decision unless \p isDryRun is true.
-    Result<qint64> process(const QList<ImportedEntry> &entries, bool isDryRun);
+    enum class Mode { DryRun, Write };
+
+    explicit ImportWriter(std::unique_ptr<EntryStore> store);
+    /// Decides on each of \p entries, and applies the decision if \p mode is Write.
+    Result<qint64> process(const QList<ImportedEntry> &entries, Mode mode);
     Result<Decision> decide(const ImportedEntry &entry);
     Result<Decision> decideForDerivedId(const ImportedEntry &entry);
     Result<void> write(const ImportedEntry &entry, const Decision &decision);
@@ -135,7 +138,7 @@ private:
     qint64 countOccurrence(const Fields &fields);
 
     std::unique_ptr<EntryStore> m_store;
-    bool m_skipDuplicates;
+    bool m_skipDuplicates = true;
     QList<Field> m_comparedFields;
     QHash<QByteArray, FormerOwners> m_revisions; ///< by content key
     bool m_isHistoryLoaded = false;

@@ -20,6 +20,8 @@ QString descriptionWords(const QString &text)
     return words.isEmpty() ? text.simplified() : words.join(u' ');
 }
 
+QString noteOrLabel(const EntryFields &entry) { return entry.note.isEmpty() ? entry.label : entry.note; }
+
 } // namespace
 
 IncomeClassifier::IncomeClassifier(Tracker tracker, const QList<Entry> &entries, const ImportOptions &options)
@@ -34,7 +36,7 @@ IncomeClassifier::IncomeClassifier(Tracker tracker, const QList<Entry> &entries,
 
 QString IncomeClassifier::descriptionOf(const EntryFields &entry) const
 {
-    const QString words = descriptionWords(entry.note.isEmpty() ? entry.label : entry.note);
+    const QString words = descriptionWords(noteOrLabel(entry));
     return words.isEmpty() ? paymentOf(m_tracker, entry).value_or(Payment()).amount.toString() : words;
 }
 
@@ -44,9 +46,9 @@ bool IncomeClassifier::classify(const EntryFields &row)
         return false;
     const QString description = descriptionOf(row);
     // An earlier refund shows nothing, because the user may never have been asked about it.
-    std::optional<PaymentKind> kind = m_earlierKinds.value(description) == PaymentKind::Income
-                                          ? PaymentKind::Income
-                                          : m_options.otherReceipts;
+    std::optional<PaymentKind> kind = m_options.otherReceipts;
+    if (m_earlierKinds.value(description) == PaymentKind::Income)
+        kind = PaymentKind::Income;
     qsizetype matchedLength = 0;
     for (const auto &[text, chosen] : m_options.receipts.asKeyValueRange()) {
         const QString words = descriptionWords(text);
@@ -55,10 +57,12 @@ bool IncomeClassifier::classify(const EntryFields &row)
             kind = chosen;
         }
     }
-    if (kind)
-        ++(kind == PaymentKind::Income ? m_incomeCount : m_refundCount);
-    else
+    if (!kind)
         m_undecided += row;
+    else if (kind == PaymentKind::Income)
+        ++m_incomeCount;
+    else
+        ++m_refundCount;
     return kind == PaymentKind::Income;
 }
 
@@ -87,11 +91,12 @@ void IncomeClassifier::addTo(ImportReport &report) const
     const EntryFields &largest = *std::ranges::max_element(m_undecided, {}, amountOf);
     const QString description = descriptionOf(largest);
     const QLocale locale;
+    constexpr qsizetype maxTextLength = 80;
     const QStringList summary{
         locale.toString(largest.recordedAt.date(), QLocale::ShortFormat),
         withUnit(formatNumber(spending, Rational(amountOf(largest).thousandths(), 1000), 3, locale),
                  spending.unit, locale),
-        (largest.note.isEmpty() ? largest.label : largest.note).simplified().left(80)};
+        noteOrLabel(largest).simplified().left(maxTextLength)};
     ImportQuestion question{
         ImportQuestion::Topic::Income,
         tr("Is “%1” income, or a refund that reduces your spending?").arg(summary.join(u' ').trimmed()),

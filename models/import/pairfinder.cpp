@@ -47,8 +47,9 @@ Result<QList<Entry>> expectedPayments(const EntryStore &store, const Tracker &tr
     for (const DueItem &item : items) {
         // If the user has typed the payment, pairing the row with the item would record it twice. The period
         // of the item then only extends the dates that the row can have.
-        const auto typed =
-            item.similar ? std::ranges::find(expected, item.similar->id, &Entry::id) : expected.end();
+        auto typed = expected.end();
+        if (item.similar)
+            typed = std::ranges::find(expected, item.similar->id, &Entry::id);
         if (typed != expected.end())
             typed->fields.occurrence = item.entry.occurrence;
         else

@@ -20,8 +20,8 @@ Result<QList<ImportProfile>> shippedProfiles()
     for (const QFileInfoList files = QDir(u":/daybook/profiles"_s).entryInfoList();
          const QFileInfo &info : files) {
         QFile file(info.filePath());
-        TRY_ASSIGN(QList<ImportProfile> profiles,
-                   parseProfiles(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()));
+        const QByteArray json = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+        TRY_ASSIGN(QList<ImportProfile> profiles, parseProfiles(json));
         for (ImportProfile &profile : profiles) {
             for (ColumnRule &rule : profile.columns) {
                 rule.series = translated(rule.series);

@@ -4,17 +4,30 @@ using namespace Qt::StringLiterals;
 
 namespace daybook {
 
-RecordId rowId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content,
-               bool usesSourceId)
+namespace {
+
+/// Returns the text that distinguishes equal rows of different accounts and groups.
+QString rowIdPrefix(const ProfileReader &reader, const RowEntry &entry, const RowContent &content)
+{
+    return reader.textOf(content.row, ColumnRole::Account) + u'\t' + reader.layoutOf(entry).group + u'\t';
+}
+
+} // namespace
+
+RecordId rowId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content)
+{
+    const QString sourceId = reader.textOf(content.row, ColumnRole::Id);
+    if (sourceId.isEmpty())
+        return rowContentId(reader, entry, content);
+    const ColumnRule &firstRule = reader.profile().columns[reader.series()[entry.series].fields[0].rule];
+    const QString text = rowIdPrefix(reader, entry, content) + sourceId + u'\t' + firstRule.headers[0];
+    return RecordId::derived({}, text.toUtf8());
+}
+
+RecordId rowContentId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content)
 {
     const EntryLayout &layout = reader.layoutOf(entry);
     const QList<ColumnRule> &rules = reader.profile().columns;
-    const QString scope = reader.textOf(content.row, ColumnRole::Account) + u'\t' + layout.group + u'\t';
-    if (const QString id = usesSourceId ? reader.textOf(content.row, ColumnRole::Id) : QString();
-        !id.isEmpty())
-        return RecordId::derived(
-            {},
-            (scope + id + u'\t' + rules[reader.series()[entry.series].fields[0].rule].headers[0]).toUtf8());
     // The parts are sorted, so that the order of the columns does not matter. A zero can be in a column that
     // a shorter export does not use.
     QStringList parts = content.texts.get<QString>(u"note"_s).split(u" · "_s)
@@ -28,7 +41,8 @@ RecordId rowId(const ProfileReader &reader, const RowEntry &entry, const RowCont
     }
     parts.removeAll(QString());
     parts.sort();
-    return RecordId::derived(entry.identityTime(), (scope + parts.join(u'\n')).toUtf8());
+    const QString text = rowIdPrefix(reader, entry, content) + parts.join(u'\n');
+    return RecordId::derived(entry.identityTime(), text.toUtf8());
 }
 
 } // namespace daybook

@@ -9,7 +9,9 @@ namespace daybook {
 /// Returns the id of the first occurrence of \p entry, before the IdScope of its tracker is applied.
 ///
 /// Do not change the result. Otherwise, earlier imports are not recognized, and deleted entries return.
-RecordId rowId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content,
-               bool usesSourceId);
+RecordId rowId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content);
+
+/// Works like rowId(), but derives the id from the content even if the source has given the row an id.
+RecordId rowContentId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content);
 
 } // namespace daybook

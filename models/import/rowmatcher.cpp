@@ -22,12 +22,15 @@ namespace {
 constexpr qsizetype lookUpSize = 500;
 /// The number of new entries of each series that the checks examine.
 constexpr qsizetype maxCheckedEntries = 1000;
+/// The number of entries with which findUnusualValue() compares a row.
+constexpr qsizetype maxEarlierEntries = 10;
 
 /// Returns true if \p a and \p b have the same second, or the same date and no time.
 bool isSameTime(const EntryTime &a, const EntryTime &b)
 {
-    return a.time() && b.time() ? floor<seconds>(a.time()->instant) == floor<seconds>(b.time()->instant)
-                                : a == b;
+    if (!a.time() || !b.time())
+        return a == b;
+    return floor<seconds>(a.time()->instant) == floor<seconds>(b.time()->instant);
 }
 
 /// Returns true if \p a and \p b are equal to three decimal places of the display unit. \p field can be null.
@@ -44,10 +47,12 @@ bool isSameValue(const TrackerField *field, const Quantity &a, const Quantity &b
 /// difference.
 EntryFields countedLike(const Tracker &tracker, const EntryFields &row, const EntryFields &entry)
 {
-    return paymentOf(tracker, entry).value_or(Payment()).kind == PaymentKind::Income &&
-                   paymentOf(tracker, row).value_or(Payment()).kind == PaymentKind::Refund
-               ? withPaymentKind(tracker, row, PaymentKind::Income)
-               : row;
+    const auto kindOf = [&tracker](const EntryFields &fields) {
+        return paymentOf(tracker, fields).value_or(Payment()).kind;
+    };
+    if (kindOf(entry) == PaymentKind::Income && kindOf(row) == PaymentKind::Refund)
+        return withPaymentKind(tracker, row, PaymentKind::Income);
+    return row;
 }
 
 /// Describes how the values of a row relate to those of an entry.
@@ -97,9 +102,10 @@ EntryFields updatedEntry(const Tracker &tracker, const EntryFields &stored, cons
 
 QString entrySummary(const Tracker &tracker, const EntryFields &entry)
 {
+    constexpr qsizetype maxTextLength = 40;
+    const QString &text = entry.note.isEmpty() ? entry.label : entry.note;
     return QStringList{QLocale().toString(entry.recordedAt.date(), QLocale::ShortFormat),
-                       formatValues(tracker, entry),
-                       (entry.note.isEmpty() ? entry.label : entry.note).simplified().left(40)}
+                       formatValues(tracker, entry), text.simplified().left(maxTextLength)}
         .join(u' ')
         .trimmed();
 }
@@ -107,12 +113,13 @@ QString entrySummary(const Tracker &tracker, const EntryFields &entry)
 /// Returns some entries of all trackers that have the time of \p row, with any UTC offset.
 Result<QList<Record>> entriesAt(const EntryStore &store, const EntryTime &row)
 {
+    constexpr int maxEntriesPerQuery = 100;
     const auto from = [](const EntryTime &start, Milliseconds length) {
         return Query(entryCollection().name)
             .where(sortKeyField, Query::GreaterOrEqual, start.sortKey())
             .where(sortKeyField, Query::Less, start.sortKey() + qint64(length.count()))
             .orderBy(sortKeyField)
-            .limit(100);
+            .limit(maxEntriesPerQuery);
     };
     const auto &time = row.time();
     if (!time)
@@ -163,7 +170,8 @@ Result<void> RowMatcher::match(const Progress &progress)
         if (!trackerIds.contains(series.tracker.id))
             trackerIds += series.tracker.id;
     }
-    for (const RecordId &id : m_request.skipDuplicates ? trackerIds : QList<RecordId>()) {
+    const QList<RecordId> comparedIds = m_request.skipDuplicates ? trackerIds : QList<RecordId>();
+    for (const RecordId &id : comparedIds) {
         if (m_plan.tracker(id).stored.latestEntryAt)
             TRY(matchContents(id, progress));
         if (m_plan.tracker(id).stored.record)
@@ -282,7 +290,7 @@ Result<void> RowMatcher::deriveIds(const Progress &progress)
                         m_invalidKeys.insert(m_ids.size(), field.key);
                 }
             }
-            m_ids += scopes[entry.series].apply(rowId(*part.reader, entry, content, true));
+            m_ids += scopes[entry.series].apply(rowId(*part.reader, entry, content));
         }
     }
     return {};
@@ -302,8 +310,10 @@ void RowMatcher::numberOccurrences()
         const bool isRepeated = m_ids[i] == first;
         const Table *previous = std::exchange(table, &rowAt(i).part->reader->table());
         first = m_ids[i];
-        occurrence = isRepeated && previous && previous->fileName == table->fileName ? occurrence + 1 : 0;
-        usedCount = isRepeated ? usedCount : 0;
+        const bool isRepeatedInFile = isRepeated && previous && previous->fileName == table->fileName;
+        occurrence = isRepeatedInFile ? occurrence + 1 : 0;
+        if (!isRepeated)
+            usedCount = 0;
         if (occurrence > 0)
             m_ids[i] = IdScope(u"#%1"_s.arg(occurrence)).apply(first);
         if (occurrence < usedCount && m_outcomes[i] == Outcome::New)
@@ -318,8 +328,9 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
     QHash<RecordId, QList<IdScope>> origins;
     for (const ImportSeries &series : std::as_const(m_report.series)) {
         QList<IdScope> &scopes = origins[series.tracker.id] = {};
-        for (const RecordId &id :
-             series.isNewTracker ? QList<RecordId>() : m_trackers.originsOf(series.tracker.id))
+        if (series.isNewTracker)
+            continue;
+        for (const RecordId &id : m_trackers.originsOf(series.tracker.id))
             scopes.emplaceBack(id);
     }
     QHash<RecordId, RecordId> pairedIds;
@@ -331,8 +342,10 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
         QList<RecordId> ids;
         QList<qsizetype> rows;
         for (qsizetype i = start; i < std::min(start + lookUpSize, entryCount()); ++i) {
+            if (m_outcomes[i] != Outcome::New)
+                continue;
             const QList<IdScope> &scopes = origins[rowAt(i).destination().trackerId];
-            for (const IdScope &scope : m_outcomes[i] == Outcome::New ? scopes : QList<IdScope>()) {
+            for (const IdScope &scope : scopes) {
                 ids += scope.apply(scopes.first().apply(m_ids[i]));
                 rows += i;
             }
@@ -343,7 +356,8 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
             const RecordId entryId = states[k] == IdState::Present ? ids[k] : pairedIds.value(ids[k]);
             const bool isDeleted = states[k] == IdState::Deleted || pairedIds.contains(ids[k]);
             if (!m_request.skipDuplicates) {
-                m_ids[i] = entryId.isNull() ? m_ids[i] : RecordId();
+                if (!entryId.isNull()) // The copy needs a new id.
+                    m_ids[i] = RecordId();
             } else if (!entryId.isNull()) {
                 m_outcomes[i] = Outcome::Existing;
                 m_matchedIds += entryId;
@@ -376,7 +390,7 @@ Result<void> RowMatcher::matchSourceId(qsizetype index, const RecordId &id)
     if (record.deleted || isSame(record.fields) || std::ranges::any_of(revisions, isSame, &Revision::fields))
         return {};
     // A row that is kept beside the entry is identified by its content.
-    m_ids[index] = IdScope(entry.trackerId).apply(rowId(*row.part->reader, *row.entry, row.content(), false));
+    m_ids[index] = IdScope(entry.trackerId).apply(rowContentId(*row.part->reader, *row.entry, row.content()));
     TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {m_ids[index]}));
     if (states.first() == IdState::Unused)
         resolveSimilar(index, entry, {id, record.fields});
@@ -518,12 +532,19 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
             const ImportProfile &profile = rowAt(i).part->reader->profile();
             const bool hasSource = profile.find(ColumnRole::Id) || profile.find(ColumnRole::Account) ||
                                    !rowAt(i).part->reader->table().account.isEmpty();
-            const QList<const Candidate *> near =
-                byTime.values(slotOf(time)) +
-                (time.time() ? byTime.values(slotOf(time.date())) : timedByDay.values(time.date()));
+            const auto sameDay =
+                time.time() ? byTime.values(slotOf(time.date())) : timedByDay.values(time.date());
+            const QList<const Candidate *> near = byTime.values(slotOf(time)) + sameDay;
             const bool isNamedByFile = rowAt(i).part->reader->series()[rowAt(i).entry->series].isNamedByFile;
             const auto isAtTime = [&time](const Candidate *other) {
                 return !other->isRevision && isSameTime(time, other->entry.recordedAt);
+            };
+            const auto hasOneRowAndEntryAtTime = [&] {
+                const auto isRowAtTime = [&](qsizetype row) {
+                    return isSameTime(time, rowAt(row).entry->recordedAt());
+                };
+                return std::ranges::count_if(near, isAtTime) == 1 &&
+                       std::ranges::count_if(rowsByTime.values(slotOf(time)), isRowAtTime) == 1;
             };
             const auto found = std::ranges::find_if(near, [&](const Candidate *other) {
                 if (m_matchedIds.contains(other->id) || (other->isRevision && resemblance != Same))
@@ -541,27 +562,28 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                 if (resemblance == SameText)
                     return isAtTime(other) && hasSameText && values.hasDifferent &&
                            !(entry.note + entry.label).isEmpty();
-                if (resemblance == SameTime)
-                    return isAtTime(other) &&
-                           (!isAmount ||
-                            (values.hasDifferent && (stored.note.isEmpty() || entry.note.isEmpty()))) &&
-                           std::ranges::count_if(near, isAtTime) == 1 &&
-                           (stored.label == entry.label || stored.label.isEmpty() || isAmount) &&
-                           std::ranges::count_if(rowsByTime.values(slotOf(time)), [&](qsizetype row) {
-                               return isSameTime(time, rowAt(row).entry->recordedAt());
-                           }) == 1;
+                if (resemblance == SameTime) {
+                    const bool lacksNote = stored.note.isEmpty() || entry.note.isEmpty();
+                    const bool fitsAmount = values.hasDifferent && lacksNote;
+                    const bool fitsLabel = stored.label == entry.label || stored.label.isEmpty();
+                    const bool fits = isAmount ? fitsAmount : fitsLabel;
+                    return fits && isAtTime(other) && hasOneRowAndEntryAtTime();
+                }
                 // A typed time is not exact, but a sensor can repeat a value within a minute.
                 if (!values.agree() || (isImported && time.time() && stored.recordedAt.time() &&
                                         !isSameTime(time, stored.recordedAt)))
                     return false;
                 // Equal payments can go to different payees, or come from different accounts.
-                const bool isSameText = isImported
-                                            ? stored.note.contains(entry.note) && !(isAmount && hasSource)
-                                            : !isAmount || entry.note.isEmpty() ||
-                                                  entry.note.contains(stored.note, Qt::CaseInsensitive);
+                const auto hasFittingNote = [&] {
+                    if (isImported)
+                        return stored.note.contains(entry.note) && !(isAmount && hasSource);
+                    return !isAmount || entry.note.isEmpty() ||
+                           entry.note.contains(stored.note, Qt::CaseInsensitive);
+                };
                 const bool isSameLabel = isAmount || stored.label == entry.label || stored.label.isEmpty() ||
                                          entry.label.isEmpty();
-                return isSameLabel && (resemblance == SameValues || (!values.hasAdditional && isSameText));
+                return isSameLabel &&
+                       (resemblance == SameValues || (!values.hasAdditional && hasFittingNote()));
             });
             if (found == near.end())
                 continue;
@@ -656,7 +678,9 @@ Result<void> RowMatcher::classifyIncome(const RecordId &trackerId)
 /// Asks if nearly all \p rows, which belong to one series, are in another tracker.
 Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
 {
-    const QList<qsizetype> sample = spreadSample(rows, 40);
+    constexpr qsizetype sampleSize = 40;
+    constexpr qsizetype minMatchingPercent = 90;
+    const QList<qsizetype> sample = spreadSample(rows, sampleSize);
     if ((m_plan.options().overruledChecks & ImportOptions::OtherTracker) != 0 || !m_request.skipDuplicates ||
         sample.size() < 2)
         return {};
@@ -686,7 +710,7 @@ Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
             ++counts[id];
     }
     if (const auto most = std::max_element(counts.cbegin(), counts.cend());
-        most != counts.cend() && *most * 10 >= sample.size() * 9) {
+        most != counts.cend() && *most * 100 >= sample.size() * minMatchingPercent) {
         const Tracker other = m_trackers.forId(most.key());
         m_report.ask({ImportQuestion::Topic::OtherTracker,
                       tr("The tracker “%1” already has nearly all values of “%2”.")
@@ -705,7 +729,8 @@ Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
     const Tracker &tracker = m_plan.tracker(firstRow.destination().trackerId);
     if ((m_plan.options().overruledChecks & ImportOptions::FarValues) != 0 || !tracker.stored.latestEntryAt)
         return {};
-    const QList<qsizetype> sample = spreadSample(rows, 9);
+    constexpr qsizetype sampleSize = 9;
+    const QList<qsizetype> sample = spreadSample(rows, sampleSize);
     qsizetype farCount = 0;
     ImportQuestion question{ImportQuestion::Topic::FarValues, {}};
     for (const qsizetype i : sample) {
@@ -714,7 +739,8 @@ Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
         if (adjacent.earlier.isEmpty() &&
             tracker.aggregationOf(tracker.fields.first()) != TrackerKind::Meter) {
             TRY_ASSIGN(adjacent.earlier,
-                       m_store.entries({.trackerId = tracker.id}, {.direction = Qt::AscendingOrder}, 10));
+                       m_store.entries({.trackerId = tracker.id}, {.direction = Qt::AscendingOrder},
+                                       maxEarlierEntries));
         }
         const auto unusual = findUnusualValue(tracker, entry, adjacent);
         if (!unusual || farCount++ > 0)
@@ -725,8 +751,9 @@ Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
         const QList<SeriesDestination::Target> &targets = row.destination().fields;
         const qsizetype field =
             std::ranges::find(targets, unusual->field.key, &SeriesDestination::Target::key) - targets.begin();
-        for (const QString &unit :
-             field < targets.size() ? unusual->field.convertibleUnits() : QStringList()) {
+        if (field == targets.size())
+            continue;
+        for (const QString &unit : unusual->field.convertibleUnits()) {
             const ProfileReader &reader = *row.part->reader;
             const ColumnIndex column{
                 reader.index(),
@@ -748,7 +775,6 @@ Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
 /// Names the first \p rows that findUnusualValue() questions, compared with the earlier ones.
 void RowMatcher::addPlausibilityNotices(const QList<qsizetype> &rows)
 {
-    constexpr qsizetype maxEarlierEntries = 10;
     constexpr int maxNotices = 5;
     QList<qsizetype> sorted = rows;
     std::ranges::stable_sort(sorted, {},
@@ -772,16 +798,18 @@ void RowMatcher::count()
         const Outcome outcome = m_outcomes[i];
         const bool isAccepted = outcome == Outcome::New || outcome == Outcome::Updated;
         // Only the listed entries are converted.
-        const bool isListed = isAccepted ? m_report.preview.size() < ImportReport::maxPreviewEntries
-                                         : m_report.skippedRows.size() < ImportReport::maxListedRows;
-        const EntryFields entry = isListed ? draftAt(i) : EntryFields();
-        if (isAccepted)
-            m_report.accept(entry, outcome == Outcome::Updated);
-        else if (outcome == Outcome::Invalid)
+        if (isAccepted) {
+            const bool isListed = m_report.preview.size() < ImportReport::maxPreviewEntries;
+            m_report.accept(isListed ? draftAt(i) : EntryFields(), outcome == Outcome::Updated);
+            continue;
+        }
+        const SkippedRow::Reason reason = outcome == Outcome::Deleted ? Deleted : Existing;
+        if (outcome == Outcome::Invalid)
             m_report.skip({rowAt(i).content().row.line, InvalidValue, rowAt(i).content().row.excerpt(u' ')});
+        else if (m_report.skippedRows.size() < ImportReport::maxListedRows)
+            m_report.skip(rowAt(i).content().row.line, reason, draftAt(i));
         else
-            m_report.skip(isListed ? rowAt(i).content().row.line : 0,
-                          outcome == Outcome::Deleted ? Deleted : Existing, entry);
+            m_report.skip({.reason = reason});
     }
 }
 

@@ -63,7 +63,8 @@ CsvRow CsvDocument::readRow(Cursor &cursor) const
         ++cursor.position;
         result.cells.append(readCell(cursor, result));
     }
-    cursor.position += QStringView(m_text).mid(cursor.position, 2) == u"\r\n" ? 2 : 1;
+    const bool isCrLf = QStringView(m_text).mid(cursor.position, 2) == u"\r\n";
+    cursor.position += isCrLf ? 2 : 1;
     ++cursor.line;
     return result;
 }
@@ -82,9 +83,9 @@ QStringView CsvDocument::readCell(Cursor &cursor, CsvRow &row) const
             const QStringView cell = text.sliced(opening + 1, closing - opening - 1);
             cursor.position = skipSpaces(closing + 1);
             cursor.line += qint32(cell.count(u'\n') + cell.count(u'\r') - cell.count(u"\r\n"));
-            return cell.contains(u'"')
-                       ? row.unescapedCells.emplace_back(cell.toString().replace("\"\""_L1, "\""_L1))
-                       : cell;
+            if (!cell.contains(u'"'))
+                return cell;
+            return row.unescapedCells.emplace_back(cell.toString().replace("\"\""_L1, "\""_L1));
         }
         row.hasUnmatchedQuote = true;
     }

@@ -1,5 +1,6 @@
 #include "models/import/parsers/datetimeparser.h"
 
+#include "models/calendar/datepattern.h"
 #include "sync/internal/textsearch.h"
 
 #include <QHash>
@@ -17,9 +18,10 @@ namespace daybook {
 
 namespace {
 
-/// The pivot for two-digit years, as in POSIX strptime().
-constexpr int firstYearOf1900s = 69;
 constexpr qsizetype maxDateTimeLength = 80;
+
+/// Returns true if \p number is a likely year, so that digits that could also be a value are read as a date.
+bool isLikelyYear(int number) { return number >= 1900 && number < 2100; }
 
 /// The words that can occur in a date, folded with foldText().
 struct CalendarWords
@@ -38,7 +40,8 @@ const CalendarWords &calendarWords()
         result.ignored = {fillers.begin(), fillers.end()};
         const auto fold = [](QString name) { return foldText(name.remove(u'.').remove(u"de "_s)); };
         const auto addMonth = [&result](const QString &name, int month) {
-            result.months[name] = result.months.value(name, month) == month ? month : 0;
+            const bool isAmbiguous = result.months.value(name, month) != month;
+            result.months[name] = isAmbiguous ? 0 : month;
         };
         const QStringList languages =
             u"en de fr es pt it nl sv da nb fi pl cs sk hu ro tr ru uk bg el id ko ja"_s.split(u' ');
@@ -84,15 +87,12 @@ public:
     std::optional<ParsedDateTime> scan()
     {
         while (!m_text.isEmpty()) {
-            const QChar c = m_text.front();
-            const bool isValid = c.isDigit()               ? readNumber()
-                                 : c.isLetter()            ? readWord()
-                                 : m_hasClock && isSign(c) ? readOffsetOrRange()
-                                                           : readPunctuation();
-            if (!isValid)
+            if (!readComponent())
                 return std::nullopt;
         }
-        return finishDate() && finishClock() ? std::optional(m_result) : std::nullopt;
+        if (!finishDate() || !finishClock())
+            return std::nullopt;
+        return m_result;
     }
 
     std::optional<std::chrono::minutes> scanOffset()
@@ -102,7 +102,10 @@ public:
         m_text = m_text.trimmed();
         if (m_text.isEmpty())
             return named;
-        const auto offset = (word.isEmpty() || named == 0min) && isSign(peek()) ? readOffset() : std::nullopt;
+        const bool isRelativeToUtc = word.isEmpty() || named == 0min;
+        if (!isRelativeToUtc || !isSign(peek()))
+            return std::nullopt;
+        const auto offset = readOffset();
         return m_text.isEmpty() ? offset : std::nullopt;
     }
 
@@ -141,6 +144,18 @@ private:
         return number;
     }
 
+    bool readComponent()
+    {
+        const QChar c = m_text.front();
+        if (c.isDigit())
+            return readNumber();
+        if (c.isLetter())
+            return readWord();
+        if (m_hasClock && isSign(c))
+            return readOffsetOrRange();
+        return readPunctuation();
+    }
+
     bool readNumber()
     {
         const QStringView digits = takeDigits();
@@ -149,7 +164,8 @@ private:
         if (!m_hasClock && digits.size() <= 2 && peek(1).isDigit() &&
             (next == u':' || next == u'h' || (isDateComplete && (next == u'.' || next == u'-')))) {
             const QStringView minutes = takeDigitsAfter(next);
-            return setClock(digits, minutes, takeDigitsAfter(next == u'h' ? u':' : next));
+            const QChar beforeSeconds = next == u'h' ? u':' : next;
+            return setClock(digits, minutes, takeDigitsAfter(beforeSeconds));
         }
         if (isDateComplete && !m_hasClock && (digits.size() == 4 || digits.size() == 6))
             return setClock(digits.first(2), digits.sliced(2, 2), digits.sliced(4));
@@ -157,9 +173,8 @@ private:
             m_parts = {{toNumber(digits.first(4)), 4},
                        {toNumber(digits.sliced(4, 2)), 2},
                        {toNumber(digits.sliced(6, 2)), 2}};
-            const bool isRecent = m_parts[0].number >= 1900 && m_parts[0].number < 2100;
             // A decimal separator makes this a number.
-            return isRecent && next != u'.' && next != u',' &&
+            return isLikelyYear(m_parts[0].number) && next != u'.' && next != u',' &&
                    (digits.size() == 8 ||
                     setClock(digits.sliced(8, 2), digits.sliced(10, 2), digits.sliced(12)));
         }
@@ -176,10 +191,12 @@ private:
         m_hour = toNumber(hours);
         m_sinceHour = toNumber(minutes) * 1min + toNumber(seconds) * 1s;
         if (m_hasSeconds) {
-            const QStringView fraction = takeDigitsAfter(peek() == u',' ? u',' : u'.').left(3);
-            m_sinceHour += toNumber(fraction) * (fraction.size() == 1   ? 100ms
-                                                 : fraction.size() == 2 ? 10ms
-                                                                        : 1ms);
+            const QChar decimalPoint = peek() == u',' ? u',' : u'.';
+            Milliseconds place = 100ms;
+            for (const QChar digit : takeDigitsAfter(decimalPoint).left(3)) {
+                m_sinceHour += digit.digitValue() * place;
+                place /= 10;
+            }
         }
         return minutes.size() == 2 && toNumber(minutes) < 60 && seconds.size() <= 2 && toNumber(seconds) < 60;
     }
@@ -189,8 +206,9 @@ private:
         const int sign = peek() == u'+' ? 1 : -1;
         m_text = m_text.sliced(1);
         const QStringView digits = takeDigits();
-        const int hours = toNumber(digits.size() == 4 ? digits.first(2) : digits);
-        const int minutes = toNumber(digits.size() == 4 ? digits.last(2) : takeDigitsAfter(u':'));
+        const bool isCompact = digits.size() == 4; // as in "+0530"
+        const int hours = toNumber(isCompact ? digits.first(2) : digits);
+        const int minutes = toNumber(isCompact ? digits.last(2) : takeDigitsAfter(u':'));
         if (digits.isEmpty() || digits.size() > 4 || hours > 23 || minutes > 59)
             return std::nullopt;
         return std::chrono::minutes(sign * (hours * 60 + minutes));
@@ -222,7 +240,8 @@ private:
     {
         const QChar c = peek();
         // A name of the zone can follow the offset, as in "+01:00[Europe/Berlin]".
-        m_text = (c == u'[' || c == u'(') && m_result.utcOffset ? QStringView() : m_text.sliced(1);
+        const bool startsZoneName = (c == u'[' || c == u'(') && m_result.utcOffset;
+        m_text = startsZoneName ? QStringView() : m_text.sliced(1);
         const bool isFirst = m_parts.isEmpty() && !m_hasClock;
         return c.isSpace() || c == u',' || (c == u'.' && !peek().isDigit()) ||
                (!isFirst && QStringView(u"./-–_()['@").contains(c));
@@ -270,7 +289,7 @@ private:
         if (m_parts.size() == 2 && !m_hasClock && (nameCount == 1 || !m_result.isDotSeparated)) {
             if (m_parts[1].digits == 4)
                 std::swap(m_parts[0], m_parts[1]);
-            if (m_parts[0].digits == 4 && m_parts[0].number >= 1900 && m_parts[0].number < 2100)
+            if (m_parts[0].digits == 4 && isLikelyYear(m_parts[0].number))
                 m_parts.append({1, 1});
         }
         m_result.hasDate = m_parts.size() == 3 && nameCount <= 1 && (nameCount == 1 || !m_hasComma);
@@ -284,7 +303,7 @@ private:
         if (!m_hasClock)
             return !m_isAfternoon;
         if (m_isAfternoon && m_hour <= 12)
-            m_hour = m_hour % 12 + (*m_isAfternoon ? 12 : 0);
+            m_hour = *m_isAfternoon ? m_hour % 12 + 12 : m_hour % 12;
         m_result.timeOfDay = m_hour * 1h + m_sinceHour;
         return m_result.timeOfDay <= 24h;
     }
@@ -314,6 +333,7 @@ std::optional<ParsedDateTime> ParsedDateTime::parse(QStringView text)
 
 std::optional<ParsedDateTime> ParsedDateTime::parseEpoch(QStringView text)
 {
+    // In milliseconds, from the first time with 13 digits, in 2001, to the end of 2099.
     constexpr qint64 first = 1'000'000'000'000;
     constexpr qint64 last = 4'102'444'799'999;
     const qsizetype point = text.indexOf(u'.');
@@ -357,8 +377,8 @@ QDate ParsedDateTime::date(DateOrder order) const
     if (!hasDate || (year.digits != 2 && year.digits != 4) || month.digits > 2 || day.digits == 0 ||
         day.digits > 2)
         return {};
-    const int century = year.digits == 4 ? 0 : year.number < firstYearOf1900s ? 2000 : 1900;
-    return {century + year.number, month.number, day.number};
+    const int fullYear = year.digits == 4 ? year.number : expandTwoDigitYear(year.number);
+    return {fullYear, month.number, day.number};
 }
 
 bool ParsedDateTime::hasValidDate() const

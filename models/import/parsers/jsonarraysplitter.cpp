@@ -21,7 +21,8 @@ QList<JsonElement> JsonArraySplitter::read(QByteArrayView bytes)
 
 void JsonArraySplitter::consume(char c)
 {
-    m_line += c == '\n' ? 1 : 0;
+    if (c == '\n')
+        ++m_line;
     if (m_depth > 0 && m_element.text.size() < maxJsonElementSize)
         m_element.text += c;
     const bool isTopLevel = m_depth == 0 && m_outerBrackets == "{";

@@ -35,15 +35,18 @@ std::optional<Digits> readDigits(QStringView text, QChar decimalPoint)
     for (const QChar c : text) {
         if (c.isDigit()) {
             digits.values.append(c.digitValue());
-            digits.integerCount += isFraction ? 0 : 1;
-            groupSize += isFraction ? 0 : 1;
+            if (!isFraction) {
+                ++digits.integerCount;
+                ++groupSize;
+            }
             continue;
         }
+        const bool isValidFirstGroup =
+            groupSeparator.isNull() && groupSize > 0 && groupSize <= 3 && digits.values.first() != 0;
         // Indian grouping uses two digits in all groups except the last.
-        const bool isValidGroup =
-            groupSeparator.isNull()
-                ? groupSize > 0 && groupSize <= 3 && digits.values.first() != 0
-                : c == groupSeparator && (groupSize == 3 || (groupSize == 2 && c == u','));
+        const bool isValidLaterGroup =
+            c == groupSeparator && (groupSize == 3 || (groupSize == 2 && c == u','));
+        const bool isValidGroup = isValidFirstGroup || isValidLaterGroup;
         if (isFraction || (c != decimalPoint && !isValidGroup))
             return std::nullopt;
         isFraction = c == decimalPoint;
@@ -52,27 +55,47 @@ std::optional<Digits> readDigits(QStringView text, QChar decimalPoint)
             groupSize = 0;
         }
     }
-    return groupSeparator.isNull() || groupSize == 3 ? std::optional(digits) : std::nullopt;
+    if (!groupSeparator.isNull() && groupSize != 3)
+        return std::nullopt;
+    return digits;
 }
 
 /// Removes a sign from either end of \p text, and returns -1, 1, or 0 if there is none.
 int takeSign(QStringView &text)
 {
-    const auto signOf = [](QChar c) { return isMinusSign(c) ? -1 : c == u'+' ? 1 : 0; };
+    const auto signOf = [](QChar c) { return isMinusSign(c) ? -1 : int(c == u'+'); };
     text = text.trimmed();
     if (text.isEmpty())
         return 0;
-    const int leading = signOf(text.front());
-    const int trailing = leading == 0 ? signOf(text.back()) : 0;
-    text = (leading != 0 ? text.sliced(1) : trailing != 0 ? text.chopped(1) : text).trimmed();
-    return leading + trailing;
+    if (const int leading = signOf(text.front()); leading != 0) {
+        text = text.sliced(1).trimmed();
+        return leading;
+    }
+    const int trailing = signOf(text.back());
+    if (trailing != 0)
+        text = text.chopped(1).trimmed();
+    return trailing;
+}
+
+/// Removes \p mark from either end of \p text. Returns false if neither end has it.
+bool takeMark(QStringView &text, QChar mark)
+{
+    if (text.startsWith(mark))
+        text = text.sliced(1);
+    else if (text.endsWith(mark))
+        text = text.chopped(1);
+    else
+        return false;
+    return true;
 }
 
 /// Removes an exponent such as `e-3` from the start of \p text and returns it.
 int takeExponent(QStringView &text)
 {
+    if (!text.startsWith(u'e', Qt::CaseInsensitive))
+        return 0;
     bool isNumber = false;
-    const int exponent = text.startsWith(u'e', Qt::CaseInsensitive) ? text.sliced(1).toShort(&isNumber) : 0;
+    const int exponent = text.sliced(1).toShort(&isNumber);
     if (isNumber)
         text = {};
     return exponent;
@@ -101,8 +124,10 @@ std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
 {
     text = text.trimmed();
     const auto isFractionMark = [](QChar c) { return c == u'/' || c.category() == QChar::Number_Other; };
-    if (const auto fraction = std::ranges::any_of(text, isFractionMark) ? parseFraction(text) : std::nullopt)
-        return fraction;
+    if (std::ranges::any_of(text, isFractionMark)) {
+        if (const auto fraction = parseFraction(text))
+            return fraction;
+    }
     const auto *begin = std::ranges::find_if(text, [](QChar c) { return c.isDigit(); });
     if (begin == text.end())
         return std::nullopt;
@@ -127,13 +152,8 @@ std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
     if (prefix.startsWith(u'\'')) // Protects the sign from spreadsheets.
         prefix = prefix.sliced(1);
     int minusCount = 0;
-    const auto removeMark = [](QStringView &side, QChar mark) {
-        const bool hasMark = side.startsWith(mark) || side.endsWith(mark);
-        side = !hasMark ? side : side.startsWith(mark) ? side.sliced(1) : side.chopped(1);
-        return hasMark;
-    };
-    const bool isOpened = removeMark(prefix, u'(');
-    if (isOpened && !removeMark(suffix, u')'))
+    const bool isOpened = takeMark(prefix, u'(');
+    if (isOpened && !takeMark(suffix, u')'))
         return std::nullopt;
     const int leadingSign = takeSign(prefix);
     minusCount += int(isOpened) + int(leadingSign < 0) + int(takeSign(suffix) < 0);
@@ -149,8 +169,10 @@ std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
 
     // The unit of "7 / 10" has no space.
     const qint64 maximum = scoreMaximum(suffix);
-    for (const QStringView scale : {u"/5", u"/10", u"/100"})
-        suffix = maximum > 0 && maximum == scoreMaximum(scale) ? scale : suffix;
+    for (const QStringView scale : {u"/5", u"/10", u"/100"}) {
+        if (maximum > 0 && maximum == scoreMaximum(scale))
+            suffix = scale;
+    }
     quantity.unit = suffix.isEmpty() ? prefix : suffix;
     const bool isValidSuffix = suffix.isEmpty() || isUnit(suffix) ||
                                (suffix.size() > 1 && suffix.size() <= maximumUnitCodePoints &&
@@ -162,7 +184,8 @@ std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
     const qsizetype keptCount = digits->integerCount + 3;
     for (qsizetype i = 0; i < keptCount && thousandths <= Decimal::maximumThousandths; ++i)
         thousandths = thousandths * 10 + digits->values.value(i);
-    thousandths += digits->values.value(keptCount) >= 5 ? 1 : 0;
+    if (digits->values.value(keptCount) >= 5)
+        ++thousandths;
     for (qsizetype i = std::max<qsizetype>(keptCount, 0); i < digits->values.size(); ++i)
         quantity.isRounded |= digits->values[i] != 0;
     const auto value = Decimal::fromThousandths(minusCount > 0 ? -thousandths : thousandths);

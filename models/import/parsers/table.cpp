@@ -17,7 +17,8 @@ void Table::append(const CsvRow &source)
     m_text += QStringView(text).left(text.size() - 1).toUtf8();
     if (source.isDated) {
         m_lastDated = rowCount();
-        m_firstDated = hasDatedRows() ? m_firstDated : m_lastDated;
+        if (!hasDatedRows())
+            m_firstDated = m_lastDated;
     }
     constexpr qint64 maxLine = (1 << 29) - 1;
     m_rows.append({quint32(m_text.size()), quint32(source.line & maxLine), source.hasUnmatchedQuote,

@@ -20,6 +20,7 @@ namespace {
 constexpr qsizetype encodingSampleSize = 32'768;
 /// With fewer non-ASCII bytes, uchardet often confuses encodings.
 constexpr qsizetype minReliableByteCount = 200;
+constexpr qsizetype minReliableKoreanByteCount = 8;
 constexpr char westernEncoding[] = "windows-1252";
 
 bool isNonAscii(QChar c) { return c.unicode() >= 0x80; }
@@ -33,14 +34,18 @@ QByteArray detectUnicode(const QByteArray &bytes)
         return QByteArray(QStringConverter::nameForEncoding(*marked)).toLower();
     const QByteArray prefix = bytes.left(64);
     qsizetype zeros[2] = {0, 0}; // Zero bytes at even and odd offsets.
-    for (qsizetype i = 0; i < prefix.size(); ++i)
-        zeros[i % 2] += prefix[i] == '\0' ? 1 : 0;
+    for (qsizetype i = 0; i < prefix.size(); ++i) {
+        if (prefix[i] == '\0')
+            ++zeros[i % 2];
+    }
     if (std::max(zeros[0], zeros[1]) * 4 > prefix.size())
         return zeros[1] > zeros[0] ? "utf-16le" : "utf-16be";
     // Tolerate a few errors, because some applications truncate text in the middle of a character.
     const QString text = QString::fromUtf8(bytes);
     const qsizetype errors = text.count(QChar::ReplacementCharacter) - bytes.count("\xEF\xBF\xBD");
-    return errors * 20 <= std::ranges::count_if(text, isNonAscii) ? "utf-8" : "";
+    constexpr qsizetype minCharactersPerError = 20;
+    const bool isUtf8 = errors * minCharactersPerError <= std::ranges::count_if(text, isNonAscii);
+    return isUtf8 ? "utf-8" : "";
 }
 
 /// Returns the lines of \p bytes that are not ASCII, because only they reveal the encoding.
@@ -49,7 +54,7 @@ QByteArray nonAsciiLines(const QByteArray &bytes)
     QByteArray lines;
     for (qsizetype start = 0; start < bytes.size() && lines.size() < encodingSampleSize;) {
         const qsizetype end = bytes.indexOf('\n', start);
-        const QByteArray line = bytes.mid(start, end < 0 ? -1 : end + 1 - start);
+        const QByteArray line = end < 0 ? bytes.mid(start) : bytes.mid(start, end + 1 - start);
         if (std::ranges::any_of(line, isNonAsciiByte))
             lines += line;
         start += line.size();
@@ -65,7 +70,9 @@ QByteArray suggestEncoding(const QByteArray &sample)
     const QByteArray name = QByteArray(uchardet_get_charset(detector.get())).toLower();
     if (name == "uhc" || name == "euc-kr")
         return "windows-949";
-    return name == "iso-8859-1" || name == "iso-8859-15" ? westernEncoding : name;
+    if (name == "iso-8859-1" || name == "iso-8859-15")
+        return westernEncoding;
+    return name;
 }
 
 QStringList nonAsciiWords(const QString &text, qsizetype limit)
@@ -133,7 +140,8 @@ DetectedEncoding detectEncoding(const QByteArray &bytes)
     }
     if (isWestern || hasDecodingErrors(decodeText(sample, suggested)))
         return {westernEncoding, isWestern};
-    const qsizetype requiredBytes = suggested == "windows-949" ? 8 : minReliableByteCount;
+    const qsizetype requiredBytes =
+        suggested == "windows-949" ? minReliableKoreanByteCount : minReliableByteCount;
     return {suggested,
             suggested != westernEncoding && std::ranges::count_if(sample, isNonAsciiByte) >= requiredBytes};
 }
@@ -165,8 +173,13 @@ QString decodeText(QByteArrayView bytes, const QByteArray &encoding)
 
 QString nonAsciiSample(const QString &text)
 {
-    const auto start = std::ranges::find_if(text, isNonAscii) - text.begin();
-    return nonAsciiWords(text.mid(std::max<qsizetype>(0, start - 40), 2000), 4).join(u", "_s).left(80);
+    constexpr qsizetype maxWordPrefix = 40; // The first word can start with ASCII letters.
+    constexpr qsizetype searchedLength = 2000;
+    constexpr qsizetype maxWords = 4;
+    constexpr qsizetype maxLength = 80;
+    const auto first = std::ranges::find_if(text, isNonAscii) - text.begin();
+    const QString searched = text.mid(std::max<qsizetype>(0, first - maxWordPrefix), searchedLength);
+    return nonAsciiWords(searched, maxWords).join(u", "_s).left(maxLength);
 }
 
 } // namespace daybook

@@ -107,9 +107,10 @@ bool isUnit(QStringView text)
     if (unitIndexes().contains(text.toString().toLower()) || isCurrency(text))
         return true;
     const qsizetype slash = text.indexOf(u'/');
-    const QStringView divisor = text.sliced(slash + 1);
-    return slash > 0 && isUnit(text.first(slash)) &&
-           isUnit(divisor.startsWith(u"100") ? divisor.sliced(3) : divisor);
+    QStringView divisor = text.sliced(slash + 1);
+    if (divisor.startsWith(u"100")) // as in "L/100km"
+        divisor = divisor.sliced(3);
+    return slash > 0 && isUnit(text.first(slash)) && isUnit(divisor);
 }
 
 bool isSameUnit(const QString &a, const QString &b)
@@ -129,9 +130,12 @@ int scoreMaximum(QStringView unit) { return unit.startsWith(u'/') ? unit.sliced(
 
 QString standardUnit(const QString &unit)
 {
+    if (dimensionOf(unit))
+        return canonicalUnit(unit);
     const qsizetype index = unitIndexes().value(unit.toLower(), -1);
-    const QString usual =
-        dimensionOf(unit) || index < 0 ? unit : unitSpellings[index].toString().section(u' ', 0, 0);
+    if (index < 0)
+        return unit;
+    const QString usual = unitSpellings[index].toString().section(u' ', 0, 0);
     return dimensionOf(usual) ? canonicalUnit(usual) : unit;
 }
 

@@ -140,9 +140,12 @@ const QRegularExpression &expressionFor(Term term)
         std::array<QRegularExpression, std::size(termPatterns)> result;
         for (const auto &[meaning, patterns] : termPatterns) {
             QStringList alternatives;
-            for (const QString &pattern : foldText(patterns.toString()).split(u' '))
-                alternatives +=
-                    pattern.startsWith(u'=') ? u"^ %1 $"_s.arg(pattern.sliced(1)) : u' ' + pattern + u' ';
+            for (const QString &pattern : foldText(patterns.toString()).split(u' ')) {
+                if (pattern.startsWith(u'='))
+                    alternatives += u"^ %1 $"_s.arg(pattern.sliced(1));
+                else
+                    alternatives += u' ' + pattern + u' ';
+            }
             result.at(static_cast<size_t>(meaning))
                 .setPattern(alternatives.join(u'|').replace(u'_', u' ').remove(u" *"_s).remove(u"* "_s));
         }
@@ -167,7 +170,8 @@ Phrase::Phrase(QStringView text)
     for (const QChar c : text.left(maxPhraseLength)) {
         if ((previous.isLower() && c.isUpper()) || (previous.isLetter() && c.isDigit()))
             spaced += u' ';
-        spaced += c.isLetterOrNumber() || c.isMark() ? c : u' ';
+        const bool isPartOfWord = c.isLetterOrNumber() || c.isMark();
+        spaced += isPartOfWord ? c : u' ';
         previous = c;
     }
     m_words = u' ' + foldText(spaced).simplified() + u' ';
@@ -284,9 +288,10 @@ int directionOf(QStringView text)
         return 1;
     // A longer text is a description, such as "Credit card payment".
     const Phrase phrase(text);
-    return phrase.words().count(u' ') > 2 && !phrase.words().startsWith(u" money ")
-               ? 0
-               : int(phrase.has(Term::Credit)) - int(phrase.has(Term::Debit));
+    const bool hasSeveralWords = phrase.words().count(u' ') > 2;
+    if (hasSeveralWords && !phrase.words().startsWith(u" money "))
+        return 0;
+    return int(phrase.has(Term::Credit)) - int(phrase.has(Term::Debit));
 }
 
 } // namespace daybook

@@ -56,15 +56,7 @@ private:
         member(u"name"_s, profile.name);
         member(u"match"_s, profile.match);
         member(u"file"_s, profile.fileName);
-        ImportOptions options;
-        for (const auto &[name, value] : profile.format.toOptions())
-            m_object.insert(name, value);
-        for (const QString &name :
-             m_isReading ? u"encoding separator decimal dates zone"_s.split(u' ') : QStringList()) {
-            if (m_object.contains(name) && !options.set(name, m_object.take(name).toString()))
-                reject(name);
-            profile.format = options.format;
-        }
+        describe(profile.format);
         member(u"inheritsDate"_s, profile.inheritsDate);
         member(u"passesMidnight"_s, profile.passesMidnight);
         member(u"importsNotes"_s, profile.importsNotes);
@@ -81,6 +73,22 @@ private:
         objects(u"skip"_s, profile.filters);
         if (profile.columns.isEmpty())
             reject(u"columns"_s);
+    }
+
+    /// The members of a format have the names and values of the command-line options.
+    void describe(CsvFormat &format)
+    {
+        for (const auto &[name, value] : format.toOptions())
+            m_object.insert(name, value);
+        if (!m_isReading)
+            return;
+        ImportOptions options;
+        for (const QStringList names = u"encoding separator decimal dates zone"_s.split(u' ');
+             const QString &name : names) {
+            if (m_object.contains(name) && !options.set(name, m_object.take(name).toString()))
+                reject(name);
+        }
+        format = options.format;
     }
 
     void describe(ColumnRule &rule)
@@ -140,7 +148,8 @@ private:
     void choice(const QString &name, T &value, const QList<std::pair<QString, T>> &choices)
     {
         const auto current = std::ranges::find(choices, value, &std::pair<QString, T>::second);
-        QString text = current == choices.begin() || current == choices.end() ? QString() : current->first;
+        const bool isDefault = current == choices.begin() || current == choices.end();
+        QString text = isDefault ? QString() : current->first;
         member(name, text);
         if (const auto named = std::ranges::find(choices, text, &std::pair<QString, T>::first);
             named != choices.end())
@@ -191,12 +200,18 @@ private:
 
     static bool fromJson(const QJsonValue &json, QString &text)
     {
-        return text = json.toString(), json.isString();
+        text = json.toString();
+        return json.isString();
     }
-    static bool fromJson(const QJsonValue &json, bool &flag) { return flag = json.toBool(), json.isBool(); }
+    static bool fromJson(const QJsonValue &json, bool &flag)
+    {
+        flag = json.toBool();
+        return json.isBool();
+    }
     static bool fromJson(const QJsonValue &json, QJsonArray &array)
     {
-        return array = json.toArray(), json.isArray();
+        array = json.toArray();
+        return json.isArray();
     }
     static bool fromJson(const QJsonValue &json, int &number)
     {
@@ -248,7 +263,8 @@ const ColumnRule *ImportProfile::find(ColumnRole role, const QString &group) con
     for (const ColumnRule &rule : columns) {
         if (rule.role == role && rule.group == group)
             return &rule;
-        found = !found && rule.role == role && rule.group.isEmpty() ? &rule : found;
+        if (!found && rule.role == role && rule.group.isEmpty())
+            found = &rule;
     }
     return found;
 }
@@ -270,8 +286,8 @@ Result<QList<ImportProfile>> parseProfiles(const QByteArray &json)
     if (document.isNull())
         return ProfileCodec::invalid(error.errorString());
     QList<ImportProfile> profiles;
-    for (const QJsonArray array = document.isArray() ? document.array() : QJsonArray{document.object()};
-         const auto &element : array) {
+    const QJsonArray array = document.isArray() ? document.array() : QJsonArray{document.object()};
+    for (const auto &element : array) {
         TRY_ASSIGN(const ImportProfile profile, ProfileCodec::read<ImportProfile>(element));
         profiles += profile;
     }
@@ -286,8 +302,10 @@ QByteArray encodeProfiles(const QList<ImportProfile> &profiles)
         QByteArrayList rules;
         for (const QJsonArray array = object.take(u"columns").toArray(); const auto &rule : array)
             rules += "\n  " + compactJson(rule.toObject());
-        objects += compactJson(object).chopped(1) + (object.isEmpty() ? "" : ",") + "\"columns\":[" +
-                   rules.join(',') + "\n]}";
+        QByteArray start = compactJson(object).chopped(1);
+        if (!object.isEmpty())
+            start += ',';
+        objects += start + "\"columns\":[" + rules.join(',') + "\n]}";
     }
     return '[' + objects.join(",\n") + "]\n";
 }

@@ -39,22 +39,34 @@ void SeriesField::add(const Sample &sample)
     }
     if (previous.first != time && previous.second != value) {
         const bool isRise = (previous.first < time) == (previous.second < value);
-        ++(isRise ? rises : falls);
-        riseSum += isRise ? double(std::abs(value - previous.second)) : 0;
+        if (isRise) {
+            ++rises;
+            riseSum += double(std::abs(value - previous.second));
+        } else {
+            ++falls;
+        }
     }
     previous = sample;
     earliest = std::min(earliest, sample);
     latest = std::max(latest, sample);
     minimum = std::min(minimum, value);
     maximum = std::max(maximum, value);
-    negativeCount += value < 0 ? 1 : 0;
-    (value < 0 ? negativeSum : positiveSum) += double(value);
+    if (value < 0) {
+        ++negativeCount;
+        negativeSum += double(value);
+    } else {
+        positiveSum += double(value);
+    }
 }
 
 /// A few values must be large and close together. A rare fall can be a new meter or a typing error.
 bool SeriesField::canBeMeter() const
 {
-    return rises >= falls * 10 && (rises >= 8 || (minimum >= 100'000 && maximum < minimum * 2));
+    constexpr qint64 minRisesPerFall = 10;
+    constexpr qint64 minConclusiveRises = 8;
+    constexpr qint64 minLargeValue = 100'000; // in thousandths
+    const bool isLargeAndClose = minimum >= minLargeValue && maximum < minimum * 2;
+    return rises >= falls * minRisesPerFall && (rises >= minConclusiveRises || isLargeAndClose);
 }
 
 EntryTime RowEntry::recordedAt() const
@@ -152,7 +164,8 @@ void ProfileReader::readRow(qint32 index)
         auto error = m_parser.readValues(row, layout, values[i]);
         if (!times[i] && (error || isFilled(i)))
             return skip(row, SkipReason::InvalidTime, m_times[size_t(i)].invalidColumn());
-        error = error || !isFilled(i) ? error : m_parser.readTexts(row, layout, texts);
+        if (!error && isFilled(i))
+            error = m_parser.readTexts(row, layout, texts);
         if (error && error->rule->hasWords && !hasDigit(row.cell(error->rule->column)))
             askForWord(row, *error->rule);
         if (error)
@@ -160,12 +173,13 @@ void ProfileReader::readRow(qint32 index)
     }
     if (!hasNote && std::ranges::none_of(values, hasAnyValue)) {
         const int column = m_times.front().dateColumn();
-        return times.first() || !hasDigit(row.cell(column)) ? skip(row, SkipReason::NoValues)
-                                                            : skip(row, SkipReason::InvalidTime, column);
+        if (!times.first() && hasDigit(row.cell(column)))
+            return skip(row, SkipReason::InvalidTime, column);
+        return skip(row, SkipReason::NoValues);
     }
     const std::optional<CellValue> &amount = values[0][0];
     const std::optional<bool> isNegated = amount ? isOutgoing(row, *amount) : false;
-    for (qsizetype i = 0; i < times.size() && isNegated; ++i) {
+    for (qsizetype i = 0; i < times.size() && isNegated.has_value(); ++i) {
         if (!isFilled(i))
             continue;
         const RowTime &time = *times[i];
@@ -224,7 +238,8 @@ std::optional<bool> ProfileReader::isOutgoing(const CsvRow &row, const CellValue
         return {};
     }
     // A negative payment is a refund.
-    m_refundExcess += *sign > Decimal() ? 0 : amount.number < Decimal() ? 1 : -1;
+    if (*sign <= Decimal())
+        m_refundExcess += amount.number < Decimal() ? 1 : -1;
     return *sign < Decimal() || amount.number < Decimal();
 }
 
@@ -239,10 +254,15 @@ void ProfileReader::askForWord(const CsvRow &row, const ColumnRule &rule)
     const QString prefix = u"%1:%2="_s.arg(ColumnIndex{m_index, rule.column}.toString(), word);
     TrackerField field;
     field.setFormat(rule.format);
-    const qsizetype highest = field.type == FieldType::Rating      ? field.ratingWords.size()
-                              : field.type == FieldType::CheckMark ? 1
-                                                                   : 5;
-    for (qsizetype number = field.type == FieldType::Rating ? 1 : 0; number <= highest; ++number)
+    qsizetype lowest = 0;
+    qsizetype highest = 5;
+    if (field.type == FieldType::Rating) {
+        lowest = 1;
+        highest = field.ratingWords.size();
+    } else if (field.type == FieldType::CheckMark) {
+        highest = 1;
+    }
+    for (qsizetype number = lowest; number <= highest; ++number)
         question.answers.append({QString::number(number), u"word"_s, prefix + QString::number(number)});
     question.answers.append({tr("No Value"), u"word"_s, prefix + "none"_L1});
     m_report->ask(question);
@@ -267,9 +287,9 @@ qint32 ProfileReader::seriesFor(const CsvRow &row, const EntryLayout &layout, co
                         layout.series.contains(trackerPlaceholder)};
     for (const int rule : m_parser.fieldRules(layout.series)) {
         const auto &value = values[series.fields.size()];
-        series.fields.append({rule, standardUnit(value && !value->unit.isEmpty()
-                                                     ? value->unit
-                                                     : m_profile.columns[rule].unit.value_or(QString()))});
+        const bool hasOwnUnit = value && !value->unit.isEmpty();
+        const QString unit = hasOwnUnit ? value->unit : m_profile.columns[rule].unit.value_or(QString());
+        series.fields.append({rule, standardUnit(unit)});
     }
     m_series += series;
     return m_seriesIndexes[key] = qint32(m_series.size() - 1);
@@ -297,7 +317,9 @@ void ProfileReader::resolveRepeatedHours()
             return m_entries.at(b.first).instant <= m_entries.at(a.first).instant;
         });
         // Without a step back, the rows may be from either hour, unless the table covers both.
-        const bool isKnown = turn != entries.end() ? before != 0 || after != 0 : before != 0 && after != 0;
+        const bool stepsBack = turn != entries.end();
+        const bool coversBothHours = before != 0 && after != 0;
+        const bool isKnown = coversBothHours || (stepsBack && (before != 0 || after != 0));
         for (auto entry = entries.begin(); entry != entries.end(); ++entry) {
             RowEntry &resolved = m_entries[entry->first];
             if (!isKnown) {
@@ -315,6 +337,9 @@ void ProfileReader::rejectMisplacedSeparators()
 {
     static const QRegularExpression splitNumber(uR"(\A-?\d{1,3},(\d{3}(\.\d+)?|\d\d)\z)"_s);
     const QChar point = m_profile.format.decimalPoint.value_or(u'.');
+    const QChar groupSeparator = point == u'.' ? u',' : u'.';
+    // A decimal point that is read as a group separator multiplies the number by 1,000.
+    constexpr qint64 maxPlausibleRatio = 500;
     const QList<ColumnRole> roles = m_profile.roles(m_table.header.size());
     struct Evidence
     {
@@ -326,9 +351,13 @@ void ProfileReader::rejectMisplacedSeparators()
     QList<Evidence> columns(roles.size());
     for (qsizetype i = 0; i < m_entries.size(); ++i) {
         const qint32 index = m_entries.at(i).row;
-        const CsvRow row = i > 0 && m_entries.at(i - 1).row == index ? CsvRow() : m_table.row(index);
+        if (i > 0 && m_entries.at(i - 1).row == index)
+            continue;
+        const CsvRow row = m_table.row(index);
         for (int column = 0; column < std::min(roles.size(), row.cells.size()); ++column) {
-            const QStringView cell = roles[column] == ColumnRole::Value ? row.cell(column) : QStringView();
+            if (roles[column] != ColumnRole::Value)
+                continue;
+            const QStringView cell = row.cell(column);
             const auto size = [&] {
                 return std::abs(parseQuantity(cell, point).value_or(NumberCell()).value.thousandths());
             };
@@ -336,7 +365,7 @@ void ProfileReader::rejectMisplacedSeparators()
             evidence.hasFractions |= cell.contains(point);
             if (cell.contains(point))
                 evidence.largest = std::max(evidence.largest, size());
-            else if (cell.contains(point == u'.' ? u',' : u'.'))
+            else if (cell.contains(groupSeparator))
                 evidence.grouped.emplaceBack(index, size());
             else if (m_table.separator == u',' && roles.value(column + 1) == ColumnRole::Note &&
                      hasDigit(cell) && u"%1,%2"_s.arg(cell, row.cell(column + 1)).contains(splitNumber))
@@ -345,10 +374,13 @@ void ProfileReader::rejectMisplacedSeparators()
     }
     for (const ColumnRule &rule : m_profile.columns) {
         const Evidence &evidence = columns.at(rule.column);
-        for (const qint32 row : evidence.hasFractions ? evidence.split : QList<qint32>())
-            reject(row, SkipReason::Malformed, -1);
+        if (evidence.hasFractions) {
+            for (const qint32 row : evidence.split)
+                reject(row, SkipReason::Malformed, -1);
+        }
         for (const auto &[row, size] : evidence.grouped) {
-            if (evidence.largest > 0 && size > 500 * evidence.largest && rule.kind != TrackerKind::Amount)
+            const bool isTooLarge = evidence.largest > 0 && size > maxPlausibleRatio * evidence.largest;
+            if (isTooLarge && rule.kind != TrackerKind::Amount)
                 reject(row, SkipReason::InvalidValue, rule.column);
         }
     }
@@ -374,8 +406,11 @@ void ProfileReader::applyBalance(bool skipsMismatches)
         if (!amount && !balance)
             continue;
         auto &[rows, entries] = accounts[textOf(row, ColumnRole::Unit) + textOf(row, ColumnRole::Account)];
-        rows.append({amount ? std::optional(amount->number) : std::nullopt,
-                     balance ? std::optional(balance->value) : std::nullopt});
+        BalanceRow &added = rows.emplaceBack();
+        if (amount)
+            added.amount = amount->number;
+        if (balance)
+            added.balance = balance->value;
         entries += amount ? &*entry : nullptr;
     }
     const bool isNewestFirst = m_entries.size() > 1 && m_entries.first().instant > m_entries.last().instant;
@@ -391,10 +426,13 @@ void ProfileReader::applyBalance(bool skipsMismatches)
             continue;
         }
         const QList<qsizetype> mismatches = findBalanceMismatches(rows, isNewestFirst);
-        for (const qsizetype i : skipsMismatches ? mismatches : QList<qsizetype>())
-            reject(entries[i]->row, SkipReason::BalanceMismatch, -1);
-        if (mismatches.isEmpty() || skipsMismatches)
+        if (mismatches.isEmpty())
             continue;
+        if (skipsMismatches) {
+            for (const qsizetype i : mismatches)
+                reject(entries[i]->row, SkipReason::BalanceMismatch, -1);
+            continue;
+        }
         const CsvRow row = m_table.row(entries[mismatches.first()]->row);
         m_report->ask(
             {ImportQuestion::Topic::Balance,
@@ -417,8 +455,9 @@ void ProfileReader::summarize()
         SourceSeries &series = m_series[entry.series];
         const QDate day = entry.recordedAt().date();
         series.latestIdentityTime = std::max(series.latestIdentityTime, entry.identityTime());
-        series.days = {series.entryCount++ == 0 ? day : std::min(series.days.from, day),
-                       std::max(series.days.to, day)};
+        if (series.entryCount++ == 0)
+            series.days.from = day;
+        series.days = {std::min(series.days.from, day), std::max(series.days.to, day)};
         for (qsizetype i = 0; i < values.size(); ++i) {
             if (!values[i])
                 continue;
@@ -460,10 +499,11 @@ QString ProfileReader::textOf(const CsvRow &row, ColumnRole role) const
 /// Reports \p row. The excerpt is the cell in \p column, or the whole row.
 void ProfileReader::skip(const CsvRow &row, SkipReason reason, int column)
 {
-    m_report->skip({row.line, reason,
-                    column < 0 ? row.excerpt(m_table.separator) : row.cell(column).toString(),
-                    m_table.header.value(column),
-                    m_report->source && m_report->source->hasSeveralParts ? m_table.name : QString()});
+    const QString excerpt = column < 0 ? row.excerpt(m_table.separator) : row.cell(column).toString();
+    SkippedRow skipped{row.line, reason, excerpt, m_table.header.value(column)};
+    if (m_report->source && m_report->source->hasSeveralParts)
+        skipped.table = m_table.name;
+    m_report->skip(std::move(skipped));
 }
 
 /// Reports a row that has entries already.

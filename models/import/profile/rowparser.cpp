@@ -14,9 +14,30 @@ namespace {
 
 Result<Decimal> scaled(Decimal number, std::optional<Decimal> scale)
 {
-    if (!scale || std::abs(scale->thousandths()) == 1000)
-        return Decimal::fromThousandths(number.thousandths() * (scale ? scale->thousandths() / 1000 : 1));
+    if (!scale)
+        return number;
+    if (std::abs(scale->thousandths()) == 1000)
+        return Decimal::fromThousandths(number.thousandths() * (scale->thousandths() / 1000));
     return Decimal::fromJsonNumber((Rational(number) * Rational(*scale)).toString().toStdString());
+}
+
+/// Returns the value of the cell \p text, which parseDuration() has read as \p duration.
+CellValue durationCellValue(Milliseconds duration, QStringView text, const ColumnRule &rule)
+{
+    // parseDuration() reads 25:30 as hours and minutes.
+    if (rule.durationUnit == u"min" && text.count(u':') == 1)
+        duration /= 60;
+    const bool isInHours = rule.unit.value_or(QString()).isEmpty();
+    Milliseconds unit = std::chrono::minutes(1);
+    if (rule.unit == u"s")
+        unit = std::chrono::seconds(1);
+    else if (isInHours || rule.durationUnit == u"h")
+        unit = std::chrono::hours(1);
+    const qint64 thousandths = (duration * 1000 + unit / 2) / unit;
+    CellValue value{.number = *Decimal::fromThousandths(thousandths), .isDuration = isInHours};
+    if (isInHours || rule.unit == rule.durationUnit)
+        value.exactDuration = duration;
+    return value;
 }
 
 } // namespace
@@ -36,13 +57,13 @@ RowParser::RowParser(const Table &table, const ImportProfile &profile)
             rules.begin();
         if (field == rules.size())
             rules += i;
-        const auto known = std::ranges::find_if(m_layouts, [&rule](const EntryLayout &layout) {
-            return layout.series == rule.series && layout.group == rule.group;
+        auto layout = std::ranges::find_if(m_layouts, [&rule](const EntryLayout &other) {
+            return other.series == rule.series && other.group == rule.group;
         });
-        EntryLayout &layout =
-            known != m_layouts.end() ? *known : m_layouts.emplaceBack(EntryLayout{rule.series, rule.group});
-        layout.fields.resize(rules.size());
-        layout.fields[field] += i;
+        if (layout == m_layouts.end())
+            layout = m_layouts.insert(layout, EntryLayout{rule.series, rule.group});
+        layout->fields.resize(rules.size());
+        layout->fields[field] += i;
     }
     for (EntryLayout &layout : m_layouts)
         layout.fields.resize(fieldRules(layout.series).size());
@@ -60,9 +81,12 @@ std::optional<SkippedRow::Reason> RowParser::filter(const CsvRow &row) const
 {
     for (qsizetype i = 0; i < m_filterColumns.size(); ++i) {
         const RowFilter &filter = m_profile.filters[i];
-        if (filter.header.isEmpty() ? row.excerpt(m_table.separator) == filter.text
-                                    : m_filterColumns[i] >= 0 && row.cell(m_filterColumns[i]) == filter.text)
+        if (filter.header.isEmpty()) {
+            if (row.excerpt(m_table.separator) == filter.text)
+                return filter.reason;
+        } else if (m_filterColumns[i] >= 0 && row.cell(m_filterColumns[i]) == filter.text) {
             return filter.reason;
+        }
     }
     return {};
 }
@@ -84,24 +108,18 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
 {
     const auto lookUp = [&](const QString &word) {
         const auto found = rule.words.constFind(word);
-        value = found != rule.words.cend() && *found ? std::optional(CellValue{**found}) : std::nullopt;
-        return found != rule.words.cend();
+        if (found == rule.words.cend())
+            return false;
+        if (const std::optional<Decimal> &meaning = *found)
+            value = CellValue{*meaning};
+        return true;
     };
     QStringView text = cell(row, &rule);
     value.reset();
     if ((!rule.words.isEmpty() && lookUp(row.cell(rule.column).toString())) || text.isEmpty())
         return true;
     if (const auto duration = rule.durationUnit.isEmpty() ? std::nullopt : parseDuration(text)) {
-        // parseDuration() reads 25:30 as hours and minutes.
-        const qint64 milliseconds =
-            duration->count() / (rule.durationUnit == u"min" && text.count(u':') == 1 ? 60 : 1);
-        const bool isInHours = rule.unit.value_or(QString()).isEmpty();
-        const qint64 perUnit = rule.unit == u"s"                        ? 1000
-                               : isInHours || rule.durationUnit == u"h" ? 3'600'000
-                                                                        : 60'000;
-        value = {*Decimal::fromThousandths((milliseconds * 1000 + perUnit / 2) / perUnit), {}, isInHours};
-        if (isInHours || rule.unit == rule.durationUnit)
-            value->exactDuration = Milliseconds(milliseconds);
+        value = durationCellValue(*duration, text, rule);
         return true;
     }
     if (rule.part > 0) {
@@ -138,8 +156,10 @@ std::optional<RowParser::CellError> RowParser::readValues(const CsvRow &row, con
             std::optional<CellValue> value;
             if (!readValue(row, rule, value))
                 return CellError{SkippedRow::Reason::InvalidValue, &rule};
-            if (!value || !sum) {
-                sum = sum ? sum : value;
+            if (!value)
+                continue;
+            if (!sum) {
+                sum = value;
                 continue;
             }
             const auto total =
@@ -147,9 +167,10 @@ std::optional<RowParser::CellError> RowParser::readValues(const CsvRow &row, con
             if (!total || (value->unit != sum->unit && value->number != Decimal()))
                 return CellError{SkippedRow::Reason::InvalidValue, &rule};
             sum->number = *total;
-            sum->exactDuration = sum->exactDuration && value->exactDuration
-                                     ? std::optional(*sum->exactDuration + *value->exactDuration)
-                                     : std::nullopt;
+            if (sum->exactDuration && value->exactDuration)
+                *sum->exactDuration += *value->exactDuration;
+            else
+                sum->exactDuration.reset();
         }
         for (qsizetype i = 0; sum && sum->unit.isEmpty() && !sum->isDuration && i < m_profile.columns.size();
              ++i) {
@@ -183,9 +204,9 @@ std::optional<RowParser::CellError> RowParser::readTexts(const CsvRow &row, cons
             const auto number =
                 field->type == Field::Decimal ? parseQuantity(text, m_decimalPoint) : std::nullopt;
             const auto value = number ? Result<FieldValue>(number->value) : parseFieldValue(*field, text);
+            const auto reason = field->type == Field::Text ? invalidText : SkippedRow::Reason::InvalidValue;
             if (!value)
-                return CellError{field->type == Field::Text ? invalidText : SkippedRow::Reason::InvalidValue,
-                                 &rule};
+                return CellError{reason, &rule};
             fields.set(field->name, *value);
         } else if (const QString note = text.contains(u'\n') ? text : text.simplified();
                    !notes.contains(note)) {

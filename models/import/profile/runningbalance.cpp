@@ -8,7 +8,8 @@ QList<int> signsFromBalance(const QList<BalanceRow> &rows, bool isNewestFirst)
 {
     QList<int> best;
     qsizetype bestCount = 0;
-    for (const qsizetype step : {isNewestFirst ? 1 : -1, isNewestFirst ? -1 : 1}) {
+    const qsizetype stepToOlder = isNewestFirst ? 1 : -1;
+    for (const qsizetype step : {stepToOlder, -stepToOlder}) {
         QList<int> signs(rows.size());
         for (qsizetype i = 0; i < rows.size(); ++i) {
             const auto &[amount, balance] = rows[i];
@@ -53,7 +54,8 @@ QList<qsizetype> findBalanceMismatches(const QList<BalanceRow> &rows, bool isNew
             isOldest = isOldest && amount && balances.contains(balance->thousandths() - change);
             pending = 0;
         }
-        fewest = fewest && fewest->size() <= mismatches.size() ? fewest : mismatches;
+        if (!fewest || mismatches.size() < fewest->size())
+            fewest = mismatches;
     }
     std::ranges::sort(*fewest);
     return *fewest;

@@ -40,19 +40,30 @@ QStringView TimeReader::cell(const CsvRow &row, int column) const
     return m_profile.missing.contains(text) ? QStringView() : text;
 }
 
+/// Returns true if a date without a year can lie \p days after the previous such date.
+bool TimeReader::isPlausibleStep(qint64 days) const
+{
+    constexpr qint64 maxFirstStep = 300;
+    constexpr qint64 maxStepAgainstOrder = 59;
+    constexpr qint64 maxStep = 365;
+    if (m_direction == 0)
+        return std::abs(days) <= maxFirstStep;
+    return days * m_direction >= -maxStepAgainstOrder && std::abs(days) <= maxStep;
+}
+
 /// The year changes when a date would lead far against the order of the earlier rows.
 std::optional<ParsedDateTime> TimeReader::addYear(QStringView text)
 {
     const int year = m_lastYearless.isValid() ? m_lastYearless.year() : m_profile.year;
     for (const int candidate : {year, year + 1, year - 1}) {
         const auto parsed = ParsedDateTime::parse(u"%1 %2"_s.arg(text).arg(candidate));
-        const QDate date =
-            parsed ? parsed->date(m_profile.format.dateOrder.value_or(DateOrder::DayFirst)) : QDate();
+        if (!parsed)
+            continue;
+        const QDate date = parsed->date(m_profile.format.dateOrder.value_or(DateOrder::DayFirst));
         const qint64 step = m_lastYearless.daysTo(date);
-        const bool fits =
-            m_direction == 0 ? std::abs(step) <= 300 : step * m_direction > -60 && std::abs(step) < 366;
-        if (date.isValid() && fits && (m_lastYearless.isValid() || candidate == year)) {
-            m_direction = m_direction != 0 ? m_direction : int(std::clamp<qint64>(step, -1, 1));
+        if (date.isValid() && isPlausibleStep(step) && (m_lastYearless.isValid() || candidate == year)) {
+            if (m_direction == 0)
+                m_direction = int(std::clamp<qint64>(step, -1, 1));
             m_lastYearless = date;
             return parsed;
         }
@@ -60,19 +71,43 @@ std::optional<ParsedDateTime> TimeReader::addYear(QStringView text)
     return {};
 }
 
+/// Joins the year, the month and the day of \p row, which have separate columns. Returns an empty string if
+/// the row has no date.
+QString TimeReader::composeDate(const CsvRow &row) const
+{
+    const int finestColumn = m_day >= 0 ? m_day : m_month;
+    if (row.cell(finestColumn).isEmpty() && row.cell(m_year).isEmpty())
+        return {};
+    const auto partOr = [&](int column, int inherited) {
+        if (column < 0)
+            return u"1"_s;
+        if (row.cell(column).isEmpty() && m_profile.inheritsDate && m_lastDate.isValid())
+            return QString::number(inherited);
+        return row.cell(column).toString();
+    };
+    const QString day = m_day < 0 ? u"1"_s : row.cell(m_day).toString();
+    return u"%1 %2 %3"_s.arg(partOr(m_year, m_lastDate.year()), partOr(m_month, m_lastDate.month()), day);
+}
+
+/// Parses the columns for the time of day and the minute. Returns no value if they are invalid.
+std::optional<ParsedDateTime> TimeReader::parseTimeOfDay(const CsvRow &row) const
+{
+    const QStringView text = cell(row, m_timeOfDay);
+    if (m_minute >= 0) {
+        const QString minute = cell(row, m_minute).toString().rightJustified(2, u'0');
+        if (const auto time = ParsedDateTime::parse(u"%1:%2"_s.arg(text, minute)); time && time->timeOfDay)
+            return time;
+        return {};
+    }
+    if (const auto time = ParsedDateTime::parse(text); time && time->timeOfDay)
+        return time;
+    return ParsedDateTime::parseNumericTime(text);
+}
+
 /// Combines the cells of \p row. The date of the result is in m_lastDate.
 std::optional<ParsedDateTime> TimeReader::parse(const CsvRow &row)
 {
-    QString composed;
-    if (m_date < 0 && row.cell(m_day >= 0 ? m_day : m_month).size() + row.cell(m_year).size() > 0) {
-        const auto partOr = [&](int column, int inherited) {
-            const bool inherits =
-                row.cell(column).isEmpty() && m_profile.inheritsDate && m_lastDate.isValid();
-            return column < 0 ? u"1"_s : inherits ? QString::number(inherited) : row.cell(column).toString();
-        };
-        composed = u"%1 %2 %3"_s.arg(partOr(m_year, m_lastDate.year()), partOr(m_month, m_lastDate.month()),
-                                     m_day < 0 ? u"1"_s : row.cell(m_day).toString());
-    }
+    const QString composed = m_date < 0 ? composeDate(row) : QString();
     const QStringView dateText = m_date < 0 ? composed : row.cell(m_date);
     auto parsed = dateText.isEmpty() ? ParsedDateTime() : ParsedDateTime::parse(dateText);
     if (!parsed)
@@ -90,23 +125,22 @@ std::optional<ParsedDateTime> TimeReader::parse(const CsvRow &row)
     if (!m_lastDate.isValid() || m_lastDate.year() < firstPlausibleYear ||
         m_lastDate.year() > lastPlausibleYear)
         return {};
-    if (const QStringView hour = cell(row, m_timeOfDay); !hour.isEmpty()) {
-        auto time = m_minute < 0 ? ParsedDateTime::parse(hour)
-                                 : ParsedDateTime::parse(u"%1:%2"_s.arg(
-                                       hour, cell(row, m_minute).toString().rightJustified(2, u'0')));
-        if (!time || !time->timeOfDay)
-            time = m_minute < 0 ? ParsedDateTime::parseNumericTime(hour) : std::nullopt;
+    if (!cell(row, m_timeOfDay).isEmpty()) {
+        const auto time = parseTimeOfDay(row);
         if (!time)
             return {};
         parsed->timeOfDay = time->timeOfDay;
         parsed->utcOffset = time->utcOffset;
         parsed->hasAmbiguousZone = time->hasAmbiguousZone;
     }
-    parsed->timeOfDay = m_groupTime ? m_groupTime : parsed->timeOfDay;
-    if (const QStringView meridiem = cell(row, m_meridiem);
-        !meridiem.isEmpty() && parsed->timeOfDay >= 1h && parsed->timeOfDay < 13h)
-        parsed->timeOfDay =
-            *parsed->timeOfDay % 12h + (meridiem.startsWith(u'p', Qt::CaseInsensitive) ? 12h : 0h);
+    if (m_groupTime)
+        parsed->timeOfDay = m_groupTime;
+    const QStringView meridiem = cell(row, m_meridiem);
+    if (!meridiem.isEmpty() && parsed->timeOfDay >= 1h && parsed->timeOfDay < 13h) {
+        *parsed->timeOfDay %= 12h;
+        if (meridiem.startsWith(u'p', Qt::CaseInsensitive))
+            *parsed->timeOfDay += 12h;
+    }
     return parsed;
 }
 
@@ -121,7 +155,8 @@ std::optional<RowTime> TimeReader::read(const CsvRow &row)
             parsed->timeOfDay < endOfNight && (m_isNextDay || m_lastTimeOfDay >= *parsed->timeOfDay + 12h);
         m_lastTimeOfDay = parsed->timeOfDay;
     }
-    const std::chrono::days shift(m_isNextDay && parsed->timeOfDay ? 1 : 0);
+    const bool isShifted = m_isNextDay && parsed->timeOfDay;
+    const std::chrono::days shift(isShifted ? 1 : 0);
     m_hasPassedMidnight |= m_isNextDay;
     const Instant clockTime = clockTimeOf(m_lastDate, parsed->timeOfDay.value_or(12h)) + shift;
     if (!parsed->timeOfDay) {
@@ -134,22 +169,26 @@ std::optional<RowTime> TimeReader::read(const CsvRow &row)
     if (!zoneNamed(rowZone) || !zoneNamed(writtenZone))
         return {};
     m_hasIgnoredZone |= parsed->hasAmbiguousZone && writtenZone.isEmpty();
-    QList<OffsetDateTime> times =
-        parsed->utcOffset ? QList{OffsetDateTime{clockTime - *parsed->utcOffset, *parsed->utcOffset}}
-                          : zoneNamed(writtenZone)->resolve(clockTime);
+    QList<OffsetDateTime> times;
+    if (parsed->utcOffset)
+        times += OffsetDateTime{clockTime - *parsed->utcOffset, *parsed->utcOffset};
+    else
+        times = zoneNamed(writtenZone)->resolve(clockTime);
     // The start of a day can fall into the gap when daylight saving time begins.
     if (times.isEmpty() && parsed->timeOfDay == 0ms)
         times = zoneNamed(writtenZone)->resolve(clockTime + 1h);
     if (times.isEmpty())
         return {};
-    RowTime time{times.first(), times.first().utcOffset, parsed->utcOffset.has_value(),
-                 times.size() > 1 ? std::optional(times.last()) : std::nullopt};
+    RowTime time{times.first(), times.first().utcOffset, parsed->utcOffset.has_value()};
+    if (times.size() > 1)
+        time.laterTime = times.last();
     // Applications write UTC regardless of the local time zone, so that offset is not displayed.
     const auto isUtc = [](const QString &name) { return !name.isEmpty() && parseUtcOffset(name) == 0min; };
     if (m_profile.usesLocalOffset ||
         (time.writtenOffset == 0min && (parsed->utcOffset || isUtc(writtenZone)))) {
         const QString &shownZone = rowZone.isEmpty() ? writtenZone : rowZone;
-        time.recordedAt = zoneNamed(isUtc(shownZone) ? QString() : shownZone)->at(time.recordedAt.instant);
+        TimeResolver *zone = isUtc(shownZone) ? &m_localZone : zoneNamed(shownZone);
+        time.recordedAt = zone->at(time.recordedAt.instant);
         m_hasConvertedUtc |= !m_profile.usesLocalOffset;
     }
     time.writtenOffset -= shift;
@@ -162,8 +201,10 @@ TimeResolver *TimeReader::zoneNamed(const QString &name)
     if (name.isEmpty())
         return &m_localZone;
     const auto [zone, isNew] = m_zones.try_emplace(name);
-    if (const QTimeZone named = isNew ? parseTimeZoneName(name) : QTimeZone(); named.isValid())
-        zone->second.emplace(named);
+    if (isNew) {
+        if (const QTimeZone named = parseTimeZoneName(name); named.isValid())
+            zone->second.emplace(named);
+    }
     return zone->second ? &*zone->second : nullptr;
 }
 

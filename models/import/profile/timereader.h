@@ -32,7 +32,9 @@ public:
     /// Returns the column that has made the last read() fail.
     int invalidColumn() const
     {
-        return m_lastDate.isValid() && m_timeOfDay >= 0 ? m_timeOfDay : dateColumn();
+        if (m_lastDate.isValid() && m_timeOfDay >= 0)
+            return m_timeOfDay;
+        return dateColumn();
     }
     bool hasPassedMidnight() const { return m_hasPassedMidnight; }
     bool hasConvertedUtc() const { return m_hasConvertedUtc; }
@@ -41,7 +43,10 @@ public:
 private:
     QStringView cell(const CsvRow &row, int column) const;
     std::optional<ParsedDateTime> parse(const CsvRow &row);
+    QString composeDate(const CsvRow &row) const;
+    std::optional<ParsedDateTime> parseTimeOfDay(const CsvRow &row) const;
     std::optional<ParsedDateTime> addYear(QStringView text);
+    bool isPlausibleStep(qint64 days) const;
     TimeResolver *zoneNamed(const QString &name);
 
     const ImportProfile &m_profile;

@@ -45,7 +45,8 @@ public:
             m_correlated = {};
             return;
         }
-        m_otherCount += xml.isStartOf(u"Workout") ? 1 : 0;
+        if (xml.isStartOf(u"Workout"))
+            ++m_otherCount;
         if (!xml.isStartOf(u"Record"))
             return;
         const QXmlStreamAttributes attributes = xml.attributes();
@@ -160,23 +161,26 @@ private:
             const QString name = type.contains(cumulative) ? u"%1 (%2)"_s.arg(type, m_last[2]) : type;
             const QString unit = unitFromHealthKit(m_last[1]);
             m_lastTable = m_indexes.value({name, unit}, -1);
-            if (m_lastTable < 0 && m_tables.size() < maxHealthTables)
-                m_lastTable = m_indexes[{name, unit}] =
-                    addTable(name, {unit.isEmpty() ? type : u"%1 (%2)"_s.arg(type, unit)});
+            if (m_lastTable < 0 && m_tables.size() < maxHealthTables) {
+                const QString title = unit.isEmpty() ? type : u"%1 (%2)"_s.arg(type, unit);
+                m_lastTable = addTable(name, {title});
+                m_indexes.insert({name, unit}, m_lastTable);
+            }
         }
         if (m_lastTable < 0) {
             ++m_otherCount;
             return;
         }
         Table &table = m_tables[m_lastTable];
+        if (table.rowCount() >= maxUnselectedRows && !m_isTableSelected[m_lastTable]) {
+            ++table.omittedRowCount;
+            return;
+        }
         bool isFraction = false; // HealthKit stores 18.3% as 0.183.
         const double fraction = sample.unit == u"%" ? sample.value.toDouble(&isFraction) : 0;
         const QString percent = isFraction ? QString::number(fraction * 100, 'g', 12) : QString();
-        if (table.rowCount() >= maxUnselectedRows && !m_isTableSelected[m_lastTable])
-            ++table.omittedRowCount;
-        else
-            append(m_lastTable, sample.source,
-                   {sample.line, {sample.time, isFraction ? percent : sample.value}});
+        const QStringView value = isFraction ? percent : sample.value;
+        append(m_lastTable, sample.source, {sample.line, {sample.time, value}});
     }
 
     void addPressure(const Sample &sample)
@@ -218,13 +222,15 @@ Result<QList<Table>> readHealthData(QIODevice &device,
                                     QStringList &notices, const Progress &progress)
 {
     // Some versions of iOS write an invalid document type definition. Without it, entities are undeclared.
+    constexpr qint64 maxPrologSize = 65'536;
     const auto size = double(device.size());
-    device.read(std::max<qint64>(device.peek(65'536).indexOf("<HealthData"), 0));
+    device.read(std::max<qint64>(device.peek(maxPrologSize).indexOf("<HealthData"), 0));
     XmlReader xml(&device);
     xml.setNamespaceProcessing(false);
     HealthReader reader(isSelected);
+    constexpr qint64 tokensPerProgressReport = 16'384;
     for (qint64 count = 0; xml.advance(); ++count) {
-        if (count % 16'384 == 0)
+        if (count % tokensPerProgressReport == 0)
             TRY(progress.report({.fraction = std::min(double(xml.characterOffset()) / size, 1.0)}));
         reader.read(xml);
     }

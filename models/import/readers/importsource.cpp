@@ -48,7 +48,8 @@ std::pair<FileFormat, QString> identifyFormat(const QByteArray &head)
     const auto matches = [&text](const QString &pattern) {
         return text.contains(QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption));
     };
-    if (text.contains(QChar()) && text.count(QChar()) * 50 > text.size())
+    constexpr qsizetype minCharactersPerNull = 50;
+    if (text.count(QChar()) * minCharactersPerNull > text.size())
         return {Unsupported, ImportSource::tr("binary data")};
     if (matches(uR"(\A!(type:|account|option:))"_s))
         return {Unsupported, u"QIF"_s};
@@ -78,6 +79,14 @@ Result<QByteArray> readWholeFile(QIODevice &device)
     return bytes;
 }
 
+/// \p format must be Json, Ofx or Camt.
+Result<QList<Table>> readStructuredTables(FileFormat format, const QByteArray &bytes)
+{
+    if (format == FileFormat::Json)
+        return readJsonTables(bytes);
+    return format == FileFormat::Ofx ? readOfx(bytes) : readCamt(bytes);
+}
+
 /// Collects the tables of a file and of its members.
 class SourceReader
 {
@@ -99,8 +108,10 @@ public:
                     "or ODS file without a password, and import that file.")
                     .arg(formatName));
         if (format == FileFormat::Zip) {
-            TRY_ASSIGN(const QByteArray bytes,
-                       path.isEmpty() ? readWholeFile(device) : Result<QByteArray>(QByteArray()));
+            QByteArray bytes;
+            if (path.isEmpty()) {
+                TRY_ASSIGN(bytes, readWholeFile(device));
+            }
             TRY_ASSIGN(const auto archive, ZipArchive::open(path, bytes));
             TRY(isWorkbook(*archive) ? addWorkbook(*archive, {}) : addArchive(*archive));
         } else {
@@ -108,8 +119,10 @@ public:
         }
         if (m_source.tables.isEmpty())
             return importFileError(ImportSource::tr("The file contains no rows."));
-        for (SkippedRow &row : m_source.otherRows)
-            row.table = m_source.hasSeveralParts ? row.table : QString();
+        if (!m_source.hasSeveralParts) {
+            for (SkippedRow &row : m_source.otherRows)
+                row.table.clear();
+        }
         m_source.notices.removeDuplicates();
         return m_source;
     }
@@ -153,8 +166,8 @@ private:
             TRY_ASSIGN(
                 const CsvLayout layout,
                 findTables(CsvDocument(sheet.csv, u',', CsvDocument::Quoting::Sheet), u',', m_progress));
-            addLayout(layout, {}, member.isEmpty() ? sheet.name : member + u'/' + sheet.name,
-                      sheets.size() > 1);
+            const QString part = member.isEmpty() ? sheet.name : member + u'/' + sheet.name;
+            addLayout(layout, {}, part, sheets.size() > 1);
         }
         return {};
     }
@@ -175,9 +188,7 @@ private:
         TRY_ASSIGN(const QByteArray bytes, readWholeFile(device));
         if (format == FileFormat::Text)
             return addText(bytes, fileName, member);
-        const auto tables = format == FileFormat::Json  ? readJsonTables(bytes)
-                            : format == FileFormat::Ofx ? readOfx(bytes)
-                                                        : readCamt(bytes);
+        const auto tables = readStructuredTables(format, bytes);
         if (!tables && !member.isEmpty())
             return importFileError(u"%1: %2"_s.arg(member, tables.error().detail));
         TRY(tables);
@@ -195,11 +206,11 @@ private:
                 "The encoding of the file is not supported. Save the file as UTF-8 and try again."));
         const QString text = decodeText(bytes, encoding.name);
         const QChar separator = chosen.separator ? *chosen.separator : detectSeparator(text);
+        const bool isOutdatedExport = text.startsWith("recordedAt"_L1);
+        const auto quoting =
+            isOutdatedExport ? CsvDocument::Quoting::Trusted : CsvDocument::Quoting::Untrusted;
         TRY_ASSIGN(const CsvLayout layout,
-                   findTables(CsvDocument(text, separator,
-                                          text.startsWith("recordedAt"_L1) ? CsvDocument::Quoting::Trusted
-                                                                           : CsvDocument::Quoting::Untrusted),
-                              separator, m_progress));
+                   findTables(CsvDocument(text, separator, quoting), separator, m_progress));
         if (!addLayout(layout, fileName, member, !member.isEmpty()))
             return {};
         const QString name = QString::fromLatin1(encoding.name);
@@ -227,17 +238,18 @@ private:
             return false;
         m_source.hasSeveralParts |= !m_source.tables.isEmpty();
         for (int number = 1; Table table : layout.tables) {
-            const QString own =
-                !table.name.isEmpty() ? table.name : ImportSource::tr("Table %1").arg(number++);
-            table.name = part.isEmpty()              ? own
-                         : layout.tables.size() == 1 ? part
-                                                     : u"%1 (%2)"_s.arg(part, own);
+            if (table.name.isEmpty())
+                table.name = ImportSource::tr("Table %1").arg(number++);
+            if (!part.isEmpty())
+                table.name = layout.tables.size() == 1 ? part : u"%1 (%2)"_s.arg(part, table.name);
             table.fileName = fileName;
             table.isOptional = m_hasHealthData;
             m_source.tables += table;
         }
-        for (const SkippedRow &row : m_hasHealthData ? QList<SkippedRow>() : layout.otherRows)
-            m_source.otherRows.emplaceBack(row).table = part;
+        if (!m_hasHealthData) {
+            for (const SkippedRow &row : layout.otherRows)
+                m_source.otherRows.emplaceBack(row).table = part;
+        }
         return true;
     }
 

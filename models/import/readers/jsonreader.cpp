@@ -15,14 +15,17 @@ namespace {
 
 QString jsonCellText(const QJsonValue &value)
 {
+    if (const qint64 integer = value.toInteger(); integer != 0)
+        return QString::number(integer);
     if (value.isDouble())
-        return value.toInteger(0) != 0 ? QString::number(value.toInteger())
-                                       : QString::number(value.toDouble(), 'g', 15);
+        return QString::number(value.toDouble(), 'g', 15);
+    if (!value.isArray())
+        return value.toVariant().toString();
     QStringList elements;
     for (const QJsonArray array = value.toArray(); const auto &element : array)
         elements += element.toString();
     elements.removeAll(QString());
-    return value.isArray() ? elements.join(", "_L1) : value.toVariant().toString();
+    return elements.join(", "_L1);
 }
 
 void forEachJsonCell(const QJsonObject &object, const QString &prefix,

@@ -64,8 +64,8 @@ Result<QList<Table>> readOfx(const QByteArray &bytes)
         } else if (tag.endsWith("ORIGCURRENCY"_L1)) { // The amount is already converted from this currency.
             isInOriginalCurrency = !tag.startsWith(u'/');
         } else if (!isInOriginalCurrency) {
-            (transaction ? *transaction : statement)
-                .insert(tag, unescapeOfxText(piece.sliced(end + 1).toString()));
+            QHash<QString, QString> &values = transaction ? *transaction : statement;
+            values.insert(tag, unescapeOfxText(piece.sliced(end + 1).toString()));
         }
         line += piece.count(u'\n');
     }
@@ -91,14 +91,15 @@ Result<QList<Table>> readCamt(const QByteArray &bytes)
     while (xml.advance() && path.size() < maxDepth) {
         if (xml.isStartElement()) {
             path += xml.name().toString();
-            line = path.last() == u"Ntry" ? xml.lineNumber() : line;
+            if (path.last() == u"Ntry")
+                line = xml.lineNumber();
             if (path.endsWith(u"Amt"_s) && path.value(path.size() - 2) == u"Ntry")
                 entry[u"Ccy"_s] = xml.attribute(u"Ccy");
         } else if (xml.isEndElement() && path.takeLast() == u"Ntry") {
             const QString direction = first({u"CdtDbtInd"_s});
             const QString details = u"NtryDtls/TxDtls/"_s;
-            const QString party =
-                details + (direction == u"DBIT" ? "RltdPties/Cdtr/"_L1 : "RltdPties/Dbtr/"_L1);
+            const auto otherSide = direction == u"DBIT" ? "RltdPties/Cdtr/"_L1 : "RltdPties/Dbtr/"_L1;
+            const QString party = details + otherSide;
             table.append(
                 line, {first({u"BookgDt/Dt"_s, u"BookgDt/DtTm"_s, u"ValDt/Dt"_s, u"ValDt/DtTm"_s}).left(10),
                        first({u"Amt"_s}), first({u"Ccy"_s}), direction, first({u"Sts"_s, u"Sts/Cd"_s}),

@@ -84,8 +84,8 @@ QStringList cellTexts(const CsvRow &row)
 
 QStringView withoutBrackets(QStringView text)
 {
-    return text.size() > 2 && (text.startsWith(u'(') || text.startsWith(u'[')) ? text.sliced(1).chopped(1)
-                                                                               : text;
+    const bool isBracketed = text.size() > 2 && (text.startsWith(u'(') || text.startsWith(u'['));
+    return isBracketed ? text.sliced(1).chopped(1) : text;
 }
 
 /// Returns true if \p row is a second header row that has the units of the columns.
@@ -123,8 +123,9 @@ QString findStated(const QList<CsvRow> &rows, Term term, bool (*isValid)(QString
             const qsizetype colon = cell.indexOf(u':');
             if (!Phrase(cell.left(colon)).has(term))
                 continue;
-            for (const QStringView text : {cell.sliced(colon + 1).trimmed(), rows[i].cell(column + 1),
-                                           i + 1 < rows.size() ? rows[i + 1].cell(column) : QStringView()}) {
+            const QStringView below = i + 1 < rows.size() ? rows[i + 1].cell(column) : QStringView();
+            for (const QStringView text :
+                 {cell.sliced(colon + 1).trimmed(), rows[i].cell(column + 1), below}) {
                 if (isValid(text) && !Phrase(text).has(term))
                     return text.toString();
             }
@@ -146,8 +147,10 @@ QString timeColumnName(const CsvTable &table)
 bool isSummaryOf(const CsvTable &table, const CsvTable &next)
 {
     const QString name = timeColumnName(table);
-    const qsizetype limit = name.isEmpty() ? maxSummaryRows : std::min<qsizetype>(1, next.datedRows.size());
-    return table.datedRows.size() <= limit && (name.isEmpty() || name != timeColumnName(next));
+    if (name.isEmpty())
+        return table.datedRows.size() <= maxSummaryRows;
+    return table.datedRows.size() <= std::min<qsizetype>(1, next.datedRows.size()) &&
+           name != timeColumnName(next);
 }
 
 Result<Table> toTable(const CsvTable &source, const RowReader &rowAt, QChar separator,
@@ -168,8 +171,10 @@ Result<Table> toTable(const CsvTable &source, const RowReader &rowAt, QChar sepa
         table.header.resize(std::max<qsizetype>(usualWidth, 1));
     const qsizetype width = table.header.size();
     qsizetype shortCount = 0;
-    for (const auto &[cellCount, count] : counts.asKeyValueRange())
-        shortCount += cellCount < width ? count : 0;
+    for (const auto &[cellCount, count] : counts.asKeyValueRange()) {
+        if (cellCount < width)
+            shortCount += count;
+    }
     table.isRagged = shortCount > 1 && shortCount * 4 > measured.size();
     for (const qint32 index : source.rows) {
         TRY(progress.check());
@@ -197,7 +202,8 @@ bool joinSpanningTitles(const CsvRow &above, QStringList &header)
         return false;
     QStringView title;
     for (qsizetype i = 0; i < header.size(); ++i) {
-        title = above.cell(i).isEmpty() ? title : above.cell(i);
+        if (!above.cell(i).isEmpty())
+            title = above.cell(i);
         if (!header[i].isEmpty() || !above.cell(i).isEmpty())
             header[i] = u"%1 %2"_s.arg(title, header[i]).trimmed();
     }
@@ -256,8 +262,9 @@ public:
             const CsvRow row = rowAt(index);
             layout.otherRows.append({row.line, SkippedRow::Reason::NotAnEntry, row.excerpt(separator)});
         }
+        constexpr qsizetype maxPreambleRows = 50;
         QList<CsvRow> preamble;
-        for (const qint32 index : m_otherRows.mid(0, 50))
+        for (const qint32 index : m_otherRows.mid(0, maxPreambleRows))
             preamble += rowAt(index);
         const QString zone = findStated(preamble, Term::Zone,
                                         [](QStringView text) { return parseTimeZoneName(text).isValid(); });
@@ -288,7 +295,8 @@ private:
             QStringList names = cellTexts(rows[size_t(header)].row);
             const bool isJoined = header > 0 && rows[size_t(header) - 1].canBeHeader() &&
                                   joinSpanningTitles(rows[size_t(header) - 1].row, names);
-            appendFooter(rows.first(size_t(header) - (isJoined ? 1 : 0)));
+            const qsizetype firstHeaderRow = isJoined ? header - 1 : header;
+            appendFooter(rows.first(size_t(firstHeaderRow)));
             rows = rows.subspan(size_t(header));
             CsvTable &table = m_tables.emplace_back();
             table.headerRow = rows.front().index;
@@ -348,8 +356,10 @@ private:
     void appendFooter(TypedRows rows)
     {
         size_t end = m_tables.isEmpty() ? 0 : rows.size();
-        for (size_t i = end; i > 0 && !rows[i - 1].hasDate; --i)
-            end = startsTable(rows, i - 1) ? i - 1 : end;
+        for (size_t i = end; i > 0 && !rows[i - 1].hasDate; --i) {
+            if (startsTable(rows, i - 1))
+                end = i - 1;
+        }
         append(rows.first(end));
         for (const TypedRow &typed : rows.subspan(end))
             m_otherRows += typed.index;
@@ -392,8 +402,8 @@ QChar detectSeparator(const QString &text)
         const CsvDocument document(text.left(separatorSampleSize), separator);
         const CsvLayout layout = *findTables(document, separator);
         const bool hasHeader = std::ranges::any_of(layout.tables, &Table::hasHeader);
-        const auto score = std::tuple(hasHeader && layout.entryRowCount > 0, layout.entryRowCount,
-                                      layout.tables.isEmpty() ? 0 : layout.tables.first().header.size());
+        const qsizetype width = layout.tables.isEmpty() ? 0 : layout.tables.first().header.size();
+        const auto score = std::tuple(hasHeader && layout.entryRowCount > 0, layout.entryRowCount, width);
         if (best.isNull() || score > bestScore) {
             best = separator;
             bestScore = score;

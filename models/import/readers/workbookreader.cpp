@@ -132,25 +132,29 @@ private:
     /// Skips a missing member, because a workbook without text has no shared strings.
     Result<void> visit(const QString &name, const std::function<void(XmlReader &)> &visitor) const
     {
-        return m_archive.names().contains(name) ? visitXml(m_archive, name, m_progress, visitor)
-                                                : Result<void>();
+        if (!m_archive.names().contains(name))
+            return {};
+        return visitXml(m_archive, name, m_progress, visitor);
     }
 
     static Style styleOf(int id, QString code)
     {
         static const QRegularExpression literals(uR"("[^"]*"|[\\_*].|\[(?![hms]+\])[^\]]*\]|general)"_s);
         code = code.toLower().remove(literals);
+        // The ranges are the ids of built-in formats; see ECMA-376, part 1, section 18.8.30.
         const auto isIn = [id](int first, int last) { return id >= first && id <= last; };
         const bool hasClock =
             code.contains(u'h') || code.contains(u's') || isIn(18, 22) || isIn(32, 33) || isIn(45, 47);
         const bool hasDate = code.contains(u'd') || code.contains(u'y') ||
                              (code.contains(u'm') && !hasClock) || isIn(14, 17) || id == 22 || isIn(27, 31) ||
                              isIn(34, 36) || isIn(50, 58);
+        const bool isElapsedTime = code.contains(u'[') || id == 46;
+        const bool isPercent = code.contains(u'%') || isIn(9, 10);
         if (hasDate)
             return hasClock ? Style::DateTime : Style::Date;
         if (hasClock)
-            return code.contains(u'[') || id == 46 ? Style::Duration : Style::Clock;
-        return code.contains(u'%') || isIn(9, 10) ? Style::Percent : Style::Number;
+            return isElapsedTime ? Style::Duration : Style::Clock;
+        return isPercent ? Style::Percent : Style::Number;
     }
 
     /// Returns the unit in a format such as `0.0 "kg"` or `[$€-407]`, or an empty string.
@@ -167,13 +171,13 @@ private:
         bool isInCellFormats = false;
         return visit(u"xl/styles.xml"_s, [&](XmlReader &xml) {
             const int id = xml.attribute(u"numFmtId").toInt();
+            const int builtInId = codes.contains(id) ? -1 : id;
             if (xml.name() == u"cellXfs")
                 isInCellFormats = xml.isStartElement();
             else if (xml.isStartOf(u"numFmt") && m_styles.isEmpty())
                 codes[id] = xml.attribute(u"formatCode");
             else if (xml.isStartOf(u"xf") && isInCellFormats)
-                m_styles.emplaceBack(styleOf(codes.contains(id) ? -1 : id, codes.value(id)),
-                                     unitOf(codes.value(id)));
+                m_styles.emplaceBack(styleOf(builtInId, codes.value(id)), unitOf(codes.value(id)));
         });
     }
 
@@ -202,8 +206,10 @@ private:
                 column = -1;
             } else if (xml.isStartOf(u"c")) {
                 qint64 number = 0;
-                for (const QString reference = xml.attribute(u"r").left(4); const QChar c : reference)
-                    number = c.isLetter() ? number * 26 + c.unicode() - u'A' + 1 : number;
+                for (const QString reference = xml.attribute(u"r").left(4); const QChar c : reference) {
+                    if (c.isLetter())
+                        number = number * 26 + c.unicode() - u'A' + 1;
+                }
                 column = std::max(column + 1, number - 1);
                 const QString type = xml.attribute(u"t");
                 const auto [style, unit] = m_styles.value(xml.attribute(u"s").toInt());
@@ -231,9 +237,9 @@ private:
         if (style == Style::Duration || (style != Style::Date && seconds < secondsPerDay * 7))
             return clockText(seconds);
         const QString date = m_firstDay.addDays(seconds / secondsPerDay).toString(Qt::ISODate);
-        return style == Style::Date && seconds % secondsPerDay == 0
-                   ? date
-                   : date + u' ' + clockText(seconds % secondsPerDay);
+        if (style == Style::Date && seconds % secondsPerDay == 0)
+            return date;
+        return date + u' ' + clockText(seconds % secondsPerDay);
     }
 
     const ZipArchive &m_archive;
@@ -267,10 +273,16 @@ QString readOdsCell(XmlReader &xml)
             continue;
         }
         depth += int(xml.isStartElement()) - int(xml.isEndElement());
-        shown += xml.isCharacters() ? xml.text() : xml.name() == u"p" || xml.name() == u"s" ? u" " : u"";
+        if (xml.isCharacters())
+            shown += xml.text();
+        else if (xml.name() == u"p" || xml.name() == u"s")
+            shown += u' ';
     }
     // The cell of a failed formula has the value 0.
-    return text.isEmpty() || shown.trimmed().startsWith(u'#') ? shown.trimmed() : text;
+    const bool isError = shown.trimmed().startsWith(u'#');
+    if (text.isEmpty() || isError)
+        return shown.trimmed();
+    return text;
 }
 
 Result<QList<Sheet>> readOds(const ZipArchive &archive, const Progress &progress)
@@ -313,8 +325,9 @@ bool isWorkbook(const ZipArchive &archive)
 
 Result<QList<Sheet>> readWorkbook(const ZipArchive &archive, const Progress &progress)
 {
-    return archive.names().contains("content.xml"_L1) ? readOds(archive, progress)
-                                                      : XlsxReader(archive, progress).read();
+    if (archive.names().contains("content.xml"_L1))
+        return readOds(archive, progress);
+    return XlsxReader(archive, progress).read();
 }
 
 } // namespace daybook

@@ -66,10 +66,13 @@ Result<std::unique_ptr<ZipArchive>> ZipArchive::open(const QString &path, const 
     zip_error_t error;
     zip_error_init(&error);
     const auto cleanup = qScopeGuard([&error] { zip_error_fini(&error); });
-    zip_source_t *source = path.isEmpty() ? zip_source_buffer_create(result->m_bytes.constData(),
-                                                                     zip_uint64_t(bytes.size()), 0, &error)
-                                          : zip_source_file_create(path.toUtf8().constData(), 0, -1, &error);
-    zip_t *archive = result->m_archive = source ? zip_open_from_source(source, ZIP_RDONLY, &error) : nullptr;
+    zip_source_t *source = nullptr;
+    if (path.isEmpty())
+        source = zip_source_buffer_create(result->m_bytes.constData(), zip_uint64_t(bytes.size()), 0, &error);
+    else
+        source = zip_source_file_create(path.toUtf8().constData(), 0, -1, &error);
+    zip_t *archive = source ? zip_open_from_source(source, ZIP_RDONLY, &error) : nullptr;
+    result->m_archive = archive;
     if (!archive) {
         zip_source_free(source);
         return damagedArchiveError(zip_error_strerror(&error));
@@ -111,9 +114,9 @@ Result<std::unique_ptr<QIODevice>> ZipArchive::openMember(const QString &name) c
 {
     const QByteArray path = name.toUtf8();
     zip_stat_t member;
-    zip_file_t *file = zip_stat(m_archive, path.constData(), 0, &member) == 0
-                           ? zip_fopen_index(m_archive, member.index, 0)
-                           : nullptr;
+    if (zip_stat(m_archive, path.constData(), 0, &member) != 0)
+        return damagedArchiveError(zip_strerror(m_archive));
+    zip_file_t *file = zip_fopen_index(m_archive, member.index, 0);
     if (!file)
         return damagedArchiveError(zip_strerror(m_archive));
     return std::unique_ptr<QIODevice>(std::make_unique<MemberDevice>(file, qint64(member.size)));

@@ -91,17 +91,24 @@ Result<void> setColumnOption(ImportOptions &options, const QString &name, const 
     const qsizetype equals = text.lastIndexOf(u'=');
     const QString subject = text.left(equals);
     const QString value = text.sliced(equals + 1);
-    const auto index = ColumnIndex::fromString(name == u"word" ? subject.section(u':', 0, 0) : subject);
-    const bool isSeries = (!index || index->column < 0) && (name == u"map" || name == u"kind");
-    if (equals < 1 || (value.isEmpty() && name != u"unit") || (!isSeries && (!index || index->column < 0)))
-        return unexpected(isSeries ? u"a series or a column number, '=' and a value"_s
-                                   : u"a column number, '=' and a value"_s,
-                          text);
+    const QString column = name == u"word" ? subject.section(u':', 0, 0) : subject;
+    const auto index = ColumnIndex::fromString(column);
+    const bool isColumn = index && index->column >= 0;
+    const bool isSeries = !isColumn && (name == u"map" || name == u"kind");
+    const bool hasBothSides = equals > 0 && (!value.isEmpty() || name == u"unit");
+    if (isSeries && !hasBothSides)
+        return unexpected(u"a series or a column number, '=' and a value"_s, text);
+    if (!hasBothSides || (!isSeries && !isColumn))
+        return unexpected(u"a column number, '=' and a value"_s, text);
+
     if (name == u"role") {
         TRY_ASSIGN(const ColumnRole role, parseRole(value));
         setRole(options, *index, role);
     } else if (name == u"map") {
-        (isSeries ? options.trackers[subject] : options.fields[*index].tracker) = value;
+        if (isSeries)
+            options.trackers[subject] = value;
+        else
+            options.fields[*index].tracker = value;
     } else if (name == u"kind") {
         const auto kind = trackerKindFromName(value);
         if (!kind)
@@ -193,7 +200,9 @@ const QStringList &decimalPointNames()
 
 QString ColumnIndex::toString() const
 {
-    return (table > 0 ? u"%1."_s.arg(table + 1) : QString()) + QString::number(column + 1);
+    if (table > 0)
+        return u"%1.%2"_s.arg(table + 1).arg(column + 1);
+    return QString::number(column + 1);
 }
 
 std::optional<ColumnIndex> ColumnIndex::fromString(const QString &text)
@@ -207,11 +216,15 @@ std::optional<ColumnIndex> ColumnIndex::fromString(const QString &text)
 
 QList<std::pair<QString, QString>> CsvFormat::toOptions() const
 {
+    QString decimal;
+    if (decimalPoint)
+        decimal = decimalPointNames().at(decimalPoint == u',' ? 1 : 0);
+    const QString dates = dateOrder ? dateOrderNames().at(int(*dateOrder)) : QString();
     QList<std::pair<QString, QString>> options = {
         {u"encoding"_s, QString::fromLatin1(encoding)},
         {u"separator"_s, separatorNames().value(separatorCharacters.indexOf(separator.value_or(QChar())))},
-        {u"decimal"_s, decimalPoint ? decimalPointNames().at(decimalPoint == u',' ? 1 : 0) : QString()},
-        {u"dates"_s, dateOrder ? dateOrderNames().at(int(*dateOrder)) : QString()},
+        {u"decimal"_s, decimal},
+        {u"dates"_s, dates},
         {u"zone"_s, timeZone}};
     options.removeIf([](const auto &option) { return option.second.isEmpty(); });
     return options;
@@ -231,16 +244,20 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
         TRY_ASSIGN(const ColumnRole role, parseRole(value.section(u'=', 0, 0)));
         setRole(*this, *index, role);
         undetectedRoles += role;
-    } else if (isOneOf(u"outgoing incoming"_s)) {
-        directions[value] = *Decimal::fromThousandths(name == u"outgoing" ? -1000 : 1000);
+    } else if (name == u"outgoing") {
+        directions[value] = *Decimal::fromThousandths(-1000);
+    } else if (name == u"incoming") {
+        directions[value] = *Decimal::fromThousandths(1000);
     } else if (name == u"neutral") {
         directions[value] = std::nullopt;
     } else if (isOneOf(u"invert keep-signs"_s)) {
         invertsSigns = name == u"invert";
     } else if (name == u"tracker") {
         tracker = value;
-    } else if (isOneOf(u"table skip-table"_s)) {
-        (name == u"table" ? tables : skippedTables) += value;
+    } else if (name == u"table") {
+        tables += value;
+    } else if (name == u"skip-table") {
+        skippedTables += value;
     } else if (name == u"year") {
         year = value.toInt();
         if (year < 1900 || year > 2200)

@@ -7,9 +7,12 @@ namespace daybook {
 void ImportReport::skip(SkippedRow row)
 {
     constexpr qsizetype maxExcerptLength = 80; // Long enough for the user to identify the row.
-    invalid += row.isInvalid() ? 1 : 0;
-    duplicates += row.reason == SkippedRow::Reason::Existing ? 1 : 0;
-    deleted += row.reason == SkippedRow::Reason::Deleted ? 1 : 0;
+    if (row.isInvalid())
+        ++invalid;
+    else if (row.reason == SkippedRow::Reason::Existing)
+        ++duplicates;
+    else if (row.reason == SkippedRow::Reason::Deleted)
+        ++deleted;
     QList<SkippedRow> &rows = row.isInvalid() ? invalidRows : skippedRows;
     if (rows.size() == maxListedRows)
         return;
@@ -33,7 +36,10 @@ void ImportReport::skip(qint64 line, SkippedRow::Reason reason, const EntryField
 
 void ImportReport::accept(const EntryFields &entry, bool isChange)
 {
-    ++(isChange ? changed : added);
+    if (isChange)
+        ++changed;
+    else
+        ++added;
     if (preview.size() < maxPreviewEntries)
         preview += entry;
 }

@@ -188,7 +188,7 @@ private:
     }
     std::unique_ptr<ImportWriter> writer(const Account &account)
     {
-        return unwrap(ImportWriter::open(fixture().handle().withAccount(account.id), true));
+        return unwrap(ImportWriter::open(fixture().handle().withAccount(account.id)));
     }
     StoreFixture &fixture() { return *m_fixture; }
 

@@ -48,7 +48,7 @@ struct PlannedFile
         QList<RecordId> ids;
         const ProfileReader &reader = *plan->parts().at(0).reader;
         for (const RowEntry &entry : reader.entries())
-            ids += rowId(reader, entry, reader.contentOf(entry), true);
+            ids += rowId(reader, entry, reader.contentOf(entry));
         return ids;
     }
 

@@ -63,7 +63,9 @@ private Q_SLOTS:
         QCOMPARE(visibleCount(), existing.size());
         QTEST(added(*writer(), &ImportWriter::add), "added");
         QCOMPARE(added(*writer(), &ImportWriter::add), 0);
-        QCOMPARE(added(*writer(false), &ImportWriter::add), file.size());
+        const auto keepingWriter = writer();
+        keepingWriter->keepDuplicates();
+        QCOMPARE(added(*keepingWriter, &ImportWriter::add), file.size());
     }
 
     void recognizesExistingIds()
@@ -161,7 +163,7 @@ private Q_SLOTS:
     {
         m_fixture->add(1);
         const Account other = m_fixture->signIn(QStringLiteral("a-2"));
-        const auto otherWriter = unwrap(ImportWriter::open(m_fixture->handle().withAccount(other.id), true));
+        const auto otherWriter = unwrap(ImportWriter::open(m_fixture->handle().withAccount(other.id)));
         QCOMPARE(unwrap(otherWriter->add({{fieldsWith(1)}})), 1);
     }
 
@@ -197,10 +199,7 @@ private Q_SLOTS:
     }
 
 private:
-    std::unique_ptr<ImportWriter> writer(bool skipDuplicates = true) const
-    {
-        return unwrap(ImportWriter::open(m_fixture->handle(), skipDuplicates));
-    }
+    std::unique_ptr<ImportWriter> writer() const { return unwrap(ImportWriter::open(m_fixture->handle())); }
     qsizetype visibleCount() const { return unwrap(m_fixture->store->entries({}, {}, 100)).size(); }
 
     std::unique_ptr<StoreFixture> m_fixture;
