@@ -24,13 +24,12 @@ void openCertificatePrompt(QWidget *parent, const ServerCertificate &certificate
                            const std::function<void()> &onTrusted)
 {
     const QString fingerprint = QString::fromLatin1(certificate.fingerprint.toHex(':').toUpper());
-    const QString text =
-        certificate.hasChanged
-            ? AccountPrompts::tr("The certificate of %1 differs from the one you trusted.")
-                  .arg(certificate.server)
-            : AccountPrompts::tr("The certificate of %1 is not trusted.").arg(certificate.server);
-    const QString title = (parent->parentWidget() ? parent->parentWidget() : parent)->windowTitle();
-    auto *box = new QMessageBox(QMessageBox::Warning, title, text, {}, parent);
+    QString text = AccountPrompts::tr("The certificate of %1 is not trusted.");
+    if (certificate.hasChanged)
+        text = AccountPrompts::tr("The certificate of %1 differs from the one you trusted.");
+    const QWidget *owner = parent->parentWidget() ? parent->parentWidget() : parent;
+    auto *box =
+        new QMessageBox(QMessageBox::Warning, owner->windowTitle(), text.arg(certificate.server), {}, parent);
     box->setInformativeText(
         AccountPrompts::tr(
             "Someone may be impersonating the server, so no data was sent. Trust the certificate only if the "
@@ -45,13 +44,12 @@ void openCertificatePrompt(QWidget *parent, const ServerCertificate &certificate
 void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
                             const std::function<void()> &onMove, const std::function<void()> &onKeepSeparate)
 {
-    const QString text = offer.count == 0
-                             ? AccountPrompts::tr("Move the local trackers and settings to the account “%1”?")
-                                   .arg(offer.username)
-                             : AccountPrompts::tr("Move %Ln local entry(s) to the account “%1”?", nullptr,
-                                                  static_cast<int>(offer.count))
-                                   .arg(offer.username);
-    auto *box = new QMessageBox(QMessageBox::Question, parent->windowTitle(), text, {}, parent);
+    QString text = AccountPrompts::tr("Move %Ln local entry(s) to the account “%1”?", nullptr,
+                                      static_cast<int>(offer.count));
+    if (offer.count == 0)
+        text = AccountPrompts::tr("Move the local trackers and settings to the account “%1”?");
+    auto *box =
+        new QMessageBox(QMessageBox::Question, parent->windowTitle(), text.arg(offer.username), {}, parent);
     QString explanation =
         AccountPrompts::tr("Local entries stay on this device and are not synced. You can also move them "
                            "later from the Account menu.");
@@ -68,7 +66,8 @@ void openLocalEntriesPrompt(QWidget *parent, const LocalEntriesOffer &offer,
     auto *laterButton = box->addButton(AccountPrompts::tr("Decide Later"), QMessageBox::RejectRole);
     QObject::connect(moveButton, &QPushButton::clicked, box, onMove);
     QObject::connect(keepButton, &QPushButton::clicked, box, onKeepSeparate);
-    box->setDefaultButton(offer.movesByDefault && !offer.hasReplacedEntries ? moveButton : laterButton);
+    const bool suggestsMove = offer.movesByDefault && !offer.hasReplacedEntries;
+    box->setDefaultButton(suggestsMove ? moveButton : laterButton);
     box->setEscapeButton(laterButton);
     box->setObjectName(u"localEntriesMessageBox"_s);
     openPrompt(box);

@@ -58,9 +58,11 @@ ChangePasswordDialog::ChangePasswordDialog(QWidget *parent)
 void ChangePasswordDialog::showError(const FormError &error)
 {
     setBusy(false);
-    QLineEdit *edit = error.field == FormError::Field::CurrentPassword ? m_currentEdit
-                      : error.field == FormError::Field::Password      ? m_newEdit
-                                                                       : nullptr;
+    QLineEdit *edit = nullptr;
+    if (error.field == FormError::Field::CurrentPassword)
+        edit = m_currentEdit;
+    else if (error.field == FormError::Field::Password)
+        edit = m_newEdit;
     showFormError(*this, *m_message, error.text, edit);
     if (edit)
         edit->selectAll();

@@ -166,8 +166,9 @@ void CredentialsDialog::showError(const QString &text)
 
 void CredentialsDialog::showRevoked(const Credential &credential)
 {
-    const QString text = !credential.isApiToken() ? tr("The device “%1” was signed out.")
-                                                  : tr("The API token “%1” was revoked.");
+    QString text = tr("The device “%1” was signed out.");
+    if (credential.isApiToken())
+        text = tr("The API token “%1” was revoked.");
     m_message->showSuccess(text.arg(credentialName(credential.name)));
 }
 
@@ -187,12 +188,14 @@ void CredentialsDialog::fillList(QTreeWidget *list, const QList<Credential> &cre
         QStringList texts{credential.isCurrent ? tr("%1 (this device)").arg(name) : name};
         if (credential.scope == AccessScope::Phone)
             texts.first() = tr("%1 (only adds entries)").arg(name);
-        if (credential.isApiToken())
-            texts << (credential.scope == AccessScope::AddOnly ? tr("Add-only") : tr("Read-only"))
-                  << (credential.deviceId.isEmpty() ? tr("Unknown device")
-                                                    : credentialName(credential.deviceName));
-        texts << timeText(credential.createdAt, now)
-              << (credential.lastUsedAt ? timeText(*credential.lastUsedAt, now) : tr("Never"));
+        if (credential.isApiToken()) {
+            const bool isAddOnly = credential.scope == AccessScope::AddOnly;
+            const bool hasDevice = !credential.deviceId.isEmpty();
+            texts += isAddOnly ? tr("Add-only") : tr("Read-only");
+            texts += hasDevice ? credentialName(credential.deviceName) : tr("Unknown device");
+        }
+        texts += timeText(credential.createdAt, now);
+        texts += credential.lastUsedAt ? timeText(*credential.lastUsedAt, now) : tr("Never");
         QTreeWidgetItem *item = list->topLevelItem(row);
         for (int column = 0; column < texts.size(); ++column)
             item->setText(column, texts[column]);
@@ -212,21 +215,26 @@ void CredentialsDialog::confirmRevocation(const Credential &credential)
 {
     const bool isDevice = !credential.isApiToken();
     const QString question = isDevice ? tr("Sign out the device “%1”?") : tr("Revoke the API token “%1”?");
-    auto *box = new QMessageBox(QMessageBox::Question, isDevice ? tr("Sign Out Device") : tr("Revoke Token"),
-                                question.arg(credentialName(credential.name)), QMessageBox::Cancel, this);
+    const QString title = isDevice ? tr("Sign Out Device") : tr("Revoke Token");
+    const QString acceptText = isDevice ? tr("&Sign Out") : tr("Re&voke");
+    auto *box = new QMessageBox(QMessageBox::Question, title, question.arg(credentialName(credential.name)),
+                                QMessageBox::Cancel, this);
     box->setAttribute(Qt::WA_DeleteOnClose);
-    box->setInformativeText(
-        isDevice ? tr("The device stops syncing until you sign in on it again. Its entries are not erased.")
-                 : tr("Sensors and scripts that use this token will stop working. This cannot be undone."));
     if (credential.scope == AccessScope::Phone)
         box->setInformativeText(
             tr("The phone stops sending until you add it again. Its entries are not erased."));
+    else if (isDevice)
+        box->setInformativeText(
+            tr("The device stops syncing until you sign in on it again. Its entries are not erased."));
+    else
+        box->setInformativeText(
+            tr("Sensors and scripts that use this token will stop working. This cannot be undone."));
     if (const QString notice = tokenRevocationNotice(tokensAffectedBySignOut(m_tokens, credential.id));
         credential.scope == AccessScope::Device && !notice.isEmpty())
         box->setInformativeText(box->informativeText() + "\n\n"_L1 + notice);
     disableRichText(*box);
-    connect(box->addButton(isDevice ? tr("&Sign Out") : tr("Re&voke"), QMessageBox::AcceptRole),
-            &QPushButton::clicked, this, [this, credential] {
+    connect(box->addButton(acceptText, QMessageBox::AcceptRole), &QPushButton::clicked, this,
+            [this, credential] {
                 m_message->clear();
                 Q_EMIT revokeRequested(credential);
             });
@@ -237,8 +245,11 @@ void CredentialsDialog::confirmRevocation(const Credential &credential)
 void CredentialsDialog::setBusy(bool busy)
 {
     // Otherwise, disabling the focused button would move the focus to Close.
-    if (const QWidget *focused = focusWidget(); busy && qobject_cast<const QPushButton *>(focused))
-        (focused == m_newTokenButton || focused == m_revokeButton ? m_tokenList : m_deviceList)->setFocus();
+    if (const QWidget *focused = focusWidget(); busy && qobject_cast<const QPushButton *>(focused)) {
+        const bool isTokenButton = focused == m_newTokenButton || focused == m_revokeButton;
+        QTreeWidget *list = isTokenButton ? m_tokenList : m_deviceList;
+        list->setFocus();
+    }
     m_isBusy = busy;
     m_progressBar->setVisible(busy);
     updateButtons();
@@ -248,8 +259,10 @@ void CredentialsDialog::updateButtons()
 {
     const auto device = selectedCredential(*m_deviceList);
     m_signOutButton->setEnabled(!m_isBusy && device && !device->isCurrent);
-    m_signOutButton->setToolTip(
-        device && device->isCurrent ? tr("To sign out this device, choose Account > Sign Out.") : QString());
+    if (device && device->isCurrent)
+        m_signOutButton->setToolTip(tr("To sign out this device, choose Account > Sign Out."));
+    else
+        m_signOutButton->setToolTip({});
     m_newTokenButton->setEnabled(!m_isBusy && m_isLoaded);
     m_revokeButton->setEnabled(!m_isBusy && selectedCredential(*m_tokenList));
     m_refreshButton->setEnabled(!m_isBusy);

@@ -50,8 +50,8 @@ NewTokenDialog::NewTokenDialog(QWidget *parent)
 void NewTokenDialog::showError(const FormError &error)
 {
     setBusy(false);
-    showFormError(*this, *m_message, error.text,
-                  error.field == FormError::Field::TokenName ? m_nameEdit : nullptr);
+    QLineEdit *edit = error.field == FormError::Field::TokenName ? m_nameEdit : nullptr;
+    showFormError(*this, *m_message, error.text, edit);
 }
 
 void NewTokenDialog::submit()

@@ -166,7 +166,12 @@ void RemoveDataDialog::setPhase(Phase phase, const QString &text, const QString 
     m_cancelButton->setVisible(!hasResult);
     m_cancelButton->setEnabled(phase != Phase::Removing);
     m_closeButton->setVisible(hasResult);
-    (isConfirming ? m_removeButton : hasResult ? m_closeButton : m_cancelButton)->setDefault(true);
+    if (isConfirming)
+        m_removeButton->setDefault(true);
+    else if (hasResult)
+        m_closeButton->setDefault(true);
+    else
+        m_cancelButton->setDefault(true);
     if (hasResult)
         m_closeButton->setFocus();
     layout()->activate();

@@ -22,8 +22,10 @@ using namespace Qt::StringLiterals;
 QString serverOriginFromText(const QString &text)
 {
     QString address = text.trimmed();
-    if (!address.contains("://"_L1))
-        address.prepend(hasLoopbackHost(QUrl("http://"_L1 + address)) ? "http://"_L1 : "https://"_L1);
+    if (!address.contains("://"_L1)) {
+        const bool isLoopback = hasLoopbackHost(QUrl("http://"_L1 + address));
+        address.prepend(isLoopback ? "http://"_L1 : "https://"_L1);
+    }
     return canonicalServerAddress(address);
 }
 
@@ -68,7 +70,8 @@ SignInDialog::SignInDialog(const Account &account, bool hasLocalEntries, QWidget
 
     updateMode();
     updatePlainHttpWarning();
-    (account.isLocalOnly() ? ui->serverEdit : ui->passwordEdit)->setFocus();
+    QLineEdit *firstEdit = account.isLocalOnly() ? ui->serverEdit : ui->passwordEdit;
+    firstEdit->setFocus();
 }
 
 SignInDialog::~SignInDialog() = default;
@@ -95,9 +98,12 @@ void SignInDialog::updateMode()
     if (!signUp)
         m_invitation = {};
     const bool isReset = m_invitation.isPasswordReset();
-    setWindowTitle(!m_movedAccountId.isEmpty() ? tr("Change Server Address")
-                   : isReset                   ? tr("Set Password")
-                                               : tr("Sign In"));
+    if (!m_movedAccountId.isEmpty())
+        setWindowTitle(tr("Change Server Address"));
+    else if (isReset)
+        setWindowTitle(tr("Set Password"));
+    else
+        setWindowTitle(tr("Sign In"));
     ui->signUpCheckBox->setVisible(m_movedAccountId.isEmpty() && !isReset);
     ui->usernameEdit->setReadOnly(isReset);
     ui->passwordLabel->setText(isReset ? tr("&New password:") : tr("&Password:"));
@@ -129,7 +135,8 @@ void SignInDialog::applyPastedLink(const QString &text)
     ui->signUpCheckBox->setChecked(true);
     m_invitation = *pasted;
     updateMode();
-    (pasted->isPasswordReset() ? ui->passwordEdit : ui->usernameEdit)->setFocus();
+    QLineEdit *nextEdit = pasted->isPasswordReset() ? ui->passwordEdit : ui->usernameEdit;
+    nextEdit->setFocus();
 }
 
 void SignInDialog::updatePlainHttpWarning()
@@ -195,10 +202,13 @@ void SignInDialog::offerServerChange(const Account &account)
 void SignInDialog::showError(const QString &text, FormError::Field field)
 {
     setBusy(false);
-    QLineEdit *edit = field == FormError::Field::Username      ? ui->usernameEdit
-                      : field == FormError::Field::DisplayName ? ui->displayNameEdit
-                      : field == FormError::Field::Password    ? ui->passwordEdit
-                                                               : nullptr;
+    QLineEdit *edit = nullptr;
+    switch (field) {
+    case FormError::Field::Username: edit = ui->usernameEdit; break;
+    case FormError::Field::DisplayName: edit = ui->displayNameEdit; break;
+    case FormError::Field::Password: edit = ui->passwordEdit; break;
+    default: break;
+    }
     showFormError(*this, *ui->errorMessage, text, edit);
 }
 
@@ -293,7 +303,8 @@ void SignInDialog::setLastAccount(const Account &account)
     ui->serverHintLabel->hide(); // The user already has a server.
     ui->serverEdit->setText(account.serverOrigin);
     ui->usernameEdit->setText(account.signedIn ? QString() : account.username);
-    (account.signedIn ? ui->usernameEdit : ui->passwordEdit)->setFocus();
+    QLineEdit *nextEdit = account.signedIn ? ui->usernameEdit : ui->passwordEdit;
+    nextEdit->setFocus();
 }
 
 void SignInDialog::selectAccount(const Account &account)
@@ -307,10 +318,9 @@ void SignInDialog::selectAccount(const Account &account)
 void SignInDialog::setBusy(bool busy)
 {
     m_submitButton->setEnabled(!busy);
+    const bool createsAccount = ui->signUpCheckBox->isChecked() && !m_invitation.isPasswordReset();
     if (busy)
-        m_submitButton->setText(ui->signUpCheckBox->isChecked() && !m_invitation.isPasswordReset()
-                                    ? tr("Creating Account…")
-                                    : tr("Signing In…"));
+        m_submitButton->setText(createsAccount ? tr("Creating Account…") : tr("Signing In…"));
     else
         updateMode();
 }
@@ -348,9 +358,10 @@ void SignInDialog::submit()
         Q_EMIT serverChangeRequested(m_movedAccountId, origin, username, ui->passwordEdit->text(),
                                      ui->keepInFileCheckBox->isChecked());
     } else if (isSignUp) {
-        const QString displayName = ui->displayNameEdit->text().trimmed();
-        Q_EMIT signUpRequested(origin, username, ui->passwordEdit->text(),
-                               displayName.isEmpty() ? username : displayName,
+        QString displayName = ui->displayNameEdit->text().trimmed();
+        if (displayName.isEmpty())
+            displayName = username;
+        Q_EMIT signUpRequested(origin, username, ui->passwordEdit->text(), displayName,
                                ui->keepInFileCheckBox->isChecked());
     } else {
         Q_EMIT signInRequested(origin, username, ui->passwordEdit->text(),

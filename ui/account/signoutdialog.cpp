@@ -90,22 +90,25 @@ void SignOutDialog::updateHints()
     else
         keepHint = tr("The changes are synced after %1 signs in again and resolves them.");
     setHint(ui->keepRadioButton, ui->keepHintLabel, keepHint.arg(name));
-    setHint(ui->syncRadioButton, ui->syncHintLabel,
-            hasFailed ? tr("Sync pending changes, then choose how to handle the rest.")
-                      : tr("Sign out as soon as all changes are synced."));
-    setHint(ui->exportRadioButton, ui->exportHintLabel,
-            hasUnacknowledged
-                ? tr("Save unsynced entries to a file, then discard them. Unconfirmed changes, and "
-                     "changes to trackers and settings, are kept until %1 signs in again.")
-                      .arg(name)
-                : tr("Save unsynced entries to a file, then discard them. Changes to trackers "
-                     "and settings are kept."));
-    setHint(ui->discardRadioButton, ui->discardHintLabel,
-            hasUnacknowledged
-                ? tr("Permanently discard unsynced changes. Unconfirmed changes may remain on the server "
-                     "until %1 signs in again on this device.")
-                      .arg(name)
-                : tr("Permanently discard unsynced changes. Synced entries are not affected."));
+
+    QString syncHint = tr("Sign out as soon as all changes are synced.");
+    if (hasFailed)
+        syncHint = tr("Sync pending changes, then choose how to handle the rest.");
+    setHint(ui->syncRadioButton, ui->syncHintLabel, syncHint);
+
+    QString exportHint = tr("Save unsynced entries to a file, then discard them. Changes to trackers "
+                            "and settings are kept.");
+    QString discardHint = tr("Permanently discard unsynced changes. Synced entries are not affected.");
+    if (hasUnacknowledged) {
+        exportHint = tr("Save unsynced entries to a file, then discard them. Unconfirmed changes, and "
+                        "changes to trackers and settings, are kept until %1 signs in again.")
+                         .arg(name);
+        discardHint = tr("Permanently discard unsynced changes. Unconfirmed changes may remain on the server "
+                         "until %1 signs in again on this device.")
+                          .arg(name);
+    }
+    setHint(ui->exportRadioButton, ui->exportHintLabel, exportHint);
+    setHint(ui->discardRadioButton, ui->discardHintLabel, discardHint);
     setHint(ui->removeRadioButton, ui->removeHintLabel,
             tr("Daybook first checks that the server has all entries."));
 }
@@ -199,9 +202,8 @@ void SignOutDialog::updateControls()
          {ui->keepRadioButton, ui->exportRadioButton, ui->discardRadioButton, ui->removeRadioButton})
         option->setEnabled(isChoosing);
     ui->syncRadioButton->setEnabled(isChoosing && !blocker.needsUserAction && hasPending);
-    const bool isChoiceUnavailable =
-        hasUnsynced ? ui->syncRadioButton->isChecked() && !ui->syncRadioButton->isEnabled()
-                    : !ui->removeRadioButton->isChecked();
+    const bool isDisabledSyncChosen = ui->syncRadioButton->isChecked() && !ui->syncRadioButton->isEnabled();
+    const bool isChoiceUnavailable = hasUnsynced ? isDisabledSyncChosen : !ui->removeRadioButton->isChecked();
     if (isChoosing && isChoiceUnavailable)
         ui->keepRadioButton->setChecked(true);
 

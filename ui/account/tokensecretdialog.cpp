@@ -36,11 +36,12 @@ TokenSecretDialog::TokenSecretDialog(const NewApiToken &token, const QString &co
     secretEdit->setCursorPosition(0);
 
     QLabel *explanation = createWrappingLabel();
-    explanation->setText(
-        token.credential.scope == AccessScope::AddOnly
-            ? tr("This command adds a reading to the tracker Weight. Repeating it adds nothing, so use a new "
-                 "Idempotency-Key for each reading.")
-            : tr("This command downloads the first page of your data."));
+    if (token.credential.scope == AccessScope::AddOnly)
+        explanation->setText(
+            tr("This command adds a reading to the tracker Weight. Repeating it adds nothing, so use a new "
+               "Idempotency-Key for each reading."));
+    else
+        explanation->setText(tr("This command downloads the first page of your data."));
     auto *commandEdit = new QPlainTextEdit(command);
     commandEdit->setObjectName(u"commandEdit"_s);
     commandEdit->setAccessibleName(tr("Example command"));

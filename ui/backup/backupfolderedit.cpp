@@ -44,16 +44,18 @@ void BackupFolderEdit::setStatus(const AutomaticBackupStatus &status)
     const bool isOn = !m_folder.isEmpty();
     m_folderLabel->setText(isOn ? QDir::toNativeSeparators(m_folder) : tr("Off"));
     m_folderLabel->setToolTip(plainToolTip(m_folderLabel->text()));
-    m_note->setText(isOn ? lastBackupText(status)
-                         : tr("Backs up your entries to a USB drive or a cloud folder."));
+    if (isOn)
+        m_note->setText(lastBackupText(status));
+    else
+        m_note->setText(tr("Backs up your entries to a USB drive or a cloud folder."));
     m_offButton->setEnabled(isOn);
     focusProxy()->setAccessibleDescription(m_folderLabel->text() + u'\n' + m_note->text());
 }
 
 void BackupFolderEdit::chooseFolder()
 {
-    auto *dialog = new QFileDialog(this, tr("Choose Backup Folder"),
-                                   m_folder.isEmpty() ? defaultFileDialogFolder() : m_folder);
+    const QString initialFolder = m_folder.isEmpty() ? defaultFileDialogFolder() : m_folder;
+    auto *dialog = new QFileDialog(this, tr("Choose Backup Folder"), initialFolder);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
     dialog->setOption(QFileDialog::ShowDirsOnly);

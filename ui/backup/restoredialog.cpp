@@ -37,19 +37,22 @@ QListWidgetItem *createBackupItem(const QString &text, const QString &path)
     return item;
 }
 
+QString backupSourceText(const RestoreReport &report)
+{
+    if (report.source.isLocalOnly())
+        return RestoreDialog::tr("The backup contains entries that were created without an account.");
+    return RestoreDialog::tr("The backup contains the entries of %1 at %2.")
+        .arg(report.source.username, report.source.serverOrigin);
+}
+
 QString restoreSummaryText(const RestoreReport &report)
 {
     const auto number = [](qint64 count) { return QLocale().toString(count); };
-    QStringList lines = {
-        report.source.isLocalOnly()
-            ? RestoreDialog::tr("The backup contains entries that were created without an account.")
-            : RestoreDialog::tr("The backup contains the entries of %1 at %2.")
-                  .arg(report.source.username, report.source.serverOrigin),
-        RestoreDialog::tr("Records to add: %1").arg(number(report.added)),
-
-        RestoreDialog::tr("Unchanged records: %1").arg(number(report.unchanged)),
-        RestoreDialog::tr("Records that are not in the backup and are kept: %1")
-            .arg(number(report.notInBackup))};
+    QStringList lines = {backupSourceText(report),
+                         RestoreDialog::tr("Records to add: %1").arg(number(report.added)),
+                         RestoreDialog::tr("Unchanged records: %1").arg(number(report.unchanged)),
+                         RestoreDialog::tr("Records that are not in the backup and are kept: %1")
+                             .arg(number(report.notInBackup))};
     if (report.skipped > 0)
         lines += RestoreDialog::tr("Records that are skipped because of a conflict: %1")
                      .arg(number(report.skipped));

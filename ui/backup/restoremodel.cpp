@@ -50,8 +50,10 @@ QVariant RestoreModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    if (role == Qt::CheckStateRole && index.column() == RecordColumn)
-        return int(m_selectedIds.contains(m_differences[index.row()].saved.id) ? Qt::Checked : Qt::Unchecked);
+    if (role == Qt::CheckStateRole && index.column() == RecordColumn) {
+        const bool isSelected = m_selectedIds.contains(m_differences[index.row()].saved.id);
+        return int(isSelected ? Qt::Checked : Qt::Unchecked);
+    }
     if (role == Qt::DisplayRole)
         return text(index).replace(u'\n', u" · "_s);
     if (role == Qt::ToolTipRole)

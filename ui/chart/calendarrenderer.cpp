@@ -8,6 +8,36 @@
 
 namespace daybook {
 
+namespace {
+
+QColor habitFillColor(HabitDay::State state, const QColor &habitColor, const QColor &textColor, bool isFaint)
+{
+    switch (state) {
+    case HabitDay::Done: return habitColor;
+    case HabitDay::Begun: return translucent(habitColor, 0.35F);
+    case HabitDay::Missed: return translucent(textColor, 0.14F);
+    case HabitDay::Skipped:
+    case HabitDay::Open: break;
+    }
+    return translucent(textColor, isFaint ? 0.03F : 0.07F);
+}
+
+/// Returns the total of \p habit or a symbol, which shows the state without color too.
+QString habitMark(const HabitDay &habit, const TrackerField &field, const QLocale &locale)
+{
+    const bool isDone = habit.state == HabitDay::Done;
+    const bool isSingleCheck = isDone && habit.total == Rational(1);
+    if (habit.total.sign() != 0 && !isSingleCheck)
+        return formatExact(field, habit.total, locale);
+    if (isDone)
+        return QStringLiteral("✓");
+    if (habit.state == HabitDay::Skipped)
+        return QStringLiteral("–");
+    return {};
+}
+
+} // namespace
+
 CalendarRenderer::CalendarRenderer(const TrackerStatistics &statistics, const QRectF &rect, const QFont &font,
                                    const QPalette &palette, const QLocale &locale)
     : m_statistics(statistics),
@@ -18,12 +48,14 @@ CalendarRenderer::CalendarRenderer(const TrackerStatistics &statistics, const QR
       m_weekCount(m_firstDay.daysTo(statistics.habitDays.lastKey()) / 7 + 1)
 {
     const qreal line = QFontMetricsF(font).height();
-    const QRectF area = rect.adjusted(hasWeeksAsRows() ? 0 : line * 2.4, line * 1.3, 0, 0);
+    const qreal weekdayLabelWidth = hasWeeksAsRows() ? 0 : line * 2.4;
+    const QRectF area = rect.adjusted(weekdayLabelWidth, line * 1.3, 0, 0);
     const auto weeks = static_cast<qreal>(m_weekCount);
     const qreal side = std::min(area.width() / weeks, area.height() / 7);
-    m_firstCell = {area.topLeft(), hasWeeksAsRows()
-                                       ? QSizeF(area.width() / 7, std::min(area.height() / weeks, line * 4))
-                                       : QSizeF(std::min(area.width() / weeks, side * 2.5), side)};
+    if (hasWeeksAsRows())
+        m_firstCell = {area.topLeft(), QSizeF(area.width() / 7, std::min(area.height() / weeks, line * 4))};
+    else
+        m_firstCell = {area.topLeft(), QSizeF(std::min(area.width() / weeks, side * 2.5), side)};
 }
 
 QRectF CalendarRenderer::cellOf(QDate day) const
@@ -32,9 +64,9 @@ QRectF CalendarRenderer::cellOf(QDate day) const
     const auto week = static_cast<qreal>(position.quot);
     const auto weekday = static_cast<qreal>(position.rem);
     const qreal gap = std::clamp(m_firstCell.height() / 14, 0.8, 2.0);
-    return m_firstCell
-        .translated(m_firstCell.width() * (hasWeeksAsRows() ? weekday : week),
-                    m_firstCell.height() * (hasWeeksAsRows() ? week : weekday))
+    const qreal column = hasWeeksAsRows() ? weekday : week;
+    const qreal row = hasWeeksAsRows() ? week : weekday;
+    return m_firstCell.translated(m_firstCell.width() * column, m_firstCell.height() * row)
         .adjusted(gap, gap, -gap, -gap);
 }
 
@@ -49,9 +81,9 @@ QString CalendarRenderer::dayText(QDate day) const
 {
     const HabitDay habit = m_statistics.habitDays.value(day);
     const TrackerField field = m_statistics.tracker.visibleFields().constFirst();
+    const QString openText = m_statistics.tracker.isExcused(day) ? tr("day off") : tr("no entry");
     // In the order of HabitDay::State.
-    const QStringList states{tr("done"), tr("begun"), tr("missed"), tr("skipped"),
-                             m_statistics.tracker.isExcused(day) ? tr("day off") : tr("no entry")};
+    const QStringList states{tr("done"), tr("begun"), tr("missed"), tr("skipped"), openText};
     QStringList parts{m_locale.toString(day, QLocale::LongFormat), states.at(habit.state)};
     if (habit.total.sign() != 0 && field.type != FieldType::CheckMark)
         parts += withUnit(formatExact(field, habit.total, m_locale), field.unit, m_locale);
@@ -77,9 +109,11 @@ void CalendarRenderer::paintHeadings(QPainter &painter) const
             painter.drawText(QRectF(cell.left() - line * 2.4, cell.top(), line * 2.4, cell.height()),
                              Qt::AlignVCenter | Qt::TextDontClip, name);
     }
-    for (auto day = m_statistics.habitDays.keyBegin();
-         day != m_statistics.habitDays.keyEnd() && !hasWeeksAsRows(); ++day) {
-        if (day->day() == 1 && day->daysTo(m_statistics.habitDays.lastKey()) > 14)
+    if (hasWeeksAsRows())
+        return;
+    constexpr int minLabeledDays = 14; // The name of a month needs some columns to its right.
+    for (auto day = m_statistics.habitDays.keyBegin(); day != m_statistics.habitDays.keyEnd(); ++day) {
+        if (day->day() == 1 && day->daysTo(m_statistics.habitDays.lastKey()) > minLabeledDays)
             painter.drawText(QRectF(cellOf(*day).left(), top, line * 4, line), Qt::AlignVCenter,
                              m_locale.standaloneMonthName(day->month(), QLocale::ShortFormat));
     }
@@ -103,27 +137,19 @@ void CalendarRenderer::paint(QPainter &painter) const
         const bool isFaint = day > m_statistics.today ||
                              (habit.state == HabitDay::Open && m_statistics.tracker.isExcused(day));
         painter.setPen(day == m_statistics.today ? QPen(text, 1.2) : QPen(Qt::NoPen));
-        painter.setBrush(isDone ? color
-                         : habit.state == HabitDay::Begun
-                             ? translucent(color, 0.35F)
-                             : translucent(text, habit.state == HabitDay::Missed ? 0.14F
-                                                 : isFaint                       ? 0.03F
-                                                                                 : 0.07F));
+        painter.setBrush(habitFillColor(habit.state, color, text, isFaint));
         const qreal radius = std::min(cell.height() / 5, 5.0);
         painter.drawRoundedRect(cell, radius, radius);
-        painter.setPen(QPen(isDone    ? m_palette.base().color()
-                            : isFaint ? m_palette.placeholderText().color()
-                                      : text,
-                            1.5));
+        QColor markColor = text;
+        if (isDone)
+            markColor = m_palette.base().color();
+        else if (isFaint)
+            markColor = m_palette.placeholderText().color();
+        painter.setPen(QPen(markColor, 1.5));
         if (notedDays.contains(day))
             painter.drawEllipse(cell.topRight() + QPointF(-radius - 1, radius + 1), 1, 1);
         if (hasWeeksAsRows()) {
-            // The symbols show the state without color too.
-            const bool showsTotal = habit.total.sign() != 0 && (!isDone || habit.total != Rational(1));
-            const QString mark = showsTotal ? formatExact(field, habit.total, m_locale)
-                                 : isDone   ? QStringLiteral("✓")
-                                 : habit.state == HabitDay::Skipped ? QStringLiteral("–")
-                                                                    : QString();
+            const QString mark = habitMark(habit, field, m_locale);
             painter.drawText(cell.adjusted(6, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
                              m_locale.toString(day.day()));
             painter.drawText(cell.adjusted(12, 0, 0, 0), Qt::AlignCenter | Qt::TextDontClip, mark);

@@ -24,13 +24,15 @@ public:
                      const QPalette &palette, const QLocale &locale);
 
     void paint(QPainter &painter) const;
-    bool hasWeeksAsRows() const { return m_weekCount <= 6; }
+    bool hasWeeksAsRows() const { return m_weekCount <= maxWeekRows; }
     QRectF cellOf(QDate day) const;
     QDate dayAt(const QPointF &position) const; ///< null outside the cells
     /// Returns the date of \p day, followed by its state.
     QString dayText(QDate day) const;
 
 private:
+    static constexpr int maxWeekRows = 6; ///< the most weeks that a month can overlap
+
     void paintHeadings(QPainter &painter) const;
 
     const TrackerStatistics &m_statistics;

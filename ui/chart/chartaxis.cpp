@@ -4,6 +4,7 @@
 #include "models/statistics/figuretext.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 namespace daybook {
@@ -18,9 +19,34 @@ double firstFittingStep(const QList<double> &steps, const Predicate &fits)
     if (const auto found = std::ranges::find_if(steps, fits); found != steps.end())
         return *found;
     double step = steps.last();
-    for (int i = 0; !fits(step); ++i)
-        step *= i % 3 == 1 ? 2.5 : 2;
+    constexpr std::array factors{2.0, 2.5, 2.0};
+    for (size_t i = 0; !fits(step); ++i)
+        step *= factors[i % factors.size()];
     return step;
+}
+
+/// Returns the number of decimal places that the multiples of a step of \p thousandths need.
+int decimalsForStep(double thousandths)
+{
+    if (thousandths < 10)
+        return 3;
+    if (thousandths < 100)
+        return 2;
+    if (thousandths < 1000)
+        return 1;
+    return 0;
+}
+
+/// Returns the preferred distances between the labels of a time axis, in buckets of \p unit.
+QList<double> timeAxisSteps(PeriodUnit unit)
+{
+    switch (unit) {
+    case PeriodUnit::Day: return {1, 2, 7};
+    case PeriodUnit::Month: return {1, 2, 3, 6, 12};
+    case PeriodUnit::Week:
+    case PeriodUnit::Year: break;
+    }
+    return {1};
 }
 
 QString bucketTickText(const TrackerStatistics &statistics, QDate day, const QLocale &locale)
@@ -48,24 +74,29 @@ QList<AxisTick> valueAxisTicks(double lowest, double highest, AxisScale scale, i
     double to = std::round(highest * factor);
     if (const double magnitude = std::abs(to); to - from <= magnitude * 1e-14) { // The precision of a double.
         const double margin = std::max(magnitude / 20, minStep);
-        from -= magnitude > 0 ? margin : 0;
+        if (magnitude > 0)
+            from -= margin;
         to += margin;
     }
-    const double step = firstFittingStep(
-        isDuration ? QList<double>{1, 2, 5, 10, 15, 30, 60} : QList<double>{minStep}, [&](double candidate) {
-            return std::ceil(to / candidate) - std::floor(from / candidate) < maxTicks;
-        });
+    const auto steps = isDuration ? QList<double>{1, 2, 5, 10, 15, 30, 60} : QList<double>{minStep};
+    const double step = firstFittingStep(steps, [&](double candidate) {
+        return std::ceil(to / candidate) - std::floor(from / candidate) < maxTicks;
+    });
 
-    const int decimals = step < 10 ? 3 : step < 100 ? 2 : step < 1000 ? 1 : 0;
+    constexpr double minExponentialValue = 1e13;
     const double first = std::floor(from / step);
     QList<AxisTick> ticks;
     for (int i = 0; first + i <= std::ceil(to / step); ++i) {
         const double units = (first + i) * step;
         const double value = units / factor;
-        const QString text = std::abs(value) >= 1e13 ? locale.toString(value, 'g', 14)
-                             : isDuration            ? formatExact({.key = {}, .type = FieldType::Duration},
-                                                                   Rational(qRound64(units), 60), locale)
-                                                     : locale.toString(value, 'f', decimals);
+        QString text;
+        if (std::abs(value) >= minExponentialValue)
+            text = locale.toString(value, 'g', 14);
+        else if (isDuration)
+            text =
+                formatExact({.key = {}, .type = FieldType::Duration}, Rational(qRound64(units), 60), locale);
+        else
+            text = locale.toString(value, 'f', decimalsForStep(step));
         ticks.append({value, text});
     }
     return ticks;
@@ -75,17 +106,15 @@ QList<AxisTick> timeAxisTicks(const TrackerStatistics &statistics, int maxTicks,
 {
     const QList<Bucket> &buckets = statistics.buckets;
     const PeriodUnit unit = statistics.bucketUnit;
-    const QList<double> steps = unit == PeriodUnit::Day     ? QList<double>{1, 2, 7}
-                                : unit == PeriodUnit::Month ? QList<double>{1, 2, 3, 6, 12}
-                                                            : QList<double>{1};
-    const qint64 step = qRound64(firstFittingStep(steps, [&](double candidate) {
+    const qint64 step = qRound64(firstFittingStep(timeAxisSteps(unit), [&](double candidate) {
         return static_cast<double>(buckets.size()) <= candidate * maxTicks;
     }));
     QList<AxisTick> ticks;
     for (qsizetype i = 0; i < buckets.size(); ++i) {
         const QDate day = buckets[i].range.from;
         // Months are counted from January, because its label shows the year.
-        const qint64 number = unit == PeriodUnit::Month ? day.year() * 12 + day.month() - 1 : i;
+        const int monthNumber = day.year() * 12 + day.month() - 1;
+        const qint64 number = unit == PeriodUnit::Month ? monthNumber : i;
         if (number % step == 0)
             ticks.append({static_cast<double>(i), bucketTickText(statistics, day, locale)});
     }

@@ -28,23 +28,30 @@ ChartData::ChartData(TrackerStatistics statistics, const QHash<QString, bool> &i
         return;
     const qsizetype count = hasBars() ? m_statistics.buckets.size() : m_statistics.points.size();
     for (qsizetype source = 0; source < count; ++source) {
-        const auto valueOf = [&](qsizetype field) -> std::optional<double> {
-            if (!hasBars()) {
-                const auto value = m_statistics.points.at(source).values[field];
-                return value ? std::optional(fromSteps(definition(field), *value).toDouble()) : std::nullopt;
-            }
-            const Bucket &bucket = m_statistics.buckets.at(source);
-            const auto &total = bucket.fields[field].total;
-            const bool isFuture = bucket.range.from > m_statistics.today && bucket.count == 0;
-            return total && !(isFuture && total->sign() == 0) ? std::optional(total->toDouble())
-                                                              : std::nullopt;
-        };
         ChartItem item{source, {}};
         for (const qsizetype field : std::as_const(m_fields))
-            item.values.append(valueOf(field));
+            item.values += hasBars() ? barValue(source, field) : pointValue(source, field);
         if (item.values.count(std::nullopt) < item.values.size())
             m_items.append(item);
     }
+}
+
+std::optional<double> ChartData::pointValue(qsizetype point, qsizetype field) const
+{
+    const auto value = m_statistics.points.at(point).values[field];
+    if (!value)
+        return {};
+    return fromSteps(definition(field), *value).toDouble();
+}
+
+std::optional<double> ChartData::barValue(qsizetype bar, qsizetype field) const
+{
+    const Bucket &bucket = m_statistics.buckets.at(bar);
+    const auto &total = bucket.fields[field].total;
+    const bool isFuture = bucket.range.from > m_statistics.today && bucket.count == 0;
+    if (!total || (isFuture && total->sign() == 0))
+        return {};
+    return total->toDouble();
 }
 
 QColor ChartData::color(qsizetype field, const QPalette &palette) const
@@ -64,7 +71,9 @@ bool ChartData::hasTarget(qsizetype field) const
 std::optional<double> ChartData::goal(qsizetype field) const
 {
     const auto value = definition(field).toDisplay(definition(field).goal().value_or(Goal()).value);
-    return value && !hasBars() ? std::optional(value->toDouble()) : std::nullopt;
+    if (!value || hasBars())
+        return {};
+    return value->toDouble();
 }
 
 QString ChartData::noteText(const EntryNote &note, const QLocale &locale)
@@ -103,19 +112,20 @@ QStringList ChartData::itemText(qsizetype item, const QLocale &locale) const
             const auto &total = bucket.fields[i].total;
             numbers += total ? totalText(i, *total, locale) : QString();
         }
-        const QString period =
-            periodText(bucket.range == bucket.period.range ? bucket.period : Period{bucket.range}, locale);
-        QStringList lines{bucket.isPartial ? tr("%1 (partial)").arg(period) : period,
-                          joinValues(m_definitions, numbers, locale)};
+        const bool isWholePeriod = bucket.range == bucket.period.range;
+        QString period = periodText(isWholePeriod ? bucket.period : Period{bucket.range}, locale);
+        if (bucket.isPartial)
+            period = tr("%1 (partial)").arg(period);
+        QStringList lines{period, joinValues(m_definitions, numbers, locale)};
         if (bucket.cost)
             lines += formatCost(*bucket.cost, locale);
         return lines;
     }
     const Reading &point = m_statistics.points[source];
-    for (qsizetype i = 0; i < m_definitions.size(); ++i)
-        numbers += point.values[i]
-                       ? formatValue(definition(i), fromSteps(definition(i), *point.values[i]), locale)
-                       : QString();
+    for (qsizetype i = 0; i < m_definitions.size(); ++i) {
+        const auto value = point.values[i];
+        numbers += value ? formatValue(definition(i), fromSteps(definition(i), *value), locale) : QString();
+    }
     QStringList lines{dateTimeText(point.recordedAt, locale), joinValues(m_definitions, numbers, locale)};
     QStringList remarks{point.label, point.note.simplified()};
     remarks.removeAll(QString());
@@ -160,6 +170,15 @@ QString ChartData::barCaption() const
     return isMeter ? tr("Consumption per year") : tr("Total per year");
 }
 
+QString ChartData::targetCaption(const TrackerField &field) const
+{
+    if (field.lowerLimit() && field.upperLimit())
+        return hasBars() ? tr("Dashed: range") : tr("Band: range");
+    if (!hasBars())
+        return tr("Dotted: limit");
+    return field.upperLimit() ? tr("Dashed: budget") : tr("Dashed: goal");
+}
+
 QString ChartData::caption() const
 {
     if (isCalendar())
@@ -174,15 +193,10 @@ QString ChartData::caption() const
     if (!m_statistics.irregularReadings.isEmpty())
         parts += tr("⚠ Suspect or falling reading");
     for (const qsizetype field : m_fields) {
-        const TrackerField &shown = definition(field);
         if (goal(field))
             parts += tr("Dashed: goal");
-        if (hasTarget(field) && shown.lowerLimit() && shown.upperLimit())
-            parts += hasBars() ? tr("Dashed: range") : tr("Band: range");
-        else if (hasTarget(field))
-            parts += !hasBars()           ? tr("Dotted: limit")
-                     : shown.upperLimit() ? tr("Dashed: budget")
-                                          : tr("Dashed: goal");
+        if (hasTarget(field))
+            parts += targetCaption(definition(field));
     }
     parts.removeDuplicates();
     const auto isPartialBar = [this](const ChartItem &item) {
@@ -201,10 +215,10 @@ QString ChartData::summary(const QLocale &locale) const
         return tr("Select a field in the legend.");
     if (m_items.isEmpty() && m_statistics.overall.count == 0)
         return tr("No entries in this period");
+    if (m_items.isEmpty() && m_statistics.tracker.kind == TrackerKind::Meter)
+        return tr("Consumption is shown between two readings. Add another reading.");
     if (m_items.isEmpty())
-        return m_statistics.tracker.kind == TrackerKind::Meter
-                   ? tr("Consumption is shown between two readings. Add another reading.")
-                   : tr("No values in this period");
+        return tr("No values in this period");
     QStringList sentences;
     for (const qsizetype field : m_fields) {
         const FieldStatistics &values = m_statistics.overall.fields[field];
@@ -216,7 +230,8 @@ QString ChartData::summary(const QLocale &locale) const
                              .arg(legendText(field), formatExact(definition(field), *values.minimum, locale),
                                   formatExact(definition(field), *values.maximum, locale));
     }
-    for (const EntryNote &note : m_statistics.notes.last(std::min<qsizetype>(m_statistics.notes.size(), 5)))
+    constexpr qsizetype maxNotes = 5;
+    for (const EntryNote &note : m_statistics.notes.last(std::min(m_statistics.notes.size(), maxNotes)))
         sentences += noteText(note, locale);
     return sentences.join(u' ');
 }

@@ -67,7 +67,10 @@ public:
     QString summary(const QLocale &locale) const;
 
 private:
+    std::optional<double> pointValue(qsizetype point, qsizetype field) const;
+    std::optional<double> barValue(qsizetype bar, qsizetype field) const;
     QString barCaption() const;
+    QString targetCaption(const TrackerField &field) const;
 
     TrackerStatistics m_statistics;
     QList<TrackerField> m_definitions;

@@ -18,6 +18,24 @@ constexpr int maxConnectedGapDays = 35;
 /// Qt takes quadratic time to antialias a long, flat line. Round caps hide the joints of shorter lines.
 constexpr qsizetype maxSegmentsPerStroke = 16;
 
+struct ChartPointStyle
+{
+    qreal radius;
+    float opacity;
+};
+
+/// Returns a smaller and fainter style for denser points. \p spacing is their average distance in pixels.
+ChartPointStyle chartPointStyle(qreal spacing)
+{
+    constexpr qreal sparseSpacing = 60;
+    constexpr qreal denseSpacing = 6;
+    if (spacing > sparseSpacing)
+        return {4, 0.8F};
+    if (spacing > denseSpacing)
+        return {3, 0.5F};
+    return {2, 0.3F};
+}
+
 QList<double> targetLimitsOf(const TrackerField &field)
 {
     QList<double> limits;
@@ -37,10 +55,10 @@ ChartRenderer::ChartRenderer(const ChartData &data, const QRectF &rect, const QF
       m_font(font),
       m_palette(palette),
       m_locale(locale),
-      m_lineHeight(QFontMetricsF(font).height()),
-      m_plot(rect.adjusted(0, m_lineHeight * (data.statistics().notes.isEmpty() ? 0.6 : 1.4), -1,
-                           -m_lineHeight * 1.55))
+      m_lineHeight(QFontMetricsF(font).height())
 {
+    const qreal topMarginLines = data.statistics().notes.isEmpty() ? 0.6 : 1.4;
+    m_plot = rect.adjusted(0, m_lineHeight * topMarginLines, -1, -m_lineHeight * 1.55);
     if (data.items().isEmpty())
         return;
     m_valueTicks = createValueTicks();
@@ -92,7 +110,8 @@ QList<AxisTick> ChartRenderer::createValueTicks() const
                 continue;
             // Keep the line apart from the edge of the plot.
             const double margin = (std::max(highest, level) - std::min(lowest, level)) / 20;
-            values << level + margin << (m_data.hasBars() ? level : level - margin);
+            values += level + margin;
+            values += m_data.hasBars() ? level : level - margin;
         }
     }
     const bool areIntegers = std::ranges::all_of(m_data.items(), [](const ChartItem &item) {
@@ -100,9 +119,11 @@ QList<AxisTick> ChartRenderer::createValueTicks() const
                                    [](const auto &value) { return !value || *value == std::floor(*value); });
     });
     const auto [lowest, highest] = std::ranges::minmax(values);
-    const AxisScale scale = areDurations  ? AxisScale::Duration
-                            : areIntegers ? AxisScale::Integer
-                                          : AxisScale::Decimal;
+    AxisScale scale = AxisScale::Decimal;
+    if (areDurations)
+        scale = AxisScale::Duration;
+    else if (areIntegers)
+        scale = AxisScale::Integer;
     const int maxTicks = std::clamp(static_cast<int>(m_plot.height() / (m_lineHeight * 1.6)) + 1, 3, 8);
     return valueAxisTicks(lowest, highest, scale, maxTicks, m_locale);
 }
@@ -127,13 +148,15 @@ qreal ChartRenderer::bucketX(qsizetype bucket) const
         return m_plot.left() + bucketWidth() * (static_cast<qreal>(bucket) + 0.5);
     const DateRange &range = m_data.statistics().buckets[bucket].range;
     const bool isLabeledByFirstDay = m_data.statistics().bucketUnit == PeriodUnit::Week;
-    return (dayX(range.from, 0) + dayX(isLabeledByFirstDay ? range.from : range.to, 1)) / 2;
+    const QDate lastDay = isLabeledByFirstDay ? range.from : range.to;
+    return (dayX(range.from, 0) + dayX(lastDay, 1)) / 2;
 }
 
 qreal ChartRenderer::itemX(const ChartItem &item) const
 {
-    return m_data.hasBars() ? bucketX(item.source)
-                            : timeX(m_data.statistics().points[item.source].recordedAt);
+    if (m_data.hasBars())
+        return bucketX(item.source);
+    return timeX(m_data.statistics().points[item.source].recordedAt);
 }
 
 qreal ChartRenderer::timeX(const EntryTime &recordedAt) const
@@ -153,7 +176,9 @@ qreal ChartRenderer::timeX(const EntryTime &recordedAt) const
 
 QList<EntryNote> ChartRenderer::notesAt(const QPointF &position) const
 {
-    QList<EntryNote> notes = position.y() < m_plot.top() ? m_data.statistics().notes : QList<EntryNote>();
+    if (position.y() >= m_plot.top())
+        return {};
+    QList<EntryNote> notes = m_data.statistics().notes;
     notes.removeIf([&](const EntryNote &note) {
         return std::abs(timeX(note.recordedAt) - position.x()) > m_lineHeight;
     });
@@ -181,15 +206,18 @@ QPointF ChartRenderer::positionOf(qsizetype item) const
 
 qsizetype ChartRenderer::itemAt(const QPointF &position) const
 {
+    if (m_data.items().isEmpty())
+        return -1;
     qsizetype nearest = -1;
-    qreal minDistance = m_data.hasBars() && !m_data.items().isEmpty() ? bucketWidth() / 2 : chartHitRadius;
+    qreal minDistance = m_data.hasBars() ? bucketWidth() / 2 : chartHitRadius;
     for (qsizetype i = 0; i < m_data.items().size(); ++i) {
         const ChartItem &item = m_data.items()[i];
         const qreal dx = itemX(item) - position.x();
         for (const auto &value : item.values) {
             if (!value)
                 continue;
-            const qreal distance = std::hypot(dx, m_data.hasBars() ? 0 : valueY(*value) - position.y());
+            const qreal dy = m_data.hasBars() ? 0 : valueY(*value) - position.y();
+            const qreal distance = std::hypot(dx, dy);
             if (distance <= minDistance) {
                 nearest = i;
                 minDistance = distance;
@@ -212,10 +240,10 @@ void ChartRenderer::paint(QPainter &painter) const
         painter.setPen(m_palette.placeholderText().color());
         painter.drawText(m_plot, Qt::AlignCenter | Qt::TextWordWrap, m_data.summary(m_locale));
     } else {
-        const auto layers = m_data.hasBars()
-                                ? QList{&ChartRenderer::paintBars, &ChartRenderer::paintTarget}
-                                : QList{&ChartRenderer::paintTarget, &ChartRenderer::paintGoal,
-                                        &ChartRenderer::paintPoints, &ChartRenderer::paintAverage};
+        const QList barLayers{&ChartRenderer::paintBars, &ChartRenderer::paintTarget};
+        const QList pointLayers{&ChartRenderer::paintTarget, &ChartRenderer::paintGoal,
+                                &ChartRenderer::paintPoints, &ChartRenderer::paintAverage};
+        const auto &layers = m_data.hasBars() ? barLayers : pointLayers;
         for (const auto paintLayer : layers) {
             for (qsizetype series = 0; series < m_data.fields().size(); ++series)
                 (this->*paintLayer)(painter, series);
@@ -228,23 +256,26 @@ void ChartRenderer::paint(QPainter &painter) const
 void ChartRenderer::paintAxes(QPainter &painter) const
 {
     const QColor labelColor = m_palette.placeholderText().color();
-    const auto drawGridLine = [&](qreal y, bool isBaseline) {
+    constexpr float gridOpacity = 0.08F;
+    constexpr float baselineOpacity = 0.22F;
+    const auto drawGridLine = [&](qreal y, float opacity) {
         painter.fillRect(QRectF(m_plot.left(), std::floor(y), m_plot.width(), 1),
-                         translucent(m_palette.text().color(), isBaseline ? 0.22F : 0.08F));
+                         translucent(m_palette.text().color(), opacity));
     };
     painter.setPen(labelColor);
     if (m_valueTicks.isEmpty())
-        drawGridLine(m_plot.bottom(), false);
+        drawGridLine(m_plot.bottom(), gridOpacity);
     for (const AxisTick &tick : m_valueTicks) {
         const qreal y = valueY(tick.position);
-        drawGridLine(y, tick.position == 0);
+        drawGridLine(y, tick.position == 0 ? baselineOpacity : gridOpacity);
         painter.drawText(QRectF(m_rect.left(), y - m_lineHeight,
                                 m_plot.left() - m_rect.left() - m_lineHeight / 2, m_lineHeight * 2),
                          Qt::AlignRight | Qt::AlignVCenter, tick.text);
     }
 
     const QFontMetricsF metrics(m_font);
-    const qreal tickWidth = m_lineHeight * (m_data.statistics().bucketUnit <= PeriodUnit::Week ? 4.5 : 3);
+    const qreal tickWidthInLines = m_data.statistics().bucketUnit <= PeriodUnit::Week ? 4.5 : 3;
+    const qreal tickWidth = m_lineHeight * tickWidthInLines;
     const int maxTicks = std::clamp(static_cast<int>(m_plot.width() / tickWidth), 1, 14);
     qreal freeFrom = m_rect.left();
     for (const AxisTick &tick : timeAxisTicks(m_data.statistics(), maxTicks, m_locale)) {
@@ -270,14 +301,18 @@ void ChartRenderer::paintTarget(QPainter &painter, qsizetype series) const
     const auto targetOf = [&](qsizetype bucket) {
         return m_data.definition(field).asOf(buckets[bucket].period.range.to);
     };
+    const auto leftEdgeOf = [&](qsizetype bucket) {
+        if (bucket == 0)
+            return m_plot.left();
+        if (bucket == buckets.size())
+            return m_plot.right();
+        return bucketX(bucket) - bucketWidth() / 2;
+    };
     for (qsizetype first = 0, last = 0; first < buckets.size(); first = ++last) {
         while (last + 1 < buckets.size() && targetOf(last + 1) == targetOf(first))
             ++last;
-        const qreal left = first == 0 ? m_plot.left() : bucketX(first) - bucketWidth() / 2;
-        const qreal right =
-            last + 1 == buckets.size() ? m_plot.right() : bucketX(last + 1) - bucketWidth() / 2;
         if (targetOf(first).hasTarget())
-            paintTargetBetween(painter, series, targetOf(first), left, right);
+            paintTargetBetween(painter, series, targetOf(first), leftEdgeOf(first), leftEdgeOf(last + 1));
     }
 }
 
@@ -314,18 +349,22 @@ void ChartRenderer::paintNotes(QPainter &painter) const
         painter.setPen(Qt::NoPen);
         painter.setBrush(color);
         painter.drawPolygon(QList<QPointF>{{x - 3.5, y - 3}, {x + 3.5, y - 3}, {x, y + 4}});
-        const qreal after = (i + 1 < notes.size() ? timeX(notes[i + 1].recordedAt) : m_rect.right()) - x - 14;
+        const qreal nextX = i + 1 < notes.size() ? timeX(notes[i + 1].recordedAt) : m_rect.right();
+        const qreal after = nextX - x - 14;
         const qreal before = x - 7 - freeFrom;
         const bool isBefore = after < metrics.horizontalAdvance(notes[i].text) && before > after;
-        const QString text = metrics.elidedText(notes[i].text, Qt::ElideRight, isBefore ? before : after);
+        const qreal space = isBefore ? before : after;
+        const QString text = metrics.elidedText(notes[i].text, Qt::ElideRight, space);
         const qreal width = metrics.horizontalAdvance(text);
         freeFrom = x + 7;
         if (text != notes[i].text && width < m_lineHeight * 4)
             continue;
         painter.setPen(m_palette.text().color());
-        painter.drawText(QRectF(isBefore ? x - 7 - width : x + 7, m_rect.top(), width, m_lineHeight),
-                         Qt::AlignVCenter | Qt::TextDontClip, text);
-        freeFrom += isBefore ? 0 : width + 7;
+        const qreal left = isBefore ? x - 7 - width : x + 7;
+        painter.drawText(QRectF(left, m_rect.top(), width, m_lineHeight), Qt::AlignVCenter | Qt::TextDontClip,
+                         text);
+        if (!isBefore)
+            freeFrom += width + 7;
     }
 }
 
@@ -349,12 +388,14 @@ void ChartRenderer::paintTargetBetween(QPainter &painter, qsizetype series, cons
 {
     const QList<double> limits = targetLimitsOf(definition);
     const bool isBand = !m_data.hasBars() && limits.size() == 2;
-    if (isBand)
+    if (isBand) {
         painter.fillRect(QRectF(QPointF(left, valueY(limits.last())), QPointF(right, valueY(limits.first()))),
                          seriesColor(series, 0.08F));
-    painter.setPen(
-        isBand ? QPen(seriesColor(series, 0.3F), 1, Qt::SolidLine, Qt::FlatCap)
-               : QPen(seriesColor(series), 1.5, m_data.hasBars() ? Qt::DashLine : Qt::DotLine, Qt::FlatCap));
+        painter.setPen(QPen(seriesColor(series, 0.3F), 1, Qt::SolidLine, Qt::FlatCap));
+    } else {
+        const Qt::PenStyle style = m_data.hasBars() ? Qt::DashLine : Qt::DotLine;
+        painter.setPen(QPen(seriesColor(series), 1.5, style, Qt::FlatCap));
+    }
     for (const double limit : limits)
         paintLevel(painter, limit, left, right);
 }
@@ -362,9 +403,9 @@ void ChartRenderer::paintTargetBetween(QPainter &painter, qsizetype series, cons
 void ChartRenderer::paintPoints(QPainter &painter, qsizetype series) const
 {
     const qreal spacing = m_plot.width() / static_cast<qreal>(m_data.items().size());
-    const qreal radius = spacing > 60 ? 4 : spacing > 6 ? 3 : 2;
+    const auto [radius, opacity] = chartPointStyle(spacing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(seriesColor(series, spacing > 60 ? 0.8F : spacing > 6 ? 0.5F : 0.3F));
+    painter.setBrush(seriesColor(series, opacity));
     for (const ChartItem &item : m_data.items()) {
         if (const auto value = item.values[series])
             painter.drawEllipse(QPointF(itemX(item), valueY(*value)), radius, radius);
@@ -414,12 +455,18 @@ void ChartRenderer::paintBars(QPainter &painter, qsizetype series) const
             continue;
         // A value that is tiny next to the others remains visible.
         const qreal height = std::max(std::abs(valueY(value) - baseline), 1.5);
-        const QRectF bar(itemX(item) + width * (static_cast<qreal>(series) - seriesCount / 2),
-                         value > 0 ? baseline - height : baseline, width, height);
-        const bool isPartial = m_data.statistics().buckets[item.source].isPartial;
-        painter.setPen(isPartial ? QPen(seriesColor(series), 1) : QPen(Qt::NoPen));
-        painter.setBrush(seriesColor(series, isPartial ? 0.2F : 0.8F));
-        painter.drawRoundedRect(isPartial ? bar.adjusted(0.5, 0.5, -0.5, -0.5) : bar, radius, radius);
+        const qreal top = value > 0 ? baseline - height : baseline;
+        const QRectF bar(itemX(item) + width * (static_cast<qreal>(series) - seriesCount / 2), top, width,
+                         height);
+        if (m_data.statistics().buckets[item.source].isPartial) {
+            painter.setPen(QPen(seriesColor(series), 1));
+            painter.setBrush(seriesColor(series, 0.2F));
+            painter.drawRoundedRect(bar.adjusted(0.5, 0.5, -0.5, -0.5), radius, radius);
+        } else {
+            painter.setPen(Qt::NoPen);
+            painter.setBrush(seriesColor(series, 0.8F));
+            painter.drawRoundedRect(bar, radius, radius);
+        }
     }
 }
 

@@ -46,8 +46,10 @@ void ChartView::setChartData(const ChartData &chartData)
                               statistics.tracker.id == m_data.statistics().tracker.id &&
                               statistics.overall.range == m_data.statistics().overall.range;
     m_data = chartData;
-    setAccessibleName(m_data.fields().isEmpty() ? tr("Chart")
-                                                : tr("Chart of %1").arg(statistics.tracker.title()));
+    if (m_data.fields().isEmpty())
+        setAccessibleName(tr("Chart"));
+    else
+        setAccessibleName(tr("Chart of %1").arg(statistics.tracker.title()));
     if (!hasSameItems)
         setHoveredItem(-1);
     if (m_data.hasBars())
@@ -66,10 +68,12 @@ void ChartView::setCurrentEntry(const std::optional<RecordId> &id)
 void ChartView::setCurrentItem(qsizetype item)
 {
     m_currentItem = item;
-    if (item >= 0)
+    if (item >= 0) {
         m_currentEntry = m_data.entryId(item);
-    setAccessibleDescription(item < 0 ? m_data.summary(locale())
-                                      : m_data.itemText(item, locale()).join(u", "_s));
+        setAccessibleDescription(m_data.itemText(item, locale()).join(u", "_s));
+    } else {
+        setAccessibleDescription(m_data.summary(locale()));
+    }
     update();
 }
 
@@ -88,13 +92,16 @@ void ChartView::setHoveredItem(qsizetype item)
 {
     if (std::exchange(m_hoveredItem, item) == item)
         return;
-    setCursor(item >= 0 && m_data.entryId(item) ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    const bool isClickable = item >= 0 && m_data.entryId(item);
+    setCursor(isClickable ? Qt::PointingHandCursor : Qt::ArrowCursor);
     update();
 }
 
 void ChartView::activateCurrentItem()
 {
-    if (const auto id = m_currentItem < 0 ? std::nullopt : m_data.entryId(m_currentItem))
+    if (m_currentItem < 0)
+        return;
+    if (const auto id = m_data.entryId(m_currentItem))
         Q_EMIT entryActivated(*id);
 }
 
@@ -115,11 +122,12 @@ void ChartView::paintEvent(QPaintEvent *)
     }
     if (m_currentItem >= 0 && (!m_data.hasBars() || m_isKeyboardUsed))
         renderer.paintHighlight(painter, m_currentItem);
-    if (m_hoveredItem >= 0)
+    if (m_hoveredItem >= 0) {
         renderer.paintHighlight(painter, m_hoveredItem);
-    if (const qsizetype item = m_hoveredItem < 0 && m_isKeyboardUsed ? m_currentItem : m_hoveredItem;
-        item >= 0)
-        paintDetails(painter, item, renderer.positionOf(item));
+        paintDetails(painter, m_hoveredItem, renderer.positionOf(m_hoveredItem));
+    } else if (m_isKeyboardUsed && m_currentItem >= 0) {
+        paintDetails(painter, m_currentItem, renderer.positionOf(m_currentItem));
+    }
 }
 
 /// Paints the text of \p item in a box beside \p anchor. Unlike a tooltip, the box also follows the keyboard.
@@ -129,14 +137,15 @@ void ChartView::paintDetails(QPainter &painter, qsizetype item, const QPointF &a
     const QStringList lines = m_data.itemText(item, locale());
     QFont bold = font();
     bold.setBold(true);
+    const auto fontOf = [&](qsizetype index) { return index == valueLine ? bold : font(); };
     const qreal lineHeight = fontMetrics().height();
     const qreal padding = lineHeight / 2;
     qreal textWidth = 0;
     for (qsizetype i = 0; i < lines.size(); ++i)
-        textWidth =
-            std::max(textWidth, QFontMetricsF(i == valueLine ? bold : font()).horizontalAdvance(lines[i]));
+        textWidth = std::max(textWidth, QFontMetricsF(fontOf(i)).horizontalAdvance(lines[i]));
     const bool isOnLeft = anchor.x() > width() / 2.0;
-    const qreal space = (isOnLeft ? anchor.x() : width() - anchor.x()) - lineHeight - padding * 2 - 1;
+    const qreal edgeDistance = isOnLeft ? anchor.x() : width() - anchor.x();
+    const qreal space = edgeDistance - lineHeight - padding * 2 - 1;
     textWidth = std::min({textWidth + 2, space, lineHeight * 28});
 
     QRectF box(0, 0, textWidth + padding * 2, lineHeight * static_cast<qreal>(lines.size()) + padding * 1.5);
@@ -148,7 +157,7 @@ void ChartView::paintDetails(QPainter &painter, qsizetype item, const QPointF &a
     painter.drawRoundedRect(box, 6, 6);
     QRectF line(box.left() + padding, box.top() + padding * 0.75, textWidth, lineHeight);
     for (qsizetype i = 0; i < lines.size(); ++i, line.translate(0, lineHeight)) {
-        painter.setFont(i == valueLine ? bold : font());
+        painter.setFont(fontOf(i));
         painter.setPen(palette().color(i == 0 ? QPalette::PlaceholderText : QPalette::Text));
         painter.drawText(line, Qt::AlignVCenter | Qt::TextDontClip,
                          QFontMetricsF(painter.font()).elidedText(lines[i], Qt::ElideRight, textWidth));
@@ -177,8 +186,9 @@ void ChartView::keyPressEvent(QKeyEvent *event)
 void ChartView::mouseMoveEvent(QMouseEvent *event)
 {
     const ChartRenderer renderer = createRenderer();
+    constexpr qsizetype maxNotes = 10;
     QStringList notes;
-    for (const EntryNote &note : renderer.notesAt(event->position()).mid(0, 10))
+    for (const EntryNote &note : renderer.notesAt(event->position()).mid(0, maxNotes))
         notes += ChartData::noteText(note, locale());
     setToolTip(notes.isEmpty() ? QString() : plainToolTip(notes.join(u'\n')));
     setHoveredItem(notes.isEmpty() ? renderer.itemAt(event->position()) : -1);
@@ -186,8 +196,9 @@ void ChartView::mouseMoveEvent(QMouseEvent *event)
 
 void ChartView::mousePressEvent(QMouseEvent *event)
 {
-    const qsizetype item =
-        event->button() == Qt::LeftButton ? createRenderer().itemAt(event->position()) : -1;
+    if (event->button() != Qt::LeftButton)
+        return;
+    const qsizetype item = createRenderer().itemAt(event->position());
     if (item < 0)
         return;
     m_isKeyboardUsed = false;

@@ -33,9 +33,11 @@ CorrelationRenderer::Axis CorrelationRenderer::axisFor(const QList<const DayValu
     const auto [lowest, highest] = std::ranges::minmax(values.isEmpty() ? QList{0.0, 1.0} : values);
     const bool areIntegers =
         std::ranges::all_of(values, [](double value) { return value == std::floor(value); });
-    const AxisScale scale = sides.first()->field.isDuration() ? AxisScale::Duration
-                            : areIntegers                     ? AxisScale::Integer
-                                                              : AxisScale::Decimal;
+    AxisScale scale = AxisScale::Decimal;
+    if (sides.first()->field.isDuration())
+        scale = AxisScale::Duration;
+    else if (areIntegers)
+        scale = AxisScale::Integer;
     return {valueAxisTicks(lowest, highest, scale,
                            std::clamp(static_cast<int>(length / (m_line * 2.5)), 3, 7), m_locale)};
 }
@@ -51,7 +53,10 @@ qreal CorrelationRenderer::labelWidth(const Axis &axis) const
 QColor CorrelationRenderer::colorOf(const DayValues &side) const
 {
     // The colors of two trackers can be alike, whereas blue and orange suit color blindness too.
-    return trackerColor(trackerColors().at(&side == &m_correlation.first ? 1 : 2), m_palette);
+    constexpr int blue = 1;
+    constexpr int orange = 2;
+    const bool isFirst = &side == &m_correlation.first;
+    return trackerColor(trackerColors().at(isFirst ? blue : orange), m_palette);
 }
 
 void CorrelationRenderer::paintTitle(QPainter &painter, const QRectF &rect, const DayValues &side,
@@ -69,20 +74,22 @@ void CorrelationRenderer::paintAxis(QPainter &painter, const QRectF &plot, const
 {
     const QColor gridColor = translucent(m_palette.text().color(), 0.08F);
     const qreal width = labelWidth(axis);
+    const auto drawLabel = [&painter](const QPointF &center, const QString &text) {
+        painter.drawText(QRectF(center, QSizeF()), Qt::AlignCenter | Qt::TextDontClip, text);
+    };
     painter.setPen(color);
     for (const AxisTick &tick : axis.ticks) {
         const qreal x = plot.left() + plot.width() * axis.fractionOf(tick.position);
         const qreal y = plot.bottom() - plot.height() * axis.fractionOf(tick.position);
-        const QPointF center =
-            edge == Qt::BottomEdge
-                ? QPointF(x, plot.bottom() + m_line)
-                : QPointF(edge == Qt::LeftEdge ? plot.left() - width / 2 - 2 : plot.right() + width / 2 + 2,
-                          y);
-        painter.drawText(QRectF(center, QSizeF()), Qt::AlignCenter | Qt::TextDontClip, tick.text);
-        if (edge != Qt::RightEdge)
-            painter.fillRect(edge == Qt::BottomEdge ? QRectF(x, plot.top(), 1, plot.height())
-                                                    : QRectF(plot.left(), y, plot.width(), 1),
-                             gridColor);
+        if (edge == Qt::BottomEdge) {
+            drawLabel({x, plot.bottom() + m_line}, tick.text);
+            painter.fillRect(QRectF(x, plot.top(), 1, plot.height()), gridColor);
+        } else if (edge == Qt::LeftEdge) {
+            drawLabel({plot.left() - width / 2 - 2, y}, tick.text);
+            painter.fillRect(QRectF(plot.left(), y, plot.width(), 1), gridColor);
+        } else {
+            drawLabel({plot.right() + width / 2 + 2, y}, tick.text);
+        }
     }
 }
 
@@ -94,15 +101,17 @@ void CorrelationRenderer::paintTimeline(QPainter &painter, const QRectF &rect) c
         !first.field.displayUnit().isEmpty() && first.field.displayUnit() == second.field.displayUnit();
     const Axis left = axisFor(sharesAxis ? QList{&first, &second} : QList{&first}, rect.height());
     const Axis right = sharesAxis ? left : axisFor({&second}, rect.height());
-    const QRectF plot =
-        rect.adjusted(labelWidth(left), m_line * 2, sharesAxis ? -4 : -labelWidth(right), -m_line * 2.8);
+    const qreal rightMargin = sharesAxis ? 4 : labelWidth(right);
+    const QRectF plot = rect.adjusted(labelWidth(left), m_line * 2, -rightMargin, -m_line * 2.8);
     const QRectF title(rect.topLeft(), QSizeF(rect.width() / 2 - 4, m_line));
     paintTitle(painter, title, first, Qt::AlignLeft);
     paintTitle(painter, title.translated(rect.width() / 2 + 4, 0), second, Qt::AlignRight);
-    paintAxis(painter, plot, left, Qt::LeftEdge,
-              sharesAxis ? m_palette.placeholderText().color() : colorOf(first));
-    if (!sharesAxis)
+    if (sharesAxis) {
+        paintAxis(painter, plot, left, Qt::LeftEdge, m_palette.placeholderText().color());
+    } else {
+        paintAxis(painter, plot, left, Qt::LeftEdge, colorOf(first));
         paintAxis(painter, plot, right, Qt::RightEdge, colorOf(second));
+    }
     QList<QDate> days = first.values.keys();
     days += second.values.keys();
     if (days.isEmpty())
@@ -114,13 +123,15 @@ void CorrelationRenderer::paintTimeline(QPainter &painter, const QRectF &rect) c
     const auto dayX = [&](QDate day) {
         return plot.left() + dayWidth * (static_cast<qreal>(range.from.daysTo(day)) + 0.5);
     };
-    const QString format =
-        namedDateFormat(m_locale, range.dayCount() > 366 ? QStringView(u"yM") : QStringView(u"Md"));
+    const bool exceedsYear = range.dayCount() > 366;
+    const QString format = namedDateFormat(m_locale, exceedsYear ? QStringView(u"yM") : QStringView(u"Md"));
     const auto step = static_cast<qint64>(m_line * 5.5 / dayWidth) + 1;
     painter.setPen(m_palette.placeholderText().color());
     for (QDate day = from.addDays(step / 3); day <= to; day = day.addDays(step))
         painter.drawText(QRectF(dayX(day), plot.bottom() + m_line, 0, 0), Qt::AlignCenter | Qt::TextDontClip,
                          m_locale.toString(day, format));
+    constexpr qreal denseDayWidth = 6;
+    const qreal radius = dayWidth > denseDayWidth ? 2 : 1.2;
     for (const auto &[side, axis] : {std::pair(&first, &left), std::pair(&second, &right)}) {
         QPointF previous;
         painter.setBrush(colorOf(*side));
@@ -130,7 +141,8 @@ void CorrelationRenderer::paintTimeline(QPainter &painter, const QRectF &rect) c
             painter.setPen(QPen(translucent(colorOf(*side), 0.45F), 1));
             if (side->values.contains(day.addDays(-1)))
                 painter.drawLine(previous, point);
-            painter.drawEllipse(previous = point, dayWidth > 6 ? 2 : 1.2, dayWidth > 6 ? 2 : 1.2);
+            painter.drawEllipse(point, radius, radius);
+            previous = point;
         }
     }
 }

@@ -25,8 +25,8 @@ QSize HabitCalendar::minimumSizeHint() const { return QSize(10, 7) * fontMetrics
 void HabitCalendar::setStatistics(const TrackerStatistics &statistics)
 {
     const bool isSameTracker = std::exchange(m_statistics, statistics).tracker.id == statistics.tracker.id;
-    setCurrentDay(isSameTracker && statistics.habitDays.contains(m_currentDay) ? m_currentDay
-                                                                               : statistics.today);
+    const bool keepsDay = isSameTracker && statistics.habitDays.contains(m_currentDay);
+    setCurrentDay(keepsDay ? m_currentDay : statistics.today);
 }
 
 void HabitCalendar::setCurrentDay(QDate day)
@@ -91,8 +91,14 @@ void HabitCalendar::keyPressEvent(QKeyEvent *event)
     case Qt::Key_End: return setCurrentDay(m_statistics.today);
     case Qt::Key_Return:
     case Qt::Key_Enter:
-    case Qt::Key_Space: return event->isAutoRepeat() ? void() : toggleCheck();
-    case Qt::Key_S: return event->isAutoRepeat() ? void() : toggleSkip();
+    case Qt::Key_Space:
+        if (!event->isAutoRepeat())
+            toggleCheck();
+        return;
+    case Qt::Key_S:
+        if (!event->isAutoRepeat())
+            toggleSkip();
+        return;
     default: QWidget::keyPressEvent(event);
     }
 }
@@ -100,7 +106,8 @@ void HabitCalendar::keyPressEvent(QKeyEvent *event)
 void HabitCalendar::mouseMoveEvent(QMouseEvent *event)
 {
     const QDate day = dayAt(event->position());
-    setCursor(day.isValid() && day <= m_statistics.today ? Qt::PointingHandCursor : Qt::ArrowCursor);
+    const bool isCheckable = day.isValid() && day <= m_statistics.today;
+    setCursor(isCheckable ? Qt::PointingHandCursor : Qt::ArrowCursor);
     setToolTip(day.isValid() ? plainToolTip(createRenderer().dayText(day)) : QString());
 }
 
@@ -127,11 +134,12 @@ void HabitCalendar::contextMenuEvent(QContextMenuEvent *event)
     const bool isDone = m_statistics.habitDays.value(m_currentDay).state == HabitDay::Done;
     menu->addAction(isDone ? tr("Un&check") : tr("&Check"), this, &HabitCalendar::toggleCheck)
         ->setEnabled(m_currentDay <= m_statistics.today);
-    menu->addAction(m_statistics.tracker.skippedDays.contains(m_currentDay) ? tr("Do Not &Skip")
-                                                                            : tr("&Skip This Day"),
-                    this, &HabitCalendar::toggleSkip);
-    menu->popup(isMouse ? event->globalPos()
-                        : mapToGlobal(createRenderer().cellOf(m_currentDay).center().toPoint()));
+    const bool isSkipped = m_statistics.tracker.skippedDays.contains(m_currentDay);
+    menu->addAction(isSkipped ? tr("Do Not &Skip") : tr("&Skip This Day"), this, &HabitCalendar::toggleSkip);
+    if (isMouse)
+        menu->popup(event->globalPos());
+    else
+        menu->popup(mapToGlobal(createRenderer().cellOf(m_currentDay).center().toPoint()));
 }
 
 } // namespace daybook

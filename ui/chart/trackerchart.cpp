@@ -138,8 +138,8 @@ void TrackerChart::updateLegend()
     m_view->setHidden(chart.isCalendar());
     m_calendar->setVisible(chart.isCalendar());
     // A tracker can lose its other fields while the primary field is hidden, so keep that button.
-    const qsizetype buttonCount =
-        fieldCount == 1 && (chart.isCalendar() || !chart.fields().isEmpty()) ? 0 : fieldCount;
+    const bool showsOnlyField = fieldCount == 1 && (chart.isCalendar() || !chart.fields().isEmpty());
+    const qsizetype buttonCount = showsOnlyField ? 0 : fieldCount;
     while (m_legendButtons.size() > buttonCount) {
         m_legendButtons.last()->hide();
         m_legendButtons.takeLast()->deleteLater();
@@ -148,7 +148,10 @@ void TrackerChart::updateLegend()
         auto *button = new LegendButton(this);
         button->setToolTip(tr("Show or hide this field in the chart"));
         m_legend->addWidget(button);
-        setTabOrder(field == 0 ? static_cast<QWidget *>(m_view) : m_legendButtons.last(), button);
+        QWidget *previous = m_view;
+        if (field > 0)
+            previous = m_legendButtons.last();
+        setTabOrder(previous, button);
         m_legendButtons.append(button);
         connect(button, &LegendButton::clicked, this, [this, field](bool isShown) {
             const ChartData current = m_view->chartData();
@@ -162,8 +165,10 @@ void TrackerChart::updateLegend()
     }
     m_fieldLabel->setText(fieldCount == 1 ? chart.legendText(0) : QString());
     m_fieldLabel->setVisible(buttonCount == 0);
-    m_caption->setText(chart.isCalendar() ? tr("Click a day to check it, or right-click to skip it")
-                                          : chart.caption());
+    if (chart.isCalendar())
+        m_caption->setText(tr("Click a day to check it, or right-click to skip it"));
+    else
+        m_caption->setText(chart.caption());
     m_labels->setStatistics(chart.statistics(), chart.color(0, palette()));
     m_labels->setVisible(LabelBreakdown::appliesTo(chart.statistics()));
 }

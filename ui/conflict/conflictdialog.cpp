@@ -80,9 +80,12 @@ void ConflictDialog::updateConflict()
         ui->keepLocalButton->setText(tr("&Restore Entry"));
         ui->keepServerButton->setText(tr("&Delete Entry"));
     } else {
-        ui->descriptionLabel->setText(
-            isEntry ? tr("This entry was also changed on another device. Choose which version to keep.")
-                    : tr("Another device made a different change. Choose which version to keep."));
+        if (isEntry)
+            ui->descriptionLabel->setText(
+                tr("This entry was also changed on another device. Choose which version to keep."));
+        else
+            ui->descriptionLabel->setText(
+                tr("Another device made a different change. Choose which version to keep."));
         ui->keepLocalButton->setText(tr("Keep &Local Version"));
         ui->keepServerButton->setText(tr("Keep Server &Version"));
     }

@@ -162,7 +162,8 @@ ConflictGrid::Side ConflictGrid::sideOfRow(const Row &row, Side kept) const
     if (isDeleteConflict())
         return kept;
     const bool isLocal = kept == Side::Local;
-    if (!row.part.differs(m_merged[kept], isLocal ? *m_conflict.local : *m_conflict.remote))
+    const Fields &keptFields = isLocal ? *m_conflict.local : *m_conflict.remote;
+    if (!row.part.differs(m_merged[kept], keptFields))
         return kept;
     return isLocal ? Side::Server : Side::Local;
 }
@@ -201,8 +202,10 @@ std::optional<Fields> ConflictGrid::selectedFields() const
         return m_deletionRow.local->isChecked() ? m_conflict.local : m_conflict.remote;
     Fields fields = m_merged[Side::Server];
     for (const Row &row : m_fieldRows) {
-        if (row.isActive)
-            fields = row.part.copied(row.local->isChecked() ? *m_conflict.local : *m_conflict.remote, fields);
+        if (!row.isActive)
+            continue;
+        const Fields &chosen = row.local->isChecked() ? *m_conflict.local : *m_conflict.remote;
+        fields = row.part.copied(chosen, fields);
     }
     return fields;
 }

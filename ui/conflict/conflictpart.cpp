@@ -30,9 +30,10 @@ QList<ConflictPart> definitionParts(const QString &map, const Fields &local, con
             continue;
         }
         for (const QStringList names = differingFields(localDefinition, remoteDefinition);
-             const QString &name : names)
-            parts +=
-                ConflictPart{{map, key}, unitProperties.contains(name) ? unitProperties : QStringList{name}};
+             const QString &name : names) {
+            const QStringList properties = unitProperties.contains(name) ? unitProperties : QStringList{name};
+            parts += ConflictPart{{map, key}, properties};
+        }
     }
     return parts;
 }
@@ -61,10 +62,12 @@ QList<ConflictPart> ConflictPart::differencesIn(const RecordConflict &conflict)
         // Choosing a side of a set would drop the elements that the other side has added.
         if (field.type == Field::TextSet && !conflicts.contains(field.name))
             continue;
-        const QList<ConflictPart> candidates =
-            field.mergeDepth > 1 ? definitionParts(field.name, *conflict.local, *conflict.remote)
-                                 : QList{ConflictPart{{}, conflict.collection.mergeUnit(field.name)}};
-        for (const ConflictPart &part : candidates) {
+        QList<ConflictPart> candidates;
+        if (field.mergeDepth > 1)
+            candidates = definitionParts(field.name, *conflict.local, *conflict.remote);
+        else
+            candidates += ConflictPart{{}, conflict.collection.mergeUnit(field.name)};
+        for (const ConflictPart &part : std::as_const(candidates)) {
             if (part.differs(*conflict.local, *conflict.remote) && !parts.contains(part))
                 parts += part;
         }

@@ -102,8 +102,9 @@ void WrappingRadioButton::paintCard(QPainter &painter) const
     tint.setAlpha(isChecked() ? checkedTintAlpha : 0);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(
-        QPen(isChecked() || hasFocus() ? highlight : palette().color(QPalette::Mid), hasFocus() ? 2 : 1));
+    const bool isHighlighted = isChecked() || hasFocus();
+    const QColor frameColor = isHighlighted ? highlight : palette().color(QPalette::Mid);
+    painter.setPen(QPen(frameColor, hasFocus() ? 2 : 1));
     const QRectF card = QRectF(rect()).adjusted(1, 1, -1, -1);
     painter.setBrush(palette().color(QPalette::Button));
     painter.drawRoundedRect(card, 3, 3);

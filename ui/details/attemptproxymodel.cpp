@@ -16,10 +16,9 @@ QVariant operationData(const Operation &operation, Instant now, int role)
     case Qt::DecorationRole: return operationTypeIcon(operation.type);
     case Qt::ToolTipRole: {
         const QString id = AttemptProxyModel::tr("Operation ID: %1").arg(operation.id.toString());
-        return operation.lastErrorDetail.isEmpty()
-                   ? id
-                   : plainToolTip(
-                         AttemptProxyModel::tr("%1\nLast error: %2").arg(id, operation.lastErrorDetail));
+        if (operation.lastErrorDetail.isEmpty())
+            return id;
+        return plainToolTip(AttemptProxyModel::tr("%1\nLast error: %2").arg(id, operation.lastErrorDetail));
     }
     default: return {};
     }
@@ -57,8 +56,9 @@ QVariant AttemptProxyModel::data(const QModelIndex &index, int role) const
         attempt.isValid())
         return attemptData(attempt.value<Attempt>(), m_clock.now(), role);
     const QVariant operation = QIdentityProxyModel::data(index, AttemptModel::OperationRole);
-    return operation.isValid() ? operationData(operation.value<Operation>(), m_clock.now(), role)
-                               : QVariant();
+    if (!operation.isValid())
+        return {};
+    return operationData(operation.value<Operation>(), m_clock.now(), role);
 }
 
 } // namespace daybook

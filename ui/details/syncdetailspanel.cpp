@@ -309,10 +309,11 @@ void SyncDetailsPanel::setTrackers(const TrackerList &trackers)
 
 void SyncDetailsPanel::setSelectedCount(int count)
 {
-    d->placeholderLabel->setText(
-        count > 1
-            ? tr("%Ln entry(s) selected.\nSelect a single entry to see its sync details.", nullptr, count)
-            : tr("Select an entry to see its sync details."));
+    if (count > 1)
+        d->placeholderLabel->setText(
+            tr("%Ln entry(s) selected.\nSelect a single entry to see its sync details.", nullptr, count));
+    else
+        d->placeholderLabel->setText(tr("Select an entry to see its sync details."));
 }
 
 void SyncDetailsPanel::setBlocker(const SyncBlocker &blocker)

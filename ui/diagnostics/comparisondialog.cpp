@@ -37,9 +37,10 @@ QString comparisonSummary(const ServerComparison &comparison)
     const auto unsynced = static_cast<int>(comparison.unsyncedCount);
     QStringList sentences{ComparisonDialog::tr("%Ln synced record(s) compared with the server.", nullptr,
                                                static_cast<int>(comparison.comparedCount))};
-    sentences << (mismatches > 0
-                      ? ComparisonDialog::tr("%Ln record(s) must be repaired.", nullptr, mismatches)
-                      : ComparisonDialog::tr("No repair is needed."));
+    if (mismatches > 0)
+        sentences << ComparisonDialog::tr("%Ln record(s) must be repaired.", nullptr, mismatches);
+    else
+        sentences << ComparisonDialog::tr("No repair is needed.");
     if (notDownloaded > 0)
         sentences << ComparisonDialog::tr("The next sync will download %Ln change(s).", nullptr,
                                           notDownloaded);

@@ -66,14 +66,14 @@ DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
                 DatabaseErrorDialog::tr("Your entries are safe. Free up space on the disk that contains this "
                                         "folder, then try again:\n%1")
                     .arg(folder)};
-    default:
-        return {DatabaseErrorDialog::tr("The database cannot be opened."),
-                isNetworkPath(folder)
-                    ? error.detail + u'.'
-                    : DatabaseErrorDialog::tr(
-                          "Check that this folder exists and is readable and writable, then try again:\n%1")
-                          .arg(folder)};
+    default: break;
     }
+    const QString summary = DatabaseErrorDialog::tr("The database cannot be opened.");
+    if (isNetworkPath(folder))
+        return {summary, error.detail + u'.'};
+    return {summary, DatabaseErrorDialog::tr(
+                         "Check that this folder exists and is readable and writable, then try again:\n%1")
+                         .arg(folder)};
 }
 
 } // namespace
@@ -101,19 +101,23 @@ DatabaseErrorDialog::DatabaseErrorDialog(const Error &error, const QString &fold
     // its default button postpones the decision.
     QPushButton *closeButton = addButton(parent ? tr("Not Now") : tr("Quit"), QMessageBox::RejectRole);
     setEscapeButton(closeButton);
-    setDefaultButton(parent            ? closeButton
-                     : m_recoverButton ? m_recoverButton
-                     : m_retryButton   ? m_retryButton
-                                       : closeButton);
+    QPushButton *fixButton = m_recoverButton ? m_recoverButton : m_retryButton;
+    if (fixButton && !parent)
+        setDefaultButton(fixButton);
+    else
+        setDefaultButton(closeButton);
 }
 
 DatabaseErrorDialog::Action DatabaseErrorDialog::selectedAction() const
 {
     const QAbstractButton *clicked = clickedButton();
-    return !clicked                     ? Action::None
-           : clicked == m_recoverButton ? Action::Recover
-           : clicked == m_retryButton   ? Action::Retry
-                                        : Action::None;
+    if (!clicked)
+        return Action::None;
+    if (clicked == m_recoverButton)
+        return Action::Recover;
+    if (clicked == m_retryButton)
+        return Action::Retry;
+    return Action::None;
 }
 
 QString recoveryReportText(const RecoveryReport &report)

@@ -38,7 +38,8 @@ DateTimeEdit::DateTimeEdit(Parts parts, std::function<QDate()> today, QWidget *p
 
 std::optional<TypedDateTime> DateTimeEdit::parseText() const
 {
-    return TypedDateTime::parse(text(), locale(), m_today ? m_today() : QDate());
+    const QDate today = m_today ? m_today() : QDate();
+    return TypedDateTime::parse(text(), locale(), today);
 }
 
 std::optional<TypedDateTime> DateTimeEdit::value() const
@@ -48,8 +49,9 @@ std::optional<TypedDateTime> DateTimeEdit::value() const
         (m_parts == Parts::Time && typed->date.isValid()) ||
         (m_parts != Parts::DateAndTime && typed->utcOffset))
         return {};
-    return TypedDateTime{typed->date.isValid() ? typed->date : m_previous.date,
-                         typed->time.isValid() ? typed->time : m_previous.time, typed->utcOffset};
+    const QDate day = typed->date.isValid() ? typed->date : m_previous.date;
+    const QTime time = typed->time.isValid() ? typed->time : m_previous.time;
+    return TypedDateTime{day, time, typed->utcOffset};
 }
 
 void DateTimeEdit::setValue(const TypedDateTime &value)
@@ -70,8 +72,9 @@ QString DateTimeEdit::format(const TypedDateTime &value) const
 
 QString DateTimeEdit::exampleText() const
 {
-    return format({m_parts == Parts::Time ? QDate() : QDate(2026, 12, 28),
-                   m_parts == Parts::Date ? QTime() : QTime(22, 30)});
+    const QDate day = m_parts == Parts::Time ? QDate() : QDate(2026, 12, 28);
+    const QTime time = m_parts == Parts::Date ? QTime() : QTime(22, 30);
+    return format({day, time});
 }
 
 QString DateTimeEdit::errorText() const
@@ -126,8 +129,8 @@ void DateTimeEdit::showCalendar()
 
 QSize DateTimeEdit::sizeHint() const
 {
-    return {fontMetrics().horizontalAdvance(exampleText()) + fontMetrics().height() +
-                (m_parts == Parts::Time ? 0 : calendarButtonWidth),
+    const int buttonWidth = m_parts == Parts::Time ? 0 : calendarButtonWidth;
+    return {fontMetrics().horizontalAdvance(exampleText()) + fontMetrics().height() + buttonWidth,
             QLineEdit::sizeHint().height()};
 }
 
@@ -145,8 +148,9 @@ void DateTimeEdit::paintEvent(QPaintEvent *event)
     const auto typed = m_parts == Parts::DateAndTime ? parseText() : std::nullopt;
     if (!typed)
         return;
-    const QString kept = format({typed->date.isValid() ? QDate() : m_previous.date,
-                                 typed->time.isValid() ? QTime() : m_previous.time});
+    const QDate keptDate = typed->date.isValid() ? QDate() : m_previous.date;
+    const QTime keptTime = typed->time.isValid() ? QTime() : m_previous.time;
+    const QString kept = format({keptDate, keptTime});
     const QRect area = rect().adjusted(fontMetrics().height() / 2, 0, -calendarButtonWidth, 0);
     if (fontMetrics().horizontalAdvance(text() + kept) >= area.width())
         return;

@@ -52,7 +52,10 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
     const auto id = tracker ? std::optional(tracker->id) : std::nullopt;
     const Draft previous = draft();
     m_inputs->setTracker(tracker);
-    setFocusProxy(tracker && tracker->isJournal ? static_cast<QWidget *>(m_note) : m_inputs);
+    if (tracker && tracker->isJournal)
+        setFocusProxy(m_note);
+    else
+        setFocusProxy(m_inputs);
     if (id == m_trackerId)
         return;
     m_drafts[std::exchange(m_trackerId, id)] = previous;
@@ -61,8 +64,8 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
 
 EntryForm::Draft EntryForm::draft() const
 {
-    return {m_inputs->texts(), m_note->text(),
-            m_time->isFollowingClock() ? std::nullopt : std::optional(m_time->draft())};
+    const auto time = m_time->isFollowingClock() ? std::nullopt : std::optional(m_time->draft());
+    return {m_inputs->texts(), m_note->text(), time};
 }
 
 void EntryForm::showDraft(const Draft &draft)
@@ -86,8 +89,8 @@ std::optional<Tracker> EntryForm::trackerToSave() const { return m_inputs->track
 
 void EntryForm::clear()
 {
-    showDraft({.texts = {{u"tracker"_s, m_inputs->texts().value(u"tracker"_s)}},
-               .time = m_time->isKept() ? draft().time : std::nullopt});
+    const auto keptTime = m_time->isKept() ? draft().time : std::nullopt;
+    showDraft({.texts = {{u"tracker"_s, m_inputs->texts().value(u"tracker"_s)}}, .time = keptTime});
     if (focusProxy() == m_note)
         m_note->setFocus();
     else

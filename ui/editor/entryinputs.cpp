@@ -118,8 +118,8 @@ void EntryInputs::createValueInputs(QList<ValueInput> &inputs, QWidget *predeces
     while (inputs.size() < m_fields.size()) {
         QWidget *previous = inputs.isEmpty() ? predecessor : inputs.last().edit;
         auto *edit = new ValueEdit;
-        edit->setObjectName(m_namePrefix + objectName +
-                            (inputs.isEmpty() ? QString() : QString::number(inputs.size() + 1)));
+        const QString number = inputs.isEmpty() ? QString() : QString::number(inputs.size() + 1);
+        edit->setObjectName(m_namePrefix + objectName + number);
         QWidget *cell = createCell(edit);
         m_layout->insertWidget(m_layout->indexOf(previous->parentWidget()) + 1, cell);
         inputs += {cell->findChild<QLabel *>(), edit};
@@ -156,7 +156,8 @@ Tracker EntryInputs::shownTracker() const
     for (TrackerField &field : tracker.fields) {
         if (const auto value = m_shownValues.value(field.key); value && !field.accepts(value->unit)) {
             field.unit = value->unit;
-            field.type = field.isDuration() ? FieldType::Number : field.type;
+            if (field.isDuration())
+                field.type = FieldType::Number;
         }
     }
     if (const EntryValues undefined = tracker.undefinedValues(m_shownValues); !undefined.isEmpty())
@@ -168,7 +169,9 @@ Tracker EntryInputs::shownTracker() const
 std::optional<Quantity> EntryInputs::defaultValue(const BoundInput &bound) const
 {
     const bool isFirstField = !bound.isOldMeter && bound.field.key == m_tracker.fields.first().key;
-    return isFirstField && !m_entry ? m_tracker.defaultValue : std::nullopt;
+    if (!isFirstField || m_entry)
+        return {};
+    return m_tracker.defaultValue;
 }
 
 QString EntryInputs::placeholderText(const BoundInput &bound) const
@@ -193,7 +196,7 @@ QList<EntryInputs::BoundInput> EntryInputs::boundInputs() const
         if (isMeter(field) && m_replacedCheckBox->isChecked()) {
             TrackerField oldMeter = field;
             oldMeter.name = tr("%1 (old meter)").arg(field.name);
-            oldMeterValues += {m_oldMeterInputs[position], oldMeter, true};
+            oldMeterValues += {.input = m_oldMeterInputs[position], .field = oldMeter, .isOldMeter = true};
             field.name = tr("%1 (new meter)").arg(field.name);
         }
         values += {m_valueInputs[position], field};
@@ -271,18 +274,19 @@ Tracker EntryInputs::chosenTracker()
     if (Tracker general = m_trackers.forId(defaultTracker().id);
         name.isEmpty() || (general.isActive() && foldCase(name) == foldCase(general.name)))
         return general;
-    if (!m_newTracker || m_newTracker->name != name)
-        m_newTracker =
-            TrackerMapping::toNewTracker(
-                m_entry ? m_trackers.forId(m_entry->fields.trackerId) : Tracker::placeholder({}), name)
-                .target;
+    if (!m_newTracker || m_newTracker->name != name) {
+        const Tracker source =
+            m_entry ? m_trackers.forId(m_entry->fields.trackerId) : Tracker::placeholder({});
+        m_newTracker = TrackerMapping::toNewTracker(source, name).target;
+    }
     return *m_newTracker;
 }
 
 std::optional<Tracker> EntryInputs::trackerToSave() const
 {
-    return m_mapping || (m_newTracker && m_newTracker->id == m_tracker.id) ? std::optional(m_tracker)
-                                                                           : std::nullopt;
+    if (m_mapping || isNewTracker(m_tracker))
+        return m_tracker;
+    return {};
 }
 
 /// Shows the edited entry as it will be in \p target, so that each value keeps its field and its quantity.
@@ -295,24 +299,34 @@ void EntryInputs::moveEntry(const Tracker &target)
         const QString text = bound.input.edit->text();
         const auto value = parseValue(bound.field, text, locale());
         const TrackerField *own = back.target.field(back.keys.value(bound.field.key));
-        if (own && text != bound.input.initialText && (value || text.isEmpty()))
-            BoundInput{bound.input, *own, bound.isOldMeter}.setValueIn(
-                m_sourceValues, value ? std::optional(back.convert(bound.field, *value)) : std::nullopt);
+        if (!own || text == bound.input.initialText)
+            continue;
+        const BoundInput original{bound.input, *own, bound.isOldMeter};
+        if (value)
+            original.setValueIn(m_sourceValues, back.convert(bound.field, *value));
+        else if (text.isEmpty())
+            original.setValueIn(m_sourceValues, std::nullopt);
     }
-    const TrackerMapping proposed = m_newTracker && m_newTracker->id == target.id
-                                        ? TrackerMapping::identity(source, target)
-                                        : TrackerMapping::propose(source, target);
+    const TrackerMapping proposed = isNewTracker(target) ? TrackerMapping::identity(source, target)
+                                                         : TrackerMapping::propose(source, target);
     const TrackerMapping complete = proposed.completed();
     const auto moved = complete.apply(m_sourceValues);
     const bool isMove = source.id != target.id;
     const bool canMove = isMove && moved && !proposed.isAmbiguous && proposed.check();
-    m_moveProblem = isMove && !canMove ? tr("The fields or units of “%1” differ. Use Edit > Move to Tracker "
-                                            "to choose where each value goes.")
-                                             .arg(target.title())
-                                       : QString();
-    m_mapping = canMove ? std::optional(complete) : std::nullopt;
-    m_tracker = canMove ? complete.target : source;
-    m_shownValues = canMove ? *moved : m_sourceValues;
+    m_moveProblem.clear();
+    if (isMove && !canMove)
+        m_moveProblem = tr("The fields or units of “%1” differ. Use Edit > Move to Tracker "
+                           "to choose where each value goes.")
+                            .arg(target.title());
+    if (canMove) {
+        m_mapping = complete;
+        m_tracker = complete.target;
+        m_shownValues = *moved;
+    } else {
+        m_mapping.reset();
+        m_tracker = source;
+        m_shownValues = m_sourceValues;
+    }
     m_fields = shownTracker().visibleFields();
     updateInputs();
     showEntryValues();
@@ -332,8 +346,9 @@ void EntryInputs::updateTracker()
     QMap<QString, QString> typed = shown;
     const bool isSameTracker = !m_fields.isEmpty() && chosen.id == m_tracker.id;
     m_tracker = chosen;
-    const QList<TrackerField> oldFields = std::exchange(m_fields, m_tracker.visibleFields());
-    for (const TrackerField &field : isSameTracker ? oldFields : QList<TrackerField>()) {
+    const QList<TrackerField> oldFields = isSameTracker ? m_fields : QList<TrackerField>();
+    m_fields = m_tracker.visibleFields();
+    for (const TrackerField &field : oldFields) {
         const auto current = std::ranges::find(std::as_const(m_fields), field.key, &TrackerField::key);
         const auto text = typed.find(valueInputName(field.key));
         if (text == typed.end())
@@ -368,8 +383,8 @@ void EntryInputs::updateInputs()
         input.edit->setAccessibleName(field.title());
         input.edit->setUnit(unitSymbol(field.unit, locale()));
         QStringList choices;
-        for (int point = 1; point <= (field.type == FieldType::CheckMark ? 1 : field.ratingWords.size());
-             ++point)
+        const qsizetype choiceCount = field.type == FieldType::CheckMark ? 1 : field.ratingWords.size();
+        for (int point = 1; point <= choiceCount; ++point)
             choices += formatValue(field, Rational(point), locale());
         input.edit->setChoices(choices);
         input.edit->setPlaceholderText(placeholderText(bound));
@@ -392,8 +407,8 @@ void EntryInputs::startMeterReplacement(const QString &fieldKey)
 
 QMap<QString, QString> EntryInputs::texts() const
 {
-    QMap<QString, QString> texts{{u"tracker"_s, m_fixedTracker ? QString() : m_chooser->text()},
-                                 {u"label"_s, m_label->text()}};
+    const QString trackerName = m_fixedTracker ? QString() : m_chooser->text();
+    QMap<QString, QString> texts{{u"tracker"_s, trackerName}, {u"label"_s, m_label->text()}};
     for (const BoundInput &bound : boundInputs())
         texts[bound.name()] = bound.input.edit->text();
     texts.removeIf([](const QMap<QString, QString>::iterator &text) { return text.value().isEmpty(); });
@@ -540,10 +555,11 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
 
     const Tracker tracker = shownTracker();
     const RecordId editedId = m_entry ? m_entry->id : RecordId();
-    const auto checked = checkEntry(std::get<EntryFields>(result), tracker,
-                                    m_lookup ? m_lookup->adjacentEntries(tracker, entry.recordedAt, editedId)
-                                             : AdjacentEntries(),
-                                    m_entry ? std::optional(m_entry->fields) : std::nullopt);
+    AdjacentEntries adjacent;
+    if (m_lookup)
+        adjacent = m_lookup->adjacentEntries(tracker, entry.recordedAt, editedId);
+    const auto original = m_entry ? std::optional(m_entry->fields) : std::nullopt;
+    const auto checked = checkEntry(std::get<EntryFields>(result), tracker, adjacent, original);
     if (!checked)
         return showError(u"values"_s, entryErrorText(checked.error()));
     if (const auto &question = checked->question(); question && m_answered != std::pair(*question, texts())) {
@@ -631,7 +647,8 @@ void EntryInputs::ask(const UnusualValue &question)
         choices.prepend(tr("Yes, It Was Replaced"));
     m_message->showQuestion(question.question(locale()), choices, edit);
     // Enter must mean "yes", so focus the first button if the question is about a replacement.
-    (mayBeReplacement ? edit->nextInFocusChain() : edit)->setFocus();
+    QWidget *focused = mayBeReplacement ? edit->nextInFocusChain() : edit;
+    focused->setFocus();
 }
 
 } // namespace daybook

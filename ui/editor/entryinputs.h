@@ -110,6 +110,7 @@ private:
     void createValueInputs(QList<ValueInput> &inputs, QWidget *predecessor, const QString &objectName);
     QList<BoundInput> boundInputs() const;
     Tracker chosenTracker();
+    bool isNewTracker(const Tracker &tracker) const { return m_newTracker && m_newTracker->id == tracker.id; }
     void updateTracker();
     void moveEntry(const Tracker &target);
     void showEntryValues();

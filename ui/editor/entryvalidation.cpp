@@ -147,8 +147,9 @@ validateTexts(const EntryFields &entry, const QMap<QString, QString> &texts, con
 
 QString trackerNameProblem(const QString &name)
 {
-    return fitTrackerName(name) == name ? QString()
-                                        : excessLengthText(u"tracker"_s, name, maximumTrackerNameCodePoints);
+    if (fitTrackerName(name) == name)
+        return {};
+    return excessLengthText(u"tracker"_s, name, maximumTrackerNameCodePoints);
 }
 
 QString entryErrorText(const Error &error)

@@ -122,8 +122,10 @@ void TimestampEdit::startEditing(int daysAgo)
 
 void TimestampEdit::setHasTime(bool hasTime)
 {
-    const QTime time = toEditorDateTime(m_initial.time() ? m_initial : withLocalOffset(m_clock.now())).time;
-    m_edit->setValue({m_edit->value().value_or(m_edit->previousValue()).date, hasTime ? time : QTime()});
+    const QDate day = m_edit->value().value_or(m_edit->previousValue()).date;
+    const EntryTime source = m_initial.time() ? m_initial : withLocalOffset(m_clock.now());
+    const QTime time = hasTime ? toEditorDateTime(source).time : QTime();
+    m_edit->setValue({day, time});
 }
 
 TimestampEdit::Draft TimestampEdit::draft() const
@@ -154,8 +156,10 @@ void TimestampEdit::followClock()
 void TimestampEdit::setFollowingClock(bool isFollowing)
 {
     m_isFollowingClock = isFollowing;
-    QWidget *shown = isFollowing ? static_cast<QWidget *>(m_presets) : m_edit;
-    QWidget *hidden = isFollowing ? static_cast<QWidget *>(m_edit) : m_presets;
+    QWidget *shown = m_edit;
+    QWidget *hidden = m_presets;
+    if (isFollowing)
+        std::swap(shown, hidden);
     shown->show();
     if (hidden->hasFocus() || (isFollowing && m_nowButton->hasFocus()))
         shown->setFocus();
@@ -223,7 +227,8 @@ void TimestampEdit::updateCandidates()
     m_occurrence->setCurrentIndex(isAmbiguous ? std::max(occurrence, 0) : -1);
     m_occurrence->setVisible(isAmbiguous && !m_isFollowingClock);
     m_offset->setText(isLocalZone ? tr("Does not exist") : offsetText(*m_initial.time()));
-    m_offset->setVisible((isLocalZone ? m_candidates.isEmpty() : !typed->utcOffset) && !m_isFollowingClock);
+    const bool needsNote = isLocalZone ? m_candidates.isEmpty() : !typed->utcOffset;
+    m_offset->setVisible(needsNote && !m_isFollowingClock);
 }
 
 Result<EntryTime> TimestampEdit::recordedAt() const

@@ -14,9 +14,13 @@ using namespace Qt::StringLiterals;
 void ValueEdit::setUnit(const QString &unit)
 {
     m_unit = unit;
-    const int width =
-        unit.isEmpty() ? 0 : fontMetrics().horizontalAdvance(unit) + fontMetrics().averageCharWidth();
-    setTextMargins(isRightToLeft() ? width : 0, 0, isRightToLeft() ? 0 : width, 0);
+    int width = 0;
+    if (!unit.isEmpty())
+        width = fontMetrics().horizontalAdvance(unit) + fontMetrics().averageCharWidth();
+    if (isRightToLeft())
+        setTextMargins(width, 0, 0, 0);
+    else
+        setTextMargins(0, 0, width, 0);
 }
 
 void ValueEdit::setChoices(const QStringList &choices)
@@ -26,9 +30,9 @@ void ValueEdit::setChoices(const QStringList &choices)
     delete std::exchange(m_chooseAction, nullptr);
     if (choices.isEmpty())
         return;
-    m_chooseAction = addAction(
-        themedIcon(choices.size() == 1 ? "synced"_L1 : "drop-down"_L1, Severity::Muted), TrailingPosition);
-    m_chooseAction->setText(choices.size() == 1 ? tr("Check or uncheck") : tr("Show ratings"));
+    const QLatin1StringView icon = isCheckMark() ? "synced"_L1 : "drop-down"_L1;
+    m_chooseAction = addAction(themedIcon(icon, Severity::Muted), TrailingPosition);
+    m_chooseAction->setText(isCheckMark() ? tr("Check or uncheck") : tr("Show ratings"));
     connect(m_chooseAction, &QAction::triggered, this, &ValueEdit::choose);
 }
 
@@ -39,7 +43,7 @@ void ValueEdit::choose()
         insert(text);
     };
     setFocus();
-    if (m_choices.size() == 1)
+    if (isCheckMark())
         return replaceText(text() == m_choices.first() ? QString() : m_choices.first());
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -67,7 +71,8 @@ void ValueEdit::paintEvent(QPaintEvent *event)
 
 void ValueEdit::keyPressEvent(QKeyEvent *event)
 {
-    if (!m_choices.isEmpty() && event->key() == (m_choices.size() == 1 ? Qt::Key_Space : Qt::Key_Down))
+    const Qt::Key chooseKey = isCheckMark() ? Qt::Key_Space : Qt::Key_Down;
+    if (!m_choices.isEmpty() && event->key() == chooseKey)
         return choose();
     const bool isSeparator = event->text() == "."_L1 || event->text() == ","_L1;
     if (!isSeparator || !event->modifiers().testFlag(Qt::KeypadModifier)) {

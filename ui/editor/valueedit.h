@@ -25,6 +25,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    bool isCheckMark() const { return m_choices.size() == 1; }
     void choose();
 
     QString m_unit;

@@ -138,15 +138,15 @@ QStringList ColumnLayout::saveState() const
     QStringList columns;
     for (const int column : m_order) {
         const QAction *action = m_visibilityActions.value(column);
-        columns += u"%1 %2 %3"_s.arg(column)
-                       .arg(m_userWidths.value(column))
-                       .arg(!action || action->isChecked() ? 1 : 0);
+        const bool isVisible = !action || action->isChecked();
+        columns += u"%1 %2 %3"_s.arg(column).arg(m_userWidths.value(column)).arg(int(isVisible));
     }
     return columns;
 }
 
 void ColumnLayout::restoreState(const QStringList &state)
 {
+    constexpr int maxWidth = 10'000;
     QList<int> order;
     QHash<int, int> widths;
     QList<int> hidden;
@@ -156,7 +156,7 @@ void ColumnLayout::restoreState(const QStringList &state)
         if (numbers.size() != 3 || !m_order.contains(column) || order.contains(column))
             return;
         order += column;
-        widths[column] = std::clamp(numbers[1].toInt(), 0, 10'000);
+        widths[column] = std::clamp(numbers[1].toInt(), 0, maxWidth);
         if (numbers[2] == "0"_L1)
             hidden += column;
     }
@@ -178,7 +178,8 @@ void ColumnLayout::restoreState(const QStringList &state)
 void ColumnLayout::updateColumns()
 {
     const EntryTableModel *model = m_table->entryModel();
-    const EntryColumns previous = std::exchange(m_columns, model ? model->columns() : EntryColumns());
+    const EntryColumns previous = m_columns;
+    m_columns = model ? model->columns() : EntryColumns();
     const auto fieldsOf = [](const EntryColumns &columns) {
         return columns.tracker() ? columns.tracker()->fields : QList<TrackerField>();
     };
@@ -240,7 +241,8 @@ void ColumnLayout::updateWidths()
     for (const int column : visualOrder()) {
         if (!isColumnShown(column))
             continue;
-        widths[column] = m_userWidths.value(column) > 0 ? m_userWidths.value(column) : preferredWidth(column);
+        const int userWidth = m_userWidths.value(column);
+        widths[column] = userWidth > 0 ? userWidth : preferredWidth(column);
         spare -= widths[column];
     }
     const auto shrink = [&](int column, int width) {
@@ -295,7 +297,8 @@ int ColumnLayout::preferredWidth(int column) const
         typical = metrics.horizontalAdvance(QLocale().toString(QTime(22, 58), timeFormat(QLocale())));
     const ContentWidth content = m_contentWidths.value(column);
     const int title = metrics.horizontalAdvance(m_columns.title(column)) + digitWidth; // with the sort arrow
-    const int limit = (isValueColumn(column) ? 40 : 22) * digitWidth;
+    const int maxDigits = isValueColumn(column) ? 40 : 22;
+    const int limit = maxDigits * digitWidth;
     return std::min(std::max({typical, title, content.leading + content.fraction}), limit) + margins;
 }
 
@@ -307,8 +310,8 @@ void ColumnLayout::fitToRows(int firstRow, int endRow)
         for (int row = firstRow; row < endRow && column != Column::Badge && column != Column::Note; ++row) {
             const QModelIndex index = m_table->model()->index(row, column);
             const QString text = EntryDelegate::cellText(index);
-            const int fraction =
-                m_columns.isNumeric(column) ? EntryDelegate::fractionWidth(text, metrics) : 0;
+            const bool isNumeric = m_columns.isNumeric(column);
+            const int fraction = isNumeric ? EntryDelegate::fractionWidth(text, metrics) : 0;
             ContentWidth &width = m_contentWidths[column];
             width = {std::max(width.leading, metrics.horizontalAdvance(text) - fraction),
                      std::max(width.fraction, fraction)};

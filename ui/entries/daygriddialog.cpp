@@ -28,7 +28,9 @@ namespace {
 
 bool isEnterKey(const QEvent &event)
 {
-    const int key = event.type() == QEvent::KeyPress ? static_cast<const QKeyEvent &>(event).key() : 0;
+    if (event.type() != QEvent::KeyPress)
+        return false;
+    const int key = static_cast<const QKeyEvent &>(event).key();
     return key == Qt::Key_Return || key == Qt::Key_Enter;
 }
 
@@ -81,7 +83,8 @@ DayGridDialog::DayGridDialog(const Tracker &tracker, const Calendar &calendar, Q
       m_table(new QTableWidget)
 {
     m_from->setObjectName(u"gridFromEdit"_s);
-    m_from->setDate(today.addDays(-13));
+    constexpr int initialDays = 14;
+    m_from->setDate(today.addDays(1 - initialDays));
     m_time->setObjectName(u"gridTimeEdit"_s);
     m_label->setObjectName(u"gridLabelEdit"_s);
     for (QLineEdit *edit : {static_cast<QLineEdit *>(m_time), m_label})
@@ -141,8 +144,11 @@ void DayGridDialog::showDays()
     if (!m_from->value())
         return showMessage(m_from->errorText());
     // No typed day may be out of sight.
-    QDate first = std::min(m_from->date(), m_texts.isEmpty() ? m_today : m_texts.firstKey());
-    first = m_texts.isEmpty() ? first : std::max(first, m_texts.lastKey().addDays(1 - maxDays));
+    QDate first = std::min(m_from->date(), m_today);
+    if (!m_texts.isEmpty()) {
+        first = std::min(m_from->date(), m_texts.firstKey());
+        first = std::max(first, m_texts.lastKey().addDays(1 - maxDays));
+    }
     m_from->setDate(first);
     if (std::exchange(m_firstDay, first) == first)
         return;
@@ -159,9 +165,12 @@ void DayGridDialog::showDays()
         existing->setForeground(palette().placeholderText());
         m_table->setItem(row, m_table->columnCount() - 1, existing);
     }
-    m_table->setCurrentCell(0, m_tracker.isJournal ? int(m_fields.size()) : 0);
+    m_table->setCurrentCell(0, firstInputColumn());
     showRecorded(0);
 }
+
+/// Returns the column of the note for a journal, and otherwise that of the first value.
+int DayGridDialog::firstInputColumn() const { return m_tracker.isJournal ? int(m_fields.size()) : 0; }
 
 /// Fills the last column from \p row on. Returns to the event loop after each day.
 void DayGridDialog::showRecorded(int row)
@@ -206,7 +215,7 @@ void DayGridDialog::advance()
     if (m_table->currentRow() + 1 == m_table->rowCount())
         acceptButton().setFocus();
     else
-        m_table->setCurrentCell(m_table->currentRow() + 1, m_tracker.isJournal ? int(m_fields.size()) : 0);
+        m_table->setCurrentCell(m_table->currentRow() + 1, firstInputColumn());
 }
 
 bool DayGridDialog::eventFilter(QObject *watched, QEvent *event)
@@ -240,7 +249,8 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
     EntryFields entry{m_tracker.id, day};
     if (const auto typed = m_time->value()) {
         // A time before the day start hour belongs to the end of the day.
-        const QDate date = day.addDays(typed->time.hour() < m_calendar.dayStartHour() ? 1 : 0);
+        const bool isAfterMidnight = typed->time.hour() < m_calendar.dayStartHour();
+        const QDate date = isAfterMidnight ? day.addDays(1) : day;
         const QList<OffsetDateTime> times = resolveLocalTime(QDateTime(date, typed->time, utcZone));
         if (times.isEmpty()) {
             showCellError(
@@ -253,8 +263,11 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
         if (texts[column].isEmpty())
             continue;
         const QStringList meanings = possibleMeanings(texts[column], m_fields.size() - column, locale());
-        const auto value = meanings.size() > 1 ? ambiguousValueError(texts[column], meanings)
-                                               : validateValue(m_fields[column], texts[column], locale());
+        if (meanings.size() > 1) {
+            showCellError(day, column, ambiguousValueError(texts[column], meanings).text);
+            return {};
+        }
+        const auto value = validateValue(m_fields[column], texts[column], locale());
         if (const auto *error = std::get_if<FieldError>(&value)) {
             showCellError(day, column, error->text);
             return {};
@@ -289,10 +302,12 @@ std::optional<CheckedEntry> DayGridDialog::checkDay(const EntryFields &draft, co
     if ((!question && !isRecorded) || m_questioned.contains(draft))
         return checked->confirmed();
     m_questioned += draft;
-    const auto column =
-        question ? std::ranges::find(m_fields, question->field.key, &TrackerField::key) - m_fields.begin()
-                 : 0;
-    const QString text = question ? question->question(locale()) : tr("This day already has such an entry.");
+    qsizetype column = 0;
+    QString text = tr("This day already has such an entry.");
+    if (question) {
+        column = std::ranges::find(m_fields, question->field.key, &TrackerField::key) - m_fields.begin();
+        text = question->question(locale());
+    }
     showCellError(day, int(column), text + u' ' + tr("To keep the value, choose Add Entries again."));
     return {};
 }

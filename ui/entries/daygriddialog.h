@@ -43,6 +43,7 @@ private:
     void showDays();
     void showRecorded(int row);
     void storeCell(int row, int column);
+    int firstInputColumn() const;
     void advance();
     void showCellError(QDate day, int column, const QString &text);
     std::optional<EntryFields> readDay(QDate day);

@@ -160,9 +160,11 @@ void EntryActions::moveToTracker()
         if (!problem.isEmpty())
             return problem;
         const auto mappings = editor->mappings();
-        if (mappings && !mappings->isEmpty())
+        if (!mappings)
+            return mappings.error().detail;
+        if (!mappings->isEmpty())
             Q_EMIT moveRequested(ids, *mappings);
-        return mappings ? QString() : mappings.error().detail;
+        return QString();
     };
     const QLineEdit *edit = askForText(
         {tr("Move to Tracker"),
@@ -223,10 +225,10 @@ void EntryActions::changeLabel()
     if (ids.isEmpty())
         return;
     const EntryFields first = table.entryModel()->entry(table.firstSelectedRow()).value_or(Entry()).fields;
+    const QStringList suggestions = m_lookup ? m_lookup->labels(first.trackerId) : QStringList();
     askForText({tr("Change Label"), tr("C&hange"),
                 tr("&Label for %Ln entry(s):", nullptr, static_cast<int>(ids.size())),
-                tr("Leave the field empty to remove the label."),
-                m_lookup ? m_lookup->labels(first.trackerId) : QStringList(), first.label},
+                tr("Leave the field empty to remove the label."), suggestions, first.label},
                [this, ids](const QString &label) {
                    QString problem = labelProblem(label);
                    if (problem.isEmpty())
@@ -282,11 +284,11 @@ void EntryActions::confirmDeletion(const QList<Entry> &entries)
     QList<RecordId> ids;
     for (const Entry &entry : entries)
         ids.append(entry.id);
-    const bool isSingle = ids.size() == 1;
+    QString summary;
+    if (ids.size() == 1)
+        summary = confirmationSummary(entryCollection(), entries.first().fields, trackers());
     openConfirmation(m_browser.window(), tr("Delete %Ln entry(s)?", nullptr, static_cast<int>(ids.size())),
-                     isSingle ? confirmationSummary(entryCollection(), entries.first().fields, trackers())
-                              : QString(),
-                     tr("&Delete"), [this, ids] {
+                     summary, tr("&Delete"), [this, ids] {
                          const int row = m_browser.table().firstSelectedRow();
                          Q_EMIT deleteRequested(ids);
                          m_browser.table().selectNearestRow(row);
@@ -309,13 +311,15 @@ void EntryActions::confirmDiscard(const Record &record)
 {
     const bool existsOnServer = record.server && !record.server->deleted;
     QString outcome = tr("The entry will be deleted, including any copy that has reached the server.");
-    if (!holdsEntries(record.collection))
-        outcome = existsOnServer
-                      ? tr("The version on the server will be restored. No entries will be deleted.")
-                      : tr("The default will be restored. No entries will be deleted.");
+    const bool isEntry = holdsEntries(record.collection);
+    if (!isEntry && existsOnServer)
+        outcome = tr("The version on the server will be restored. No entries will be deleted.");
+    else if (!isEntry)
+        outcome = tr("The default will be restored. No entries will be deleted.");
+    else if (existsOnServer && record.deleted)
+        outcome = tr("The deletion will be discarded, and the entry will be kept.");
     else if (existsOnServer)
-        outcome = record.deleted ? tr("The deletion will be discarded, and the entry will be kept.")
-                                 : tr("The entry will be reverted to the version on the server.");
+        outcome = tr("The entry will be reverted to the version on the server.");
     openConfirmation(m_browser.window(), tr("Discard this change?"),
                      confirmationSummary(record.collection, record.fields, trackers()) + QLatin1Char('\n') +
                          outcome,

@@ -270,7 +270,9 @@ void EntryBrowser::setUnlikelyEntries(const QList<UnlikelyEntry> &entries)
 
 QList<RecordId> EntryBrowser::selectedUnlikelyIds() const
 {
-    QList<RecordId> ids = m_unlikelyIds.isEmpty() ? QList<RecordId>() : m_table->selectedIds();
+    if (m_unlikelyIds.isEmpty())
+        return {};
+    QList<RecordId> ids = m_table->selectedIds();
     ids.removeIf([this](const RecordId &id) { return !m_unlikelyIds.contains(id); });
     return ids;
 }
@@ -422,7 +424,9 @@ QList<Entry> EntryBrowser::selectedEntries() const
 
 std::optional<Entry> EntryBrowser::selectedEntry() const
 {
-    const QList<Entry> selected = m_table->selectedCount() == 1 ? m_table->selectedEntries() : QList<Entry>();
+    if (m_table->selectedCount() != 1)
+        return {};
+    const QList<Entry> selected = m_table->selectedEntries();
     return selected.isEmpty() ? std::nullopt : std::optional(selected.first());
 }
 
@@ -479,9 +483,9 @@ void EntryBrowser::countOtherMatches()
             return earlierIds.size() + laterIds.size();
         },
         [this](const Result<qsizetype> &count, bool) {
-            m_otherMatchesButton->setText(
-                tr("%Ln in Other Periods", nullptr, count ? static_cast<int>(*count) : 0));
-            m_otherMatchesButton->setVisible(count && *count > 0);
+            const qsizetype matchCount = count ? *count : 0;
+            m_otherMatchesButton->setText(tr("%Ln in Other Periods", nullptr, static_cast<int>(matchCount)));
+            m_otherMatchesButton->setVisible(matchCount > 0);
         });
 }
 

@@ -77,8 +77,9 @@ void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
 /// Takes the label from SyncBadgeProxyModel, which also knows what blocks syncing.
 std::optional<EntryDelegate::Badge> EntryDelegate::badge(const QModelIndex &index) const
 {
-    const QVariant status =
-        index.column() == EntryTableModel::Badge ? index.data(EntryTableModel::SyncStatusRole) : QVariant();
+    if (index.column() != EntryTableModel::Badge)
+        return {};
+    const QVariant status = index.data(EntryTableModel::SyncStatusRole);
     if (!status.isValid())
         return {};
     return Badge{status.value<SyncStatus>(), index.data().toString(),

@@ -75,8 +75,8 @@ protected:
             fontMetrics().elidedText(model()->headerData(column, Qt::Horizontal).toString(), Qt::ElideRight,
                                      textRect.width() - fontMetrics().horizontalAdvance(arrow.trimmed()));
         painter->setPen(palette().color(QPalette::PlaceholderText));
-        painter->drawText(textRect, static_cast<int>(alignment) | Qt::TextDontClip,
-                          (alignment.testFlag(Qt::AlignRight) ? arrow + title : title + arrow).trimmed());
+        const QString text = alignment.testFlag(Qt::AlignRight) ? arrow + title : title + arrow;
+        painter->drawText(textRect, static_cast<int>(alignment) | Qt::TextDontClip, text.trimmed());
     }
 };
 
@@ -258,7 +258,8 @@ QList<int> EntryTableView::selectedRows() const
 void EntryTableView::selectEntries(const QList<RecordId> &ids)
 {
     QItemSelection selection;
-    for (const int row : entryModel() ? entryModel()->rowsOf({ids.begin(), ids.end()}) : QList<int>())
+    const QList<int> rows = entryModel() ? entryModel()->rowsOf({ids.begin(), ids.end()}) : QList<int>();
+    for (const int row : rows)
         selection.select(model()->index(row, 0), model()->index(row, model()->columnCount() - 1));
     if (!selection.isEmpty()) {
         selectionModel()->setCurrentIndex(selection.first().topLeft(), QItemSelectionModel::NoUpdate);
@@ -300,8 +301,9 @@ void EntryTableView::selectionChanged(const QItemSelection &selected, const QIte
 /// Makes Home and End move to the first and last row, because the table has no visible current cell.
 QModelIndex EntryTableView::moveCursor(CursorAction action, Qt::KeyboardModifiers modifiers)
 {
-    const bool isHomeOrEnd = action == MoveHome || action == MoveEnd;
-    return QTableView::moveCursor(action, isHomeOrEnd ? modifiers | Qt::ControlModifier : modifiers);
+    if (action == MoveHome || action == MoveEnd)
+        modifiers |= Qt::ControlModifier;
+    return QTableView::moveCursor(action, modifiers);
 }
 
 /// Repaints both rows completely, because the focus indicator spans the row.
@@ -377,9 +379,8 @@ QRect EntryTableView::visualRect(const QModelIndex &index) const
 QModelIndex EntryTableView::indexAt(const QPoint &position) const
 {
     const QModelIndex index = QTableView::indexAt(position);
-    return pinnedBadgeSection(*horizontalHeader()).contains(position.x(), 0)
-               ? index.siblingAtColumn(EntryTableModel::Badge)
-               : index;
+    const bool isOnPinnedBadge = pinnedBadgeSection(*horizontalHeader()).contains(position.x(), 0);
+    return isOnPinnedBadge ? index.siblingAtColumn(EntryTableModel::Badge) : index;
 }
 
 void EntryTableView::scrollTo(const QModelIndex &index, ScrollHint hint)
@@ -398,14 +399,14 @@ void EntryTableView::paintPinnedBadges()
     QPainter painter(viewport());
     QStyleOptionViewItem option;
     initViewItemOption(&option);
+    const int separatorX = pinned.left() > 0 ? pinned.left() : pinned.right();
     const int end = rowAfterLastVisible();
     for (int row = std::max(rowAt(0), 0); row < end; ++row) {
         const QModelIndex index = model()->index(row, EntryTableModel::Badge);
         option.rect = visualRect(index);
         option.state.setFlag(QStyle::State_Selected, selectionModel()->isSelected(index));
         itemDelegate()->paint(&painter, option, index);
-        painter.fillRect(pinned.left() > 0 ? pinned.left() : pinned.right(), option.rect.top(), 1,
-                         option.rect.height(), palette().mid());
+        painter.fillRect(separatorX, option.rect.top(), 1, option.rect.height(), palette().mid());
     }
 }
 
@@ -428,7 +429,9 @@ void EntryTableView::scrollContentsBy(int dx, int dy)
 int EntryTableView::rowAfterLastVisible() const
 {
     const int last = rowAt(viewport()->height() - 1);
-    return last < 0 && model() ? model()->rowCount() : last + 1;
+    if (last >= 0)
+        return last + 1;
+    return model() ? model()->rowCount() : 0;
 }
 
 void EntryTableView::resizeEvent(QResizeEvent *event)

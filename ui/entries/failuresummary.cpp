@@ -22,6 +22,14 @@ namespace {
 
 constexpr size_t maxVisibleCauseRows = 3;
 
+ProblemText causeProblem(const FailureGroup &cause)
+{
+    if (cause.errorCode.isEmpty())
+        return {FailureSummary::tr("the change was made by a newer version of Daybook"),
+                FailureSummary::tr("Install the latest version of Daybook.")};
+    return problemText(cause.errorCode);
+}
+
 QString causeText(const FailureGroup &cause)
 {
     if (cause.errorCode == clientcode::lostByServer)
@@ -29,11 +37,7 @@ QString causeText(const FailureGroup &cause)
             "%Ln deleted entry(s) reappeared on the server. The restore from a backup "
             "may have been meant to bring them back. Choose whether to delete them again or keep them.",
             nullptr, static_cast<int>(cause.recordCount));
-    const ProblemText description =
-        cause.errorCode.isEmpty()
-            ? ProblemText{FailureSummary::tr("the change was made by a newer version of Daybook"),
-                          FailureSummary::tr("Install the latest version of Daybook.")}
-            : problemText(cause.errorCode);
+    const ProblemText description = causeProblem(cause);
     const QString summary = FailureSummary::tr("%Ln entry(s) could not be synced: %1.", nullptr,
                                                static_cast<int>(cause.recordCount))
                                 .arg(description.reason);
@@ -77,8 +81,10 @@ struct FailureSummary::Row
         discardButton->setObjectName(u"discardCauseButton"_s);
         showButton->setCheckable(true);
         showButton->setToolTip(tr("Show only the entries with this error"));
-        retryButton->setToolTip(isLostDeletion ? tr("Delete all of these entries again")
-                                               : tr("Send all entries with this error again"));
+        if (isLostDeletion)
+            retryButton->setToolTip(tr("Delete all of these entries again"));
+        else
+            retryButton->setToolTip(tr("Send all entries with this error again"));
         discardButton->setToolTip(tr("Discard the deletions and keep all of these entries"));
         discardButton->setHidden(!isLostDeletion);   // Discarding other changes would lose the user's input.
         retryButton->setHidden(errorCode.isEmpty()); // Quarantined operations cannot be retried.
@@ -91,8 +97,8 @@ struct FailureSummary::Row
             return;
         label->setText(text);
         showButton->setAccessibleName(tr("Show entries: %1").arg(text));
-        retryButton->setAccessibleName(
-            (isLostDeletion ? tr("Delete again: %1") : tr("Retry all: %1")).arg(text));
+        const QString retryName = isLostDeletion ? tr("Delete again: %1") : tr("Retry all: %1");
+        retryButton->setAccessibleName(retryName.arg(text));
         discardButton->setAccessibleName(tr("Keep entries: %1").arg(text));
     }
 
@@ -223,7 +229,8 @@ void FailureSummary::updateHeight()
     };
     const bool hasConflicts = !m_conflictsRow->isHidden();
     int height = hasConflicts ? rowHeight(m_conflictsRow) : 0;
-    for (size_t row = 0; row < std::min(m_rows.size(), maxVisibleCauseRows - (hasConflicts ? 1 : 0)); ++row)
+    const size_t maxRows = hasConflicts ? maxVisibleCauseRows - 1 : maxVisibleCauseRows;
+    for (size_t row = 0; row < std::min(m_rows.size(), maxRows); ++row)
         height += rowHeight(m_rows[row]->widget.get());
     setFixedHeight(height);
 }

@@ -53,8 +53,9 @@ QVariant SyncBadgeProxyModel::data(const QModelIndex &index, int role) const
     const bool needsUser = status.state == SyncState::NeedsAttention || status.state == SyncState::Conflict;
     switch (role) {
     case Qt::DisplayRole:
-        return isDeleted && !needsUser ? tr("Deletion pending")
-                                       : badgeLabel(status, m_clock.now(), m_blocker);
+        if (isDeleted && !needsUser)
+            return tr("Deletion pending");
+        return badgeLabel(status, m_clock.now(), m_blocker);
     case HasCountdownRole: return nextAttemptTime(status, m_blocker) > m_clock.now();
     default: break;
     }

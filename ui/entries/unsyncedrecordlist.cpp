@@ -68,7 +68,8 @@ void UnsyncedRecordList::setRecords(const QList<Record> &records, const TrackerL
             selectionModel()->clear(); // Otherwise the view would select another record.
         delete item(row);
     }
-    setFixedHeight(std::min(count(), 3) * rowHeight);
+    constexpr int maxVisibleRows = 3;
+    setFixedHeight(std::min(count(), maxVisibleRows) * rowHeight);
     setHidden(count() == 0);
 }
 

@@ -175,9 +175,11 @@ void UserGuideWindow::loadGuide()
         cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
         cursor.mergeCharFormat(anchorFormat);
 
-        auto *item = new QListWidgetItem(level > 2 ? u"    "_s + block.text() : block.text(), m_contents);
+        const bool isSubsection = level > 2;
+        const QString indent = isSubsection ? u"    "_s : QString();
+        auto *item = new QListWidgetItem(indent + block.text(), m_contents);
         QFont font = item->font();
-        font.setBold(level <= 2);
+        font.setBold(!isSubsection);
         item->setFont(font);
         item->setToolTip(block.text());
         item->setSizeHint({0, fontMetrics().height() + 8});
@@ -211,9 +213,10 @@ void UserGuideWindow::find(QTextDocument::FindFlags flags)
         return;
     QTextDocument *document = m_browser->document();
     QTextCursor match = document->find(text, m_browser->textCursor(), flags);
-    if (match.isNull())
-        match = document->find(
-            text, flags.testFlag(QTextDocument::FindBackward) ? document->characterCount() - 1 : 0, flags);
+    if (match.isNull()) {
+        const int start = flags.testFlag(QTextDocument::FindBackward) ? document->characterCount() - 1 : 0;
+        match = document->find(text, start, flags);
+    }
     if (match.isNull()) {
         m_searchMessage->showError(tr("The guide does not contain this text. Try another word."));
         return;

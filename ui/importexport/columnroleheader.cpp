@@ -31,7 +31,8 @@ void ColumnRoleHeader::setRoles(const QList<ColumnRole> &roles)
         comboBox->installEventFilter(this);
         connect(comboBox, &QComboBox::activated, this,
                 [this, column](int index) { Q_EMIT roleChosen(column, allColumnRoles().at(index)); });
-        setTabOrder(m_comboBoxes.isEmpty() ? parentWidget() : m_comboBoxes.last(), comboBox);
+        QWidget *previous = m_comboBoxes.isEmpty() ? parentWidget() : m_comboBoxes.last();
+        setTabOrder(previous, comboBox);
         m_comboBoxes += comboBox;
         comboBox->show();
     }

@@ -101,8 +101,10 @@ QComboBox *CsvMappingView::addComboBox(const QString &label, const QString &opti
         const QString value = comboBox->currentData().toString();
         if (option == u"table")
             showTable();
+        else if (option == u"signs")
+            Q_EMIT optionChosen(value, value);
         else
-            Q_EMIT optionChosen(option == u"signs" ? value : option, value);
+            Q_EMIT optionChosen(option, value);
     });
     return m_comboBoxes[option] = comboBox;
 }

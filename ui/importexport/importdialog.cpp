@@ -28,6 +28,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int progressSteps = 1000;
+constexpr qsizetype maxNamedTrackers = 5;
 
 /// Returns the size and modification time, which reveal changes to the file.
 std::pair<qint64, QDateTime> fileStamp(const QString &path)
@@ -283,9 +284,12 @@ void ImportDialog::setState(State state)
     m_importButton->setVisible(state != State::Finished);
     if (state == State::Finished)
         m_closeButton->setDefault(true); // The previous default button is now hidden.
-    m_closeButton->setText(state == State::Importing  ? tr("Stop")
-                           : state == State::Finished ? tr("Cl&ose")
-                                                      : tr("Cancel"));
+    if (state == State::Importing)
+        m_closeButton->setText(tr("Stop"));
+    else if (state == State::Finished)
+        m_closeButton->setText(tr("Cl&ose"));
+    else
+        m_closeButton->setText(tr("Cancel"));
     m_copyButton->setVisible(!m_result->skippedText().isEmpty());
     if (state != State::Ready && state != State::Finished)
         return;
@@ -302,20 +306,25 @@ void ImportDialog::showDestination()
         titles += series.tracker.title();
         if (series.isNewTracker)
             newTitles += tr("“%1”").arg(series.tracker.title());
-        days = {days.from.isValid() ? std::min(days.from, series.days.from) : series.days.from,
-                std::max(days.to, series.days.to)};
+        days.from = days.from.isValid() ? std::min(days.from, series.days.from) : series.days.from;
+        days.to = std::max(days.to, series.days.to);
     }
     titles.removeDuplicates();
     newTitles.removeDuplicates();
-    m_destination->setPlaceholderText(m_report.isExport   ? tr("The trackers in the file")
-                                      : titles.size() > 1 ? tr("Several trackers, as listed below")
-                                      : titles.isEmpty()  ? QString()
-                                                          : m_report.series.first().tracker.title());
+    if (m_report.isExport)
+        m_destination->setPlaceholderText(tr("The trackers in the file"));
+    else if (titles.size() > 1)
+        m_destination->setPlaceholderText(tr("Several trackers, as listed below"));
+    else
+        m_destination->setPlaceholderText(titles.value(0));
     if (const QSignalBlocker blocker(m_destination);
         !m_destination->isModified() || !m_options.trackers.isEmpty()) {
-        m_destination->setText(titles.size() == 1             ? titles.first()
-                               : m_options.trackers.isEmpty() ? m_options.tracker
-                                                              : QString());
+        if (titles.size() == 1)
+            m_destination->setText(titles.first());
+        else if (m_options.trackers.isEmpty())
+            m_destination->setText(m_options.tracker);
+        else
+            m_destination->setText({});
         m_destination->selectAll();
     }
     QStringList sentences;
@@ -323,10 +332,12 @@ void ImportDialog::showDestination()
         sentences += tr("The file covers %1 to %2.")
                          .arg(locale().toString(days.from, u"d MMM yyyy"_s),
                               locale().toString(days.to, u"d MMM yyyy"_s));
-    if (!newTitles.isEmpty())
-        sentences +=
-            tr("%n new tracker(s): %1.", nullptr, int(newTitles.size()))
-                .arg(newTitles.mid(0, 5).join(", "_L1) + (newTitles.size() > 5 ? u", …"_s : QString()));
+    if (!newTitles.isEmpty()) {
+        QString names = newTitles.mid(0, maxNamedTrackers).join(", "_L1);
+        if (newTitles.size() > maxNamedTrackers)
+            names += u", …"_s;
+        sentences += tr("%n new tracker(s): %1.", nullptr, int(newTitles.size())).arg(names);
+    }
     if (!m_report.profileName.isEmpty())
         sentences += tr("Layout: %1.").arg(m_report.profileName);
     m_destinationHint->setText(sentences.join(u' '));
@@ -340,7 +351,9 @@ QString ImportDialog::destinationText() const
         if (!titles.contains(tr("“%1”").arg(series.tracker.title())))
             titles += tr("“%1”").arg(series.tracker.title());
     }
-    return locale().createSeparatedList(titles.size() > 5 ? titles.first(4) << u"…"_s : titles);
+    if (titles.size() > maxNamedTrackers)
+        titles = titles.first(maxNamedTrackers - 1) << u"…"_s;
+    return locale().createSeparatedList(titles);
 }
 
 QString ImportDialog::summaryText() const
@@ -351,18 +364,27 @@ QString ImportDialog::summaryText() const
     const bool isFinished = m_state == State::Finished;
     const auto added = static_cast<int>(report.added);
     const QString destination = destinationText();
-    QStringList sentences{!isFinished ? tr("%Ln entry(s) can be added.", nullptr, added)
-                          : destination.isEmpty()
-                              ? tr("%Ln entry(s) added.", nullptr, added)
-                              : tr("%Ln entry(s) added to %1.", nullptr, added).arg(destination)};
-    if (const auto changed = static_cast<int>(report.changed); changed > 0)
-        sentences << (isFinished ? tr("%Ln entry(s) updated.", nullptr, changed)
-                                 : tr("%Ln entry(s) can be updated.", nullptr, changed));
+    QStringList sentences;
+    if (!isFinished)
+        sentences << tr("%Ln entry(s) can be added.", nullptr, added);
+    else if (destination.isEmpty())
+        sentences << tr("%Ln entry(s) added.", nullptr, added);
+    else
+        sentences << tr("%Ln entry(s) added to %1.", nullptr, added).arg(destination);
+    if (const auto changed = static_cast<int>(report.changed); changed > 0) {
+        if (isFinished)
+            sentences << tr("%Ln entry(s) updated.", nullptr, changed);
+        else
+            sentences << tr("%Ln entry(s) can be updated.", nullptr, changed);
+    }
     if (report.needsConfirmation)
         sentences << tr("Check the tracker, the units and the results above.");
-    if (const auto trackers = static_cast<int>(report.restoredTrackers); trackers > 0)
-        sentences << (isFinished ? tr("%Ln tracker(s) restored.", nullptr, trackers)
-                                 : tr("%Ln tracker(s) can be restored.", nullptr, trackers));
+    if (const auto trackers = static_cast<int>(report.restoredTrackers); trackers > 0) {
+        if (isFinished)
+            sentences << tr("%Ln tracker(s) restored.", nullptr, trackers);
+        else
+            sentences << tr("%Ln tracker(s) can be restored.", nullptr, trackers);
+    }
     if (report.duplicates > 0)
         sentences << tr("%Ln entry(s) already exist.", nullptr, static_cast<int>(report.duplicates));
     if (report.deleted > 0)

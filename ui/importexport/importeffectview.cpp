@@ -88,7 +88,9 @@ void ImportEffectView::addRow()
     row.kind->addItems(trackerKindTexts());
     auto *item = new QTreeWidgetItem(this);
     item->setSizeHint(KindColumn, row.kind->sizeHint());
-    QWidget *previous = m_rows.isEmpty() ? static_cast<QWidget *>(this) : m_rows.last().kind;
+    QWidget *previous = this;
+    if (!m_rows.isEmpty())
+        previous = m_rows.last().kind;
     const std::pair<QWidget *, QString> controls[] = {{row.tracker, u"trackerEdit"_s},
                                                       {row.name, u"fieldEdit"_s},
                                                       {row.unit, u"unitEdit"_s},
@@ -104,8 +106,8 @@ void ImportEffectView::addRow()
     const auto choose = [this, index](const QString &option, const QString &value) {
         const Row &current = m_rows.at(index);
         const bool isForSeries = current.isFirst && option == u"map";
-        Q_EMIT optionChosen(option,
-                            (isForSeries ? current.series : current.field.column.toString()) + u'=' + value);
+        const QString subject = isForSeries ? current.series : current.field.column.toString();
+        Q_EMIT optionChosen(option, subject + u'=' + value);
     };
     const auto onEdited = [this](QLineEdit *edit, const std::function<void(const QString &)> &apply) {
         connect(edit, &QLineEdit::editingFinished, this, [edit, apply] {

@@ -122,8 +122,10 @@ void ImportResultView::setReport(const ImportReport &report)
     showPairs(report.pairs);
     if (report.question && report.question->topic == ImportQuestion::Topic::Pairs)
         setCurrentWidget(m_pairList);
-    setTabText(indexOf(m_entryList),
-               report.question ? tr("Entries") : tr("Entries (%L1)").arg(report.added + report.changed));
+    if (report.question)
+        setTabText(indexOf(m_entryList), tr("Entries"));
+    else
+        setTabText(indexOf(m_entryList), tr("Entries (%L1)").arg(report.added + report.changed));
 }
 
 /// Keeps the list and its position if the entries are unchanged, as they are when an import ends.
@@ -158,8 +160,9 @@ void ImportResultView::showTables(const QList<ImportTable> &tables)
     if (m_tableList->topLevelItemCount() != tables.size())
         m_tableList->clear();
     for (int i = 0; i < tables.size(); ++i) {
-        QTreeWidgetItem *item = i < m_tableList->topLevelItemCount() ? m_tableList->topLevelItem(i)
-                                                                     : new QTreeWidgetItem(m_tableList);
+        QTreeWidgetItem *item = m_tableList->topLevelItem(i);
+        if (!item)
+            item = new QTreeWidgetItem(m_tableList);
         item->setText(0, tables[i].name.simplified());
         item->setText(1, locale().toString(tables[i].rowCount));
         item->setCheckState(0, tables[i].isSelected ? Qt::Checked : Qt::Unchecked);
@@ -179,8 +182,9 @@ void ImportResultView::showPairs(const QList<ImportPair> &pairs)
         m_pairList->clear();
     for (int i = 0; i < pairs.size(); ++i) {
         const ImportPair &pair = pairs[i];
-        QTreeWidgetItem *item = i < m_pairList->topLevelItemCount() ? m_pairList->topLevelItem(i)
-                                                                    : new QTreeWidgetItem(m_pairList);
+        QTreeWidgetItem *item = m_pairList->topLevelItem(i);
+        if (!item)
+            item = new QTreeWidgetItem(m_pairList);
         item->setText(0, QString::number(pair.line));
         item->setText(1, pair.rowText);
         item->setText(2, pair.isDueItem ? tr("Due: %1").arg(pair.entryText) : pair.entryText);
@@ -206,10 +210,10 @@ void ImportResultView::showSkipped(const ImportReport &report)
     }
     const QIcon warning = themedIcon("needs-attention"_L1, Severity::Error);
     for (const SkippedRow &row : report.invalidRows + report.skippedRows) {
-        const QStringList cells = {row.table.isEmpty()
-                                       ? QString::number(row.line)
-                                       : tr("%1 in %2").arg(row.line).arg(row.table.simplified()),
-                                   reasonText(row), row.text.simplified()};
+        QString location = QString::number(row.line);
+        if (!row.table.isEmpty())
+            location = tr("%1 in %2").arg(row.line).arg(row.table.simplified());
+        const QStringList cells = {location, reasonText(row), row.text.simplified()};
         items += new QTreeWidgetItem(cells);
         if (row.isInvalid())
             items.last()->setIcon(1, warning);

@@ -187,8 +187,10 @@ void DiagnosticsView::setMetrics(const QList<DiagnosticMetric> &metrics)
 void DiagnosticsView::setVerificationResult(const VerificationResult &result)
 {
     setVerifying(false);
-    setStatus(result.summary, result.isClean ? themedIcon("synced"_L1, Severity::Information)
-                                             : themedIcon("needs-attention"_L1, Severity::Error));
+    if (result.isClean)
+        setStatus(result.summary, themedIcon("synced"_L1, Severity::Information));
+    else
+        setStatus(result.summary, themedIcon("needs-attention"_L1, Severity::Error));
     ui->violationsEdit->setPlainText(result.violations.join(QLatin1Char('\n')));
     ui->violationsEdit->setVisible(!result.violations.isEmpty());
 }

@@ -36,9 +36,12 @@ void FaultBanner::setViewState(const ViewState &viewState)
         m_text->setText(text);
         m_text->setToolTip(text);
         setAccessibleName(text);
-        m_button->setText(descriptions.isEmpty()       ? tr("Resume")
-                          : viewState.isSingleStepping ? tr("Remove Faults and Resume")
-                                                       : tr("Remove Faults"));
+        if (descriptions.isEmpty())
+            m_button->setText(tr("Resume"));
+        else if (viewState.isSingleStepping)
+            m_button->setText(tr("Remove Faults and Resume"));
+        else
+            m_button->setText(tr("Remove Faults"));
     }
     setVisible(!sentences.isEmpty());
 }

@@ -88,7 +88,9 @@ int FigureTile::widthFor(const Figure &figure, Size size, const QFont &font)
 {
     const int lineHeight = QFontMetrics(font).height();
     const int valueWidth = QFontMetrics(tileValueFont(font, size)).horizontalAdvance(figure.value) + 2;
-    const int textWidth = std::clamp(valueWidth, lineHeight * (size == Size::Large ? 7 : 4), lineHeight * 14);
+    const int minWidthInLines = size == Size::Large ? 7 : 4;
+    constexpr int maxWidthInLines = 14;
+    const int textWidth = std::clamp(valueWidth, lineHeight * minWidthInLines, lineHeight * maxWidthInLines);
     return textWidth + tileMargins(size).left() + tileMargins(size).right();
 }
 
@@ -137,7 +139,11 @@ void FigureTiles::updateTiles()
     };
     const int gap = m_layout->spacing();
     const bool fitsLargeTiles = (tileWidth(Size::Large) + gap) * m_figures.size() - gap <= width();
-    const Size size = m_isCompact ? Size::SmallWithoutDetail : fitsLargeTiles ? Size::Large : Size::Small;
+    Size size = Size::Small;
+    if (m_isCompact)
+        size = Size::SmallWithoutDetail;
+    else if (fitsLargeTiles)
+        size = Size::Large;
     // The minimum is that of small tiles, so that large tiles do not prevent the window from shrinking.
     m_layout->setMinTileWidth(tileWidth(Size::Small));
     for (qsizetype i = 0; i < m_tiles.size(); ++i)

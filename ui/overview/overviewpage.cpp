@@ -151,8 +151,8 @@ void OverviewPage::updateCards(bool keepsPositions)
         const auto found = std::ranges::find_if(unused, hasTracker);
         cards.append(found == unused.end() ? createCard() : unused.takeAt(found - unused.begin()));
         const auto summary = m_state.summaries().constFind(tracker.id);
-        cards.last()->setTracker(tracker, summary == m_state.summaries().cend() ? std::nullopt
-                                                                                : std::optional(*summary));
+        const bool hasSummary = summary != m_state.summaries().cend();
+        cards.last()->setTracker(tracker, hasSummary ? std::optional(*summary) : std::nullopt);
     };
     const auto placeExistingCards = [&] {
         for (const TrackerCard *card : std::as_const(m_cards)) {
@@ -205,9 +205,10 @@ void OverviewPage::addEntry(TrackerCard *card, EntryFields fields)
     const QString values = card->text();
     const Tracker &tracker = card->tracker();
     const bool isTyped = !values.isEmpty();
-    const auto entry = checkEntry(
-        fields, tracker,
-        m_lookup && isTyped ? m_lookup->adjacentEntries(tracker, fields.recordedAt, {}) : AdjacentEntries());
+    AdjacentEntries adjacent;
+    if (m_lookup && isTyped)
+        adjacent = m_lookup->adjacentEntries(tracker, fields.recordedAt, {});
+    const auto entry = checkEntry(fields, tracker, adjacent);
     if (!entry) {
         card->showError(errorText(entry.error()));
         return;

@@ -39,7 +39,8 @@ QSize TileLayout::sizeHint() const
 
 QSize TileLayout::minimumSize() const
 {
-    return {m_minTileWidth, m_items.isEmpty() ? 0 : m_items.first()->sizeHint().height()};
+    const int height = m_items.isEmpty() ? 0 : m_items.first()->sizeHint().height();
+    return {m_minTileWidth, height};
 }
 
 int TileLayout::heightForWidth(int width) const
@@ -66,13 +67,15 @@ QList<QRect> TileLayout::cellRects(int width) const
         columnCount = (count() + rowCount - 1) / rowCount;
     }
     const auto left = [&](int column) { return column * (width + gap) / columnCount; };
+    const auto heightOf = [tileWidth = left(1) - gap](const QLayoutItem *item) {
+        return item->hasHeightForWidth() ? item->heightForWidth(tileWidth) : item->sizeHint().height();
+    };
     QList<QRect> cells;
     for (int first = 0, top = 0; first < count(); first += columnCount) {
         const QList<QLayoutItem *> row = m_items.mid(first, columnCount);
         int height = 0;
         for (const QLayoutItem *item : row)
-            height = std::max(height, item->hasHeightForWidth() ? item->heightForWidth(left(1) - gap)
-                                                                : item->sizeHint().height());
+            height = std::max(height, heightOf(item));
         for (int column = 0; column < row.size(); ++column)
             cells.append({left(column), top, left(column + 1) - left(column) - gap, height});
         top += height + gap;

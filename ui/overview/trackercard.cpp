@@ -138,18 +138,21 @@ void TrackerCard::updateInput()
     const QList<TrackerField> fields = m_tracker.visibleFields();
     const TrackerField &primary = fields.first();
     const QString names = fieldNamesOf(m_tracker);
-    m_input->setPlaceholderText(m_tracker.isJournal ? tr("Note")
-                                : fields.size() > 1 || primary.unit.isEmpty()
-                                    ? names
-                                    : u"%1 (%2)"_s.arg(names, unitSymbol(primary.unit)));
+    if (m_tracker.isJournal)
+        m_input->setPlaceholderText(tr("Note"));
+    else if (fields.size() > 1 || primary.unit.isEmpty())
+        m_input->setPlaceholderText(names);
+    else
+        m_input->setPlaceholderText(u"%1 (%2)"_s.arg(names, unitSymbol(primary.unit)));
     m_input->setAccessibleName(tr("New entry for %1").arg(m_tracker.title()));
     m_input->setAccessibleDescription(
         QStringList{m_value->text(), m_age->text(), m_target->text(), m_streak->text()}
             .join(u'\n')
             .trimmed());
-    const bool addsDefault = m_tracker.defaultValue && text().isEmpty();
-    m_addButton->setText(
-        addsDefault ? tr("Add %1").arg(formatValue(primary, *m_tracker.defaultValue, locale())) : tr("Add"));
+    if (m_tracker.defaultValue && text().isEmpty())
+        m_addButton->setText(tr("Add %1").arg(formatValue(primary, *m_tracker.defaultValue, locale())));
+    else
+        m_addButton->setText(tr("Add"));
     m_addButton->setAccessibleDescription(m_tracker.title());
 }
 
@@ -222,9 +225,10 @@ void TrackerCard::paintEvent(QPaintEvent *)
     painter.setPen(Qt::NoPen);
     painter.setBrush(separatorColor(palette()));
     painter.drawRoundedRect(bar, 3, 3);
-    bar.setWidth(bar.width() * std::clamp(m_summary.goal ? m_summary.goal->percentage() / 100.0
-                                                         : m_summary.progress.value_or(0),
-                                          0.0, 1.0));
+    double progress = m_summary.progress.value_or(0);
+    if (m_summary.goal)
+        progress = m_summary.goal->percentage() / 100.0;
+    bar.setWidth(bar.width() * std::clamp(progress, 0.0, 1.0));
     painter.setBrush(m_summary.targetComparison > 0 ? severityColor(Severity::Error, palette()) : color);
     painter.drawRoundedRect(bar, 3, 3);
 }

@@ -88,8 +88,8 @@ CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &sta
     m_second->setObjectName(u"secondFieldComboBox"_s);
     m_day->setObjectName(u"dayComboBox"_s);
     m_sentence->setObjectName(u"correlationSentence"_s);
-    m_sentence->setText(request() ? QString()
-                                  : tr("A comparison needs two fields. Add another tracker first."));
+    if (!request())
+        m_sentence->setText(tr("A comparison needs two fields. Add another tracker first."));
     m_sentence->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_reportButton->setObjectName(u"correlationReportButton"_s);
     m_reportButton->setEnabled(false);

@@ -293,10 +293,12 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
 void EntryPage::updateFieldBox()
 {
     const bool hasSeveralViews = m_tracker && (TrackerView::keysOf(*m_tracker).size() > 1);
-    QList<TrackerField> fields = hasSeveralViews ? m_tracker->visibleFields() : QList<TrackerField>();
-    for (const CalculatedField &field :
-         hasSeveralViews ? m_tracker->shownCalculatedFields() : QList<CalculatedField>())
-        fields += field.toField();
+    QList<TrackerField> fields;
+    if (hasSeveralViews) {
+        fields = m_tracker->visibleFields();
+        for (const CalculatedField &field : m_tracker->shownCalculatedFields())
+            fields += field.toField();
+    }
     const QVariant selected = m_fieldBox->currentData();
     m_fieldBox->clear();
     for (const TrackerField &field : std::as_const(fields))
@@ -310,7 +312,9 @@ void EntryPage::updateLabelBox(const QStringList &labels)
 {
     const auto selected = labelFilter();
     QMap<QString, QString> spellings;
-    for (const QString &label : selected ? QStringList(*selected) + labels : labels) {
+    if (selected)
+        spellings.insert(foldCase(*selected), *selected);
+    for (const QString &label : labels) {
         if (!spellings.contains(foldCase(label)))
             spellings.insert(foldCase(label), label);
     }
@@ -333,8 +337,8 @@ std::optional<QString> EntryPage::labelFilter() const
 
 void EntryPage::applyCalendar()
 {
-    m_periodSelector->setCalendar(
-        m_state.calendar().withMonthStart(m_tracker ? m_tracker->monthStartDay : 1));
+    const int monthStartDay = m_tracker ? m_tracker->monthStartDay : 1;
+    m_periodSelector->setCalendar(m_state.calendar().withMonthStart(monthStartDay));
 }
 
 void EntryPage::setStatistics(const TrackerStatistics &statistics)
@@ -500,10 +504,11 @@ void EntryPage::applyPeriod()
         action->setEnabled(period().range.isBounded());
     m_actions.goToMonth->setEnabled(m_tracker || m_destination.page == Destination::Page::AllEntries);
     updateHeader();
-    Q_EMIT statisticsRequested(
-        m_tracker ? std::optional(StatisticsRequest{
-                        m_tracker->id, period(), {}, m_fieldBox->currentData().toString(), labelFilter()})
-                  : std::nullopt);
+    std::optional<StatisticsRequest> request;
+    if (m_tracker)
+        request = StatisticsRequest{
+            m_tracker->id, period(), {}, m_fieldBox->currentData().toString(), labelFilter()};
+    Q_EMIT statisticsRequested(request);
 }
 
 void EntryPage::updateHeader()
@@ -511,20 +516,26 @@ void EntryPage::updateHeader()
     m_title->setText(title());
     // The title has priority over the buttons, whose actions are also in the menu.
     const int charWidth = fontMetrics().averageCharWidth();
+    const int maxTitleWidth = 45 * charWidth;
+    const int minFreeWidth = 18 * charWidth;
     const int buttonsWidth =
-        m_reportButton->sizeHint().width() + m_exportButton->sizeHint().width() + 18 * charWidth;
-    const int titleWidth = std::min(m_title->sizeHint().width(), 45 * charWidth) +
-                           (m_tracker ? 2 * m_moreButton->sizeHint().width() : 0);
+        m_reportButton->sizeHint().width() + m_exportButton->sizeHint().width() + minFreeWidth;
+    int titleWidth = std::min(m_title->sizeHint().width(), maxTitleWidth);
+    if (m_tracker)
+        titleWidth += 2 * m_moreButton->sizeHint().width();
     const int spareWidth = width() - titleWidth - m_periodSelector->sizeHint().width();
     m_filters->setHidden(m_fieldBox->isHidden() && m_labelBox->isHidden());
     const int filtersWidth = m_filters->isHidden() ? 0 : m_filters->sizeHint().width();
     const bool isWide = spareWidth >= filtersWidth + buttonsWidth;
     auto *column = static_cast<QVBoxLayout *>(layout());
-    if (const bool fits = spareWidth >= filtersWidth + 18 * charWidth;
-        fits != (m_header->indexOf(m_filters) >= 0)) {
-        (fits ? static_cast<QBoxLayout *>(column) : m_header)->removeWidget(m_filters);
-        (fits ? static_cast<QBoxLayout *>(m_header) : column)
-            ->insertWidget(fits ? m_header->indexOf(m_periodSelector) : 1, m_filters);
+    const bool filtersFit = spareWidth >= filtersWidth + minFreeWidth;
+    const bool areFiltersInHeader = m_header->indexOf(m_filters) >= 0;
+    if (filtersFit && !areFiltersInHeader) {
+        column->removeWidget(m_filters);
+        m_header->insertWidget(m_header->indexOf(m_periodSelector), m_filters);
+    } else if (!filtersFit && areFiltersInHeader) {
+        m_header->removeWidget(m_filters);
+        column->insertWidget(1, m_filters);
     }
     m_settingsButton->setVisible(m_tracker.has_value());
     m_moreButton->setVisible(m_tracker.has_value());
@@ -546,32 +557,40 @@ void EntryPage::updateHeader()
 /// Shows as many sections as fit. The form and the table have priority, followed by the figures.
 void EntryPage::updateSections()
 {
+    // These heights are in lines of text.
+    constexpr int minHeightForFullSpacing = 40;
+    constexpr int minHeightForFullTiles = 36;
+    constexpr int minChartHeight = 11;
+
     updateHeader();
     const int line = fontMetrics().height();
-    const int spacing = height() < 40 * line ? line * 2 / 3 : line;
+    const int spacing = height() < minHeightForFullSpacing * line ? line * 2 / 3 : line;
     layout()->setSpacing(spacing);
     const int margin = pageMargin(*this);
     layout()->setContentsMargins(margin, margin * 2 / 3, margin, 0);
     const QRect area = rect().marginsRemoved(layout()->contentsMargins());
-    m_tiles->setCompact(area.height() < 36 * line);
-    const int browserHeight = (m_actions.syncDetails->isChecked() ? 21 : 12) * line;
+    m_tiles->setCompact(area.height() < minHeightForFullTiles * line);
+    const int browserLines = m_actions.syncDetails->isChecked() ? 21 : 12;
+    const int browserHeight = browserLines * line;
     int spareHeight = area.height() - m_periodSelector->sizeHint().height() -
                       preferredHeight(*m_form, area.width()) - preferredHeight(*m_tiles, area.width()) -
-                      3 * spacing - browserHeight -
-                      (m_filters->isHidden() || m_header->indexOf(m_filters) >= 0
-                           ? 0
-                           : m_filters->sizeHint().height() + spacing);
+                      3 * spacing - browserHeight;
+    const bool hasFilterRow = !m_filters->isHidden() && m_header->indexOf(m_filters) < 0;
+    if (hasFilterRow)
+        spareHeight -= m_filters->sizeHint().height() + spacing;
     for (const QWidget *section : QWidgetList{m_dueItems, m_notice, m_omissionNotice}) {
         if (!section->isHidden())
             spareHeight -= preferredHeight(*section, area.width()) + spacing;
     }
-    m_hasRoomForBoth = spareHeight >= 11 * line;
-    const bool showsChart = m_tracker && (m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable);
+    m_hasRoomForBoth = spareHeight >= minChartHeight * line;
+    const bool wantsChart = m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable;
+    const bool showsChart = m_tracker && wantsChart;
+    const bool showsBoth = m_hasRoomForBoth && showsChart;
     m_tiles->setVisible(m_tracker && (showsChart || spareHeight >= 0));
     m_chart->setVisible(showsChart);
-    m_browser->setMinimumHeight(m_hasRoomForBoth && showsChart ? browserHeight : 0);
+    m_browser->setMinimumHeight(showsBoth ? browserHeight : 0);
     m_browser->setVisible(m_hasRoomForBoth || !showsChart);
-    m_chartButton->setVisible(m_tracker && !(m_hasRoomForBoth && showsChart));
+    m_chartButton->setVisible(m_tracker && !showsBoth);
     m_chartButton->setChecked(showsChart);
     m_actions.chart->setEnabled(m_tracker.has_value());
     m_actions.chart->setChecked(showsChart);
@@ -579,7 +598,10 @@ void EntryPage::updateSections()
 
 void EntryPage::setChartShown(bool shown)
 {
-    (m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable) = shown;
+    if (m_hasRoomForBoth)
+        m_prefersChart = shown;
+    else
+        m_isChartReplacingTable = shown;
     updateSections();
 }
 

@@ -31,11 +31,13 @@ void OmissionNotice::setOmissions(const Tracker &tracker, const QList<Omission> 
     }
     if (omissions.size() > maxSentences)
         sentences += u"…"_s;
+    QStringList choices;
+    if (!m_corrections.isEmpty())
+        choices += tr("Correct the Unit…");
     if (sentences.isEmpty())
         clear();
     else if (const QString joined = sentences.join(u' '); joined != text())
-        showQuestion(joined, m_corrections.isEmpty() ? QStringList() : QStringList(tr("Correct the Unit…")),
-                     this);
+        showQuestion(joined, choices, this);
 }
 
 } // namespace daybook

@@ -71,8 +71,10 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
         connect(actions.pages[page], &QAction::triggered, this,
                 [this, page] { activatePage({static_cast<Destination::Page>(page)}); });
     connect(actions.newEntry, &QAction::triggered, this, [this] {
-        activatePage(requiresAccount(m_destination.page) ? Destination{Destination::Page::AllEntries}
-                                                         : m_destination);
+        if (requiresAccount(m_destination.page))
+            activatePage({Destination::Page::AllEntries});
+        else
+            activatePage(m_destination);
     });
     connect(actions.find, &QAction::triggered, this, [this] {
         if (m_destination.page == Destination::Page::Overview)
@@ -82,18 +84,20 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
     connect(&m_entryPage->dueItems(), &DueItemList::commandChosen, this, &PageArea::dueCommandChosen);
     connect(m_entryPage, &EntryPage::trackerBadgeClicked, this, [this](const Record &record) {
         using enum Destination::Page;
-        const SyncState syncState = record.sync.state;
-        showPage({syncState == SyncState::Conflict         ? Conflicts
-                  : syncState == SyncState::NeedsAttention ? Errors
-                                                           : NotSynced});
+        switch (record.sync.state) {
+        case SyncState::Conflict: showPage({Conflicts}); break;
+        case SyncState::NeedsAttention: showPage({Errors}); break;
+        default: showPage({NotSynced});
+        }
         m_entryPage->browser().openRecord(record.id);
     });
 }
 
 std::optional<RecordId> PageArea::currentTrackerId() const
 {
-    return m_destination.page == Destination::Page::Tracker ? std::optional(m_destination.trackerId)
-                                                            : std::nullopt;
+    if (m_destination.page != Destination::Page::Tracker)
+        return {};
+    return m_destination.trackerId;
 }
 
 void PageArea::showPage(const Destination &destination)
@@ -102,9 +106,11 @@ void PageArea::showPage(const Destination &destination)
         openPage(destination);
     if (m_lastPageKey.isEmpty())
         return;
-    const auto id = currentTrackerId();
-    m_lastPages[m_lastPageKey] =
-        id ? id->toString() : QLatin1StringView(storedPageNames[static_cast<size_t>(m_destination.page)]);
+    if (const auto id = currentTrackerId())
+        m_lastPages[m_lastPageKey] = id->toString();
+    else
+        m_lastPages[m_lastPageKey] =
+            QString::fromLatin1(storedPageNames[static_cast<size_t>(m_destination.page)]);
 }
 
 void PageArea::activatePage(const Destination &destination)
@@ -189,7 +195,8 @@ void PageArea::showEvent(QShowEvent *event)
 void PageArea::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    const bool isNarrow = width() < m_sidebar->sizeHint().width() + fontMetrics().averageCharWidth() * 90;
+    const int minPageWidth = fontMetrics().averageCharWidth() * 90;
+    const bool isNarrow = width() < m_sidebar->sizeHint().width() + minPageWidth;
     m_drawer->setCollapsed(isNarrow);
     layout()->setContentsMargins(isNarrow ? 0 : m_drawer->width(), 0, 0, 0);
 }
@@ -222,8 +229,10 @@ void PageArea::updateStack()
     const bool isOverview = m_destination.page == Destination::Page::Overview;
     if (isOverview && !m_overviewPage && isVisible())
         createOverviewPage();
-    m_stack->setCurrentWidget(isOverview && m_overviewPage ? static_cast<QWidget *>(m_overviewPage)
-                                                           : m_stack->widget(0));
+    if (isOverview && m_overviewPage)
+        m_stack->setCurrentWidget(m_overviewPage);
+    else
+        m_stack->setCurrentIndex(0);
 }
 
 void PageArea::createOverviewPage()

@@ -89,7 +89,10 @@ void PeriodSelector::applyDate(DateTimeEdit *edit)
     }
     // Moving one limit past the other moves both, so that the range is never reversed.
     const auto [from, to] = m_period.range;
-    setPeriod({edit == m_fromEdit ? DateRange{day, std::max(day, to)} : DateRange{std::min(from, day), day}});
+    if (edit == m_fromEdit)
+        setPeriod({DateRange{day, std::max(day, to)}});
+    else
+        setPeriod({DateRange{std::min(from, day), day}});
 }
 
 QPushButton *PeriodSelector::createShiftButton(const char *icon, const QString &name, int count)
@@ -175,7 +178,8 @@ void PeriodSelector::chooseLength(int index)
 {
     const auto length = static_cast<Length>(index);
     if (length == Custom) {
-        setPeriod({m_period.range.isBounded() ? m_period.range : DateRange{m_today.addMonths(-1), m_today}});
+        const DateRange lastMonth{m_today.addMonths(-1), m_today};
+        setPeriod({m_period.range.isBounded() ? m_period.range : lastMonth});
         return;
     }
     m_preferredLength = length;
@@ -188,7 +192,9 @@ Period PeriodSelector::periodAt(Length length, QDate day) const
 {
     if (length <= Year)
         return m_calendar.period(selectableUnits[length], day);
-    return length <= Last365Days ? Period::lastDays(rollingDayCounts[length - Last30Days], day) : Period();
+    if (length <= Last365Days)
+        return Period::lastDays(rollingDayCounts[length - Last30Days], day);
+    return {};
 }
 
 /// Returns the bounded period that Today selects.
@@ -199,8 +205,8 @@ Period PeriodSelector::currentPeriod() const
 
 void PeriodSelector::followDate()
 {
-    const bool wasCurrent =
-        m_period.isRolling ? m_period.range.to == m_today : m_period.range.contains(m_today);
+    const DateRange range = m_period.range;
+    const bool wasCurrent = m_period.isRolling ? range.to == m_today : range.contains(m_today);
     m_today = m_dateWatcher.today();
     if (m_period.unit)
         setPeriod(m_calendar.period(*m_period.unit, wasCurrent ? m_today : anchorDay()));
@@ -230,8 +236,9 @@ void PeriodSelector::updateWidgets()
     m_titleButton->setFlat(length != AllTime);
     m_titleButton->setFont(scaledFont(font(), 1, length == AllTime ? QFont::Normal : QFont::Bold));
     // A common width keeps the Previous button under the pointer while the user steps through the periods.
-    const int titleWidth = fontMetrics().averageCharWidth() *
-                           (length == Week || m_period.isRolling || m_period.monthStartDay != 1 ? 28 : 20);
+    const bool hasLongTitle = length == Week || m_period.isRolling || m_period.monthStartDay != 1;
+    const int titleLength = hasLongTitle ? 28 : 20;
+    const int titleWidth = fontMetrics().averageCharWidth() * titleLength;
     m_titleButton->setMinimumWidth(std::max(titleWidth, m_titleButton->sizeHint().width()));
     m_titleButton->setHidden(length == Custom);
     m_fromEdit->setHidden(length != Custom);

@@ -21,7 +21,8 @@ void SidebarDrawer::setCollapsed(bool collapsed)
 {
     const QSize area = parentWidget()->size();
     m_sidebar->resize(m_sidebar->sizeHint().width(), area.height());
-    resize(collapsed ? area.width() : m_sidebar->width() + 1, area.height());
+    const int drawerWidth = collapsed ? area.width() : m_sidebar->width() + 1;
+    resize(drawerWidth, area.height());
     if (std::exchange(m_isCollapsed, collapsed) == collapsed)
         return;
     setHidden(collapsed);

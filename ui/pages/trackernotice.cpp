@@ -72,8 +72,8 @@ bool TrackerNotice::askAboutLateData()
     for (QSet<RecordId> visited{target.id}; target.isMerged() && !visited.contains(target.mergedInto);
          visited += target.id)
         target = m_trackers.forId(target.mergedInto);
-    const auto merge = [this, sourceId = m_tracker.id,
-                        targetId = m_tracker.isMerged() ? target.id : RecordId()] {
+    const RecordId targetId = m_tracker.isMerged() ? target.id : RecordId();
+    const auto merge = [this, sourceId = m_tracker.id, targetId] {
         Q_EMIT mergeRequested(sourceId, targetId);
     };
     const Answers answers{
@@ -144,11 +144,12 @@ bool TrackerNotice::askAboutReading()
     const auto answer = [this, id = shown.reading.id](EntryAnswer chosen) {
         return [=, this] { Q_EMIT entryAnswered(id, chosen); };
     };
-    const QString text =
-        shown.verdict == MeterVerdict::Suspect
-            ? tr("The reading %1 of %2 does not fit the others, and is left out of the figures.")
-            : tr("The reading %1 of %2 is below the previous one, so the consumption between them is "
-                 "unknown. Was the meter replaced?");
+    QString text;
+    if (shown.verdict == MeterVerdict::Suspect)
+        text = tr("The reading %1 of %2 does not fit the others, and is left out of the figures.");
+    else
+        text = tr("The reading %1 of %2 is below the previous one, so the consumption between them is "
+                  "unknown. Was the meter replaced?");
     return ask(
         text.arg(withUnit(value, field.unit, locale()), dateTimeText(shown.reading.recordedAt, locale())),
         {{tr("Correct…"), answer(EntryAnswer::Correct)},
@@ -160,8 +161,10 @@ bool TrackerNotice::askAboutReading()
 bool TrackerNotice::askAboutNamesake()
 {
     for (const Tracker &other : m_trackers.named(m_tracker.name)) {
-        const TrackerMapping mapping = other.id < m_tracker.id ? TrackerMapping::propose(m_tracker, other)
-                                                               : TrackerMapping::propose(other, m_tracker);
+        const bool isOtherOlder = other.id < m_tracker.id;
+        const Tracker &older = isOtherOlder ? other : m_tracker;
+        const Tracker &newer = isOtherOlder ? m_tracker : other;
+        const TrackerMapping mapping = TrackerMapping::propose(newer, older);
         if (m_tracker.distinctFrom.contains(other.id) || other.distinctFrom.contains(m_tracker.id) ||
             other.isRemoved() || mapping.isAmbiguous || !mapping.isPossible())
             continue;

@@ -20,6 +20,11 @@ struct ErrorText
     Q_DECLARE_TR_FUNCTIONS(ErrorText)
 };
 
+QString errorDetailSuffix(const Error &error)
+{
+    return error.detail.isEmpty() ? QString() : u" (%1)"_s.arg(error.detail);
+}
+
 /// Describes a rejected request that is not an operation, such as a sign-in.
 QString rejectionText(const QString &code)
 {
@@ -124,12 +129,12 @@ QString errorText(const Error &error)
                 "Your session cannot be read from the keychain. Unlock the keychain and try again.");
         if (error.code == "UNAUTHENTICATED"_L1)
             return ErrorText::tr("Your session has expired. Sign in again.");
-        return error.code.isEmpty() ? ErrorText::tr("The session cannot be saved or loaded on this device.")
-                                    : ErrorText::tr("The username or password is incorrect.");
+        if (error.code.isEmpty())
+            return ErrorText::tr("The session cannot be saved or loaded on this device.");
+        return ErrorText::tr("The username or password is incorrect.");
     case ErrorKind::Internal: break;
     }
-    return ErrorText::tr("An internal error occurred. No changes were made.") +
-           (error.detail.isEmpty() ? QString() : u" (%1)"_s.arg(error.detail));
+    return ErrorText::tr("An internal error occurred. No changes were made.") + errorDetailSuffix(error);
 }
 
 QString readErrorText(const Error &error)
@@ -190,7 +195,7 @@ QString syncErrorText(const Error &error)
     default:
         return ErrorText::tr("Syncing stopped because of an internal error. Your saved entries are safe. "
                              "Restart Daybook to resume syncing.") +
-               (error.detail.isEmpty() ? QString() : u" (%1)"_s.arg(error.detail));
+               errorDetailSuffix(error);
     }
 }
 

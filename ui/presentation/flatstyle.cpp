@@ -38,7 +38,8 @@ QPen controlOutline(const QStyleOption &option)
 {
     if (option.state & QStyle::State_HasFocus)
         return {accentColor(option.palette), 2};
-    return translucentText(option.palette, option.state & QStyle::State_MouseOver ? 0.45F : 0.26F);
+    const bool isHovered = option.state & QStyle::State_MouseOver;
+    return translucentText(option.palette, isHovered ? 0.45F : 0.26F);
 }
 
 bool isAccentButton(const QStyleOption *option)
@@ -51,8 +52,9 @@ bool isAccentButton(const QStyleOption *option)
 /// Returns \p icon in the colors for a background in the highlight color.
 QIcon highlightedIcon(const QIcon &icon, const QSize &size, const QPainter &painter)
 {
-    return icon.isNull() ? icon
-                         : QIcon(icon.pixmap(size, painter.device()->devicePixelRatio(), QIcon::Selected));
+    if (icon.isNull())
+        return icon;
+    return QIcon(icon.pixmap(size, painter.device()->devicePixelRatio(), QIcon::Selected));
 }
 
 void drawButtonPanel(const QStyleOption &option, QPainter *painter)
@@ -89,8 +91,9 @@ int FlatStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWidg
 {
     if (hint == SH_Table_GridLineColor) // Fusion's dark lines vanish in the dark theme.
         return static_cast<int>(qRgba(128, 128, 128, 80));
-    return hint == SH_DialogButtonBox_ButtonsHaveIcons ? 0
-                                                       : QProxyStyle::styleHint(hint, option, widget, data);
+    if (hint == SH_DialogButtonBox_ButtonsHaveIcons)
+        return 0;
+    return QProxyStyle::styleHint(hint, option, widget, data);
 }
 
 int FlatStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, const QWidget *widget) const
@@ -212,9 +215,9 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
                                    QPainter *painter, const QWidget *widget) const
 {
     if (const auto *combo = qstyleoption_cast<const QStyleOptionComboBox *>(option)) {
-        drawRoundedPanel(painter, option->rect,
-                         combo->editable ? option->palette.base() : option->palette.button(),
-                         combo->frame ? controlOutline(*option) : Qt::NoPen);
+        const QBrush fill = combo->editable ? option->palette.base() : option->palette.button();
+        const QPen outline = combo->frame ? controlOutline(*option) : Qt::NoPen;
+        drawRoundedPanel(painter, option->rect, fill, outline);
         drawArrow(PE_IndicatorArrowDown, control, SC_ComboBoxArrow, option, painter, widget);
     } else if (control == CC_SpinBox) {
         drawRoundedPanel(painter, option->rect, option->palette.base(), controlOutline(*option));
@@ -228,10 +231,10 @@ void FlatStyle::drawComplexControl(ComplexControl control, const QStyleOptionCom
                          translucentText(option->palette, isActive ? 0.5F : 0.28F), Qt::NoPen);
         if (!isActive)
             return;
-        drawArrow(isHorizontal ? PE_IndicatorArrowLeft : PE_IndicatorArrowUp, control, SC_ScrollBarSubLine,
-                  option, painter, widget);
-        drawArrow(isHorizontal ? PE_IndicatorArrowRight : PE_IndicatorArrowDown, control, SC_ScrollBarAddLine,
-                  option, painter, widget);
+        const PrimitiveElement backArrow = isHorizontal ? PE_IndicatorArrowLeft : PE_IndicatorArrowUp;
+        const PrimitiveElement forwardArrow = isHorizontal ? PE_IndicatorArrowRight : PE_IndicatorArrowDown;
+        drawArrow(backArrow, control, SC_ScrollBarSubLine, option, painter, widget);
+        drawArrow(forwardArrow, control, SC_ScrollBarAddLine, option, painter, widget);
     } else {
         QProxyStyle::drawComplexControl(control, option, painter, widget);
     }

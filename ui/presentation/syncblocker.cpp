@@ -20,16 +20,13 @@ struct SyncBadge
 
 SyncBlocker connectionBlocker(const ViewState &viewState, QLatin1StringView fallbackCode)
 {
-    const ProblemText description = problemText(
-        viewState.service.lastErrorCode.isEmpty() ? QString(fallbackCode) : viewState.service.lastErrorCode);
-    const bool needsReview = viewState.service.lastErrorCode == clientcode::certificateUntrusted ||
-                             viewState.service.lastErrorCode == clientcode::certificateChanged;
-    const QString advice =
-        needsReview
-            ? QCoreApplication::translate(
-                  "ProblemText", "To resume syncing, review the server certificate in the Account menu.")
-            : description.advice;
-    return {description.reason, advice, viewState.service.nextAttemptAt, false};
+    const QString &code = viewState.service.lastErrorCode;
+    ProblemText description = problemText(code.isEmpty() ? QString(fallbackCode) : code);
+    if (code == clientcode::certificateUntrusted || code == clientcode::certificateChanged)
+        description.advice = QCoreApplication::translate(
+            "ProblemText", "To resume syncing, review the server certificate in the Account menu.");
+    return {
+        .reason = description.reason, .advice = description.advice, .until = viewState.service.nextAttemptAt};
 }
 
 /// Describes why the sync service is paused: a database error, which is retried automatically, or an account
@@ -49,30 +46,27 @@ SyncBlocker syncBlockerFor(const ViewState &viewState)
     using enum ServiceStatus::Connection;
     switch (viewState.service.connection) {
     case WorkingOffline:
-        return {SyncBadge::tr("you are working offline"),
-                SyncBadge::tr("Turn off Work Offline to resume syncing."),
-                {},
-                true};
+        return {.reason = SyncBadge::tr("you are working offline"),
+                .advice = SyncBadge::tr("Turn off Work Offline to resume syncing."),
+                .needsUserAction = true};
     case SignInNeeded:
-        return {viewState.service.isKeychainLocked ? SyncBadge::tr("the keychain is locked")
-                                                   : SyncBadge::tr("you need to sign in again"),
-                {},
-                {},
-                true};
+        if (viewState.service.isKeychainLocked)
+            return {.reason = SyncBadge::tr("the keychain is locked"), .needsUserAction = true};
+        return {.reason = SyncBadge::tr("you need to sign in again"), .needsUserAction = true};
     case Paused: return pauseBlocker(viewState);
     default: break;
     }
     if (viewState.service.isAccountDisabled) {
         const ProblemText description = problemText(u"ACCOUNT_DISABLED"_s);
-        return {description.reason, description.advice, {}, true};
+        return {.reason = description.reason, .advice = description.advice, .needsUserAction = true};
     }
     if (viewState.isSingleStepping)
-        return {SyncBadge::tr("syncing is paused in the Sync Inspector"),
-                SyncBadge::tr("Click Step or Resume."),
-                {},
-                true};
+        return {.reason = SyncBadge::tr("syncing is paused in the Sync Inspector"),
+                .advice = SyncBadge::tr("Click Step or Resume."),
+                .needsUserAction = true};
     if (viewState.queue.throttledUntil)
-        return {SyncBadge::tr("the server requested a delay"), {}, viewState.queue.throttledUntil, false};
+        return {.reason = SyncBadge::tr("the server requested a delay"),
+                .until = viewState.queue.throttledUntil};
     if (viewState.service.connection == NotReachable)
         return connectionBlocker(viewState, clientcode::notReachable);
     if (viewState.service.connection == NotResponding)

@@ -50,11 +50,18 @@ QPalette createPalette(const ThemeColors &colors)
     palette.setColor(QPalette::Inactive, QPalette::HighlightedText, Qt::white);
     palette.setColor(QPalette::Link, colors.link);
     palette.setColor(QPalette::LinkVisited, colors.visitedLink);
-    palette.setColor(QPalette::Light, colors.isDark ? colors.button.lighter(125) : QColor(Qt::white));
-    palette.setColor(QPalette::Midlight, colors.isDark ? colors.button.lighter(112) : colors.button);
     palette.setColor(QPalette::Mid, colors.line);
-    palette.setColor(QPalette::Dark, colors.line.darker(colors.isDark ? 150 : 130));
-    palette.setColor(QPalette::Shadow, colors.isDark ? QColor(Qt::black) : colors.line.darker(200));
+    if (colors.isDark) {
+        palette.setColor(QPalette::Light, colors.button.lighter(125));
+        palette.setColor(QPalette::Midlight, colors.button.lighter(112));
+        palette.setColor(QPalette::Dark, colors.line.darker(150));
+        palette.setColor(QPalette::Shadow, Qt::black);
+    } else {
+        palette.setColor(QPalette::Light, Qt::white);
+        palette.setColor(QPalette::Midlight, colors.button);
+        palette.setColor(QPalette::Dark, colors.line.darker(130));
+        palette.setColor(QPalette::Shadow, colors.line.darker(200));
+    }
     return palette;
 }
 
@@ -128,10 +135,10 @@ void applyTheme(Theme theme)
     QApplication::setPalette(QPalette()); // A palette without explicit colors follows the desktop.
     const QPalette desktop = QApplication::palette();
     const QPalette fallback = QApplication::style()->standardPalette();
+    const bool matchesFallback =
+        desktop.window() == fallback.window() && desktop.highlight() == fallback.highlight();
     // On Windows, users choose these colors only in a contrast theme, which has a single background color.
-    const bool hasDefaultColors =
-        isWindows ? desktop.window() != desktop.base()
-                  : desktop.window() == fallback.window() && desktop.highlight() == fallback.highlight();
+    const bool hasDefaultColors = isWindows ? desktop.window() != desktop.base() : matchesFallback;
     if (usesFlatStyle && hasDefaultColors)
         QApplication::setPalette(isDark(desktop) ? darkPalette() : lightPalette());
 }

@@ -60,17 +60,21 @@ QString spendingSignText(const TrackerField &field)
 {
     if (field.spendingSign == 0)
         return {};
-    return field.spendingSign > 0 ? TrackerRecord::tr("spending is positive")
-                                  : TrackerRecord::tr("spending is negative");
+    if (field.spendingSign > 0)
+        return TrackerRecord::tr("spending is positive");
+    return TrackerRecord::tr("spending is negative");
 }
 
 QString fieldDefinitionText(const TrackerField &field)
 {
-    return commaSeparated({field.title(), fieldKindText(field),
-                           field.canRunBackward ? TrackerRecord::tr("can run backward") : QString(),
-                           field.isIncome ? TrackerRecord::tr("income") : spendingSignText(field),
-                           fieldFormatText(field),
-                           field.isHidden ? TrackerRecord::tr("removed") : QString()});
+    QStringList parts{field.title(), fieldKindText(field)};
+    if (field.canRunBackward)
+        parts += TrackerRecord::tr("can run backward");
+    parts += field.isIncome ? TrackerRecord::tr("income") : spendingSignText(field);
+    parts += fieldFormatText(field);
+    if (field.isHidden)
+        parts += TrackerRecord::tr("removed");
+    return commaSeparated(parts);
 }
 
 QString formulaDefinitionText(const Tracker &tracker, const CalculatedField &field, const QLocale &locale)
@@ -135,8 +139,8 @@ QStringList settingValueTexts(const Tracker &tracker, const QLocale &locale)
     }
     if (!field.tariffs.isEmpty()) {
         const Tariff &tariff = field.tariffs.first();
-        const QString charge = tariff.period == PeriodUnit::Day ? TrackerRecord::tr("%1 per day")
-                                                                : TrackerRecord::tr("%1 per month");
+        const bool isDaily = tariff.period == PeriodUnit::Day;
+        const QString charge = isDaily ? TrackerRecord::tr("%1 per day") : TrackerRecord::tr("%1 per month");
         return {TrackerRecord::tr("%1 per %2")
                     .arg(settingNumberText(tariff.price, tariff.currency, locale),
                          unitSymbol(tariff.unit, locale)),
@@ -161,7 +165,8 @@ QStringList trackerKindTexts()
 
 QString hueName(const QColor &color)
 {
-    if (color.hsvSaturation() < 80)
+    constexpr int minColorSaturation = 80; // of 255
+    if (color.hsvSaturation() < minColorSaturation)
         return TrackerRecord::tr("Gray");
     const std::pair<int, QString> namesByMaximumHue[] = {
         {12, TrackerRecord::tr("Red")},    {32, TrackerRecord::tr("Orange")},
@@ -277,8 +282,8 @@ QString definitionText(const Fields &record, const QString &key, const QString &
                                        {u"netMeter"_s, yesOrNoText(field.canRunBackward)},
                                        {u"spendingSign"_s, spendingSignText(field)},
                                        {u"income"_s, yesOrNoText(field.isIncome)}};
-    const Fields stored =
-        membersOf(membersOf(record.value(calculated ? u"formulas"_s : u"fields"_s)).value(key));
+    const QString map = calculated ? u"formulas"_s : u"fields"_s;
+    const Fields stored = membersOf(membersOf(record.value(map)).value(key));
     return texts.value(property, formatFieldValue(stored.value(property), locale));
 }
 

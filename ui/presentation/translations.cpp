@@ -19,8 +19,9 @@ constexpr QLatin1StringView daybookPrefix("daybook_");
 
 QString effectiveLanguage(const QString &language)
 {
-    return availableLanguages().contains(language) ? language
-                                                   : preferredLanguage(QLocale::system().uiLanguages());
+    if (availableLanguages().contains(language))
+        return language;
+    return preferredLanguage(QLocale::system().uiLanguages());
 }
 
 void installTranslation(const QString &name, const QString &folder = translationsFolder)

@@ -13,13 +13,24 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Returns the term of \p rule to edit, or a monthly term from \p today for a new rule.
+Recurrence::Term initialRecurrenceTerm(const std::optional<Recurrence> &rule, QDate today)
+{
+    if (rule)
+        return rule->editableTerm(today);
+    return {.schedule = {.dayOfMonth = today.day()}, .from = today};
+}
+
+} // namespace
+
 RecurrenceEditDialog::RecurrenceEditDialog(const Tracker &tracker, const TrackerList &trackers,
                                            const std::optional<Recurrence> &rule, QDate today,
                                            QWidget *parent)
     : TrackerDialog(rule ? tr("Edit Recurring Entry") : tr("New Recurring Entry"), tr("&Save"), parent),
       m_rule(rule.value_or(Recurrence())),
-      m_term(rule ? rule->editableTerm(today)
-                  : Recurrence::Term{.schedule = {.dayOfMonth = today.day()}, .from = today}),
+      m_term(initialRecurrenceTerm(rule, today)),
       m_today(today),
       m_inputs(new EntryInputs(u"rule"_s)),
       m_note(new QLineEdit(m_term.entry.note)),
@@ -84,10 +95,13 @@ void RecurrenceEditDialog::updatePreview()
 {
     // An empty entry always starts a new term, so the preview starts with the first changed day.
     const auto rule = scheduledRule({});
+    constexpr qsizetype maxListedDays = 3;
     QStringList days;
-    for (QDate day = rule ? rule->next(rule->terms.last().from) : QDate(); day.isValid() && days.size() < 4;
-         day = rule->next(day.addDays(1)))
-        days += days.size() == 3 ? u"…"_s : locale().toString(day, dateFormat(locale()));
+    QDate day = rule ? rule->next(rule->terms.last().from) : QDate();
+    for (; day.isValid() && days.size() < maxListedDays; day = rule->next(day.addDays(1)))
+        days += locale().toString(day, dateFormat(locale()));
+    if (day.isValid())
+        days += u"…"_s;
     m_preview->setText(days.isEmpty() ? QString() : tr("Due on %1").arg(days.join(u", "_s)));
 }
 
@@ -101,11 +115,15 @@ void RecurrenceEditDialog::save()
         Q_EMIT saveRequested(*rule);
         return;
     }
+    if (!m_schedule->schedule()) {
+        m_schedule->setFocus();
+        showMessage(tr("Select at least one day."));
+        return;
+    }
     DateTimeEdit *edit = m_from->value() ? m_until : m_from;
-    (m_schedule->schedule() ? static_cast<QWidget *>(edit) : m_schedule)->setFocus();
-    showMessage(!m_schedule->schedule() ? tr("Select at least one day.")
-                : rule                  ? tr("The schedule has no day before this end. Choose a later end.")
-                                        : edit->errorText());
+    edit->setFocus();
+    showMessage(rule ? tr("The schedule has no day before this end. Choose a later end.")
+                     : edit->errorText());
 }
 
 } // namespace daybook

@@ -28,9 +28,9 @@ PageLayout::PaintFunction pageTextItem(const QRectF &rect, const QString &text, 
         painter.setFont(style.font());
         painter.setPen(style.color);
         // Position the baseline explicitly, because a fallback font can have another height.
-        const qreal indent = alignment == Qt::AlignRight
-                                 ? rect.width() - QFontMetricsF(style.font()).horizontalAdvance(text)
-                                 : 0;
+        qreal indent = 0;
+        if (alignment == Qt::AlignRight)
+            indent = rect.width() - QFontMetricsF(style.font()).horizontalAdvance(text);
         painter.drawText(QPointF(rect.left() + indent, rect.center().y() + style.pixelSize * 0.36), text);
     };
 }
@@ -201,8 +201,9 @@ void PageLayout::addTable(const PageTable &table, const Progress &progress)
         addSpacing(tableRowPadding);
     };
 
+    constexpr qsizetype rowsKeptWithHeader = 4;
     const auto keptLines =
-        static_cast<qreal>(lineCountOf(header) + std::min<qsizetype>(table.rows.size(), 4));
+        static_cast<qreal>(lineCountOf(header) + std::min(table.rows.size(), rowsKeptWithHeader));
     addHeader(keptLines * (tableLineHeight + tableRowPadding * 2));
     for (const auto &row : table.rows) {
         if (progress.isCanceled())

@@ -211,8 +211,8 @@ void ReportDialog::showPerson()
         names += m_persons.value(id);
     names.removeDuplicates();
     const QSignalBlocker blocker(m_name);
-    m_name->setPlaceholderText(names.size() > 1 && !m_name->isModified() ? tr("As saved for each tracker")
-                                                                         : tr("Optional"));
+    const bool usesSeveralNames = names.size() > 1 && !m_name->isModified();
+    m_name->setPlaceholderText(usesSeveralNames ? tr("As saved for each tracker") : tr("Optional"));
     if (!m_name->isModified())
         m_name->setText(names.size() == 1 ? names.first() : QString());
 }
@@ -247,16 +247,26 @@ ReportRequest ReportDialog::request() const
     return result;
 }
 
+/// Explains why the options describe no report. Returns an empty string if they are valid.
+QString ReportDialog::inputProblem() const
+{
+    if (m_trackers->count() == 0)
+        return tr("There are no trackers yet. Add an entry first.");
+    const ReportRequest current = request();
+    if (current.trackerIds.isEmpty())
+        return tr("Select at least one tracker.");
+    for (const DateTimeEdit *edit : {m_from, m_to}) {
+        if (edit->isEnabled() && !edit->value())
+            return edit->errorText();
+    }
+    if (current.range.from > current.range.to)
+        return tr("The first day is after the last day. Change one of the dates.");
+    return {};
+}
+
 void ReportDialog::scheduleRequest()
 {
-    const ReportRequest current = request();
-    const QString problem = m_trackers->count() == 0 ? tr("There are no trackers yet. Add an entry first.")
-                            : current.trackerIds.isEmpty()            ? tr("Select at least one tracker.")
-                            : m_from->isEnabled() && !m_from->value() ? m_from->errorText()
-                            : m_to->isEnabled() && !m_to->value()     ? m_to->errorText()
-                            : current.range.from > current.range.to
-                                ? tr("The first day is after the last day. Change one of the dates.")
-                                : QString();
+    const QString problem = inputProblem();
     m_document.reset();
     m_message->clear();
     m_requestTimer.start(isVisible() ? previewDelay : std::chrono::milliseconds(0));

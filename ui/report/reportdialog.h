@@ -57,6 +57,7 @@ private:
     void addPeriods(const Calendar &calendar, QDate today, const DateRange &initial);
     void applyPeriod();
     void showPerson();
+    QString inputProblem() const;
     void scheduleRequest();
     void setBusy(const QString &status);
     void updateControls();

@@ -40,6 +40,14 @@ PageTextStyle shrunkToFit(PageTextStyle style, const QString &text, qreal width)
     return style;
 }
 
+qreal reportChartHeight(const ChartData &chart)
+{
+    if (chart.items().isEmpty() || chart.isCalendar())
+        return 150;
+    const bool showsPrimaryField = chart.fields().contains(0);
+    return showsPrimaryField ? 250 : 170;
+}
+
 /// Returns the title of the period, and uses the days of the entries for an unbounded limit.
 QString reportPeriodText(const TrackerStatistics &statistics, const QLocale &locale)
 {
@@ -95,8 +103,9 @@ ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportS
         names += statistics.tracker.title();
     }
     names.removeDuplicates();
-    m_title = (names.size() > 3 ? tr("Report") : names.join(u", "_s)) + u" – "_s +
-              periodText(sections.first().statistics.period, m_locale);
+    constexpr qsizetype maxNamesInTitle = 3;
+    const QString subject = names.size() > maxNamesInTitle ? tr("Report") : names.join(u", "_s);
+    m_title = subject + u" – "_s + periodText(sections.first().statistics.period, m_locale);
 }
 
 void ReportDocument::addCorrelation(const Correlation &correlation)
@@ -202,9 +211,7 @@ void ReportDocument::addCharts(const TrackerStatistics &statistics)
 
 void ReportDocument::addChart(const ChartData &chart)
 {
-    const qreal height = chart.items().isEmpty() || chart.isCalendar() ? 150
-                         : chart.fields().contains(0)                  ? 250
-                                                                       : 170;
+    const qreal height = reportChartHeight(chart);
     m_layout.addSpacing(
         -m_layout.allocate(height + 24).height()); // Keeps the legend on the page of the chart.
     const qreal captionWidth = QFontMetricsF(mutedReportText(10).font()).horizontalAdvance(chart.caption());

@@ -33,7 +33,8 @@ PageTable::Cell markedCell(const QString &text, int comparison)
     static const QColor color = severityColor(Severity::Warning, lightPalette());
     if (comparison == 0)
         return {text};
-    return {(comparison > 0 ? u"▲\u00a0"_s : u"▼\u00a0"_s) + text, color};
+    const QString arrow = comparison > 0 ? u"▲\u00a0"_s : u"▼\u00a0"_s;
+    return {arrow + text, color};
 }
 
 /// Adds a column for each field of \p chart to \p table, and to each row the cells that \p cellOf returns.
@@ -149,8 +150,8 @@ PageTable periodTotalTable(const ChartData &chart, const QLocale &locale)
 {
     const TrackerStatistics &statistics = chart.statistics();
     const bool isMeter = statistics.tracker.kind == TrackerKind::Meter;
-    PageTable table{isMeter ? ReportTables::tr("Consumption") : ReportTables::tr("Totals"),
-                    {{ReportTables::tr("Period")}}};
+    const QString title = isMeter ? ReportTables::tr("Consumption") : ReportTables::tr("Totals");
+    PageTable table{title, {{ReportTables::tr("Period")}}};
     for (qsizetype item = 0; item < chart.items().size(); ++item)
         table.rows.append({{chart.itemText(item, locale).constFirst()}});
     addFieldColumns(table, chart, [&](qsizetype row, qsizetype field) -> PageTable::Cell {
@@ -159,16 +160,13 @@ PageTable periodTotalTable(const ChartData &chart, const QLocale &locale)
         const auto &total = bucket.fields[field].total;
         if (!total)
             return {};
-        const int comparison = chart.hasTarget(field)
-                                   ? definition.asOf(bucket.period.range.to)
-                                         .compareAsShown(*total,
-                                                         [&](const Rational &number) {
-                                                             return chart.totalText(field, number, locale);
-                                                         })
-                                   : 0;
-        // A partial period can still reach its minimum.
-        return markedCell(chart.totalText(field, *total, locale),
-                          bucket.isPartial ? std::max(comparison, 0) : comparison);
+        const auto format = [&](const Rational &number) { return chart.totalText(field, number, locale); };
+        if (!chart.hasTarget(field))
+            return {format(*total)};
+        int comparison = definition.asOf(bucket.period.range.to).compareAsShown(*total, format);
+        if (bucket.isPartial) // A partial period can still reach its minimum.
+            comparison = std::max(comparison, 0);
+        return markedCell(format(*total), comparison);
     });
     if (statistics.overall.fields.size() == 1)
         table.columns.last().title = chart.legendText(0);
@@ -238,9 +236,11 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
         if (!converted)
             return {formatValue(field, *value, locale)};
         const Rational &number = *converted;
-        const QString text = field.type == FieldType::Number
-                                 ? formatNumber(field, number, shownDecimals(field, number), locale)
-                                 : formatValue(field, number, locale);
+        QString text;
+        if (field.type == FieldType::Number)
+            text = formatNumber(field, number, shownDecimals(field, number), locale);
+        else
+            text = formatValue(field, number, locale);
         const auto isSuspect = [&](const IrregularReading &irregular) {
             return irregular.verdict == MeterVerdict::Suspect && irregular.field == index &&
                    irregular.reading.recordedAt == section.entries[row].recordedAt &&
@@ -250,20 +250,20 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
             return {ReportTables::tr("%1 (suspect)").arg(text)};
         const auto replaced = section.entries[row].replacedReading(field.key);
         const std::optional<Rational> oldReading = field.toDisplay(replaced);
-        if (replaced && tracker.kind == TrackerKind::Meter)
-            return {ReportTables::tr("%1, then new meter at %2")
-                        .arg(oldReading ? formatExact(field, *oldReading, locale)
-                                        : formatValue(field, *replaced, locale),
-                             text)};
-        return markedCell(
-            text, tracker.kind == TrackerKind::Measurement
-                      ? field.asOf(section.statistics.calendar.dayOf(section.entries[row].recordedAt))
-                            .compareAsShown(
-                                number, [&field](const Rational &other) { return formatValue(field, other); })
-                      : 0);
+        if (replaced && tracker.kind == TrackerKind::Meter) {
+            const QString oldText =
+                oldReading ? formatExact(field, *oldReading, locale) : formatValue(field, *replaced, locale);
+            return {ReportTables::tr("%1, then new meter at %2").arg(oldText, text)};
+        }
+        if (tracker.kind != TrackerKind::Measurement)
+            return {text};
+        const QDate day = section.statistics.calendar.dayOf(section.entries[row].recordedAt);
+        const auto format = [&field](const Rational &other) { return formatValue(field, other); };
+        return markedCell(text, field.asOf(day).compareAsShown(number, format));
     });
-    for (const CalculatedField &calculated :
-         fields.size() < maxReportValueColumns ? tracker.shownCalculatedFields() : QList<CalculatedField>()) {
+    const bool hasRoom = fields.size() < maxReportValueColumns;
+    const auto calculatedFields = hasRoom ? tracker.shownCalculatedFields() : QList<CalculatedField>();
+    for (const CalculatedField &calculated : calculatedFields) {
         const Calculator calculator(tracker, calculated.key);
         table.columns.append({calculated.toField().title(), Qt::AlignRight});
         for (qsizetype row = 0; row < table.rows.size(); ++row) {

@@ -29,7 +29,8 @@ void addSettingsHeading(QFormLayout &form, const QString &text)
     QFont font = heading->font();
     font.setBold(true);
     heading->setFont(font);
-    heading->setContentsMargins(0, form.rowCount() > 0 ? 12 : 0, 0, 0);
+    const int topMargin = form.rowCount() > 0 ? 12 : 0;
+    heading->setContentsMargins(0, topMargin, 0, 0);
     form.addRow(heading);
 }
 
@@ -112,9 +113,10 @@ void SettingsDialog::addDeviceRows(QFormLayout &form)
     m_keepRunning->setObjectName(u"keepRunningCheckBox"_s);
     m_keepRunning->setChecked(m_device.keepsRunning);
     form.addRow(QString(), m_keepRunning);
-    addSettingsNote(form, QSystemTrayIcon::isSystemTrayAvailable()
-                              ? tr("Syncing and reminders continue after you close the window.")
-                              : tr("Has no effect now, because this desktop has no system tray."));
+    if (QSystemTrayIcon::isSystemTrayAvailable())
+        addSettingsNote(form, tr("Syncing and reminders continue after you close the window."));
+    else
+        addSettingsNote(form, tr("Has no effect now, because this desktop has no system tray."));
 
     m_startAtLogin = new QCheckBox(tr("&Start at login, for reminders"));
     m_startAtLogin->setObjectName(u"startAtLoginCheckBox"_s);
@@ -190,9 +192,9 @@ DeviceSettings SettingsDialog::editedDeviceSettings() const
 AccountSettings SettingsDialog::editedAccountSettings() const
 {
     const int day = m_weekStart->currentIndex();
-    return {day > 0 ? std::optional(static_cast<Qt::DayOfWeek>(day)) : std::nullopt, enteredHour(*m_dayStart),
-            m_timeZone->currentData().toByteArray(), m_account.automaticWeekStart,
-            m_account.automaticTimeZone};
+    const auto weekStart = day > 0 ? std::optional(static_cast<Qt::DayOfWeek>(day)) : std::nullopt;
+    return {weekStart, enteredHour(*m_dayStart), m_timeZone->currentData().toByteArray(),
+            m_account.automaticWeekStart, m_account.automaticTimeZone};
 }
 
 void SettingsDialog::save()

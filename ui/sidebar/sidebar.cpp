@@ -67,8 +67,9 @@ QItemSelectionModel::SelectionFlags Sidebar::selectionCommand(const QModelIndex 
 {
     const bool isDrag =
         event && (event->type() == QEvent::MouseMove || event->type() == QEvent::MouseButtonRelease);
-    return index.flags() & Qt::ItemIsSelectable && !isDrag ? QItemSelectionModel::ClearAndSelect
-                                                           : QItemSelectionModel::NoUpdate;
+    if (isDrag || !index.flags().testFlag(Qt::ItemIsSelectable))
+        return QItemSelectionModel::NoUpdate;
+    return QItemSelectionModel::ClearAndSelect;
 }
 
 void Sidebar::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)

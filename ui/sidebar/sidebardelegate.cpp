@@ -29,7 +29,17 @@ void drawSidebarText(QPainter &painter, const QRect &rect, const QString &text, 
 
 QFont sidebarTitleFont(const QStyleOptionViewItem &option)
 {
-    return scaledFont(option.font, 1, option.state & QStyle::State_Selected ? QFont::Bold : QFont::Normal);
+    const bool isSelected = option.state & QStyle::State_Selected;
+    return scaledFont(option.font, 1, isSelected ? QFont::Bold : QFont::Normal);
+}
+
+Severity sidebarCountSeverity(Destination::Page page)
+{
+    switch (page) {
+    case Destination::Page::Errors: return Severity::Error;
+    case Destination::Page::Conflicts: return Severity::Conflict;
+    default: return Severity::Warning;
+    }
 }
 
 void drawSidebarBackground(QPainter &painter, const QStyleOptionViewItem &option, const QRectF &rect)
@@ -49,8 +59,9 @@ void drawSidebarBackground(QPainter &painter, const QStyleOptionViewItem &option
 
 void drawDisclosureArrow(QPainter &painter, const QPointF &center, bool isExpanded, const QColor &color)
 {
-    const QPolygonF arrow =
-        isExpanded ? QList<QPointF>{{-4, -2}, {0, 2}, {4, -2}} : QList<QPointF>{{-2, -4}, {2, 0}, {-2, 4}};
+    const QList<QPointF> down{{-4, -2}, {0, 2}, {4, -2}};
+    const QList<QPointF> right{{-2, -4}, {2, 0}, {-2, 4}};
+    const QPolygonF arrow = isExpanded ? down : right;
     painter.setPen(QPen(color, 1.5, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.drawPolyline(arrow.translated(center));
 }
@@ -105,10 +116,7 @@ void SidebarDelegate::paintPage(QPainter &painter, const QStyleOptionViewItem &o
     const QString count = index.data(SidebarModel::DetailRole).toString();
     if (!count.isEmpty()) {
         const Destination::Page page = m_model.rowAt(index).destination.page;
-        const QColor color = severityColor(page == Destination::Page::Errors      ? Severity::Error
-                                           : page == Destination::Page::Conflicts ? Severity::Conflict
-                                                                                  : Severity::Warning,
-                                           option.palette);
+        const QColor color = severityColor(sidebarCountSeverity(page), option.palette);
         const QFont font = scaledFont(option.font, 0.88, QFont::Bold);
         const QSize size(QFontMetrics(font).horizontalAdvance(count) + 18, option.fontMetrics.height() + 2);
         const QRect pill =
@@ -159,7 +167,8 @@ QSize SidebarDelegate::sizeHint(const QStyleOptionViewItem &option, const QModel
     const int lineHeight = option.fontMetrics.height();
     if (m_model.trackerAt(index))
         return {0, lineHeight * 2 + 16};
-    return {0, lineHeight + (m_model.rowAt(index).type == SidebarRowType::Heading ? 22 : 14)};
+    const int padding = m_model.rowAt(index).type == SidebarRowType::Heading ? 22 : 14;
+    return {0, lineHeight + padding};
 }
 
 } // namespace daybook

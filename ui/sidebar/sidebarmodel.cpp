@@ -100,8 +100,9 @@ Qt::ItemFlags SidebarModel::flags(const QModelIndex &index) const
 {
     if (!index.isValid() || rowAt(index).type == Row::Type::Heading)
         return Qt::NoItemFlags;
-    return rowAt(index).type == Row::Type::Page ? Qt::ItemIsEnabled | Qt::ItemIsSelectable
-                                                : Qt::ItemIsEnabled;
+    if (rowAt(index).type == Row::Type::Page)
+        return Qt::ItemIsEnabled | Qt::ItemIsSelectable;
+    return Qt::ItemIsEnabled;
 }
 
 void SidebarModel::updateRows(const QList<Tracker> &trackers)

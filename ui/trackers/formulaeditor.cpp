@@ -79,9 +79,9 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
     grid->setContentsMargins({});
     grid->setVerticalSpacing(2);
     m_layout->insertWidget(m_layout->count() - 1, row.widget);
-    QWidget *previous = m_rows.isEmpty()
-                            ? m_addButton
-                            : m_rows.last().changeDate->appendToTabOrder(m_rows.last().removeButton);
+    QWidget *previous = m_addButton;
+    if (!m_rows.isEmpty())
+        previous = m_rows.last().changeDate->appendToTabOrder(m_rows.last().removeButton);
     const auto addControl = [&](QWidget *control, const QString &objectName, const QString &accessibleName,
                                 int column, int stretch) {
         control->setObjectName(objectName);

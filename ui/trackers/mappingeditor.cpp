@@ -88,8 +88,9 @@ void MappingEditor::addFieldRow(qsizetype mapping, const TrackerField &from)
     }
     box->addItem(tr("New field “%1”").arg(from.name), QString());
     box->setCurrentIndex(box->findData(shown.keys.value(from.key)));
-    const QString name =
-        m_mappings.size() > 1 ? tr("%1: %2").arg(shown.source.title(), from.title()) : from.title();
+    QString name = from.title();
+    if (m_mappings.size() > 1)
+        name = tr("%1: %2").arg(shown.source.title(), from.title());
     box->setAccessibleName(tr("Field for %1").arg(name));
     QLabel *effect = createPlainLabel({});
     effect->setObjectName(u"effectLabel"_s);
@@ -144,13 +145,16 @@ void MappingEditor::updateEffects()
         const TrackerMapping &mapping = m_mappings.at(row.mapping);
         const TrackerField &from = *mapping.source.field(row.key);
         const TrackerField *to = mapping.target.field(mapping.keys.value(row.key));
-        const Quantity example =
-            from.displayed(*Decimal::fromThousandths(from.spendingSign < 0 ? -10'000 : 10'000));
+        const qint64 thousandths = from.spendingSign < 0 ? -10'000 : 10'000;
+        const Quantity example = from.displayed(*Decimal::fromThousandths(thousandths));
         const QString before = formatQuantity(from, example, locale());
         const QString after = to ? formatQuantity(*to, mapping.convert(from, example), locale()) : before;
-        row.effect->setText(to && !mapping.isCompatible(from, *to) ? tr("The units or kinds differ.")
-                            : before == after                      ? QString()
-                                                                   : tr("%1 becomes %2").arg(before, after));
+        QString effect;
+        if (to && !mapping.isCompatible(from, *to))
+            effect = tr("The units or kinds differ.");
+        else if (before != after)
+            effect = tr("%1 becomes %2").arg(before, after);
+        row.effect->setText(effect);
     }
     Q_EMIT mappingsChanged();
 }

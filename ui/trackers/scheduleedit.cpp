@@ -10,6 +10,24 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+/// Describes \p interval, which is a number of weeks, or a negated number of months.
+QString repeatIntervalText(int interval)
+{
+    switch (interval) {
+    case 1: return ScheduleEdit::tr("Weekly");
+    case -1: return ScheduleEdit::tr("Monthly");
+    case -12: return ScheduleEdit::tr("Yearly");
+    default: break;
+    }
+    if (interval > 0)
+        return ScheduleEdit::tr("Every %n week(s)", nullptr, interval);
+    return ScheduleEdit::tr("Every %n month(s)", nullptr, -interval);
+}
+
+} // namespace
+
 ScheduleEdit::ScheduleEdit(const QString &namePrefix, Choices choices, const Schedule &schedule,
                            QWidget *parent)
     : QWidget(parent),
@@ -21,12 +39,7 @@ ScheduleEdit::ScheduleEdit(const QString &namePrefix, Choices choices, const Sch
     if (!intervals.contains(current))
         intervals += current;
     for (const int interval : std::as_const(intervals))
-        m_repeat->addItem(interval == 1     ? tr("Weekly")
-                          : interval == -1  ? tr("Monthly")
-                          : interval == -12 ? tr("Yearly")
-                          : interval > 0    ? tr("Every %n week(s)", nullptr, interval)
-                                            : tr("Every %n month(s)", nullptr, -interval),
-                          interval);
+        m_repeat->addItem(repeatIntervalText(interval), interval);
     m_repeat->setCurrentIndex(m_repeat->findData(current));
     m_repeat->setObjectName(namePrefix + "RepeatComboBox"_L1);
     m_repeat->setAccessibleName(tr("Repetition"));
@@ -58,9 +71,10 @@ ScheduleEdit::ScheduleEdit(const QString &namePrefix, Choices choices, const Sch
         connect(box, &QCheckBox::toggled, this, &ScheduleEdit::edited);
     }
     setFocusPolicy(Qt::ClickFocus); // The mnemonic of a QLabel ignores a buddy without a policy.
-    setFocusProxy(choices == Choices::Weekdays
-                      ? static_cast<QWidget *>(m_weekdays[static_cast<size_t>(locale().firstDayOfWeek() - 1)])
-                      : m_repeat);
+    if (choices == Choices::Weekdays)
+        setFocusProxy(m_weekdays[static_cast<size_t>(locale().firstDayOfWeek() - 1)]);
+    else
+        setFocusProxy(m_repeat);
     updateControls();
     connect(m_repeat, &QComboBox::currentIndexChanged, this, &ScheduleEdit::updateControls);
     connect(m_repeat, &QComboBox::currentIndexChanged, this, &ScheduleEdit::edited);
@@ -81,9 +95,13 @@ std::optional<Schedule> ScheduleEdit::schedule() const
     if (interval < 0)
         return Schedule{.dayOfMonth = m_dayOfMonth->value(), .interval = -interval};
     int weekdays = 0;
-    for (size_t bit = 0; bit < m_weekdays.size(); ++bit)
-        weekdays |= m_weekdays[bit]->isChecked() ? 1 << bit : 0;
-    return weekdays == 0 ? std::nullopt : std::optional(Schedule{.weekdays = weekdays, .interval = interval});
+    for (size_t bit = 0; bit < m_weekdays.size(); ++bit) {
+        if (m_weekdays[bit]->isChecked())
+            weekdays |= 1 << bit;
+    }
+    if (weekdays == 0)
+        return {};
+    return Schedule{.weekdays = weekdays, .interval = interval};
 }
 
 } // namespace daybook

@@ -40,9 +40,10 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
     column->addLayout(m_grid);
     column->addStretch();
     addWidget(createScrollArea(rows), 1);
-    const QStringList headings{m_meters.size() > 1 ? tr("Meter") : QString(), tr("From"), tr("Price"),
-                               tr("Standing charge")};
-    for (int i = m_meters.size() > 1 ? 0 : 1; i < headings.size(); ++i)
+    const bool hasMeterColumn = m_meters.size() > 1;
+    const QStringList headings{tr("Meter"), tr("From"), tr("Price"), tr("Standing charge")};
+    const int firstColumn = hasMeterColumn ? 0 : 1;
+    for (int i = firstColumn; i < headings.size(); ++i)
         m_grid->addWidget(new QLabel(headings[i]), 0, i);
     m_grid->setColumnStretch(2, 1);
 
@@ -76,8 +77,8 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
     setTabOrder(addButton, m_currency);
     updateRows();
     m_rows.last().price->setFocus();
-    resize((QSize(m_meters.size() > 1 ? 44 : 38, 20) * fontMetrics().height())
-               .boundedTo(availableClientArea(*this).size()));
+    const QSize sizeInLines(hasMeterColumn ? 44 : 38, 20);
+    resize((sizeInLines * fontMetrics().height()).boundedTo(availableClientArea(*this).size()));
 
     connect(m_currency, &QLineEdit::textChanged, this, &TariffDialog::updateRows);
     connect(m_currency, &QLineEdit::textEdited, m_currencyMessage, &InlineMessage::clear);
@@ -151,23 +152,25 @@ void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &
 QString TariffDialog::unitOf(const Row &row) const
 {
     const TrackerField &meter = m_meters.at(row.field->currentIndex());
-    return row.stored && (meter.accepts(row.stored->unit) || !row.price->isModified()) ? row.stored->unit
-                                                                                       : meter.displayUnit();
+    if (row.stored && (meter.accepts(row.stored->unit) || !row.price->isModified()))
+        return row.stored->unit;
+    return meter.displayUnit();
 }
 
 QString TariffDialog::currencyOf(const Row &row) const
 {
     const QString typed = typedUnit(*m_currency, m_storedCurrency);
-    return row.stored && typed == m_storedCurrency ? row.stored->currency : typed;
+    if (row.stored && typed == m_storedCurrency)
+        return row.stored->currency;
+    return typed;
 }
 
 /// Returns no value if the price or the standing charge is invalid.
 std::optional<Tariff> TariffDialog::tariffOf(const Row &row) const
 {
     const auto price = Rational::fromUserText(row.price->text(), locale());
-    const auto charge = row.charge->text().trimmed().isEmpty()
-                            ? Rational()
-                            : Rational::fromUserText(row.charge->text(), locale());
+    const bool hasCharge = !row.charge->text().trimmed().isEmpty();
+    const auto charge = hasCharge ? Rational::fromUserText(row.charge->text(), locale()) : Rational();
     if (!price || !charge)
         return {};
     const PeriodUnit period = row.period->currentIndex() == 1 ? PeriodUnit::Day : PeriodUnit::Month;
@@ -188,7 +191,8 @@ void TariffDialog::updateRows()
 {
     for (const Row &row : std::as_const(m_rows)) {
         const QString currency = unitSymbol(currencyOf(row), locale());
-        row.price->setUnit(currency + (unitOf(row).isEmpty() ? QString() : u'/' + unitOf(row)));
+        const QString unit = unitOf(row);
+        row.price->setUnit(unit.isEmpty() ? currency : currency + u'/' + unit);
         row.charge->setUnit(currency);
         row.price->update();
         row.changeDate->setVisible(replacesPastPrice(row));
@@ -210,11 +214,13 @@ void TariffDialog::save()
         if (row.price->text().trimmed().isEmpty())
             continue;
         const auto typed = tariffOf(row);
-        if (QLineEdit *edit = Rational::fromUserText(row.price->text(), locale()) ? row.charge : row.price;
-            !typed)
+        if (!typed) {
+            const bool isPriceValid = Rational::fromUserText(row.price->text(), locale()).has_value();
+            QLineEdit *edit = isPriceValid ? row.charge : row.price;
             return fail(edit,
                         tr("“%1” is not a price. Enter a number with up to six decimals, for example %2.")
                             .arg(edit->text().left(40), locale().toString(0.3245)));
+        }
         if (!row.from->text().isEmpty() && !row.from->value())
             return fail(row.from, row.from->errorText());
         const auto changeDate = row.changeDate->validate(row.stored.value_or(Tariff()).from, *row.error);

@@ -39,7 +39,8 @@ QString fieldsWithUnits(const Tracker &tracker)
 QString joinFirstNames(const QStringList &names)
 {
     constexpr qsizetype limit = 5;
-    return names.mid(0, limit).join(u", ") + (names.size() > limit ? u", …"_s : QString());
+    const QString joined = names.mid(0, limit).join(u", ");
+    return names.size() > limit ? joined + u", …"_s : joined;
 }
 
 QString storedUnitOf(const TrackerField &field)
@@ -128,8 +129,8 @@ void TrackerActions::updateActions()
 {
     for (QAction *action : currentTrackerActions())
         action->setEnabled(m_currentId.has_value());
-    m_archiveAction->setText(m_currentId && currentTracker().isArchived() ? tr("Un&archive")
-                                                                          : tr("&Archive"));
+    const bool isArchived = m_currentId && currentTracker().isArchived();
+    m_archiveAction->setText(isArchived ? tr("Un&archive") : tr("&Archive"));
 }
 
 bool TrackerActions::hasUnsavedChanges() const
@@ -378,9 +379,10 @@ void TrackerActions::mergeInto(const RecordId &sourceId, const RecordId &targetI
         else if (target.id != source.id)
             incompatible += target.title();
     }
-    const QString prompt = choices.isEmpty() ? tr("No other tracker has fields and units that suit “%1”.")
-                                             : tr("Choose the tracker that receives all entries and settings "
-                                                  "of “%1”. You can undo the merge.");
+    QString prompt = tr("Choose the tracker that receives all entries and settings "
+                        "of “%1”. You can undo the merge.");
+    if (choices.isEmpty())
+        prompt = tr("No other tracker has fields and units that suit “%1”.");
     auto *dialog = new TrackerChoiceDialog(tr("Merge Tracker"), tr("&Merge"), prompt.arg(source.title()),
                                            choices, m_window);
     auto *editor = new MappingEditor;
@@ -440,10 +442,13 @@ void TrackerActions::confirmDeletion()
 {
     const Tracker tracker = currentTracker();
     const auto count = m_countEntries ? m_countEntries(tracker.id) : std::nullopt;
-    const QString question = !count        ? tr("Delete the tracker “%1” and all of its entries?")
-                             : *count == 0 ? tr("Delete the tracker “%1”? It has no entries.")
-                                           : tr("Delete the tracker “%1” and its %Ln entry(s)?", nullptr,
-                                                static_cast<int>(*count));
+    QString question;
+    if (!count)
+        question = tr("Delete the tracker “%1” and all of its entries?");
+    else if (*count == 0)
+        question = tr("Delete the tracker “%1”? It has no entries.");
+    else
+        question = tr("Delete the tracker “%1” and its %Ln entry(s)?", nullptr, static_cast<int>(*count));
     const QString text =
         question.arg(tracker.title()) + u"\n\n"_s +
         tr("Edit > Recently Deleted restores the entries for 30 days. To keep them, archive the "

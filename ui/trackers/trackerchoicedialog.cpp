@@ -51,7 +51,8 @@ TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &ac
     connect(m_list, &QTreeWidget::doubleClicked, &acceptButton(), &QPushButton::click);
 
     const int rowCount = static_cast<int>(choices.size());
-    resize(600, choices.isEmpty() ? 0 : std::clamp(rowCount * rowHeight + 100, 300, 440));
+    const int dialogHeight = choices.isEmpty() ? 0 : std::clamp(rowCount * rowHeight + 100, 300, 440);
+    resize(600, dialogHeight);
 }
 
 void TrackerChoiceDialog::addNote(const QString &text)

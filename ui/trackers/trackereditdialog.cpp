@@ -188,8 +188,9 @@ void TrackerEditDialog::addGoal()
     // Another goal starts today, unless the user has typed a date.
     connect(m_goal, &QLineEdit::textEdited, this, [this, goal] {
         const auto typed = TrackerFieldsEditor::parseOptional(*m_goal, m_fields->leadingField(), goal.value);
+        const bool isSameGoal = typed && *typed == goal.value;
         if (!m_goalStart->isModified())
-            m_goalStart->setDate(typed && *typed == goal.value ? goal.from : m_today);
+            m_goalStart->setDate(isSameGoal ? goal.from : m_today);
     });
 }
 
@@ -268,14 +269,16 @@ void TrackerEditDialog::addReminder()
 void TrackerEditDialog::addReminderTime(QTime time)
 {
     auto *edit = new DateTimeEdit(DateTimeEdit::Parts::Time);
-    edit->setObjectName(u"reminderTimeEdit"_s + (m_reminderTimes.isEmpty()
-                                                     ? QString()
-                                                     : QString::number(m_reminderTimes.size() + 1)));
+    const bool isFirst = m_reminderTimes.isEmpty();
+    const QString number = isFirst ? QString() : QString::number(m_reminderTimes.size() + 1);
+    edit->setObjectName(u"reminderTimeEdit"_s + number);
     edit->setAccessibleName(tr("Reminder time"));
     edit->setValue({.time = time});
     m_reminderRow->insertWidget(m_reminderRow->indexOf(m_addTimeButton), edit);
-    setTabOrder(m_reminderTimes.isEmpty() ? static_cast<QWidget *>(m_reminder) : m_reminderTimes.last(),
-                edit);
+    if (isFirst)
+        setTabOrder(m_reminder, edit);
+    else
+        setTabOrder(m_reminderTimes.last(), edit);
     m_reminderTimes += edit;
     connect(edit, &QLineEdit::textChanged, this, &TrackerEditDialog::markEdited);
     connect(edit, &QLineEdit::textChanged, m_reminderError, &InlineMessage::clear);
@@ -344,11 +347,13 @@ void TrackerEditDialog::updateRows()
         m_tracker.stored.latestEntryAt && std::ranges::any_of(m_tracker.fields, &TrackerField::hasHadTarget);
     if (!m_isPastChosen)
         m_appliesToPast->setChecked(!hasPastTarget && !m_fields->hasOnlyBudgets());
-    m_targetNote->setText(
-        isMeasurement && kind == TrackerKind::DailyTotal
-            ? tr("The range is optional. A day whose total is outside it is marked.")
-        : isMeasurement ? tr("The range is optional. A value outside it is marked. Set one limit or both.")
-                        : tr("Goal and budget are optional, and apply to the total of each period."));
+    if (!isMeasurement)
+        m_targetNote->setText(tr("Goal and budget are optional, and apply to the total of each period."));
+    else if (kind == TrackerKind::DailyTotal)
+        m_targetNote->setText(tr("The range is optional. A day whose total is outside it is marked."));
+    else
+        m_targetNote->setText(
+            tr("The range is optional. A value outside it is marked. Set one limit or both."));
     const TrackerField leading = m_fields->leadingField();
     const bool suitsGoal = kind == TrackerKind::Measurement && leading.type == FieldType::Number &&
                            m_tracker.visibleFields().size() == 1;
@@ -414,7 +419,7 @@ bool TrackerEditDialog::applyGoal(Tracker &tracker)
         return true;
     TrackerField &field = *std::ranges::find(tracker.fields, false, &TrackerField::isHidden);
     const TrackerField *initial = m_tracker.field(field.key);
-    const Goal stored = (initial ? initial->goal() : std::nullopt).value_or(Goal());
+    const Goal stored = initial ? initial->goal().value_or(Goal()) : Goal();
     const auto value = TrackerFieldsEditor::parseOptional(*m_goal, field, stored.value);
     if (!value)
         return fail(m_goalError, m_goal, value.error().detail);

@@ -43,6 +43,23 @@ constexpr QLatin1StringView ratingFormat("rating");
 /// The item data of the box for money is a TrackerField::spendingSign, or this number.
 constexpr int incomeChoice = 2;
 
+/// Returns the words of a rating, or its highest value if it has no words.
+QString ratingScaleText(const TrackerField &field)
+{
+    constexpr int defaultHighestRating = 5;
+    if (field.ratingWords.isEmpty())
+        return QString::number(defaultHighestRating);
+    const bool hasWords = !field.ratingWords.join(QString()).isEmpty();
+    return hasWords ? field.ratingWords.join(u", "_s) : QString::number(field.ratingWords.size());
+}
+
+/// Returns the TrackerField::format() for a text like that of ratingScaleText().
+QString ratingFormatFor(const QString &scale)
+{
+    const QString separator = scale.contains(u',') ? u"="_s : QString();
+    return ratingFormat + separator + scale;
+}
+
 QString optionalValueText(const TrackerField &field, const std::optional<Quantity> &value,
                           const QLocale &locale)
 {
@@ -125,8 +142,8 @@ void TrackerFieldsEditor::addRow(const TrackerField &field)
     row.format->addItem(tr("Duration"), u"duration"_s);
     row.format->addItem(tr("Check mark"), u"check"_s);
     row.format->addItem(tr("Rating"), ratingFormat);
-    row.format->setCurrentIndex(
-        row.format->findData(field.type == FieldType::Rating ? ratingFormat : field.format()));
+    const QString format = field.type == FieldType::Rating ? ratingFormat : field.format();
+    row.format->setCurrentIndex(row.format->findData(format));
     addOptions(row);
     row.removeButton->setIcon(themedIcon("close"_L1));
     row.removeButton->setAutoRaise(true);
@@ -200,12 +217,9 @@ void TrackerFieldsEditor::addOptions(Row &row)
     row.spendingSign->addItem(tr("Spending is negative"), -1);
     row.spendingSign->addItem(tr("Income"), incomeChoice);
     row.spendingSign->setPlaceholderText(row.spendingSign->accessibleName());
-    row.spendingSign->setCurrentIndex(
-        row.spendingSign->findData(field.isIncome ? incomeChoice : field.spendingSign));
-    const bool hasWords = !field.ratingWords.join(QString()).isEmpty();
-    row.ratingScale =
-        new QLineEdit(hasWords ? field.ratingWords.join(u", "_s)
-                               : QString::number(field.ratingWords.isEmpty() ? 5 : field.ratingWords.size()));
+    const int signChoice = field.isIncome ? incomeChoice : field.spendingSign;
+    row.spendingSign->setCurrentIndex(row.spendingSign->findData(signChoice));
+    row.ratingScale = new QLineEdit(ratingScaleText(field));
     row.ratingScale->setObjectName(u"ratingScaleEdit"_s);
     row.ratingScale->setAccessibleName(
         tr("The highest rating, or a word for each rating, separated by commas"));
@@ -341,9 +355,7 @@ TrackerField TrackerFieldsEditor::withFormat(const Row &row)
     TrackerField field = row.field;
     const QString scale = TrackerDialog::cleanText(*row.ratingScale);
     const QString format = row.format->currentData().toString();
-    field.setFormat(format != ratingFormat ? format
-                    : scale.contains(u',') ? format + u'=' + scale
-                                           : format + scale);
+    field.setFormat(format == ratingFormat ? ratingFormatFor(scale) : format);
     field.unit = typedUnit(*row.unit, row.field.unit);
     const int kind = row.kind->currentIndex() - 1;
     field.aggregation = kind < 0 ? std::nullopt : std::optional(static_cast<TrackerKind>(kind));
@@ -384,9 +396,7 @@ std::optional<TrackerField> TrackerFieldsEditor::readRow(const Row &row) const
     TrackerField field = withFormat(row);
     field.name = TrackerDialog::cleanText(*row.name);
     if (row.format->currentData() == QString(ratingFormat) &&
-        !TrackerField().setFormat(ratingFormat +
-                                  (row.ratingScale->text().contains(u',') ? u"="_s : QString()) +
-                                  TrackerDialog::cleanText(*row.ratingScale)))
+        !TrackerField().setFormat(ratingFormatFor(TrackerDialog::cleanText(*row.ratingScale))))
         return fail(
             row.ratingScale,
             tr("Enter a number from 2 to %1, or 2 to %1 words separated by commas.").arg(maximumRating));

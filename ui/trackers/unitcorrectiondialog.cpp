@@ -149,16 +149,18 @@ void UnitCorrectionDialog::addKeepChoice()
     });
     setWindowTitle(tr("Change Unit"));
     acceptButton().setText(tr("&Save"));
-    m_keepButton = new QRadioButton(canConvert ? tr("Con&vert: the entries are right")
-                                               : tr("&Leave the entries as they are"));
+    if (canConvert)
+        m_keepButton = new QRadioButton(tr("Con&vert: the entries are right"));
+    else
+        m_keepButton = new QRadioButton(tr("&Leave the entries as they are"));
     m_keepButton->setObjectName(u"keepButton"_s);
     auto *correctButton = new QRadioButton(tr("C&orrect: the numbers were meant in the new unit"));
     correctButton->setObjectName(u"correctButton"_s);
     m_form->addRow(new QLabel(tr("What does the new unit mean for the existing entries?")));
     m_form->addRow(m_keepButton);
     m_form->addRow(correctButton);
-    QRadioButton *suggested =
-        std::ranges::all_of(m_changedUnits, onlyRenamesUnit) ? correctButton : m_keepButton;
+    const bool onlyRenames = std::ranges::all_of(m_changedUnits, onlyRenamesUnit);
+    QRadioButton *suggested = onlyRenames ? correctButton : m_keepButton;
     suggested->setChecked(true);
     suggested->setFocus();
     connect(m_keepButton, &QRadioButton::toggled, this, &UnitCorrectionDialog::updatePreview);
@@ -213,8 +215,10 @@ void UnitCorrectionDialog::updatePreview()
         affectsTargets = affectsTargets || correction.affectsTargets(m_tracker);
     }
     sensors.removeDuplicates();
-    m_preview->setText(effects.isEmpty() ? tr("Choose the unit that was meant. The numbers stay the same.")
-                                         : effects.join(u'\n'));
+    if (effects.isEmpty())
+        m_preview->setText(tr("Choose the unit that was meant. The numbers stay the same."));
+    else
+        m_preview->setText(effects.join(u'\n'));
     m_targets->setVisible(affectsTargets && !keepsEntries());
     m_sensors->setVisible(!sensors.isEmpty() && !keepsEntries());
     QString names =

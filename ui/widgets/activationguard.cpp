@@ -42,8 +42,8 @@ bool ActivationGuard::filterWindowEvent(QEvent &event)
         if (key.key() >= Qt::Key_Shift && key.key() <= Qt::Key_Alt) // The modifier keys.
             return false;
         const bool isEnter = key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter;
-        if (!filterPress(key, isEnter ? QKeyCombination(Qt::Key_Return) : key.keyCombination(), {},
-                         key.isAutoRepeat()))
+        const QKeyCombination combination = isEnter ? QKeyCombination(Qt::Key_Return) : key.keyCombination();
+        if (!filterPress(key, combination, {}, key.isAutoRepeat()))
             return false;
         event.accept(); // Suppresses the shortcut.
         return true;

@@ -29,7 +29,8 @@ QColor trackerColor(const QString &name, const QPalette &palette)
     const QColor color(name);
     if (!color.isValid())
         return accentColor(palette);
-    if (palette.color(QPalette::Base).lightness() >= 128)
+    const bool isOnLightBackground = palette.color(QPalette::Base).lightness() >= 128;
+    if (isOnLightBackground)
         return color;
     return QColor::fromHslF(color.hslHueF(), std::min(color.hslSaturationF(), 0.65F),
                             std::max(color.lightnessF(), 0.62F));

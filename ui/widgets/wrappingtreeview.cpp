@@ -47,10 +47,9 @@ private:
         if (painter) {
             const QRect iconRect(contentRect.left(), contentRect.top(), iconWidth,
                                  option.fontMetrics.height());
-            index.data(Qt::DecorationRole)
-                .value<QIcon>()
-                .paint(painter, toVisualRect(iconRect), Qt::AlignCenter,
-                       isSelected ? QIcon::Selected : QIcon::Normal);
+            const QIcon::Mode mode = isSelected ? QIcon::Selected : QIcon::Normal;
+            const auto icon = index.data(Qt::DecorationRole).value<QIcon>();
+            icon.paint(painter, toVisualRect(iconRect), Qt::AlignCenter, mode);
         }
         const QStringList lines = index.data().toString().split(QLatin1Char('\n'));
         QFont font = option.font;
@@ -64,10 +63,11 @@ private:
             const int height = QFontMetrics(font).boundingRect(textRect, flags, lines[line]).height();
             if (painter) {
                 const bool isSecondary = line + 1 < lines.size();
+                const QPalette::ColorRole unselectedRole =
+                    isSecondary ? QPalette::PlaceholderText : QPalette::Text;
                 painter->setFont(font);
-                painter->setPen(option.palette.color(isSelected    ? QPalette::HighlightedText
-                                                     : isSecondary ? QPalette::PlaceholderText
-                                                                   : QPalette::Text));
+                painter->setPen(
+                    option.palette.color(isSelected ? QPalette::HighlightedText : unselectedRole));
                 painter->drawText(toVisualRect({textRect.topLeft(), QSize(textRect.width(), height)}), flags,
                                   lines[line]);
             }
