@@ -130,7 +130,7 @@ void ChartView::paintEvent(QPaintEvent *)
     }
 }
 
-/// Paints the text of \p item in a box beside \p anchor. Unlike a tooltip, the box also follows the keyboard.
+/// Paints the text of \p item in a box near \p anchor. Unlike a tooltip, the box also follows the keyboard.
 void ChartView::paintDetails(QPainter &painter, qsizetype item, const QPointF &anchor) const
 {
     constexpr qsizetype valueLine = 1;

@@ -165,7 +165,7 @@ Tracker EntryInputs::shownTracker() const
     return tracker;
 }
 
-/// Returns the value that \p bound stands for while it is empty.
+/// Returns the value that is saved if the input \p bound is empty.
 std::optional<Quantity> EntryInputs::defaultValue(const BoundInput &bound) const
 {
     const bool isFirstField = !bound.isOldMeter && bound.field.key == m_tracker.fields.first().key;

@@ -293,7 +293,7 @@ std::optional<CheckedEntry> DayGridDialog::checkDay(const EntryFields &draft, co
         showCellError(day, 0, entryErrorText(checked.error()));
         return {};
     }
-    // A user who copies a paper log may type a day for the second time.
+    // When copying a paper log, the user may type a day that is already recorded.
     const bool isRecorded = std::ranges::any_of(adjacent.earlier + adjacent.later, [&](const Entry &other) {
         return m_calendar.dayOf(other.fields.recordedAt) == day &&
                readingsText(m_tracker, other.fields, locale()) == readingsText(m_tracker, draft, locale());

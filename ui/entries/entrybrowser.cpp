@@ -463,7 +463,7 @@ void EntryBrowser::applyFilter()
     updatePlaceholderText();
 }
 
-/// Says how many entries outside the period match the search.
+/// Shows the number of entries outside the period that match the search.
 void EntryBrowser::countOtherMatches()
 {
     m_otherMatchJobs.abandonAll();

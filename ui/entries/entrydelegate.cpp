@@ -74,7 +74,7 @@ void EntryDelegate::initStyleOption(QStyleOptionViewItem *option, const QModelIn
     }
 }
 
-/// Takes the label from SyncBadgeProxyModel, which also knows what blocks syncing.
+/// Reads the label from SyncBadgeProxyModel, because the label also depends on the SyncBlocker.
 std::optional<EntryDelegate::Badge> EntryDelegate::badge(const QModelIndex &index) const
 {
     if (index.column() != EntryTableModel::Badge)

@@ -10,8 +10,8 @@ namespace daybook {
 
 /// Offers the templates, Import and Sign In while there are no trackers.
 ///
-/// While the account's data has not been downloaded, the page says so and offers nothing, because the account
-/// probably has trackers already.
+/// Until the account's data is downloaded, the page shows only a notice, because the account probably has
+/// trackers already.
 class WelcomePage final : public QWidget
 {
     Q_OBJECT

@@ -24,7 +24,7 @@ QString trackerMemberText(const Fields &record, const QString &name, const Track
                           const QLocale &locale);
 
 /// Names \p property of the definition \p key in \p map, which is `fields` or `formulas` of a tracker's
-/// \p record. An empty \p property stands for the whole definition.
+/// \p record. If \p property is empty, names the whole definition.
 QString definitionTitle(const Fields &record, const QString &map, const QString &key,
                         const QString &property);
 /// Describes the value that definitionTitle() names.

@@ -45,7 +45,7 @@ public:
     BackupFolderEdit &backupFolderEdit() { return *m_backupFolder; }
 
 Q_SIGNALS:
-    /// The dialog has already told the user that a new language requires a restart.
+    /// The dialog has already notified the user that a new language requires a restart.
     void deviceSettingsChanged(const daybook::DeviceSettings &settings);
     void accountSettingsSaveRequested(const daybook::AccountSettings &settings);
 

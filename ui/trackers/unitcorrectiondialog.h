@@ -11,7 +11,7 @@ class QRadioButton;
 
 namespace daybook {
 
-/// Asks which unit the numbers of some entries were meant to have, and shows what a correction changes.
+/// Asks which unit the numbers of some entries were meant to have, and previews the correction.
 class UnitCorrectionDialog final : public TrackerDialog
 {
     Q_OBJECT
