@@ -137,8 +137,10 @@ void EntryController::connectForms()
                     m_window.showError(entry.error());
                 else if (answer == TrackerNotice::EntryAnswer::Delete)
                     m_entryActions.confirmDeletion({*entry});
+                else if (answer == TrackerNotice::EntryAnswer::ReplaceMeter)
+                    openEditorForMeterReplacement(*entry);
                 else
-                    openEditor(*entry, answer == TrackerNotice::EntryAnswer::ReplaceMeter);
+                    openEditor(*entry);
             });
     connect(&pages, &PageArea::quickAddRequested, this, &EntryController::addFromOverview);
     connect(&m_window.browser().detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
@@ -257,7 +259,7 @@ void EntryController::addFromOverview(const CheckedEntry &entry)
     m_window.undoKeys().routeToWindow();
 }
 
-void EntryController::openEditor(const Entry &entry, bool isMeterReplaced)
+void EntryController::openEditor(const Entry &entry)
 {
     if (m_editor)
         return;
@@ -273,8 +275,14 @@ void EntryController::openEditor(const Entry &entry, bool isMeterReplaced)
         editor->accept();
     });
     editor->open();
-    if (isMeterReplaced)
-        editor->inputs().startMeterReplacement();
+}
+
+void EntryController::openEditorForMeterReplacement(const Entry &entry)
+{
+    if (m_editor)
+        return;
+    openEditor(entry);
+    m_editor->inputs().startMeterReplacement();
 }
 
 void EntryController::openConflictDialog(const RecordConflict &conflict)

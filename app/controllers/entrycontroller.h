@@ -76,7 +76,8 @@ private:
 
     void addFromForm(const CheckedEntry &entry);
     void addFromOverview(const CheckedEntry &entry);
-    void openEditor(const Entry &entry, bool isMeterReplaced);
+    void openEditor(const Entry &entry);
+    void openEditorForMeterReplacement(const Entry &entry);
     void openConflictDialog(const RecordConflict &conflict);
     void resolveConflict(const ConflictResolution &resolution);
     void resolveAllConflicts(KeptVersion kept);

@@ -384,7 +384,8 @@ private Q_SLOTS:
             tracker.reminder = Reminder{{QTime(7, 0)}};
             tracker.addField({.key = {}, .name = QStringLiteral("Distance")});
             tracker.addField({.key = {}, .name = QStringLiteral("Pace"), .isHidden = true});
-            auto *dialog = new TrackerEditDialog(tracker, false, Calendar(), {}, &f.window);
+            auto *dialog =
+                new TrackerEditDialog(tracker, TrackerEditDialog::Mode::Edit, Calendar(), {}, &f.window);
             dialog->open();
             childNamed<QPushButton>(*dialog, "moreOptionsButton")->click();
             childNamed<QPushButton>(*dialog, "addFieldButton")->click();

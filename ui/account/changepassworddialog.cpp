@@ -79,7 +79,7 @@ void ChangePasswordDialog::submit()
     const QString password = m_newEdit->text();
     if (m_currentEdit->text().isEmpty())
         return showError({tr("Enter your current password."), FormError::Field::CurrentPassword});
-    if (const QString error = passwordLengthError(password, true); !error.isEmpty())
+    if (const QString error = passwordLengthError(password, PasswordKind::New); !error.isEmpty())
         return showError({error, FormError::Field::Password});
     if (const QString error = passwordConfirmationError(password, m_confirmationEdit->text());
         !error.isEmpty())

@@ -31,10 +31,11 @@ void showFormError(QDialog &dialog, InlineMessage &message, const QString &text,
     growToFit(dialog);
 }
 
-QString passwordLengthError(const QString &password, bool isNew)
+QString passwordLengthError(const QString &password, PasswordKind kind)
 {
     const qsizetype length = password.normalized(QString::NormalizationForm_C).toUcs4().size();
-    if (length <= maximumPasswordCodePoints && (!isNew || length >= minimumPasswordCodePoints))
+    const bool isTooShort = kind == PasswordKind::New && length < minimumPasswordCodePoints;
+    if (!isTooShort && length <= maximumPasswordCodePoints)
         return {};
     return QCoreApplication::translate("PasswordError",
                                        "The password must be between %L1 and %L2 characters long.")

@@ -25,9 +25,11 @@ struct FormError
 /// \p dialog must have a grid layout with an empty row below each field and above the last row.
 void showFormError(QDialog &dialog, InlineMessage &message, const QString &text, QLineEdit *field = nullptr);
 
+/// The minimum length applies only to a new password.
+enum class PasswordKind { Existing, New };
+
 /// Returns an error message if the server would reject the length of \p password, otherwise an empty string.
-/// The minimum length applies only if \p isNew is true.
-QString passwordLengthError(const QString &password, bool isNew);
+QString passwordLengthError(const QString &password, PasswordKind kind);
 /// Returns an error message if \p confirmation differs from \p password, otherwise an empty string.
 QString passwordConfirmationError(const QString &password, const QString &confirmation);
 

@@ -343,7 +343,8 @@ void SignInDialog::submit()
     if (ui->passwordEdit->text().isEmpty())
         return showFieldError(ui->passwordEdit, tr("Enter your password."));
     const bool isSignUp = ui->signUpCheckBox->isChecked();
-    if (const QString error = passwordLengthError(ui->passwordEdit->text(), isSignUp); !error.isEmpty())
+    const PasswordKind kind = isSignUp ? PasswordKind::New : PasswordKind::Existing;
+    if (const QString error = passwordLengthError(ui->passwordEdit->text(), kind); !error.isEmpty())
         return showFieldError(ui->passwordEdit, error);
     if (const QString error =
             passwordConfirmationError(ui->passwordEdit->text(), ui->confirmationEdit->text());

@@ -2,6 +2,7 @@
 
 #include "models/items/datetimeformat.h"
 #include "sync/internal/widgets/themedicon.h"
+#include "ui/editor/entryvalidation.h"
 
 #include <QCalendarWidget>
 #include <QKeyEvent>
@@ -79,7 +80,8 @@ QString DateTimeEdit::exampleText() const
 
 QString DateTimeEdit::errorText() const
 {
-    return tr("“%1” is not a valid date or time. Use this format: %2").arg(text().left(40), exampleText());
+    return tr("“%1” is not a valid date or time. Use this format: %2")
+        .arg(text().left(maxQuotedInputLength), exampleText());
 }
 
 void DateTimeEdit::completeText()

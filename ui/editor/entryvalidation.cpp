@@ -40,7 +40,7 @@ QString invalidNumberText(const QString &text, const QLocale &locale)
 {
     static const QRegularExpression excessDecimals(QStringLiteral(R"(^[-+]?[\d.,]*[.,]\d{4,}$)"));
     constexpr double limit = Decimal::maximumThousandths / 1000.0;
-    const QString excerpt = text.left(40);
+    const QString excerpt = text.left(maxQuotedInputLength);
     if (std::abs(locale.toDouble(text)) > limit)
         return EntryValidation::tr("“%1” is out of range. Enter a number between %2 and %3.")
             .arg(excerpt, locale.toString(-limit, 'f', 3), locale.toString(limit, 'f', 3));
@@ -89,8 +89,9 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
         // Dropping another unit would change the quantity.
         const QString typedUnit = QString(text).remove(withoutUnit(text)).trimmed();
         if (!field.unit.isEmpty() && !isSpellingOf(typedUnit, field.unit))
-            return {u"values"_s, EntryValidation::tr("“%1” cannot be converted to %2. Enter the value in %2.")
-                                     .arg(text.trimmed().left(40), unitSymbol(field.unit, locale))};
+            return {u"values"_s,
+                    EntryValidation::tr("“%1” cannot be converted to %2. Enter the value in %2.")
+                        .arg(text.trimmed().left(maxQuotedInputLength), unitSymbol(field.unit, locale))};
         return {u"values"_s,
                 EntryValidation::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
                 {suggestion}};
@@ -99,13 +100,13 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
         return {u"values"_s,
                 EntryValidation::tr(
                     "“%1” has more values than the tracker has fields. Enter one number in each field.")
-                    .arg(text.trimmed().left(40))};
+                    .arg(text.trimmed().left(maxQuotedInputLength))};
     if (field.isDuration())
         return {
             u"values"_s,
             EntryValidation::tr(
                 "“%1” is not a duration. Enter hours and minutes, for example 1:30, 1h 30m or 23:15-6:45.")
-                .arg(text.trimmed().left(40))};
+                .arg(text.trimmed().left(maxQuotedInputLength))};
     return {u"values"_s, invalidNumberText(text.trimmed(), locale)};
 }
 

@@ -6,6 +6,9 @@
 
 namespace daybook {
 
+/// The most characters of an invalid input that an error message quotes.
+constexpr qsizetype maxQuotedInputLength = 40;
+
 /// Explains how to correct an invalid input.
 struct FieldError
 {

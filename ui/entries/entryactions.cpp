@@ -243,7 +243,7 @@ void EntryActions::edit()
     if (m_browser.conflict())
         resolveConflict();
     else if (const auto entry = m_browser.selectedEntry(); entry && !entry->deleted)
-        Q_EMIT editorRequested(*entry, false);
+        Q_EMIT editorRequested(*entry);
 }
 
 void EntryActions::resolveConflict()

@@ -48,7 +48,7 @@ Q_SIGNALS:
     void undoDeletionRequested(const daybook::RecordId &id);
     void sendAsNewRequested(const daybook::RecordId &id);
     void discardRequested(const daybook::RecordId &id);
-    void editorRequested(const daybook::Entry &entry, bool isMeterReplaced);
+    void editorRequested(const daybook::Entry &entry);
     void conflictDialogRequested(const daybook::RecordConflict &conflict);
     void failed(const QString &reason); ///< \p reason is a message for the user.
 

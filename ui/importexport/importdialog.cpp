@@ -163,16 +163,14 @@ void ImportDialog::setText(const QString &text)
     setWindowTitle(tr("Paste Entries"));
 }
 
-ImportRequest ImportDialog::makeRequest(bool writeEntries) const
+ImportRequest ImportDialog::previewRequest() const
 {
     return {.path = m_path,
             .options = m_options,
             .skipDuplicates = m_skipDuplicates->isChecked(),
-            .writeEntries = writeEntries,
             .pastedText = m_text,
             .restoresDeleted = m_restoreDeleted->isChecked(),
             .usesSavedProfiles = m_useSavedProfile->isChecked(),
-            .isAccepted = writeEntries,
             .collectsChanges = true,
             .source = m_report.source};
 }
@@ -215,7 +213,7 @@ void ImportDialog::requestPreview()
         m_report.source.reset();
         resetPairs();
     }
-    Q_EMIT importRequested(makeRequest(false));
+    Q_EMIT importRequested(previewRequest());
 }
 
 void ImportDialog::startImport()
@@ -226,7 +224,10 @@ void ImportDialog::startImport()
     }
     setState(State::Importing);
     setProgress(0, 0);
-    Q_EMIT importRequested(makeRequest(true));
+    ImportRequest request = previewRequest();
+    request.writeEntries = true;
+    request.isAccepted = true;
+    Q_EMIT importRequested(request);
 }
 
 void ImportDialog::setProgress(qint64 added, double fraction)
@@ -279,7 +280,7 @@ void ImportDialog::setState(State state)
     m_useSavedProfile->setVisible(m_report.usedSavedProfile || !m_useSavedProfile->isChecked());
     m_progress->setVisible(state == State::Scanning || state == State::Importing);
     m_progress->setRange(0, 0);
-    // The user confirms only what the preview has shown.
+    // The user can start the import only after its preview is complete.
     m_importButton->setEnabled(state == State::Ready && m_report.importedCount() > 0);
     m_importButton->setVisible(state != State::Finished);
     if (state == State::Finished)

@@ -19,8 +19,8 @@ class ImportResultView;
 class InlineMessage;
 class SuggestionEdit;
 
-/// The import wizard. Shows where the values of a file go and what they mean, lets the user correct and
-/// confirm that, and shows the progress and the result of the import.
+/// The import wizard. Shows the tracker, field and unit of each value in a file, lets the user correct and
+/// confirm them, and shows the progress and the result of the import.
 ///
 /// The dialog is modeless, so the main window remains usable during the import.
 class ImportDialog final : public QDialog
@@ -53,7 +53,7 @@ private:
     enum class State { Scanning, Ready, Importing, Finished };
 
     void setupUi();
-    ImportRequest makeRequest(bool writeEntries) const;
+    ImportRequest previewRequest() const;
     void chooseOption(const QString &name, const QString &value);
     void resetPairs();
     void startImport();

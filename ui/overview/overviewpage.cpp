@@ -75,7 +75,7 @@ OverviewPage::OverviewPage(const Clock &clock, const AccountState &state, QWidge
     column->addStretch(1);
     setWidget(contents);
     m_welcomePage->setViewState(state.status());
-    updateCards(false);
+    updateCards(CardPositions::Reset);
 
     connect(m_welcomePage, &WelcomePage::templateChosen, this, &OverviewPage::templateChosen);
     connect(m_welcomePage, &WelcomePage::importRequested, this, &OverviewPage::importRequested);
@@ -88,7 +88,7 @@ OverviewPage::OverviewPage(const Clock &clock, const AccountState &state, QWidge
 void OverviewPage::updateVisibleCards()
 {
     if (isVisible())
-        updateCards(true);
+        updateCards(CardPositions::Keep);
 }
 
 void OverviewPage::addTopWidget(QWidget *widget)
@@ -99,7 +99,7 @@ void OverviewPage::addTopWidget(QWidget *widget)
 void OverviewPage::reset()
 {
     qDeleteAll(std::exchange(m_cards, {}));
-    updateCards(false);
+    updateCards(CardPositions::Reset);
 }
 
 void OverviewPage::entryAdded()
@@ -131,14 +131,15 @@ void OverviewPage::focusFirstInput()
 
 void OverviewPage::showEvent(QShowEvent *event)
 {
-    updateCards(event->spontaneous());
+    updateCards(event->spontaneous() ? CardPositions::Keep : CardPositions::Reset);
     QScrollArea::showEvent(event);
 }
 
-/// Shows a card for each recent tracker. If \p keepsPositions is true, new cards are appended, and a card is
+/// Shows a card for each recent tracker. With CardPositions::Keep, new cards are appended, and a card is
 /// removed only if its tracker is gone or archived. A card with input is never removed.
-void OverviewPage::updateCards(bool keepsPositions)
+void OverviewPage::updateCards(CardPositions positions)
 {
+    const bool keepsPositions = positions == CardPositions::Keep;
     const QList<Tracker> listed = m_state.trackers().ordered();
     QList<TrackerCard *> unused = m_cards;
     QList<TrackerCard *> cards;

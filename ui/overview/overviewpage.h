@@ -60,8 +60,10 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
+    enum class CardPositions { Reset, Keep };
+
     void updateVisibleCards();
-    void updateCards(bool keepsPositions);
+    void updateCards(CardPositions positions);
     TrackerCard *createCard();
     void addEntry(TrackerCard *card, EntryFields fields);
 

@@ -209,7 +209,7 @@ QString TrackerCard::invalidInputText() const
             return error->text;
     }
     return tr("“%1” is not valid. Enter numbers in this order: %2.")
-        .arg(text().left(40), fieldNamesOf(m_tracker));
+        .arg(text().left(maxQuotedInputLength), fieldNamesOf(m_tracker));
 }
 
 void TrackerCard::paintEvent(QPaintEvent *)

@@ -165,8 +165,10 @@ QString headlineText(const Collection &collection, const Fields &fields, const T
     const EntryFields entry = EntryFields::from(fields);
     const Tracker tracker = trackers.forId(entry.trackerId);
     QString values = readingsText(tracker, entry, locale);
+    constexpr qsizetype maxNoteLength = 40;
     if (values.isEmpty())
-        values = (otherValueTexts(tracker, entry, locale) + QStringList(entry.note.simplified().left(40)))
+        values = (otherValueTexts(tracker, entry, locale) +
+                  QStringList(entry.note.simplified().left(maxNoteLength)))
                      .constFirst();
     return titledLine(tracker.title(), values);
 }

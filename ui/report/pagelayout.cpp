@@ -42,7 +42,7 @@ QFont PageTextStyle::font() const
     // With a pixel size and without hinting, text has the same width on every device.
     QFont result;
     result.setPixelSize(pixelSize);
-    result.setBold(isBold);
+    result.setWeight(weight);
     result.setHintingPreference(QFont::PreferNoHinting);
     return result;
 }
@@ -109,8 +109,8 @@ void PageLayout::addHeading(const QString &title, const QString &remark, qreal k
     if (m_top + height + keptHeight > contentRect().bottom())
         startPage();
     const QRectF rect = allocate(height);
-    addText(rect, title, {13, true, m_textColor});
-    addText(rect, remark, {10, false, m_mutedColor}, Qt::AlignRight);
+    addText(rect, title, {13, QFont::Bold, m_textColor});
+    addText(rect, remark, {10, QFont::Normal, m_mutedColor}, Qt::AlignRight);
 }
 
 /// Returns the widths of the columns. If the text does not fit, the widest columns shrink to one width.
@@ -177,8 +177,8 @@ void PageLayout::addTable(const PageTable &table, const Progress &progress)
             rect.setWidth(widths[column]);
             const QColor color = row[column].color.isValid() ? row[column].color : m_textColor;
             if (const QString text = linesOf(row, column).value(line); !text.isEmpty())
-                addItem(
-                    pageTextItem(rect, text, {tableTextSize, false, color}, table.columns[column].alignment));
+                addItem(pageTextItem(rect, text, {tableTextSize, QFont::Normal, color},
+                                     table.columns[column].alignment));
             rect.translate(widths[column] + tableColumnGap, 0);
         }
     };

@@ -17,7 +17,7 @@ namespace daybook {
 struct PageTextStyle
 {
     int pixelSize = 12;
-    bool isBold = false;
+    QFont::Weight weight = QFont::Normal;
     QColor color = Qt::black;
 
     QFont font() const;

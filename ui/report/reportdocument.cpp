@@ -20,14 +20,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-PageTextStyle reportText(int pixelSize, bool isBold = false)
+PageTextStyle reportText(int pixelSize, QFont::Weight weight = QFont::Normal)
 {
-    return {pixelSize, isBold, lightPalette().text().color()};
+    return {pixelSize, weight, lightPalette().text().color()};
 }
 
 PageTextStyle mutedReportText(int pixelSize)
 {
-    return {pixelSize, false, lightPalette().placeholderText().color()};
+    return {pixelSize, QFont::Normal, lightPalette().placeholderText().color()};
 }
 
 /// Returns \p style with the largest size, down to two thirds of its own, at which \p text fits into
@@ -124,12 +124,12 @@ void ReportDocument::addHeader(const QString &title, const QString &subtitle, co
                                const TrackerStatistics &statistics)
 {
     QRectF line = m_layout.allocate(34);
-    const qreal nameWidth =
-        std::min(QFontMetricsF(reportText(13, true).font()).horizontalAdvance(name) + 2, line.width() * 0.4);
-    m_layout.addText(line.adjusted(line.width() - nameWidth, 8, 0, 0), name, reportText(13, true),
+    const qreal nameWidth = std::min(
+        QFontMetricsF(reportText(13, QFont::Bold).font()).horizontalAdvance(name) + 2, line.width() * 0.4);
+    m_layout.addText(line.adjusted(line.width() - nameWidth, 8, 0, 0), name, reportText(13, QFont::Bold),
                      Qt::AlignRight);
     line.setWidth(line.width() - nameWidth - 16);
-    m_layout.addText(line, title, shrunkToFit(reportText(24, true), title, line.width()));
+    m_layout.addText(line, title, shrunkToFit(reportText(24, QFont::Bold), title, line.width()));
 
     line = m_layout.allocate(22);
     m_layout.addText(line.adjusted(0, 0, -150, 0), subtitle, mutedReportText(13));
@@ -165,7 +165,7 @@ void ReportDocument::addFigures(const TrackerStatistics &statistics)
             const QRectF line(tile.left() + 10, tile.top() + center - 10, tile.width() - 16, 20);
             m_layout.addText(line, text, shrunkToFit(style, text, line.width()));
         };
-        PageTextStyle valueStyle = reportText(19, true);
+        PageTextStyle valueStyle = reportText(19, QFont::Bold);
         if (figure.isWarning)
             valueStyle.color = severityColor(Severity::Warning, lightPalette());
         addLine(15, figure.title, mutedReportText(10));
@@ -180,7 +180,7 @@ void ReportDocument::addFigures(const TrackerStatistics &statistics)
 
 void ReportDocument::addOmissions(const TrackerStatistics &statistics)
 {
-    const PageTextStyle style{11, false, severityColor(Severity::Warning, lightPalette())};
+    const PageTextStyle style{11, QFont::Normal, severityColor(Severity::Warning, lightPalette())};
     for (const Omission &omission : statistics.omissions) {
         const QString text = omissionText(statistics.tracker, omission, m_locale);
         for (const QString &line : style.wrap(text, m_layout.contentRect().width() - 4))

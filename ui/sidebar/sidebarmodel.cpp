@@ -114,18 +114,8 @@ void SidebarModel::updateRows(const QList<Tracker> &trackers)
         rows.append(row);
         trackerIndexes.append(trackerIndex);
     };
-    const auto appendTrackers = [&](bool isArchived) {
-        std::optional<QString> group;
-        for (qsizetype i = 0; i < trackers.size(); ++i) {
-            const Tracker &tracker = trackers.at(i);
-            if (tracker.isArchived() != isArchived)
-                continue;
-            if (!isArchived && std::exchange(group, foldCase(tracker.group)) != foldCase(tracker.group))
-                append({.type = Row::Type::Heading, .group = tracker.group});
-            append({.destination = Destination::forTracker(tracker.id)}, i);
-        }
-        if (!isArchived && !group)
-            append({Row::Type::Heading});
+    const auto appendTracker = [&](qsizetype i) {
+        append({.destination = Destination::forTracker(trackers.at(i).id)}, i);
     };
     append({.destination = {Page::Overview}});
     append({.destination = {Page::AllEntries}});
@@ -133,13 +123,25 @@ void SidebarModel::updateRows(const QList<Tracker> &trackers)
         if (page == m_currentPage || (m_hasAccount && (page == Page::NotSynced || countOf(page) > 0)))
             append({.destination = {page}});
     }
-    appendTrackers(false);
+    std::optional<QString> group;
+    for (qsizetype i = 0; i < trackers.size(); ++i) {
+        const Tracker &tracker = trackers.at(i);
+        if (tracker.isArchived())
+            continue;
+        if (std::exchange(group, foldCase(tracker.group)) != foldCase(tracker.group))
+            append({.type = Row::Type::Heading, .group = tracker.group});
+        appendTracker(i);
+    }
+    if (!group)
+        append({Row::Type::Heading});
     append({Row::Type::NewTracker});
     m_archivedCount = std::ranges::count(trackers, true, &Tracker::isArchived);
     if (m_archivedCount > 0)
         append({Row::Type::ArchiveHeading});
-    if (m_isArchiveExpanded)
-        appendTrackers(true);
+    for (qsizetype i = 0; i < trackers.size(); ++i) {
+        if (m_isArchiveExpanded && trackers.at(i).isArchived())
+            appendTracker(i);
+    }
 
     const bool needsReset = rows != m_rows;
     if (needsReset)

@@ -4,6 +4,7 @@
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/datetimeedit.h"
+#include "ui/editor/entryvalidation.h"
 #include "ui/editor/valueedit.h"
 #include "ui/trackers/changedateedit.h"
 #include "ui/trackers/unitinput.h"
@@ -219,7 +220,7 @@ void TariffDialog::save()
             QLineEdit *edit = isPriceValid ? row.charge : row.price;
             return fail(edit,
                         tr("“%1” is not a price. Enter a number with up to six decimals, for example %2.")
-                            .arg(edit->text().left(40), locale().toString(0.3245)));
+                            .arg(edit->text().left(maxQuotedInputLength), locale().toString(0.3245)));
         }
         if (!row.from->text().isEmpty() && !row.from->value())
             return fail(row.from, row.from->errorText());

@@ -203,7 +203,8 @@ void TrackerActions::editTemplate(const QString &templateId, Tracker definition)
         definition.name.clear();
         definition.color = trackerColors()[m_state.trackers().listed().size() % trackerColors().size()];
     }
-    auto *dialog = new TrackerEditDialog(definition, true, m_state.calendar(), today(), m_window);
+    auto *dialog = new TrackerEditDialog(definition, TrackerEditDialog::Mode::Create, m_state.calendar(),
+                                         today(), m_window);
     connect(dialog, &TrackerEditDialog::saveRequested, this,
             [this, definition](const Tracker &edited, QDate targetStart) {
                 create(definition, edited, targetStart);
@@ -213,7 +214,8 @@ void TrackerActions::editTemplate(const QString &templateId, Tracker definition)
 
 void TrackerActions::edit()
 {
-    auto *dialog = new TrackerEditDialog(currentTracker(), false, m_state.calendar(), today(), m_window);
+    auto *dialog = new TrackerEditDialog(currentTracker(), TrackerEditDialog::Mode::Edit, m_state.calendar(),
+                                         today(), m_window);
     connect(dialog, &TrackerEditDialog::saveRequested, this, &TrackerActions::saveEdited);
     openDialog(dialog);
 }

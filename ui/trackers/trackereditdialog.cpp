@@ -69,10 +69,10 @@ QLabel *createBuddyLabel(const QString &text, QWidget *buddy)
 
 } // namespace
 
-TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, Calendar calendar, QDate today,
+TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, Mode mode, Calendar calendar, QDate today,
                                      QWidget *parent)
-    : TrackerDialog(isNew ? tr("New Tracker") : tr("Edit Tracker"), isNew ? tr("C&reate") : tr("&Save"),
-                    parent),
+    : TrackerDialog(mode == Mode::Create ? tr("New Tracker") : tr("Edit Tracker"),
+                    mode == Mode::Create ? tr("C&reate") : tr("&Save"), parent),
       m_tracker(tracker),
       m_calendar(std::move(calendar)),
       m_today(today),
@@ -90,7 +90,7 @@ TrackerEditDialog::TrackerEditDialog(const Tracker &tracker, bool isNew, Calenda
 
     addNameAndKind();
     addGoal();
-    addFieldsAndTarget(isNew);
+    addFieldsAndTarget(mode);
     addReminder();
     addMoreOptions();
 
@@ -194,9 +194,10 @@ void TrackerEditDialog::addGoal()
     });
 }
 
-void TrackerEditDialog::addFieldsAndTarget(bool isNew)
+void TrackerEditDialog::addFieldsAndTarget(Mode mode)
 {
-    m_fields = new TrackerFieldsEditor(m_tracker.fields, !isNew);
+    const bool isStored = mode == Mode::Edit;
+    m_fields = new TrackerFieldsEditor(m_tracker.fields, isStored);
     m_fields->setContentsMargins(0, 10, 0, 0);
     m_form->addRow(m_fields);
     m_targetNote = createEditorNote();

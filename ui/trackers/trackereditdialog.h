@@ -25,9 +25,11 @@ class TrackerEditDialog final : public TrackerDialog
     Q_OBJECT
 
 public:
+    enum class Mode { Create, Edit };
+
     /// A changed target starts on \p today, and a budget with its period in \p calendar, unless the user
     /// applies it to the past.
-    TrackerEditDialog(const Tracker &tracker, bool isNew, Calendar calendar, QDate today,
+    TrackerEditDialog(const Tracker &tracker, Mode mode, Calendar calendar, QDate today,
                       QWidget *parent = nullptr);
 
     bool hasUnsavedChanges() const { return m_isEdited; }
@@ -42,7 +44,7 @@ protected:
 
 private:
     void addNameAndKind();
-    void addFieldsAndTarget(bool isNew);
+    void addFieldsAndTarget(Mode mode);
     void addReminder();
     void addGoal();
     void addReminderTime(QTime time);
