@@ -56,7 +56,7 @@ struct Options
     QString dataFolder;
     std::optional<ScenarioOptions> scenario;
     QString reportRequest; ///< Empty unless a report is requested instead of the window.
-    bool isInBackground = false;
+    Application::StartMode startMode = Application::StartMode::Foreground;
 };
 
 /// Parses the command line. Prints an error and returns nothing if it is invalid. `--help` and `--version`
@@ -77,18 +77,21 @@ std::optional<Options> parseOptions()
     parser.addOption({u"screenshot"_s, u"Save the window at the end of the scenario to FILE."_s, u"FILE"_s});
     parser.addOption(
         {u"report"_s, u"Write a PDF report to standard output and exit. Used by daybook-cli."_s, u"JSON"_s});
-    const bool isValid = parser.parse(QApplication::arguments());
-    if (!isValid || !parser.positionalArguments().isEmpty()) {
-        printError(!isValid ? parser.errorText()
-                            : u"unexpected argument '%1'; try --help"_s.arg(
-                                  parser.positionalArguments().constFirst()));
+    if (!parser.parse(QApplication::arguments())) {
+        printError(parser.errorText());
+        return std::nullopt;
+    }
+    if (const QStringList operands = parser.positionalArguments(); !operands.isEmpty()) {
+        printError(u"unexpected argument '%1'; try --help"_s.arg(operands.first()));
         return std::nullopt;
     }
     if (parser.isSet(u"help"_s) || parser.isSet(u"help-all"_s))
         parser.showHelp(0);
     if (parser.isSet(u"version"_s))
         parser.showVersion();
-    Options options{parser.value(u"data"_s), {}, parser.value(u"report"_s), parser.isSet(u"background"_s)};
+    Options options{parser.value(u"data"_s), {}, parser.value(u"report"_s)};
+    if (parser.isSet(u"background"_s))
+        options.startMode = Application::StartMode::Background;
     if (parser.isSet(u"scenario"_s)) {
         options.scenario = {parser.value(u"scenario"_s), parser.value(u"screenshot"_s),
                             parser.isSet(u"watch"_s)};
@@ -151,14 +154,14 @@ int activateRunningInstance(const ProfilePaths &paths)
 /// Shows the main window and runs the event loop. Returns the exit code, or an error if the database cannot
 /// be opened.
 Result<int> runApplication(const ProfilePaths &paths, const TerminationSignals &termination,
-                           bool isInBackground)
+                           Application::StartMode mode)
 {
     Application application(paths);
-    QObject::connect(&application.window(), &MainWindow::closed, qApp, [] { QApplication::exit(); });
-    QObject::connect(&termination, &TerminationSignals::received, &application.window(), &MainWindow::quit);
+    QObject::connect(&application, &Application::closed, qApp, [] { QApplication::exit(); });
+    QObject::connect(&termination, &TerminationSignals::received, &application, &Application::quit);
     if (!application.singleInstance().listen(paths))
-        return isInBackground ? 0 : activateRunningInstance(paths);
-    TRY(application.start(isInBackground));
+        return mode == Application::StartMode::Background ? 0 : activateRunningInstance(paths);
+    TRY(application.start(mode));
 
     const int exitCode = QApplication::exec();
     application.singleInstance().close(); // A process that starts during shutdown must open its own window.
@@ -222,7 +225,7 @@ int main(int argc, char **argv)
     if (options->scenario)
         return playScenarios(*options->scenario, termination);
     for (;;) {
-        const Result<int> result = runApplication(paths, termination, options->isInBackground);
+        const Result<int> result = runApplication(paths, termination, options->startMode);
         if (result && *result != Application::recoveryExitCode)
             return *result;
         if (!handleFailure(result, paths, termination))

@@ -73,8 +73,11 @@ add_library(daybook_ui STATIC
   inspector/inspectordock.cpp inspector/inspectordock.h
   inspector/scenariosview.cpp inspector/scenariosview.h
   mainwindow/bannerarea.cpp mainwindow/bannerarea.h
+  mainwindow/desktopintegration.cpp mainwindow/desktopintegration.h
+  mainwindow/leaveconfirmation.cpp mainwindow/leaveconfirmation.h
   mainwindow/mainwindow.cpp mainwindow/mainwindow.h
   mainwindow/notificationpolicy.cpp mainwindow/notificationpolicy.h
+  mainwindow/resultmessage.cpp mainwindow/resultmessage.h
   mainwindow/statusbarbuttons.cpp mainwindow/statusbarbuttons.h
   mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
   mainwindow/toast.cpp mainwindow/toast.h

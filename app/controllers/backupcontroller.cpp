@@ -5,10 +5,10 @@
 #include "app/profile/automaticbackup.h"
 #include "app/profile/restore.h"
 #include "sync/internal/widgets/savefiledialog.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupbanners.h"
 #include "ui/backup/restoredialog.h"
-#include "ui/mainwindow/bannerarea.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/progressdialog.h"
 
@@ -25,18 +25,21 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-BackupController::BackupController(ProfilePaths paths, AccountSession &session, MainWindow &window,
-                                   BackupScheduler &scheduler, QObject *parent)
+BackupController::BackupController(ProfilePaths paths, AccountSession &session,
+                                   const MainWindowActions &actions, BackupBanners &banners,
+                                   ResultMessage &message, QWidget &window, BackupScheduler &scheduler,
+                                   QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_session(session),
+      m_banners(banners),
+      m_message(message),
       m_window(window),
       m_scheduler(scheduler)
 {
-    connect(window.windowActions().backUp, &QAction::triggered, this, &BackupController::chooseBackupFile);
-    connect(window.windowActions().restore, &QAction::triggered, this, &BackupController::openRestoreDialog);
-    connect(&window.banners().backupBanners(), &BackupBanners::restoreRequested, this,
-            &BackupController::restoreLost);
+    connect(actions.backUp, &QAction::triggered, this, &BackupController::chooseBackupFile);
+    connect(actions.restore, &QAction::triggered, this, &BackupController::openRestoreDialog);
+    connect(&banners, &BackupBanners::restoreRequested, this, &BackupController::restoreLost);
     scheduler.setAccount(session.account());
 }
 
@@ -53,8 +56,8 @@ void BackupController::reload()
 
 void BackupController::restoreLost()
 {
-    m_window.banners().backupBanners().setLostRecords(0);
-    m_window.showSuccess(tr("Restoring entries…"));
+    m_banners.setLostRecords(0);
+    m_message.showSuccess(tr("Restoring entries…"));
     m_jobs.run(
         [paths = m_paths, account = m_scheduler.lostRecordsOwner()](const Progress &progress) {
             return restoreLostRecords(paths.database(), account, AutomaticBackup(paths, account).ownFolder(),
@@ -66,10 +69,10 @@ void BackupController::restoreLost()
             if (isLocalOnly)
                 Q_EMIT localRecordsRestored();
             if (count)
-                m_window.showSuccess(
+                m_message.showSuccess(
                     RestoreDialog::tr("%Ln record(s) restored.", nullptr, static_cast<int>(*count)));
             else
-                m_window.showError(count.error());
+                m_message.showError(count.error());
         });
 }
 
@@ -95,12 +98,12 @@ void BackupController::backUp(const QString &path)
                [this, path](const Result<qint64> &count, bool) {
                    m_progressDialog.reset();
                    if (count)
-                       m_window.showSaved(
+                       m_message.showSaved(
                            tr("%Ln record(s) backed up to %1.", nullptr, static_cast<int>(*count))
                                .arg(QDir::toNativeSeparators(path)),
                            QFileInfo(path).path());
                    else if (count.error().kind != ErrorKind::Canceled)
-                       m_window.showWarning(errorText(count.error()));
+                       m_message.showWarning(errorText(count.error()));
                },
                [this](const Progress::Value &progress) {
                    if (m_progressDialog)

@@ -9,10 +9,12 @@
 namespace daybook {
 
 class AccountSession;
+class BackupBanners;
 class BackupScheduler;
-class MainWindow;
 class ProgressDialog;
 class RestoreDialog;
+class ResultMessage;
+struct MainWindowActions;
 
 /// Carries out Back Up and Restore for one account, and restores the lost records that BackupScheduler
 /// offers.
@@ -23,8 +25,9 @@ class BackupController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller.
-    BackupController(ProfilePaths paths, AccountSession &session, MainWindow &window,
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    BackupController(ProfilePaths paths, AccountSession &session, const MainWindowActions &actions,
+                     BackupBanners &banners, ResultMessage &message, QWidget &window,
                      BackupScheduler &scheduler, QObject *parent = nullptr);
 
 Q_SIGNALS:
@@ -44,7 +47,9 @@ private:
 
     ProfilePaths m_paths;
     AccountSession &m_session;
-    MainWindow &m_window;
+    BackupBanners &m_banners;
+    ResultMessage &m_message;
+    QWidget &m_window;
     BackupScheduler &m_scheduler;
     DialogPointer<ProgressDialog> m_progressDialog;
     DialogPointer<RestoreDialog> m_restoreDialog;

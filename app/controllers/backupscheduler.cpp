@@ -3,8 +3,7 @@
 #include "app/profile/automaticbackup.h"
 #include "sync/internal/logging.h"
 #include "ui/backup/backupbanners.h"
-#include "ui/mainwindow/bannerarea.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
 
 #include <DaybookSync/AccountManager>
@@ -24,13 +23,14 @@ constexpr std::chrono::hours snapshotCheckInterval(1);
 
 } // namespace
 
-BackupScheduler::BackupScheduler(ProfilePaths paths, const Clock &clock, MainWindow &window, QObject *parent)
+BackupScheduler::BackupScheduler(ProfilePaths paths, const Clock &clock, BackupBanners &banners,
+                                 ResultMessage &message, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_database(m_paths.database()),
       m_clock(clock),
-      m_window(window),
-      m_banners(window.banners().backupBanners())
+      m_banners(banners),
+      m_message(message)
 {
     connect(&m_snapshotTimer, &QTimer::timeout, this, &BackupScheduler::updateSnapshot);
     connect(&m_snapshotTimer, &QTimer::timeout, this, &BackupScheduler::updateAutomaticBackup);
@@ -90,7 +90,7 @@ void BackupScheduler::setFolder(const QString &folder)
                          folder](const Progress &) { return backup.setFolder(folder); },
                         [this](const Result<void> &result, bool) {
                             if (!result)
-                                m_window.showWarning(errorText(result.error()));
+                                m_message.showWarning(errorText(result.error()));
                         });
     updateAutomaticBackup();
 }
@@ -127,7 +127,7 @@ void BackupScheduler::declineLost()
                            const Progress &) { return closeLostRecordsOffer(database.withAccount(account)); },
                        [this](const Result<void> &result, bool) {
                            if (!result)
-                               m_window.showWarning(errorText(result.error()));
+                               m_message.showWarning(errorText(result.error()));
                        });
     updateLostRecords();
 }
@@ -143,7 +143,7 @@ void BackupScheduler::updateSnapshot()
             if (result || wasReported)
                 return;
             qCWarning(lcStore) << "cannot write the daily snapshot:" << result.error().detail;
-            m_window.showWarning(
+            m_message.showWarning(
                 result.error().kind == ErrorKind::StoreCorrupt
                     ? tr("The daily snapshot was not saved because the database is damaged. Press "
                          "Ctrl+Shift+L, open Diagnostics and click Verify.")

@@ -11,10 +11,10 @@
 namespace daybook {
 
 class BackupBanners;
-class MainWindow;
+class ResultMessage;
 
 /// Writes the daily snapshot and the automatic backup, and searches them for records that a recovery has
-/// lost. Shows the results in the window's BackupBanners.
+/// lost. Shows the results in the BackupBanners.
 ///
 /// All work runs in the background, and continues when the account changes. Lives on the GUI thread.
 class BackupScheduler final : public QObject
@@ -22,8 +22,9 @@ class BackupScheduler final : public QObject
     Q_OBJECT
 
 public:
-    /// \p clock and \p window must outlive the scheduler.
-    BackupScheduler(ProfilePaths paths, const Clock &clock, MainWindow &window, QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the scheduler.
+    BackupScheduler(ProfilePaths paths, const Clock &clock, BackupBanners &banners, ResultMessage &message,
+                    QObject *parent = nullptr);
 
     /// Writes the daily snapshot and the automatic backup if they are due, now and at regular intervals.
     void start();
@@ -51,8 +52,8 @@ private:
     ProfilePaths m_paths;
     DatabaseHandle m_database;
     const Clock &m_clock;
-    MainWindow &m_window;
     BackupBanners &m_banners;
+    ResultMessage &m_message;
     Account m_account;
     Account m_lostRecordsOwner;
     QTimer m_snapshotTimer;

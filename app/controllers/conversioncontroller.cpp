@@ -1,8 +1,7 @@
 #include "app/controllers/conversioncontroller.h"
 
 #include "ui/backup/backupbanners.h"
-#include "ui/mainwindow/bannerarea.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/prompts.h"
@@ -45,11 +44,13 @@ QString conversionText(const Conversion &conversion)
 
 } // namespace
 
-ConversionController::ConversionController(ProfilePaths paths, MainWindow &window, QObject *parent)
+ConversionController::ConversionController(ProfilePaths paths, BackupBanners &banners, ResultMessage &message,
+                                           QWidget &window, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
-      m_window(window),
-      m_banners(window.banners().backupBanners())
+      m_banners(banners),
+      m_message(message),
+      m_window(window)
 {
     connect(&m_banners, &BackupBanners::conversionOfferAccepted, this, &ConversionController::acceptOffer);
     connect(&m_banners, &BackupBanners::conversionOfferDeclined, this, &ConversionController::declineOffer);
@@ -103,7 +104,7 @@ void ConversionController::declineOffer()
     if (!m_offered.isEmpty()) // The next start offers the conversion again.
         return;
     if (const auto stored = setErasureOffer(m_paths, ErasureOffer::Declined); !stored)
-        m_window.showError(stored.error());
+        m_message.showError(stored.error());
 }
 
 void ConversionController::convertFile(const QString &path)
@@ -111,9 +112,9 @@ void ConversionController::convertFile(const QString &path)
     m_jobs.run([paths = m_paths, path](const Progress &) { return findConversions(paths, path); },
                [this](const Result<QList<Conversion>> &found, bool) {
                    if (!found)
-                       m_window.showError(found.error());
+                       m_message.showError(found.error());
                    else if (const auto conversions = offeredConversions(*found); conversions.isEmpty())
-                       m_window.showError({ErrorKind::InvalidArgument, {}, backupcode::noRecords});
+                       m_message.showError({ErrorKind::InvalidArgument, {}, backupcode::noRecords});
                    else
                        confirmConversions(conversions);
                });
@@ -144,13 +145,13 @@ void ConversionController::convert(const QList<Conversion> &conversions)
                    const Result<CarryReport> &report, bool) {
                    m_progressDialog.reset();
                    if (!report)
-                       m_window.showWarning(errorText(report.error()) + u' ' +
-                                            tr("Convert again to add the remaining entries."));
+                       m_message.showWarning(errorText(report.error()) + u' ' +
+                                             tr("Convert again to add the remaining entries."));
                    else if (report->conflicting > 0 && isLocalOnly)
-                       m_window.showWarning(tr("The data was converted. The other version of each "
-                                               "conflicting entry is under Earlier Versions."));
+                       m_message.showWarning(tr("The data was converted. The other version of each "
+                                                "conflicting entry is under Earlier Versions."));
                    else
-                       m_window.showSuccess(tr("The data was converted."));
+                       m_message.showSuccess(tr("The data was converted."));
                    updateOffer();
                    Q_EMIT converted(report.has_value());
                },
@@ -176,9 +177,9 @@ void ConversionController::erase()
     m_jobs.run([paths = m_paths](const Progress &) { return eraseVersion2Files(paths); },
                [this](const Result<void> &result, bool) {
                    if (result)
-                       m_window.showSuccess(tr("The files of Daybook 2.0 were erased."));
+                       m_message.showSuccess(tr("The files of Daybook 2.0 were erased."));
                    else
-                       m_window.showError(result.error());
+                       m_message.showError(result.error());
                    updateOffer();
                });
 }

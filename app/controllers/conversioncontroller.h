@@ -9,8 +9,8 @@ class QMessageBox;
 namespace daybook {
 
 class BackupBanners;
-class MainWindow;
 class ProgressDialog;
+class ResultMessage;
 
 /// Offers to convert the data of Daybook 2.0 for the open account, and then to erase the old files.
 ///
@@ -20,8 +20,10 @@ class ConversionController final : public QObject
     Q_OBJECT
 
 public:
-    /// Calls updateOffer(). \p window must outlive the controller.
-    ConversionController(ProfilePaths paths, MainWindow &window, QObject *parent = nullptr);
+    /// Calls updateOffer(). The objects passed by reference must outlive the controller. \p window is the
+    /// parent of the dialogs.
+    ConversionController(ProfilePaths paths, BackupBanners &banners, ResultMessage &message, QWidget &window,
+                         QObject *parent = nullptr);
 
     /// Reads the old files of the data folder, and shows or hides the banner.
     void updateOffer();
@@ -42,8 +44,9 @@ private:
     void erase();
 
     ProfilePaths m_paths;
-    MainWindow &m_window;
     BackupBanners &m_banners;
+    ResultMessage &m_message;
+    QWidget &m_window;
     QList<Conversion> m_offered; ///< empty if the banner offers the erasure
     DialogPointer<QMessageBox> m_prompt;
     DialogPointer<ProgressDialog> m_progressDialog;

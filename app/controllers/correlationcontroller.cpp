@@ -2,9 +2,10 @@
 
 #include "app/controllers/reportcontroller.h"
 #include "models/store/readingquery.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/pages/correlationdialog.h"
 #include "ui/pages/pagearea.h"
+#include "ui/presentation/accountstate.h"
 
 #include <DaybookSync/RecordReader>
 
@@ -12,20 +13,22 @@
 
 namespace daybook {
 
-CorrelationController::CorrelationController(DatabaseHandle database, MainWindow &window,
-                                             ReportController &reports, QObject *parent)
+CorrelationController::CorrelationController(DatabaseHandle database, const MainWindowActions &actions,
+                                             const AccountState &state, const PageArea &pages,
+                                             QWidget &window, ReportController &reports, QObject *parent)
     : QObject(parent),
       m_database(std::move(database)),
+      m_state(state),
+      m_pages(pages),
       m_window(window),
       m_reports(reports)
 {
-    connect(window.windowActions().compare, &QAction::triggered, this, &CorrelationController::openDialog);
+    connect(actions.compare, &QAction::triggered, this, &CorrelationController::openDialog);
 }
 
 void CorrelationController::openDialog()
 {
-    m_dialog.reset(new CorrelationDialog(*m_database.clock, m_window.state(),
-                                         m_window.pages().currentTrackerId(), &m_window));
+    m_dialog.reset(new CorrelationDialog(*m_database.clock, m_state, m_pages.currentTrackerId(), &m_window));
     connect(m_dialog.get(), &CorrelationDialog::requestChanged, this, &CorrelationController::load);
     connect(m_dialog.get(), &QDialog::finished, &m_jobs, &JobQueue::abandonAll);
     connect(m_dialog.get(), &CorrelationDialog::reportRequested, this, [this] {

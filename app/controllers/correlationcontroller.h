@@ -7,9 +7,11 @@
 
 namespace daybook {
 
+class AccountState;
 class CorrelationDialog;
-class MainWindow;
+class PageArea;
 class ReportController;
+struct MainWindowActions;
 
 /// Opens the Compare dialog for one account, and loads its results in the background. Lives on the GUI
 /// thread.
@@ -18,16 +20,19 @@ class CorrelationController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p window and \p reports must outlive the controller.
-    CorrelationController(DatabaseHandle database, MainWindow &window, ReportController &reports,
-                          QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    CorrelationController(DatabaseHandle database, const MainWindowActions &actions,
+                          const AccountState &state, const PageArea &pages, QWidget &window,
+                          ReportController &reports, QObject *parent = nullptr);
 
 private:
     void openDialog();
     void load();
 
     DatabaseHandle m_database;
-    MainWindow &m_window;
+    const AccountState &m_state;
+    const PageArea &m_pages;
+    QWidget &m_window;
     ReportController &m_reports;
     DialogPointer<CorrelationDialog> m_dialog;
     JobQueue m_jobs;

@@ -4,26 +4,33 @@
 #include "models/items/datetimeformat.h"
 #include "models/store/entrystore.h"
 #include "sync/internal/textsearch.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/chart/habitcalendar.h"
 #include "ui/chart/trackerchart.h"
 #include "ui/entries/daygriddialog.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/trackers/trackerdialog.h"
 
 #include <QAction>
 
 namespace daybook {
 
-DayController::DayController(EntryStore &store, MainWindow &window, EntryController &entries, QObject *parent)
+DayController::DayController(EntryStore &store, const MainWindowActions &actions, const AccountState &state,
+                             PageArea &pages, ResultMessage &message, QWidget &window,
+                             EntryController &entries, QObject *parent)
     : QObject(parent),
       m_store(store),
+      m_state(state),
+      m_pages(pages),
+      m_message(message),
       m_window(window),
       m_entries(entries)
 {
-    connect(window.windowActions().enterDays, &QAction::triggered, this, &DayController::openGrid);
-    const HabitCalendar *calendar = &window.pages().entryPage().chart().calendar();
+    connect(actions.enterDays, &QAction::triggered, this, &DayController::openGrid);
+    const HabitCalendar *calendar = &pages.entryPage().chart().calendar();
     connect(calendar, &HabitCalendar::checkRequested, this,
             [this](QDate day, bool isChecked) { isChecked ? check(day) : uncheck(day); });
     connect(calendar, &HabitCalendar::skipRequested, this, &DayController::skip);
@@ -36,18 +43,17 @@ bool DayController::hasUnsavedEdit() const
 
 Tracker DayController::currentTracker() const
 {
-    return m_window.state().trackers().forId(m_window.pages().currentTrackerId().value_or(RecordId()));
+    return m_state.trackers().forId(m_pages.currentTrackerId().value_or(RecordId()));
 }
 
 /// Returns the newest \p limit entries of \p days, oldest first.
 Result<QList<Entry>> DayController::entriesIn(const Tracker &tracker, const DateRange &days, int limit) const
 {
-    TRY_ASSIGN(QList<Entry> entries,
-               m_store.entries({.trackerId = tracker.id,
-                                .from = days.from,
-                                .to = days.to,
-                                .dayStartHour = m_window.state().calendar().dayStartHour()},
-                               {}, limit));
+    TRY_ASSIGN(QList<Entry> entries, m_store.entries({.trackerId = tracker.id,
+                                                      .from = days.from,
+                                                      .to = days.to,
+                                                      .dayStartHour = m_state.calendar().dayStartHour()},
+                                                     {}, limit));
     std::ranges::reverse(entries);
     return entries;
 }
@@ -55,7 +61,7 @@ Result<QList<Entry>> DayController::entriesIn(const Tracker &tracker, const Date
 void DayController::openGrid()
 {
     const Tracker tracker = currentTracker();
-    const Calendar &calendar = m_window.state().calendar();
+    const Calendar &calendar = m_state.calendar();
     const auto read = [this, tracker](const DateRange &days, int limit) {
         const auto entries = entriesIn(tracker, days, limit);
         return entries ? *entries : QList<Entry>();
@@ -69,8 +75,8 @@ void DayController::openGrid()
         QList<EntryFields> fields;
         for (const CheckedEntry &entry : entries)
             fields += entry.fields();
-        m_window.pages().entryPage().revealEntries(fields);
-        m_window.showUndoable(tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
+        m_pages.entryPage().revealEntries(fields);
+        m_message.showUndoable(tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
     });
     m_grid->open();
 }
@@ -80,15 +86,15 @@ void DayController::check(QDate day)
     const Tracker tracker = currentTracker();
     const TrackerField field = tracker.visibleFields().constFirst();
     const OffsetDateTime now = withLocalOffset(m_store.handle().clock->now());
-    const bool isToday = m_window.state().calendar().dayOf(now) == day;
+    const bool isToday = m_state.calendar().dayOf(now) == day;
     EntryFields draft{.recordedAt = isToday ? EntryTime(now) : EntryTime(day),
-                      .label = m_window.pages().entryPage().labelFilter().value_or(QString())};
+                      .label = m_pages.entryPage().labelFilter().value_or(QString())};
     draft.setValue(field.key, field.type == FieldType::CheckMark
                                   ? field.displayed(*Decimal::fromThousandths(1000))
                                   : tracker.defaultValue);
     const auto entry = checkEntry(draft, tracker);
     if (!entry)
-        return m_window.showWarning(TrackerDialog::describe(entry.error()));
+        return m_message.showWarning(TrackerDialog::describe(entry.error()));
     m_entries.applyEdit(1, [&entry](EntryStore &store) { return store.addEntries({*entry}); });
 }
 
@@ -97,11 +103,11 @@ void DayController::uncheck(QDate day)
 {
     const Tracker tracker = currentTracker();
     const TrackerField field = tracker.visibleFields().constFirst();
-    const auto label = m_window.pages().entryPage().labelFilter();
+    const auto label = m_pages.entryPage().labelFilter();
     constexpr int maxEntries = 2000;
     auto entries = entriesIn(tracker, {day, day}, maxEntries);
     if (!entries)
-        return m_window.showError(entries.error());
+        return m_message.showError(entries.error());
     entries->removeIf([&](const Entry &entry) {
         return entry.fields.value(field.key).value_or(Quantity()).number <= Decimal() ||
                (label && foldCase(entry.fields.label) != foldCase(*label));

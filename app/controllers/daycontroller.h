@@ -5,10 +5,13 @@
 
 namespace daybook {
 
+class AccountState;
 class DayGridDialog;
 class EntryController;
 class EntryStore;
-class MainWindow;
+class PageArea;
+class ResultMessage;
+struct MainWindowActions;
 
 /// Carries out the commands for whole days of the open tracker: the grid of past days, and checking and
 /// skipping a day of a habit. Lives on the GUI thread.
@@ -17,8 +20,10 @@ class DayController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller.
-    DayController(EntryStore &store, MainWindow &window, EntryController &entries, QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    DayController(EntryStore &store, const MainWindowActions &actions, const AccountState &state,
+                  PageArea &pages, ResultMessage &message, QWidget &window, EntryController &entries,
+                  QObject *parent = nullptr);
 
     /// Returns true if the grid is open and has unsaved input.
     bool hasUnsavedEdit() const;
@@ -32,7 +37,10 @@ private:
     void skip(QDate day, bool isSkipped);
 
     EntryStore &m_store;
-    MainWindow &m_window;
+    const AccountState &m_state;
+    PageArea &m_pages;
+    ResultMessage &m_message;
+    QWidget &m_window;
     EntryController &m_entries;
     DialogPointer<DayGridDialog> m_grid;
 };

@@ -4,6 +4,7 @@
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/trackersettings.h"
 #include "sync/internal/widgets/inlinemessage.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/conflict/conflictdialog.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/editor/entryeditdialog.h"
@@ -13,14 +14,16 @@
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/entries/recentlydeleteddialog.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/pages/trackernotice.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/progressdialog.h"
+#include "ui/widgets/prompts.h"
 #include "ui/widgets/undokeyrouter.h"
 
 #include <QAction>
@@ -73,22 +76,28 @@ QString revertedText(const QList<RecordChange> &changes, const TrackerList &trac
 
 } // namespace
 
-EntryController::EntryController(AccountSession &session, MainWindow &window, QObject *parent)
+EntryController::EntryController(AccountSession &session, const MainWindowActions &actions,
+                                 const AccountState &state, PageArea &pages, UndoKeyRouter &undoKeys,
+                                 ResultMessage &message, QWidget &window, QObject *parent)
     : QObject(parent),
       m_session(session),
+      m_actions(actions),
+      m_state(state),
+      m_pages(pages),
+      m_browser(pages.entryPage().browser()),
+      m_undoKeys(undoKeys),
+      m_message(message),
       m_window(window),
-      m_entryActions(window.windowActions(), window.browser(), this)
+      m_entryActions(actions, m_browser, this)
 {
-    window.setEntryModel(&session.model());
-    window.pages().setLookup(this);
+    pages.setLookup(this);
     connect(&session, &AccountSession::recordsChanged, this, &EntryController::handleEntriesChanged);
     connect(&session.database(), &Database::reloaded, this, &EntryController::updateDetails);
-    connect(&window.state(), &AccountState::statusChanged, this, &EntryController::handleStatus);
-    connect(&window.browser(), &EntryBrowser::detailsRequested, this,
-            [this](const std::optional<RecordId> &id) {
-                m_detailsId = id;
-                updateDetails();
-            });
+    connect(&state, &AccountState::statusChanged, this, &EntryController::handleStatus);
+    connect(&m_browser, &EntryBrowser::detailsRequested, this, [this](const std::optional<RecordId> &id) {
+        m_detailsId = id;
+        updateDetails();
+    });
     connectForms();
     connectEntryActions();
     connectWindowActions();
@@ -99,8 +108,8 @@ EntryController::~EntryController()
 {
     m_editor.reset(); // It uses this object as its EntryLookup.
     m_conflictDialog.reset();
-    m_window.pages().setLookup(nullptr);
-    m_window.setEntryModel(nullptr);
+    m_pages.setLookup(nullptr);
+    dismissPrompt(m_window); // It may refer to m_entryActions.
 }
 
 bool EntryController::hasUnsavedEdit() const
@@ -123,18 +132,17 @@ bool EntryController::reportIfFailed(const Result<void> &result)
 {
     if (!result && result.error().kind == ErrorKind::Canceled)
         return false; // See showStopped().
-    return reportIfFailed(result, m_window.message());
+    return reportIfFailed(result, m_message);
 }
 
 void EntryController::connectForms()
 {
-    PageArea &pages = m_window.pages();
-    connect(&pages.entryPage().form(), &EntryForm::saveRequested, this, &EntryController::addFromForm);
-    connect(&pages.entryPage().notice(), &TrackerNotice::entryAnswered, this,
+    connect(&m_pages.entryPage().form(), &EntryForm::saveRequested, this, &EntryController::addFromForm);
+    connect(&m_pages.entryPage().notice(), &TrackerNotice::entryAnswered, this,
             [this](const RecordId &id, TrackerNotice::EntryAnswer answer) {
                 const auto entry = store().entry(id);
                 if (!entry)
-                    m_window.showError(entry.error());
+                    m_message.showError(entry.error());
                 else if (answer == TrackerNotice::EntryAnswer::Delete)
                     m_entryActions.confirmDeletion({*entry});
                 else if (answer == TrackerNotice::EntryAnswer::ReplaceMeter)
@@ -142,14 +150,14 @@ void EntryController::connectForms()
                 else
                     openEditor(*entry);
             });
-    connect(&pages, &PageArea::quickAddRequested, this, &EntryController::addFromOverview);
-    connect(&m_window.browser().detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
+    connect(&m_pages, &PageArea::quickAddRequested, this, &EntryController::addFromOverview);
+    connect(&m_browser.detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
             [this](const Record &current, const Revision &revision) {
                 if (reportIfFailed(store().restoreRevision(current, revision)))
-                    m_window.message().clear();
+                    m_message.clear();
             });
-    connect(&m_window.browser(), &EntryBrowser::keepRequested, this, &EntryController::confirmEntries);
-    const FailureSummary *failures = &m_window.browser().failureSummary();
+    connect(&m_browser, &EntryBrowser::keepRequested, this, &EntryController::confirmEntries);
+    const FailureSummary *failures = &m_browser.failureSummary();
     connect(failures, &FailureSummary::retryCauseRequested, this, &EntryController::retryRejectedChanges);
     connect(failures, &FailureSummary::discardCauseRequested, this, &EntryController::discardRejectedChanges);
 }
@@ -182,19 +190,18 @@ void EntryController::connectEntryActions()
             [this](const RecordId &id) { reportIfFailed(store().sendAsNew(id)); });
     connect(actions, &EntryActions::discardRequested, this,
             [this](const RecordId &id) { reportIfFailed(store().discardChange(id)); });
-    connect(actions, &EntryActions::failed, &m_window.message(), &InlineMessage::showError);
+    connect(actions, &EntryActions::failed, &m_message, &InlineMessage::showError);
 }
 
 void EntryController::connectWindowActions()
 {
-    const MainWindowActions &actions = m_window.windowActions();
-    connect(actions.undo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Undo); });
-    connect(actions.redo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Redo); });
-    for (const QList<QAction *> kinds = actions.markAsMenu->actions(); const QAction *action : kinds)
+    connect(m_actions.undo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Undo); });
+    connect(m_actions.redo, &QAction::triggered, this, [this] { revert(UndoHistory::Direction::Redo); });
+    for (const QList<QAction *> kinds = m_actions.markAsMenu->actions(); const QAction *action : kinds)
         connect(action, &QAction::triggered, this,
                 [this, action] { setPaymentKind(PaymentKind(action->data().toInt())); });
-    connect(&store(), &EntryStore::recordsChanged, &m_window, &MainWindow::withdrawUndoOffer);
-    connect(actions.recentlyDeleted, &QAction::triggered, this, &EntryController::openRecentlyDeleted);
+    connect(&store(), &EntryStore::recordsChanged, &m_message, &ResultMessage::withdrawUndoOffer);
+    connect(m_actions.recentlyDeleted, &QAction::triggered, this, &EntryController::openRecentlyDeleted);
 }
 
 void EntryController::connectBulkEdit()
@@ -230,48 +237,48 @@ void EntryController::showStopped()
     // Offer Undo only if the edit has added a step. A stopped undo leaves a step to redo instead.
     const UndoState state = store().undoState();
     if (state != m_undoStateBeforeBulkEdit && state.undoRecordCount > 1 && !state.redo)
-        m_window.showUndoable(tr("The task was stopped, but it had already changed or deleted %Ln record(s).",
-                                 nullptr, static_cast<int>(state.undoRecordCount)));
+        m_message.showUndoable(
+            tr("The task was stopped, but it had already changed or deleted %Ln record(s).", nullptr,
+               static_cast<int>(state.undoRecordCount)));
     else
-        m_window.showSuccess(text);
+        m_message.showSuccess(text);
 }
 
 void EntryController::addFromForm(const CheckedEntry &entry)
 {
-    EntryPage &page = m_window.pages().entryPage();
+    EntryPage &page = m_pages.entryPage();
     const auto id = store().addEntry(entry, page.form().trackerToSave());
     if (!reportIfFailed(id, page.form()))
         return;
-    m_window.message().clear();
-    m_window.undoKeys().routeToWindow();
+    m_message.clear();
+    m_undoKeys.routeToWindow();
     page.showPeriodOf({entry.fields()});
     if (!page.finishAdding(*id))
-        m_window.showSuccess(tr("The entry was saved, but the current filter hides it."));
+        m_message.showSuccess(tr("The entry was saved, but the current filter hides it."));
 }
 
 void EntryController::addFromOverview(const CheckedEntry &entry)
 {
-    OverviewPage &page = *m_window.pages().overviewPage();
+    OverviewPage &page = *m_pages.overviewPage();
     if (!reportIfFailed(store().addEntry(entry), page))
         return;
-    m_window.message().clear();
+    m_message.clear();
     page.entryAdded();
-    m_window.undoKeys().routeToWindow();
+    m_undoKeys.routeToWindow();
 }
 
 void EntryController::openEditor(const Entry &entry)
 {
     if (m_editor)
         return;
-    auto *editor =
-        new EntryEditDialog(entry, m_window.state().trackers(), this, *store().handle().clock, &m_window);
+    auto *editor = new EntryEditDialog(entry, m_state.trackers(), this, *store().handle().clock, &m_window);
     m_editor.reset(editor);
     connect(editor, &EntryEditDialog::saveRequested, this, [this, editor, entry](const CheckedEntry &edited) {
         if (!reportIfFailed(store().editEntry(entry, edited, editor->inputs().trackerToSave()), *editor))
             return;
-        m_window.message().clear();
+        m_message.clear();
         if (edited.fields().recordedAt != entry.fields.recordedAt)
-            m_window.pages().entryPage().showPeriodOf({edited.fields()});
+            m_pages.entryPage().showPeriodOf({edited.fields()});
         editor->accept();
     });
     editor->open();
@@ -289,12 +296,12 @@ void EntryController::openConflictDialog(const RecordConflict &conflict)
 {
     if (m_conflictDialog)
         return;
-    auto *dialog = new ConflictDialog(conflict, m_window.state().trackers(), &m_window);
+    auto *dialog = new ConflictDialog(conflict, m_state.trackers(), &m_window);
     m_conflictDialog.reset(dialog);
     connect(dialog, &ConflictDialog::resolveRequested, this, &EntryController::resolveConflict);
     connect(dialog, &ConflictDialog::resolveAllRequested, this, &EntryController::resolveAllConflicts);
     dialog->open();
-    dialog->setConflictCount(m_window.state().status().entryCounts.conflicts);
+    dialog->setConflictCount(m_state.status().entryCounts.conflicts);
 }
 
 void EntryController::resolveConflict(const ConflictResolution &resolution)
@@ -306,13 +313,13 @@ void EntryController::resolveConflict(const ConflictResolution &resolution)
         updateDetails(); // Another process may have changed the entry.
         return;
     }
-    m_window.message().clear();
+    m_message.clear();
     m_conflictDialog->accept();
 }
 
 void EntryController::resolveAllConflicts(KeptVersion kept)
 {
-    m_window.message().clear();
+    m_message.clear();
     applyEdit(m_session.recentViewState().entryCounts.conflicts, [kept](EntryStore &target) -> Result<void> {
         TRY(target.resolveAllConflicts(kept));
         return {};
@@ -335,9 +342,8 @@ void EntryController::confirmEntries(const QList<RecordId> &ids)
 
 void EntryController::setPaymentKind(PaymentKind kind)
 {
-    const QList<RecordId> ids = m_window.browser().table().selectedIds();
-    const Tracker tracker =
-        m_window.state().trackers().forId(m_window.pages().currentTrackerId().value_or(RecordId()));
+    const QList<RecordId> ids = m_browser.table().selectedIds();
+    const Tracker tracker = m_state.trackers().forId(m_pages.currentTrackerId().value_or(RecordId()));
     const auto count = static_cast<int>(ids.size());
     applyUndoable(
         ids.size(),
@@ -355,7 +361,7 @@ void EntryController::applyUndoable(qsizetype entryCount, const BulkEditJob::Edi
     applyEdit(entryCount, edit, [this, text, earlier](const Result<void> &result) {
         // An edit that changes nothing adds no undo step.
         if (reportIfFailed(result) && store().changesToRevert(UndoHistory::Direction::Undo) != *earlier)
-            m_window.showUndoable(text);
+            m_message.showUndoable(text);
     });
 }
 
@@ -395,12 +401,11 @@ void EntryController::showReverted(const QString &text, bool isUndo)
     m_session.updateViewState();
     m_undoState = store().undoState();
     m_revertedText = text;
-    m_window.undoKeys().routeToWindow();
+    m_undoKeys.routeToWindow();
     if (isUndo && m_undoState.redo)
-        m_window.message().showWithButton(m_revertedText, tr("Redo"),
-                                          [redo = m_window.windowActions().redo] { redo->trigger(); });
+        m_message.showWithButton(m_revertedText, tr("Redo"), [redo = m_actions.redo] { redo->trigger(); });
     else
-        m_window.showSuccess(m_revertedText);
+        m_message.showSuccess(m_revertedText);
 }
 
 void EntryController::openRecentlyDeleted()
@@ -454,7 +459,7 @@ void EntryController::confirmDiscard(const RecordId &id)
     if (const auto record = store().record(id))
         m_entryActions.confirmDiscard(*record);
     else
-        m_window.showError(record.error());
+        m_message.showError(record.error());
 }
 
 void EntryController::retryRejectedChanges(const QString &errorCode)
@@ -513,8 +518,8 @@ void EntryController::handleEntriesChanged(const QList<RecordId> &ids)
 
 void EntryController::handleStatus(const ViewState &status)
 {
-    if (status.undo != m_undoState && m_window.message().text() == m_revertedText)
-        m_window.message().clear(); // Its Redo button would refer to another step.
+    if (status.undo != m_undoState && m_message.text() == m_revertedText)
+        m_message.clear(); // Its Redo button would refer to another step.
     if (m_conflictDialog)
         m_conflictDialog->setConflictCount(status.entryCounts.conflicts);
 }
@@ -533,10 +538,10 @@ void EntryController::updateDetails()
 
 void EntryController::showDetails(const std::optional<RecordDetails> &details)
 {
-    m_window.browser().setDetails(details);
+    m_browser.setDetails(details);
     // If the user's own resolution ended the conflict, the dialog must not report it as an outside change.
     if (m_conflictDialog && !m_isResolving)
-        m_conflictDialog->setConflict(m_window.browser().conflict());
+        m_conflictDialog->setConflict(m_browser.conflict());
 }
 
 EntryStore &EntryController::store() const { return m_session.store(); }

@@ -16,16 +16,20 @@
 namespace daybook {
 
 class AccountSession;
+class AccountState;
 class ConflictDialog;
+class EntryBrowser;
 class EntryEditDialog;
-class MainWindow;
+class PageArea;
 class ProgressDialog;
 class RecentlyDeletedDialog;
+class ResultMessage;
+class UndoKeyRouter;
+struct MainWindowActions;
 struct ViewState;
 
-/// Shows the entries of one account in the main window, and carries out the commands for them: adding,
-/// editing, undo, retry and conflict resolution. Also keeps the sync details current, and supplies the
-/// editors with suggestions.
+/// Carries out the commands for the entries of one account: adding, editing, undo, retry and conflict
+/// resolution. Also keeps the sync details current, and supplies the editors with suggestions.
 ///
 /// Large edits run in the background. Lives on the GUI thread.
 class EntryController final : public QObject, public EntryLookup
@@ -35,9 +39,10 @@ class EntryController final : public QObject, public EntryLookup
 public:
     using ResultHandler = std::function<void(const Result<void> &)>;
 
-    /// \p session and \p window must outlive the controller.
-    EntryController(AccountSession &session, MainWindow &window, QObject *parent = nullptr);
-    /// Removes the account from the window. See MainWindow::setEntryModel().
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    EntryController(AccountSession &session, const MainWindowActions &actions, const AccountState &state,
+                    PageArea &pages, UndoKeyRouter &undoKeys, ResultMessage &message, QWidget &window,
+                    QObject *parent = nullptr);
     ~EntryController() override;
 
     /// Returns true if the editor is open and has unsaved input.
@@ -103,7 +108,13 @@ private:
     EntryStore &store() const;
 
     AccountSession &m_session;
-    MainWindow &m_window;
+    const MainWindowActions &m_actions;
+    const AccountState &m_state;
+    PageArea &m_pages;
+    EntryBrowser &m_browser;
+    UndoKeyRouter &m_undoKeys;
+    ResultMessage &m_message;
+    QWidget &m_window;
     EntryActions m_entryActions;
     std::optional<RecordId> m_detailsId;     ///< The record that the Sync Details panel shows.
     QList<ResultHandler> m_bulkEditHandlers; ///< One for each queued bulk edit, oldest first.

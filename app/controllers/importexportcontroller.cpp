@@ -3,15 +3,17 @@
 #include "app/controllers/accountsession.h"
 #include "models/export/exporter.h"
 #include "models/import/importer.h"
-#include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/savefiledialog.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/leaveconfirmation.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/undokeyrouter.h"
 
@@ -40,16 +42,23 @@ QString draggedFile(const QDropEvent &event)
 } // namespace
 
 ImportExportController::ImportExportController(ProfilePaths paths, AccountSession &session,
-                                               MainWindow &window, QObject *parent)
+                                               const MainWindowActions &actions, const AccountState &state,
+                                               PageArea &pages, UndoKeyRouter &undoKeys,
+                                               LeaveConfirmation &leaveConfirmation, ResultMessage &message,
+                                               QWidget &window, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_session(session),
+      m_state(state),
+      m_pages(pages),
+      m_undoKeys(undoKeys),
+      m_leaveConfirmation(leaveConfirmation),
+      m_message(message),
       m_window(window),
       m_jobs(this)
 {
     window.setAcceptDrops(true);
     window.installEventFilter(this);
-    const MainWindowActions &actions = window.windowActions();
     connect(actions.importEntries, &QAction::triggered, this, &ImportExportController::chooseImportFile);
     connect(actions.pasteEntries, &QAction::triggered, this, &ImportExportController::importClipboard);
     connect(actions.exportEntries, &QAction::triggered, this, &ImportExportController::chooseExportScope);
@@ -102,7 +111,7 @@ void ImportExportController::importClipboard()
 {
     const QString text = QGuiApplication::clipboard()->text();
     if (text.trimmed().isEmpty())
-        m_window.message().showError(tr("The clipboard contains no text."));
+        m_message.showError(tr("The clipboard contains no text."));
     else
         openImportDialog({}, text);
 }
@@ -111,9 +120,9 @@ void ImportExportController::openImportDialog(const QString &path, const QString
 {
     if (activateBusyDialog())
         return;
-    auto *dialog = new ImportDialog(path, m_window.state().trackers(), &m_window);
+    auto *dialog = new ImportDialog(path, m_state.trackers(), &m_window);
     m_importDialog.reset(dialog);
-    dialog->setPreferredTracker(m_window.browser().filter().trackerId.value_or(RecordId()));
+    dialog->setPreferredTracker(m_pages.entryPage().browser().filter().trackerId.value_or(RecordId()));
     if (path.isEmpty())
         dialog->setText(text);
     connect(dialog, &ImportDialog::importRequested, this, &ImportExportController::startImport);
@@ -160,7 +169,7 @@ void ImportExportController::finishImport(const ImportReport &report)
 {
     if (m_importDialog)
         m_importDialog->setReport(report);
-    m_window.dismissOutdatedConfirmation();
+    m_leaveConfirmation.dismissIfOutdated();
     if (report.isWriteRequested)
         recordUndo(report);
     if (!report.isWritten || report.importedCount() == 0)
@@ -169,8 +178,8 @@ void ImportExportController::finishImport(const ImportReport &report)
         Q_EMIT imported(report.series.first().tracker.id);
     QList<EntryFields> entries = report.oldestEntries.values();
     entries += report.newestEntries.values();
-    m_window.pages().entryPage().revealEntries(entries);
-    m_window.undoKeys().routeToWindow();
+    m_pages.entryPage().revealEntries(entries);
+    m_undoKeys.routeToWindow();
 }
 
 void ImportExportController::recordUndo(const ImportReport &report)
@@ -188,7 +197,7 @@ void ImportExportController::chooseExportScope()
 {
     if (activateBusyDialog())
         return;
-    EntryBrowser &browser = m_window.browser();
+    EntryBrowser &browser = m_pages.entryPage().browser();
     const EntryFilter filter = browser.filter();
     const QList<RecordId> selectedIds = browser.table().selectedIds();
     const bool isFiltered =
@@ -198,7 +207,7 @@ void ImportExportController::chooseExportScope()
         return;
     }
     auto *dialog =
-        new ExportScopeDialog({filter, browser.order()}, selectedIds, m_window.state().trackers(), &m_window);
+        new ExportScopeDialog({filter, browser.order()}, selectedIds, m_state.trackers(), &m_window);
     m_scopeDialog.reset(dialog);
     connect(dialog, &ExportScopeDialog::scopeChosen, this, &ImportExportController::chooseExportFile);
     dialog->open();
@@ -231,13 +240,13 @@ void ImportExportController::startExport(const QString &path, const ExportScope 
         },
         [this, path](const Result<qint64> &count, bool) {
             m_exportDialog.reset();
-            m_window.dismissOutdatedConfirmation();
+            m_leaveConfirmation.dismissIfOutdated();
             if (count)
-                m_window.showSaved(tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count))
-                                       .arg(QDir::toNativeSeparators(path)),
-                                   path);
+                m_message.showSaved(tr("%Ln entry(s) exported to %1.", nullptr, static_cast<int>(*count))
+                                        .arg(QDir::toNativeSeparators(path)),
+                                    path);
             else if (count.error().kind != ErrorKind::Canceled)
-                m_window.showError(count.error());
+                m_message.showError(count.error());
         },
         [this](const Progress::Value &progress) {
             if (!m_exportDialog)

@@ -13,9 +13,14 @@
 namespace daybook {
 
 class AccountSession;
+class AccountState;
 class ImportDialog;
-class MainWindow;
+class LeaveConfirmation;
+class PageArea;
 class ProgressDialog;
+class ResultMessage;
+class UndoKeyRouter;
+struct MainWindowActions;
 
 /// Carries out Import, Paste and Export for one account, and imports files that are dropped on the window.
 ///
@@ -26,8 +31,10 @@ class ImportExportController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p session and \p window must outlive the controller.
-    ImportExportController(ProfilePaths paths, AccountSession &session, MainWindow &window,
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    ImportExportController(ProfilePaths paths, AccountSession &session, const MainWindowActions &actions,
+                           const AccountState &state, PageArea &pages, UndoKeyRouter &undoKeys,
+                           LeaveConfirmation &leaveConfirmation, ResultMessage &message, QWidget &window,
                            QObject *parent = nullptr);
 
     /// Opens the import dialog with a preview of the file \p path.
@@ -57,7 +64,12 @@ private:
 
     ProfilePaths m_paths;
     AccountSession &m_session;
-    MainWindow &m_window;
+    const AccountState &m_state;
+    PageArea &m_pages;
+    UndoKeyRouter &m_undoKeys;
+    LeaveConfirmation &m_leaveConfirmation;
+    ResultMessage &m_message;
+    QWidget &m_window;
     /// The undo history from before the running import. Keeping it apart lets recordUndo() record the
     /// import before any edit that the user made in the meantime.
     UndoHistory m_historyBeforeImport;

@@ -2,9 +2,11 @@
 
 #include "app/controllers/entrycontroller.h"
 #include "models/store/entrystore.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/actions/mainwindowactions.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/presentation/errortext.h"
 #include "ui/recurring/dueitemdialog.h"
 #include "ui/recurring/recurrenceeditdialog.h"
@@ -14,22 +16,22 @@
 
 namespace daybook {
 
-RecurrenceController::RecurrenceController(EntryStore &store, MainWindow &window, EntryController &entries,
-                                           QObject *parent)
+RecurrenceController::RecurrenceController(EntryStore &store, const MainWindowActions &actions,
+                                           const AccountState &state, PageArea &pages, ResultMessage &message,
+                                           QWidget &window, EntryController &entries, QObject *parent)
     : QObject(parent),
       m_store(store),
+      m_state(state),
+      m_pages(pages),
+      m_message(message),
       m_window(window),
       m_entries(entries)
 {
-    connect(window.windowActions().recurringEntries, &QAction::triggered, this,
-            &RecurrenceController::openList);
-    connect(&window.pages(), &PageArea::dueCommandChosen, this, &RecurrenceController::run);
+    connect(actions.recurringEntries, &QAction::triggered, this, &RecurrenceController::openList);
+    connect(&pages, &PageArea::dueCommandChosen, this, &RecurrenceController::run);
 }
 
-QDate RecurrenceController::today() const
-{
-    return m_window.state().calendar().dayAt(m_store.handle().clock->now());
-}
+QDate RecurrenceController::today() const { return m_state.calendar().dayAt(m_store.handle().clock->now()); }
 
 void RecurrenceController::run(DueItemList::Command command, const QList<DueItem> &items)
 {
@@ -53,10 +55,10 @@ void RecurrenceController::add(const QList<DueItem> &items)
     QList<CheckedEntry> entries;
     QList<EntryFields> fields;
     for (const DueItem &item : items) {
-        const Tracker tracker = m_window.state().trackers().forId(item.entry.trackerId);
+        const Tracker tracker = m_state.trackers().forId(item.entry.trackerId);
         const auto entry = checkEntry(item.entry, tracker);
         if (!entry)
-            return m_window.showWarning(
+            return m_message.showWarning(
                 tr("A due entry no longer fits “%1” (%2). Choose Edit and Add, or skip it.")
                     .arg(tracker.title(), entry.error().detail));
         entries += *entry;
@@ -65,12 +67,12 @@ void RecurrenceController::add(const QList<DueItem> &items)
     m_entries.applyUndoable(
         entries.size(), [entries](EntryStore &store) { return store.addEntries(entries); },
         tr("%Ln entry(s) added.", nullptr, static_cast<int>(entries.size())));
-    m_window.pages().entryPage().revealEntries(fields);
+    m_pages.entryPage().revealEntries(fields);
 }
 
 void RecurrenceController::editAndAdd(const DueItem &item)
 {
-    m_itemDialog.reset(new DueItemDialog(item, m_window.state().trackers(), today(), &m_window));
+    m_itemDialog.reset(new DueItemDialog(item, m_state.trackers(), today(), &m_window));
     connect(m_itemDialog.get(), &DueItemDialog::addRequested, this, [this](const CheckedEntry &entry) {
         const auto added = m_store.addEntry(entry);
         if (!added && added.error().kind == ErrorKind::Stale)
@@ -79,15 +81,15 @@ void RecurrenceController::editAndAdd(const DueItem &item)
         if (!added)
             return m_itemDialog->showError(added.error());
         m_itemDialog->accept();
-        m_window.pages().entryPage().revealEntries({entry.fields()});
-        m_window.showUndoable(tr("%Ln entry(s) added.", nullptr, 1));
+        m_pages.entryPage().revealEntries({entry.fields()});
+        m_message.showUndoable(tr("%Ln entry(s) added.", nullptr, 1));
     });
     m_itemDialog->open();
 }
 
 void RecurrenceController::openList()
 {
-    m_tracker = m_window.state().trackers().forId(m_window.pages().currentTrackerId().value_or(RecordId()));
+    m_tracker = m_state.trackers().forId(m_pages.currentTrackerId().value_or(RecordId()));
     m_list.reset(new RecurrenceListDialog(&m_window));
     connect(m_list.get(), &RecurrenceListDialog::editRequested, this, &RecurrenceController::openEditor);
     connect(m_list.get(), &RecurrenceListDialog::endRequested, this, [this](const Recurrence &original) {
@@ -123,8 +125,7 @@ bool RecurrenceController::showRules()
 void RecurrenceController::openEditor(const std::optional<Recurrence> &original)
 {
     m_list->message().clear();
-    m_editor.reset(
-        new RecurrenceEditDialog(m_tracker, m_window.state().trackers(), original, today(), m_list.get()));
+    m_editor.reset(new RecurrenceEditDialog(m_tracker, m_state.trackers(), original, today(), m_list.get()));
     connect(m_editor.get(), &RecurrenceEditDialog::saveRequested, this, [this](const Recurrence &rule) {
         if (const auto saved = save(rule); !saved)
             m_editor->showError(saved.error());

@@ -3,7 +3,8 @@
 #include "app/jobs/reportloader.h"
 #include "models/export/exporter.h"
 #include "models/store/entrystore.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/actions/mainwindowactions.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/report/reportdialog.h"
@@ -13,14 +14,16 @@
 
 namespace daybook {
 
-ReportController::ReportController(EntryStore &store, MainWindow &window, QObject *parent)
+ReportController::ReportController(EntryStore &store, const MainWindowActions &actions, PageArea &pages,
+                                   ResultMessage &message, QWidget &window, QObject *parent)
     : QObject(parent),
       m_store(store),
+      m_pages(pages),
+      m_message(message),
       m_window(window)
 {
-    connect(window.windowActions().report, &QAction::triggered, this, [this] {
-        openDialog(m_window.pages().currentTrackerId(), m_window.pages().entryPage().period());
-    });
+    connect(actions.report, &QAction::triggered, this,
+            [this] { openDialog(m_pages.currentTrackerId(), m_pages.entryPage().period()); });
 }
 
 void ReportController::openDialog(const std::optional<RecordId> &trackerId, const Period &period,
@@ -32,7 +35,7 @@ void ReportController::openDialog(const std::optional<RecordId> &trackerId, cons
     const Result<AccountSettings> settings = m_store.settings();
     if (!trackers || !settings) {
         const Error error = trackers ? settings.error() : trackers.error();
-        m_window.showError(error);
+        m_message.showError(error);
         Q_EMIT storeFailed(error);
         return;
     }
@@ -40,7 +43,7 @@ void ReportController::openDialog(const std::optional<RecordId> &trackerId, cons
     const QList<Tracker> listed = trackers->ordered();
     ReportRequest request{.range = period.range,
                           .paperSize = defaultPaperSize(),
-                          .label = trackerId ? m_window.pages().entryPage().labelFilter() : std::nullopt,
+                          .label = trackerId ? m_pages.entryPage().labelFilter() : std::nullopt,
                           .comparison = comparison};
     for (const Tracker &tracker : listed) {
         if (comparison
@@ -85,8 +88,8 @@ void ReportController::save(const Document &document, const QString &path)
         },
         [this, path](const Result<void> &result, bool) {
             if (finish(result))
-                m_window.showSaved(tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)),
-                                   path);
+                m_message.showSaved(tr("The report was saved to %1.").arg(QDir::toNativeSeparators(path)),
+                                    path);
         });
 }
 
@@ -95,7 +98,7 @@ void ReportController::print(const Document &document, const std::shared_ptr<QPr
     m_jobs.run([document, printer](const Progress &progress) { return document->print(*printer, progress); },
                [this](const Result<void> &result, bool) {
                    if (finish(result))
-                       m_window.showSuccess(tr("The report was sent to the printer."));
+                       m_message.showSuccess(tr("The report was sent to the printer."));
                });
 }
 

@@ -12,9 +12,11 @@ class QPrinter;
 namespace daybook {
 
 class EntryStore;
-class MainWindow;
+class PageArea;
 class ReportDialog;
 class ReportDocument;
+class ResultMessage;
+struct MainWindowActions;
 struct ReportRequest;
 
 /// Opens the report dialog for one account, and loads and saves its reports in the background. Lives on the
@@ -24,8 +26,9 @@ class ReportController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p store and \p window must outlive the controller.
-    ReportController(EntryStore &store, MainWindow &window, QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    ReportController(EntryStore &store, const MainWindowActions &actions, PageArea &pages,
+                     ResultMessage &message, QWidget &window, QObject *parent = nullptr);
 
     /// Opens the dialog for \p period. It selects the tracker \p trackerId, or else all trackers that have
     /// entries and are not archived. With \p comparison, it selects the compared trackers instead.
@@ -46,7 +49,9 @@ private:
     Result<void> rememberName(const ReportRequest &request);
 
     EntryStore &m_store;
-    MainWindow &m_window;
+    PageArea &m_pages;
+    ResultMessage &m_message;
+    QWidget &m_window;
     DialogPointer<ReportDialog> m_dialog; ///< not null while there are jobs
     JobQueue m_jobs;
 };

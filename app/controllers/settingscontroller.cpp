@@ -4,36 +4,43 @@
 #include "app/controllers/preferences.h"
 #include "app/platform/autostart.h"
 #include "models/store/entrystore.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupfolderedit.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/desktopintegration.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAction>
 
 namespace daybook {
 
-SettingsController::SettingsController(EntryStore &store, MainWindow &window, Preferences &preferences,
+SettingsController::SettingsController(QString dataFolder, EntryStore &store,
+                                       const MainWindowActions &actions, const AccountState &state,
+                                       DesktopIntegration &desktop, QWidget &window, Preferences &preferences,
                                        BackupScheduler &backups, QObject *parent)
     : QObject(parent),
+      m_dataFolder(std::move(dataFolder)),
       m_store(store),
+      m_state(state),
+      m_desktop(desktop),
       m_window(window),
       m_preferences(preferences),
       m_backups(backups)
 {
-    connect(window.windowActions().settings, &QAction::triggered, this, &SettingsController::openDialog);
+    connect(actions.settings, &QAction::triggered, this, &SettingsController::openDialog);
 }
 
 void SettingsController::openDialog()
 {
-    const DeviceSettings device{m_preferences.theme(), m_preferences.language(),
-                                m_window.showsNotifications(), m_window.keepsRunning(),
-                                startsAtLogin(m_window.dataFolder())};
-    auto *dialog = new SettingsDialog(device, m_window.state().calendar().settings(), &m_window);
+    const DesktopIntegration::Options options = m_desktop.options();
+    const DeviceSettings device{m_preferences.theme(), m_preferences.language(), options.showsNotifications,
+                                options.keepsRunning, startsAtLogin(m_dataFolder)};
+    auto *dialog = new SettingsDialog(device, m_state.calendar().settings(), &m_window);
     m_dialog.reset(dialog);
     connect(dialog, &SettingsDialog::deviceSettingsChanged, this, &SettingsController::saveDeviceSettings);
     connect(dialog, &SettingsDialog::accountSettingsSaveRequested, this,
             &SettingsController::saveAccountSettings);
-    connect(&m_window.state(), &AccountState::calendarChanged, dialog,
+    connect(&m_state, &AccountState::calendarChanged, dialog,
             [dialog](const Calendar &calendar) { dialog->setAccountSettings(calendar.settings()); });
 
     BackupFolderEdit *folderEdit = &dialog->backupFolderEdit();
@@ -54,11 +61,10 @@ void SettingsController::saveDeviceSettings(const DeviceSettings &settings)
     }
     if (settings.language != m_preferences.language())
         m_preferences.setLanguage(settings.language); // Takes effect after a restart.
-    m_window.setDesktopOptions(settings.showsNotifications, settings.keepsRunning);
-    m_preferences.setWindowState(m_window.saveUiState());
-    if (m_window.state().status().isTemporaryProfile)
+    m_desktop.setOptions({settings.showsNotifications, settings.keepsRunning});
+    if (m_state.status().isTemporaryProfile)
         return;
-    if (const auto saved = setStartsAtLogin(m_window.dataFolder(), settings.startsAtLogin); !saved)
+    if (const auto saved = setStartsAtLogin(m_dataFolder, settings.startsAtLogin); !saved)
         m_dialog->showError(tr("The start at login could not be changed. Check that you can write to %1.")
                                 .arg(saved.error().detail));
 }

@@ -7,10 +7,12 @@
 
 namespace daybook {
 
+class AccountState;
 class BackupScheduler;
+class DesktopIntegration;
 class EntryStore;
-class MainWindow;
 class Preferences;
+struct MainWindowActions;
 
 /// Opens the Settings dialog, and stores and applies the settings of the device and of one account. Lives on
 /// the GUI thread.
@@ -19,9 +21,10 @@ class SettingsController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller.
-    SettingsController(EntryStore &store, MainWindow &window, Preferences &preferences,
-                       BackupScheduler &backups, QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    SettingsController(QString dataFolder, EntryStore &store, const MainWindowActions &actions,
+                       const AccountState &state, DesktopIntegration &desktop, QWidget &window,
+                       Preferences &preferences, BackupScheduler &backups, QObject *parent = nullptr);
 
 Q_SIGNALS:
     void accountSettingsSaved();
@@ -33,8 +36,11 @@ private:
     void saveDeviceSettings(const DeviceSettings &settings);
     void saveAccountSettings(const AccountSettings &settings);
 
+    QString m_dataFolder;
     EntryStore &m_store;
-    MainWindow &m_window;
+    const AccountState &m_state;
+    DesktopIntegration &m_desktop;
+    QWidget &m_window;
     Preferences &m_preferences;
     BackupScheduler &m_backups;
     DialogPointer<SettingsDialog> m_dialog;

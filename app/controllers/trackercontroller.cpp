@@ -3,11 +3,11 @@
 #include "app/controllers/accountsession.h"
 #include "app/controllers/entrycontroller.h"
 #include "models/tracker/valuetext.h"
-#include "ui/mainwindow/bannerarea.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/pages/trackernotice.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 #include "ui/trackers/trackeractions.h"
@@ -24,17 +24,21 @@ constexpr std::chrono::seconds firstReminderDelay(3);
 
 } // namespace
 
-TrackerController::TrackerController(AccountSession &session, MainWindow &window, EntryController &entries,
-                                     Preferences &preferences, QObject *parent)
+TrackerController::TrackerController(AccountSession &session, AccountState &state, PageArea &pages,
+                                     TrackerActions &trackerActions, ResultMessage &message, QWidget &window,
+                                     EntryController &entries, Preferences &preferences, QObject *parent)
     : QObject(parent),
       m_clock(*session.store().handle().clock),
       m_session(session),
+      m_state(state),
+      m_trackerActions(trackerActions),
+      m_message(message),
       m_window(window),
       m_entries(entries),
       m_loader(session.store().handle()),
       m_reminders(m_clock, preferences)
 {
-    EntryPage *page = &window.pages().entryPage();
+    EntryPage *page = &pages.entryPage();
     connect(page, &EntryPage::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
     connect(&m_loader, &StatisticsLoader::statisticsLoaded, page, &EntryPage::setStatistics);
     connect(&m_loader, &StatisticsLoader::overviewLoaded, this, &TrackerController::showOverview);
@@ -43,25 +47,23 @@ TrackerController::TrackerController(AccountSession &session, MainWindow &window
     connect(&session, &AccountSession::recordsChanged, &m_loader, &StatisticsLoader::scheduleReload);
     // The store reports only the user's own changes, which must appear without the cooldown.
     connect(&session.store(), &EntryStore::recordsChanged, &m_loader, &StatisticsLoader::reload);
-    connect(&m_reminders, &ReminderScheduler::reminderChanged, &window, &MainWindow::setReminder);
-    connect(&window.banners(), &BannerArea::reminderDismissed, &m_reminders, &ReminderScheduler::dismiss);
     connect(&page->notice(), &TrackerNotice::keepRequested, &entries, &EntryController::confirmEntries);
     connect(&m_minuteTimer, &QTimer::timeout, this, &TrackerController::checkTime);
     connectCommands();
 
     m_reminders.setAccount(session.account().id, &session.store());
     readTrackers();
-    m_today = window.state().calendar().dayAt(m_clock.now());
+    m_today = state.calendar().dayAt(m_clock.now());
     m_minuteTimer.setSingleShot(true);
     m_minuteTimer.setTimerType(Qt::PreciseTimer);
     m_minuteTimer.start(firstReminderDelay);
 }
 
-TrackerController::~TrackerController() { m_window.trackerActions().setEntryCounter({}); }
+TrackerController::~TrackerController() { m_trackerActions.setEntryCounter({}); }
 
 void TrackerController::connectCommands()
 {
-    TrackerActions *actions = &m_window.trackerActions();
+    TrackerActions *actions = &m_trackerActions;
     actions->setEntryCounter([this](const RecordId &id) {
         constexpr int limit = 10'000; // Counting a large tracker would stall the window.
         const auto ids = m_session.store().entryIds({.trackerId = id}, {}, limit);
@@ -110,7 +112,7 @@ void TrackerController::countUnits(const RecordId &trackerId, const QStringList 
             if (request != m_countRequests)
                 return;
             if (counts)
-                m_window.trackerActions().setUnitCounts(*counts);
+                m_trackerActions.setUnitCounts(*counts);
             else
                 finishRequest(counts.error());
         });
@@ -123,8 +125,7 @@ void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers 
     const auto duplicates = std::make_shared<QList<RecordId>>();
     const auto lines = std::make_shared<QStringList>();
     const auto mergeUnlessDuplicates = [mapping, answers, duplicates, lines,
-                                        trackers =
-                                            m_window.state().trackers()](EntryStore &store) -> Result<void> {
+                                        trackers = m_state.trackers()](EntryStore &store) -> Result<void> {
         TRY_ASSIGN(*duplicates, store.findDuplicates(mapping));
         TRY_ASSIGN(const auto entries, readEntries(store, duplicates->mid(0, maxListedDuplicates)));
         for (const Entry &entry : entries)
@@ -181,15 +182,15 @@ void TrackerController::applyToEntries(const RecordId &trackerId, const BulkEdit
 void TrackerController::finishRequest(const Result<void> &result)
 {
     if (!result && result.error().kind != ErrorKind::Canceled) {
-        m_window.trackerActions().requestFailed(result.error());
+        m_trackerActions.requestFailed(result.error());
         Q_EMIT storeFailed(result.error());
         return;
     }
     readTrackers();
     if (result)
-        m_window.trackerActions().requestSucceeded();
+        m_trackerActions.requestSucceeded();
     else
-        m_window.trackerActions().closeDialogs();
+        m_trackerActions.closeDialogs();
 }
 
 void TrackerController::readTrackers()
@@ -202,9 +203,9 @@ void TrackerController::readTrackers()
 
 void TrackerController::showTrackers(const TrackerList &trackers, const AccountSettings &settings)
 {
-    if (m_window.state().calendar().settings() != settings)
-        m_window.state().setCalendar(Calendar(settings));
-    m_window.state().setTrackers(trackers);
+    if (m_state.calendar().settings() != settings)
+        m_state.setCalendar(Calendar(settings));
+    m_state.setTrackers(trackers);
     m_reminders.setTrackers(trackers, settings.dayStartHour);
     if (m_areRemindersStarted)
         m_reminders.check();
@@ -214,9 +215,9 @@ void TrackerController::showOverview(const TrackerOverview &overview)
 {
     m_reminders.setSummaries(overview.summaries);
     showTrackers(overview.trackers, overview.settings);
-    m_window.state().setSummaries(overview.summaries);
-    m_window.state().setUnsyncedRecords(overview.unsyncedRecords);
-    m_window.state().setDueItems(overview.dueItems);
+    m_state.setSummaries(overview.summaries);
+    m_state.setUnsyncedRecords(overview.unsyncedRecords);
+    m_state.setDueItems(overview.dueItems);
     EntryStore &store = m_session.store();
     if (store.lacksSystemSettings(overview.trackers, overview.settings) &&
         !std::exchange(m_hasSharedSettings, true))
@@ -225,7 +226,7 @@ void TrackerController::showOverview(const TrackerOverview &overview)
 
 void TrackerController::showReadError(const Error &error)
 {
-    m_window.showWarning(readErrorText(error));
+    m_message.showWarning(readErrorText(error));
     Q_EMIT storeFailed(error);
 }
 
@@ -236,7 +237,7 @@ void TrackerController::checkTime()
     constexpr Milliseconds minute = std::chrono::minutes(1);
     const Instant now = m_clock.now();
     m_minuteTimer.start(minute - now.time_since_epoch() % minute);
-    const QDate today = m_window.state().calendar().dayAt(now);
+    const QDate today = m_state.calendar().dayAt(now);
     m_areRemindersStarted = true;
     if (std::exchange(m_today, today) == today)
         return m_reminders.check();

@@ -14,8 +14,11 @@
 namespace daybook {
 
 class AccountSession;
+class AccountState;
 class EntryController;
-class MainWindow;
+class PageArea;
+class ResultMessage;
+class TrackerActions;
 
 /// Keeps the main window's trackers, calendar, statistics, due items and reminders current for one account,
 /// and carries out the requests of TrackerActions. Lives on the GUI thread.
@@ -25,13 +28,15 @@ class TrackerController final : public QObject
 
 public:
     /// Shows the trackers of \p session before it returns, and starts loading their summaries. The objects
-    /// passed by reference must outlive the controller.
-    TrackerController(AccountSession &session, MainWindow &window, EntryController &entries,
-                      Preferences &preferences, QObject *parent = nullptr);
+    /// passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    TrackerController(AccountSession &session, AccountState &state, PageArea &pages,
+                      TrackerActions &trackerActions, ResultMessage &message, QWidget &window,
+                      EntryController &entries, Preferences &preferences, QObject *parent = nullptr);
+    ~TrackerController() override;
 
     /// Updates the window's trackers and calendar without waiting for the background load.
     void readTrackers();
-    ~TrackerController() override;
+    ReminderScheduler &reminders() { return m_reminders; }
 
 Q_SIGNALS:
     /// Emitted after the window has shown \p error, so that the application can offer recovery.
@@ -52,7 +57,10 @@ private:
 
     const Clock &m_clock;
     AccountSession &m_session;
-    MainWindow &m_window;
+    AccountState &m_state;
+    TrackerActions &m_trackerActions;
+    ResultMessage &m_message;
+    QWidget &m_window;
     EntryController &m_entries;
     StatisticsLoader m_loader;
     ReminderScheduler m_reminders;

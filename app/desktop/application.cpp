@@ -5,6 +5,9 @@
 #include "models/store/daybookschema.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/inspector/inspectordock.h"
+#include "ui/mainwindow/bannerarea.h"
+#include "ui/mainwindow/desktopintegration.h"
+#include "ui/mainwindow/notificationpolicy.h"
 #include "ui/mainwindow/trayicon.h"
 #include "ui/presentation/errortext.h"
 
@@ -20,9 +23,11 @@ Application::Application(ProfilePaths paths, QObject *parent)
       m_paths(std::move(paths)),
       m_preferences(m_paths),
       m_window(m_clock),
-      m_accounts(m_paths, m_preferences, m_database, m_window),
-      m_signIn(m_paths, m_database, m_window, m_accounts),
-      m_backups(m_paths, m_clock, m_window),
+      m_accounts(m_paths, m_preferences, m_database, m_window.windowActions(), m_window.leaveConfirmation(),
+                 m_window.message(), m_window),
+      m_signIn(m_paths, m_database, m_window.windowActions(), m_window.state(), m_window.browser(),
+               m_window.leaveConfirmation(), m_window.message(), m_window, m_accounts),
+      m_backups(m_paths, m_clock, m_window.banners().backupBanners(), m_window.message()),
       m_diagnostics(m_paths.database()),
       m_scenarios(m_paths.path())
 {
@@ -37,16 +42,16 @@ Application::~Application()
     m_workspace.reset();
 }
 
-Result<void> Application::start(bool isInBackground)
+Result<void> Application::start(StartMode mode)
 {
     TRY(openProfile(nullptr));
     if (const auto writable = m_database.store().checkWritable(); !writable)
-        m_window.setProfileNotice(errorText(writable.error()));
+        m_window.banners().setProfileNotice(errorText(writable.error()));
     connectSingleInstance();
     connectNotifier();
     m_window.setDataFolder(m_paths.path());
     m_window.restoreUiState(m_preferences.windowState());
-    if (isInBackground)
+    if (mode == StartMode::Background)
         m_window.showInBackground();
     else
         m_window.show();
@@ -61,7 +66,7 @@ Result<void> Application::startTemporary(const QString &title, const QString &no
     m_isTemporary = true;
     TRY(openProfile(sessionOwner));
     m_window.setWindowTitle(title);
-    m_window.setProfileNotice(notice);
+    m_window.banners().setProfileNotice(notice);
     m_window.setDataFolder(m_paths.path());
     m_window.show();
     return {};
@@ -81,12 +86,13 @@ void Application::connectControllers()
 {
     connect(&m_database, &Database::accountAboutToChange, this, [this] { m_workspace.reset(); });
     connect(&m_database, &Database::accountChanged, this, &Application::openWorkspace);
-    connect(&m_database, &Database::failed, &m_window, &MainWindow::syncFailed);
+    connect(&m_database, &Database::failed, &m_window.message(), &ResultMessage::showSyncError);
     connect(&m_database, &Database::failed, this, &Application::offerRecovery);
     connect(&m_database.accounts(), &AccountManager::signedIn, this, [this] {
         if (Application *second = m_workspace->secondDevice().application()) // It shares the renewed session.
             second->database().reloadRecords();
     });
+    connect(&m_window, &MainWindow::closed, this, &Application::closed);
     connect(&m_window, &MainWindow::inspectorCreated, this, &Application::connectInspector);
     connect(&m_window, &MainWindow::uiStateChanged, this,
             [this] { m_preferences.setWindowState(m_window.saveUiState()); });
@@ -143,13 +149,14 @@ void Application::connectInspector()
 
 void Application::connectNotifier()
 {
+    DesktopIntegration &desktop = m_window.desktop();
 #ifdef DAYBOOK_NOTIFICATIONS
-    connect(&m_window.notificationPolicy(), &NotificationPolicy::notificationChanged, &m_notifier,
+    connect(&desktop.notificationPolicy(), &NotificationPolicy::notificationChanged, &m_notifier,
             &Notifier::setText);
     connect(&m_notifier, &Notifier::activated, &m_window, &MainWindow::showAndActivate);
 #else
-    connect(&m_window.notificationPolicy(), &NotificationPolicy::notificationChanged, &m_window.trayIcon(),
-            [this](Notification, const QString &text) { m_window.trayIcon().showMessage(text); });
+    connect(&desktop.notificationPolicy(), &NotificationPolicy::notificationChanged, &desktop.trayIcon(),
+            [&desktop](Notification, const QString &text) { desktop.trayIcon().showMessage(text); });
 #endif
 }
 
@@ -174,7 +181,7 @@ void Application::openWorkspace()
 
 void Application::showError(const Error &error)
 {
-    m_window.showError(error);
+    m_window.message().showError(error);
     offerRecovery(error);
 }
 

@@ -30,12 +30,16 @@ public:
     /// the file, so the caller must destroy the Application first.
     static constexpr int recoveryExitCode = 100;
 
+    enum class StartMode {
+        Foreground,
+        Background, ///< See MainWindow::showInBackground().
+    };
+
     explicit Application(ProfilePaths paths, QObject *parent = nullptr);
     ~Application() override;
 
     /// Opens the session of the current account and shows the window. Fails if the database cannot be opened.
-    /// If \p isInBackground is true, see MainWindow::showInBackground().
-    Result<void> start(bool isInBackground = false);
+    Result<void> start(StartMode mode = StartMode::Foreground);
     /// Works like start() for a profile that is deleted afterward, and shows \p title and \p notice in the
     /// window. The user cannot sign in or out, and the application writes no snapshots and shows no
     /// notifications. See DatabaseOptions for \p sessionOwner.
@@ -44,16 +48,21 @@ public:
     /// Writes the snapshot and the automatic backup if they are due, and waits for them. Call this before
     /// quitting.
     void finishBackups();
+    /// Shows the window in front of the others.
+    void activate() { m_window.showAndActivate(); }
+    /// Stores the state of the window and emits closed(), without asking the user.
+    void quit() { m_window.quit(); }
 
     MainWindow &window() { return m_window; }
     Database &database() { return m_database; }
-    AccountSession *session()
-    {
-        return m_workspace ? &m_workspace->session() : nullptr;
-    } ///< Null until the application has started.
+    /// Returns null until the application has started.
+    AccountSession *session() { return m_workspace ? &m_workspace->session() : nullptr; }
     SingleInstance &singleInstance() { return m_singleInstance; }
     Workspace &workspace() { return *m_workspace; } ///< Valid after start() has succeeded.
     const Clock &clock() const { return m_clock; }
+
+Q_SIGNALS:
+    void closed(); ///< The owner should destroy the application.
 
 private:
     Result<void> openProfile(const Database *sessionOwner);

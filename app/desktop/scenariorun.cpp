@@ -3,6 +3,8 @@
 #include "app/platform/platform.h"
 #include "models/tracker/valuetext.h"
 #include "ui/inspector/inspectordock.h"
+#include "ui/mainwindow/bannerarea.h"
+#include "ui/pages/pagearea.h"
 
 #include <DaybookSync/IntegrityCheck>
 
@@ -77,7 +79,7 @@ Result<void> ScenarioRun::announce(const QString &text)
     if (m_isWatched) // Leaves time to see the result of the previous step.
         TRY(sleep(scenarioReadingPause));
     printScenarioLine(u"- "_s + text);
-    m_application->window().setProfileNotice(text);
+    m_application->window().banners().setProfileNotice(text);
     return {};
 }
 
@@ -115,7 +117,7 @@ Result<void> ScenarioRun::conclude(const QString &text, const QString &screensho
 {
     if (!m_application)
         return {};
-    m_application->window().setProfileNotice(text);
+    m_application->window().banners().setProfileNotice(text);
     if (screenshotPath.isEmpty())
         return {};
     TRY(sleep(700ms)); // The window limits the rate of its updates.
@@ -141,7 +143,7 @@ Result<void> ScenarioRun::signIn(const QString &username)
     TRY(waitUntil(tr("The account is signed in."), [&] {
         return future.isFinished() && (!future.result() || database().status().isPullComplete);
     }));
-    m_application->window().showPage({Destination::Page::AllEntries});
+    m_application->window().pages().activatePage({Destination::Page::AllEntries});
     if (const auto result = future.result(); !result)
         return scenarioFailure(result.error().detail);
     return {};

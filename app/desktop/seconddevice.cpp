@@ -20,7 +20,7 @@ Result<void> SecondDevice::open(const Database &database)
 {
     const Result<void> created = m_application ? Result<void>() : createApplication(database);
     if (created)
-        m_application->window().showAndActivate();
+        m_application->activate();
     else
         m_application.reset();
     return created;
@@ -56,14 +56,14 @@ Result<void> SecondDevice::createApplication(const Database &database)
         connect(m_application->session(), &AccountSession::viewStateChanged, this,
                 &SecondDevice::stateChanged);
     });
-    MainWindow &window = m_application->window();
     connect(
-        &window, &MainWindow::closed, this,
+        m_application.get(), &Application::closed, this,
         [this] {
             if (m_application)
                 discard();
         },
         Qt::QueuedConnection);
+    QWidget &window = m_application->window();
     window.resize(window.size() * 0.8); // Leaves a part of the main window visible.
     return m_application->startTemporary(
         tr("Second Device"),

@@ -1,38 +1,60 @@
 #include "app/desktop/workspace.h"
 
 #include "app/controllers/account/accountcontroller.h"
+#include "ui/mainwindow/bannerarea.h"
+#include "ui/mainwindow/leaveconfirmation.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/pagearea.h"
 
 #include <QFileInfo>
 
 namespace daybook {
 
+Workspace::ShownEntries::ShownEntries(MainWindow &window, EntryTableModel &model) : m_window(window)
+{
+    window.setEntryModel(&model);
+}
+
+Workspace::ShownEntries::~ShownEntries() { m_window.setEntryModel(nullptr); }
+
 Workspace::Workspace(const Services &services, QObject *parent)
     : QObject(parent),
       m_session(services.database, services.clock),
       m_window(services.window),
-      m_entries(m_session, m_window),
-      m_trackers(m_session, m_window, m_entries, services.preferences),
-      m_days(m_session.store(), m_window, m_entries),
-      m_recurrences(m_session.store(), m_window, m_entries),
-      m_settings(m_session.store(), m_window, services.preferences, services.backups),
-      m_importExport(services.paths, m_session, m_window),
-      m_reports(m_session.store(), m_window),
-      m_correlations(m_session.store().handle(), m_window, m_reports),
-      m_backups(services.paths, m_session, m_window, services.backups),
-      m_conversion(services.paths, m_window),
-      m_comparison(m_session, m_window),
-      m_credentials(services.clock, services.database, m_session.store(), m_window, services.accounts),
-      m_signOut(m_session, m_window, services.accounts),
-      m_inspector(m_session, m_window, m_entries, services.diagnostics),
+      m_shownEntries(m_window, m_session.model()),
+      m_entries(m_session, m_window.windowActions(), m_window.state(), m_window.pages(), m_window.undoKeys(),
+                m_window.message(), m_window),
+      m_trackers(m_session, m_window.state(), m_window.pages(), m_window.trackerActions(), m_window.message(),
+                 m_window, m_entries, services.preferences),
+      m_days(m_session.store(), m_window.windowActions(), m_window.state(), m_window.pages(),
+             m_window.message(), m_window, m_entries),
+      m_recurrences(m_session.store(), m_window.windowActions(), m_window.state(), m_window.pages(),
+                    m_window.message(), m_window, m_entries),
+      m_settings(services.paths.path(), m_session.store(), m_window.windowActions(), m_window.state(),
+                 m_window.desktop(), m_window, services.preferences, services.backups),
+      m_importExport(services.paths, m_session, m_window.windowActions(), m_window.state(), m_window.pages(),
+                     m_window.undoKeys(), m_window.leaveConfirmation(), m_window.message(), m_window),
+      m_reports(m_session.store(), m_window.windowActions(), m_window.pages(), m_window.message(), m_window),
+      m_correlations(m_session.store().handle(), m_window.windowActions(), m_window.state(), m_window.pages(),
+                     m_window, m_reports),
+      m_backups(services.paths, m_session, m_window.windowActions(), m_window.banners().backupBanners(),
+                m_window.message(), m_window, services.backups),
+      m_conversion(services.paths, m_window.banners().backupBanners(), m_window.message(), m_window),
+      m_comparison(m_session, m_window.windowActions(), m_window.state(), m_window),
+      m_credentials(services.clock, services.database, m_session.store(), m_window.windowActions(),
+                    m_window.leaveConfirmation(), m_window.message(), m_window, services.accounts),
+      m_signOut(m_session, m_window.windowActions(), m_window.leaveConfirmation(), m_window.message(),
+                m_window, services.accounts),
+      m_inspector(m_session, m_window.state(), m_window.banners(), m_window.message(), m_entries,
+                  services.diagnostics),
       m_secondDevice(services.paths)
 {
-    m_window.setPendingWorkSource([this] { return pendingWork(); });
+    connectWindow();
     connect(&m_session.model(), &EntryTableModel::readFailed, this, &Workspace::storeFailed);
     connect(&m_entries, &EntryController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_importExport, &ImportExportController::imported, this, [this](const RecordId &trackerId) {
         m_trackers.readTrackers();
-        m_window.showTracker(trackerId);
+        m_window.pages().activatePage(Destination::forTracker(trackerId));
     });
     connect(&m_trackers, &TrackerController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_settings, &SettingsController::storeFailed, this, &Workspace::storeFailed);
@@ -56,14 +78,30 @@ Workspace::Workspace(const Services &services, QObject *parent)
                     accounts->promptAboutLocalData();
             });
     connect(&m_inspector, &InspectorController::secondDeviceRequested, this, &Workspace::openSecondDevice);
-    connect(&m_secondDevice, &SecondDevice::stateChanged, &m_window,
-            &MainWindow::dismissOutdatedConfirmation);
     // A remaining profile may have unsynced changes. Its window opens after the main window.
     if (QFileInfo::exists(services.paths.secondDevicePath(m_session.account().id)))
         QTimer::singleShot(0, this, &Workspace::openSecondDevice);
 }
 
-Workspace::~Workspace() { m_window.setPendingWorkSource({}); }
+Workspace::~Workspace() { m_window.leaveConfirmation().setPendingWorkSource({}); }
+
+void Workspace::connectWindow()
+{
+    LeaveConfirmation *confirmation = &m_window.leaveConfirmation();
+    confirmation->setPendingWorkSource([this] { return pendingWork(); });
+    connect(&m_secondDevice, &SecondDevice::stateChanged, confirmation,
+            &LeaveConfirmation::dismissIfOutdated);
+
+    ReminderScheduler *reminders = &m_trackers.reminders();
+    connect(reminders, &ReminderScheduler::reminderChanged, &m_window, &MainWindow::setReminder);
+    connect(&m_window.banners(), &BannerArea::reminderDismissed, reminders, &ReminderScheduler::dismiss);
+
+    const auto connectInspector = [this] { m_inspector.setInspector(m_window.inspector()); };
+    if (m_window.hasInspector())
+        connectInspector();
+    else
+        connect(&m_window, &MainWindow::inspectorCreated, &m_inspector, connectInspector);
+}
 
 PendingWork Workspace::pendingWork() const
 {
@@ -73,12 +111,11 @@ PendingWork Workspace::pendingWork() const
     warnings << m_importExport.pendingWorkWarning();
     if (const auto count = static_cast<int>(m_secondDevice.unsyncedCount()); count > 0)
         warnings << tr("The second device has %Ln unsynced change(s).", nullptr, count);
-    // The window's status is throttled, so its count may be outdated.
-    const qint64 lostCount =
-        m_window.state().status().isTemporaryProfile ? m_session.viewState().queue.unfinished() : 0;
-    if (lostCount > 0)
-        warnings << tr("%Ln unsynced change(s) in a temporary profile will be lost.", nullptr,
-                       static_cast<int>(lostCount));
+    if (m_window.state().status().isTemporaryProfile) {
+        // The window's status is throttled, so its count may be outdated.
+        if (const auto count = static_cast<int>(m_session.viewState().queue.unfinished()); count > 0)
+            warnings << tr("%Ln unsynced change(s) in a temporary profile will be lost.", nullptr, count);
+    }
     return {warnings,
             m_entries.hasUnsavedEdit() || m_days.hasUnsavedEdit() || m_recurrences.hasUnsavedEdit()};
 }
@@ -86,7 +123,7 @@ PendingWork Workspace::pendingWork() const
 void Workspace::openSecondDevice()
 {
     if (const auto opened = m_secondDevice.open(m_session.database()); !opened)
-        m_window.showError(opened.error());
+        m_window.message().showError(opened.error());
 }
 
 } // namespace daybook

@@ -21,6 +21,7 @@
 
 namespace daybook {
 
+class MainWindow;
 struct PendingWork;
 
 /// Owns the session and the controllers of one open account, and through them its dialogs and background
@@ -44,7 +45,6 @@ public:
         MainWindow &window;
         AccountController &accounts;
         BackupScheduler &backups;
-
         Diagnostics &diagnostics;
     };
 
@@ -63,12 +63,26 @@ Q_SIGNALS:
     void storeFailed(const daybook::Error &error);
 
 private:
+    /// Shows the entries of a model in the window for as long as it exists.
+    class ShownEntries
+    {
+    public:
+        ShownEntries(MainWindow &window, EntryTableModel &model);
+        ~ShownEntries();
+        Q_DISABLE_COPY_MOVE(ShownEntries)
+
+    private:
+        MainWindow &m_window;
+    };
+
+    void connectWindow();
     PendingWork pendingWork() const;
     void openSecondDevice();
 
     AccountSession m_session;
     MainWindow &m_window;
-    EntryController m_entries; ///< First, because it resets the window.
+    ShownEntries m_shownEntries; ///< Before the controllers, because it resets the window.
+    EntryController m_entries;
     TrackerController m_trackers;
     DayController m_days;
     RecurrenceController m_recurrences;

@@ -653,16 +653,6 @@
     </message>
 </context>
 <context>
-    <name>daybook::MainWindow</name>
-    <message numerus="yes">
-        <source>The server was restored from a backup. %Ln change(s) were uploaded again.</source>
-        <translation>
-            <numerusform>The server was restored from a backup. %Ln change was uploaded again.</numerusform>
-            <numerusform>The server was restored from a backup. %Ln changes were uploaded again.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>daybook::OverviewPage</name>
     <message numerus="yes">
         <source>The sidebar lists %Ln more tracker(s).</source>
@@ -733,6 +723,16 @@
         <translation>
             <numerusform>%Ln record restored.</numerusform>
             <numerusform>%Ln records restored.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ResultMessage</name>
+    <message numerus="yes">
+        <source>The server was restored from a backup. %Ln change(s) were uploaded again.</source>
+        <translation>
+            <numerusform>The server was restored from a backup. %Ln change was uploaded again.</numerusform>
+            <numerusform>The server was restored from a backup. %Ln changes were uploaded again.</numerusform>
         </translation>
     </message>
 </context>

@@ -7648,6 +7648,17 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
+    <name>daybook::LeaveConfirmation</name>
+    <message>
+        <source>The entry that you are adding or editing has not been saved.</source>
+        <translation>추가하거나 편집 중인 기록이 저장되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>The tracker that you are editing has not been saved.</source>
+        <translation>편집 중인 트래커가 저장되지 않았습니다.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::MainWindow</name>
     <message>
         <source>Daybook</source>
@@ -7660,40 +7671,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>&amp;Quit</source>
         <translation>종료(&amp;Q)</translation>
-    </message>
-    <message numerus="yes">
-        <source>The server was restored from a backup. %Ln change(s) were uploaded again.</source>
-        <translation>
-            <numerusform>서버가 백업에서 복원되었습니다. 변경 사항 %Ln개를 다시 업로드했습니다.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>The server was restored from a backup. All entries were compared with the server.</source>
-        <translation>서버가 백업에서 복원되었습니다. 모든 기록을 서버와 비교했습니다.</translation>
-    </message>
-    <message>
-        <source>The entry that you are adding or editing has not been saved.</source>
-        <translation>추가하거나 편집 중인 기록이 저장되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Choose View &gt; Errors to review the remaining entries.</source>
-        <translation>보기 &gt; 오류를 선택하여 나머지 기록을 검토하세요.</translation>
-    </message>
-    <message>
-        <source>The tracker that you are editing has not been saved.</source>
-        <translation>편집 중인 트래커가 저장되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>Undo</source>
-        <translation>실행 취소</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>열기</translation>
-    </message>
-    <message>
-        <source>No program could open %1. Open it from your file manager.</source>
-        <translation>%1을(를) 열 수 있는 프로그램이 없습니다. 파일 관리자에서 여세요.</translation>
     </message>
 </context>
 <context>
@@ -8647,6 +8624,35 @@ Last error: %2 %3</source>
     <message>
         <source>Deleted</source>
         <translation>삭제됨</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::ResultMessage</name>
+    <message numerus="yes">
+        <source>The server was restored from a backup. %Ln change(s) were uploaded again.</source>
+        <translation>
+            <numerusform>서버가 백업에서 복원되었습니다. 변경 사항 %Ln개를 다시 업로드했습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The server was restored from a backup. All entries were compared with the server.</source>
+        <translation>서버가 백업에서 복원되었습니다. 모든 기록을 서버와 비교했습니다.</translation>
+    </message>
+    <message>
+        <source>Choose View &gt; Errors to review the remaining entries.</source>
+        <translation>보기 &gt; 오류를 선택하여 나머지 기록을 검토하세요.</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>실행 취소</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>열기</translation>
+    </message>
+    <message>
+        <source>No program could open %1. Open it from your file manager.</source>
+        <translation>%1을(를) 열 수 있는 프로그램이 없습니다. 파일 관리자에서 여세요.</translation>
     </message>
 </context>
 <context>

@@ -218,7 +218,8 @@ private Q_SLOTS:
         QFETCH(bool, hasJob);
         endSession();
         if (hasJob)
-            window().setPendingWorkSource([] { return PendingWork{{u"A job is running."_s}}; });
+            window().leaveConfirmation().setPendingWorkSource(
+                [] { return PendingWork{{u"A job is running."_s}}; });
         else
             childNamed<QLineEdit>(window(), "quickEntryValue")->setText(u"12"_s);
         for (const auto role : {QMessageBox::RejectRole, QMessageBox::AcceptRole}) {
@@ -226,7 +227,7 @@ private Q_SLOTS:
             const auto *box = driver().dialog<QMessageBox>();
             QVERIFY(box && box->text().contains(
                                hasJob ? u"A job is running."_s
-                                      : MainWindow::tr(
+                                      : LeaveConfirmation::tr(
                                             "The entry that you are adding or editing has not been saved.")));
             driver().clickMessageBoxButton(role);
             QCOMPARE(driver().dialog<SignInDialog>() || driver().dialog<SignOutDialog>(),
@@ -283,3 +284,4 @@ DAYBOOK_TEST(TestAccountDialogs)
 } // namespace daybook::tst_accountdialogs
 
 #include "tst_accountdialogs.moc"
+#include "ui/mainwindow/leaveconfirmation.h"

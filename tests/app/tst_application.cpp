@@ -171,7 +171,7 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
     QVERIFY(allVisibleText().contains(account));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
     if (!page.isEmpty())
-        window().showTracker(driver().trackerId(page));
+        window().pages().activatePage(Destination::forTracker(driver().trackerId(page)));
     WAIT_VERIFY(allVisibleText().contains(QStringLiteral("private-second")));
 
     driver().signOut();
@@ -570,7 +570,7 @@ void TestApplication::trackerPageUpdatesAndSurvivesRestart()
     };
     driver().addEntry(QStringLiteral("7.5"), key);
     WAIT_VERIFY(allVisibleText().count(key) >= 2); // In the table and the sidebar.
-    window().showTracker(driver().trackerId(key));
+    window().pages().activatePage(Destination::forTracker(driver().trackerId(key)));
     WAIT_COMPARE(average(), QStringLiteral("7.5"));
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("9.5"));
     WindowDriver::click(window(), "quickEntrySaveButton");
@@ -582,7 +582,7 @@ void TestApplication::trackerPageUpdatesAndSurvivesRestart()
     QVERIFY(settings.open(QIODevice::ReadOnly) && !settings.readAll().contains("Secret"));
     m_application = std::make_unique<Application>(paths());
     QVERIFY(m_application->start());
-    QCOMPARE(window().currentPage(), Destination::forTracker(driver().trackerId(key)));
+    QCOMPARE(window().pages().currentPage(), Destination::forTracker(driver().trackerId(key)));
     WAIT_COMPARE(average(), QStringLiteral("8.5"));
 }
 
@@ -591,3 +591,4 @@ DAYBOOK_TEST(TestApplication)
 } // namespace daybook::tst_application
 
 #include "tst_application.moc"
+#include "ui/pages/pagearea.h"

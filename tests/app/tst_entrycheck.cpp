@@ -166,7 +166,7 @@ private:
     {
         client.start();
         WAIT_VERIFY(client.window().state().trackers().forId(m_tracker.id).stored.record);
-        client.window().showTracker(m_tracker.id);
+        client.window().pages().activatePage(Destination::forTracker(m_tracker.id));
     }
 
     /// Clicks \p button in \p editor. If that stores nothing, gives the last answer or clicks again.
@@ -323,3 +323,4 @@ DAYBOOK_TEST(TestEntryCheck)
 } // namespace daybook::tst_entrycheck
 
 #include "tst_entrycheck.moc"
+#include "ui/pages/pagearea.h"

@@ -43,7 +43,7 @@ private Q_SLOTS:
         QCOMPARE(store.recordCounts().value().notSynced, 1);
 
         MainWindow &window = application.window();
-        window.showPage({Destination::Page::NotSynced});
+        window.pages().activatePage({Destination::Page::NotSynced});
         auto *table = window.findChild<EntryTableView *>();
         WAIT_COMPARE(table->model()->rowCount(), 1);
         const QModelIndex value = table->model()->index(0, EntryTableModel::Value);
@@ -72,3 +72,4 @@ DAYBOOK_TEST(TestPendingDeletion)
 } // namespace daybook::tst_pendingdeletion
 
 #include "tst_pendingdeletion.moc"
+#include "ui/pages/pagearea.h"

@@ -45,7 +45,7 @@ private Q_SLOTS:
         QFETCH(Qt::Key, key);
         createHabit();
         if (name.startsWith("card"))
-            window().showPage({});
+            window().pages().activatePage({});
         activate(childNamed<QWidget>(window(), name), key, 2);
         QCOMPARE(entryCount(), 1);
 
@@ -206,3 +206,4 @@ DAYBOOK_TEST(TestRepeatedActivation)
 } // namespace daybook::tst_repeatedactivation
 
 #include "tst_repeatedactivation.moc"
+#include "ui/pages/pagearea.h"

@@ -114,7 +114,7 @@ private Q_SLOTS:
         for (int i = 0; i < QueueRequest::pageSize + 10; ++i)
             last = session().store().addEntry(testtrackers::checked(fieldsWith(0))).value();
         WAIT_COMPARE(queue().rowCount(), QueueRequest::pageSize);
-        window().selectEntries({last});
+        Q_EMIT window().inspector().syncInspector().recordsSelected({last});
         WAIT_COMPARE(relatedRows(queue()).size(), 1);
         queueTable().scrollToTop();
         queueTable().scrollToBottom();

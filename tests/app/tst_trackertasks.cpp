@@ -1104,7 +1104,7 @@ private Q_SLOTS:
         WAIT_COMPARE(visibleText(m_home->window(), "pageTitle"), u"Costs"_s);
 
         work.driver().signOut();
-        QCOMPARE(work.window().currentPage(), Destination());
+        QCOMPARE(work.window().pages().currentPage(), Destination());
         const QAbstractItemModel &rows = *work.sidebar().model();
         QVERIFY(rows.match(rows.index(0, 0), Qt::DisplayRole, u"Costs"_s).isEmpty());
     }
@@ -1149,3 +1149,4 @@ DAYBOOK_TEST(TestTrackerTasks)
 } // namespace daybook::tst_trackertasks
 
 #include "tst_trackertasks.moc"
+#include "ui/pages/pagearea.h"

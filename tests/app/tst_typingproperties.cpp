@@ -82,7 +82,7 @@ private Q_SLOTS:
         QVERIFY(m_application->start());
         QVERIFY(store().saveTracker(m_tracker));
         WAIT_VERIFY(window().findChild<QWidget *>(u"cardInput"_s));
-        window().showTracker(m_tracker.id);
+        window().pages().activatePage(Destination::forTracker(m_tracker.id));
     }
 
     void cleanup() { m_application.reset(); }
@@ -160,7 +160,7 @@ private Q_SLOTS:
 
     void cardSavesTypedValues()
     {
-        window().showPage({});
+        window().pages().activatePage({});
         QVERIFY(rc::check([this] {
             const EntryFields expected = typeValues("cardInput");
             const EntryFields stored = submitEntry().fields;
@@ -348,3 +348,4 @@ DAYBOOK_TEST(TestTypingProperties)
 } // namespace daybook::tst_typingproperties
 
 #include "tst_typingproperties.moc"
+#include "ui/pages/pagearea.h"

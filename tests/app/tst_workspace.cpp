@@ -292,7 +292,7 @@ private Q_SLOTS:
         const RecordId unsynced = m_fixture->add(2);
         m_fixture->add(3);
         m_fixture->reload();
-        window().showPage({Destination::Page::NotSynced});
+        window().pages().activatePage({Destination::Page::NotSynced});
         WAIT_COMPARE(m_fixture->table().model()->rowCount(), 2);
         driver().selectEntry(unsynced);
         driver().trigger("exportEntriesAction");
@@ -359,7 +359,7 @@ private:
                                    {{u"value"_s, value}}});
         m_fixture->reload();
         [&] { WAIT_VERIFY(window().state().trackers().forId(tracker.id).stored.record); }();
-        window().showTracker(tracker.id);
+        window().pages().activatePage(Destination::forTracker(tracker.id));
         return ids;
     }
 
@@ -410,3 +410,4 @@ DAYBOOK_TEST(TestWorkspace)
 } // namespace daybook::tst_workspace
 
 #include "tst_workspace.moc"
+#include "ui/pages/pagearea.h"

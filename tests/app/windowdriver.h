@@ -8,6 +8,7 @@
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrytableview.h"
+#include "ui/pages/pagearea.h"
 
 #include <QAction>
 #include <QDialogButtonBox>
@@ -86,7 +87,7 @@ public:
         QFAIL("The message box has no button with this role");
     }
 
-    void showAllEntries() const { window().showPage({Destination::Page::AllEntries}); }
+    void showAllEntries() const { window().pages().activatePage({Destination::Page::AllEntries}); }
 
     /// Opens All Entries and saves an entry with its form.
     void addEntry(const QString &value, const QString &trackerName = {}, const QString &note = {}) const
@@ -107,7 +108,7 @@ public:
     /// Waits until the table shows the stored state of the entry, then selects its row. Leaves the Overview.
     void selectEntry(const RecordId &id) const
     {
-        if (window().currentPage() == Destination())
+        if (window().pages().currentPage() == Destination())
             showAllEntries();
         int row = -1;
         WAIT_VERIFY((row = upToDateRow(id)) >= 0);

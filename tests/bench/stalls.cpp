@@ -74,7 +74,7 @@ public:
                 &StatisticsLoader::scheduleReload);
         m_window.setEntryModel(&model());
         m_window.state().setStatus(m_session->viewState());
-        m_window.showPage({Destination::Page::AllEntries});
+        m_window.pages().activatePage({Destination::Page::AllEntries});
         m_window.resize(windowSize);
         m_window.show();
         return {};
@@ -230,7 +230,9 @@ int runPages(const QString &folder)
     bool isSaved = false;
     using Step = std::function<void()>;
     using Page = Destination::Page;
-    const auto show = [&window](Page page) -> Step { return [&window, page] { window.showPage({page}); }; };
+    const auto show = [&window](Page page) -> Step {
+        return [&window, page] { window.pages().activatePage({page}); };
+    };
     const auto trigger = [](QAction *action) -> Step { return [action] { action->trigger(); }; };
     const auto named = [&window](const char *name) {
         return window.findChild<QAction *>(QLatin1String(name));
@@ -242,7 +244,7 @@ int runPages(const QString &folder)
         {"errors", show(Page::Errors)},
         {"conflicts", show(Page::Conflicts)},
         {"overview", show(Page::Overview)},
-        {"tracker", [&] { window.showTracker(entry.trackerId); }},
+        {"tracker", [&] { window.pages().activatePage(Destination::forTracker(entry.trackerId)); }},
         {"report", trigger(actions.report)},
         {"whole history", [&] { window.pages().entryPage().findChild<PeriodSelector *>()->setPeriod({}); }},
         {"save", [&] { isSaved = session.store().addEntry(testtrackers::checked(entry)).has_value(); }},
@@ -283,7 +285,7 @@ int runImport(const QStringList &arguments)
         return fail(started.error());
     MainWindow &window = application.window();
     window.resize(windowSize);
-    window.showPage({Destination::Page::AllEntries});
+    window.pages().activatePage({Destination::Page::AllEntries});
     application.workspace().importExport().importFile(arguments.at(3));
     auto *dialog = window.findChild<ImportDialog *>();
 
@@ -342,7 +344,7 @@ int runInspect(const QStringList &arguments)
         return fail(started.error());
     MainWindow &window = application.window();
     window.resize(1280, 800);
-    window.showPage({Destination::Page::AllEntries});
+    window.pages().activatePage({Destination::Page::AllEntries});
     window.setInspectorVisible(true);
     AccountSession &session = *application.session();
     application.database().setSingleStepping(true);

@@ -10,6 +10,7 @@
 #include "sync/storage/tables/accountrepository.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/pagearea.h"
 #include "ui/presentation/theme.h"
 
 #include <QApplication>
@@ -83,7 +84,7 @@ int showEntries(const ProfilePaths &folder)
     ViewState state;
     state.account = *account;
     window.state().setStatus(state);
-    window.showPage({Destination::Page::AllEntries});
+    window.pages().activatePage({Destination::Page::AllEntries});
     auto *table = window.findChild<QTableView *>();
     if (table == nullptr || model.rowCount() == 0)
         return fail(QStringLiteral("the window has no rows to paint"));

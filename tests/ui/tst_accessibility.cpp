@@ -253,11 +253,12 @@ private Q_SLOTS:
         add("tracker page", MainWindow::staticMetaObject, [](WindowFixture &f) {
             f.window.state().setStatus(WindowFixture::signedInState());
             f.setTrackers({QStringLiteral("Weight (kg)")});
-            f.window.showTracker(SyntheticEntrySource::entry(0).fields.trackerId);
+            f.window.pages().activatePage(
+                Destination::forTracker(SyntheticEntrySource::entry(0).fields.trackerId));
         });
         add("overview", MainWindow::staticMetaObject, [](WindowFixture &f) {
             f.setTrackers({QStringLiteral("A"), QStringLiteral("B"), QStringLiteral("C")});
-            f.window.showPage({});
+            f.window.pages().activatePage({});
         });
         add("docked sync inspector", MainWindow::staticMetaObject, [](WindowFixture &f) {
             f.window.state().setStatus(WindowFixture::signedInState());
@@ -492,7 +493,7 @@ private Q_SLOTS:
         QTest::keyClick(&fixture.window, Qt::Key_3, Qt::ControlModifier);
         fixture.action("syncDetailsAction").trigger();
         fixture.select(0);
-        fixture.window.showError({ErrorKind::StoreBusy, {}});
+        fixture.window.message().showError({ErrorKind::StoreBusy, {}});
         open(fixture);
         const QList<QWidget *> opened = visibleWindows(fixture.window);
         QWidget &window = opened.isEmpty() ? static_cast<QWidget &>(fixture.window) : *opened.first();

@@ -54,7 +54,7 @@ private Q_SLOTS:
         const Tracker tracker = testtrackers::simple(qPrintable(m_markup));
         window.state().setTrackers(testtrackers::listOf({tracker}));
         window.state().setStatus(m_state);
-        window.showTracker(tracker.id);
+        window.pages().activatePage(Destination::forTracker(tracker.id));
         window.setReminder(m_markup, tracker.id);
         verifyLiteral(window);
     }
@@ -167,3 +167,4 @@ DAYBOOK_TEST(TestMarkupEscaping)
 } // namespace daybook::tst_markupescaping
 
 #include "tst_markupescaping.moc"
+#include "ui/pages/pagearea.h"

@@ -50,7 +50,7 @@ public:
         QObject::connect(&entryActions, &EntryActions::failed, &window.message(), &InlineMessage::showError);
         window.setEntryModel(&model);
         window.state().setStatus(signedInState());
-        window.showPage({Destination::Page::AllEntries});
+        window.pages().activatePage({Destination::Page::AllEntries});
         window.resize(size);
         window.show();
         activate();

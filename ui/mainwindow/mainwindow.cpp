@@ -1,6 +1,5 @@
 #include "ui/mainwindow/mainwindow.h"
 
-#include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/savefiledialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/columnlayout.h"
@@ -11,6 +10,9 @@
 #include "ui/help/userguidewindow.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/bannerarea.h"
+#include "ui/mainwindow/desktopintegration.h"
+#include "ui/mainwindow/leaveconfirmation.h"
+#include "ui/mainwindow/notificationpolicy.h"
 #include "ui/mainwindow/statusbarbuttons.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
@@ -29,16 +31,11 @@
 
 #include <QAction>
 #include <QCloseEvent>
-#include <QDesktopServices>
-#include <QDir>
-#include <QGuiApplication>
 #include <QKeyEvent>
 #include <QMenuBar>
-#include <QMessageBox>
 #include <QStatusBar>
 #include <QTimer>
 #include <QToolButton>
-#include <QUrl>
 
 namespace daybook {
 
@@ -49,22 +46,6 @@ namespace {
 // The keys of saveUiState(). They are stored in the settings file.
 constexpr QLatin1StringView geometryKey("place");
 constexpr QLatin1StringView columnsKey("columns");
-constexpr QLatin1StringView keepRunningKey("keeps-running");
-constexpr QLatin1StringView notificationsKey("notifies");
-
-QString serverRestoredText(const ViewState &viewState)
-{
-    const auto uploaded = static_cast<int>(viewState.service.reuploadedCount);
-    QString text =
-        uploaded > 0
-            ? MainWindow::tr("The server was restored from a backup. %Ln change(s) were uploaded again.",
-                             nullptr, uploaded)
-            : MainWindow::tr(
-                  "The server was restored from a backup. All entries were compared with the server.");
-    if (viewState.lostDeletionCount() > 0 || viewState.entryCounts.conflicts > 0)
-        text += u' ' + MainWindow::tr("Choose View > Errors to review the remaining entries.");
-    return text;
-}
 
 } // namespace
 
@@ -75,7 +56,7 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
 {
     // Connect this first, so that it does not clear a message that the action itself produces.
     for (const QAction *action : findChildren<QAction *>())
-        connect(action, &QAction::triggered, this, &MainWindow::clearTransientMessage);
+        connect(action, &QAction::triggered, this, [this] { m_message->clearTransient(); });
 
     new ScreenFitter(this);
     new ActivationGuard(this);
@@ -83,11 +64,11 @@ MainWindow::MainWindow(const Clock &clock, QWidget *parent)
     m_trackerActions = new TrackerActions(clock, m_state, this);
     m_banners = new BannerArea(m_state, m_actions);
     m_pages = new PageArea(clock, m_state, m_actions, m_banners);
-    m_message = new Toast(m_pages);
+    m_message = new ResultMessage(*m_actions.undo, *m_undoKeys, m_pages);
     m_message->setObjectName(u"windowMessage"_s);
     m_browser = &m_pages->entryPage().browser();
-    m_trayIcon = new TrayIcon(m_state, m_actions, this);
-    m_notificationPolicy = new NotificationPolicy(m_state, this);
+    m_desktop = new DesktopIntegration(m_state, m_actions, this);
+    m_leaveConfirmation = new LeaveConfirmation(*m_pages, *m_trackerActions, *m_desktop, this);
 
     setupUi();
     connectActions();
@@ -110,7 +91,7 @@ void MainWindow::setEntryModel(EntryTableModel *model)
     closeFileDialogs(*this);
     setReminder({}, {});
     m_message->clear();
-    if (!m_viewState.account.isLocalOnly())
+    if (!m_state.status().account.isLocalOnly())
         m_pages->entryPage().form().reset(); // The input belongs to the previous account.
     m_browser->setEntryModel(nullptr);
     m_state.reset();
@@ -120,26 +101,18 @@ void MainWindow::setEntryModel(EntryTableModel *model)
 
 void MainWindow::updateStatus(const ViewState &status)
 {
-    using enum ServiceStatus::Connection;
-    const ViewState previous = std::exchange(m_viewState, status);
-    if (previous.service.connection == Paused && status.service.connection != Paused &&
-        m_message->text() == m_syncErrorText)
-        m_message->clear();
-    if (status.service.repairCount > previous.service.repairCount)
-        m_message->showSuccess(serverRestoredText(status));
+    m_message->updateStatus(status);
     m_actions.updateForState(status);
-    dismissOutdatedConfirmation();
+    m_leaveConfirmation->dismissIfOutdated();
 }
 
 void MainWindow::setReminder(const QString &text, const RecordId &trackerId)
 {
     m_banners->setReminder(text, trackerId);
-    m_notificationPolicy->setReminder(text);
+    m_desktop->notificationPolicy().setReminder(text);
 }
 
-Destination MainWindow::currentPage() const { return m_pages->currentPage(); }
-
-void MainWindow::showPage(const Destination &destination) { m_pages->activatePage(destination); }
+void MainWindow::showTracker(const RecordId &id) { m_pages->activatePage(Destination::forTracker(id)); }
 
 QVariantMap MainWindow::saveUiState() const
 {
@@ -147,8 +120,7 @@ QVariantMap MainWindow::saveUiState() const
     m_pages->saveState(state);
     state[geometryKey] = saveGeometry();
     state[columnsKey] = m_browser->table().columnLayout().saveState();
-    state[keepRunningKey] = m_keepsRunning;
-    state[notificationsKey] = m_showsNotifications;
+    m_desktop->saveState(state);
     return state;
 }
 
@@ -158,15 +130,7 @@ void MainWindow::restoreUiState(const QVariantMap &state)
     fitToScreen(*this);
     m_browser->table().columnLayout().restoreState(state.value(columnsKey).toStringList());
     m_pages->restoreState(state);
-    setDesktopOptions(state.value(notificationsKey, true).toBool(),
-                      state.value(keepRunningKey, false).toBool());
-}
-
-void MainWindow::setDesktopOptions(bool showsNotifications, bool keepsRunning)
-{
-    m_showsNotifications = showsNotifications;
-    m_keepsRunning = keepsRunning;
-    m_notificationPolicy->setEnabled(showsNotifications);
+    m_desktop->restoreState(state);
 }
 
 void MainWindow::showAndActivate()
@@ -179,7 +143,7 @@ void MainWindow::showAndActivate()
 
 void MainWindow::showInBackground()
 {
-    if (!m_trayIcon->isVisible())
+    if (!m_desktop->trayIcon().isVisible())
         showMinimized();
 }
 
@@ -209,56 +173,21 @@ InspectorDock &MainWindow::inspector()
 
 void MainWindow::setInspectorVisible(bool visible) { inspector().setVisible(visible); }
 
-void MainWindow::setProfileNotice(const QString &text) { m_banners->setProfileNotice(text); }
-
+/// Selects the listed entries among the records \p ids. Leaves the Overview, which lists none.
 void MainWindow::selectEntries(const QList<RecordId> &ids)
 {
-    if (!ids.isEmpty() && currentPage().page == Destination::Page::Overview)
+    if (!ids.isEmpty() && m_pages->currentPage().page == Destination::Page::Overview)
         m_pages->showPage({Destination::Page::AllEntries});
     m_browser->table().selectEntries(ids);
 }
 
-void MainWindow::showError(const Error &error) { m_message->showError(errorText(error)); }
-
-void MainWindow::showSuccess(const QString &text) { m_message->showSuccess(text); }
-
-void MainWindow::showUndoable(const QString &text)
-{
-    m_undoableText = text;
-    m_undoKeys->routeToWindow();
-    m_message->showWithButton(text, tr("Undo"), [this] { m_actions.undo->trigger(); });
-}
-
-void MainWindow::withdrawUndoOffer()
-{
-    if (m_message->text() == std::exchange(m_undoableText, {}))
-        m_message->clear();
-}
-
-void MainWindow::showSaved(const QString &text, const QString &path)
-{
-    m_message->showWithButton(text, tr("Open"), [this, path] {
-        if (!QDesktopServices::openUrl(QUrl::fromLocalFile(path)))
-            m_message->showError(tr("No program could open %1. Open it from your file manager.")
-                                     .arg(QDir::toNativeSeparators(path)));
-    });
-}
-
-void MainWindow::showWarning(const QString &text) { m_message->appendError(text); }
-
-void MainWindow::syncFailed(const Error &error)
-{
-    m_syncErrorText = syncErrorText(error);
-    m_message->showError(m_syncErrorText);
-}
-
 void MainWindow::closeEvent(QCloseEvent *event)
 {
-    if (m_keepsRunning && m_trayIcon->isVisible() && !m_isSessionEnding) {
+    if (m_desktop->closesToTray()) {
         Q_EMIT uiStateChanged();
         event->ignore();
         hide();
-    } else if (m_isSessionEnding && m_viewState.isTemporaryProfile) {
+    } else if (m_desktop->isSessionEnding() && m_state.status().isTemporaryProfile) {
         event->accept(); // Emitting closed() would delete the profile without a confirmation.
     } else {
         event->setAccepted(confirmQuit());
@@ -277,13 +206,6 @@ bool MainWindow::eventFilter(QObject *watched, QEvent *event)
         return true;
     }
     return QMainWindow::eventFilter(watched, event);
-}
-
-/// Clears the message about the previous action. A sync error stays until syncing resumes.
-void MainWindow::clearTransientMessage()
-{
-    if (m_message->text() != m_syncErrorText)
-        m_message->clear();
 }
 
 void MainWindow::setupUi()
@@ -356,7 +278,7 @@ void MainWindow::connectPages()
         m_banners->setCurrentPage(destination);
         m_trackerActions->setCurrentTracker(m_pages->currentTrackerId());
     });
-    connect(&m_pages->sidebar(), &Sidebar::destinationChanged, this, &MainWindow::clearTransientMessage);
+    connect(&m_pages->sidebar(), &Sidebar::destinationChanged, m_message, &ResultMessage::clearTransient);
     connect(m_banners, &BannerArea::trackerRequested, this, &MainWindow::showTracker);
 }
 
@@ -386,7 +308,7 @@ void MainWindow::connectTrackerActions()
     connect(&m_pages->entryPage().omissionNotice(), &OmissionNotice::correctionRequested, m_trackerActions,
             &TrackerActions::correctUnits);
     connect(m_trackerActions, &TrackerActions::showTrackerRequested, this, &MainWindow::showTracker);
-    connect(m_trackerActions, &TrackerActions::succeeded, this, &MainWindow::showUndoable);
+    connect(m_trackerActions, &TrackerActions::succeeded, m_message, &ResultMessage::showUndoable);
     connect(m_trackerActions, &TrackerActions::failed, m_message, &InlineMessage::showError);
 }
 
@@ -405,56 +327,14 @@ void MainWindow::connectWidgets()
 
 void MainWindow::connectDesktopIntegration()
 {
-    connect(m_trayIcon, &TrayIcon::openRequested, this, &MainWindow::showAndActivate);
-    connect(qGuiApp, &QGuiApplication::commitDataRequest, this, [this] {
-        m_isSessionEnding = true;
-        // Qt does not report if the logout is canceled, so reset the flag after a while.
-        QTimer::singleShot(std::chrono::minutes(1), this, [this] { m_isSessionEnding = false; });
-    });
-}
-
-bool MainWindow::confirmLeave(const QString &question, const QString &acceptText,
-                              const std::function<void()> &onAccepted, bool discardsInput)
-{
-    const QString warning = m_isSessionEnding ? QString() : pendingWorkWarning(discardsInput);
-    if (warning.isEmpty()) {
-        onAccepted();
-        return true;
-    }
-    showAndActivate();
-    m_leaveConfirmation = openConfirmation(this, question, warning, acceptText, onAccepted);
-    m_isWarningOutdated = [this, warning, discardsInput] {
-        return pendingWorkWarning(discardsInput) != warning;
-    };
-    return false;
-}
-
-QString MainWindow::pendingWorkWarning(bool discardsInput) const
-{
-    auto [warnings, hasUnsavedEdit] = m_pendingWork ? m_pendingWork() : PendingWork();
-    if (discardsInput && (hasUnsavedEdit || m_pages->unsavedInputCount() > 0))
-        warnings << tr("The entry that you are adding or editing has not been saved.");
-    if (discardsInput && m_trackerActions->hasUnsavedChanges())
-        warnings << tr("The tracker that you are editing has not been saved.");
-    warnings.removeAll(QString());
-    return warnings.join(QLatin1Char(' '));
-}
-
-int MainWindow::unsavedInputCount() const
-{
-    const bool hasUnsavedEdit = m_pendingWork && m_pendingWork().hasUnsavedEdit;
-    return m_pages->unsavedInputCount() + int{hasUnsavedEdit} + int{m_trackerActions->hasUnsavedChanges()};
-}
-
-void MainWindow::dismissOutdatedConfirmation()
-{
-    if (m_leaveConfirmation && m_leaveConfirmation->isVisible() && m_isWarningOutdated())
-        m_leaveConfirmation->reject();
+    connect(&m_desktop->trayIcon(), &TrayIcon::openRequested, this, &MainWindow::showAndActivate);
+    connect(m_desktop, &DesktopIntegration::optionsChosen, this, &MainWindow::uiStateChanged);
+    connect(m_leaveConfirmation, &LeaveConfirmation::aboutToAsk, this, &MainWindow::showAndActivate);
 }
 
 bool MainWindow::confirmQuit()
 {
-    return confirmLeave(tr("Quit now?"), tr("&Quit"), [this] { quit(); });
+    return m_leaveConfirmation->confirm(tr("Quit now?"), tr("&Quit"), [this] { quit(); });
 }
 
 } // namespace daybook

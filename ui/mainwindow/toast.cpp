@@ -44,8 +44,10 @@ void Toast::place()
     const QRect area = parentWidget()->rect().adjusted(line, 0, -line, -line / 2);
     // The size hint of a wrapping label assumes short lines.
     int wanted = fontMetrics().size(0, text()).width() + 6 * line;
-    for (const QPushButton *button : findChildren<QPushButton *>())
-        wanted += button->isHidden() ? 0 : button->sizeHint().width() + line;
+    for (const QPushButton *button : findChildren<QPushButton *>()) {
+        if (!button->isHidden())
+            wanted += button->sizeHint().width() + line;
+    }
     const int width = std::min({wanted, area.width(), 50 * line});
     const int height = std::max(heightForWidth(width), minimumSizeHint().height());
     setGeometry(area.center().x() - width / 2, area.bottom() - height, width, height);

@@ -7,7 +7,7 @@
 namespace daybook {
 
 /// Shows a message over the bottom of its parent, so that the page does not move.
-class Toast final : public InlineMessage
+class Toast : public InlineMessage
 {
     Q_OBJECT
 

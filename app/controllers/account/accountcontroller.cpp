@@ -2,9 +2,10 @@
 
 #include "app/controllers/preferences.h"
 #include "app/profile/accountregistry.h"
-#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/account/accountprompts.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/actions/mainwindowactions.h"
+#include "ui/mainwindow/leaveconfirmation.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/prompts.h"
 
@@ -15,17 +16,21 @@
 namespace daybook {
 
 AccountController::AccountController(ProfilePaths paths, Preferences &preferences, Database &database,
-                                     MainWindow &window, QObject *parent)
+                                     const MainWindowActions &actions,
+                                     const LeaveConfirmation &leaveConfirmation, ResultMessage &message,
+                                     QWidget &window, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_preferences(preferences),
       m_database(database),
+      m_leaveConfirmation(leaveConfirmation),
+      m_message(message),
       m_window(window),
       m_transfer(m_paths),
       m_removal(m_paths, database, window)
 {
     connectSignOut();
-    connectLocalEntries();
+    connectLocalEntries(actions);
 }
 
 void AccountController::startMaintenance()
@@ -38,7 +43,7 @@ void AccountController::startMaintenance()
 void AccountController::reload()
 {
     const Account previous = account();
-    const int inputCount = m_window.unsavedInputCount();
+    const int inputCount = m_leaveConfirmation.unsavedInputCount();
     if (const auto reloaded = m_database.reload(); !reloaded)
         Q_EMIT failed(reloaded.error());
     if (account().id != previous.id)
@@ -46,8 +51,8 @@ void AccountController::reload()
     else if (hasLocalRecords())
         updateLocalEntryCount();
     // The notice must not reveal the input or the name of the previous account.
-    if (account() != previous && m_window.unsavedInputCount() < inputCount)
-        m_window.showWarning(tr("Another program changed the account, so the unsaved input was discarded."));
+    if (account() != previous && m_leaveConfirmation.unsavedInputCount() < inputCount)
+        m_message.showWarning(tr("Another program changed the account, so the unsaved input was discarded."));
 }
 
 void AccountController::updateLocalEntryCount()
@@ -82,9 +87,9 @@ void AccountController::finishSignIn(const SignInResult &result, bool isSignUp)
     if (result.outcome == SignInResult::Outcome::ServerChanged) {
         const QString &origin = result.account.serverOrigin;
         if (result.arePreviousTokensRemoved)
-            m_window.showSuccess(tr("The server address is now %1.").arg(origin));
+            m_message.showSuccess(tr("The server address is now %1.").arg(origin));
         else
-            m_window.message().showError(
+            m_message.showError(
                 tr("The server address is now %1. The previous session is no longer used, but "
                    "could not be removed from this device.")
                     .arg(origin));
@@ -98,10 +103,10 @@ void AccountController::connectSignOut()
             &AccountController::updateLocalEntryCount);
     connect(&m_database.accounts(), &AccountManager::sessionEnded, this, [this](const EndedSession &session) {
         if (!session.removal)
-            m_window.showWarning(tr("The previous session could not be removed from this device. Check that "
-                                    "the keychain is unlocked, then restart Daybook to try again."));
+            m_message.showWarning(tr("The previous session could not be removed from this device. Check that "
+                                     "the keychain is unlocked, then restart Daybook to try again."));
         if (session.hadTokens && !session.isRevoked)
-            m_window.showWarning(
+            m_message.showWarning(
                 tr("The server did not confirm the sign-out, so the previous session may still "
                    "be valid. To end it, sign in and choose Account > Devices and API Tokens."));
     });
@@ -111,17 +116,16 @@ void AccountController::connectSignOut()
         m_signOutProgress.reset();
         showMoveProgress();
         if (!result && result.error().kind == ErrorKind::Canceled)
-            m_window.showWarning(
+            m_message.showWarning(
                 tr("Discarding was stopped. The remaining changes are synced when you sign in again."));
         else if (!result)
             Q_EMIT failed(result.error());
     });
 }
 
-void AccountController::connectLocalEntries()
+void AccountController::connectLocalEntries(const MainWindowActions &actions)
 {
-    connect(m_window.windowActions().moveLocalEntries, &QAction::triggered, this,
-            [this] { askAboutLocalEntries(true); });
+    connect(actions.moveLocalEntries, &QAction::triggered, this, [this] { askAboutLocalEntries(true); });
     connect(&m_database, &Database::accountAboutToChange, &m_transfer, &AccountTransferJob::cancelMove);
     connect(&m_transfer, &AccountTransferJob::entriesMoved, this, [this] {
         m_database.reloadRecords();
@@ -140,7 +144,7 @@ bool AccountController::prepareAccountChange()
 {
     if (!resumeMove())
         return true;
-    m_window.showWarning(
+    m_message.showWarning(
         tr("Entries are still being moved into this account. Try again after the move has finished."));
     return false;
 }
@@ -247,9 +251,9 @@ void AccountController::askAboutReplacedAccount(const SignedOutAccount &summary)
 /// Warns that this device has entries or trackers of a signed-out account with the current username.
 void AccountController::warnAboutOrphanedAccount(const SignedOutAccount &summary)
 {
-    m_window.message().showError(tr("This device has data of an earlier account “%1” at %2. Choose Account > "
-                                    "Switch Account to see how to upload or export it.")
-                                     .arg(summary.account.username, summary.account.serverOrigin));
+    m_message.showError(tr("This device has data of an earlier account “%1” at %2. Choose Account > "
+                           "Switch Account to see how to upload or export it.")
+                            .arg(summary.account.username, summary.account.serverOrigin));
 }
 
 void AccountController::moveLocalEntries(const QList<AccountId> &sources)
@@ -282,8 +286,8 @@ void AccountController::showMoveProgress()
         new ProgressDialog(m_window.windowTitle(), tr("Moving entries into the account…"), &m_window));
     connect(m_moveProgress.get(), &QProgressDialog::canceled, this, [this] {
         m_transfer.cancelMove();
-        m_window.showWarning(tr("The move was paused. To move the remaining entries now, choose Account > "
-                                "Move Local Entries to Account."));
+        m_message.showWarning(tr("The move was paused. To move the remaining entries now, choose Account > "
+                                 "Move Local Entries to Account."));
     });
 }
 

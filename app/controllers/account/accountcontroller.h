@@ -13,9 +13,11 @@
 namespace daybook {
 
 class Database;
-class MainWindow;
+class LeaveConfirmation;
 class Preferences;
 class ProgressDialog;
+class ResultMessage;
+struct MainWindowActions;
 
 /// Carries out the work that follows a sign-in or sign-out, and that can continue when the account changes:
 /// moving local entries into an account, exporting or discarding unsynced changes, and removing data.
@@ -28,9 +30,10 @@ class AccountController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p preferences, \p database and \p window must outlive the controller.
-    AccountController(ProfilePaths paths, Preferences &preferences, Database &database, MainWindow &window,
-                      QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    AccountController(ProfilePaths paths, Preferences &preferences, Database &database,
+                      const MainWindowActions &actions, const LeaveConfirmation &leaveConfirmation,
+                      ResultMessage &message, QWidget &window, QObject *parent = nullptr);
 
     /// Starts purging expired data and resuming interrupted moves and account removals in the background.
     void startMaintenance();
@@ -73,7 +76,7 @@ Q_SIGNALS:
 
 private:
     void connectSignOut();
-    void connectLocalEntries();
+    void connectLocalEntries(const MainWindowActions &actions);
     void showSignOutProgress(const QString &text, const std::function<void()> &stop);
     void finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
@@ -90,7 +93,9 @@ private:
     ProfilePaths m_paths;
     Preferences &m_preferences;
     Database &m_database;
-    MainWindow &m_window;
+    const LeaveConfirmation &m_leaveConfirmation;
+    ResultMessage &m_message;
+    QWidget &m_window;
     AccountTransferJob m_transfer;
     DataRemovalController m_removal;
     DialogPointer<ProgressDialog> m_moveProgress;

@@ -11,7 +11,9 @@
 #include "ui/account/deleteaccountdialog.h"
 #include "ui/account/newtokendialog.h"
 #include "ui/account/tokensecretdialog.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/actions/mainwindowactions.h"
+#include "ui/mainwindow/leaveconfirmation.h"
+#include "ui/mainwindow/resultmessage.h"
 
 #include <DaybookSync/Database>
 
@@ -23,23 +25,24 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 CredentialController::CredentialController(const Clock &clock, Database &database, const EntryStore &store,
-                                           MainWindow &window, AccountController &accounts, QObject *parent)
+                                           const MainWindowActions &actions,
+                                           LeaveConfirmation &leaveConfirmation, ResultMessage &message,
+                                           QWidget &window, AccountController &accounts, QObject *parent)
     : QObject(parent),
       m_clock(clock),
       m_database(database),
       m_store(store),
+      m_leaveConfirmation(leaveConfirmation),
+      m_message(message),
       m_window(window),
       m_accounts(accounts)
 {
-    connect(window.windowActions().addPhone, &QAction::triggered, this,
-            &CredentialController::openAddPhoneDialog);
-    connect(window.windowActions().changePassword, &QAction::triggered, this,
-            &CredentialController::openPasswordDialog);
-    connect(window.windowActions().credentials, &QAction::triggered, this,
-            &CredentialController::openCredentialsDialog);
-    connect(window.windowActions().deleteAccount, &QAction::triggered, this, [this] {
-        m_window.confirmLeave(tr("Deleting the account signs you out. Continue?"), tr("C&ontinue"),
-                              [this] { openDeletionDialog(); });
+    connect(actions.addPhone, &QAction::triggered, this, &CredentialController::openAddPhoneDialog);
+    connect(actions.changePassword, &QAction::triggered, this, &CredentialController::openPasswordDialog);
+    connect(actions.credentials, &QAction::triggered, this, &CredentialController::openCredentialsDialog);
+    connect(actions.deleteAccount, &QAction::triggered, this, [this] {
+        m_leaveConfirmation.confirm(tr("Deleting the account signs you out. Continue?"), tr("C&ontinue"),
+                                    [this] { openDeletionDialog(); });
     });
 }
 
@@ -91,7 +94,7 @@ void CredentialController::changePassword(const QString &currentPassword, const 
     const auto onSuccess = [this, dialog = m_passwordDialog] {
         if (dialog)
             dialog->accept();
-        m_window.showSuccess(tr("Your password was changed, and your other devices were signed out."));
+        m_message.showSuccess(tr("Your password was changed, and your other devices were signed out."));
         offerRevocation(tokensAffectedByPasswordChange);
     };
     const auto onError = [this, dialog = m_passwordDialog](const AccountError &error) {
@@ -104,7 +107,7 @@ void CredentialController::changePassword(const QString &currentPassword, const 
         if (dialog)
             dialog->showError(formError);
         else
-            m_window.showWarning(tr("The password change was not confirmed. %1").arg(formError.text));
+            m_message.showWarning(tr("The password change was not confirmed. %1").arg(formError.text));
     };
     request(onSuccess, onError, &AccountManager::changePassword, currentPassword, newPassword);
 }
@@ -123,14 +126,14 @@ void CredentialController::openDeletionDialog()
 void CredentialController::deleteAccount(const QString &password)
 {
     // Signing out destroys this controller.
-    const auto onSuccess = [&database = m_database, &window = m_window, dialog = m_deletionDialog] {
+    const auto onSuccess = [&database = m_database, &message = m_message, dialog = m_deletionDialog] {
         if (dialog)
             dialog->accept();
         const Result<void> signedOut = database.signOut();
-        window.showSuccess(tr("The account was deleted. To export or remove the copy on this device, choose "
-                              "Account > Sign In."));
+        message.showSuccess(tr("The account was deleted. To export or remove the copy on this device, choose "
+                               "Account > Sign In."));
         if (!signedOut)
-            window.showError(signedOut.error());
+            message.showError(signedOut.error());
     };
     const auto onError = [this, dialog = m_deletionDialog](const AccountError &error) {
         QString text = toFormError(error).text;
@@ -142,7 +145,7 @@ void CredentialController::deleteAccount(const QString &password)
         if (dialog)
             dialog->showError(text);
         else
-            m_window.showWarning(text);
+            m_message.showWarning(text);
     };
     request(onSuccess, onError, &AccountManager::deleteAccount, password);
 }
@@ -229,7 +232,7 @@ void CredentialController::revoke(const QList<Credential> &credentials)
         else if (m_credentialsDialog)
             loadCredentials();
         else if (credential.isApiToken())
-            m_window.showSuccess(tr("The API tokens were revoked."));
+            m_message.showSuccess(tr("The API tokens were revoked."));
     };
     const auto onError = [this, onSuccess](const AccountError &error) {
         if (error.kind == ErrorKind::NotFound) // Another device or an earlier attempt has revoked it.
@@ -248,7 +251,7 @@ void CredentialController::showAccessWarning(const QString &text)
     if (m_credentialsDialog)
         m_credentialsDialog->showError(text);
     else
-        m_window.showWarning(text);
+        m_message.showWarning(text);
 }
 
 QWidget *CredentialController::dialogParent() const
@@ -299,7 +302,7 @@ void CredentialController::openAddPhoneDialog()
 {
     const Result<TrackerList> trackers = m_store.trackers();
     if (!trackers)
-        return m_window.showWarning(toFormError(trackers.error()).text);
+        return m_message.showWarning(toFormError(trackers.error()).text);
     m_addPhoneDialog =
         new AddPhoneDialog(QUrl(m_database.account().serverOrigin), trackers->ordered(), &m_window);
     m_addPhoneDialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -334,7 +337,7 @@ void CredentialController::waitForPhone(const QPointer<AddPhoneDialog> &dialog, 
         if (!dialog || std::ranges::find(devices, id, &Credential::id) == devices.end())
             return waitForPhone(dialog, id, expiresAt);
         dialog->accept();
-        m_window.showSuccess(tr("The phone is connected."));
+        m_message.showSuccess(tr("The phone is connected."));
     };
     QTimer::singleShot(std::chrono::seconds(2), this, [this, onListed] {
         request(

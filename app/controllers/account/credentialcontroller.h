@@ -16,8 +16,10 @@ class CredentialsDialog;
 class Database;
 class DeleteAccountDialog;
 class EntryStore;
-class MainWindow;
+class LeaveConfirmation;
 class NewTokenDialog;
+class ResultMessage;
+struct MainWindowActions;
 
 /// Carries out Change Password, Delete Account, Add Phone, and Devices and API Tokens by connecting their
 /// dialogs to AccountManager.
@@ -29,9 +31,11 @@ class CredentialController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p clock, \p database, \p store, \p window and \p accounts must outlive the controller.
-    CredentialController(const Clock &clock, Database &database, const EntryStore &store, MainWindow &window,
-                         AccountController &accounts, QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    CredentialController(const Clock &clock, Database &database, const EntryStore &store,
+                         const MainWindowActions &actions, LeaveConfirmation &leaveConfirmation,
+                         ResultMessage &message, QWidget &window, AccountController &accounts,
+                         QObject *parent = nullptr);
     ~CredentialController() override;
 
 private:
@@ -65,7 +69,9 @@ private:
     const Clock &m_clock;
     Database &m_database;
     const EntryStore &m_store;
-    MainWindow &m_window;
+    LeaveConfirmation &m_leaveConfirmation;
+    ResultMessage &m_message;
+    QWidget &m_window;
     AccountController &m_accounts;
     QPointer<AddPhoneDialog> m_addPhoneDialog;
     QPointer<ChangePasswordDialog> m_passwordDialog;

@@ -4,12 +4,14 @@
 #include "app/controllers/account/accounterrortext.h"
 #include "app/jobs/whenfinished.h"
 #include "app/profile/accountregistry.h"
-#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/account/accountprompts.h"
 #include "ui/account/signindialog.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/leaveconfirmation.h"
+#include "ui/mainwindow/resultmessage.h"
+#include "ui/presentation/accountstate.h"
 
 #include <DaybookSync/Database>
 
@@ -19,36 +21,42 @@
 
 namespace daybook {
 
-SignInController::SignInController(ProfilePaths paths, Database &database, MainWindow &window,
-                                   AccountController &accounts, QObject *parent)
+SignInController::SignInController(ProfilePaths paths, Database &database, const MainWindowActions &actions,
+                                   const AccountState &state, EntryBrowser &browser,
+                                   LeaveConfirmation &leaveConfirmation, ResultMessage &message,
+                                   QWidget &window, AccountController &accounts, QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_database(database),
+      m_state(state),
+      m_browser(browser),
+      m_leaveConfirmation(leaveConfirmation),
+      m_message(message),
       m_window(window),
       m_accounts(accounts)
 {
-    const MainWindowActions &actions = window.windowActions();
     connect(actions.signIn, &QAction::triggered, this, [this] { signIn(m_database.account()); });
     connect(actions.switchAccount, &QAction::triggered, this, [this] { signIn({}); });
     connect(actions.changeServer, &QAction::triggered, this, &SignInController::changeServer);
     connect(actions.certificate, &QAction::triggered, this,
-            [this] { askAboutCertificate(m_window.state().status().service.untrustedCertificate.value()); });
+            [this] { askAboutCertificate(m_state.status().service.untrustedCertificate.value()); });
 }
 
 void SignInController::signIn(const Account &account)
 {
-    if (m_window.state().status().isTemporaryProfile)
-        return m_window.message().showError(
-            tr("A temporary profile cannot sign in. Sign in from the main window."));
-    // The user may sign in to another account, which discards the input.
-    m_window.confirmLeave(
+    if (m_state.status().isTemporaryProfile)
+        return m_message.showError(tr("A temporary profile cannot sign in. Sign in from the main window."));
+    // The user may sign in to another account, which discards the input unless it belongs to no account.
+    using enum LeaveConfirmation::Input;
+    const auto input = m_database.account().isLocalOnly() ? Kept : Discarded;
+    m_leaveConfirmation.confirm(
         tr("Sign in now? Switching to another account discards unsaved input."), tr("Sign &In"),
-        [this, account] { openDialog(account); }, !m_database.account().isLocalOnly());
+        [this, account] { openDialog(account); }, input);
 }
 
 void SignInController::changeServer()
 {
-    m_window.confirmLeave(tr("Change the server address now?"), tr("&Change Address"), [this] {
+    m_leaveConfirmation.confirm(tr("Change the server address now?"), tr("&Change Address"), [this] {
         if (m_dialog || !m_accounts.prepareAccountChange())
             return;
         createDialog(m_database.account(), false);
@@ -62,10 +70,10 @@ void SignInController::openDialog(const Account &account)
     if (m_dialog || !m_accounts.prepareAccountChange())
         return;
     const Account current = m_database.account();
-    const bool hasEntries =
-        m_window.browser().table().model()->rowCount() > 0 ||
-        std::ranges::any_of(m_window.state().trackers().listed(),
-                            [](const Tracker &tracker) { return tracker.stored.latestEntryAt.has_value(); });
+    const bool hasEntries = m_browser.table().model()->rowCount() > 0 ||
+                            std::ranges::any_of(m_state.trackers().listed(), [](const Tracker &tracker) {
+                                return tracker.stored.latestEntryAt.has_value();
+                            });
     createDialog(account, current.isLocalOnly() && hasEntries);
     if (const auto summary = summarizeAccounts(m_paths)) { // The list affects the size of the dialog.
         m_dialog->setSignedOutAccounts(summary->signedOutAccounts);
@@ -130,7 +138,7 @@ void SignInController::showError(const AccountError &error)
     if (m_dialog)
         m_dialog->showError(formError.text, formError.field);
     else
-        m_window.message().showError(formError.text);
+        m_message.showError(formError.text);
 }
 
 void SignInController::finish(const SignInResult &result, bool isSignUp)
@@ -144,7 +152,7 @@ void SignInController::finish(const SignInResult &result, bool isSignUp)
                 tr("This server has a different account, so the address was not changed. If the server "
                    "lost its database, sign in with Account > Switch Account to upload your entries."));
     } else {
-        m_window.message().clear();
+        m_message.clear();
         if (m_dialog)
             m_dialog->accept();
         m_accounts.finishSignIn(result, isSignUp);
@@ -157,7 +165,7 @@ void SignInController::askAboutCertificate(const ServerCertificate &certificate)
     openCertificatePrompt(
         m_dialog ? static_cast<QWidget *>(m_dialog.get()) : &m_window, certificate, [this, certificate] {
             if (const auto trusted = m_database.accounts().trustCertificate(certificate); !trusted)
-                m_window.showError(trusted.error());
+                m_message.showError(trusted.error());
             if (m_dialog)
                 m_dialog->submit();
         });

@@ -10,9 +10,13 @@
 namespace daybook {
 
 class AccountController;
+class AccountState;
 class Database;
-class MainWindow;
+class EntryBrowser;
+class LeaveConfirmation;
+class ResultMessage;
 class SignInDialog;
+struct MainWindowActions;
 
 /// Carries out Sign In, Switch Account, Change Server Address and Review Certificate.
 ///
@@ -23,8 +27,10 @@ class SignInController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller.
-    SignInController(ProfilePaths paths, Database &database, MainWindow &window, AccountController &accounts,
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    SignInController(ProfilePaths paths, Database &database, const MainWindowActions &actions,
+                     const AccountState &state, EntryBrowser &browser, LeaveConfirmation &leaveConfirmation,
+                     ResultMessage &message, QWidget &window, AccountController &accounts,
                      QObject *parent = nullptr);
 
     /// Opens the dialog with the server and username of \p account, which is empty for another account. Asks
@@ -42,7 +48,11 @@ private:
 
     ProfilePaths m_paths;
     Database &m_database;
-    MainWindow &m_window;
+    const AccountState &m_state;
+    EntryBrowser &m_browser;
+    LeaveConfirmation &m_leaveConfirmation;
+    ResultMessage &m_message;
+    QWidget &m_window;
     AccountController &m_accounts;
     DialogPointer<SignInDialog> m_dialog;
     AccountFuture<SignInResult> m_request; ///< The latest request of the dialog.

@@ -2,24 +2,28 @@
 
 #include "app/controllers/account/accountcontroller.h"
 #include "app/controllers/accountsession.h"
-#include "sync/internal/widgets/inlinemessage.h"
 #include "ui/account/signoutdialog.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/actions/mainwindowactions.h"
+#include "ui/mainwindow/leaveconfirmation.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAction>
 
 namespace daybook {
 
-SignOutController::SignOutController(AccountSession &session, MainWindow &window, AccountController &accounts,
-                                     QObject *parent)
+SignOutController::SignOutController(AccountSession &session, const MainWindowActions &actions,
+                                     LeaveConfirmation &leaveConfirmation, ResultMessage &message,
+                                     QWidget &window, AccountController &accounts, QObject *parent)
     : QObject(parent),
       m_session(session),
+      m_leaveConfirmation(leaveConfirmation),
+      m_message(message),
       m_window(window),
       m_accounts(accounts)
 {
-    connect(window.windowActions().signOut, &QAction::triggered, this, [this] {
-        m_window.confirmLeave(tr("Sign out now?"), tr("Sign &Out"), [this] { openDialog(); });
+    connect(actions.signOut, &QAction::triggered, this, [this] {
+        m_leaveConfirmation.confirm(tr("Sign out now?"), tr("Sign &Out"), [this] { openDialog(); });
     });
     connect(&accounts, &AccountController::signOutFailed, this, &SignOutController::showError);
 }
@@ -31,9 +35,8 @@ void SignOutController::openDialog()
     // The window's status is throttled, so it may be outdated.
     const ViewState state = m_session.recentViewState();
     if (!state.isQueueKnown) {
-        m_window.message().showError(
-            tr("You are still signed in because Daybook could not check for unsynced "
-               "changes. Check the database in the Diagnostics tab of the Sync Inspector."));
+        m_message.showError(tr("You are still signed in because Daybook could not check for unsynced "
+                               "changes. Check the database in the Diagnostics tab of the Sync Inspector."));
         return;
     }
     auto *dialog = new SignOutDialog(state, &m_window);
@@ -72,7 +75,7 @@ void SignOutController::showError(const Error &error)
                                 ? tr("You are still signed in, and no changes were discarded.")
                                 : errorText(error));
     else
-        m_window.showError(error);
+        m_message.showError(error);
 }
 
 } // namespace daybook

@@ -8,9 +8,11 @@ namespace daybook {
 
 class AccountController;
 class AccountSession;
-class MainWindow;
+class LeaveConfirmation;
+class ResultMessage;
 class SignOutDialog;
 struct Error;
+struct MainWindowActions;
 struct ViewState;
 
 /// Opens the sign-out dialog of one account and keeps it current.
@@ -22,9 +24,10 @@ class SignOutController final : public QObject
     Q_OBJECT
 
 public:
-    /// The objects passed by reference must outlive the controller.
-    SignOutController(AccountSession &session, MainWindow &window, AccountController &accounts,
-                      QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    SignOutController(AccountSession &session, const MainWindowActions &actions,
+                      LeaveConfirmation &leaveConfirmation, ResultMessage &message, QWidget &window,
+                      AccountController &accounts, QObject *parent = nullptr);
 
 private:
     void openDialog();
@@ -32,7 +35,9 @@ private:
     void showError(const Error &error);
 
     AccountSession &m_session;
-    MainWindow &m_window;
+    LeaveConfirmation &m_leaveConfirmation;
+    ResultMessage &m_message;
+    QWidget &m_window;
     AccountController &m_accounts;
     DialogPointer<SignOutDialog> m_dialog;
 };

@@ -1,20 +1,22 @@
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 
 #include "app/controllers/accountsession.h"
+#include "ui/actions/mainwindowactions.h"
 #include "ui/diagnostics/comparisondialog.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAction>
 
 namespace daybook {
 
-ComparisonController::ComparisonController(AccountSession &session, MainWindow &window, QObject *parent)
+ComparisonController::ComparisonController(AccountSession &session, const MainWindowActions &actions,
+                                           const AccountState &state, QWidget &window, QObject *parent)
     : QObject(parent),
       m_session(session),
+      m_state(state),
       m_window(window)
 {
-    const MainWindowActions &actions = window.windowActions();
     connect(actions.compareWithServer, &QAction::triggered, this, &ComparisonController::openDialog);
     connect(actions.workOffline, &QAction::triggered, this, &ComparisonController::stop);
 }
@@ -33,7 +35,7 @@ void ComparisonController::openDialog()
 
 void ComparisonController::compare()
 {
-    m_dialog->setTrackers(m_window.state().trackers());
+    m_dialog->setTrackers(m_state.trackers());
     m_dialog->showProgress(0);
     m_queue.run([&accounts = m_session.database().accounts(), id = m_session.account().id](
                     const Progress &progress) { return accounts.compareWithServer(id, progress); },

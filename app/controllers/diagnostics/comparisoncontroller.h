@@ -8,8 +8,9 @@
 namespace daybook {
 
 class AccountSession;
+class AccountState;
 class ComparisonDialog;
-class MainWindow;
+struct MainWindowActions;
 
 /// Carries out Compare with Server: runs the comparison in the background, shows its result in a
 /// ComparisonDialog, and starts the repair. Lives on the GUI thread.
@@ -18,8 +19,9 @@ class ComparisonController final : public QObject
     Q_OBJECT
 
 public:
-    /// \p session and \p window must outlive the controller.
-    ComparisonController(AccountSession &session, MainWindow &window, QObject *parent = nullptr);
+    /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
+    ComparisonController(AccountSession &session, const MainWindowActions &actions, const AccountState &state,
+                         QWidget &window, QObject *parent = nullptr);
 
 private:
     void openDialog();
@@ -28,7 +30,8 @@ private:
     void stop();
 
     AccountSession &m_session;
-    MainWindow &m_window;
+    const AccountState &m_state;
+    QWidget &m_window;
     DialogPointer<ComparisonDialog> m_dialog;
     QMetaObject::Connection m_repairConnection; ///< Set while the dialog waits for the repair.
     JobQueue m_queue;

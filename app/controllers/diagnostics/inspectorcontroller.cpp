@@ -4,31 +4,28 @@
 #include "app/controllers/entrycontroller.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/mainwindow/bannerarea.h"
-#include "ui/mainwindow/mainwindow.h"
+#include "ui/mainwindow/resultmessage.h"
+#include "ui/presentation/accountstate.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 
 namespace daybook {
 
-InspectorController::InspectorController(AccountSession &session, MainWindow &window,
+InspectorController::InspectorController(AccountSession &session, const AccountState &state,
+                                         const BannerArea &banners, ResultMessage &message,
                                          EntryController &entries, Diagnostics &diagnostics, QObject *parent)
     : QObject(parent),
       m_session(session),
-      m_window(window),
+      m_state(state),
+      m_message(message),
       m_entries(entries),
       m_database(session.database()),
       m_diagnostics(diagnostics)
 {
-    connect(&window, &MainWindow::inspectorCreated, this, &InspectorController::connectInspector);
-    connect(&window.banners(), &BannerArea::inspectorResetRequested, this, [this] {
+    connect(&banners, &BannerArea::inspectorResetRequested, this, [this] {
         m_database.setFaults({});
         m_database.setSingleStepping(false);
     });
-    if (!window.hasInspector())
-        return;
-    connectInspector();
-    if (m_inspector->diagnostics().isVisible())
-        m_diagnostics.loadMetrics(diagnosticsContext());
 }
 
 InspectorController::~InspectorController()
@@ -38,17 +35,17 @@ InspectorController::~InspectorController()
         m_inspector->syncInspector().setHooks({});
 }
 
-void InspectorController::connectInspector()
+void InspectorController::setInspector(InspectorDock &inspector)
 {
-    m_inspector = &m_window.inspector();
+    m_inspector = &inspector;
     m_inspector->syncInspector().setHooks({
         .describeRecord =
             [this](const Collection &collection, const Fields &fields) {
-                return headlineText(collection, fields, m_window.state().trackers(), QLocale());
+                return headlineText(collection, fields, m_state.trackers(), QLocale());
             },
         .confirmDiscard = [this](const RecordId &id) { m_entries.confirmDiscard(id); },
         .showError = [this](SyncInspector::Task task, const Error &error) { showError(task, error); },
-        .showSuccess = [this](const QString &text) { m_window.showSuccess(text); },
+        .showSuccess = [this](const QString &text) { m_message.showSuccess(text); },
     });
     connect(m_inspector, &InspectorDock::secondDeviceRequested, this,
             &InspectorController::secondDeviceRequested);
@@ -58,14 +55,16 @@ void InspectorController::connectInspector()
             [this] { m_diagnostics.loadMetrics(diagnosticsContext()); });
     connect(&view, &DiagnosticsView::saveReportRequested, this,
             [this](const QString &path) { m_diagnostics.saveReport(diagnosticsContext(), path); });
+    if (view.isVisible())
+        m_diagnostics.loadMetrics(diagnosticsContext());
 }
 
 void InspectorController::showError(SyncInspector::Task task, const Error &error)
 {
     switch (task) {
-    case SyncInspector::Task::ReadQueue: m_window.showWarning(diagnosticsErrorText(error)); break;
-    case SyncInspector::Task::ExportTraffic: m_window.showWarning(errorText(error)); break;
-    case SyncInspector::Task::ChangeRecord: m_window.showError(error); Q_EMIT storeFailed(error);
+    case SyncInspector::Task::ReadQueue: m_message.showWarning(diagnosticsErrorText(error)); break;
+    case SyncInspector::Task::ExportTraffic: m_message.showWarning(errorText(error)); break;
+    case SyncInspector::Task::ChangeRecord: m_message.showError(error); Q_EMIT storeFailed(error);
     }
 }
 

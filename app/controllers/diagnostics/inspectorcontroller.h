@@ -7,10 +7,12 @@
 namespace daybook {
 
 class AccountSession;
+class AccountState;
+class BannerArea;
 class Database;
 class EntryController;
 class InspectorDock;
-class MainWindow;
+class ResultMessage;
 
 /// Gives the Sync Inspector the tracker names, prompts and diagnostics of one account. Lives on the GUI
 /// thread.
@@ -20,10 +22,14 @@ class InspectorController final : public QObject
 
 public:
     /// The objects passed by reference must outlive the controller.
-    InspectorController(AccountSession &session, MainWindow &window, EntryController &entries,
-                        Diagnostics &diagnostics, QObject *parent = nullptr);
+    InspectorController(AccountSession &session, const AccountState &state, const BannerArea &banners,
+                        ResultMessage &message, EntryController &entries, Diagnostics &diagnostics,
+                        QObject *parent = nullptr);
     /// Abandons the account's jobs in Diagnostics.
     ~InspectorController() override;
+
+    /// Connects \p inspector, which must outlive the controller. Call this once, as soon as the dock exists.
+    void setInspector(InspectorDock &inspector);
 
 Q_SIGNALS:
     void secondDeviceRequested();
@@ -31,16 +37,16 @@ Q_SIGNALS:
     void storeFailed(const daybook::Error &error);
 
 private:
-    void connectInspector();
     void showError(SyncInspector::Task task, const Error &error);
     Diagnostics::Context diagnosticsContext() const;
 
     AccountSession &m_session;
-    MainWindow &m_window;
+    const AccountState &m_state;
+    ResultMessage &m_message;
     EntryController &m_entries;
     Database &m_database;
     Diagnostics &m_diagnostics;
-    InspectorDock *m_inspector = nullptr; ///< Null until the window has created it.
+    InspectorDock *m_inspector = nullptr; ///< Null until setInspector() is called.
 };
 
 } // namespace daybook

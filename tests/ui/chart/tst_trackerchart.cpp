@@ -176,7 +176,7 @@ private Q_SLOTS:
         const Entry entry = SyntheticEntrySource::entry(4);
         fixture.setTrackers({SyntheticEntrySource::tracker().name});
         QSignalSpy requests(&fixture.window.pages().entryPage(), &EntryPage::statisticsRequested);
-        fixture.window.showTracker(entry.fields.trackerId);
+        fixture.window.pages().activatePage(Destination::forTracker(entry.fields.trackerId));
         const auto request = requests.last().first().value<std::optional<StatisticsRequest>>();
         QVERIFY(request);
         fixture.window.pages().entryPage().setStatistics(

@@ -260,7 +260,7 @@ private Q_SLOTS:
         auto *label = m_fixture->table().viewport()->findChild<QLabel *>();
         auto *showAllButton = m_fixture->table().viewport()->findChild<QPushButton *>();
         const QString unfilteredText = label->text();
-        window().showPage({page});
+        window().pages().activatePage({page});
         this->searchEdit()->setText(search);
         WAIT_COMPARE(m_fixture->model.filter().search, search);
         QCOMPARE(label->text() != unfilteredText, isFiltered);
@@ -288,7 +288,7 @@ private Q_SLOTS:
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<ListEntrySource>());
         m_fixture->setTrackers({QStringLiteral("Weight (kg)"), QStringLiteral("Steps")});
         const auto textFor = [this](Destination::Page page) {
-            window().showPage({page});
+            window().pages().activatePage({page});
             return m_fixture->table().viewport()->findChild<QLabel *>()->text();
         };
         QStringList texts;

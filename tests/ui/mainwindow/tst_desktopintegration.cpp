@@ -121,7 +121,8 @@ private Q_SLOTS:
 
     void notifiesOncePerCauseWhileInactive()
     {
-        QSignalSpy notificationSpy(&window().notificationPolicy(), &NotificationPolicy::notificationChanged);
+        QSignalSpy notificationSpy(&window().desktop().notificationPolicy(),
+                                   &NotificationPolicy::notificationChanged);
         ViewState viewState = WindowFixture::signedInState();
         viewState.queue.permanentFailed = 1;
         window().state().setStatus(viewState); // The window is active.
@@ -244,3 +245,5 @@ DAYBOOK_TEST(TestDesktopIntegration)
 } // namespace daybook::tst_desktopintegration
 
 #include "tst_desktopintegration.moc"
+#include "ui/mainwindow/desktopintegration.h"
+#include "ui/mainwindow/notificationpolicy.h"

@@ -142,7 +142,7 @@ private Q_SLOTS:
 
         m_fixture->setTrackers({QStringLiteral("Weight")});
         for (const auto page : {Destination::Page::AllEntries, Destination::Page::Overview}) {
-            window().showPage({page});
+            window().pages().activatePage({page});
             WAIT_VERIFY(!visibleChildren<QLineEdit>(window()).isEmpty());
             for (QLineEdit *edit : visibleChildren<QLineEdit>(window())) {
                 edit->setFocus();
@@ -222,8 +222,8 @@ private Q_SLOTS:
         m_fixture->select(4);
         QTest::keyClick(&table(), Qt::Key_Delete);
         QVERIFY(m_fixture->messageBox());
-        window().syncFailed({ErrorKind::DiskFull, {}});
-        window().showPage({Destination::Page::Errors});
+        window().message().showSyncError({ErrorKind::DiskFull, {}});
+        window().pages().activatePage({Destination::Page::Errors});
         auto *search = childNamed<QLineEdit>(window(), "searchEdit");
         search->setText(QStringLiteral("note"));
 
@@ -239,7 +239,7 @@ private Q_SLOTS:
         QVERIFY(!message()->isVisible());
         QCOMPARE(search->text(), QString());
         QVERIFY(model.filter() == EntryFilter());
-        QCOMPARE(window().currentPage(), Destination());
+        QCOMPARE(window().pages().currentPage(), Destination());
         window().setEntryModel(nullptr);
         QCOMPARE(table().model()->rowCount(), 0);
     }
@@ -279,12 +279,12 @@ private Q_SLOTS:
 
     void showsOtherErrorsInline()
     {
-        window().showError({ErrorKind::StoreBusy, {}});
+        window().message().showError({ErrorKind::StoreBusy, {}});
         QVERIFY(message()->isVisible());
         QVERIFY(!QApplication::activeModalWidget());
         m_fixture->action("syncDetailsAction").trigger(); // Any action clears the message.
         QVERIFY(!message()->isVisible());
-        window().syncFailed({ErrorKind::DiskFull, {}});
+        window().message().showSyncError({ErrorKind::DiskFull, {}});
         QCOMPARE(message()->text(), syncErrorText({ErrorKind::DiskFull, {}}));
         ViewState viewState = WindowFixture::signedInState();
         viewState.service.connection = ServiceStatus::Connection::Paused;

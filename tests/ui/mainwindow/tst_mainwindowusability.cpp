@@ -26,7 +26,7 @@ private Q_SLOTS:
         window().state().setStatus(m_fixture->crowdedState());
         QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
         m_fixture->select(0);
-        window().showError({ErrorKind::StoreBusy, {}});
+        window().message().showError({ErrorKind::StoreBusy, {}});
     }
     void cleanup() { m_fixture.reset(); }
 
@@ -152,7 +152,7 @@ private Q_SLOTS:
         QVERIFY(!sidebar->isVisible() && m_fixture->table().hasFocus());
         QTest::keyClick(&window(), Qt::Key_F9);
         QTest::keyClick(sidebar, Qt::Key_Up);
-        QCOMPARE(window().currentPage().page, Destination::Page::NotSynced);
+        QCOMPARE(window().pages().currentPage().page, Destination::Page::NotSynced);
         QVERIFY(sidebar->isVisible());
         QTest::keyClick(sidebar, Qt::Key_Return);
         QVERIFY(!sidebar->isVisible());
@@ -164,7 +164,8 @@ private:
         window().state().setStatus(WindowFixture::signedInState());
         m_fixture->message().clear();
         m_fixture->setTrackers({QStringLiteral("Weight (kg)")});
-        window().showTracker(SyntheticEntrySource::entry(0).fields.trackerId);
+        window().pages().activatePage(
+            Destination::forTracker(SyntheticEntrySource::entry(0).fields.trackerId));
         m_fixture->waitUntilLoaded();
         QCoreApplication::processEvents();
     }

@@ -32,7 +32,7 @@ private Q_SLOTS:
     {
         QSignalSpy statisticsSpy(&window().pages().entryPage(), &EntryPage::statisticsRequested);
         m_fixture->setTrackers({m_name}, m_fixture->clock.now() - 24h * 60);
-        window().showTracker(m_id);
+        window().pages().activatePage(Destination::forTracker(m_id));
         const Period latest = Period::lastDays(30, {2025, 11, 14});
         QCOMPARE(m_fixture->model.filter(),
                  (EntryFilter{.trackerId = m_id, .from = latest.range.from, .to = latest.range.to}));
@@ -92,7 +92,7 @@ private Q_SLOTS:
     {
         QFETCH(int, length);
         switchAccount(1);
-        window().showTracker(m_id);
+        window().pages().activatePage(Destination::forTracker(m_id));
         childNamed<QComboBox>(window(), "periodCombo")->setCurrentIndex(length);
         window().findChild<PeriodSelector *>()->showDays({{2020, 1, 1}, {2025, 1, 1}}); // Not a choice.
         const QVariantMap state = window().saveUiState();
@@ -107,38 +107,38 @@ private Q_SLOTS:
 
     void leavesRemovedTrackerUnlessTyping()
     {
-        window().showTracker(m_id);
+        window().pages().activatePage(Destination::forTracker(m_id));
         QTest::keyClicks(&m_fixture->valueEdit(), QStringLiteral("72"));
         m_fixture->setTrackers({});
-        QCOMPARE(window().currentPage(), Destination::forTracker(m_id));
+        QCOMPARE(window().pages().currentPage(), Destination::forTracker(m_id));
         m_fixture->valueEdit().clear();
         m_fixture->setTrackers({});
-        QCOMPARE(window().currentPage().page, Page::Overview);
+        QCOMPARE(window().pages().currentPage().page, Page::Overview);
     }
 
     void overviewDisablesEntryActions()
     {
         m_fixture->select(0);
-        window().showPage({Page::Overview});
+        window().pages().activatePage({Page::Overview});
         QVERIFY(!m_fixture->action("removeAction").isEnabled());
         m_fixture->action("findAction").trigger();
-        QCOMPARE(window().currentPage().page, Page::AllEntries);
+        QCOMPARE(window().pages().currentPage().page, Page::AllEntries);
     }
 
     void remembersLastPageForEachAccount()
     {
         switchAccount(1);
-        window().showTracker(m_id);
+        window().pages().activatePage(Destination::forTracker(m_id));
         switchAccount(2);
-        QCOMPARE(window().currentPage().page, Page::Overview);
-        window().showPage({Page::NotSynced});
+        QCOMPARE(window().pages().currentPage().page, Page::Overview);
+        window().pages().activatePage({Page::NotSynced});
         const QVariantMap state = window().saveUiState();
         init();
         window().restoreUiState(state);
         switchAccount(1);
-        QCOMPARE(window().currentPage(), Destination::forTracker(m_id));
+        QCOMPARE(window().pages().currentPage(), Destination::forTracker(m_id));
         switchAccount(2);
-        QCOMPARE(window().currentPage().page, Page::NotSynced);
+        QCOMPARE(window().pages().currentPage().page, Page::NotSynced);
     }
 
     void problemBannerLeadsToErrorsThenConflicts()
@@ -147,12 +147,12 @@ private Q_SLOTS:
         QVERIFY(!button->isVisible());
         ViewState viewState = WindowFixture::signedInState();
         for (const auto page : {Page::Errors, Page::Conflicts}) {
-            window().showPage({Page::AllEntries});
+            window().pages().activatePage({Page::AllEntries});
             viewState.entryCounts = {2, page == Page::Errors ? 1 : 0, 1};
             window().state().setStatus(viewState);
             QVERIFY(button->isVisible());
             button->click();
-            QCOMPARE(window().currentPage().page, page);
+            QCOMPARE(window().pages().currentPage().page, page);
             QVERIFY(!button->isVisible());
         }
     }
@@ -182,7 +182,7 @@ private Q_SLOTS:
                     if (id == details.record.id)
                         window().browser().setDetails(details);
                 });
-        window().showTracker(m_id);
+        window().pages().activatePage(Destination::forTracker(m_id));
         auto *badge = childNamed<QAbstractButton>(window(), "trackerBadgeButton");
         QVERIFY(!badge->isVisible());
         window().state().setUnsyncedRecords({details.record});
@@ -190,7 +190,7 @@ private Q_SLOTS:
 
         const QSignalSpy conflictSpy(&m_fixture->entryActions, &EntryActions::conflictDialogRequested);
         badge->click();
-        QTEST(window().currentPage().page, "page");
+        QTEST(window().pages().currentPage().page, "page");
         const auto *list = childNamed<QListWidget>(window(), "unsyncedRecordList");
         QVERIFY(list->isVisible() && list->item(0)->text().contains(tracker.name));
         QVERIFY(!m_fixture->action("removeAction").isEnabled());
@@ -218,7 +218,7 @@ private:
 
     DateRange openedDays(const RecordId &id) const
     {
-        window().showTracker(id);
+        window().pages().activatePage(Destination::forTracker(id));
         return window().pages().entryPage().period().range;
     }
 
