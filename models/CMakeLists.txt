@@ -9,6 +9,12 @@ add_library(daybook_entry STATIC
   entry/signedoutaccount.h)
 target_link_libraries(daybook_entry PUBLIC daybook_core PRIVATE daybook_protocol)
 
+# The metrics and the description of an attempt, for the application and the command line.
+add_library(daybook_diagnostics STATIC
+  diagnostics/attemptdescription.cpp diagnostics/attemptdescription.h
+  diagnostics/metric.cpp diagnostics/metric.h)
+target_link_libraries(daybook_diagnostics PUBLIC daybook_core)
+
 # Trackers, account settings and statistics. Needs no other Qt module than Qt Core.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(muparser REQUIRED IMPORTED_TARGET muparser)
@@ -152,5 +158,5 @@ target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
 daybook_add_moc(daybook_entrystore daybook_items)
 daybook_use_pch(core daybook_entry daybook_tracker daybook_formats daybook_entrystore daybook_importexport daybook_conversion
-  daybook_items)
+  daybook_diagnostics daybook_items)
 

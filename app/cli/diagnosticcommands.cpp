@@ -12,8 +12,6 @@
 
 #include <QJsonArray>
 
-#include <numeric>
-
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -28,23 +26,6 @@ Progress integrityProgress(const CommandContext &context)
 Result<IntegrityReport> checkDatabase(const CommandContext &context)
 {
     return checkIntegrity(context.paths.database(), integrityProgress(context));
-}
-
-/// Counts all violations. IntegrityReport::violations lists only the first few for each invariant.
-qint64 countViolations(const IntegrityReport &report)
-{
-    return std::accumulate(report.violationCounts.begin(), report.violationCounts.end(), qint64(0));
-}
-
-QString describeIntegrity(const IntegrityReport &report)
-{
-    QString text = u"records: %1, operations: %2, attempts: %3, violations: %4\n"_s.arg(report.records)
-                       .arg(report.operations)
-                       .arg(report.attempts)
-                       .arg(countViolations(report));
-    for (const Violation &violation : report.violations)
-        text += u"  invariant %1: %2\n"_s.arg(violation.invariant).arg(violation.detail);
-    return text;
 }
 
 Result<ServerComparison> compareCurrentAccount(const CommandContext &context)
@@ -167,9 +148,10 @@ Result<ExitCode> runRescue(const CommandContext &context)
 Result<ExitCode> runMetrics(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
-    TRY_ASSIGN(const QueueMetrics metrics, store->metrics());
+    TRY_ASSIGN(const QueueMetrics queue, store->metrics());
     // The clock offset is unknown, because this command sends no request.
-    context.console.printResult(toJson(metrics), prometheusText(metrics, std::nullopt, context.clock.now()));
+    const QList<Metric> metrics = listMetrics(queue, std::nullopt);
+    context.console.printResult(toJson(metrics), prometheusText(metrics, context.clock.now()));
     return ExitCode::Success;
 }
 

@@ -1,5 +1,6 @@
 #include "app/cli/formatting.h"
 
+#include "models/diagnostics/attemptdescription.h"
 #include "models/entry/fieldtext.h"
 #include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
@@ -186,6 +187,23 @@ QStringList describeTracker(const Tracker &tracker)
     return lines;
 }
 
+/// Returns a number, a time, or for a metric with a label an object with the counts that are not zero.
+QJsonValue metricValueJson(const Metric &metric)
+{
+    if (metric.label.isEmpty()) {
+        const auto &value = metric.samples.first().value;
+        if (const auto *start = std::get_if<Metric::AgeStart>(&value))
+            return toJsonOrNull(*start);
+        return std::get<qint64>(value);
+    }
+    QJsonObject counts;
+    for (const Metric::Sample &sample : metric.samples) {
+        if (const qint64 count = std::get<qint64>(sample.value); count != 0)
+            counts[sample.labelValue()] = count;
+    }
+    return counts;
+}
+
 QLatin1StringView reasonName(RevisionReason reason)
 {
     switch (reason) {
@@ -257,17 +275,13 @@ QJsonObject toJson(const Attempt &attempt)
 
 QString toText(const Attempt &attempt)
 {
-    QStringList parts = {formatInstant(attempt.startedAt), QString(name(attempt.trigger)),
-                         attempt.result ? QString(name(*attempt.result)) : u"in flight"_s};
-    if (attempt.httpStatus != 0)
-        parts += u"HTTP %1"_s.arg(attempt.httpStatus);
-    if (!attempt.errorCode.isEmpty())
-        parts += toSingleLine(attempt.errorCode);
-    if (attempt.replayed)
-        parts += u"replayed"_s;
-    if (attempt.finishedAt)
-        parts += u"%1 ms"_s.arg((*attempt.finishedAt - attempt.startedAt).count());
-    return u"    attempt %1: %2\n"_s.arg(attempt.number).arg(parts.join(u", "_s));
+    const AttemptDescription description(attempt);
+    QStringList parts = {formatInstant(attempt.startedAt), description.trigger,
+                         description.result.value_or(AttemptDescription::inFlight)};
+    parts += description.response;
+    if (description.duration)
+        parts += u"%1 ms"_s.arg(description.duration->count());
+    return u"    attempt %1: %2\n"_s.arg(attempt.number).arg(toSingleLine(parts.join(u", "_s)));
 }
 
 QLatin1StringView name(SyncState state)
@@ -498,24 +512,14 @@ QString toText(const Operation &operation, const QList<Attempt> &attempts)
     return text;
 }
 
-QJsonObject toJson(const QueueMetrics &metrics)
+QJsonObject toJson(const QList<Metric> &metrics)
 {
-    const auto counts = [](const auto &map, auto toKey) {
-        QJsonObject object;
-        for (auto it = map.begin(); it != map.end(); ++it)
-            object[toKey(it.key())] = it.value();
-        return object;
-    };
-    const auto enumName = [](auto key) { return QString(name(key)); };
-    return {
-        {u"operations"_s, counts(metrics.operations, enumName)},
-        {u"attempts"_s, counts(metrics.attempts, enumName)},
-        {u"permanentFailures"_s, counts(metrics.permanentFailures, [](const QString &code) { return code; })},
-        {u"replays"_s, metrics.replays},
-        {u"leaseRecoveries"_s, metrics.leaseRecoveries},
-        {u"databaseBytes"_s, metrics.databaseBytes},
-        {u"oldestWaitingAt"_s, toJsonOrNull(metrics.oldestQueuedAt)},
-    };
+    QJsonObject object;
+    for (const Metric &metric : metrics) {
+        if (!metric.jsonKey.isEmpty())
+            object[metric.jsonKey] = metricValueJson(metric);
+    }
+    return object;
 }
 
 QJsonObject toJson(const FaultHit &hit)

@@ -1,13 +1,13 @@
 #pragma once
 
 #include "models/calendar/dueitem.h"
+#include "models/diagnostics/metric.h"
 #include "models/entry/signedoutaccount.h"
 #include "models/tracker/trackerlist.h"
 
 #include <DaybookSync/Credential>
 #include <DaybookSync/Fault>
 #include <DaybookSync/Operation>
-#include <DaybookSync/QueueMetrics>
 #include <DaybookSync/QueueSummary>
 #include <DaybookSync/RecordConflict>
 #include <DaybookSync/RecordDetails>
@@ -29,7 +29,7 @@ QJsonObject toJson(const Attempt &attempt);
 QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts);
 QJsonArray toJson(const QList<InvalidRecord> &records);
 QJsonObject toJson(const QueueSummary &summary);
-QJsonObject toJson(const QueueMetrics &metrics);
+QJsonObject toJson(const QList<Metric> &metrics);
 QJsonObject toJson(const FaultHit &hit);
 QJsonObject toJson(const Credential &credential);
 QJsonObject toJson(const ServerComparison &comparison);

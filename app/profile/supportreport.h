@@ -1,5 +1,7 @@
 #pragma once
 
+#include "models/diagnostics/metric.h"
+
 #include <DaybookSync/Clock>
 #include <DaybookSync/Progress>
 #include <DaybookSync/Result>
@@ -9,12 +11,15 @@
 namespace daybook {
 
 class RecordStore;
-struct QueueMetrics;
+struct IntegrityReport;
 
-/// Formats \p metrics in the Prometheus text exposition format 0.0.4.
-///
-/// \p clockOffset is the server time minus the local time. Its metric is omitted if it is unknown.
-QString prometheusText(const QueueMetrics &metrics, std::optional<Milliseconds> clockOffset, Instant now);
+/// Formats \p metrics in the Prometheus text exposition format 0.0.4. Omits an unknown offset.
+QString prometheusText(const QList<Metric> &metrics, Instant now);
+
+/// Counts all violations. IntegrityReport::violations lists only the first few for each invariant.
+qint64 countViolations(const IntegrityReport &report);
+/// Returns a line with the totals of \p report, and a line for each listed violation.
+QString describeIntegrity(const IntegrityReport &report);
 
 /// Returns a diagnostic report on the database and on the queue of \p store, for use in a support request.
 ///

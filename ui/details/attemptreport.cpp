@@ -1,5 +1,7 @@
 #include "ui/details/attemptreport.h"
 
+#include "models/diagnostics/attemptdescription.h"
+
 #include <QStringList>
 
 namespace daybook {
@@ -33,18 +35,16 @@ QString operationReport(const Operation &operation)
 
 QString attemptReport(const Attempt &attempt)
 {
-    QStringList parts{u"  Attempt %1: %2"_s.arg(attempt.number).arg(isoTimestamp(attempt.startedAt)),
-                      attempt.finishedAt ? u"%1 ms"_s.arg((*attempt.finishedAt - attempt.startedAt).count())
-                                         : u"in flight"_s,
-                      name(attempt.trigger)};
-    if (attempt.result)
-        parts << name(*attempt.result);
-    if (attempt.httpStatus > 0)
-        parts << u"HTTP %1"_s.arg(attempt.httpStatus);
-    if (!attempt.errorCode.isEmpty())
-        parts << attempt.errorCode;
-    if (attempt.replayed)
-        parts << u"replayed"_s;
+    const AttemptDescription description(attempt);
+    QStringList parts{u"  Attempt %1: %2"_s.arg(attempt.number).arg(isoTimestamp(attempt.startedAt))};
+    if (description.duration)
+        parts << u"%1 ms"_s.arg(description.duration->count());
+    else
+        parts << AttemptDescription::inFlight;
+    parts << description.trigger;
+    if (description.result)
+        parts << *description.result;
+    parts << description.response;
     return parts.join(u", "_s);
 }
 

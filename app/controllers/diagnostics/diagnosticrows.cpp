@@ -5,11 +5,12 @@
 #include "sync/internal/texts/timetext.h"
 
 #include <DaybookSync/Operation>
-#include <DaybookSync/QueueMetrics>
 #include <DaybookSync/Record>
 
 #include <QCoreApplication>
 #include <QLocale>
+
+#include <algorithm>
 
 namespace daybook {
 
@@ -23,26 +24,6 @@ struct DiagnosticRows
     Q_DECLARE_TR_FUNCTIONS(DiagnosticRows)
 };
 
-/// Appends rows that share a group heading.
-class RowGroup
-{
-public:
-    RowGroup(QString group, QList<DiagnosticMetric> &rows) : m_group(std::move(group)), m_rows(rows) {}
-
-    void add(const QString &title, const QString &value, const QString &name)
-    {
-        m_rows.append({m_group, title, value, name});
-    }
-    void add(const QString &title, qint64 number, const QString &name)
-    {
-        add(title, QLocale().toString(number), name);
-    }
-
-private:
-    QString m_group;
-    QList<DiagnosticMetric> &m_rows;
-};
-
 QString capitalized(QString text)
 {
     if (!text.isEmpty())
@@ -50,68 +31,85 @@ QString capitalized(QString text)
     return text;
 }
 
-QString metricNameWithLabel(const char *family, const char *label, const QString &value)
-{
-    return u"%1{%2=\"%3\"}"_s.arg(QLatin1StringView(family), QLatin1StringView(label), value);
-}
-
 QString clockOffsetText(std::optional<Milliseconds> difference)
 {
     if (!difference)
         return {};
-    const QString duration = durationText(difference->count() < 0 ? -*difference : *difference);
-    return difference->count() < 0 ? DiagnosticRows::tr("%1 behind").arg(duration)
-                                   : DiagnosticRows::tr("%1 ahead").arg(duration);
+    if (difference->count() < 0)
+        return DiagnosticRows::tr("%1 behind").arg(durationText(-*difference));
+    return DiagnosticRows::tr("%1 ahead").arg(durationText(*difference));
+}
+
+QString metricGroupText(Metric::Id id)
+{
+    using enum Metric::Id;
+    switch (id) {
+    case QueueDepth:
+    case OldestAge: return DiagnosticRows::tr("Queue");
+    case Attempts:
+    case Replays:
+    case LeaseRecoveries: return DiagnosticRows::tr("Attempts");
+    case PermanentFailures: return DiagnosticRows::tr("Rejected Operations");
+    case DatabaseSize:
+    case ClockOffset: return DiagnosticRows::tr("This Device");
+    }
+    return {};
+}
+
+QString sampleTitle(Metric::Id id, const Metric::Sample &sample)
+{
+    using enum Metric::Id;
+    switch (id) {
+    case QueueDepth: return capitalized(operationStateText(std::get<OperationState>(sample.subject)));
+    case OldestAge: return DiagnosticRows::tr("Age of oldest pending operation");
+    case Attempts: {
+        Attempt attempt;
+        attempt.result = std::get<AttemptResult>(sample.subject);
+        return attemptResultText(attempt);
+    }
+    case Replays: return DiagnosticRows::tr("Replayed responses");
+    case LeaseRecoveries: return DiagnosticRows::tr("Expired leases reclaimed");
+    case PermanentFailures: return capitalized(problemText(sample.labelValue()).reason);
+    case DatabaseSize: return DiagnosticRows::tr("Database size");
+    case ClockOffset: return DiagnosticRows::tr("Server clock");
+    }
+    return {};
+}
+
+QString sampleValueText(Metric::Id id, const Metric::Sample &sample, Instant now)
+{
+    if (const auto *start = std::get_if<Metric::AgeStart>(&sample.value))
+        return start->has_value() ? durationText(now - start->value()) : DiagnosticRows::tr("None");
+    if (const auto *offset = std::get_if<Metric::Offset>(&sample.value))
+        return clockOffsetText(*offset);
+    const qint64 number = std::get<qint64>(sample.value);
+    return id == Metric::Id::DatabaseSize ? QLocale().formattedDataSize(number) : QLocale().toString(number);
 }
 
 } // namespace
 
-QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optional<Milliseconds> clockOffset,
-                                       Instant now)
+QList<DiagnosticMetric> diagnosticRows(QList<Metric> metrics, Instant now)
 {
+    std::ranges::sort(metrics, {}, &Metric::id);
     QList<DiagnosticMetric> rows;
-    RowGroup queue(DiagnosticRows::tr("Queue"), rows);
-    for (const OperationState state : allOperationStates)
-        queue.add(capitalized(operationStateText(state)), metrics.operations.value(state),
-                  metricNameWithLabel("offline_queue_depth", "state", name(state)));
-    queue.add(DiagnosticRows::tr("Age of oldest pending operation"),
-              metrics.oldestQueuedAt ? durationText(now - *metrics.oldestQueuedAt)
-                                     : DiagnosticRows::tr("None"),
-              u"offline_queue_oldest_age_seconds"_s);
-
-    RowGroup attempts(DiagnosticRows::tr("Attempts"), rows);
-    for (auto it = metrics.attempts.begin(); it != metrics.attempts.end(); ++it) {
-        Attempt attempt;
-        attempt.result = it.key();
-        attempts.add(attemptResultText(attempt), it.value(),
-                     metricNameWithLabel("offline_attempts_total", "result", name(it.key())));
+    for (const Metric &metric : std::as_const(metrics)) {
+        for (const Metric::Sample &sample : metric.samples)
+            rows.append({metricGroupText(metric.id), sampleTitle(metric.id, sample),
+                         sampleValueText(metric.id, sample, now), metric.sampleName(sample.labelValue())});
     }
-    attempts.add(DiagnosticRows::tr("Replayed responses"), metrics.replays, u"offline_replays_total"_s);
-    attempts.add(DiagnosticRows::tr("Expired leases reclaimed"), metrics.leaseRecoveries,
-                 u"offline_lease_recoveries_total"_s);
-
-    RowGroup rejections(DiagnosticRows::tr("Rejected Operations"), rows);
-    for (auto it = metrics.permanentFailures.begin(); it != metrics.permanentFailures.end(); ++it)
-        rejections.add(capitalized(problemText(it.key()).reason), it.value(),
-                       metricNameWithLabel("offline_permanent_failures_total", "code", it.key()));
-
-    RowGroup device(DiagnosticRows::tr("This Device"), rows);
-    device.add(DiagnosticRows::tr("Database size"), QLocale().formattedDataSize(metrics.databaseBytes),
-               u"offline_database_bytes"_s);
-    device.add(DiagnosticRows::tr("Server clock"), clockOffsetText(clockOffset),
-               u"offline_clock_difference_seconds"_s);
     return rows;
 }
 
 QList<DiagnosticMetric> invalidRecordRows(const QList<InvalidRecord> &records)
 {
     constexpr qsizetype maxListedRecords = 20;
+    if (records.isEmpty())
+        return {};
+    const QString group = DiagnosticRows::tr("Invalid Records on the Server");
     QList<DiagnosticMetric> rows;
-    RowGroup group(DiagnosticRows::tr("Invalid Records on the Server"), rows);
-    if (!records.isEmpty())
-        group.add(DiagnosticRows::tr("Total"), records.size(), {});
+    rows.append({group, DiagnosticRows::tr("Total"), QLocale().toString(records.size()), {}});
     for (const InvalidRecord &record : records.mid(0, maxListedRecords))
-        group.add(capitalized(record.detail), record.collection, record.id.toString());
+        rows.append({group, capitalized(record.detail), record.collection, record.id.toString()});
     return rows;
 }
 

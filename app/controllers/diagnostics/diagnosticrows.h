@@ -1,21 +1,18 @@
 #pragma once
 
+#include "models/diagnostics/metric.h"
 #include "ui/inspector/diagnosticsview.h"
 
 #include <DaybookSync/Clock>
 
 #include <QList>
 
-#include <optional>
-
 namespace daybook {
 
 struct InvalidRecord;
-struct QueueMetrics;
 
-/// Returns the metrics of prometheusText(), under the same names, as rows for the DiagnosticsView.
-QList<DiagnosticMetric> diagnosticRows(const QueueMetrics &metrics, std::optional<Milliseconds> clockOffset,
-                                       Instant now);
+/// Returns a translated row of the DiagnosticsView for each sample of \p metrics.
+QList<DiagnosticMetric> diagnosticRows(QList<Metric> metrics, Instant now);
 
 /// Returns rows with the number of \p records and the reasons for the first few, or no rows if there are
 /// none.

@@ -11,8 +11,6 @@
 #include <QLocale>
 #include <QSaveFile>
 
-#include <numeric>
-
 namespace daybook {
 
 namespace {
@@ -20,11 +18,10 @@ namespace {
 VerificationResult toVerificationResult(const IntegrityReport &report)
 {
     const QLocale locale;
-    const qint64 problemCount =
-        std::accumulate(report.violationCounts.begin(), report.violationCounts.end(), qint64(0));
-    const QString verdict = report.isClean() ? Diagnostics::tr("No problems were found.")
-                                             : Diagnostics::tr("%Ln problem(s) were found.", nullptr,
-                                                               static_cast<int>(problemCount));
+    const auto problemCount = static_cast<int>(countViolations(report));
+    const QString verdict = report.isClean()
+                                ? Diagnostics::tr("No problems were found.")
+                                : Diagnostics::tr("%Ln problem(s) were found.", nullptr, problemCount);
     const QString totals = Diagnostics::tr("Records: %1, operations: %2, attempts: %3")
                                .arg(locale.toString(report.records), locale.toString(report.operations),
                                     locale.toString(report.attempts));
@@ -68,7 +65,7 @@ void Diagnostics::loadMetrics(const Context &context)
             if (metrics)
                 Q_EMIT metricsLoaded(
                     invalidRecordRows(metrics->second) +
-                    diagnosticRows(metrics->first, context.clockOffset, SystemClock().now()));
+                    diagnosticRows(listMetrics(metrics->first, context.clockOffset), SystemClock().now()));
             else
                 Q_EMIT failed(metrics.error());
         });
