@@ -3,6 +3,7 @@
 #include "tests/app/applicationfixture.h"
 #include "tests/support/testtrackers.h"
 #include "ui/account/removedatadialog.h"
+#include "ui/mainwindow/leaveconfirmation.h"
 
 #include <QTcpServer>
 #include <QTcpSocket>
@@ -284,4 +285,3 @@ DAYBOOK_TEST(TestAccountDialogs)
 } // namespace daybook::tst_accountdialogs
 
 #include "tst_accountdialogs.moc"
-#include "ui/mainwindow/leaveconfirmation.h"

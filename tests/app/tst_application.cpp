@@ -20,6 +20,7 @@
 #include "ui/entries/entrytableview.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/syncstatusbar.h"
+#include "ui/pages/pagearea.h"
 #include "ui/presentation/errortext.h"
 
 #include <QAbstractButton>
@@ -591,4 +592,3 @@ DAYBOOK_TEST(TestApplication)
 } // namespace daybook::tst_application
 
 #include "tst_application.moc"
-#include "ui/pages/pagearea.h"

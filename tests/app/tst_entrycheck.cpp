@@ -6,6 +6,7 @@
 #include "tests/support/installation.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/entries/daygriddialog.h"
+#include "ui/pages/pagearea.h"
 
 #include <QTableWidget>
 
@@ -323,4 +324,3 @@ DAYBOOK_TEST(TestEntryCheck)
 } // namespace daybook::tst_entrycheck
 
 #include "tst_entrycheck.moc"
-#include "ui/pages/pagearea.h"

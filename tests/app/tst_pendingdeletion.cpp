@@ -3,6 +3,7 @@
 #include "tests/integration/systemfixture.h"
 #include "tests/support/testing.h"
 #include "ui/entries/entrytableview.h"
+#include "ui/pages/pagearea.h"
 
 #include <QAction>
 #include <QPushButton>
@@ -72,4 +73,3 @@ DAYBOOK_TEST(TestPendingDeletion)
 } // namespace daybook::tst_pendingdeletion
 
 #include "tst_pendingdeletion.moc"
-#include "ui/pages/pagearea.h"

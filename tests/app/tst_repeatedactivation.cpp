@@ -1,5 +1,6 @@
 #include "tests/app/keyboarddriver.h"
 #include "tests/app/windowdriver.h"
+#include "ui/pages/pagearea.h"
 #include "ui/pages/periodselector.h"
 
 #include <QTemporaryDir>
@@ -206,4 +207,3 @@ DAYBOOK_TEST(TestRepeatedActivation)
 } // namespace daybook::tst_repeatedactivation
 
 #include "tst_repeatedactivation.moc"
-#include "ui/pages/pagearea.h"

@@ -14,6 +14,7 @@
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
 #include "ui/pages/omissionnotice.h"
+#include "ui/pages/pagearea.h"
 #include "ui/pages/periodselector.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/report/reportdialog.h"
@@ -1149,4 +1150,3 @@ DAYBOOK_TEST(TestTrackerTasks)
 } // namespace daybook::tst_trackertasks
 
 #include "tst_trackertasks.moc"
-#include "ui/pages/pagearea.h"

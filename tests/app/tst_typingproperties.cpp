@@ -4,6 +4,7 @@
 #include "tests/app/windowdriver.h"
 #include "tests/support/testtrackers.h"
 #include "ui/editor/timestampedit.h"
+#include "ui/pages/pagearea.h"
 #include "ui/pages/periodselector.h"
 #include "ui/presentation/translations.h"
 #include "ui/report/reportdialog.h"
@@ -348,4 +349,3 @@ DAYBOOK_TEST(TestTypingProperties)
 } // namespace daybook::tst_typingproperties
 
 #include "tst_typingproperties.moc"
-#include "ui/pages/pagearea.h"

@@ -8,6 +8,7 @@
 #include "ui/entries/failuresummary.h"
 #include "ui/importexport/exportscopedialog.h"
 #include "ui/importexport/importdialog.h"
+#include "ui/pages/pagearea.h"
 #include "ui/presentation/errortext.h"
 #include "ui/trackers/unitcorrectiondialog.h"
 
@@ -410,4 +411,3 @@ DAYBOOK_TEST(TestWorkspace)
 } // namespace daybook::tst_workspace
 
 #include "tst_workspace.moc"
-#include "ui/pages/pagearea.h"

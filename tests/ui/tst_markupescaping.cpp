@@ -13,6 +13,7 @@
 #include "ui/importexport/importdialog.h"
 #include "ui/mainwindow/mainwindow.h"
 #include "ui/mainwindow/syncstatusbar.h"
+#include "ui/pages/pagearea.h"
 
 #include <QAbstractItemView>
 #include <QLabel>
@@ -167,4 +168,3 @@ DAYBOOK_TEST(TestMarkupEscaping)
 } // namespace daybook::tst_markupescaping
 
 #include "tst_markupescaping.moc"
-#include "ui/pages/pagearea.h"

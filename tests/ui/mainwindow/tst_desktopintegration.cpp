@@ -3,6 +3,8 @@
 #include "tests/support/testing.h"
 #include "tests/ui/windowfixture.h"
 #include "ui/entries/columnlayout.h"
+#include "ui/mainwindow/desktopintegration.h"
+#include "ui/mainwindow/notificationpolicy.h"
 #include "ui/mainwindow/syncstatusbar.h"
 #include "ui/mainwindow/trayicon.h"
 
@@ -245,5 +247,3 @@ DAYBOOK_TEST(TestDesktopIntegration)
 } // namespace daybook::tst_desktopintegration
 
 #include "tst_desktopintegration.moc"
-#include "ui/mainwindow/desktopintegration.h"
-#include "ui/mainwindow/notificationpolicy.h"
