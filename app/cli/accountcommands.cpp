@@ -123,11 +123,13 @@ Result<ExitCode> runDeviceSignOut(const CommandContext &context, const QString &
                      u"That id belongs to this device. Run 'daybook-cli sign-out' instead."_s};
     TRY_ASSIGN(const auto tokens, responseOf(context.accounts.apiTokens()));
     TRY(responseOf(context.accounts.signOutDevice(id)));
+    const QString deviceName = device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name));
+    QList<Credential> affected;
+    if (device->scope != AccessScope::Phone)
+        affected = tokensAffectedBySignOut(tokens, id);
     printWithAffectedTokens(context, toJson(*device),
-                            u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(
-                                device->name.isEmpty() ? id : u"'%1'"_s.arg(toSingleLine(device->name))),
-                            device->scope == AccessScope::Phone ? QList<Credential>()
-                                                                : tokensAffectedBySignOut(tokens, id));
+                            u"Signed out the device %1. Its entries stay on that device.\n"_s.arg(deviceName),
+                            affected);
     return ExitCode::Success;
 }
 
@@ -217,10 +219,12 @@ Result<ExitCode> runTokenCreate(const CommandContext &context, const TokenArgume
         return ExitCode::Success;
     // Redirected standard error often goes to a log, which must not contain the secret.
     const QString secret = isTerminal(stderr) ? token.secret : QString();
-    context.console.printDiagnostic(u"Store this token now. It is shown only once. %1:\n  %2\n"_s.arg(
-        scope == AccessScope::ReadOnly ? u"To read the records"_s
-                                       : u"To add a reading (with a new key each time)"_s,
-        toSingleLine(exampleTokenCommand(account.serverOrigin, scope, secret, false))));
+    QString purpose = u"To add a reading (with a new key each time)"_s;
+    if (scope == AccessScope::ReadOnly)
+        purpose = u"To read the records"_s;
+    const QString example = exampleTokenCommand(account.serverOrigin, scope, secret, CommandLayout::OneLine);
+    context.console.printDiagnostic(
+        u"Store this token now. It is shown only once. %1:\n  %2\n"_s.arg(purpose, toSingleLine(example)));
     return ExitCode::Success;
 }
 

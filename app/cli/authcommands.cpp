@@ -102,8 +102,9 @@ Result<SignInResult> requestSession(const CommandContext &context, const SignInA
     const auto attempt = [&] {
         if (mode == AuthMode::SignUp)
             return waitFor(accounts.signUp(request, arguments.displayName, arguments.invitation.code));
-        return waitFor(movedAccount ? accounts.changeServer(request, movedAccount->serverAccountId)
-                                    : accounts.signIn(request));
+        if (movedAccount)
+            return waitFor(accounts.changeServer(request, movedAccount->serverAccountId));
+        return waitFor(accounts.signIn(request));
     };
     auto result = attempt();
     if (const auto certificate = result ? std::nullopt : result.error().untrustedCertificate;
@@ -133,11 +134,11 @@ void warnIfNotRevoked(Console &console, const Account &account, const EndedSessi
     // The caller reports tokens that could be neither read nor removed.
     if (outcome.isRevoked || (!outcome.hadTokens && !outcome.removal))
         return;
-    console.printWarning(u"The session of %1 may still be valid, because %2. To end it, run "
-                         "'daybook-cli device sign-out' on a signed-in device."_s.arg(
-                             account.username, outcome.hadTokens
-                                                   ? u"the server did not confirm the sign-out"_s
-                                                   : u"its tokens were not found"_s));
+    const QString reason =
+        outcome.hadTokens ? u"the server did not confirm the sign-out"_s : u"its tokens were not found"_s;
+    console.printWarning(
+        u"The session of %1 may still be valid, because %2. To end it, run "
+        "'daybook-cli device sign-out' on a signed-in device."_s.arg(account.username, reason));
 }
 
 /// Fails if \p session has not signed in. After a server change, merges a duplicate of the account.
@@ -188,10 +189,9 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
 {
     Console &console = context.console;
     TRY(checkLogin(login, arguments.allowPlainHttp));
-    const QString prompt =
-        escapeControlCharacters((arguments.invitation.isPasswordReset() ? u"New password for %1 at %2: "_s
-                                                                        : u"Password for %1 at %2: "_s)
-                                    .arg(toSingleLine(login.username), login.serverOrigin));
+    const QString subject = arguments.invitation.isPasswordReset() ? u"New password"_s : u"Password"_s;
+    const QString prompt = escapeControlCharacters(
+        u"%1 for %2 at %3: "_s.arg(subject, toSingleLine(login.username), login.serverOrigin));
     const auto password = mode == AuthMode::SignUp ? readConfirmedPassword(prompt) : readPassword(prompt);
     if (!password)
         return console.printError(password.error(), ExitCode::SignInRequired);
@@ -205,9 +205,9 @@ Result<ExitCode> authenticate(const CommandContext &context, const SignInArgumen
     // The user is now signed in, so the remaining steps must not fail the command.
     const auto profile = profileSummary(context.paths);
     const qint64 localEntryCount = profile ? profile->localEntryCount : 0;
-    QString hints = adoptionHint(localEntryCount, profile ? profile->localRecordCount : 0,
-                                 profile && profile->hasReplacedEntries);
+    QString hints;
     if (profile) {
+        hints = adoptionHint(localEntryCount, profile->localRecordCount, profile->hasReplacedEntries);
         for (const SignedOutAccount &summary : profile->signedOutAccounts) {
             if (!summary.transferCommand.isEmpty())
                 hints += toText(summary);
@@ -263,11 +263,14 @@ Result<void> confirmDiscard(const CommandContext &context, const Account &accoun
                  u"The sign-out was canceled and nothing was discarded. Use --yes to confirm in a script."_s};
 }
 
-/// Signs \p account out and prints the result. If \p shouldDiscard is true, also discards its unsynced
-/// changes, after exporting them if `--export` was given.
+enum class UnsyncedChanges { Keep, Discard };
+
+/// Signs \p account out and prints the result. Exports the unsynced changes before it discards them if
+/// `--export` was given.
 Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArguments &arguments,
-                                const Account &account, bool shouldDiscard)
+                                const Account &account, UnsyncedChanges unsyncedChanges)
 {
+    const bool shouldDiscard = unsyncedChanges == UnsyncedChanges::Discard;
     const QString &exportPath = arguments.exportPath;
     QList<Record> unsynced;
     if (shouldDiscard) {
@@ -275,11 +278,11 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArgu
     }
     // Sign out first, so that no change is sent even if discarding it fails.
     TRY(context.accounts.signOut(account.id));
-    const auto discarded = shouldDiscard
-                               ? AccountManager::discardUnsynced(context.paths.database(account.id), unsynced,
-                                                                 exportPath.isEmpty() ? InFlightPolicy::Cancel
-                                                                                      : InFlightPolicy::Keep)
-                               : Result<void>();
+    Result<void> discarded;
+    if (shouldDiscard) {
+        const InFlightPolicy policy = exportPath.isEmpty() ? InFlightPolicy::Cancel : InFlightPolicy::Keep;
+        discarded = AccountManager::discardUnsynced(context.paths.database(account.id), unsynced, policy);
+    }
     context.notifyDataChanged(); // Makes the desktop application stop syncing before the session ends.
     const EndedSession outcome = waitFor(context.accounts.endSession(account));
     if (account.signedIn || outcome.hadTokens)
@@ -288,9 +291,9 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArgu
     TRY(outcome.removal);
 
     TRY_ASSIGN(const QueueSummary queue, loadQueueSummary(context, account));
-    QString text = u"Signed out %1. Kept %2 %3 on this computer.\n"_s.arg(
-        toSingleLine(account.username), QString::number(queue.unfinished()),
-        queue.unfinished() == 1 ? u"unsynced change"_s : u"unsynced changes"_s);
+    const QString noun = queue.unfinished() == 1 ? u"change"_s : u"changes"_s;
+    QString text = u"Signed out %1. Kept %2 unsynced %3 on this computer.\n"_s.arg(
+        toSingleLine(account.username), QString::number(queue.unfinished()), noun);
     if (const qint64 failed = queue.needAttention() + queue.conflict; failed > 0)
         text += u"After the next sign-in, %1 will need attention because of a rejection or conflict.\n"_s.arg(
             formatChangeCount(failed));
@@ -357,9 +360,10 @@ Result<ExitCode> removeAccountData(const CommandContext &context, const SignOutA
                                    const Account &account)
 {
     const bool isForced = arguments.forceRemoval;
-    if (const auto code = isForced ? ExitCode::Success : checkServerHasAllData(context, arguments, account);
-        code != ExitCode::Success)
-        return code;
+    if (!isForced) {
+        if (const auto code = checkServerHasAllData(context, arguments, account); code != ExitCode::Success)
+            return code;
+    }
     TRY(context.accounts.scheduleRemoval(account.id, isForced));
     context.notifyDataChanged(); // Makes the desktop application close the account.
     context.console.showProgress(u"Removing the data..."_s);
@@ -496,8 +500,10 @@ Result<ExitCode> runSignOut(const CommandContext &context, const SignOutArgument
             return code;
         }
     }
-    return arguments.removeData ? removeAccountData(context, arguments, account)
-                                : signOutAccount(context, arguments, account, shouldDiscard);
+    if (arguments.removeData)
+        return removeAccountData(context, arguments, account);
+    const auto unsyncedChanges = shouldDiscard ? UnsyncedChanges::Discard : UnsyncedChanges::Keep;
+    return signOutAccount(context, arguments, account, unsyncedChanges);
 }
 
 void addSignOutCommand(Command parent)
@@ -552,7 +558,7 @@ Result<ExitCode> runDeleteAccount(const CommandContext &context, const bool &isC
     }
     if (!context.console.isJson())
         context.console.print(u"Deleted the account %1.\n"_s.arg(name));
-    return signOutAccount(context, {}, account, false);
+    return signOutAccount(context, {}, account, UnsyncedChanges::Keep);
 }
 
 void addDeleteAccountCommand(Command parent)

@@ -29,8 +29,9 @@ constexpr qint64 maxForegroundDatabaseSize = 4 * 1024 * 1024;
 
 QString describeBackupAccount(const Account &account)
 {
-    return account.isLocalOnly() ? u"the local-only account"_s
-                                 : toSingleLine(u"%1 at %2"_s.arg(account.username, account.serverOrigin));
+    if (account.isLocalOnly())
+        return u"the local-only account"_s;
+    return toSingleLine(u"%1 at %2"_s.arg(account.username, account.serverOrigin));
 }
 
 /// Starts `snapshots --update` without waiting for it. Fails if the previous such process reported an error.
@@ -107,9 +108,10 @@ QString describeDifferences(const QList<RestoreDifference> &differences, const T
         return {};
     QString text;
     for (const auto &[saved, current] : differences) {
+        const QString currentText =
+            current ? formatFields(saved.collection, *current, trackers) : u"deleted"_s;
         text += u"%1\n  backup: %2\n  now:    %3\n"_s.arg(
-            saved.id.toString(), formatFields(saved.collection, saved.fields, trackers),
-            current ? formatFields(saved.collection, *current, trackers) : u"deleted"_s);
+            saved.id.toString(), formatFields(saved.collection, saved.fields, trackers), currentText);
     }
     return text +
            u"Changed or deleted since the backup, and left alone: %1. To restore them, add --select ID for each, or --all.\n"_s
@@ -133,9 +135,9 @@ QJsonArray differencesToJson(const QList<RestoreDifference> &differences)
 Result<ExitCode> runRestore(const CommandContext &context, const RestoreRequest &request)
 {
     TRY_ASSIGN(const Account account, context.accounts.current());
-    const auto report =
-        restoreAccount(context.paths.database(account.id), request,
-                       context.console.percentProgress(request.isPreview ? u"Reading"_s : u"Restoring"_s));
+    const QString activity = request.isPreview ? u"Reading"_s : u"Restoring"_s;
+    const auto report = restoreAccount(context.paths.database(account.id), request,
+                                       context.console.percentProgress(activity));
     if (!request.isPreview) // A failed restore may have written some entries.
         context.notifyDataChanged();
     if (!report) {
@@ -236,8 +238,9 @@ Result<ExitCode> runSnapshots(const CommandContext &context, const SnapshotsArgu
             QJsonObject{{u"createdAt"_s, createdAt}, {u"reason"_s, reason}, {u"path"_s, snapshot.path}});
         text += u"%1  %2  %3\n"_s.arg(createdAt, reason.leftJustified(7), toSingleLine(snapshot.path));
     }
-    context.console.printResult({{u"snapshots"_s, snapshots}},
-                                text.isEmpty() ? u"There are no snapshots yet.\n"_s : text);
+    if (text.isEmpty())
+        text = u"There are no snapshots yet.\n"_s;
+    context.console.printResult({{u"snapshots"_s, snapshots}}, text);
     return ExitCode::Success;
 }
 

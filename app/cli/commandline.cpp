@@ -115,9 +115,11 @@ Result<void> checkTokens(const CLI::App &program, const Tokens &tokens)
         const std::string name = word.toStdString();
         const auto matches =
             command->get_subcommands([&name](const CLI::App *app) { return app->get_name() == name; });
-        if (matches.empty())
-            return invalidArgument(u"Unknown command '%1'. Run 'daybook-cli %2--help' for a list."_s.arg(
-                word, command == &program ? QString() : tokens.commandWords.first() + u' '));
+        if (matches.empty()) {
+            const QString parent = command == &program ? QString() : tokens.commandWords.first() + u' ';
+            return invalidArgument(
+                u"Unknown command '%1'. Run 'daybook-cli %2--help' for a list."_s.arg(word, parent));
+        }
         command = matches.front();
     }
     for (const QString &option : tokens.optionNames) {
@@ -254,9 +256,9 @@ Result<Invocation> parseCommandLine(void (*addCommands)(Command program), const 
         console.print(QString::fromStdString(text.str()));
         return Invocation();
     } catch (const CLI::ParseError &error) {
-        return usageError(tokens.commandWords, tokens.commandWords.isEmpty()
-                                                   ? u"No command was given"_s
-                                                   : QString::fromUtf8(error.what()));
+        if (tokens.commandWords.isEmpty())
+            return usageError({}, u"No command was given"_s);
+        return usageError(tokens.commandWords, QString::fromUtf8(error.what()));
     }
     if (tokens.optionNames.contains("--dry-run"_L1))
         invocation.kind = CommandKind::Ordinary;

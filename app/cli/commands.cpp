@@ -89,8 +89,9 @@ Result<std::optional<Tracker>> resolveTracker(const TrackerList &trackers, const
 Error unknownTrackerError(const TrackerList &trackers, const QString &name)
 {
     const QString similar = trackers.similarName(name);
-    const QString hint = similar.isEmpty() ? u"Run 'daybook-cli tracker list' to see the names."_s
-                                           : u"Did you mean '%1'?"_s.arg(similar);
+    QString hint = u"Run 'daybook-cli tracker list' to see the names."_s;
+    if (!similar.isEmpty())
+        hint = u"Did you mean '%1'?"_s.arg(similar);
     return {ErrorKind::NotFound,
             u"No tracker is named '%1'. %2 To create the tracker, run 'daybook-cli tracker add'."_s.arg(name,
                                                                                                         hint),
@@ -169,19 +170,19 @@ Result<TrackerMapping> confirmMapping(TrackerMapping mapping, const QStringList 
             TRY_ASSIGN(mapping.keys[from], findFieldKey(mapping.target, to));
         }
     }
-    if (const auto checked = mapping.check(); !checked)
-        return Error{ErrorKind::InvalidArgument,
-                     checked.error().detail + (mapping.isPossible()
-                                                   ? " Use 'daybook-cli tracker edit' with --spending."_L1
-                                                   : ""_L1),
-                     incompatibleTrackers};
+    if (const auto checked = mapping.check(); !checked) {
+        QString detail = checked.error().detail;
+        if (mapping.isPossible())
+            detail += " Use 'daybook-cli tracker edit' with --spending."_L1;
+        return Error{ErrorKind::InvalidArgument, detail, incompatibleTrackers};
+    }
     if (!mapping.isAmbiguous || !assignments.isEmpty())
         return mapping;
     QStringList options;
     for (const TrackerField &from : mapping.source.visibleFields()) {
         const TrackerField *to = mapping.target.field(mapping.keys.value(from.key));
-        options += u"--map '%1=%2'"_s.arg(mapping.source.uniqueNameOf(from),
-                                          to ? mapping.target.uniqueNameOf(*to) : QString());
+        const QString targetName = to ? mapping.target.uniqueNameOf(*to) : QString();
+        options += u"--map '%1=%2'"_s.arg(mapping.source.uniqueNameOf(from), targetName);
     }
     return Error{
         ErrorKind::InvalidArgument,
@@ -220,10 +221,10 @@ Error toCommandError(const AccountError &error)
         return withDetail(
             u"The server rejected the %1: %2"_s.arg(accountFieldName(error.field), error.serverReason));
     case AccountError::Reason::RateLimited:
-        return withDetail(error.retryAfter
-                              ? u"There were too many attempts. Try again in %1 s."_s.arg(
-                                    std::chrono::ceil<std::chrono::seconds>(*error.retryAfter).count())
-                              : u"There were too many attempts. Try again later."_s);
+        if (!error.retryAfter)
+            return withDetail(u"There were too many attempts. Try again later."_s);
+        return withDetail(u"There were too many attempts. Try again in %1 s."_s.arg(
+            std::chrono::ceil<std::chrono::seconds>(*error.retryAfter).count()));
     case AccountError::Reason::SessionEnded: return sessionEndedError();
     case AccountError::Reason::AccountDisabled: return accountDisabledError();
     case AccountError::Reason::NoKeychain:

@@ -104,8 +104,10 @@ void Console::printMessage(const QString &jsonKey, QJsonObject json, const QStri
 {
     const QString sentence = toSentence(withDaybookTerms(message));
     json[u"message"_s] = sentence;
-    printDiagnostic(m_isJson ? serializeJson({{jsonKey, json}}, QJsonDocument::Compact) + u'\n'
-                             : u"daybook-cli: %1%2\n"_s.arg(prefix, sentence));
+    if (m_isJson)
+        printDiagnostic(serializeJson({{jsonKey, json}}, QJsonDocument::Compact) + u'\n');
+    else
+        printDiagnostic(u"daybook-cli: %1%2\n"_s.arg(prefix, sentence));
 }
 
 void Console::showProgress(const QString &text)

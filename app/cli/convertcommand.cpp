@@ -51,9 +51,10 @@ Result<ExitCode> runErase(const CommandContext &context, bool isForced)
             u"The files of Daybook 2.0 have data that is not converted. Convert it first, or add --force to lose it."_s};
     const QStringList files = version2Files(context.paths);
     TRY(eraseVersion2Files(context.paths));
-    context.console.printResult({{u"erased"_s, QJsonArray::fromStringList(files)}},
-                                files.isEmpty() ? u"The data folder has no files of Daybook 2.0.\n"_s
-                                                : u"Erased the files of Daybook 2.0.\n"_s);
+    QString text = u"Erased the files of Daybook 2.0.\n"_s;
+    if (files.isEmpty())
+        text = u"The data folder has no files of Daybook 2.0.\n"_s;
+    context.console.printResult({{u"erased"_s, QJsonArray::fromStringList(files)}}, text);
     return ExitCode::Success;
 }
 
@@ -61,8 +62,9 @@ Result<void> printConversionResult(const CommandContext &context, const QList<Co
                                    const CarryReport &report)
 {
     QJsonArray accounts;
-    QString text =
-        conversions.isEmpty() ? u"There is no data of Daybook 2.0 left to convert.\n"_s : QString();
+    QString text;
+    if (conversions.isEmpty())
+        text = u"There is no data of Daybook 2.0 left to convert.\n"_s;
     for (const Conversion &conversion : conversions) {
         const Version2Account &source = conversion.source;
         accounts.append(QJsonObject{{u"username"_s, source.username}, {u"entries"_s, source.entryCount}});
@@ -75,8 +77,10 @@ Result<void> printConversionResult(const CommandContext &context, const QList<Co
     TRY_ASSIGN(const Account current, context.accounts.current());
     if (report.conflicting > 0) {
         text += u"There are two versions of %1. "_s.arg(formatRecordCount(report.conflicting));
-        text += current.isLocalOnly() ? u"'daybook-cli history' lists the other version.\n"_s
-                                      : u"Sync, then run 'daybook-cli list --show conflicts'.\n"_s;
+        if (current.isLocalOnly())
+            text += u"'daybook-cli history' lists the other version.\n"_s;
+        else
+            text += u"Sync, then run 'daybook-cli list --show conflicts'.\n"_s;
     }
     if (!current.isLocalOnly()) {
         TRY_ASSIGN(const ProfileSummary profile, profileSummary(context.paths));

@@ -118,9 +118,9 @@ Result<ExitCode> runRescue(const CommandContext &context)
     TRY_ASSIGN(const auto recovery, std::move(recovered));
     // Print the location of the previous file even if the following check fails.
     if (!context.console.isJson()) {
+        const QString lostText = recovery.lostCount ? QString::number(*recovery.lostCount) : u"unknown"_s;
         context.console.print(u"recovered: %1 (%2 unsynced), lost: %3\n"_s.arg(
-            formatRecordCount(recovery.recordCount), QString::number(recovery.unsyncedCount),
-            recovery.lostCount ? QString::number(*recovery.lostCount) : u"unknown"_s));
+            formatRecordCount(recovery.recordCount), QString::number(recovery.unsyncedCount), lostText));
         if (!recovery.damagedFilePath.isEmpty())
             context.console.print(u"The previous file was kept as %1\n"_s.arg(recovery.damagedFilePath));
     }
@@ -138,7 +138,7 @@ Result<ExitCode> runRescue(const CommandContext &context)
                                  {u"unsynced"_s, recovery.unsyncedCount},
                                  {u"lost"_s, recovery.lostCount ? *recovery.lostCount : QJsonValue()},
                                  {u"kept"_s, recovery.damagedFilePath},
-                                 {u"snapshot"_s, snapshot.isEmpty() ? QJsonValue() : snapshot},
+                                 {u"snapshot"_s, nonEmptyOrNull(snapshot)},
                                  {u"restorable"_s, lostRecordCount(lost)},
                                  {u"isSound"_s, report.isClean()}},
                                 text);

@@ -54,9 +54,9 @@ Result<QStringList> parseValueList(const QString &text)
 {
     const QStringList values = splitValues(text);
     for (const QString &value : values) {
+        const FieldType type = value.contains(u':') ? FieldType::Duration : FieldType::Number;
         if (value != "-"_L1 && isBareNumber(value) && (!value.isEmpty() || values.size() == 1))
-            TRY(parseValueArgument(
-                {.key = {}, .type = value.contains(u':') ? FieldType::Duration : FieldType::Number}, value));
+            TRY(parseValueArgument({.key = {}, .type = type}, value));
     }
     return values;
 }
@@ -68,9 +68,9 @@ Result<EntryTime> parseTime(const QString &text)
     // ParsedDateTime also accepts ambiguous forms such as 03/04/05, so restrict it to ISO 8601.
     static const QRegularExpression isoPattern(
         uR"(^\d{4}-\d\d-\d\d([ T]\d\d:\d\d(:\d\d)?(Z|[+-]\d\d:\d\d)?)?$)"_s);
-    const auto parsed = isoPattern.match(text).hasMatch()
-                            ? ParsedDateTime::parse(QString(text).replace(u' ', u'T'))
-                            : std::nullopt;
+    std::optional<ParsedDateTime> parsed;
+    if (isoPattern.match(text).hasMatch())
+        parsed = ParsedDateTime::parse(QString(text).replace(u' ', u'T'));
     if (!parsed)
         return expectedError(u"2026-05-01, '2026-05-01 09:00' or an RFC 3339 time"_s, text);
     const QDate date = parsed->date(DateOrder::YearFirst);
@@ -79,9 +79,11 @@ Result<EntryTime> parseTime(const QString &text)
         QTime::fromMSecsSinceStartOfDay(int(parsed->timeOfDay.value_or(Milliseconds()).count()));
     if (date.isValid() && time.isValid()) {
         const Instant clockTime = clockTimeOf(date, Milliseconds(time.msecsSinceStartOfDay()));
-        const QList<OffsetDateTime> times =
-            parsed->utcOffset ? QList<OffsetDateTime>{{clockTime - *parsed->utcOffset, *parsed->utcOffset}}
-                              : TimeResolver().resolve(clockTime);
+        QList<OffsetDateTime> times;
+        if (parsed->utcOffset)
+            times.append(OffsetDateTime{clockTime - *parsed->utcOffset, *parsed->utcOffset});
+        else
+            times = TimeResolver().resolve(clockTime);
         // The conversion checks the range of years.
         if (!times.isEmpty() && OffsetDateTime::fromRfc3339(times.first().toRfc3339().toStdString()))
             return EntryTime(times.first());
@@ -146,9 +148,10 @@ Result<ExitCode> reportChange(const CommandContext &context, const EntryStore &s
     const auto record = store.record(id);
     // The change is saved, so a failure here must not fail the command.
     const auto trackers = store.trackers();
-    context.console.printResult(record ? toJson(*record, trackers ? *trackers : TrackerList())
-                                       : deletedEntryJson(id),
-                                id.toString() + u'\n');
+    QJsonObject json = deletedEntryJson(id);
+    if (record)
+        json = toJson(*record, trackers ? *trackers : TrackerList());
+    context.console.printResult(json, id.toString() + u'\n');
     return ExitCode::Success;
 }
 
@@ -189,11 +192,10 @@ Result<EntryFields> withFieldOptions(const Tracker &tracker, EntryFields entry,
 Result<CheckedEntry> checkDraft(const EntryStore &store, const Tracker &tracker, const EntryFields &draft,
                                 const EntryArguments &arguments, const std::optional<Entry> &original = {})
 {
-    TRY_ASSIGN(const auto adjacent,
-               store.adjacentEntries(tracker, draft.recordedAt, original ? original->id : RecordId()));
-    TRY_ASSIGN(
-        const CheckedEntry checked,
-        checkEntry(draft, tracker, adjacent, original ? std::optional(original->fields) : std::nullopt));
+    const RecordId excludedId = original ? original->id : RecordId();
+    const auto originalFields = original ? std::optional(original->fields) : std::nullopt;
+    TRY_ASSIGN(const auto adjacent, store.adjacentEntries(tracker, draft.recordedAt, excludedId));
+    TRY_ASSIGN(const CheckedEntry checked, checkEntry(draft, tracker, adjacent, originalFields));
     return arguments.isConfirmed ? checked.confirmed() : checked;
 }
 
@@ -525,8 +527,8 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
 {
     Console &console = context.console;
     TRY_ASSIGN(const auto store, context.openStore());
-    const int limit = std::min(arguments.all ? Query::noLimit : arguments.limit.value_or(defaultListLimit),
-                               Query::noLimit - 1);
+    const int requestedLimit = arguments.all ? Query::noLimit : arguments.limit.value_or(defaultListLimit);
+    const int limit = std::min(requestedLimit, Query::noLimit - 1); // Leaves room for the extra id.
     TRY(checkDateRange(arguments.filter));
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(const AccountSettings settings, store->settings());
@@ -570,10 +572,12 @@ Result<ExitCode> runList(const CommandContext &context, const ListArguments &arg
         console.print(text);
     }
     console.printResult({{u"entries"_s, entries}, {u"otherRecords"_s, others}, {u"hasMore"_s, hasMore}}, {});
-    if (hasMore && !arguments.limit && !console.isJson())
-        console.printDiagnostic(u"Showing the %1 %2 entries. Use --all or --limit to see more.\n"_s
-                                    .arg(order == EntryOrder() ? "newest"_L1 : "first"_L1)
-                                    .arg(defaultListLimit));
+    if (hasMore && !arguments.limit && !console.isJson()) {
+        const QLatin1StringView position = order == EntryOrder() ? "newest"_L1 : "first"_L1;
+        console.printDiagnostic(
+            u"Showing the %1 %2 entries. Use --all or --limit to see more.\n"_s.arg(position).arg(
+                defaultListLimit));
+    }
     return ExitCode::Success;
 }
 

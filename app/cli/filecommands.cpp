@@ -26,6 +26,16 @@ struct ExportArguments
     AccountSelector account;
 };
 
+/// Returns the kind of error that \p exitCode of `daybook --report` stands for.
+ErrorKind reportErrorKind(ExitCode exitCode)
+{
+    switch (exitCode) {
+    case ExitCode::Usage: return ErrorKind::InvalidArgument;
+    case ExitCode::CorruptDatabase: return ErrorKind::StoreCorrupt;
+    default: return ErrorKind::Internal;
+    }
+}
+
 /// Returns the trackers that \p names select, or else all trackers that have entries and are not archived.
 Result<QList<RecordId>> reportTrackerIds(const TrackerList &trackers, const QStringList &names)
 {
@@ -67,11 +77,10 @@ Result<QByteArray> renderPdfReport(const ProfilePaths &paths, const QJsonObject 
 
     // Warnings of Qt can precede the error message.
     const QString message = QString::fromUtf8(process.readAllStandardError()).section(u"daybook: "_s, -1);
-    return Error{exitCode == ExitCode::Usage             ? ErrorKind::InvalidArgument
-                 : exitCode == ExitCode::CorruptDatabase ? ErrorKind::StoreCorrupt
-                                                         : ErrorKind::Internal,
-                 message.isEmpty() ? u"The program %1 did not create the report."_s.arg(program)
-                                   : message.trimmed()};
+    const ErrorKind kind = reportErrorKind(exitCode);
+    if (message.isEmpty())
+        return Error{kind, u"The program %1 did not create the report."_s.arg(program)};
+    return Error{kind, message.trimmed()};
 }
 
 Result<ExitCode> runPdfExport(const CommandContext &context, const ExportArguments &arguments)

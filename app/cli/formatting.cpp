@@ -15,18 +15,20 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-QJsonValue toJsonOrNull(const std::optional<Instant> &instant)
+QJsonValue timeOrNull(const std::optional<Instant> &instant)
 {
     return instant ? formatInstant(*instant) : QJsonValue();
 }
 
-QJsonValue toJsonOrNull(const std::optional<qint64> &number) { return number ? *number : QJsonValue(); }
+QJsonValue nonEmptyOrNull(const QString &text) { return text.isEmpty() ? QJsonValue() : text; }
+
+namespace {
 
 /// The text output lists at most this many invalid records.
 constexpr qsizetype maxListedInvalidRecords = 10;
 constexpr qsizetype maxListedDifferences = 50;
+
+QJsonValue toJsonOrNull(const std::optional<qint64> &number) { return number ? *number : QJsonValue(); }
 
 /// A decimal has at most 15 significant digits, so a double preserves it.
 QJsonValue toJsonOrNull(const std::optional<Decimal> &number)
@@ -52,13 +54,19 @@ QJsonObject toJson(const Collection &collection, const Fields &fields)
     return object;
 }
 
+QJsonValue toJsonOrNull(const Collection &collection, const std::optional<Fields> &fields)
+{
+    return fields ? toJson(collection, *fields) : QJsonValue();
+}
+
 /// Names the unit if the field has had another one, because a bare number is then ambiguous.
 QString formatNumber(const TrackerField &field, const std::optional<Quantity> &value)
 {
     if (!value)
         return {};
-    return field.hasHadOtherUnit && !field.isDuration() ? formatQuantity(field, *value, QLocale::c())
-                                                        : formatValue(field, *value, QLocale::c());
+    if (field.hasHadOtherUnit && !field.isDuration())
+        return formatQuantity(field, *value, QLocale::c());
+    return formatValue(field, *value, QLocale::c());
 }
 
 /// Returns \p value in the display unit, or null if it cannot be converted.
@@ -134,9 +142,11 @@ QStringList describeTracker(const Tracker &tracker)
     if (tracker.defaultValue)
         heading += "default="_L1 + formatNumber(tracker.fields.first(), tracker.defaultValue);
     if (const auto &reminder = tracker.reminder) {
-        const QStringList days = reminder->days.isMonthly()     ? QStringList(reminder->days.toString())
-                                 : reminder->days == Schedule() ? QStringList()
-                                                                : reminderDays(*reminder);
+        QStringList days;
+        if (reminder->days.isMonthly())
+            days += reminder->days.toString();
+        else if (reminder->days != Schedule())
+            days = reminderDays(*reminder);
         heading += "reminder="_L1 + (reminderTimes(*reminder) + days).join(u',');
     }
     if (tracker.targetDays != Schedule())
@@ -152,11 +162,14 @@ QStringList describeTracker(const Tracker &tracker)
     QStringList lines = {heading.join("  "_L1)};
     for (const TrackerField &field : tracker.visibleFields()) {
         QString line = TrackerField{field.key, tracker.uniqueNameOf(field), field.unit}.title();
-        if (field.type != FieldType::Number || field.decimals)
-            line += (field.type == FieldType::Number ? "  decimals="_L1 : "  "_L1) + field.format();
-        if (tracker.aggregationOf(field) != tracker.kind || field.canRunBackward)
-            line += "  "_L1 +
-                    (field.canRunBackward ? u"net-meter"_s : trackerKindName(tracker.aggregationOf(field)));
+        if (field.type != FieldType::Number)
+            line += "  "_L1 + field.format();
+        else if (field.decimals)
+            line += "  decimals="_L1 + field.format();
+        if (field.canRunBackward)
+            line += "  net-meter"_L1;
+        else if (tracker.aggregationOf(field) != tracker.kind)
+            line += "  "_L1 + trackerKindName(tracker.aggregationOf(field));
         if (field.minimum || field.maximum)
             line += u"  target=%1..%2"_s.arg(formatNumber(field, field.minimum),
                                              formatNumber(field, field.maximum));
@@ -176,8 +189,9 @@ QStringList describeTracker(const Tracker &tracker)
     }
     for (const CalculatedField &field : tracker.calculatedFields) {
         const QString units = Calculator::unitsText(tracker, field.formula);
-        lines += field.toField().title() + " = "_L1 + Calculator::formulaText(tracker, field, QLocale::c()) +
-                 (units.isEmpty() ? units : u"  [%1]"_s.arg(units));
+        lines += field.toField().title() + " = "_L1 + Calculator::formulaText(tracker, field, QLocale::c());
+        if (!units.isEmpty())
+            lines.last() += u"  [%1]"_s.arg(units);
         if (field.constants.size() > 1) {
             for (const ConstantValue &constant : field.constants)
                 lines += u"  %1  %2"_s.arg(withUnit(constant.number.toString(6), constant.unit, QLocale::c()),
@@ -193,7 +207,7 @@ QJsonValue metricValueJson(const Metric &metric)
     if (metric.label.isEmpty()) {
         const auto &value = metric.samples.first().value;
         if (const auto *start = std::get_if<Metric::AgeStart>(&value))
-            return toJsonOrNull(*start);
+            return timeOrNull(*start);
         return std::get<qint64>(value);
     }
     QJsonObject counts;
@@ -264,7 +278,7 @@ QJsonObject toJson(const Attempt &attempt)
         {u"number"_s, attempt.number},
         {u"trigger"_s, QString(name(attempt.trigger))},
         {u"startedAt"_s, formatInstant(attempt.startedAt)},
-        {u"finishedAt"_s, toJsonOrNull(attempt.finishedAt)},
+        {u"finishedAt"_s, timeOrNull(attempt.finishedAt)},
         {u"result"_s, attempt.result ? QJsonValue(QString(name(*attempt.result))) : QJsonValue()},
         {u"httpStatus"_s, attempt.httpStatus},
         {u"errorCode"_s, attempt.errorCode},
@@ -313,7 +327,7 @@ QJsonObject toJson(const Record &record, const TrackerList &trackers)
     object[u"deleted"_s] = record.deleted;
     object[u"syncState"_s] = QString(name(record.sync.state));
     object[u"syncError"_s] = record.sync.errorCode;
-    object[u"nextAttemptAt"_s] = toJsonOrNull(record.sync.nextAttemptAt);
+    object[u"nextAttemptAt"_s] = timeOrNull(record.sync.nextAttemptAt);
     object[u"version"_s] = record.server ? QJsonValue(record.server->version) : QJsonValue();
     return object;
 }
@@ -424,17 +438,18 @@ QString toText(const DueItem &item, const TrackerList &trackers)
 
 QJsonObject toJson(const AccountSettings &settings)
 {
-    return {
-        {u"weekStart"_s, settings.weekStart ? weekdayName(*settings.weekStart) : QJsonValue()},
-        {u"dayStartHour"_s, settings.dayStartHour},
-        {u"timeZone"_s, settings.timeZone.isEmpty() ? QJsonValue() : QString::fromUtf8(settings.timeZone)}};
+    return {{u"weekStart"_s, settings.weekStart ? weekdayName(*settings.weekStart) : QJsonValue()},
+            {u"dayStartHour"_s, settings.dayStartHour},
+            {u"timeZone"_s, nonEmptyOrNull(QString::fromUtf8(settings.timeZone))}};
 }
 
 QString toText(const AccountSettings &settings)
 {
     const Calendar calendar(settings);
     const auto origin = [&settings](bool isSet) {
-        return isSet ? ""_L1 : settings.automaticWeekStart ? " (automatic)"_L1 : " (system)"_L1;
+        if (isSet)
+            return ""_L1;
+        return settings.automaticWeekStart ? " (automatic)"_L1 : " (system)"_L1;
     };
     return u"week start: %1%2\nday start: %3\ntime zone: %4%5\n"_s.arg(
         weekdayName(calendar.weekStart()), origin(settings.weekStart.has_value()),
@@ -460,7 +475,7 @@ QJsonObject toJson(const Operation &operation, const QList<Attempt> &attempts)
         {u"supersededBy"_s,
          operation.supersededBy ? QJsonValue(operation.supersededBy->toString()) : QJsonValue()},
         {u"createdAt"_s, formatInstant(operation.createdAt)},
-        {u"completedAt"_s, toJsonOrNull(operation.completedAt)},
+        {u"completedAt"_s, timeOrNull(operation.completedAt)},
         {u"attempts"_s, attemptArray},
     };
 }
@@ -474,18 +489,20 @@ QJsonObject toJson(const QueueSummary &summary)
         {u"permanentFailed"_s, summary.permanentFailed},
         {u"conflict"_s, summary.conflict},
         {u"quarantined"_s, summary.quarantined},
-        {u"oldestWaitingAt"_s, toJsonOrNull(summary.oldestQueuedAt)},
-        {u"nextAttemptAt"_s, toJsonOrNull(summary.nextAttemptAt)},
-        {u"blockedUntil"_s, toJsonOrNull(summary.throttledUntil)},
+        {u"oldestWaitingAt"_s, timeOrNull(summary.oldestQueuedAt)},
+        {u"nextAttemptAt"_s, timeOrNull(summary.nextAttemptAt)},
+        {u"blockedUntil"_s, timeOrNull(summary.throttledUntil)},
         {u"overQuota"_s, summary.isOverQuota},
-        {u"lastConfirmedAt"_s, toJsonOrNull(summary.lastAcknowledgedAt)},
+        {u"lastConfirmedAt"_s, timeOrNull(summary.lastAcknowledgedAt)},
     };
 }
 
 QString toLine(const Record &record, const TrackerList &trackers)
 {
     const QString state = QString(name(record.sync.state)).leftJustified(21);
-    const QString id = record.id.toString() + (record.deleted ? "  [deleted]"_L1 : ""_L1);
+    QString id = record.id.toString();
+    if (record.deleted)
+        id += "  [deleted]"_L1;
     if (record.collection.name != entryCollection().name)
         return u"%1  %2  %3\n"_s.arg(state, id, formatFields(record.collection, record.fields, trackers));
     const EntryFields entry = EntryFields::from(record.fields);
@@ -500,10 +517,11 @@ QString toText(const Operation &operation, const QList<Attempt> &attempts)
                                                    QString(name(operation.state)));
     if (operation.cancelRequested)
         text += u"  cancel requested"_s;
-    if (!operation.lastErrorCode.isEmpty())
-        text += toSingleLine(operation.lastErrorDetail.isEmpty()
-                                 ? u"  %1"_s.arg(operation.lastErrorCode)
-                                 : u"  %1: %2"_s.arg(operation.lastErrorCode, operation.lastErrorDetail));
+    if (!operation.lastErrorCode.isEmpty()) {
+        text += "  "_L1 + toSingleLine(operation.lastErrorCode);
+        if (!operation.lastErrorDetail.isEmpty())
+            text += ": "_L1 + toSingleLine(operation.lastErrorDetail);
+    }
     if (operation.supersededBy)
         text += u"  by %1"_s.arg(operation.supersededBy->toString());
     text += QLatin1Char('\n');
@@ -528,7 +546,7 @@ QJsonObject toJson(const FaultHit &hit)
         {u"at"_s, formatInstant(hit.at)},
         {u"fault"_s, hit.fault},
         {u"request"_s, hit.request},
-        {u"operationId"_s, hit.operationId.isEmpty() ? QJsonValue() : QJsonValue(hit.operationId)},
+        {u"operationId"_s, nonEmptyOrNull(hit.operationId)},
     };
 }
 
@@ -545,14 +563,14 @@ QJsonObject toJson(const Credential &credential)
     QJsonObject object{{u"id"_s, credential.id},
                        {u"name"_s, credential.name},
                        {u"createdAt"_s, formatInstant(credential.createdAt)},
-                       {u"lastUsedAt"_s, toJsonOrNull(credential.lastUsedAt)}};
+                       {u"lastUsedAt"_s, timeOrNull(credential.lastUsedAt)}};
     if (!credential.isApiToken())
         object[u"current"_s] = credential.isCurrent;
     if (credential.scope == AccessScope::Device)
         return object;
     const bool hasDevice = !credential.deviceId.isEmpty();
     object[u"scope"_s] = accessScopeName(credential.scope);
-    object[u"deviceId"_s] = hasDevice ? QJsonValue(credential.deviceId) : QJsonValue();
+    object[u"deviceId"_s] = nonEmptyOrNull(credential.deviceId);
     object[u"deviceName"_s] = hasDevice ? QJsonValue(credential.deviceName) : QJsonValue();
     return object;
 }
@@ -566,15 +584,16 @@ QString toLine(const Credential &credential)
     if (credential.isApiToken())
         parts += accessScopeName(credential.scope).leftJustified(4);
     const QString lastUse = credential.lastUsedAt ? toSeconds(*credential.lastUsedAt) : u"never"_s;
-    parts << "created: "_L1 + toSeconds(credential.createdAt) << "last used: "_L1 + lastUse.leftJustified(20)
-          << (credential.name.isEmpty() ? u"(unnamed)"_s : credential.name);
+    parts << "created: "_L1 + toSeconds(credential.createdAt) << "last used: "_L1 + lastUse.leftJustified(20);
+    parts += credential.name.isEmpty() ? u"(unnamed)"_s : credential.name;
     if (credential.isCurrent)
         parts += u"[this device]"_s;
     if (credential.scope == AccessScope::Phone)
         parts += u"[phone]"_s;
-    if (!credential.deviceId.isEmpty())
-        parts += u"[created by %1]"_s.arg(credential.deviceName.isEmpty() ? credential.deviceId
-                                                                          : credential.deviceName);
+    if (!credential.deviceId.isEmpty()) {
+        const QString device = credential.deviceName.isEmpty() ? credential.deviceId : credential.deviceName;
+        parts += u"[created by %1]"_s.arg(device);
+    }
     return toSingleLine(parts.join("  "_L1)) + u'\n';
 }
 
@@ -596,12 +615,9 @@ QString toLine(const Collection &collection, const Revision &revision, const Tra
 
 QJsonObject toJson(const RecordConflict &conflict)
 {
-    const auto fieldsOrNull = [&conflict](const std::optional<Fields> &fields) {
-        return fields ? toJson(conflict.collection, *fields) : QJsonValue();
-    };
-    return {{u"base"_s, fieldsOrNull(conflict.base)},
-            {u"mine"_s, fieldsOrNull(conflict.local)},
-            {u"theirs"_s, fieldsOrNull(conflict.remote)},
+    return {{u"base"_s, toJsonOrNull(conflict.collection, conflict.base)},
+            {u"mine"_s, toJsonOrNull(conflict.collection, conflict.local)},
+            {u"theirs"_s, toJsonOrNull(conflict.collection, conflict.remote)},
             {u"version"_s, toJsonOrNull(conflict.serverVersion)}};
 }
 
@@ -627,8 +643,8 @@ QJsonObject toJson(const ServerComparison &comparison)
         differences.append(QJsonObject{{u"kind"_s, differenceName(kind)},
                                        {u"collection"_s, collection.name},
                                        {u"id"_s, id.toString()},
-                                       {u"mine"_s, local ? toJson(collection, *local) : QJsonValue()},
-                                       {u"theirs"_s, remote ? toJson(collection, *remote) : QJsonValue()}});
+                                       {u"mine"_s, toJsonOrNull(collection, local)},
+                                       {u"theirs"_s, toJsonOrNull(collection, remote)}});
     return {{u"compared"_s, comparison.comparedCount},
             {u"unsynced"_s, comparison.unsyncedCount},
             {u"mismatches"_s, comparison.mismatchCount()},
@@ -648,9 +664,10 @@ QString toText(const ServerComparison &comparison, const TrackerList &trackers)
         text += u"  %1  %2\n"_s.arg(QString(differenceName(kind)).leftJustified(17), id.toString());
         if (local)
             text += u"    mine (local):     %1\n"_s.arg(formatFields(collection, *local, trackers));
-        if (kind != RecordDifference::Kind::MissingOnServer)
-            text += u"    theirs (server):  %1\n"_s.arg(remote ? formatFields(collection, *remote, trackers)
-                                                               : u"deleted"_s);
+        if (kind != RecordDifference::Kind::MissingOnServer) {
+            const QString remoteText = remote ? formatFields(collection, *remote, trackers) : u"deleted"_s;
+            text += u"    theirs (server):  %1\n"_s.arg(remoteText);
+        }
     }
     if (comparison.differences.size() > maxListedDifferences)
         text += u"  Use --json to list all differences.\n"_s;
@@ -695,12 +712,12 @@ QString formatChangeCount(qint64 count) { return (count == 1 ? u"%1 change"_s : 
 
 QString toText(const SignedOutAccount &summary)
 {
+    const QString state = summary.isReplaced ? u"the account no longer exists"_s : u"signed out"_s;
     QString text =
         u"on this computer: %1 of %2 at %3 (%4), %5 unsynced\n  export without signing in: %6\n"_s.arg(
             formatEntryCount(summary.entryCount), toSingleLine(summary.account.username),
-            summary.account.serverOrigin,
-            summary.isReplaced ? u"the account no longer exists"_s : u"signed out"_s,
-            QString::number(summary.unsyncedCount), toSingleLine(summary.exportCommand));
+            summary.account.serverOrigin, state, QString::number(summary.unsyncedCount),
+            toSingleLine(summary.exportCommand));
     if (!summary.transferCommand.isEmpty())
         text += u"  upload to the current account, if it replaces that account: %1\n"_s.arg(
             toSingleLine(summary.transferCommand));
@@ -723,10 +740,10 @@ QString adoptionHint(qint64 localEntryCount, qint64 localRecordCount, bool hasRe
         return {};
     if (localEntryCount == 0)
         return u"Local trackers or settings are not in this account. Run 'daybook-cli adopt' to move them.\n"_s;
-    return (localEntryCount == 1
-                ? u"%1 local entry is not in this account. Run 'daybook-cli adopt' to move it.\n"_s
-                : u"%1 local entries are not in this account. Run 'daybook-cli adopt' to move them.\n"_s)
-        .arg(localEntryCount);
+    if (localEntryCount == 1)
+        return u"1 local entry is not in this account. Run 'daybook-cli adopt' to move it.\n"_s;
+    return u"%1 local entries are not in this account. Run 'daybook-cli adopt' to move them.\n"_s.arg(
+        localEntryCount);
 }
 
 } // namespace daybook

@@ -34,6 +34,9 @@ QJsonObject toJson(const FaultHit &hit);
 QJsonObject toJson(const Credential &credential);
 QJsonObject toJson(const ServerComparison &comparison);
 
+QJsonValue timeOrNull(const std::optional<Instant> &instant);
+QJsonValue nonEmptyOrNull(const QString &text);
+
 // Text output. Each result ends with a line feed.
 QString toLine(const Record &record, const TrackerList &trackers);
 QString toLine(const Collection &collection, const Revision &revision, const TrackerList &trackers);

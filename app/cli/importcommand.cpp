@@ -36,8 +36,9 @@ QString typedOption(const QString &name, QString value)
     if (value.isNull())
         return u"--"_s + name;
     const QChar joint = value.startsWith(u'-') ? u'=' : u' ';
-    return u"--"_s + name + joint +
-           (value.contains(plain) ? value : u'\'' + value.replace(u'\'', "'\\''"_L1) + u'\'');
+    if (!value.contains(plain))
+        value = u'\'' + value.replace(u'\'', "'\\''"_L1) + u'\'';
+    return u"--"_s + name + joint + value;
 }
 
 /// Returns the `import` options that select the format and the roles in \p report.
@@ -84,15 +85,20 @@ QJsonArray describeColumns(const ImportReport &report, QString &text)
     QJsonArray columns;
     for (int i = 0; i < report.tables.size(); ++i) {
         const ImportTable &table = report.tables[i];
-        if (report.tables.size() > 1)
-            text += toSingleLine(u"table %1 '%2', rows: %3%4"_s.arg(
-                        QString::number(i + 1), table.name, QString::number(table.rowCount),
-                        table.isSelected ? QString() : u"; to import it, add --table %1"_s.arg(i + 1))) +
-                    u'\n';
+        if (report.tables.size() > 1) {
+            text += toSingleLine(u"table %1 '%2', rows: %3"_s.arg(QString::number(i + 1), table.name,
+                                                                  QString::number(table.rowCount)));
+            if (!table.isSelected)
+                text += u"; to import it, add --table %1"_s.arg(i + 1);
+            text += u'\n';
+        }
         for (int column = 0; column < table.header.size() && table.isSelected; ++column) {
+            constexpr qsizetype maxExampleLength = 30;
             QString example;
-            for (const auto &[line, cells] : table.sampleRows)
-                example = example.isEmpty() ? cells.value(column).simplified().left(30) : example;
+            for (const auto &[line, cells] : table.sampleRows) {
+                if (example.isEmpty())
+                    example = cells.value(column).simplified().left(maxExampleLength);
+            }
             const QString number = ColumnIndex{i, column}.toString();
             const QString role = columnRoleName(table.roles[column]);
             columns += QJsonObject{{u"column"_s, number},
@@ -114,8 +120,9 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
 {
     QJsonArray list;
     for (const ImportSeries &series : report.series) {
-        const QString tracker =
-            u"%1tracker '%2'"_s.arg(series.isNewTracker ? u"new "_s : QString(), series.tracker.title());
+        QString tracker = u"tracker '%1'"_s.arg(series.tracker.title());
+        if (series.isNewTracker)
+            tracker.prepend("new "_L1);
         text += toSingleLine(u"series '%1': %2 from %3 to %4, %5"_s.arg(
                     series.name, formatEntryCount(series.entryCount), series.days.from.toString(Qt::ISODate),
                     series.days.to.toString(Qt::ISODate), tracker)) +
@@ -131,10 +138,11 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
                                   {u"unit"_s, field.unit},
                                   {u"kind"_s, kind},
                                   {u"effect"_s, field.effect}};
-            text += toSingleLine(u"  column %1 '%2': %3%4 (%5, %6): %7"_s.arg(
-                        field.column.toString(), field.header,
-                        field.isNew && !series.isNewTracker ? u"new field "_s : QString(), field.name, kind,
-                        field.unit.isEmpty() ? u"no unit"_s : field.unit, field.effect)) +
+            const bool addsField = field.isNew && !series.isNewTracker;
+            const QString fieldText = addsField ? "new field "_L1 + field.name : field.name;
+            const QString unit = field.unit.isEmpty() ? u"no unit"_s : field.unit;
+            text += toSingleLine(u"  column %1 '%2': %3 (%4, %5): %6"_s.arg(
+                        field.column.toString(), field.header, fieldText, kind, unit, field.effect)) +
                     u'\n';
         }
         list += QJsonObject{{u"name"_s, series.name},
@@ -155,10 +163,12 @@ QJsonArray describePairs(const QList<ImportPair> &pairs, QString &text)
         list += QJsonObject{{u"number"_s, pair.number}, {u"line"_s, pair.line},
                             {u"row"_s, pair.rowText},   {u"entry"_s, pair.entryText},
                             {u"due"_s, pair.isDueItem}, {u"rejected"_s, pair.isRejected}};
-        text += toSingleLine(u"pair %1: row '%2' and %3 '%4'%5"_s.arg(
-                    QString::number(pair.number), pair.rowText, pair.isDueItem ? u"due item"_s : u"entry"_s,
-                    pair.entryText, pair.isRejected ? u"; both are kept"_s : QString())) +
-                u'\n';
+        const QString partner = pair.isDueItem ? u"due item"_s : u"entry"_s;
+        text += toSingleLine(u"pair %1: row '%2' and %3 '%4'"_s.arg(QString::number(pair.number),
+                                                                    pair.rowText, partner, pair.entryText));
+        if (pair.isRejected)
+            text += "; both are kept"_L1;
+        text += u'\n';
     }
     return list;
 }
@@ -175,15 +185,17 @@ QJsonArray describeRows(const QList<SkippedRow> &rows, qsizetype limit, QString 
                             {u"text"_s, row.text},
                             {u"column"_s, row.column},
                             {u"table"_s, row.table}};
-        const QString column =
-            row.column.isEmpty() ? QString() : u" (column '%1')"_s.arg(toSingleLine(row.column));
-        if (const qsizetype count = ++counts[row.reason]; count <= limit)
-            text +=
-                (row.table.isEmpty() ? QString() : toSingleLine(row.table) + ", "_L1) +
-                u"line %1: %2: %3%4\n"_s.arg(QString::number(row.line), reason,
-                                             row.text.isEmpty() ? u"empty"_s : row.text.simplified(), column);
-        else if (count == limit + 1)
+        if (const qsizetype count = ++counts[row.reason]; count <= limit) {
+            if (!row.table.isEmpty())
+                text += toSingleLine(row.table) + ", "_L1;
+            const QString cell = row.text.isEmpty() ? u"empty"_s : row.text.simplified();
+            text += u"line %1: %2: %3"_s.arg(QString::number(row.line), reason, cell);
+            if (!row.column.isEmpty())
+                text += u" (column '%1')"_s.arg(toSingleLine(row.column));
+            text += u'\n';
+        } else if (count == limit + 1) {
             text += u"further lines: %1\n"_s.arg(reason);
+        }
     }
     return list;
 }
@@ -207,12 +219,9 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
                 .arg(formatEntryCount(report.deleted));
 
     const bool isSuggestion = request.writeEntries && report.needsConfirmation;
-    QString text = (isSuggestion ? u"to add: %1, to change: %2, duplicates: %3, invalid: %4\n"_s
-                                 : u"added: %1, changed: %2, duplicates: %3, invalid: %4\n"_s)
-                       .arg(report.added)
-                       .arg(report.changed)
-                       .arg(report.duplicates)
-                       .arg(report.invalid);
+    QString text = isSuggestion ? u"to add: %1, to change: %2"_s : u"added: %1, changed: %2"_s;
+    text = text.arg(report.added).arg(report.changed);
+    text += u", duplicates: %1, invalid: %2\n"_s.arg(report.duplicates).arg(report.invalid);
     if (report.restoredTrackers > 0)
         text += u"restored trackers: %1\n"_s.arg(report.restoredTrackers);
     const QJsonArray series = describeSeries(report, text);
@@ -223,8 +232,11 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
     QString columnText;
     const QJsonArray columns = describeColumns(report, columnText);
     const QString options = formatAsOptions(report);
-    if (!request.writeEntries || isSuggestion)
-        text += columnText + (options.isEmpty() ? QString() : u"format: %1\n"_s.arg(options));
+    if (!request.writeEntries || isSuggestion) {
+        text += columnText;
+        if (!options.isEmpty())
+            text += u"format: %1\n"_s.arg(options);
+    }
     if (!request.writeEntries)
         text += u"This was a dry run. Nothing was imported.\n"_s;
     console.printResult({{u"added"_s, isSuggestion ? 0 : report.added},
@@ -281,9 +293,11 @@ Result<QByteArray> readProfileFile(const QString &path)
 {
     QFile file(path);
     const QByteArray json = file.open(QIODevice::ReadOnly) ? file.read(maxProfileBytes) : QByteArray();
-    if (json.isEmpty())
-        return importFileError(u"Cannot read the profile %1 (%2). Check the path."_s.arg(
-            path, file.error() == QFileDevice::NoError ? u"the file is empty"_s : file.errorString()));
+    if (json.isEmpty()) {
+        const QString reason =
+            file.error() == QFileDevice::NoError ? u"the file is empty"_s : file.errorString();
+        return importFileError(u"Cannot read the profile %1 (%2). Check the path."_s.arg(path, reason));
+    }
     return json;
 }
 
@@ -319,12 +333,12 @@ Result<ExitCode> runUndo(const CommandContext &context, const DatabaseHandle &da
     if (request.writeEntries)
         context.notifyDataChanged();
     TRY(undone);
-    QString text =
-        (request.writeEntries ? u"Deleted %1.\n"_s : u"This was a dry run. %1 would be deleted.\n"_s)
-            .arg(formatEntryCount(undone->removed));
+    const bool isDryRun = !request.writeEntries;
+    const QString deletion = isDryRun ? u"This was a dry run. %1 would be deleted.\n"_s : u"Deleted %1.\n"_s;
+    const QString unpairing = isDryRun ? u"%1 would be unpaired.\n"_s : u"Unpaired %1.\n"_s;
+    QString text = deletion.arg(formatEntryCount(undone->removed));
     if (undone->unpaired > 0)
-        text += (request.writeEntries ? u"Unpaired %1.\n"_s : u"%1 would be unpaired.\n"_s)
-                    .arg(formatEntryCount(undone->unpaired));
+        text += unpairing.arg(formatEntryCount(undone->unpaired));
     context.console.printResult({{u"removed"_s, undone->removed}, {u"unpaired"_s, undone->unpaired}}, text);
     return ExitCode::Success;
 }
@@ -341,11 +355,11 @@ Result<ExitCode> runImport(const CommandContext &context, const ImportArguments 
     if (!arguments.profilePath.isEmpty()) {
         TRY_ASSIGN(request.profileJson, readProfileFile(arguments.profilePath));
     }
-    const ImportReport report =
-        importFile(database, request, {[&console](const Progress::Value &value) {
-                       console.showProgress((value.count > 0 ? u"Importing: %1%"_s : u"Reading: %1%"_s)
-                                                .arg(qRound(value.fraction * 100)));
-                   }});
+    const Progress showProgress{[&console](const Progress::Value &value) {
+        const QString activity = value.count > 0 ? u"Importing"_s : u"Reading"_s;
+        console.showProgress(u"%1: %2%"_s.arg(activity).arg(qRound(value.fraction * 100)));
+    }};
+    const ImportReport report = importFile(database, request, showProgress);
     if (report.isWritten)
         context.notifyDataChanged();
     if (report.question && !report.error)

@@ -18,22 +18,20 @@ constexpr int watchIntervalMs = 50;
 
 std::optional<Instant> nextRetryTime(const Operation &operation)
 {
-    return operation.backoffStartedAt ? std::optional(*operation.backoffStartedAt + operation.backoffDuration)
-                                      : std::nullopt;
+    if (!operation.backoffStartedAt)
+        return std::nullopt;
+    return *operation.backoffStartedAt + operation.backoffDuration;
 }
 
 /// Returns the members that `queue` and `watch` print. They contain no values or notes.
 QJsonObject queueRowJson(const Operation &operation)
 {
-    const auto timeOrNull = [](const std::optional<Instant> &time) {
-        return time ? QJsonValue(formatInstant(*time)) : QJsonValue();
-    };
     QJsonObject json = toJson(operation, {});
     json.remove(u"attempts"_s);
     json[u"attemptCount"_s] = operation.attemptCount;
     json[u"collection"_s] = operation.collection.name;
     json[u"recordId"_s] = operation.recordId.toString();
-    json[u"leaseOwner"_s] = operation.leaseOwner.isEmpty() ? QJsonValue() : operation.leaseOwner;
+    json[u"leaseOwner"_s] = nonEmptyOrNull(operation.leaseOwner);
     json[u"leaseExpiresAt"_s] = timeOrNull(operation.leaseExpiresAt);
     json[u"nextRetryAt"_s] = timeOrNull(nextRetryTime(operation));
     return json;
@@ -84,9 +82,10 @@ Result<void> printQueueChanges(const CommandContext &context, std::unique_ptr<En
     TRY_ASSIGN(const Account account, context.accounts.current());
     if (!store || store->account().id != account.id) {
         TRY_ASSIGN(store, context.openStore(account.id));
-        printEvent(
-            context, u"account"_s, {{u"username"_s, account.username}, {u"server"_s, account.serverOrigin}},
-            u"watching %1\n"_s.arg(account.isLocalOnly() ? u"no account"_s : toSingleLine(account.username)));
+        const QString owner = account.isLocalOnly() ? u"no account"_s : toSingleLine(account.username);
+        printEvent(context, u"account"_s,
+                   {{u"username"_s, account.username}, {u"server"_s, account.serverOrigin}},
+                   u"watching %1\n"_s.arg(owner));
     }
     return store->pollQueue(
         [&context](const OperationChange &change) { printOperationChange(context, change); });
@@ -105,12 +104,16 @@ Result<ExitCode> runQueue(const CommandContext &context, const QueueArguments &a
     TRY_ASSIGN(const Account account, context.accounts.current());
     TRY_ASSIGN(const auto snapshot, RecordReader::open(context.paths.database(account.id)));
     TRY_ASSIGN(const QueueSummary summary, snapshot->queueSummary());
-    const int limit = arguments.all ? std::numeric_limits<int>::max() - 1
-                                    : std::min(arguments.limit.value_or(defaultListedOperations),
-                                               std::numeric_limits<int>::max() - 1);
-    TRY_ASSIGN(auto operations, arguments.listsFinished
-                                    ? snapshot->finishedOperations(limit + 1)
-                                    : snapshot->unfinishedOperations(limit + 1, arguments.operationState));
+    // One extra operation shows whether the list continues.
+    constexpr int maxLimit = std::numeric_limits<int>::max() - 1;
+    const int requestedLimit = arguments.all ? maxLimit : arguments.limit.value_or(defaultListedOperations);
+    const int limit = std::min(requestedLimit, maxLimit);
+    QList<Operation> operations;
+    if (arguments.listsFinished) {
+        TRY_ASSIGN(operations, snapshot->finishedOperations(limit + 1));
+    } else {
+        TRY_ASSIGN(operations, snapshot->unfinishedOperations(limit + 1, arguments.operationState));
+    }
     const bool hasMore = operations.size() > limit;
     if (hasMore)
         operations.removeLast();

@@ -45,21 +45,19 @@ void printRules(const CommandContext &context, const QList<TrackerRule> &rules, 
         for (const auto &[entry, schedule, from] : std::as_const(terms)) {
             const QString values = formatValues(tracker, entry, QLocale::c());
             const QString next = from.toString(Qt::ISODate);
-            const QLatin1StringView datePrefix = described.isEmpty() ? "next="_L1 : "from="_L1;
-            QStringList parts{described.isEmpty() ? u"%1  %2"_s.arg(rule.id.toString(), tracker.title())
-                                                  : u"  then"_s,
-                              values,
-                              "on="_L1 + schedule.toString(),
-                              next.isEmpty() ? u"[ended]"_s : datePrefix + next,
-                              entry.label,
-                              entry.note};
+            const bool isFirst = described.isEmpty();
+            const QString heading =
+                isFirst ? u"%1  %2"_s.arg(rule.id.toString(), tracker.title()) : u"  then"_s;
+            const QLatin1StringView datePrefix = isFirst ? "next="_L1 : "from="_L1;
+            const QString date = next.isEmpty() ? u"[ended]"_s : datePrefix + next;
+            QStringList parts{heading, values, "on="_L1 + schedule.toString(), date, entry.label, entry.note};
             parts.removeAll(QString());
             text += toSingleLine(parts.join("  "_L1)) + u'\n';
             described.append(QJsonObject{{u"values"_s, values},
                                          {u"label"_s, entry.label},
                                          {u"note"_s, entry.note},
                                          {u"on"_s, schedule.toString()},
-                                         {u"next"_s, next.isEmpty() ? QJsonValue() : next}});
+                                         {u"next"_s, nonEmptyOrNull(next)}});
         }
         QJsonObject object = described.takeAt(0).toObject();
         object["id"_L1] = rule.id.toString();
@@ -130,7 +128,8 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
         TRY(assignValues(input, splitValues(*arguments.values), term.entry.values));
     term.entry.label = arguments.label.value_or(term.entry.label);
     term.entry.note = arguments.note.value_or(term.entry.note);
-    term.from = arguments.from.isValid() ? arguments.from : term.from;
+    if (arguments.from.isValid())
+        term.from = arguments.from;
     term.schedule = arguments.schedule.value_or(term.schedule);
     edited.rule.setTerm(term, today);
     edited.rule.until = arguments.ends ? today : arguments.until.value_or(edited.rule.until);
@@ -149,15 +148,18 @@ Result<ExitCode> runRecurringList(const CommandContext &context)
     return ExitCode::Success;
 }
 
-void addRuleOptions(Command command, RecurringArguments &arguments, bool isNew)
+enum class RuleCommand { Add, Edit };
+
+void addRuleOptions(Command command, RecurringArguments &arguments, RuleCommand kind)
 {
+    const bool isNew = kind == RuleCommand::Add;
     command.addOption("VALUE", "", "The values, as for 'add'", arguments.values).required(isNew);
     command.addOption("--on", "DAYS", "The days of the entries", arguments.schedule, parseSchedule)
         .required(isNew);
-    command.addOption("--from", "DATE",
-                      isNew ? "The first day (default: today)"
-                            : "The first day of the change (default: the next entry)",
-                      arguments.from, parseDate);
+    const char *fromHelp = "The first day of the change (default: the next entry)";
+    if (isNew)
+        fromHelp = "The first day (default: today)";
+    command.addOption("--from", "DATE", fromHelp, arguments.from, parseDate);
     command.addOption("--until", "DATE", "The last day", arguments.until, parseDate);
     command.addOption("--label", "TEXT", "The label of the entries", arguments.label);
     command.addOption("--note", "TEXT", "The note of the entries", arguments.note);
@@ -341,7 +343,7 @@ void addRecurringCommands(Command parent)
         recurring.addCommand("add", "Add a rule", {"Expenses 900 --on 1 --note Rent"}, daysHelp);
     RecurringArguments &added = add.setHandler(runRecurringSave);
     add.addOption("NAME", "", "The name of the tracker", added.tracker).required();
-    addRuleOptions(add, added, true);
+    addRuleOptions(add, added, RuleCommand::Add);
 
     recurring.addCommand("list", "List the rules that have not ended", {"--json"})
         .setHandler(runRecurringList);
@@ -350,7 +352,7 @@ void addRecurringCommands(Command parent)
                                               {"Rent 950 --from 2026-07-01", "Rent --end"}, daysHelp);
     RecurringArguments &edited = edit.setHandler(runRecurringSave);
     edit.addOption("RULE", "", "The id or the note of the rule", edited.rule, parseNonEmpty).required();
-    addRuleOptions(edit, edited, false);
+    addRuleOptions(edit, edited, RuleCommand::Edit);
     edit.addFlag("--end", "Make nothing due after today", edited.ends);
 
     addDueCommands(parent);

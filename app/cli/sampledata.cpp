@@ -92,23 +92,33 @@ private:
 
     void addBloodPressure()
     {
+        struct Routine
+        {
+            int hour;
+            int recordedPercent;
+            int meanSystolic;
+            QString stressNote;
+        };
+        const QList<Routine> routines = {{7, 65, 129, u"Slept badly"_s},
+                                         {21, 42, 123, u"Long day at work"_s}};
         QList<TrackerField> &fields = addTracker(u"blood-pressure"_s, u"Blood Pressure"_s).fields;
         fields[0].minimum = fields[0].displayed(rounded(100));
         fields[0].maximum = fields[0].displayed(rounded(135));
         fields[1].minimum = fields[1].displayed(rounded(60));
         fields[1].maximum = fields[1].displayed(rounded(85));
         for (int age = sampleDayCount - 1; age >= 0; --age) {
-            for (const bool isMorning : {true, false}) {
-                if (!isRecorded(age, isMorning ? 65 : 42))
+            for (const Routine &routine : routines) {
+                if (!isRecorded(age, routine.recordedPercent))
                     continue;
                 const bool isStressed = chance(4);
+                const int stressRise = isStressed ? 12 : 0;
                 const double systolic =
-                    around((isMorning ? 129 : 123) + 8.0 * age / sampleDayCount + (isStressed ? 12 : 0), 11);
+                    around(routine.meanSystolic + 8.0 * age / sampleDayCount + stressRise, 11);
                 EntryFields &entry = addEntry(
-                    age, isMorning ? 7 : 21,
+                    age, routine.hour,
                     {rounded(systolic), rounded(around(systolic * 0.63, 5)), rounded(around(66, 10))});
                 if (isStressed)
-                    entry.note = isMorning ? u"Slept badly"_s : u"Long day at work"_s;
+                    entry.note = routine.stressNote;
             }
         }
     }

@@ -52,7 +52,8 @@ Result<void> setPrice(TrackerField &field, const Rational &price, const PriceArg
         return Error{
             ErrorKind::InvalidArgument,
             u"The meter has a price already. Add --from DATE if it has changed, or --correct if it was wrong."_s};
-    if (arguments.unit ? !field.accepts(*arguments.unit) : needsExplicitUnit(field))
+    const bool hasValidUnit = arguments.unit ? field.accepts(*arguments.unit) : !needsExplicitUnit(field);
+    if (!hasValidUnit)
         return Error{ErrorKind::InvalidArgument,
                      u"Name the unit to which the price applies, as in --unit %1."_s.arg(field.displayUnit()),
                      u"UNIT_REQUIRED"_s};

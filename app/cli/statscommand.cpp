@@ -184,7 +184,8 @@ QString fieldTable(const TrackerStatistics &statistics, const QList<Bucket> &buc
     if (hasCost)
         rows.first().append(u"cost"_s);
     const CalculatedField *calculated = tracker.calculatedField(field.key);
-    const int decimals = calculated ? calculated->decimals : 3;
+    constexpr int storedDecimals = 3; // A Decimal counts thousandths.
+    const int decimals = calculated ? calculated->decimals : storedDecimals;
     const auto addRow = [&](const QString &title, const Bucket &bucket) {
         QStringList row{bucket.isPartial ? title + " (partial)"_L1 : title,
                         QString::number(bucket.fields[index].count)};
@@ -307,10 +308,9 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
         const StatisticsRequest request{tracker.id, period, arguments.bucketUnit, fieldKey, arguments.label};
         TRY_ASSIGN(const auto statistics, ReadingQuery(*reader).statistics(request, context.clock.now()));
         for (const auto &[reading, field, verdict] : statistics.irregularReadings) {
-            const QString problem =
-                verdict == MeterVerdict::Suspect
-                    ? u"does not fit the others, and is left out"_s
-                    : u"is lower than the previous one, so the consumption between them is unknown"_s;
+            QString problem = u"is lower than the previous one, so the consumption between them is unknown"_s;
+            if (verdict == MeterVerdict::Suspect)
+                problem = u"does not fit the others, and is left out"_s;
             context.console.printWarning(
                 u"The reading of %1 %3. Correct it, or run 'daybook-cli edit %2 --old-meter VALUE' if the meter was replaced."_s
                     .arg(reading.recordedAt.toString(), reading.id.toString(), problem));

@@ -86,10 +86,9 @@ Result<SyncRun> runUntilIdle(const CommandContext &context, const SyncArguments 
     };
     QObject::connect(&database, &Database::statusChanged, &loop, [&] {
         const ServiceStatus status = database.status();
+        const QLatin1StringView activity = status.isRepairing ? "Repairing"_L1 : "Syncing"_L1;
         context.console.showProgress(
-            u"%1: %2 sent, %3 received"_s.arg(status.isRepairing ? "Repairing"_L1 : "Syncing"_L1)
-                .arg(status.totalSent)
-                .arg(status.totalReceived));
+            u"%1: %2 sent, %3 received"_s.arg(activity).arg(status.totalSent).arg(status.totalReceived));
     });
     QObject::connect(&database, &Database::faultHit, &loop, [&](const FaultHit &hit) {
         run.faultHits.append(toJson(hit));
@@ -165,10 +164,11 @@ Result<ExitCode> checkQueue(Console &console, const SyncRun &run)
             keychainLockedCode};
     if (run.status.connection == ServiceStatus::Connection::SignInNeeded)
         return sessionEndedError();
-    if (run.status.isAccountDisabled)
-        return run.queue.queued() > 0
-                   ? Result(console.printError(accountDisabledError(), ExitCode::ChangesPending))
-                   : accountDisabledError();
+    if (run.status.isAccountDisabled) {
+        if (run.queue.queued() > 0)
+            return console.printError(accountDisabledError(), ExitCode::ChangesPending);
+        return accountDisabledError();
+    }
     if (run.queue.isOverQuota && run.status.connection == ServiceStatus::Connection::Online)
         return console.printError(overQuotaError(), ExitCode::ChangesPending);
     if (run.queue.sending > 0)
@@ -207,9 +207,10 @@ QString describeAccount(const Account &account)
 {
     if (account.isLocalOnly())
         return u"none (entries stay on this computer)"_s;
-    return u"%1 at %2%3"_s.arg(toSingleLine(account.username), account.serverOrigin,
-                               account.signedIn ? QString()
-                                                : u" (no stored session; run 'daybook-cli sign-in')"_s);
+    QString text = u"%1 at %2"_s.arg(toSingleLine(account.username), account.serverOrigin);
+    if (!account.signedIn)
+        text += u" (no stored session; run 'daybook-cli sign-in')"_s;
+    return text;
 }
 
 QString describeServerRestore(const ServiceStatus &status)
@@ -219,19 +220,21 @@ QString describeServerRestore(const ServiceStatus &status)
     const qint64 count = status.reuploadedCount;
     if (count == 0)
         return u"The server was restored from a backup. All entries were compared with the server.\n"_s;
-    return u"The server was restored from a backup. %1 %2 uploaded again.\n"_s.arg(
-        formatChangeCount(count), count == 1 ? "was"_L1 : "were"_L1);
+    const QLatin1StringView verb = count == 1 ? "was"_L1 : "were"_L1;
+    return u"The server was restored from a backup. %1 %2 uploaded again.\n"_s.arg(formatChangeCount(count),
+                                                                                   verb);
 }
 
 QString describeLostDeletions(qint64 count)
 {
     if (count == 0)
         return {};
+    const QLatin1StringView pronoun = count == 1 ? "it"_L1 : "them"_L1;
     return u"deleted, but on the server again: %1 (the restore may have been meant to bring %2 back)\n"
            "  list:          daybook-cli list --show attention --cause %3\n"
            "  delete again:  daybook-cli retry --all --cause %3\n"
-           "  keep:          daybook-cli discard --all --cause %3\n"_s.arg(
-               formatEntryCount(count), count == 1 ? "it"_L1 : "them"_L1, clientcode::lostByServer);
+           "  keep:          daybook-cli discard --all --cause %3\n"_s.arg(formatEntryCount(count), pronoun,
+                                                                           clientcode::lostByServer);
 }
 
 QString describeQueue(const QueueSummary &queue)
@@ -284,10 +287,10 @@ Result<ExitCode> runSync(const CommandContext &context, const SyncArguments &arg
         status.connection == ServiceStatus::Connection::Online && !status.isBusy && status.isPullComplete;
     if (code == ExitCode::ChangesPending || isUpToDate)
         return code;
-    return Error{ErrorKind::Network,
-                 status.lastErrorDetail.isEmpty() ? u"Not all changes were fetched. Run the command again."_s
-                                                  : status.lastErrorDetail,
-                 status.lastErrorCode};
+    QString detail = status.lastErrorDetail;
+    if (detail.isEmpty())
+        detail = u"Not all changes were fetched. Run the command again."_s;
+    return Error{ErrorKind::Network, detail, status.lastErrorCode};
 }
 
 void addSyncCommand(Command parent)

@@ -312,7 +312,8 @@ Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options)
         if (field == fields.end())
             field = fields.insert(fields.cend(), {uniqueKey(u"formula"_s, systemRandom()), option.name});
         field->unit = option.unit.value_or(field->unit);
-        field->decimals = option.format ? option.format->toInt() : field->decimals;
+        if (option.format)
+            field->decimals = option.format->toInt();
         const QString text = formula.section(u'=', 1).trimmed();
         if (text.isEmpty()) {
             fields.removeAt(field - fields.begin());
@@ -356,7 +357,8 @@ Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &option
     for (const TrackerOptions::Target &target : options.targets) {
         TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, target.field));
         TrackerField total = *field; // The target of a check mark is a number of days.
-        total.type = total.type == FieldType::CheckMark ? FieldType::Number : total.type;
+        if (total.type == FieldType::CheckMark)
+            total.type = FieldType::Number;
         TRY_ASSIGN(field->minimum, parseOptionalValue(total, target.minimum));
         TRY_ASSIGN(field->maximum, parseOptionalValue(total, target.maximum));
     }
@@ -403,8 +405,10 @@ Result<void> checkEntryUnits(const EntryStore &store, const Tracker &original, c
             continue;
         TRY_ASSIGN(const auto counts, store.unitCounts(original.id, field.key));
         qint64 leftOut = 0;
-        for (const auto &[unit, count] : counts.asKeyValueRange())
-            leftOut += old->accepts(unit) && !field.accepts(unit) ? count : 0;
+        for (const auto &[unit, count] : counts.asKeyValueRange()) {
+            if (old->accepts(unit) && !field.accepts(unit))
+                leftOut += count;
+        }
         if (leftOut > 0)
             return Error{
                 ErrorKind::InvalidArgument,
@@ -458,11 +462,10 @@ Result<qint64> countEntries(const EntryStore &store, const Tracker &tracker)
 
 ExitCode reportSampleData(Console &console, qint64 trackerCount, qint64 entryCount)
 {
-    console.printResult(
-        {{u"trackers"_s, trackerCount}, {u"entries"_s, entryCount}},
-        trackerCount == 0
-            ? u"The sample data was added before. Nothing was changed.\n"_s
-            : u"Added %1 sample trackers and %2.\n"_s.arg(trackerCount).arg(formatEntryCount(entryCount)));
+    QString text = u"The sample data was added before. Nothing was changed.\n"_s;
+    if (trackerCount > 0)
+        text = u"Added %1 sample trackers and %2.\n"_s.arg(trackerCount).arg(formatEntryCount(entryCount));
+    console.printResult({{u"trackers"_s, trackerCount}, {u"entries"_s, entryCount}}, text);
     return ExitCode::Success;
 }
 
@@ -628,10 +631,13 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
     TRY_ASSIGN(const TrackerMapping mapping,
                confirmMapping(TrackerMapping::propose(source, target), arguments.fieldAssignments));
     TRY(checkMergeAnswers(context.console, mapping, arguments.answers));
-    TRY_ASSIGN(const auto duplicates,
-               arguments.removesDuplicates == false ? QList<RecordId>() : store->findDuplicates(mapping));
+    QList<RecordId> duplicates;
+    if (arguments.removesDuplicates.value_or(true)) {
+        TRY_ASSIGN(duplicates, store->findDuplicates(mapping));
+    }
     if (!duplicates.isEmpty() && !arguments.removesDuplicates) {
-        TRY_ASSIGN(const auto examples, readEntries(*store, duplicates.mid(0, 20)));
+        constexpr qsizetype maxExamples = 20;
+        TRY_ASSIGN(const auto examples, readEntries(*store, duplicates.mid(0, maxExamples)));
         for (const Entry &entry : examples)
             context.console.printDiagnostic(toLine(entry.toRecord(), trackers));
         return Error{
@@ -653,8 +659,8 @@ Result<ExitCode> runTrackerMerge(const CommandContext &context, const TrackerNam
     QString fields;
     for (const TrackerField &from : source.visibleFields()) {
         const TrackerField *to = target.field(mapping.keys.value(from.key));
-        fields +=
-            toSingleLine(u"  %1 -> %2"_s.arg(from.title(), to ? to->title() : u"a new field"_s)) + u'\n';
+        const QString targetTitle = to ? to->title() : u"a new field"_s;
+        fields += toSingleLine(u"  %1 -> %2"_s.arg(from.title(), targetTitle)) + u'\n';
     }
     if (!duplicates.isEmpty())
         fields += u"Removed duplicates: %1\n"_s.arg(duplicates.size());
@@ -801,8 +807,12 @@ Result<ExitCode> runTrackerRestore(const CommandContext &context, const TrackerR
     QList<RecordId> earlierIds;
     QList<RecordId> ids;
     for (const DeletedRecord &record : deleted) {
-        if (EntryFields::from(record.revision.fields).trackerId == tracker.id)
-            (record.revision.replacedAt >= deletedAt ? ids : earlierIds) += record.id;
+        if (EntryFields::from(record.revision.fields).trackerId != tracker.id)
+            continue;
+        if (record.revision.replacedAt >= deletedAt)
+            ids += record.id;
+        else
+            earlierIds += record.id;
     }
     const qint64 count = arguments.includesEntries ? ids.size() : 0;
     TRY(store->restoreTracker(tracker));

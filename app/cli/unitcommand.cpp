@@ -101,17 +101,24 @@ Result<ExitCode> runCorrectUnit(const CommandContext &context, const CorrectionA
     const QList<TrackerField> visible = tracker.visibleFields();
     if (arguments.field.isEmpty() && visible.size() != 1)
         return unitQuestion(u"The tracker has several fields. Name one with --field."_s);
-    TRY_ASSIGN(const QString key, arguments.field.isEmpty() ? Result(visible.first().key)
-                                                            : findFieldKey(tracker, arguments.field));
+    QString key;
+    if (arguments.field.isEmpty()) {
+        key = visible.first().key;
+    } else {
+        TRY_ASSIGN(key, findFieldKey(tracker, arguments.field));
+    }
     TrackerField *field = tracker.field(key);
     if (!field)
         return Error{
             ErrorKind::InvalidArgument,
             u"A calculated field has no stored values. Use 'daybook-cli tracker edit' with --formula."_s};
     TRY_ASSIGN(const auto entries, selectCorrectedEntries(*store, tracker, key, arguments.entryIds));
-    TRY_ASSIGN(const QString oldUnit, arguments.oldUnit
-                                          ? Result(canonicalUnit(*arguments.oldUnit))
-                                          : deriveOldUnit(tracker, *field, entries, arguments.unit));
+    QString oldUnit;
+    if (arguments.oldUnit) {
+        oldUnit = canonicalUnit(*arguments.oldUnit);
+    } else {
+        TRY_ASSIGN(oldUnit, deriveOldUnit(tracker, *field, entries, arguments.unit));
+    }
     if (oldUnit == arguments.unit) {
         context.console.printResult({{u"corrected"_s, 0}, {u"targets"_s, false}, {u"sensors"_s, 0}},
                                     u"The values have this unit already.\n"_s);

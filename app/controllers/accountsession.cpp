@@ -99,9 +99,9 @@ bool AccountSession::hasLongQueue() const
 
 ViewState AccountSession::recentViewState() const
 {
-    return m_storeState.queue.unfinished() >= minLongQueueLength && hasLongQueue()
-               ? withSessionState(m_storeState)
-               : viewState();
+    if (m_storeState.queue.unfinished() >= minLongQueueLength && hasLongQueue())
+        return withSessionState(m_storeState);
+    return viewState();
 }
 
 void AccountSession::updateViewState()

@@ -102,7 +102,10 @@ void BackupScheduler::updateLostRecords()
         [paths = m_paths, current = m_account](const Progress &) -> Result<Offer> {
             TRY_ASSIGN(const Account localOnly, AccountManager(paths.database()).localOnly());
             // The user may have signed in before restoring the entries that were recorded without an account.
-            for (const Account &owner : current.isLocalOnly() ? QList{current} : QList{current, localOnly}) {
+            QList<Account> owners{current};
+            if (!current.isLocalOnly())
+                owners += localOnly;
+            for (const Account &owner : std::as_const(owners)) {
                 TRY_ASSIGN(const auto lost, findLostRecords(paths.database(), owner,
                                                             AutomaticBackup(paths, owner).ownFolder()));
                 if (!lost.isEmpty())
@@ -143,12 +146,14 @@ void BackupScheduler::updateSnapshot()
             if (result || wasReported)
                 return;
             qCWarning(lcStore) << "cannot write the daily snapshot:" << result.error().detail;
-            m_message.showWarning(
-                result.error().kind == ErrorKind::StoreCorrupt
-                    ? tr("The daily snapshot was not saved because the database is damaged. Press "
-                         "Ctrl+Shift+L, open Diagnostics and click Verify.")
-                    : tr("The daily snapshot was not saved. Check the free space and the permissions of %1.")
-                          .arg(QDir::toNativeSeparators(snapshotFolder(m_database.path))));
+            if (result.error().kind == ErrorKind::StoreCorrupt)
+                m_message.showWarning(
+                    tr("The daily snapshot was not saved because the database is damaged. Press "
+                       "Ctrl+Shift+L, open Diagnostics and click Verify."));
+            else
+                m_message.showWarning(
+                    tr("The daily snapshot was not saved. Check the free space and the permissions of %1.")
+                        .arg(QDir::toNativeSeparators(snapshotFolder(m_database.path))));
         });
 }
 

@@ -71,7 +71,9 @@ void ConversionController::updateOffer()
 void ConversionController::showOffer(const Result<QList<Conversion>> &found)
 {
     const ErasureOffer erasure = erasureOffer(m_paths);
-    m_offered = found && erasure != ErasureOffer::Now ? offeredConversions(*found) : QList<Conversion>();
+    m_offered.clear();
+    if (found && erasure != ErasureOffer::Now)
+        m_offered = offeredConversions(*found);
     if (erasure == ErasureOffer::Declined && m_offered.isEmpty())
         return;
     if (erasure == ErasureOffer::Now)

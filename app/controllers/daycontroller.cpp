@@ -31,8 +31,12 @@ DayController::DayController(EntryStore &store, const MainWindowActions &actions
 {
     connect(actions.enterDays, &QAction::triggered, this, &DayController::openGrid);
     const HabitCalendar *calendar = &pages.entryPage().chart().calendar();
-    connect(calendar, &HabitCalendar::checkRequested, this,
-            [this](QDate day, bool isChecked) { isChecked ? check(day) : uncheck(day); });
+    connect(calendar, &HabitCalendar::checkRequested, this, [this](QDate day, bool isChecked) {
+        if (isChecked)
+            check(day);
+        else
+            uncheck(day);
+    });
     connect(calendar, &HabitCalendar::skipRequested, this, &DayController::skip);
 }
 
@@ -89,9 +93,10 @@ void DayController::check(QDate day)
     const bool isToday = m_state.calendar().dayOf(now) == day;
     EntryFields draft{.recordedAt = isToday ? EntryTime(now) : EntryTime(day),
                       .label = m_pages.entryPage().labelFilter().value_or(QString())};
-    draft.setValue(field.key, field.type == FieldType::CheckMark
-                                  ? field.displayed(*Decimal::fromThousandths(1000))
-                                  : tracker.defaultValue);
+    if (field.type == FieldType::CheckMark)
+        draft.setValue(field.key, field.displayed(*Decimal::fromThousandths(1000)));
+    else
+        draft.setValue(field.key, tracker.defaultValue);
     const auto entry = checkEntry(draft, tracker);
     if (!entry)
         return m_message.showWarning(TrackerDialog::describe(entry.error()));

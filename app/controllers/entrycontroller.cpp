@@ -38,6 +38,36 @@ namespace {
 
 constexpr int maxLabelSuggestions = 50;
 
+/// Describes the effect of reverting \p count changes to entries, judging by the \p first change.
+QString revertedEntriesText(const RecordChange &first, int count)
+{
+    if (!first.before)
+        return EntryController::tr("%Ln entry(s) moved to Recently Deleted.", nullptr, count);
+    if (!first.after)
+        return EntryController::tr("%Ln entry(s) restored.", nullptr, count);
+    return EntryController::tr("%Ln entry(s) changed back.", nullptr, count);
+}
+
+/// Describes the effect of reverting \p change, with placeholders for the entry's headline and time.
+QString revertedEntryPattern(const RecordChange &change)
+{
+    if (!change.before)
+        return EntryController::tr("“%1” (%2) was moved to Recently Deleted.");
+    if (!change.after)
+        return EntryController::tr("“%1” (%2) was restored.");
+    return EntryController::tr("The entry was changed back to “%1” (%2).");
+}
+
+QString markedPaymentsText(PaymentKind kind, int count)
+{
+    switch (kind) {
+    case PaymentKind::Income: return EntryController::tr("%Ln entry(s) marked as income.", nullptr, count);
+    case PaymentKind::Refund: return EntryController::tr("%Ln entry(s) marked as refunds.", nullptr, count);
+    case PaymentKind::Spending: break;
+    }
+    return EntryController::tr("%Ln entry(s) marked as spending.", nullptr, count);
+}
+
 /// Describes the effect of reverting \p changes, which must not be empty.
 QString revertedText(const QList<RecordChange> &changes, const TrackerList &trackers, const QLocale &locale)
 {
@@ -57,21 +87,17 @@ QString revertedText(const QList<RecordChange> &changes, const TrackerList &trac
             {trackerCollection(), change.id, change.before.value_or(change.after.value_or(Fields()))});
         const bool isRemoved =
             (!change.before || tracker.isRemoved()) && !trackers.forId(tracker.id).stored.latestEntryAt;
-        return (isRemoved ? EntryController::tr("The tracker “%1” was removed.")
-                          : EntryController::tr("The previous state of the tracker “%1” was restored."))
+        if (isRemoved)
+            return EntryController::tr("The tracker “%1” was removed.").arg(tracker.title());
+        return EntryController::tr("The previous state of the tracker “%1” was restored.")
             .arg(tracker.title());
     }
     const RecordChange &change = *std::ranges::find_if(changes, isEntry);
     if (count > 1)
-        return !change.before ? EntryController::tr("%Ln entry(s) moved to Recently Deleted.", nullptr, count)
-               : !change.after ? EntryController::tr("%Ln entry(s) restored.", nullptr, count)
-                               : EntryController::tr("%Ln entry(s) changed back.", nullptr, count);
+        return revertedEntriesText(change, count);
     const Fields &fields = change.before ? *change.before : *change.after;
-    const QString text = !change.before  ? EntryController::tr("“%1” (%2) was moved to Recently Deleted.")
-                         : !change.after ? EntryController::tr("“%1” (%2) was restored.")
-                                         : EntryController::tr("The entry was changed back to “%1” (%2).");
-    return text.arg(headlineText(entryCollection(), fields, trackers, locale),
-                    recordedAtText(entryCollection(), fields, locale));
+    return revertedEntryPattern(change).arg(headlineText(entryCollection(), fields, trackers, locale),
+                                            recordedAtText(entryCollection(), fields, locale));
 }
 
 } // namespace
@@ -348,16 +374,15 @@ void EntryController::setPaymentKind(PaymentKind kind)
     applyUndoable(
         ids.size(),
         [ids, tracker, kind](EntryStore &target) { return target.setPaymentKind(ids, tracker, kind); },
-        kind == PaymentKind::Income   ? tr("%Ln entry(s) marked as income.", nullptr, count)
-        : kind == PaymentKind::Refund ? tr("%Ln entry(s) marked as refunds.", nullptr, count)
-                                      : tr("%Ln entry(s) marked as spending.", nullptr, count));
+        markedPaymentsText(kind, count));
 }
 
 void EntryController::applyUndoable(qsizetype entryCount, const BulkEditJob::Edit &edit, const QString &text)
 {
-    const auto earlier = makeLargeList(entryCount <= BulkEditJob::maxSynchronousEntries
-                                           ? store().changesToRevert(UndoHistory::Direction::Undo)
-                                           : QList<RecordChange>());
+    QList<RecordChange> lastStep;
+    if (entryCount <= BulkEditJob::maxSynchronousEntries)
+        lastStep = store().changesToRevert(UndoHistory::Direction::Undo);
+    const auto earlier = makeLargeList(std::move(lastStep));
     applyEdit(entryCount, edit, [this, text, earlier](const Result<void> &result) {
         // An edit that changes nothing adds no undo step.
         if (reportIfFailed(result) && store().changesToRevert(UndoHistory::Direction::Undo) != *earlier)
@@ -388,21 +413,21 @@ void EntryController::revert(UndoHistory::Direction direction)
         *text = revertedText(changes, trackers, locale);
         return {};
     };
-    applyEdit(isUndo ? state.undoRecordCount : state.redoRecordCount, edit,
-              [this, isUndo, text](const Result<void> &result) {
-                  if (reportIfFailed(result))
-                      showReverted(*text, isUndo);
-              });
+    const auto recordCount = isUndo ? state.undoRecordCount : state.redoRecordCount;
+    applyEdit(recordCount, edit, [this, direction, text](const Result<void> &result) {
+        if (reportIfFailed(result))
+            showReverted(*text, direction);
+    });
 }
 
-/// Confirms an undo or a redo with \p text. Offers Redo if \p isUndo is true.
-void EntryController::showReverted(const QString &text, bool isUndo)
+/// Confirms an undo or a redo with \p text. Offers Redo after an undo.
+void EntryController::showReverted(const QString &text, UndoHistory::Direction direction)
 {
     m_session.updateViewState();
     m_undoState = store().undoState();
     m_revertedText = text;
     m_undoKeys.routeToWindow();
-    if (isUndo && m_undoState.redo)
+    if (direction == UndoHistory::Direction::Undo && m_undoState.redo)
         m_message.showWithButton(m_revertedText, tr("Redo"), [redo = m_actions.redo] { redo->trigger(); });
     else
         m_message.showSuccess(m_revertedText);

@@ -90,7 +90,7 @@ private:
     void setPaymentKind(PaymentKind kind);
     void moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
     void revert(UndoHistory::Direction direction);
-    void showReverted(const QString &text, bool isUndo);
+    void showReverted(const QString &text, UndoHistory::Direction direction);
     void showStopped();
     void openRecentlyDeleted();
     void loadDeletedEntries();

@@ -97,9 +97,9 @@ void ImportExportController::chooseImportFile()
 /// Activates the dialog of an unfinished import or export. Returns false if there is none.
 bool ImportExportController::activateBusyDialog()
 {
-    QDialog *busy = m_importDialog && !m_importDialog->isFinished()
-                        ? static_cast<QDialog *>(m_importDialog.get())
-                        : m_exportDialog.get();
+    QDialog *busy = m_exportDialog.get();
+    if (m_importDialog && !m_importDialog->isFinished())
+        busy = m_importDialog.get();
     if (busy) {
         busy->raise();
         busy->activateWindow();
@@ -262,8 +262,9 @@ QString ImportExportController::pendingWorkWarning() const
     if (m_importDialog && m_importDialog->isImporting())
         return tr("An import is in progress. Entries that were already added are kept. Import the file again "
                   "to add the rest.");
-    return m_exportDialog ? tr("An export is in progress. The file is not saved until the export finishes.")
-                          : QString();
+    if (m_exportDialog)
+        return tr("An export is in progress. The file is not saved until the export finishes.");
+    return {};
 }
 
 } // namespace daybook

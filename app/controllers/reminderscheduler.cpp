@@ -85,11 +85,11 @@ std::optional<ReminderScheduler::Slot> ReminderScheduler::latestSlot(const Track
     for (const QTime time : tracker.reminder->times)
         minutes += minuteOf(time);
     std::ranges::sort(minutes);
-    for (QDate day = today; day.daysTo(today) <= 31; day = day.addDays(-1)) {
-        const qsizetype dueCount =
-            day < today ? minutes.size() : std::ranges::count_if(minutes, [&](int minute) {
-                return minute <= minuteOf(now.wallClock().time());
-            });
+    const int currentMinute = minuteOf(now.wallClock().time());
+    const qsizetype dueTodayCount = std::ranges::upper_bound(minutes, currentMinute) - minutes.begin();
+    constexpr int maxDaysBack = 31; // The longest month, so that a monthly reminder is found.
+    for (QDate day = today; day.daysTo(today) <= maxDaysBack; day = day.addDays(-1)) {
+        const qsizetype dueCount = day < today ? minutes.size() : dueTodayCount;
         if (dueCount > 0 && tracker.reminder->days.includes(day) && !tracker.isExcused(day))
             return Slot{day, minutes, dueCount - 1};
     }
@@ -115,16 +115,18 @@ bool ReminderScheduler::isDone(const Tracker &tracker, const Slot &slot, QDate t
     // An entry shortly before a time counts for it, unless it is nearer to the previous time.
     constexpr int maxEarlyMinutes = 3 * 60;
     const int minute = slot.minutes[slot.index];
-    const int earliest =
-        slot.index == 0 ? 0 : std::max(minute - maxEarlyMinutes, (slot.minutes[slot.index - 1] + minute) / 2);
+    int earliest = 0;
+    if (slot.index > 0)
+        earliest = std::max(minute - maxEarlyMinutes, (slot.minutes[slot.index - 1] + minute) / 2);
     const EntryFilter filter{
         .trackerId = tracker.id, .from = slot.day, .to = today, .dayStartHour = m_dayStartHour};
-    const auto ids = m_entries->ids(filter.toQuery().limit(50));
+    constexpr int maxExaminedEntries = 50;
+    const auto ids = m_entries->ids(filter.toQuery().limit(maxExaminedEntries));
     const auto entries = ids ? readEntries(*m_entries, *ids) : ids.error();
     return !entries || std::ranges::any_of(*entries, [&](const Entry &entry) {
         const auto &time = entry.fields.recordedAt.time();
-        return entry.fields.recordedAt.day(m_dayStartHour) > slot.day ||
-               (time ? minuteOf(time->wallClock().time()) : 0) >= earliest;
+        const int entryMinute = time ? minuteOf(time->wallClock().time()) : 0;
+        return entry.fields.recordedAt.day(m_dayStartHour) > slot.day || entryMinute >= earliest;
     });
 }
 

@@ -45,17 +45,22 @@ void ReportController::openDialog(const std::optional<RecordId> &trackerId, cons
                           .paperSize = defaultPaperSize(),
                           .label = trackerId ? m_pages.entryPage().labelFilter() : std::nullopt,
                           .comparison = comparison};
+    const auto isSelected = [&](const Tracker &tracker) {
+        if (comparison)
+            return tracker.id == comparison->first.trackerId || tracker.id == comparison->second.trackerId;
+        if (trackerId)
+            return tracker.id == *trackerId;
+        return tracker.stored.latestEntryAt && !tracker.isArchived();
+    };
     for (const Tracker &tracker : listed) {
-        if (comparison
-                ? tracker.id == comparison->first.trackerId || tracker.id == comparison->second.trackerId
-            : trackerId ? tracker.id == *trackerId
-                        : tracker.stored.latestEntryAt && !tracker.isArchived())
+        if (isSelected(tracker))
             request.trackerIds += tracker.id;
     }
     const Tracker current = trackers->forId(trackerId.value_or(RecordId()));
     m_dialog.reset(new ReportDialog(listed, calendar.withMonthStart(current.monthStartDay),
                                     calendar.dayAt(m_store.handle().clock->now()), request, &m_window));
-    if (const auto labels = trackerId ? recentLabels(m_store, current.id, 100) : QStringList())
+    constexpr int maxLabels = 100;
+    if (const auto labels = trackerId ? recentLabels(m_store, current.id, maxLabels) : QStringList())
         m_dialog->addLabels(*labels);
     connect(m_dialog.get(), &ReportDialog::documentRequested, this,
             [this, calendar](const ReportRequest &changed) { load(changed, calendar); });

@@ -64,10 +64,12 @@ TrackerController::~TrackerController() { m_trackerActions.setEntryCounter({}); 
 void TrackerController::connectCommands()
 {
     TrackerActions *actions = &m_trackerActions;
-    actions->setEntryCounter([this](const RecordId &id) {
+    actions->setEntryCounter([this](const RecordId &id) -> std::optional<qint64> {
         constexpr int limit = 10'000; // Counting a large tracker would stall the window.
         const auto ids = m_session.store().entryIds({.trackerId = id}, {}, limit);
-        return ids && ids->size() < limit ? std::optional<qint64>(ids->size()) : std::nullopt;
+        if (!ids || ids->size() >= limit)
+            return std::nullopt;
+        return ids->size();
     });
     connect(actions, &TrackerActions::saveRequested, this, [this](const Tracker &tracker, QDate targetStart) {
         finishRequest(m_session.store().saveTracker(tracker, targetStart));
@@ -145,17 +147,17 @@ void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers 
             QMessageBox::Cancel, &m_window);
         m_duplicatesPrompt.reset(box);
         box->setDetailedText(lines->join(u'\n'));
-        for (const bool removes : {true, false}) {
-            QPushButton *button = box->addButton(removes ? tr("&Remove Duplicates") : tr("&Keep Both"),
-                                                 QMessageBox::AcceptRole);
-            button->setObjectName(removes ? "removeDuplicatesButton" : "keepBothButton");
-            connect(button, &QPushButton::clicked, this,
-                    [this, mapping, answers, removed = removes ? *duplicates : QList<RecordId>()] {
-                        applyToEntries(mapping.source.id, [mapping, answers, removed](EntryStore &store) {
-                            return store.mergeTracker(mapping, answers, removed);
-                        });
-                    });
-        }
+        const auto addChoice = [&](const QString &text, const char *name, const QList<RecordId> &removed) {
+            QPushButton *button = box->addButton(text, QMessageBox::AcceptRole);
+            button->setObjectName(name);
+            connect(button, &QPushButton::clicked, this, [this, mapping, answers, removed] {
+                applyToEntries(mapping.source.id, [mapping, answers, removed](EntryStore &store) {
+                    return store.mergeTracker(mapping, answers, removed);
+                });
+            });
+        };
+        addChoice(tr("&Remove Duplicates"), "removeDuplicatesButton", *duplicates);
+        addChoice(tr("&Keep Both"), "keepBothButton", {});
         box->open();
         return true;
     });
@@ -164,7 +166,6 @@ void TrackerController::merge(const TrackerMapping &mapping, const MergeAnswers 
 /// Runs \p edit, which changes all entries of \p trackerId, in the background if there are many.  The request
 /// stays open if \p asksUser, which is called after a success, returns true.
 void TrackerController::applyToEntries(const RecordId &trackerId, const BulkEditJob::Edit &edit,
-
                                        const std::function<bool()> &asksUser)
 {
     const auto ids =

@@ -47,9 +47,9 @@ bool handleDatabaseError(const Error &error, const ProfilePaths &paths)
 {
     DatabaseErrorDialog dialog(error, paths.path());
     dialog.exec();
-    return dialog.selectedAction() == DatabaseErrorDialog::Action::Recover
-               ? runRecovery(paths)
-               : dialog.selectedAction() == DatabaseErrorDialog::Action::Retry;
+    if (dialog.selectedAction() == DatabaseErrorDialog::Action::Recover)
+        return runRecovery(paths);
+    return dialog.selectedAction() == DatabaseErrorDialog::Action::Retry;
 }
 
 bool runRecovery(const ProfilePaths &paths)

@@ -15,6 +15,17 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+PaperSize requestedPaperSize(const QString &name)
+{
+    if (name.isEmpty())
+        return defaultPaperSize();
+    return name == "letter"_L1 ? PaperSize::Letter : PaperSize::A4;
+}
+
+} // namespace
+
 Result<void> runReportCommand(const ProfilePaths &paths, const QString &request)
 {
     const QJsonDocument json = QJsonDocument::fromJson(request.toUtf8());
@@ -33,11 +44,8 @@ Result<void> runReportCommand(const ProfilePaths &paths, const QString &request)
     const ReportRequest report{.trackerIds = trackerIds,
                                .range = {QDate::fromString(json["from"_L1].toString(), Qt::ISODate),
                                          QDate::fromString(json["to"_L1].toString(), Qt::ISODate)},
-
                                .includesNotes = json["notes"_L1].toBool(true),
-                               .paperSize = paper.isEmpty()        ? defaultPaperSize()
-                                            : paper == "letter"_L1 ? PaperSize::Letter
-                                                                   : PaperSize::A4};
+                               .paperSize = requestedPaperSize(paper)};
     TRY_ASSIGN(const auto document,
                loadReport(paths.database(account), report, Calendar(settings), systemClock().now(), {}));
     TRY_ASSIGN(const QByteArray pdf, document->toPdf());

@@ -9,6 +9,23 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr int scenarioExitTimeoutMs = 3000;
+
+/// The window stays open after the scenario, so \p output has the result before \p process exits.
+ScenariosView::Status scenarioStatus(const QProcess &process, const QString &output)
+{
+    using enum ScenariosView::Status;
+    if (output.contains(u'\n' + scenarioPassedPrefix))
+        return Passed;
+    if (output.contains(u'\n' + scenarioFailedPrefix))
+        return Failed;
+    return process.state() == QProcess::NotRunning ? Stopped : Running;
+}
+
+} // namespace
+
 ScenarioLauncher::ScenarioLauncher(QString dataFolder, QObject *parent)
     : QObject(parent),
       m_dataFolder(std::move(dataFolder))
@@ -20,7 +37,7 @@ ScenarioLauncher::~ScenarioLauncher()
     for (QProcess *process : findChildren<QProcess *>()) {
         process->disconnect(this);
         process->terminate(); // Lets the scenario remove its files.
-        process->waitForFinished(3000);
+        process->waitForFinished(scenarioExitTimeoutMs);
     }
 }
 
@@ -31,24 +48,17 @@ void ScenarioLauncher::start(const QString &name)
             previous->disconnect(this);
         previous->terminate();
     }
-    using enum ScenariosView::Status;
     auto *process = new QProcess(this);
     process->setObjectName(name);
     const auto report = [this, process, name, output = std::make_shared<QByteArray>()] {
         if (process->error() == QProcess::FailedToStart) {
-            Q_EMIT runChanged(name, Failed,
+            Q_EMIT runChanged(name, ScenariosView::Status::Failed,
                               tr("Cannot start %1: %2").arg(process->program(), process->errorString()));
             return process->deleteLater();
         }
         *output += process->readAll();
         const QString text = QString::fromUtf8(*output).trimmed();
-        // The window stays open after the scenario, so the result is known before the exit code.
-        Q_EMIT runChanged(name,
-                          text.contains(u'\n' + scenarioPassedPrefix)   ? Passed
-                          : text.contains(u'\n' + scenarioFailedPrefix) ? Failed
-                          : process->state() == QProcess::NotRunning    ? Stopped
-                                                                        : Running,
-                          text);
+        Q_EMIT runChanged(name, scenarioStatus(*process, text), text);
     };
     connect(process, &QProcess::started, this, report);
     connect(process, &QProcess::readyRead, this, report);

@@ -274,7 +274,9 @@ Result<void> ScenarioRun::sleep(Milliseconds duration)
         QTimer::singleShot(std::min(duration, Milliseconds(100)), Qt::PreciseTimer, &loop, &QEventLoop::quit);
         loop.exec();
     }
-    return m_isStopped ? Error{ErrorKind::Canceled, tr("The scenario was stopped.")} : Result<void>();
+    if (m_isStopped)
+        return Error{ErrorKind::Canceled, tr("The scenario was stopped.")};
+    return {};
 }
 
 /// Starts the program \p name. The command `sign-in` receives the password.

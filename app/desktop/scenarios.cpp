@@ -30,10 +30,14 @@ public:
 QString pushResults(ScenarioRun &run)
 {
     QStringList results;
-    for (const HttpExchange &push : run.exchanges(RequestKind::Push))
-        results << QString::number(push.status) + (!push.error.isEmpty()    ? " lost"_L1
-                                                   : push.replayedCount > 0 ? " replayed"_L1
-                                                                            : ""_L1);
+    for (const HttpExchange &push : run.exchanges(RequestKind::Push)) {
+        QString result = QString::number(push.status);
+        if (!push.error.isEmpty())
+            result += " lost"_L1;
+        else if (push.replayedCount > 0)
+            result += " replayed"_L1;
+        results << result;
+    }
     return results.join(u", "_s);
 }
 
@@ -328,15 +332,19 @@ Result<bool> runScenario(const Scenario &scenario, const ScenarioOptions &option
     ScenarioRun run(options.isWatched);
     QObject::connect(&termination, &TerminationSignals::received, &run, &ScenarioRun::stop);
     Result<void> result = play(scenario, run);
-    const QString verdict = result
-                                ? Scenario::tr("The scenario has passed.") + u' ' + scenario.info.expectation
-                                : Scenario::tr("The scenario has failed. %1").arg(result.error().detail);
+    QString verdict;
+    if (result)
+        verdict = Scenario::tr("The scenario has passed.") + u' ' + scenario.info.expectation;
+    else
+        verdict = Scenario::tr("The scenario has failed. %1").arg(result.error().detail);
     if (const auto concluded = run.conclude(verdict, options.screenshotPath); result)
         result = concluded;
     if (run.isStopped())
         return Error{ErrorKind::Canceled, Scenario::tr("The scenario was stopped.")};
-    printScenarioLine(result ? scenarioPassedPrefix + scenario.info.name
-                             : scenarioFailedPrefix + scenario.info.name + ": "_L1 + result.error().detail);
+    if (result)
+        printScenarioLine(scenarioPassedPrefix + scenario.info.name);
+    else
+        printScenarioLine(scenarioFailedPrefix + scenario.info.name + ": "_L1 + result.error().detail);
     if (options.isWatched && options.name == scenario.info.name)
         run.waitUntilStopped();
     return result.has_value();

@@ -54,11 +54,10 @@ void AccountTransferJob::finishExport()
 void AccountTransferJob::discardUnsynced(AccountId account, const QList<Record> &unsynced, bool isExported)
 {
     m_retentionPurge.cancel();
+    const InFlightPolicy policy = isExported ? InFlightPolicy::Keep : InFlightPolicy::Cancel;
     m_discard = m_queue.run(
-        [paths = m_paths, account, unsynced, isExported](const Progress &progress) {
-            return AccountManager::discardUnsynced(paths.database(account), unsynced,
-                                                   isExported ? InFlightPolicy::Keep : InFlightPolicy::Cancel,
-                                                   progress);
+        [paths = m_paths, account, unsynced, policy](const Progress &progress) {
+            return AccountManager::discardUnsynced(paths.database(account), unsynced, policy, progress);
         },
         [this](const Result<void> &result, bool) { Q_EMIT discardFinished(result); },
         [this](const Progress::Value &progress) { Q_EMIT signOutProgressChanged(progress.fraction); });

@@ -81,9 +81,10 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
     for (const StatisticsRequest &part : std::as_const(parts)) {
         TRY_ASSIGN(const auto statistics, query.statistics(part, now));
         // The entries of the stored fields already have a column for each calculated field.
-        TRY_ASSIGN(const auto entries, statistics.tracker.calculatedField(part.fieldKey)
-                                           ? QList<EntryFields>()
-                                           : readReportEntries(*reader, statistics, remaining + 1, progress));
+        QList<EntryFields> entries;
+        if (!statistics.tracker.calculatedField(part.fieldKey)) {
+            TRY_ASSIGN(entries, readReportEntries(*reader, statistics, remaining + 1, progress));
+        }
         remaining -= static_cast<int>(entries.size());
         if (remaining < 0)
             return Error{ErrorKind::InvalidArgument,

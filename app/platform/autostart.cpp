@@ -74,10 +74,11 @@ QString readAutostartEntry()
 Result<void> writeAutostartEntry(const QString &entry)
 {
     QSaveFile file(autostartPath());
-    const bool isWritten = entry.isEmpty() ? QFile::remove(file.fileName())
-                                           : QDir().mkpath(QFileInfo(file.fileName()).path()) &&
-                                                 file.open(QIODevice::WriteOnly) &&
-                                                 file.write(entry.toUtf8()) > 0 && file.commit();
+    bool isWritten = false;
+    if (entry.isEmpty())
+        isWritten = QFile::remove(file.fileName());
+    else if (QDir().mkpath(QFileInfo(file.fileName()).path()) && file.open(QIODevice::WriteOnly))
+        isWritten = file.write(entry.toUtf8()) > 0 && file.commit();
     return isWritten ? Result<void>() : Error{ErrorKind::StoreReadOnly, file.fileName()};
 }
 

@@ -54,8 +54,12 @@ public:
     std::string make_option_opts(const CLI::Option *option) const override
     {
         const bool hasValueName = option->nonpositional() && option->get_items_expected_max() > 0;
-        return (hasValueName ? ' ' + option->get_type_name() : "") +
-               (option->get_required() ? " (required)" : "");
+        std::string text;
+        if (hasValueName)
+            text += ' ' + option->get_type_name();
+        if (option->get_required())
+            text += " (required)";
+        return text;
     }
 
 private:

@@ -102,8 +102,10 @@ private:
         const QString footer = QString::fromStdString(command.get_footer());
         for (const QString &paragraph : footer.split(QStringLiteral("\n\n"), Qt::SkipEmptyParts)) {
             const bool isPreformatted = paragraph.contains(u"\n  ");
-            m_page += (isPreformatted ? QStringLiteral(".PP\n.nf\n%1.fi\n") : QStringLiteral(".PP\n%1"))
-                          .arg(escaped(paragraph));
+            if (isPreformatted)
+                m_page += QStringLiteral(".PP\n.nf\n%1.fi\n").arg(escaped(paragraph));
+            else
+                m_page += QStringLiteral(".PP\n%1").arg(escaped(paragraph));
         }
     }
 

@@ -40,9 +40,10 @@ bool isSameUsername(const QString &left, const QString &right)
 QString describeAccounts(const QList<Account> &accounts, const QList<Account> &knownAccounts)
 {
     QStringList descriptions;
-    for (const Account &account : accounts)
-        descriptions += selectorFor(account, knownAccounts).toOptions() +
-                        (account.signedIn ? u" (signed in)"_s : u" (signed out)"_s);
+    for (const Account &account : accounts) {
+        const QString state = account.signedIn ? u" (signed in)"_s : u" (signed out)"_s;
+        descriptions += selectorFor(account, knownAccounts).toOptions() + state;
+    }
     return descriptions.join(u", "_s);
 }
 
@@ -89,11 +90,12 @@ Result<Account> selectAccount(const ProfilePaths &paths, const AccountSelector &
     if (knownAccounts.isEmpty())
         return Error{ErrorKind::NotFound, u"No account has been used with this data folder. Omit --username, "
                                           "--server and --account-id to use the local entries."_s};
-    return Error{ErrorKind::InvalidArgument,
-                 matchingAccounts.isEmpty() ? u"No account matches. Select one of these accounts: %1."_s.arg(
-                                                  describeAccounts(knownAccounts, knownAccounts))
-                                            : u"Several accounts match. Select one of them: %1."_s.arg(
-                                                  describeAccounts(matchingAccounts, knownAccounts))};
+    if (matchingAccounts.isEmpty())
+        return Error{ErrorKind::InvalidArgument,
+                     u"No account matches. Select one of these accounts: %1."_s.arg(
+                         describeAccounts(knownAccounts, knownAccounts))};
+    return Error{ErrorKind::InvalidArgument, u"Several accounts match. Select one of them: %1."_s.arg(
+                                                 describeAccounts(matchingAccounts, knownAccounts))};
 }
 
 QString cliCommandLine(const ProfilePaths &paths, const QString &command, const AccountSelector &selector)
@@ -117,19 +119,21 @@ Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &acc
 }
 
 QString exampleTokenCommand(const QString &serverOrigin, AccessScope scope, const QString &secret,
-                            bool isWrapped)
+                            CommandLayout layout)
 {
+    const bool isWrapped = layout == CommandLayout::Wrapped;
     const bool isReading = scope == AccessScope::ReadOnly;
-    const QString url = shellQuoted(serverOrigin + (isReading ? "/v1/changes"_L1 : "/v1/readings"_L1));
+    const QLatin1StringView path = isReading ? "/v1/changes"_L1 : "/v1/readings"_L1;
+    const QString url = shellQuoted(serverOrigin + path);
     const QString bearer = isWindows ? u"Bearer "_s : u"Authorization: Bearer "_s;
     const QString authorization =
         secret.isEmpty() ? uR"("%1$TOKEN")"_s.arg(bearer) : shellQuoted(bearer + secret);
     const QString key = "weight-"_L1 + QDate::currentDate().toString(Qt::ISODate);
     const QString body = uR"('{"tracker": "Weight", "value": 72.4}')"_s;
     if (isWindows) { // Windows PowerShell removes the quotes from a JSON argument of curl.
+        const QString keyHeader = isReading ? QString() : u"; 'Idempotency-Key'='%1'"_s.arg(key);
         QStringList parts{"Invoke-RestMethod "_L1 + url,
-                          u"-Headers @{Authorization=%1%2}"_s.arg(
-                              authorization, isReading ? QString() : u"; 'Idempotency-Key'='%1'"_s.arg(key))};
+                          u"-Headers @{Authorization=%1%2}"_s.arg(authorization, keyHeader)};
         if (!isReading)
             parts << u"-Method Post -ContentType application/json"_s << "-Body "_L1 + body;
         return parts.join(isWrapped ? " `\n  "_L1 : " "_L1);

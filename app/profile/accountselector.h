@@ -38,9 +38,11 @@ QString cliCommandLine(const ProfilePaths &paths, const QString &command, const 
 Result<QString> removalCommandLine(const ProfilePaths &paths, const Account &account);
 /// Returns the `set-server` command that moves the account with the id of \p remote to its address.
 QString serverChangeCommandLine(const ProfilePaths &paths, const Account &remote);
-/// Returns a shell command that uses an API token with \p scope, on several lines if \p isWrapped.
+
+enum class CommandLayout { OneLine, Wrapped };
+/// Returns a shell command that uses an API token with \p scope.
 /// If \p secret is empty, the command reads the token from the variable `TOKEN`.
 QString exampleTokenCommand(const QString &serverOrigin, AccessScope scope, const QString &secret,
-                            bool isWrapped);
+                            CommandLayout layout);
 
 } // namespace daybook

@@ -58,8 +58,8 @@ AutomaticBackupStatus AutomaticBackup::status() const
     result.folder = settings.value(backupFolderKey).toString();
     if (settings.contains(backupSuccessKey))
         result.lastSuccessAt = fromEpochMilliseconds(settings.value(backupSuccessKey).toLongLong());
-    result.isFailing =
-        settings.value(backupFailuresKey).toInt() > (result.lastSuccessAt ? toleratedBackupFailures : 0);
+    const int toleratedFailures = result.lastSuccessAt ? toleratedBackupFailures : 0;
+    result.isFailing = settings.value(backupFailuresKey).toInt() > toleratedFailures;
     result.isUndecided = !m_account.isLocalOnly() && !settings.contains(backupFolderKey) &&
                          !AutomaticBackup(m_paths, {}).status().folder.isEmpty();
     return result;
@@ -89,7 +89,8 @@ Result<void> AutomaticBackup::update(Instant now) const
     if (settings.value(backupFolderKey).toString().isEmpty())
         return {};
     const Result<void> result = writeIfDue(settings, now);
-    settings.setValue(backupFailuresKey, result ? 0 : settings.value(backupFailuresKey).toInt() + 1);
+    const int failures = result ? 0 : settings.value(backupFailuresKey).toInt() + 1;
+    settings.setValue(backupFailuresKey, failures);
     return result;
 }
 

@@ -91,7 +91,10 @@ Conversion::Status statusInChosenFile(const ProfilePaths &paths, const Conversio
     const bool isLocal = conversion.source.username.isEmpty();
     if (isLocal && !mayBeAdopted(paths, conversion.source))
         return Ready;
-    return isBackup || (!isLocal && keepsUsername(conversion)) ? NeedsConsent : Denied;
+    const bool isOwnAccount = !isLocal && keepsUsername(conversion);
+    if (isBackup || isOwnAccount)
+        return NeedsConsent;
+    return Denied;
 }
 
 /// The account has a new id, so its automatic backup would otherwise stop unnoticed.
@@ -192,10 +195,12 @@ Result<QList<Conversion>> findConversions(const ProfilePaths &paths, const QStri
     for (const Version2Account &source : sources) {
         const bool wasStartedLocally = path.isEmpty() && readConversionState(paths, destinationKey(source)) ==
                                                              accountDigest(localOnly.serverAccountId);
-        Conversion conversion{path, source,
-                              source.username.isEmpty() || wasStartedLocally ? localOnly : current};
-        conversion.status = path.isEmpty() ? statusInDataFolder(paths, conversion)
-                                           : statusInChosenFile(paths, conversion, isBackup);
+        const bool staysLocal = source.username.isEmpty() || wasStartedLocally;
+        Conversion conversion{path, source, staysLocal ? localOnly : current};
+        if (path.isEmpty())
+            conversion.status = statusInDataFolder(paths, conversion);
+        else
+            conversion.status = statusInChosenFile(paths, conversion, isBackup);
         // A user who had an account under 2.0 is not the renamed owner of another one.
         if (conversion.status == Conversion::Status::NeedsConsent && hasOwnAccount &&
             !keepsUsername(conversion))
@@ -243,7 +248,8 @@ bool hasUnconvertedData(const ProfilePaths &paths)
 Result<void> eraseVersion2Files(const ProfilePaths &paths)
 {
     for (const QStringList files = version2Files(paths); const QString &path : files) {
-        if (!(QFileInfo(path).isDir() ? QDir(path).removeRecursively() : QFile::remove(path)))
+        const bool isRemoved = QFileInfo(path).isDir() ? QDir(path).removeRecursively() : QFile::remove(path);
+        if (!isRemoved)
             return Error{ErrorKind::InvalidArgument,
                          u"cannot delete %1; quit Daybook 2.0, and check the permissions"_s.arg(path)};
     }

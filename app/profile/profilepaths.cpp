@@ -14,9 +14,9 @@ using namespace Qt::StringLiterals;
 
 ProfilePaths::ProfilePaths(const QString &path)
 {
-    const QString requestedPath =
-        path.isEmpty() ? QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u"/daybook"_s
-                       : path;
+    QString requestedPath = path;
+    if (path.isEmpty())
+        requestedPath = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) + u"/daybook"_s;
     // canonicalFilePath() requires an existing path, so resolve the nearest existing ancestor.
     QFileInfo ancestor(QDir::cleanPath(QFileInfo(requestedPath).absoluteFilePath()));
     QString missingPath;
@@ -25,8 +25,8 @@ ProfilePaths::ProfilePaths(const QString &path)
         ancestor = QFileInfo(ancestor.path());
     }
     // On Windows, even the root may be missing, such as an unplugged drive.
-    m_path = QDir::cleanPath((ancestor.exists() ? ancestor.canonicalFilePath() : ancestor.filePath()) +
-                             missingPath);
+    const QString ancestorPath = ancestor.exists() ? ancestor.canonicalFilePath() : ancestor.filePath();
+    m_path = QDir::cleanPath(ancestorPath + missingPath);
 }
 
 QString ProfilePaths::databasePath() const { return m_path + u"/daybook3.sqlite"_s; }

@@ -23,9 +23,9 @@ QString notificationText(Notification notification, const ViewState &viewState)
 {
     switch (notification) {
     case Notification::SignInAgain:
-        return viewState.service.isKeychainLocked
-                   ? NotificationPolicy::tr("Unlock the keychain to sync your entries.")
-                   : NotificationPolicy::tr("Sign in again to sync your entries.");
+        if (viewState.service.isKeychainLocked)
+            return NotificationPolicy::tr("Unlock the keychain to sync your entries.");
+        return NotificationPolicy::tr("Sign in again to sync your entries.");
     case Notification::NeedsAttention:
         return NotificationPolicy::tr("The server rejected a change. Open Daybook for details.");
     case Notification::Reminder: return {};
@@ -56,10 +56,11 @@ void NotificationPolicy::updateStatus(const ViewState &viewState)
         const auto i = static_cast<size_t>(notification);
         const bool hadCause = std::exchange(m_hasCause[i], hasNotificationCause(notification, viewState));
         const bool shouldShow = m_hasCause[i] && !hadCause && !isSuppressed && m_isEnabled;
-        if (shouldShow || (m_isShown[i] && !m_hasCause[i])) {
-            m_isShown[i] = shouldShow;
-            Q_EMIT notificationChanged(notification,
-                                       shouldShow ? notificationText(notification, viewState) : QString());
+        if (shouldShow) {
+            m_isShown[i] = true;
+            Q_EMIT notificationChanged(notification, notificationText(notification, viewState));
+        } else if (!m_hasCause[i]) {
+            withdraw(notification);
         }
     }
 }
@@ -67,8 +68,10 @@ void NotificationPolicy::updateStatus(const ViewState &viewState)
 void NotificationPolicy::setReminder(const QString &text)
 {
     const bool shouldShow = !text.isEmpty() && m_isEnabled && !QApplication::activeWindow();
-    if (std::exchange(m_isShown[static_cast<size_t>(Notification::Reminder)], shouldShow) || shouldShow)
-        Q_EMIT notificationChanged(Notification::Reminder, shouldShow ? text : QString());
+    if (!shouldShow)
+        return withdraw(Notification::Reminder);
+    m_isShown[static_cast<size_t>(Notification::Reminder)] = true;
+    Q_EMIT notificationChanged(Notification::Reminder, text);
 }
 
 void NotificationPolicy::setEnabled(bool enabled)
@@ -78,11 +81,16 @@ void NotificationPolicy::setEnabled(bool enabled)
         withdrawAll();
 }
 
+void NotificationPolicy::withdraw(Notification notification)
+{
+    if (std::exchange(m_isShown[static_cast<size_t>(notification)], false))
+        Q_EMIT notificationChanged(notification, {});
+}
+
 void NotificationPolicy::withdrawAll()
 {
     for (size_t i = 0; i < notificationCount; ++i)
-        if (std::exchange(m_isShown[i], false))
-            Q_EMIT notificationChanged(static_cast<Notification>(i), {});
+        withdraw(static_cast<Notification>(i));
 }
 
 } // namespace daybook

@@ -33,6 +33,7 @@ Q_SIGNALS:
 
 private:
     void updateStatus(const ViewState &viewState);
+    void withdraw(Notification notification);
     void withdrawAll();
 
     AccountId m_accountId;

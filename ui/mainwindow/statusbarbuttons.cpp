@@ -67,8 +67,9 @@ StatusBarButtons::StatusBarButtons(const AccountState &state, const MainWindowAc
 void StatusBarButtons::updateStatus(const ViewState &viewState)
 {
     m_hasAccount = !viewState.account.isLocalOnly();
+    constexpr int maxUsernameColumns = 24;
     QString username = fontMetrics().elidedText(viewState.account.username, Qt::ElideRight,
-                                                fontMetrics().averageCharWidth() * 24);
+                                                fontMetrics().averageCharWidth() * maxUsernameColumns);
     m_accountButton->setText(username.replace(u'&', "&&"_L1) + u" ▾"_s);
     m_accountButton->setToolTip(plainToolTip(accountText(viewState.account)));
     m_accountButton->setAccessibleName(tr("Account: %1").arg(accountText(viewState.account)));

@@ -23,6 +23,11 @@ using namespace std::chrono_literals;
 
 namespace {
 
+constexpr Milliseconds countdownRefreshInterval = 1s;
+constexpr Milliseconds ageRefreshInterval = 10s;
+/// A later attempt is shown as a time of day instead of a countdown in seconds.
+constexpr Milliseconds maxCountdown = 60s;
+
 QString connectionText(ServiceStatus::Connection connection)
 {
     switch (connection) {
@@ -49,8 +54,9 @@ QString connectionText(const ViewState &viewState)
         return connectionText(ServiceStatus::Connection::Paused);
     if (viewState.queue.isOverQuota && viewState.service.connection == ServiceStatus::Connection::Online)
         return SyncStatusBar::tr("Server storage full");
-    return viewState.service.untrustedCertificate ? SyncStatusBar::tr("Certificate not trusted")
-                                                  : connectionText(viewState.service.connection);
+    if (viewState.service.untrustedCertificate)
+        return SyncStatusBar::tr("Certificate not trusted");
+    return connectionText(viewState.service.connection);
 }
 
 /// Explains why syncing is blocked or last failed. Returns an empty string if there is no problem.
@@ -77,8 +83,9 @@ QColor connectionColor(const ViewState &viewState, const QPalette &palette)
     if (viewState.service.connection == NotReachable || viewState.service.connection == NotResponding ||
         viewState.queue.isOverQuota)
         return severityColor(Severity::Warning, palette);
-    return viewState.service.connection == Online ? accentColor(palette)
-                                                  : severityColor(Severity::Muted, palette);
+    if (viewState.service.connection == Online)
+        return accentColor(palette);
+    return severityColor(Severity::Muted, palette);
 }
 
 QString activityText(const ViewState &viewState)
@@ -97,12 +104,35 @@ QString pendingText(const QueueSummary &queue, Instant now)
     const int count = static_cast<int>(queue.queued());
     if (count == 0)
         return {};
-    // The label is refreshed every 10 s, which is too slow to show an age in seconds.
+    // ageRefreshInterval is too long to show an age in seconds.
     if (!queue.oldestQueuedAt || now - *queue.oldestQueuedAt < 1min)
         return SyncStatusBar::tr("%Ln change(s) pending", nullptr, count);
     //: %1 is the age of the oldest pending change, for example "5 min".
     return SyncStatusBar::tr("%Ln change(s) pending for %1", nullptr, count)
         .arg(durationText(now - *queue.oldestQueuedAt));
+}
+
+QString nextAttemptText(Instant attemptAt, Instant now)
+{
+    const Milliseconds remaining = attemptAt - now;
+    if (remaining >= maxCountdown)
+        return SyncStatusBar::tr("Retry at %1").arg(timeText(attemptAt, now));
+    return SyncStatusBar::tr("Retry in %1").arg(durationText(remaining + 999ms)); // Rounds up to seconds.
+}
+
+QString activityToolTip(const ServiceStatus &service)
+{
+    if (!service.isRepairing)
+        return {};
+    return SyncStatusBar::tr(
+        "Daybook is comparing all entries with the server and repairing the differences.");
+}
+
+QString lastSyncedText(const ServiceStatus &service, Instant now)
+{
+    if (!service.lastSyncedAt)
+        return {};
+    return SyncStatusBar::tr("Last synced %1").arg(timeText(*service.lastSyncedAt, now));
 }
 
 /// Counts records rather than operations, to match the sidebar.
@@ -260,10 +290,13 @@ void SyncStatusBar::paintEvent(QPaintEvent *)
     for (const QLabel *label : findChildren<QLabel *>()) {
         if (label->isHidden())
             continue;
-        painter.setBrush(isFirst ? connectionColor(m_viewState, palette()) : palette().placeholderText());
-        const qreal distance = isFirst ? line * 2 / 3 : layout()->spacing() / 2.0;
-        const qreal radius = isFirst ? line / 4 : 1;
-        painter.drawEllipse(QPointF(label->x() - distance, centerY), radius, radius);
+        if (isFirst) {
+            painter.setBrush(connectionColor(m_viewState, palette()));
+            painter.drawEllipse(QPointF(label->x() - line * 2 / 3, centerY), line / 4, line / 4);
+        } else { // A separator.
+            painter.setBrush(palette().placeholderText());
+            painter.drawEllipse(QPointF(label->x() - layout()->spacing() / 2.0, centerY), 1.0, 1.0);
+        }
         isFirst = false;
     }
 }
@@ -273,34 +306,21 @@ void SyncStatusBar::refresh()
     update();
     const Instant now = m_clock.now();
     const QueueSummary &queue = m_viewState.queue;
-    updateLabel(m_accountLabel,
-                m_viewState.account.isLocalOnly() ? accountText(m_viewState.account) : QString());
+    const ServiceStatus &service = m_viewState.service;
+    const Account &account = m_viewState.account;
+    const bool hasCountdown = !service.isBusy && service.nextAttemptAt && *service.nextAttemptAt > now;
+    updateLabel(m_accountLabel, account.isLocalOnly() ? accountText(account) : QString());
     updateLabel(m_connectionLabel, connectionText(m_viewState), connectionToolTip(m_viewState));
-    updateLabel(m_activityLabel, activityText(m_viewState),
-                m_viewState.service.isRepairing
-                    ? tr("Daybook is comparing all entries with the server and repairing the differences.")
-                    : QString());
-
+    updateLabel(m_activityLabel, activityText(m_viewState), activityToolTip(service));
     updateLabel(m_queueLabel, pendingText(queue, now));
-
     updateLabel(m_attentionLabel, attentionText(m_viewState.entryCounts), attentionToolTip(m_viewState));
+    updateLabel(m_nextAttemptLabel, hasCountdown ? nextAttemptText(*service.nextAttemptAt, now) : QString());
+    updateLabel(m_lastSyncedLabel, lastSyncedText(service, now));
 
-    const bool hasCountdown = !m_viewState.service.isBusy && m_viewState.service.nextAttemptAt &&
-                              *m_viewState.service.nextAttemptAt > now;
-    QString nextAttemptText;
-    if (hasCountdown && *m_viewState.service.nextAttemptAt - now < 60s)
-        nextAttemptText =
-            tr("Retry in %1").arg(durationText(*m_viewState.service.nextAttemptAt - now + 999ms));
-    else if (hasCountdown)
-        nextAttemptText = tr("Retry at %1").arg(timeText(*m_viewState.service.nextAttemptAt, now));
-    updateLabel(m_nextAttemptLabel, nextAttemptText);
-    updateLabel(m_lastSyncedLabel,
-                m_viewState.service.lastSyncedAt
-                    ? tr("Last synced %1").arg(timeText(*m_viewState.service.lastSyncedAt, now))
-                    : QString());
-
-    if (hasCountdown || queue.queued() > 0)
-        m_refreshTimer->start(hasCountdown ? 1s : 10s);
+    if (hasCountdown)
+        m_refreshTimer->start(countdownRefreshInterval);
+    else if (queue.queued() > 0)
+        m_refreshTimer->start(ageRefreshInterval);
     else
         m_refreshTimer->stop();
 }

@@ -81,7 +81,7 @@ void AccountController::updateLocalEntryCount()
 
 void AccountController::finishSignIn(const SignInResult &result, bool isSignUp)
 {
-    promptAboutLocalData(isSignUp);
+    promptAboutLocalData(isSignUp ? DefaultChoice::Move : DefaultChoice::Keep);
     if (result.isNew)
         offerToReplaceAccounts(result.previous.id);
     if (result.outcome == SignInResult::Outcome::ServerChanged) {
@@ -125,7 +125,8 @@ void AccountController::connectSignOut()
 
 void AccountController::connectLocalEntries(const MainWindowActions &actions)
 {
-    connect(actions.moveLocalEntries, &QAction::triggered, this, [this] { askAboutLocalEntries(true); });
+    connect(actions.moveLocalEntries, &QAction::triggered, this,
+            [this] { askAboutLocalEntries(DefaultChoice::Move); });
     connect(&m_database, &Database::accountAboutToChange, &m_transfer, &AccountTransferJob::cancelMove);
     connect(&m_transfer, &AccountTransferJob::entriesMoved, this, [this] {
         m_database.reloadRecords();
@@ -192,22 +193,23 @@ void AccountController::handleSignOutError(const Error &error)
 
 /// Offers to move new local entries into the account, and warns if an earlier account with the same username
 /// and server left entries. Called once after each sign-in.
-void AccountController::promptAboutLocalData(bool isNewAccount)
+void AccountController::promptAboutLocalData(DefaultChoice defaultChoice)
 {
     if (account().isLocalOnly())
         return;
     if (offeredCount() > m_preferences.declinedLocalEntryCount())
-        askAboutLocalEntries(isNewAccount);
+        askAboutLocalEntries(defaultChoice);
     for (const SignedOutAccount &summary : std::as_const(m_signedOutAccounts)) {
         if (summary.isReplaced && !summary.transferCommand.isEmpty())
             warnAboutOrphanedAccount(summary);
     }
 }
 
-void AccountController::askAboutLocalEntries(bool movesByDefault)
+void AccountController::askAboutLocalEntries(DefaultChoice defaultChoice)
 {
     if (resumeMove())
         return;
+    const bool movesByDefault = defaultChoice == DefaultChoice::Move;
     openLocalEntriesPrompt(
         &m_window, {account().username, m_localEntryCount, m_hasReplacedEntries, movesByDefault},
         [this, sources = m_sources] { moveLocalEntries(sources); },

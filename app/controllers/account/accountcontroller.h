@@ -30,6 +30,9 @@ class AccountController final : public QObject
     Q_OBJECT
 
 public:
+    /// The default button of the prompt about local entries.
+    enum class DefaultChoice { Keep, Move };
+
     /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
     AccountController(ProfilePaths paths, Preferences &preferences, Database &database,
                       const MainWindowActions &actions, const LeaveConfirmation &leaveConfirmation,
@@ -65,7 +68,7 @@ public:
     /// Counts the local entries and emits localEntryCountUpdated().
     void updateLocalEntryCount();
     /// Asks whether to move the counted local entries, and warns about the data of signed-out accounts.
-    void promptAboutLocalData(bool isNewAccount = false);
+    void promptAboutLocalData(DefaultChoice defaultChoice = DefaultChoice::Keep);
 
 Q_SIGNALS:
     void localEntryCountUpdated();
@@ -80,7 +83,7 @@ private:
     void showSignOutProgress(const QString &text, const std::function<void()> &stop);
     void finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
     void handleSignOutError(const Error &error);
-    void askAboutLocalEntries(bool movesByDefault);
+    void askAboutLocalEntries(DefaultChoice defaultChoice);
     void offerToReplaceAccounts(AccountId previous);
     void askAboutReplacedAccount(const SignedOutAccount &summary);
     void warnAboutOrphanedAccount(const SignedOutAccount &summary);

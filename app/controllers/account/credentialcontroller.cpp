@@ -241,9 +241,10 @@ void CredentialController::revoke(const QList<Credential> &credentials)
             showAccessWarning(tr("The device or API token may still have access to your account. %1")
                                   .arg(toFormError(error).text));
     };
-    request(onSuccess, onError,
-            credential.isApiToken() ? &AccountManager::revokeApiToken : &AccountManager::signOutDevice,
-            credential.id);
+    if (credential.isApiToken())
+        request(onSuccess, onError, &AccountManager::revokeApiToken, credential.id);
+    else
+        request(onSuccess, onError, &AccountManager::signOutDevice, credential.id);
 }
 
 void CredentialController::showAccessWarning(const QString &text)
@@ -290,8 +291,8 @@ void CredentialController::createToken(const QString &name, AccessScope scope)
 
 void CredentialController::showToken(const NewApiToken &token)
 {
-    const QString command =
-        exampleTokenCommand(m_database.account().serverOrigin, token.credential.scope, token.secret, true);
+    const QString command = exampleTokenCommand(m_database.account().serverOrigin, token.credential.scope,
+                                                token.secret, CommandLayout::Wrapped);
     auto *dialog = new TokenSecretDialog(token, command, dialogParent());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(this, &QObject::destroyed, dialog, &QDialog::reject);
@@ -318,11 +319,13 @@ void CredentialController::createPairing(const QString &name, const QStringList 
         waitForPhone(dialog, pairing.credentialId, m_clock.now() + pairing.expiresIn);
     };
     const auto onError = [dialog = m_addPhoneDialog](const AccountError &error) {
-        if (dialog)
+        if (!dialog)
+            return;
+        if (error.code == "NOT_FOUND"_L1)
             dialog->showError(
-                error.code == "NOT_FOUND"_L1
-                    ? tr("This server does not support phones. Ask its administrator to upgrade it.")
-                    : toFormError(error).text);
+                tr("This server does not support phones. Ask its administrator to upgrade it."));
+        else
+            dialog->showError(toFormError(error).text);
     };
     request(onSuccess, onError, &AccountManager::createPairing, name, grants);
 }
@@ -339,7 +342,8 @@ void CredentialController::waitForPhone(const QPointer<AddPhoneDialog> &dialog, 
         dialog->accept();
         m_message.showSuccess(tr("The phone is connected."));
     };
-    QTimer::singleShot(std::chrono::seconds(2), this, [this, onListed] {
+    constexpr std::chrono::seconds pollInterval(2);
+    QTimer::singleShot(pollInterval, this, [this, onListed] {
         request(
             onListed, [onListed](const AccountError &) { onListed({}); }, &AccountManager::devices);
     });

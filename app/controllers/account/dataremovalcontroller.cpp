@@ -29,7 +29,7 @@ void DataRemovalController::remove(const Account &account)
         return;
     openDialog(account.username);
     connect(m_dialog, &RemoveDataDialog::removalConfirmed, this,
-            [this, account] { scheduleRemoval(account, true); });
+            [this, account] { scheduleRemoval(account, Loss::Confirmed); });
     // If another process has just signed in to the account, the user has not chosen to sign out.
     if (!account.signedIn || account.id != m_database.account().id)
         m_dialog->warnAboutSignedOutAccount();
@@ -77,7 +77,7 @@ void DataRemovalController::compare(const Account &account)
                         else if (comparison->unconfirmedCount() > 0)
                             m_dialog->warnAboutUnconfirmedEntries(comparison->unconfirmedCount());
                         else
-                            scheduleRemoval(account, false);
+                            scheduleRemoval(account, Loss::Unconfirmed);
                     },
                     [this](const Progress::Value &progress) {
                         if (m_dialog)
@@ -85,9 +85,9 @@ void DataRemovalController::compare(const Account &account)
                     });
 }
 
-void DataRemovalController::scheduleRemoval(const Account &account, bool isLossConfirmed)
+void DataRemovalController::scheduleRemoval(const Account &account, Loss loss)
 {
-    const auto scheduled = m_database.accounts().scheduleRemoval(account.id, isLossConfirmed);
+    const auto scheduled = m_database.accounts().scheduleRemoval(account.id, loss == Loss::Confirmed);
     if (scheduled)
         finishRemoval();
     else if (scheduled.error().kind != ErrorKind::Stale)

@@ -38,9 +38,12 @@ Q_SIGNALS:
     void removalEnded(); ///< Also emitted after a failure, because the account may already be gone.
 
 private:
+    /// Whether the user has confirmed the loss of the changes that the server lacks.
+    enum class Loss { Unconfirmed, Confirmed };
+
     void openDialog(const QString &username);
     void compare(const Account &account);
-    void scheduleRemoval(const Account &account, bool isLossConfirmed);
+    void scheduleRemoval(const Account &account, Loss loss);
     void finishRemoval();
 
     ProfilePaths m_paths;

@@ -162,13 +162,13 @@ void SignInController::finish(const SignInResult &result, bool isSignUp)
 /// Asks whether to trust \p certificate. If the user agrees while the dialog is open, the sign-in is retried.
 void SignInController::askAboutCertificate(const ServerCertificate &certificate)
 {
-    openCertificatePrompt(
-        m_dialog ? static_cast<QWidget *>(m_dialog.get()) : &m_window, certificate, [this, certificate] {
-            if (const auto trusted = m_database.accounts().trustCertificate(certificate); !trusted)
-                m_message.showError(trusted.error());
-            if (m_dialog)
-                m_dialog->submit();
-        });
+    QWidget *dialogParent = m_dialog ? m_dialog.get() : &m_window;
+    openCertificatePrompt(dialogParent, certificate, [this, certificate] {
+        if (const auto trusted = m_database.accounts().trustCertificate(certificate); !trusted)
+            m_message.showError(trusted.error());
+        if (m_dialog)
+            m_dialog->submit();
+    });
 }
 
 } // namespace daybook

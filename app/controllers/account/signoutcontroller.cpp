@@ -70,12 +70,12 @@ void SignOutController::updateDialog(ViewState state)
 
 void SignOutController::showError(const Error &error)
 {
-    if (m_dialog)
-        m_dialog->showError(error.kind == ErrorKind::Canceled
-                                ? tr("You are still signed in, and no changes were discarded.")
-                                : errorText(error));
-    else
+    if (!m_dialog)
         m_message.showError(error);
+    else if (error.kind == ErrorKind::Canceled)
+        m_dialog->showError(tr("You are still signed in, and no changes were discarded."));
+    else
+        m_dialog->showError(errorText(error));
 }
 
 } // namespace daybook
