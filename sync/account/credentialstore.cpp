@@ -1,7 +1,7 @@
 #include "sync/account/credentialstore.h"
 
-#include "sync/core/account/accounterror.h"
 #include "sync/core/account/account.h"
+#include "sync/core/account/accounterror.h"
 #include "sync/internal/errordetail.h"
 #include "sync/internal/filesystem.h"
 
