@@ -78,6 +78,7 @@ private Q_SLOTS:
     void importsLabel_data();
     void importsLabel();
     void exportsLabelOnlyIfUsed();
+    void exportKeepsNoteThatResemblesRows();
     void recognizesIdAfterSpreadsheetRoundTrip();
     void jsonPreservesUnknownFields();
     void exportsScopeWithValuesAndNames();
@@ -365,6 +366,16 @@ void TestImporter::exportsLabelOnlyIfUsed()
     QVERIFY(withoutIds(read("labeled.csv")).endsWith("note,label\r\n2026-04-03,,General,1,,,'=c\r\n"));
     // A file without the column matches entries with any label.
     QCOMPARE(runImport(paths("other"), path("plain.csv")).duplicates, 1);
+}
+
+void TestImporter::exportKeepsNoteThatResemblesRows()
+{
+    EntryFields entry = entryOf(defaultTracker(), QDate(2026, 4, 3), {"1"});
+    entry.note = u"Pasted:\n2026-03-01,08:00,General,7,,a,b,c\n2026-03-02,08:00,General,8,,a,b,c\nEnd"_s;
+    unwrap(openStore()->addEntry(checked(entry)));
+    unwrap(exportAll(paths(), path("notes.csv")));
+    QCOMPARE(runImport(paths("other"), path("notes.csv")).added, 1);
+    QCOMPARE(storedFields(paths("other")).first().note, entry.note);
 }
 
 void TestImporter::recognizesIdAfterSpreadsheetRoundTrip()

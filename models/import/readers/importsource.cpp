@@ -206,9 +206,8 @@ private:
                 "The encoding of the file is not supported. Save the file as UTF-8 and try again."));
         const QString text = decodeText(bytes, encoding.name);
         const QChar separator = chosen.separator ? *chosen.separator : detectSeparator(text);
-        const bool isOutdatedExport = text.startsWith("recordedAt"_L1);
-        const auto quoting =
-            isOutdatedExport ? CsvDocument::Quoting::Trusted : CsvDocument::Quoting::Untrusted;
+        const bool isOwnExport = text.startsWith("date,time,tracker,"_L1);
+        const auto quoting = isOwnExport ? CsvDocument::Quoting::Trusted : CsvDocument::Quoting::Untrusted;
         TRY_ASSIGN(const CsvLayout layout,
                    findTables(CsvDocument(text, separator, quoting), separator, m_progress));
         if (!addLayout(layout, fileName, member, !member.isEmpty()))
