@@ -252,7 +252,7 @@ void TestOperationQueue::statementsUseIndexes()
     // Each query of ready() must use its own index.
     const auto readyQueryUses = [&](const char *condition, const char *index) {
         for (const QString &sql : connection->preparedStatements())
-            if (sql.contains(QLatin1String(condition)))
+            if (sql.startsWith(QLatin1String("SELECT")) && sql.contains(QLatin1String(condition)))
                 return queryPlan(*connection, sql).join(QLatin1Char('\n')).contains(QLatin1String(index));
         return false;
     };
