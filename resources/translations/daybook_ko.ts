@@ -8711,10 +8711,6 @@ Last error: %2 %3</source>
         <translation>모든 변경 사항이 동기화되었습니다.</translation>
     </message>
     <message>
-        <source>The server responds.</source>
-        <translation>서버가 응답합니다.</translation>
-    </message>
-    <message>
         <source>The server starts.</source>
         <translation>서버가 시작됩니다.</translation>
     </message>
