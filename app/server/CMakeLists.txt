@@ -3,7 +3,7 @@ pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)
 pkg_check_modules(LIBPQ REQUIRED IMPORTED_TARGET libpq)
 find_package(CURL 7.87 REQUIRED)
-find_package(OpenSSL REQUIRED)
+find_package(OpenSSL 3 REQUIRED)
 find_package(Threads REQUIRED)
 
 # Request handlers, storage and webhooks, for any collection. Tests call this library without opening a socket.
@@ -64,7 +64,7 @@ add_library(daybook_server_core STATIC
   webhooks/webhookrepository.cpp webhooks/webhookrepository.h)
 target_link_libraries(daybook_server_core
   PUBLIC daybook_protocol
-  PRIVATE PkgConfig::SODIUM PkgConfig::PROMETHEUS PkgConfig::LIBPQ SQLite3::SQLite3 CURL::libcurl)
+  PRIVATE PkgConfig::SODIUM PkgConfig::PROMETHEUS PkgConfig::LIBPQ SQLite3::SQLite3 CURL::libcurl OpenSSL::Crypto)
 qt_add_resources(daybook_server_core description PREFIX / BASE api FILES api/openapi.json)
 
 # The HTTP listener. This is the only library that uses Boost.Beast.

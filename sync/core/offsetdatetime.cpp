@@ -5,7 +5,6 @@
 #include <QMutex>
 #include <QOperatingSystemVersion>
 #include <QTimeZone>
-#include <QVarLengthArray>
 
 #include <optional>
 
@@ -94,16 +93,12 @@ Error invalidRfc3339Error()
 constexpr qsizetype maxRfc3339Length = std::string_view("2026-01-13T09:10:00.123+09:00").size();
 
 /// Holds a timestamp while it is formatted.
-using TimestampBuffer = QVarLengthArray<char, maxRfc3339Length>;
-
-/// Appends \p prefix and \p number, padded with zeros to \p digits digits.
-void appendPadded(TimestampBuffer &text, std::string_view prefix, qint64 number, int digits)
+/// Overwrites the \p digits characters at \p position of \p text with \p number, padded with zeros.
+void writePadded(QString &text, qsizetype position, int digits, qint64 number)
 {
-    for (const char character : prefix)
-        text.append(character);
-    text.resize(text.size() + digits);
-    for (auto *digit = text.end(); digits > 0; number /= 10, --digits)
-        *--digit = static_cast<char>('0' + std::max<qint64>(number, 0) % 10);
+    auto remaining = static_cast<unsigned>(std::max<qint64>(number, 0));
+    for (QChar *digit = text.data() + position + digits; digits > 0; remaining /= 10, --digits)
+        *--digit = QChar(u'0' + remaining % 10);
 }
 
 } // namespace
@@ -144,23 +139,25 @@ QString OffsetDateTime::toRfc3339() const
     const auto days = floor<std::chrono::days>(local);
     const year_month_day date(days);
     const hh_mm_ss time(local - days);
-    TimestampBuffer text;
-    appendPadded(text, "", static_cast<int>(date.year()), 4);
-    appendPadded(text, "-", static_cast<unsigned>(date.month()), 2);
-    appendPadded(text, "-", static_cast<unsigned>(date.day()), 2);
-    appendPadded(text, "T", time.hours().count(), 2);
-    appendPadded(text, ":", time.minutes().count(), 2);
-    appendPadded(text, ":", time.seconds().count(), 2);
-    if (time.subseconds().count() != 0)
-        appendPadded(text, ".", time.subseconds().count(), 3);
-    if (const minutes magnitude = abs(utcOffset); magnitude == minutes(0)) {
-        text.append('Z');
-    } else {
-        const char *sign = utcOffset < minutes(0) ? "-" : "+";
-        appendPadded(text, sign, magnitude / hours(1), 2);
-        appendPadded(text, ":", (magnitude % hours(1)).count(), 2);
-    }
-    return QString::fromLatin1(text.data(), text.size());
+    QString text;
+    text.reserve(maxRfc3339Length);
+    text += u"YYYY-MM-DDThh:mm:ss.fff";
+    writePadded(text, 0, 4, static_cast<int>(date.year()));
+    writePadded(text, 5, 2, static_cast<unsigned>(date.month()));
+    writePadded(text, 8, 2, static_cast<unsigned>(date.day()));
+    writePadded(text, 11, 2, time.hours().count());
+    writePadded(text, 14, 2, time.minutes().count());
+    writePadded(text, 17, 2, time.seconds().count());
+    writePadded(text, 20, 3, time.subseconds().count());
+    if (time.subseconds().count() == 0)
+        text.chop(4);
+    const minutes magnitude = abs(utcOffset);
+    if (magnitude == minutes(0))
+        return text += u'Z';
+    text += utcOffset < minutes(0) ? u"-hh:mm" : u"+hh:mm";
+    writePadded(text, text.size() - 5, 2, magnitude / hours(1));
+    writePadded(text, text.size() - 2, 2, (magnitude % hours(1)).count());
+    return text;
 }
 
 QDateTime OffsetDateTime::wallClock() const

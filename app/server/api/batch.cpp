@@ -36,14 +36,15 @@ std::optional<OperationType> operationType(Endpoint endpoint)
     }
 }
 
-Decoded<RecordOperation> parseOperation(const Route &route, const ServerRequest &request)
+Decoded<RecordOperation> parseOperation(const Route &route, const ServerRequest &request,
+                                        const JsonValue *body)
 {
     const std::optional<OperationType> type = operationType(route.endpoint);
     if (!type)
         return validationFailed({{u"/path"_s, u"must be the path of an operation on a record"_s}});
     if (request.body.size() > maxRequestBodyBytes)
         return Problem{ProblemCode::PayloadTooLarge, u"The body of this operation is too large."_s};
-    return parseRecordOperation(route.collection, *type, route.recordId, request);
+    return parseRecordOperation(route.collection, *type, route.recordId, request, body);
 }
 
 BatchResult toBatchResult(const QString &operationId, const ServerResponse &response)
@@ -94,7 +95,7 @@ Batch::Element Batch::parseElement(const Schema &schema, const BatchElement &ele
     const auto matched = route(schema, request);
     if (!matched)
         return {operationId, recordId, matched.error()};
-    Decoded<RecordOperation> operation = parseOperation(*matched, request);
+    Decoded<RecordOperation> operation = parseOperation(*matched, request, element.body.get());
     if (!operation)
         return {operationId, recordId, problemResponse(operation.error())};
     return {operationId, recordId, *std::move(operation)};
@@ -159,14 +160,14 @@ Batch::executeElements(const std::vector<std::optional<ServerResponse>> &rejecti
             outcomes.push_back(run(*operation, std::nullopt));
         if (outcomes.back().response.status >= 400)
             failedRecords.insert(element.recordId);
-        budget.add(outcomes.back().response.body);
+        budget.add(isConfirmation(outcomes.back()) ? QByteArray() : outcomes.back().response.body);
     }
     return outcomes;
 }
 
 BatchResult Batch::toResult(const Element &element, const OperationResult &result) const
 {
-    if (!m_prefersMinimalResults || result.changeNumber == 0)
+    if (!isConfirmation(result))
         return toBatchResult(element.operationId, result.response);
     const QByteArray &fingerprint = element.operation->fingerprint;
     return {.operationId = element.operationId,

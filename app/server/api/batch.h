@@ -51,6 +51,11 @@ private:
     /// \p rejections.
     std::vector<OperationResult> executeElements(const std::vector<std::optional<ServerResponse>> &rejections,
                                                  const OperationRunner &run) const;
+    /// Returns true if the response contains a BatchConfirmation instead of the body of \p result.
+    bool isConfirmation(const OperationResult &result) const
+    {
+        return m_prefersMinimalResults && result.changeNumber != 0;
+    }
     BatchResult toResult(const Element &element, const OperationResult &result) const;
 
     std::vector<Element> m_elements;

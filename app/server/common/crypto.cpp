@@ -5,6 +5,8 @@
 #include <QCryptographicHash>
 #include <QMessageAuthenticationCode>
 
+#include <openssl/evp.h>
+#include <openssl/sha.h>
 #include <sodium.h>
 
 #include <array>
@@ -57,16 +59,24 @@ bool verifyPassword(const QString &password, const QByteArray &hash)
                                     static_cast<unsigned long long>(bytes.size())) == 0;
 }
 
+QByteArray sha256(QByteArrayView data)
+{
+    // Otherwise, OpenSSL would look up the algorithm in each call.
+    static const EVP_MD *const algorithm = EVP_MD_fetch(nullptr, "SHA256", nullptr);
+    QByteArray hash(SHA256_DIGEST_LENGTH, Qt::Uninitialized);
+    if (EVP_Digest(data.data(), std::size_t(data.size()), reinterpret_cast<uchar *>(hash.data()), nullptr,
+                   algorithm, nullptr) != 1)
+        qFatal("OpenSSL cannot compute SHA-256. Check its configuration.");
+    return hash;
+}
+
 QString newToken()
 {
     return QString::fromLatin1(
         randomKeyBytes().toBase64(QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals));
 }
 
-QByteArray tokenHash(const QString &token)
-{
-    return QCryptographicHash::hash(token.toUtf8(), QCryptographicHash::Sha256);
-}
+QByteArray tokenHash(const QString &token) { return sha256(token.toUtf8()); }
 
 QString newTypedCode()
 {
@@ -94,9 +104,6 @@ QByteArray hmacSignature(const QString &secret, const QByteArray &text)
     return "v1," + QMessageAuthenticationCode::hash(text, key, QCryptographicHash::Sha256).toBase64();
 }
 
-QByteArray shortHash(const QByteArray &key)
-{
-    return QCryptographicHash::hash(key, QCryptographicHash::Sha256).toHex().left(8);
-}
+QByteArray shortHash(const QByteArray &key) { return sha256(key).toHex().left(8); }
 
 } // namespace daybook::server

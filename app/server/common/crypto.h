@@ -14,6 +14,9 @@ QByteArray hashPassword(const QString &password);
 /// Returns whether \p password matches \p hash. Costs as much as hashPassword().
 bool verifyPassword(const QString &password, const QByteArray &hash);
 
+/// Returns the SHA-256 hash of \p data. OpenSSL computes it several times faster than QCryptographicHash.
+QByteArray sha256(QByteArrayView data);
+
 /// Returns 256 random bits in base64url.
 QString newToken();
 /// Returns the SHA-256 hash under which \p token is stored. Random tokens need no salt or key stretching.

@@ -1,5 +1,6 @@
 #include "app/server/records/recordoperation.h"
 
+#include "app/server/common/crypto.h"
 #include "sync/internal/protocol/endpoints.h"
 #include "sync/internal/protocol/fingerprint.h"
 
@@ -44,7 +45,7 @@ Decoded<qint64> parseIfMatch(const ServerRequest &request)
 }
 
 Decoded<RecordRequest> parseRecordBody(const Collection &collection, OperationType type,
-                                       const ServerRequest &request)
+                                       const ServerRequest &request, const JsonValue *parsedBody)
 {
     if (type == OperationType::Delete) {
         if (!request.body.isEmpty())
@@ -53,7 +54,8 @@ Decoded<RecordRequest> parseRecordBody(const Collection &collection, OperationTy
     }
     if (const auto problem = checkJsonContent(request))
         return *problem;
-    TRY_ASSIGN(RecordRequest content, decodeRecordRequest(collection, type, request.body));
+    TRY_ASSIGN(RecordRequest content, parsedBody ? decodeRecordRequest(collection, type, *parsedBody)
+                                                 : decodeRecordRequest(collection, type, request.body));
     if (const auto problem = checkRecordRequest(collection, content))
         return *problem;
     return content;
@@ -63,21 +65,22 @@ Decoded<RecordRequest> parseRecordBody(const Collection &collection, OperationTy
 
 QByteArray RecordOperation::fingerprintWith(const Fields &fields) const
 {
-    return daybook::fingerprint(collection, {request.type, request.id, fields});
+    return sha256(canonicalForm(collection, {request.type, request.id, fields}));
 }
 
 Decoded<RecordOperation> parseRecordOperation(const Collection &collection, OperationType type,
-                                              const RecordId &pathId, const ServerRequest &request)
+                                              const RecordId &pathId, const ServerRequest &request,
+                                              const JsonValue *parsedBody)
 {
     TRY_ASSIGN(const QByteArray key, parseIdempotencyKey(request));
-    TRY_ASSIGN(const RecordRequest body, parseRecordBody(collection, type, request));
+    TRY_ASSIGN(const RecordRequest body, parseRecordBody(collection, type, request, parsedBody));
 
     RecordOperation operation{key, collection, body, {}};
     if (type != OperationType::Create) {
         operation.request.id = pathId;
         operation.expectedVersion = parseIfMatch(request);
     }
-    operation.fingerprint = fingerprint(collection, operation.request);
+    operation.fingerprint = operation.fingerprintWith(operation.request.fields);
     return operation;
 }
 

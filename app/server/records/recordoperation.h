@@ -19,9 +19,11 @@ struct RecordOperation
 };
 
 /// Parses \p request as an operation of \p type on \p collection. \p pathId is the record ID from the path,
-/// and null for a create. A problem (400, 415 or 422) does not consume the idempotency key.
+/// and null for a create. A problem (400, 415 or 422) does not consume the idempotency key. Pass
+/// \p parsedBody if the body of \p request has already been parsed.
 Decoded<RecordOperation> parseRecordOperation(const Collection &collection, OperationType type,
-                                              const RecordId &pathId, const ServerRequest &request);
+                                              const RecordId &pathId, const ServerRequest &request,
+                                              const JsonValue *parsedBody = nullptr);
 
 /// Returns the value of the single Idempotency-Key header, which may be a quoted string (RFC 8941).
 Decoded<QByteArray> parseIdempotencyKey(const ServerRequest &request);

@@ -18,8 +18,9 @@ const int postgresWriterCount = std::clamp(2 * static_cast<int>(std::thread::har
 const int citusThreadCount = std::max(postgresWriterCount, 8);
 /// Bounds the latency of the first task in a group, and the size of a commit.
 constexpr std::size_t maxGroupSize = 256;
-/// After this time, a group takes no further tasks, so that a busy account cannot delay the commit.
-constexpr std::chrono::milliseconds groupTimeSlice(10);
+/// After this time, a group takes no further tasks, so that a busy account cannot delay the commit. A full
+/// batch takes about as long, and the client can process its response while the server executes the next one.
+constexpr std::chrono::milliseconds groupTimeSlice(4);
 /// The maximum number of runs of a task that keeps failing with a retryable error.
 constexpr int maxAttempts = 4;
 /// After a timeout or a slow connection failure, tasks without a connection fail immediately for this long.

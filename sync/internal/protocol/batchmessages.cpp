@@ -37,7 +37,7 @@ QByteArray readBody(ObjectReader &members)
     return value ? serializeJson(*value) : QByteArray();
 }
 
-BatchElement readBatchElement(const JsonValue &value)
+BatchElement readBatchElement(const JsonValue &value, const std::shared_ptr<const JsonValue> &batch)
 {
     ObjectReader members(value);
     BatchElement element;
@@ -46,9 +46,11 @@ BatchElement readBatchElement(const JsonValue &value)
     element.operation.path = members.text(path).toUtf8();
     element.operation.ifMatch = readNullableText(members, ifMatch).toUtf8();
     element.operation.body = readBody(members);
-    // The server needs the id to fail later operations on a record whose create is invalid.
-    if (const JsonValue *body = members.any(content))
+    if (const JsonValue *body = members.any(content)) {
+        element.body = {batch, body};
+        // The server needs the id to fail later operations on a record whose create is invalid.
         element.recordId = ObjectReader(*body).recordId(member::id);
+    }
     members.rejectUnknownMembers();
     if (!members.isValid())
         element.problem = members.problem();
@@ -123,7 +125,9 @@ QByteArray encodeBatch(const std::vector<BatchOperation> &batch)
 
 Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &text)
 {
-    return decodeRequest(text, [](ObjectReader &members) {
+    TRY_ASSIGN(JsonValue json, readJson(text));
+    const auto batch = std::make_shared<const JsonValue>(std::move(json));
+    return decodeRequest(*batch, [&batch](ObjectReader &members) {
         std::vector<BatchElement> elements;
         const JsonArray &array = members.array(operations);
         if (array.size() > maximumBatchOperations) {
@@ -131,7 +135,7 @@ Decoded<std::vector<BatchElement>> decodeBatch(const QByteArray &text)
             return elements;
         }
         for (const JsonValue &value : array)
-            elements.push_back(readBatchElement(value));
+            elements.push_back(readBatchElement(value, batch));
         return elements;
     });
 }

@@ -1,8 +1,9 @@
 #pragma once
 
 #include "sync/core/ids.h"
-#include "sync/internal/protocol/problem.h"
+#include "sync/internal/protocol/jsonreader.h"
 
+#include <memory>
 #include <utility>
 #include <vector>
 
@@ -29,6 +30,8 @@ struct BatchElement
     BatchOperation operation;
     RecordId recordId = {};              ///< the id in the body, even if the body is invalid; else null
     std::optional<Problem> problem = {}; ///< set if the element is invalid
+    /// The parsed BatchOperation::body, or null if it is absent. Shares the tree of the whole batch.
+    std::shared_ptr<const JsonValue> body = {};
 };
 
 QByteArray encodeBatch(const std::vector<BatchOperation> &operations);

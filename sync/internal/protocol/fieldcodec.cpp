@@ -36,6 +36,21 @@ void canonicalize(JsonValue &value) // NOLINT(misc-no-recursion): readJson() lim
     }
 }
 
+/// Returns true if canonicalize() would not change \p value.
+bool isCanonical(const JsonValue &value) // NOLINT(misc-no-recursion): see canonicalize().
+{
+    if (const auto *number = std::get_if<JsonNumber>(&value.content)) {
+        const std::string &text = number->text;
+        const bool hasTrailingZero = text.ends_with('0') && text.find('.') != std::string::npos;
+        return !hasTrailingZero && text != "-0" && text.find_first_of("eE") == std::string::npos;
+    }
+    if (const auto *array = std::get_if<JsonArray>(&value.content))
+        return std::ranges::all_of(*array, isCanonical);
+    const auto *object = std::get_if<JsonObject>(&value.content);
+    return !object || (std::ranges::is_sorted(*object, precedesInUtf16, &JsonMember::name) &&
+                       std::ranges::all_of(*object, isCanonical, &JsonMember::value));
+}
+
 FieldValue toFieldValue(const JsonValue &value, const Field *spec)
 {
     if (value.isNull())
@@ -51,6 +66,8 @@ FieldValue toFieldValue(const JsonValue &value, const Field *spec)
     if (const auto *number = std::get_if<JsonNumber>(&value.content))
         if (const auto decimal = Decimal::fromJsonNumber(number->text))
             return *decimal;
+    if (isCanonical(value)) // Saves a copy of the tree.
+        return JsonText{serializeJson(value)};
     JsonValue canonical = value;
     canonicalize(canonical);
     return JsonText{serializeJson(canonical)};

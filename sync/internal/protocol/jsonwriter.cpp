@@ -6,6 +6,8 @@
 #include <boost/json/serialize.hpp>
 
 #include <algorithm>
+#include <array>
+#include <span>
 
 namespace daybook {
 
@@ -14,15 +16,36 @@ namespace {
 /// Enough for most records, so that the buffer rarely grows.
 constexpr std::size_t typicalObjectBytes = 400;
 
-/// Returns true if the code unit \p unit is ASCII and needs no escape sequence in a JSON string.
-bool isPlainAscii(char16_t unit) { return unit >= ' ' && unit < 0x80 && unit != '"' && unit != '\\'; }
+/// True for each byte that is ASCII and needs no escape sequence in a JSON string.
+constexpr auto plainBytes = [] {
+    std::array<bool, 256> isPlain{};
+    for (std::size_t byte = ' '; byte < 0x80; ++byte)
+        isPlain.at(byte) = byte != '"' && byte != '\\';
+    return isPlain;
+}();
+
+/// Appends the code \p units in quotes and returns true if all of them are plain; otherwise changes nothing.
+/// Most strings are plain, so this function checks them while it copies them.
+template<typename Unit>
+bool appendPlainString(std::string &json, std::span<const Unit> units)
+{
+    const std::size_t start = json.size();
+    json.append(units.size() + 2, '"');
+    char *next = &json[start + 1];
+    for (const Unit unit : units) {
+        if (std::size_t(unit) >= plainBytes.size() || !plainBytes[unit]) {
+            json.resize(start);
+            return false;
+        }
+        *next++ = static_cast<char>(unit);
+    }
+    return true;
+}
 
 void appendJsonString(std::string &json, std::string_view utf8)
 {
-    if (std::all_of(utf8.begin(), utf8.end(), [](char unit) { return isPlainAscii(uchar(unit)); })) {
-        json.append(1, '"').append(utf8).append(1, '"');
+    if (appendPlainString(json, std::span(reinterpret_cast<const uchar *>(utf8.data()), utf8.size())))
         return;
-    }
     QByteArray escaped =
         QByteArray::fromStdString(boost::json::serialize(boost::json::string_view(utf8.data(), utf8.size())));
     // SQLite replaces U+FFFE and U+FFFF in text columns, which store JSON fields and undescribed fields.
@@ -33,11 +56,8 @@ void appendJsonString(std::string &json, std::string_view utf8)
 /// Copies plain text directly, because a conversion to UTF-8 would allocate memory.
 void appendJsonString(std::string &json, QStringView text)
 {
-    if (!std::all_of(text.begin(), text.end(), [](QChar unit) { return isPlainAscii(unit.unicode()); }))
-        return appendJsonString(json, text.toString().toStdString());
-    const std::size_t start = json.size();
-    json.append(static_cast<std::size_t>(text.size()) + 2, '"');
-    std::transform(text.begin(), text.end(), &json[start + 1], [](QChar unit) { return unit.toLatin1(); });
+    if (!appendPlainString(json, std::span(text.utf16(), static_cast<std::size_t>(text.size()))))
+        appendJsonString(json, text.toString().toStdString());
 }
 
 // NOLINTBEGIN(misc-no-recursion): readJson() limits the depth.

@@ -71,16 +71,23 @@ private:
 
 /// Decodes a request \p body with \p read. Returns a Problem if a member is invalid or unknown.
 template<typename Read>
-auto decodeRequest(const QByteArray &body, Read read)
+auto decodeRequest(const JsonValue &body, Read read)
     -> Decoded<decltype(read(std::declval<ObjectReader &>()))>
 {
-    TRY_ASSIGN(const JsonValue json, readJson(body));
-    ObjectReader members(json);
+    ObjectReader members(body);
     auto message = read(members);
     members.rejectUnknownMembers();
     if (!members.isValid())
         return members.problem();
     return message;
+}
+
+/// Parses the request \p body, and then decodes it.
+template<typename Read>
+auto decodeRequest(const QByteArray &body, Read read) -> decltype(decodeRequest(JsonValue(), read))
+{
+    TRY_ASSIGN(const JsonValue json, readJson(body));
+    return decodeRequest(json, read);
 }
 
 /// Decodes a response \p body with \p read. Returns no value if a member is invalid. Ignores unknown members,

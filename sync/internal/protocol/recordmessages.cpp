@@ -50,6 +50,13 @@ QByteArray encodeRecordRequest(const RecordRequest &request)
 Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
                                            const QByteArray &body)
 {
+    TRY_ASSIGN(const JsonValue json, readJson(body));
+    return decodeRecordRequest(collection, type, json);
+}
+
+Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
+                                           const JsonValue &body)
+{
     return decodeRequest(body, [&](ObjectReader &members) {
         RecordRequest request{type, {}};
         members.requireSchemaVersion(recordSchemaVersion);

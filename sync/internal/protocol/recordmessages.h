@@ -9,6 +9,8 @@
 
 namespace daybook {
 
+struct JsonValue;
+
 /// The `schemaVersion` in the body of a RecordRequest.
 constexpr int recordSchemaVersion = 2;
 /// The content of a request that creates, updates or deletes a record.
@@ -28,6 +30,8 @@ QByteArray encodeRecordRequest(const RecordRequest &request);
 /// RecordRequest::id is null for an update. See also checkRecordRequest().
 Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
                                            const QByteArray &body);
+Decoded<RecordRequest> decodeRecordRequest(const Collection &collection, OperationType type,
+                                           const JsonValue &body); ///< for a parsed body
 /// Returns a VALIDATION_FAILED problem if the fields of \p request exceed the limits in fieldcodec.h
 /// or violate the descriptor.
 std::optional<Problem> checkRecordRequest(const Collection &collection, const RecordRequest &request);
