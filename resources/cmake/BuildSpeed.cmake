@@ -26,12 +26,12 @@ endif()
 # An optimized build spends most of its time in the optimizer, so the code that runs for each record or request gets a
 # higher level than the rest. The build type Quick is for app/run and the tests, and Release is for the packages.
 if(PROJECT_IS_TOP_LEVEL AND CMAKE_BUILD_TYPE MATCHES "^(Quick|Release)$" AND NOT MSVC)
-  set(daybook_hot_targets daybook_core daybook_entry daybook_entrystore daybook_importexport daybook_formats daybook_protocol
+  set(daybook_hot_targets daybook_client daybook_core daybook_entry daybook_entrystore daybook_importexport daybook_formats daybook_protocol
     daybook_server_core daybook_server_http daybook_store daybook_tracker pch_hot)
   set(hot_level -O2)
   set(other_level -O1)
   if(CMAKE_BUILD_TYPE STREQUAL Quick)
-    list(APPEND daybook_hot_targets daybook_client daybook_items)
+    list(APPEND daybook_hot_targets daybook_items)
     set(hot_level -O1)
     set(other_level -O0)
   endif()

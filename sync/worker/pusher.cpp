@@ -16,6 +16,8 @@ namespace {
 /// An upper bound for the size of a batch operation or its result, without the fields of the record.
 constexpr qint64 batchElementOverhead = 1024;
 
+qint64 batchElementSize(const Lease &lease) { return lease.operation.payload.size() + batchElementOverhead; }
+
 } // namespace
 
 // An attempt makes at most two requests, for the operation and its receipt. The lease must outlast both.
@@ -72,19 +74,15 @@ Result<bool> Pusher::start(const QString &accessToken, AttemptTrigger trigger, C
 void Pusher::distribute(const QList<Lease> &leases, const QString &accessToken)
 {
     const bool isBatch = leases.size() > freeSlots();
-    QList<Lease> part;
-    qint64 bytes = 0;
-    for (const Lease &lease : leases) {
-        const qint64 size = lease.operation.payload.size() + batchElementOverhead;
-        if (!part.isEmpty() && (!isBatch || bytes + size > maximumBatchBytes)) {
-            send({std::exchange(part, {}), accessToken});
-            bytes = 0;
+    for (qsizetype begin = 0, end = 0; begin < leases.size(); begin = end) {
+        qint64 bytes = batchElementSize(leases[end++]);
+        for (; isBatch && end < leases.size(); ++end) {
+            bytes += batchElementSize(leases[end]);
+            if (bytes > maximumBatchBytes)
+                break;
         }
-        part.append(lease);
-        bytes += size;
+        send({leases.mid(begin, end - begin), accessToken}); // A whole list is shared instead of copied.
     }
-    if (!part.isEmpty())
-        send({part, accessToken});
 }
 
 void Pusher::send(Request request)

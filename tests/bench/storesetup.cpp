@@ -249,12 +249,10 @@ FROM given, entries WHERE account_id = account AND sort_key BETWEEN first AND la
     TRY(operations);
     if (isUnfinished(state))
         return {};
-    TRY_ASSIGN(const auto numbers,
+    TRY_ASSIGN(const auto sequences,
                selectAll(connection,
                          QStringLiteral("SELECT seq FROM offline_operations WHERE payload_version = 1"),
                          readNumber));
-    QJsonArray sequences;
-    std::ranges::copy(numbers, std::back_inserter(sequences));
     return runInTransaction(connection, [&](Transaction &transaction) {
         return OperationQueue(connection, daybookSchema(), account)
             .finish(transaction, sequences, {state, now});

@@ -42,17 +42,17 @@ QList<AcknowledgmentGroup> AcknowledgmentGroup::ofUnchanged(const QList<Acknowle
     return groups;
 }
 
-QJsonArray AcknowledgmentGroup::sequences() const
+QList<qint64> AcknowledgmentGroup::sequences() const
 {
-    QJsonArray numbers;
+    QList<qint64> numbers;
     for (const Acknowledgment *member : m_members)
         numbers.append(member->lease.operation.sequence);
     return numbers;
 }
 
-QJsonArray AcknowledgmentGroup::sequencesOf(const QSet<RecordId> &ids) const
+QList<qint64> AcknowledgmentGroup::sequencesOf(const QSet<RecordId> &ids) const
 {
-    QJsonArray numbers;
+    QList<qint64> numbers;
     for (const Acknowledgment *member : m_members)
         if (ids.contains(member->lease.operation.recordId))
             numbers.append(member->lease.operation.sequence);

@@ -2,7 +2,7 @@
 
 #include "sync/storage/queue/lease.h"
 
-#include <QJsonArray>
+#include <QList>
 #include <QSet>
 
 namespace daybook {
@@ -18,9 +18,9 @@ public:
     static QList<AcknowledgmentGroup> ofUnchanged(const QList<Acknowledgment> &acknowledgments);
 
     const Acknowledgment &first() const { return *m_members.first(); }
-    QJsonArray sequences() const; ///< of all operations in the group
+    QList<qint64> sequences() const; ///< of all operations in the group
     /// Returns the sequence numbers of the operations of the records \p ids.
-    QJsonArray sequencesOf(const QSet<RecordId> &ids) const;
+    QList<qint64> sequencesOf(const QSet<RecordId> &ids) const;
 
 private:
     explicit AcknowledgmentGroup(const Acknowledgment &first) : m_members{&first} {}

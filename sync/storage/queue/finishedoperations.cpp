@@ -34,7 +34,8 @@ Result<qint64> FinishedOperations::lastNumber(OperationState state) const
                      readNumber, m_account, state);
 }
 
-Result<void> FinishedOperations::add(Transaction &, const QJsonArray &sequences, const Completion &completion)
+Result<void> FinishedOperations::add(Transaction &, const QList<qint64> &sequences,
+                                     const Completion &completion)
 {
     // OR FAIL saves the statement journal. Any failure rolls back the whole transaction.
     static const QString sql =
@@ -60,27 +61,27 @@ Result<void> FinishedOperations::add(Transaction &, const QJsonArray &sequences,
         isReplayed = completion.acknowledgment->replayed;
     }
     TRY_ASSIGN(const qint64 last, lastNumber(completion.state));
-    TRY(execute(m_connection, sql, completion.state, last, completion.at, successor, status, isReplayed,
-                sequences));
-    if (completion.state != OperationState::Done)
-        return {};
-    return recordAcknowledgment(last + sequences.size(), completion.at);
+    // Making room first lets the new rows reuse the freed pages, so that the commit writes fewer pages.
+    if (completion.state == OperationState::Done)
+        TRY(prepareAcknowledgment(last + sequences.size(), completion.at));
+    return execute(m_connection, sql, completion.state, last, completion.at, successor, status, isReplayed,
+                   sequences);
 }
 
 Result<void> FinishedOperations::markDone(Transaction &, const Operation &operation, Instant now)
 {
     TRY_ASSIGN(const qint64 last, lastNumber(OperationState::Done));
-    TRY(execute(m_connection,
-                u"UPDATE finished_operations INDEXED BY operations_abandoned SET state = ?, number = ?, "
-                "completed_at = ?, last_error_code = '', last_error_detail = '' WHERE account_id = ? "
-                "AND local_entity_id = ? AND state " SQL_IS_ABANDONED " AND operation_id = ?"_s,
-                OperationState::Done, last + 1, now, m_account, operation.recordId, operation.id));
-    return recordAcknowledgment(last + 1, now);
+    TRY(prepareAcknowledgment(last + 1, now));
+    return execute(m_connection,
+                   u"UPDATE finished_operations INDEXED BY operations_abandoned SET state = ?, number = ?, "
+                   "completed_at = ?, last_error_code = '', last_error_detail = '' WHERE account_id = ? "
+                   "AND local_entity_id = ? AND state " SQL_IS_ABANDONED " AND operation_id = ?"_s,
+                   OperationState::Done, last + 1, now, m_account, operation.recordId, operation.id);
 }
 
-/// Stores the time of the last sync, and removes the operations that the one with \p number pushes out of the
-/// log.
-Result<void> FinishedOperations::recordAcknowledgment(qint64 number, Instant now)
+/// Stores the time of the last sync, and removes the operations that the one with \p number will push out of
+/// the log.
+Result<void> FinishedOperations::prepareAcknowledgment(qint64 number, Instant now)
 {
     TRY(execute(m_connection, u"UPDATE accounts SET last_acknowledged_at = ? WHERE account_id = ?"_s, now,
                 m_account));

@@ -4,7 +4,7 @@
 #include "sync/record/operation.h"
 #include "sync/record/schema.h"
 
-#include <QJsonArray>
+#include <QList>
 #include <QMap>
 
 namespace daybook {
@@ -52,7 +52,7 @@ public:
     }
 
     /// Copies the operations with the \p sequences from the queue. Called by OperationQueue::finish().
-    Result<void> add(Transaction &, const QJsonArray &sequences, const Completion &completion);
+    Result<void> add(Transaction &, const QList<qint64> &sequences, const Completion &completion);
     /// Marks the abandoned \p operation as done after a late acknowledgment.
     Result<void> markDone(Transaction &, const Operation &operation, Instant now);
     /// Deletes the abandoned \p operation, which has no attempts.
@@ -76,7 +76,7 @@ private:
     template<typename... Values>
     Result<QList<Operation>> select(const QString &source, const Values &...values) const;
     Result<qint64> lastNumber(OperationState state) const;
-    Result<void> recordAcknowledgment(qint64 number, Instant now);
+    Result<void> prepareAcknowledgment(qint64 number, Instant now);
 
     Connection &m_connection;
     const Schema &m_schema;

@@ -13,6 +13,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+constexpr QLatin1StringView heldOperationsSql("INDEXED BY operations_by_wait_start WHERE account_id = ? "
+                                              "AND state " SQL_IS_RETRY_WAITING
+                                              " AND wait_started_at IS NULL ORDER BY seq LIMIT ?");
+
 QString selectOperationsSql(QLatin1StringView source)
 {
     return u"SELECT %1 FROM offline_operations %2"_s.arg(operationColumns(), source);
@@ -56,17 +60,13 @@ Result<QList<Operation>> OperationQueue::select(QLatin1StringView source, const 
 
 /// Returns the sequence numbers of the operations of the record \p id that satisfy \p condition.
 template<typename... Values>
-Result<QJsonArray> OperationQueue::sequencesOf(const RecordId &id, const QString &condition,
-                                               const Values &...values) const
+Result<QList<qint64>> OperationQueue::sequencesOf(const RecordId &id, const QString &condition,
+                                                  const Values &...values) const
 {
-    TRY_ASSIGN(const auto numbers,
-               selectAll(m_connection,
-                         u"SELECT seq FROM offline_operations INDEXED BY operations_of_record "
-                         "WHERE account_id = ? AND local_entity_id = ? AND %1 ORDER BY seq"_s.arg(condition),
-                         readNumber, m_account, id, values...));
-    QJsonArray sequences;
-    std::ranges::copy(numbers, std::back_inserter(sequences));
-    return sequences;
+    return selectAll(m_connection,
+                     u"SELECT seq FROM offline_operations INDEXED BY operations_of_record "
+                     "WHERE account_id = ? AND local_entity_id = ? AND %1 ORDER BY seq"_s.arg(condition),
+                     readNumber, m_account, id, values...);
 }
 
 // --- The operations of a record --------------------------------------------------------------------------
@@ -188,7 +188,7 @@ Result<void> OperationQueue::lease(Transaction &, const QList<Operation> &operat
     return {};
 }
 
-Result<void> OperationQueue::finish(Transaction &transaction, const QJsonArray &sequences,
+Result<void> OperationQueue::finish(Transaction &transaction, const QList<qint64> &sequences,
                                     const FinishedOperations::Completion &completion)
 {
     if (sequences.isEmpty())
@@ -287,9 +287,11 @@ Result<QList<Operation>> OperationQueue::backingOff(Instant now, int limit) cons
 
 Result<QList<Operation>> OperationQueue::held(int limit) const
 {
-    return select("INDEXED BY operations_by_wait_start WHERE account_id = ? AND state " SQL_IS_RETRY_WAITING
-                  " AND wait_started_at IS NULL ORDER BY seq LIMIT ?"_L1,
-                  limit);
+    // Each response asks for these operations, and Qt takes long to describe their columns.
+    TRY_ASSIGN(const auto any,
+               selectFirst(m_connection, u"SELECT 1 FROM offline_operations "_s + heldOperationsSql,
+                           readNumber, m_account, 1));
+    return any ? select(heldOperationsSql, limit) : QList<Operation>();
 }
 
 Result<bool> OperationQueue::needsQuotaProbe() const

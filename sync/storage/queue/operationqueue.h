@@ -50,7 +50,7 @@ public:
                        AttemptTrigger trigger, Instant now);
     /// Moves the operations with the \p sequences out of the queue. They must have been read in the same
     /// transaction.
-    Result<void> finish(Transaction &, const QJsonArray &sequences,
+    Result<void> finish(Transaction &, const QList<qint64> &sequences,
                         const FinishedOperations::Completion &completion);
     /// Moves each unfinished operation of the record to \p state if canTransition() allows it. \p state must
     /// be Superseded or Discarded. \p successor may be a null id.
@@ -95,8 +95,8 @@ private:
     template<typename... Values>
     Result<QList<Operation>> select(QLatin1StringView source, const Values &...values) const;
     template<typename... Values>
-    Result<QJsonArray> sequencesOf(const RecordId &id, const QString &condition,
-                                   const Values &...values) const;
+    Result<QList<qint64>> sequencesOf(const RecordId &id, const QString &condition,
+                                      const Values &...values) const;
 
     Connection &m_connection;
     const Schema &m_schema;

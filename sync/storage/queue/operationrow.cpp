@@ -75,9 +75,9 @@ Result<Operation> readFinishedOperation(const Schema &schema, const Statement &r
     return operation;
 }
 
-QJsonArray sequenceNumbers(const QList<Operation> &operations)
+QList<qint64> sequenceNumbers(const QList<Operation> &operations)
 {
-    QJsonArray numbers;
+    QList<qint64> numbers;
     for (const Operation &operation : operations)
         numbers.append(operation.sequence);
     return numbers;

@@ -4,7 +4,7 @@
 #include "sync/record/operation.h"
 #include "sync/record/schema.h"
 
-#include <QJsonArray>
+#include <QList>
 
 /// \file
 /// Reads an Operation from a row of `offline_operations` or `finished_operations`.
@@ -25,6 +25,6 @@ Result<Operation> readFinishedOperation(const Schema &schema, const Statement &r
 
 /// Returns the sequence numbers of \p operations for `seq IN (SELECT value FROM json_each(?))`, which is much
 /// faster than one statement per operation.
-QJsonArray sequenceNumbers(const QList<Operation> &operations);
+QList<qint64> sequenceNumbers(const QList<Operation> &operations);
 
 } // namespace daybook

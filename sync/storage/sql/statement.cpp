@@ -24,6 +24,14 @@ QVariant toColumn(const QString &text)
     return text.startsWith(QChar(0xFEFF)) || text.startsWith(QChar(0xFFFE)) ? QChar(0xFEFF) + text : text;
 }
 
+QVariant toColumn(const QList<qint64> &numbers)
+{
+    std::string list;
+    for (const qint64 number : numbers)
+        list.append(list.empty() ? "" : ",").append(std::to_string(number));
+    return QString::fromStdString('[' + list + ']');
+}
+
 /// Retries on SQLITE_BUSY until the busy timeout expires. The timeout drops to 1 s once thread interruption
 /// is requested.
 template<typename Call>

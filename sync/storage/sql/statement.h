@@ -48,6 +48,7 @@ inline QVariant toColumn(const QJsonArray &rows)
 {
     return QString::fromUtf8(QJsonDocument(rows).toJson(QJsonDocument::Compact));
 }
+QVariant toColumn(const QList<qint64> &numbers); ///< like a QJsonArray, but faster
 template<typename T>
 QVariant toColumn(const std::optional<T> &value)
 {

@@ -310,7 +310,7 @@ Result<QList<RecordId>> RecordTable::markSynced(Transaction &transaction, const 
     const QString &name = table(first.lease.operation.collection).name();
     const qint64 version = first.server.version;
     const int attempt = first.lease.attemptNumber;
-    const QJsonArray sequences = group.sequences();
+    const QList<qint64> sequences = group.sequences();
     if (!first.server.deleted) {
         TRY_ASSIGN(const auto serial,
                    selectOne(m_connection, "SELECT "_L1 + responseSerialSql, readNumber, m_account));

@@ -77,7 +77,7 @@ void TestRetention::fill(int count, OperationState state)
 {
     RecordTable entries(*fixture().connection, fixture().schema, fixture().account.id);
     OperationQueue queue(*fixture().connection, fixture().schema, fixture().account.id);
-    QJsonArray sequences;
+    QList<qint64> sequences;
     auto transaction = unwrap(Transaction::begin(*fixture().connection));
     for (int i = 0; i < count; ++i) {
         const auto id = RecordId::random(fixture().random);
@@ -214,7 +214,8 @@ void TestRetention::boundsLogOfAcknowledgedOperations()
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM offline_operations")), 0);
 
     fixture().account = fixture().signIn(QStringLiteral("a-2"));
-    fill(maxAcknowledgedOperations + 5, OperationState::Done);
+    fill(maxAcknowledgedOperations, OperationState::Done);
+    fill(5, OperationState::Done);
     QCOMPARE(fixture().queryNumber(countOperations), 2 * maxAcknowledgedOperations + 1);
 }
 
