@@ -52,8 +52,8 @@ public:
     /// BulkEditJob::maxSynchronousEntries.
     ///
     /// Afterwards calls \p onFinished on the GUI thread, unless the controller has been destroyed. Without
-    /// \p onFinished, the window shows a failure. If the user stops the edit, the window says so, and the
-    /// result is ErrorKind::Canceled.
+    /// \p onFinished, the window shows a failure. If the user stops the edit, the window reports that, and
+    /// the result is ErrorKind::Canceled.
     void applyEdit(qsizetype entryCount, const BulkEditJob::Edit &edit, ResultHandler onFinished = {});
 
     /// Asks whether to discard the unsynced changes of the record \p id, and then discards them.

@@ -73,7 +73,7 @@ Conversion::Status statusInDataFolder(const ProfilePaths &paths, const Conversio
     return keepsUsername(conversion) ? NeedsConsent : Denied;
 }
 
-/// Returns true if an account may own the local entries of \p source by now.
+/// Returns true if an account may own the local entries of \p source.
 bool mayBeAdopted(const ProfilePaths &paths, const Version2Account &source)
 {
     if (!readConversionState(paths, destinationKey(source)).isEmpty())
@@ -201,7 +201,7 @@ Result<QList<Conversion>> findConversions(const ProfilePaths &paths, const QStri
             conversion.status = statusInDataFolder(paths, conversion);
         else
             conversion.status = statusInChosenFile(paths, conversion, isBackup);
-        // A user who had an account under 2.0 is not the renamed owner of another one.
+        // A user with an account under 2.0 is not the renamed owner of another one.
         if (conversion.status == Conversion::Status::NeedsConsent && hasOwnAccount &&
             !keepsUsername(conversion))
             conversion.status = Conversion::Status::Denied;

@@ -40,9 +40,10 @@ struct DAYBOOKSYNC_EXPORT Collection
 {
     /// The name in URLs and of the SQLite table; see isValidCollectionName().
     ///
-    /// These names are reserved: `accounts`, `collections`, `finished_operations`, `history_of_record`,
-    /// `invalid_records`, `meta`, `offline_operations`, `operation_attempts`, `record_history`,
-    /// `record_tombstones`, `server_checkpoints`, and all that start with `operations_` or `sqlite_`.
+    /// These names are reserved: `accounts`, `attempt_totals`, `collections`, `finished_operations`,
+    /// `history_of_record`, `invalid_records`, `meta`, `offline_operations`, `operation_attempts`,
+    /// `record_history`, `record_tombstones`, `server_checkpoints`, and all that start with `operations_` or
+    /// `sqlite_`.
     QString name;
     QList<Field> fields = {};
     /// Lists of field names for which the local database keeps an index. An index starts with the account and

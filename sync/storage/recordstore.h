@@ -50,7 +50,7 @@ public:
     /// all.
     ///
     /// The changes form one undo step, and the signals follow the commit. Reads inside \p work see its
-    /// changes. Other devices receive the changes one by one. Other connections cannot write meanwhile, so
+    /// changes. Other devices receive the changes one by one. Other connections cannot write during it, so
     /// \p work must be short and must not run an event loop.
     ///
     /// If a change inside \p work fails, so do all later changes and the transaction, even if \p work ignores
@@ -267,6 +267,9 @@ public:
     /// Calls \p report, in queue order, for each operation that is new or has changed since the previous
     /// call. The first call reports all unfinished operations, without their attempts. \p report must not use
     /// the store.
+    ///
+    /// If more than 2,000 operations are acknowledged between two calls, the earlier ones are reported
+    /// without their payload and attempts, and with the lowest possible attempt count.
     Result<void> pollQueue(const std::function<void(const OperationChange &)> &report);
 
 Q_SIGNALS:

@@ -23,7 +23,7 @@ QList<Setting> combinedHistory(const QList<Setting> &preferred, QList<Setting> o
     return other + preferred;
 }
 
-/// Returns the history of \p field without the initial element that only says that there was no target.
+/// Returns the history of \p field without the initial element that only marks the absence of a target.
 QList<Target> chosenTargets(const TrackerField &field)
 {
     QList<Target> history = field.targetHistory;

@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// Diagnostic counters for the queue of one account. Purged operations are not included.
+/// Diagnostic counters for the queue of one account. Only `operations` omits the purged operations.
 struct QueueMetrics
 {
     QMap<OperationState, qint64> operations; ///< only states that occur

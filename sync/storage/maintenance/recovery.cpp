@@ -287,8 +287,8 @@ Result<void> reassignOrphans(Connection &connection, const Schema &schema)
         TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
     }
     for (const auto table :
-         {"offline_operations"_L1, "finished_operations"_L1, "operation_attempts"_L1, "record_history"_L1,
-          "invalid_records"_L1, "server_checkpoints"_L1, "record_tombstones"_L1})
+         {"offline_operations"_L1, "finished_operations"_L1, "operation_attempts"_L1, "attempt_totals"_L1,
+          "record_history"_L1, "invalid_records"_L1, "server_checkpoints"_L1, "record_tombstones"_L1})
         TRY(execute(connection, u"DELETE FROM %1 WHERE %2"_s.arg(table, isOrphan)));
     return {};
 }

@@ -80,6 +80,7 @@ Result<QSet<RecordId>> Reconciler::acknowledgeUnchanged(Transaction &transaction
             syncedIds.insert(id);
         TRY(m_context.queue.finish(transaction, group.sequencesOf(syncedIds),
                                    {.at = m_context.clock.now(), .acknowledgment = &group.first().outcome}));
+        TRY(m_context.attempts.addToTotals(transaction, group.first().outcome, ids.size()));
         failpoint(Failpoint::AttemptClosed);
     }
     return syncedIds;

@@ -71,7 +71,7 @@ QString allAttemptsSql()
                attemptsInFlightSql(), QString::number(int(AttemptResult::Acknowledged)));
 }
 
-Result<void> AttemptLog::finish(Transaction &, const Operation &operation, int number,
+Result<void> AttemptLog::finish(Transaction &transaction, const Operation &operation, int number,
                                 const AttemptOutcome &outcome, Instant now)
 {
     // After a late acknowledgment, the attempt in flight can have a higher number, and stays unfinished.
@@ -79,16 +79,25 @@ Result<void> AttemptLog::finish(Transaction &, const Operation &operation, int n
                 u"INSERT OR IGNORE INTO operation_attempts %1 AND seq = ? AND operation_id = ?"_s.arg(
                     attemptsInFlightSql()),
                 operation.sequence, operation.id));
-    auto result = execute(
-        m_connection,
-        u"UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
-        "error_code = ?, replayed = ?, charged = ? "
-        "WHERE %1 AND attempt_no = ? AND (result IS NULL OR (result = ? AND ? = ?))"_s.arg(ofOperationSql),
-        now, outcome.result, outcome.httpStatus, outcome.errorCode, outcome.replayed,
-        outcome.countsTowardBackoff, m_account, operation.recordId, operation.id, number,
-        AttemptResult::LeaseExpired, outcome.result, AttemptResult::Acknowledged);
+    TRY_ASSIGN(const bool isRecorded,
+               updateOne(m_connection,
+                         u"UPDATE operation_attempts SET finished_at = ?, result = ?, http_status = ?, "
+                         "error_code = ?, replayed = ?, charged = ? "
+                         "WHERE %1 AND attempt_no = ? AND (result IS NULL OR (result = ? AND ? = ?))"_s.arg(
+                             ofOperationSql),
+                         now, outcome.result, outcome.httpStatus, outcome.errorCode, outcome.replayed,
+                         outcome.countsTowardBackoff, m_account, operation.recordId, operation.id, number,
+                         AttemptResult::LeaseExpired, outcome.result, AttemptResult::Acknowledged));
     failpoint(Failpoint::AttemptClosed);
-    return result;
+    return isRecorded ? addToTotals(transaction, outcome, 1) : Result<void>();
+}
+
+Result<void> AttemptLog::addToTotals(Transaction &, const AttemptOutcome &outcome, qint64 count)
+{
+    return execute(m_connection,
+                   u"INSERT INTO attempt_totals VALUES (?, ?, ?, ?) ON CONFLICT DO UPDATE "
+                   "SET attempts = attempts + excluded.attempts, replays = replays + excluded.replays"_s,
+                   m_account, outcome.result, count, outcome.replayed ? count : 0);
 }
 
 Result<void> AttemptLog::addUnknownAttempt(Transaction &, const Operation &operation, Instant now)

@@ -36,6 +36,8 @@ public:
     /// acknowledgment replaces LeaseExpired. End the lease of \p operation in the same transaction.
     Result<void> finish(Transaction &, const Operation &operation, int number, const AttemptOutcome &outcome,
                         Instant now);
+    /// Adds \p count attempts with \p outcome to the totals of QueueMetrics. finish() does this itself.
+    Result<void> addToTotals(Transaction &, const AttemptOutcome &outcome, qint64 count);
     /// Records a first attempt of \p operation with an unknown outcome, which no lease has started.
     Result<void> addUnknownAttempt(Transaction &, const Operation &operation, Instant now);
 

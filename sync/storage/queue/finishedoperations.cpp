@@ -159,6 +159,17 @@ Result<QList<Operation>> FinishedOperations::newest(int limit) const
     return operations.mid(0, limit);
 }
 
+Result<std::optional<Instant>> FinishedOperations::truncatedAt() const
+{
+    const auto read = [](const Statement &row) -> Result<std::optional<Instant>> {
+        return row.optionalInstant(0);
+    };
+    return selectOne(m_connection,
+                     u"SELECT iif(number > 1, completed_at, NULL) FROM finished_operations "
+                     "WHERE account_id = ? AND state " SQL_IS_DONE " ORDER BY number LIMIT 1"_s,
+                     read, m_account);
+}
+
 Result<FinishedOperations::Position> FinishedOperations::position() const
 {
     Position end;

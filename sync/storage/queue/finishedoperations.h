@@ -68,6 +68,8 @@ public:
     Result<bool> isLastDeletion(const RecordId &id) const;
     /// Returns the \p limit most recently finished operations, newest first.
     Result<QList<Operation>> newest(int limit) const;
+    /// Returns when the oldest acknowledged operation has finished, if the log has dropped earlier ones.
+    Result<std::optional<Instant>> truncatedAt() const;
     Result<Position> position() const;
     /// Returns the operations that have finished after \p position, in any order.
     Result<QList<Operation>> operationsAfter(const Position &position) const;

@@ -1,6 +1,5 @@
 #include "sync/storage/queue/queuemetrics.h"
 
-#include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/queue/lease.h"
 #include "sync/storage/queue/statesql.h"
 #include "sync/storage/sql/statement.h"
@@ -180,10 +179,8 @@ Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Ins
             account, [](const Statement &row) { return static_cast<OperationState>(row.number(0)); }));
     TRY_ASSIGN(const auto attempts,
                countBy<AttemptResult>(
-                   connection,
-                   u"SELECT result, count(*) FROM %1 "
-                   "WHERE account_id = ? AND result IS NOT NULL GROUP BY result"_s.arg(allAttemptsSql()),
-                   account, [](const Statement &row) { return static_cast<AttemptResult>(row.number(0)); }));
+                   connection, u"SELECT result, attempts FROM attempt_totals WHERE account_id = ?"_s, account,
+                   [](const Statement &row) { return static_cast<AttemptResult>(row.number(0)); }));
     TRY_ASSIGN(
         const auto failures,
         countBy<QString>(
@@ -191,11 +188,9 @@ Result<QueueMetrics> queueMetrics(Connection &connection, AccountId account, Ins
             QStringLiteral("SELECT last_error_code, count(*) FROM offline_operations WHERE account_id = ? "
                            "AND state " SQL_IS_REJECTED " GROUP BY last_error_code"),
             account, [](const Statement &row) { return row.text(0); }));
-    TRY_ASSIGN(
-        const auto replays,
-        selectOne(connection,
-                  u"SELECT count(*) FROM %1 WHERE account_id = ? AND replayed = 1"_s.arg(allAttemptsSql()),
-                  readNumber, account));
+    TRY_ASSIGN(const auto replays,
+               selectOne(connection, u"SELECT sum(replays) FROM attempt_totals WHERE account_id = ?"_s,
+                         readNumber, account));
     TRY_ASSIGN(const auto bytes, databaseBytes(connection));
     return QueueMetrics{operations,
                         attempts,

@@ -25,7 +25,21 @@ public:
     Result<void> poll(const std::function<void(const OperationChange &)> &report);
 
 private:
-    using Known = std::map<qint64, QueueListing::Progress>;
+    /// The part of an operation that is needed to report its acknowledgment after the log has dropped it.
+    struct KnownOperation
+    {
+        QueueListing::Progress progress;
+        OperationId id = {};
+        RecordId recordId = {};
+        OperationType type = OperationType::Create;
+        QString collection = {};
+        Instant createdAt = {};
+
+        Operation toAcknowledged() const;
+    };
+    using Known = std::map<qint64, KnownOperation>;
+
+    Result<QList<Operation>> takeFinished(const QList<QueueListing::Progress> &unfinished);
 
     Result<QList<Attempt>> finishedAttempts(const Operation &operation,
                                             const QueueListing::Progress &before) const;

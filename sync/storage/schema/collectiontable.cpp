@@ -159,7 +159,8 @@ Result<FieldValue> CollectionTable::readColumn(const Field &field, const Stateme
 Result<void> CollectionTable::check() const
 {
     static const QString reservedNames =
-        u"accounts, collections, finished_operations, history_of_record, invalid_records, meta, "
+        u"accounts, attempt_totals, collections, finished_operations, history_of_record, invalid_records, "
+        u"meta, "
         "offline_operations, operation_attempts, operations_*, record_history, record_tombstones, server_checkpoints, sqlite_*"_s;
     static const QRegularExpression reserved(QRegularExpression::anchoredPattern(
         QString(reservedNames).replace(", "_L1, "|"_L1).replace(u'*', ".*"_L1)));

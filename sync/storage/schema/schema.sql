@@ -151,6 +151,15 @@ CREATE TABLE operation_attempts (
     PRIMARY KEY (account_id, local_entity_id, operation_id, attempt_no)
 ) STRICT, WITHOUT ROWID;
 
+-- Counts the outcomes of all attempts for the metrics, including those of purged operations.
+CREATE TABLE attempt_totals (
+    account_id INTEGER NOT NULL REFERENCES accounts,
+    result INTEGER NOT NULL,
+    attempts INTEGER NOT NULL,
+    replays INTEGER NOT NULL,
+    PRIMARY KEY (account_id, result)
+) STRICT, WITHOUT ROWID;
+
 -- The state of a record before each change that overwrote a value. Never sent to the server.
 CREATE TABLE record_history (
     history_id INTEGER PRIMARY KEY,

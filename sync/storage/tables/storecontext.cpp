@@ -132,7 +132,14 @@ Result<void> StoreContext::replaceOperations(Transaction &transaction, const Rec
 Result<QList<Operation>> StoreContext::operationsOf(const RecordId &id) const
 {
     TRY_ASSIGN(auto operations, queue.unfinishedOperations(id));
-    TRY_ASSIGN(const auto earlier, finished.operationsOf(id));
+    TRY_ASSIGN(auto earlier, finished.operationsOf(id));
+    // Without the acknowledged operation that followed it, a superseded one would look like a lost change.
+    TRY_ASSIGN(const auto truncatedAt, finished.truncatedAt());
+    if (truncatedAt && operations.isEmpty()) {
+        earlier.removeIf([&truncatedAt](const Operation &operation) {
+            return operation.state != OperationState::Done && operation.completedAt < truncatedAt;
+        });
+    }
     // Outside a transaction, another connection can finish an operation between the two queries.
     operations.removeIf([&earlier](const Operation &operation) {
         return std::ranges::count(earlier, operation.id, &Operation::id) > 0;

@@ -58,7 +58,7 @@ struct StoreContext
     /// Supersedes all unfinished operations of the record and queues \p successor, which may be null.
     Result<void> replaceOperations(Transaction &transaction, const RecordId &id, const Operation *successor);
 
-    /// Returns the finished and unfinished operations of the record \p id, in queue order.
+    /// Returns the finished and unfinished operations of the record \p id for display, in queue order.
     Result<QList<Operation>> operationsOf(const RecordId &id) const;
     /// Returns the conflict of \p record, or no value if it has none.
     Result<std::optional<RecordConflict>> conflictOf(const Record &record) const;

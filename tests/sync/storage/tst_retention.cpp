@@ -38,6 +38,8 @@ private Q_SLOTS:
     void keepsOperationsOfUnsyncedEntry_data();
     void keepsOperationsOfUnsyncedEntry();
     void boundsLogOfAcknowledgedOperations();
+    void metricsOutliveOperations();
+    void pollReportsEveryAcknowledgment();
     void doesNotReuseSequenceNumbers();
     void restoresOwnDeletionAfterPurge();
     void lateAcknowledgmentKeepsRecordDeleted();
@@ -204,11 +206,12 @@ void TestRetention::boundsLogOfAcknowledgedOperations()
 {
     const RecordId retried = fixture().add(1);
     play(fixture(), retried, QStringLiteral("edit lease timeout due ack"));
+    fixture().clock.advance(1s);
     fill(maxAcknowledgedOperations - 1, OperationState::Done);
     QCOMPARE(fixture().operations(retried), QStringLiteral("C:superseded C:done"));
 
     const RecordId newest = fixture().addSynced(2);
-    QCOMPARE(fixture().operations(retried), QStringLiteral("C:superseded"));
+    QCOMPARE(fixture().operations(retried), QString()); // The superseded create is kept, but not listed.
     QCOMPARE(fixture().operations(newest), QStringLiteral("C:done"));
     QCOMPARE(fixture().queryNumber(countAttempts), 1);
     QCOMPARE(fixture().queryNumber(QStringLiteral("SELECT count(*) FROM offline_operations")), 0);
@@ -217,6 +220,35 @@ void TestRetention::boundsLogOfAcknowledgedOperations()
     fill(maxAcknowledgedOperations, OperationState::Done);
     fill(5, OperationState::Done);
     QCOMPARE(fixture().queryNumber(countOperations), 2 * maxAcknowledgedOperations + 1);
+}
+
+void TestRetention::metricsOutliveOperations()
+{
+    play(fixture(), fixture().add(1), QStringLiteral("lease timeout due ack"));
+    fixture().addSynced(2);
+    fixture().clock.advance(week);
+    purge();
+    QCOMPARE(fixture().queryNumber(countAttempts), 0);
+    QCOMPARE(unwrap(fixture().store->metrics()).attempts,
+             (QMap<AttemptResult, qint64>{{AttemptResult::Acknowledged, 2}, {AttemptResult::Unknown, 1}}));
+}
+
+void TestRetention::pollReportsEveryAcknowledgment()
+{
+    const RecordId id = fixture().add(1);
+    QStringList states;
+    const auto poll = [&] {
+        unwrap(fixture().store->pollQueue([&](const OperationChange &change) {
+            if (change.operation.recordId == id)
+                states += name(change.operation.state);
+        }));
+    };
+    poll();
+    play(fixture(), id, QStringLiteral("lease ack"));
+    fill(maxAcknowledgedOperations, OperationState::Done);
+    poll();
+    poll();
+    QCOMPARE(states, (QStringList{QStringLiteral("pending"), QStringLiteral("done")}));
 }
 
 void TestRetention::doesNotReuseSequenceNumbers()
