@@ -50,7 +50,7 @@ Result<bool> Retention::step(int rows)
 Result<Retention::Candidate> Retention::readCandidate(const Statement &row)
 {
     return Candidate{row.number(0), row.id<OperationId>(1), row.id<RecordId>(2),
-                     static_cast<int>(row.number(3))};
+                     static_cast<int>(row.number(3)), row.flag(4)};
 }
 
 /// Returns the next operations in \p state that exceed the age limit or the count limit. Only the age limit
@@ -58,7 +58,8 @@ Result<Retention::Candidate> Retention::readCandidate(const Statement &row)
 Result<QList<Retention::Candidate>> Retention::candidates(OperationState state, int limit) const
 {
     return selectAll(*m_context.connection,
-                     u"SELECT number, operation_id, local_entity_id, attempt_count FROM finished_operations "
+                     u"SELECT number, operation_id, local_entity_id, attempt_count, "
+                     "attempt_count > (attempt_status NOTNULL) FROM finished_operations "
                      "WHERE account_id = @account AND state = @state AND number > @position "
                      "AND (completed_at <= @oldest OR number + @kept <= (SELECT max(number) "
                      "FROM finished_operations WHERE account_id = @account AND state = @state)) "
@@ -84,7 +85,7 @@ Result<qint64> Retention::purgeOperations(Transaction &, OperationState state,
                       "AND local_entity_id = finished.local_entity_id)"_s,
                       account, state, candidate.number, candidate.id));
         failpoint(Failpoint::PurgeHalfDone);
-        if (isPurged && candidate.attempts > 0)
+        if (isPurged && candidate.hasAttemptRows)
             TRY(execute(connection,
                         u"DELETE FROM operation_attempts "
                         "WHERE account_id = ? AND local_entity_id = ? AND operation_id = ?"_s,

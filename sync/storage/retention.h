@@ -37,6 +37,7 @@ private:
         OperationId id;
         RecordId recordId;
         int attempts = 0;
+        bool hasAttemptRows = false; ///< see AttemptLog
     };
 
     static Result<Candidate> readCandidate(const Statement &row);

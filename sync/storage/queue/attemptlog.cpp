@@ -112,8 +112,6 @@ Result<void> AttemptLog::addUnknownAttempt(Transaction &, const Operation &opera
 
 Result<QList<Attempt>> AttemptLog::attemptsOf(const Operation &operation) const
 {
-    if (operation.attemptCount == 0)
-        return QList<Attempt>();
     return selectAll(m_connection,
                      u"SELECT %1 FROM %2 WHERE %3 ORDER BY attempt_no"_s.arg(attemptColumns, allAttemptsSql(),
                                                                              ofOperationSql),

@@ -178,7 +178,8 @@ Result<RecordDetails> StoreContext::details(const RecordId &id) const
     RecordDetails details;
     TRY_ASSIGN(details.record, completeRecord(*record));
     for (const Operation &operation : operations) {
-        TRY_ASSIGN(const auto operationAttempts, attempts.attemptsOf(operation));
+        TRY_ASSIGN(const auto operationAttempts,
+                   operation.attemptCount > 0 ? attempts.attemptsOf(operation) : QList<Attempt>());
         details.operations.append({operation, operationAttempts});
     }
     TRY_ASSIGN(const auto recordRevisions, revisions.revisionsOf(id, maxRevisionsInDetails));

@@ -47,7 +47,7 @@ private:
     }
 
     static constexpr int syncedCount = 60;
-    static constexpr int unsentCount = 5;
+    static constexpr int unsentCount = 20; // More than fit into the root page of the queue.
     QTemporaryDir m_crashedFolder;
     QList<RecordDetails> m_unsent;
     SystemClock m_clock;

@@ -99,7 +99,7 @@ private Q_SLOTS:
         const Cost cost = CostMeter::take(CostMeter::Client, 100);
         QCOMPARE(cost.statements, 4);
         QCOMPARE(cost.commits, 1);
-        VERIFY_BETWEEN(cost.pages, 1, 9);
+        VERIFY_BETWEEN(cost.pages, 1, 10); // One of them has the counter of the sequence numbers.
     }
 
     void pushIsOneCommitPerBatch()
@@ -114,7 +114,7 @@ private Q_SLOTS:
 
         const Cost clientCost = CostMeter::take(CostMeter::Client, batchCount);
         const Cost serverCost = CostMeter::take(CostMeter::Server, batchCount);
-        VERIFY_BETWEEN(clientCost.statements, 1, 130);
+        VERIFY_BETWEEN(clientCost.statements, 1, 40);
         VERIFY_BETWEEN(clientCost.commits, 1, 1.1);
         VERIFY_BETWEEN(clientCost.pages / maximumBatchOperations, 0.01, 0.7);
         VERIFY_BETWEEN(serverCost.statements, 1, 40);
@@ -150,7 +150,7 @@ private Q_SLOTS:
         client().clock.advance(8 * 24h);
         QVERIFY(purgeExpiredData(database, {}).has_value());
         const Cost cost = CostMeter::take(CostMeter::Client, count);
-        QCOMPARE(client().store->metrics()->operations.value(OperationState::Done), 1);
+        QCOMPARE(client().store->metrics()->operations.value(OperationState::Done), 0);
         VERIFY_BETWEEN(cost.statements, 0.01, 1.5);
         VERIFY_BETWEEN(cost.commits, 0.001, 0.01); // Releasing each free page by itself would exceed this.
         VERIFY_BETWEEN(cost.pages, 0.01, 1);
@@ -190,7 +190,7 @@ private Q_SLOTS:
         // The feed repeats a device's own deletions.
         const Cost pushCost = syncCost(client());
         QCOMPARE(client().summary().unfinished(), 0);
-        VERIFY_BETWEEN(pushCost.statements, 1, isDeletion ? 3.7 : 1.5);
+        VERIFY_BETWEEN(pushCost.statements, 0.1, isDeletion ? 2.9 : 0.7);
         VERIFY_BETWEEN(pushCost.commits, 0.01, 0.025);
 
         const Cost downloadCost = syncCost(otherDevice);
