@@ -437,7 +437,7 @@ void TestRetention::resumesAfterInterruption()
 
 void TestRetention::statementsUseIndexes()
 {
-    fixture().addSynced(1);
+    play(fixture(), fixture().add(1), QStringLiteral("lease timeout due ack"));
     fixture().addSynced(2);
     fixture().clock.advance(week);
     const auto context = unwrap(StoreContext::open(fixture().handle()));
