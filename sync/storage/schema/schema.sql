@@ -100,6 +100,7 @@ CREATE INDEX operations_unanswered ON offline_operations (account_id)
 WHERE discard_wanted = 1 OR last_error_code IN ('NO_REPLY', 'UNEXPECTED_REPLY', 'ABORTED');
 
 -- The operations that have left the queue; see FinishedOperations. Most columns are those of the queue.
+-- The table has row ids, because each row of more than 1,000 bytes would otherwise need an overflow page.
 CREATE TABLE finished_operations (
     account_id INTEGER NOT NULL REFERENCES accounts,
     state INTEGER NOT NULL,
@@ -128,8 +129,8 @@ CREATE TABLE finished_operations (
     payload_fingerprint BLOB NOT NULL,
     payload_json BLOB NOT NULL,
     base_json BLOB,
-    PRIMARY KEY (account_id, state, number)
-) STRICT, WITHOUT ROWID;
+    UNIQUE (account_id, state, number)
+) STRICT;
 
 -- The acknowledged operations are few enough to scan, and an index would slow down every push.
 CREATE INDEX operations_abandoned ON finished_operations (account_id, local_entity_id) WHERE state > 6;

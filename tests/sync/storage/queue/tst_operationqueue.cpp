@@ -241,9 +241,9 @@ void TestOperationQueue::statementsUseIndexes()
             continue;
         const QString plan = queryPlan(*connection, sql).join(QLatin1Char('\n'));
         // Scans a table, the rows of an account, or the index of all operations in one state.
-        static const QRegularExpression scan(
-            QStringLiteral(R"(SCAN (offline|finished|entries|tasks|operation_attempts|leased|record\b)|)"
-                           R"((operations_by_state|of_record|abandoned|PRIMARY KEY|:id) \(account_id=\?\))"));
+        static const QRegularExpression scan(QStringLiteral(
+            R"(SCAN (offline|finished|entries|tasks|operation_attempts|leased|record\b)|)"
+            R"((operations_by_state|of_record|abandoned|PRIMARY KEY|operations_1|:id) \(account_id=\?\))"));
         QVERIFY2(!plan.contains(scan), qPrintable(sql + QLatin1Char('\n') + plan));
         const bool isForOneRecord = sql.contains(QLatin1String("local_entity_id = ?"));
         QVERIFY2(!isForOneRecord || !plan.contains(QLatin1String("operations_by_state")),
