@@ -91,18 +91,18 @@ add_library(daybook_store STATIC
   storage/recordstore.cpp storage/recordstore.h
   storage/retention.cpp storage/retention.h
   storage/syncstore.cpp storage/syncstore.h
+  storage/integrity/btreescanner.cpp storage/integrity/btreescanner.h
+  storage/integrity/integritycheck.cpp storage/integrity/integritycheck.h storage/integrity/integritycheck_p.h
+  storage/integrity/queuecheck.cpp storage/integrity/queuecheck.h
+  storage/integrity/queuerepair.cpp storage/integrity/queuerepair.h
   storage/maintenance/accountremoval.cpp storage/maintenance/accountremoval.h
   storage/maintenance/accounttransfer.cpp storage/maintenance/accounttransfer.h
   storage/maintenance/backup.cpp storage/maintenance/backup.h
-  storage/maintenance/btreescanner.cpp storage/maintenance/btreescanner.h
   storage/maintenance/carriedrecords.cpp storage/maintenance/carriedrecords.h
   storage/maintenance/dailysnapshot.cpp storage/maintenance/dailysnapshot.h storage/maintenance/dailysnapshot_p.h
   storage/maintenance/databaseinfo.cpp storage/maintenance/databaseinfo.h
   storage/maintenance/housekeeping.cpp storage/maintenance/housekeeping.h
-  storage/maintenance/integritycheck.cpp storage/maintenance/integritycheck.h storage/maintenance/integritycheck_p.h
   storage/maintenance/lostrecords.cpp storage/maintenance/lostrecords.h storage/maintenance/lostrecords_p.h
-  storage/maintenance/queuecheck.cpp storage/maintenance/queuecheck.h
-  storage/maintenance/queuerepair.cpp storage/maintenance/queuerepair.h
   storage/maintenance/recovery.cpp storage/maintenance/recovery.h
   storage/maintenance/secureerase.cpp storage/maintenance/secureerase.h
   storage/mutations/changeapplier.cpp storage/mutations/changeapplier.h

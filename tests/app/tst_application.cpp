@@ -4,7 +4,7 @@
 #include "models/store/daybookschema.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/app/applicationhelpers.h"

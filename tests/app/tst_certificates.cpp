@@ -1,7 +1,7 @@
 #include "app/desktop/application.h"
 #include "models/store/daybookschema.h"
 #include "sync/network/networktransport.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/app/server/echoserver.h"
 #include "tests/app/server/selfsignedcertificate.h"

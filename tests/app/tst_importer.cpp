@@ -12,7 +12,7 @@
 #include "models/tracker/valuetext.h"
 #include "sync/core/clock.h"
 #include "sync/internal/testhooks/failpoint.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/maintenance/secureerase.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/support/entrygenerators.h"

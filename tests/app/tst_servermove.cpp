@@ -2,7 +2,7 @@
 #include "app/profile/accountregistry.h"
 #include "models/store/daybookschema.h"
 #include "sync/account/credentialstore.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/syncstore.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "sync/worker/syncservice.h"

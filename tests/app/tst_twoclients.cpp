@@ -1,7 +1,7 @@
 #include "app/desktop/application.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/widgets/inlinemessage.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/app/windowdriver.h"
 #include "tests/support/serverprocess.h"

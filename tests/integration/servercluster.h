@@ -1,7 +1,7 @@
 #pragma once
 
 #include "sync/internal/protocol/changemessages.h"
-#include "sync/storage/maintenance/integritycheck.h"
+#include "sync/storage/integrity/integritycheck.h"
 #include "tests/blackbox/testuser.h"
 #include "tests/support/postgresqlserver.h"
 #include "tests/support/serverprocess.h"

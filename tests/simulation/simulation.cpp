@@ -1,7 +1,7 @@
 #include "tests/simulation/simulation.h"
 
 #include "sync/internal/protocol/endpoints.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/tables/recordtable.h"
 #include "tests/simulation/expectations.h"

@@ -2,7 +2,7 @@
 
 #include "models/store/daybookschema.h"
 #include "models/store/entrystore.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"

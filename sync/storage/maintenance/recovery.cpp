@@ -2,10 +2,10 @@
 
 #include "sync/core/result.h"
 #include "sync/internal/filesystem.h"
-#include "sync/storage/maintenance/btreescanner.h"
+#include "sync/storage/integrity/btreescanner.h"
+#include "sync/storage/integrity/queuerepair.h"
 #include "sync/storage/maintenance/dailysnapshot_p.h"
 #include "sync/storage/maintenance/lostrecords_p.h"
-#include "sync/storage/maintenance/queuerepair.h"
 #include "sync/storage/schema/collectionlayout.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/schema/migrator.h"

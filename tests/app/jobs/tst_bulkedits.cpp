@@ -1,6 +1,6 @@
 #include "app/desktop/application.h"
 #include "models/store/daybookschema.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/app/applicationhelpers.h"

@@ -1,7 +1,7 @@
 #include "app/desktop/recoveryflow.h"
 #include "models/store/daybookschema.h"
 #include "sync/core/result.h"
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/sql/transaction.h"
 #include "sync/storage/tables/opendatabase.h"

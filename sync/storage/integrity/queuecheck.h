@@ -1,6 +1,6 @@
 #pragma once
 
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 
 namespace daybook {
 

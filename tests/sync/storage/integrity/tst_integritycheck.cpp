@@ -1,4 +1,4 @@
-#include "sync/storage/maintenance/integritycheck_p.h"
+#include "sync/storage/integrity/integritycheck_p.h"
 #include "sync/storage/sql/statement.h"
 #include "sync/storage/tables/opendatabase.h"
 #include "tests/support/testcollections.h"

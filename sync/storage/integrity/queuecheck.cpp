@@ -1,4 +1,4 @@
-#include "sync/storage/maintenance/queuecheck.h"
+#include "sync/storage/integrity/queuecheck.h"
 
 #include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/queue/operationrow.h"

@@ -1,7 +1,7 @@
-#include "sync/storage/maintenance/integritycheck.h"
+#include "sync/storage/integrity/integritycheck.h"
 
-#include "sync/storage/maintenance/integritycheck_p.h"
-#include "sync/storage/maintenance/queuecheck.h"
+#include "sync/storage/integrity/integritycheck_p.h"
+#include "sync/storage/integrity/queuecheck.h"
 #include "sync/storage/queue/attemptlog.h"
 #include "sync/storage/schema/collectiontable.h"
 #include "sync/storage/sql/statement.h"

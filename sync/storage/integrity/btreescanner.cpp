@@ -1,4 +1,4 @@
-#include "sync/storage/maintenance/btreescanner.h"
+#include "sync/storage/integrity/btreescanner.h"
 
 #include "sync/storage/sql/sqlerror.h"
 #include "sync/storage/sql/statement.h"

@@ -2,7 +2,7 @@
 
 #include "sync/core/progress.h"
 #include "sync/core/result.h"
-#include "sync/storage/maintenance/integritycheck.h"
+#include "sync/storage/integrity/integritycheck.h"
 
 #include <QList>
 #include <QString>

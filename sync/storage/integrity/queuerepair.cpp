@@ -1,4 +1,4 @@
-#include "sync/storage/maintenance/queuerepair.h"
+#include "sync/storage/integrity/queuerepair.h"
 
 #include "sync/storage/queue/coalescing.h"
 #include "sync/storage/queue/payload.h"
