@@ -298,7 +298,7 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArgu
         text += u"After the next sign-in, %1 will need attention because of a rejection or conflict.\n"_s.arg(
             formatChangeCount(failed));
     TRY_ASSIGN(const QString removal, removalCommandLine(context.paths, account));
-    text += u"The entries stay on this computer, where anyone who uses the same operating system account\n"
+    text += u"The entries stay on this computer, where any user of the same operating system account\n"
             "can read them.\n"_s +
             removalHint(removal);
     context.console.printResult({{u"username"_s, account.username},
@@ -508,11 +508,11 @@ Result<ExitCode> runSignOut(const CommandContext &context, const SignOutArgument
 
 void addSignOutCommand(Command parent)
 {
-    const Command command =
-        parent.addCommand("sign-out", "Sign out", {"--sync-first", "--export unsynced.csv", "--remove-data"},
-                          "By default, all entries and unsynced changes stay on this computer, where anyone\n"
-                          "who uses the same operating system account can read them. --remove-data first\n"
-                          "syncs and checks that the server has all entries.");
+    const Command command = parent.addCommand(
+        "sign-out", "Sign out", {"--sync-first", "--export unsynced.csv", "--remove-data"},
+        "By default, all entries and unsynced changes stay on this computer, where any user\n"
+        "of the same operating system account can read them. --remove-data first\n"
+        "syncs and checks that the server has all entries.");
     SignOutArguments &arguments = command.setHandler(runSignOut);
     command.addFlag("--sync-first", "Sign out only if all changes can be synced", arguments.syncFirst);
     addTimeoutOption(command, arguments.timeoutSeconds);

@@ -26,7 +26,7 @@ struct ExportArguments
     AccountSelector account;
 };
 
-/// Returns the kind of error that \p exitCode of `daybook --report` stands for.
+/// Returns the kind of error for the \p exitCode of `daybook --report`.
 ErrorKind reportErrorKind(ExitCode exitCode)
 {
     switch (exitCode) {

@@ -141,7 +141,7 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Q
         count += moved;
     }
     TRY(moveImportHistory(paths, id, sources));
-    // If the database is lost, only a snapshot can tell who owns the records of earlier snapshots.
+    // If the database is lost, only a snapshot identifies the owner of the records in earlier snapshots.
     if (count > 0) {
         if (const auto renewed = renewDailySnapshot(paths.database(), systemClock().now()); !renewed)
             qCWarning(lcStore) << "cannot write a snapshot:" << renewed.error().detail;

@@ -6,7 +6,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Returns the period of \p unit that contains \p day, whatever the schedule of the rule is now.
+/// Returns the period of \p unit that contains \p day, regardless of the rule's current schedule.
 Occurrence periodOfRule(const RecordId &ruleId, PeriodUnit unit, QDate day)
 {
     Schedule schedule;

@@ -9392,7 +9392,7 @@ Last error: %2 %3</source>
         <translation>이 기기에서 계정 데이터 제거(&amp;R)</translation>
     </message>
     <message>
-        <source>Anyone who uses the same operating system account can read the data that stays on this device. You need a connection to the server to sign in again.</source>
+        <source>Any user of the same operating system account can read the data that stays on this device. You need a connection to the server to sign in again.</source>
         <translation>같은 운영 체제 계정을 사용하는 사람은 누구나 이 기기에 남은 데이터를 읽을 수 있습니다. 다시 로그인하려면 서버에 연결할 수 있어야 합니다.</translation>
     </message>
     <message>
@@ -10941,11 +10941,11 @@ Select a single entry to see its sync details.</source>
         <translation>로그인(&amp;S)…</translation>
     </message>
     <message>
-        <source>Choose what you want to track. Daybook works offline and needs no account.</source>
+        <source>Choose a topic to track. Daybook works offline and needs no account.</source>
         <translation>기록할 항목을 선택하세요. Daybook은 계정 없이 오프라인에서도 동작합니다.</translation>
     </message>
     <message>
-        <source>Choose what you want to track.</source>
+        <source>Choose a topic to track.</source>
         <translation>기록할 항목을 선택하세요.</translation>
     </message>
     <message>

@@ -140,9 +140,9 @@ void WelcomePage::setViewState(const ViewState &viewState)
     const SyncBlocker blocker = syncBlockerFor(viewState);
     QString text;
     if (!hasAccount)
-        text = tr("Choose what you want to track. Daybook works offline and needs no account.");
+        text = tr("Choose a topic to track. Daybook works offline and needs no account.");
     else if (!isIncomplete)
-        text = tr("Choose what you want to track.");
+        text = tr("Choose a topic to track.");
     else if (blocker.reason.isEmpty())
         text = tr("Downloading your trackers and entries…");
     else

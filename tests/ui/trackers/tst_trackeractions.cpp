@@ -173,7 +173,7 @@ private Q_SLOTS:
         QCOMPARE(f.saved[0].fields[0].ratingWords, (QStringList{u"Low"_s, u"OK"_s, u"High"_s}));
     }
 
-    void asksWhatNewUnitMeans_data()
+    void asksForMeaningOfNewUnit_data()
     {
         for (const char *column : {"from", "to", "button", "effect", "outcome"})
             QTest::addColumn<QString>(column);
@@ -192,7 +192,7 @@ private Q_SLOTS:
         row("leave", {"cups", "glasses", "keepButton", "37", "saved glasses"});
     }
 
-    void asksWhatNewUnitMeans()
+    void asksForMeaningOfNewUnit()
     {
         QFETCH(QString, from);
         QFETCH(QString, to);
