@@ -94,6 +94,7 @@ SELECT local_entity_id, operation_id, attempt_count, account_id, 0, 1, 2, ? FROM
                 .arg(QStringLiteral("account_id, state, seq, operation_id, local_entity_id, collection, "
                                     "operation_type, base_version, attempt_count, first_attempt_at, "
                                     "created_at, payload_version, payload_fingerprint, payload_json")));
+        run(QStringLiteral("UPDATE accounts SET last_sequence = (SELECT max(seq) FROM offline_operations)"));
         run(QStringLiteral("DELETE FROM offline_operations WHERE state > 5"));
     }
 

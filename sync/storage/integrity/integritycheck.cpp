@@ -53,8 +53,8 @@ WHERE state NOT BETWEEN iif(is_queued, 0, 6) AND iif(is_queued, 5, 8) OR operati
     {3, "operation", "belongs to an unknown collection",
      R"(SELECT account_id, operation_id FROM operations WHERE collection NOT IN (SELECT name FROM collections))"},
     {3, "operation", "has a sequence number that the next operation could get",
-     R"(SELECT account_id, operation_id FROM operations
-WHERE seq > (SELECT ifnull(max(seq), 0) FROM sqlite_sequence))"},
+     R"(SELECT account_id, operation_id FROM finished_operations JOIN accounts USING (account_id)
+WHERE seq > last_sequence)"},
     // A superseded operation that is acknowledged late becomes done and keeps its successor.
     {3, "operation", "has a successor but is not superseded",
      R"(SELECT account_id, operation_id FROM finished_operations

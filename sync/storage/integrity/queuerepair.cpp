@@ -30,10 +30,9 @@ constexpr QLatin1StringView
     removeOrphanedAttemptsSql(R"(DELETE FROM operation_attempts WHERE operation_id NOT IN
     (SELECT operation_id FROM offline_operations UNION ALL SELECT operation_id FROM finished_operations))");
 
-/// Copying the rows has not restored the counter of AUTOINCREMENT, which must exceed the finished operations.
-constexpr QLatin1StringView restoreSequenceSql(R"(INSERT OR REPLACE INTO sqlite_sequence (rowid, name, seq)
-SELECT 1, 'offline_operations', ifnull(max(seq), 0)
-FROM (SELECT seq FROM offline_operations UNION ALL SELECT seq FROM finished_operations))");
+/// The row of an account may be older than its finished operations.
+constexpr QLatin1StringView restoreSequenceSql(R"(UPDATE accounts
+SET last_sequence = max(last_sequence, (SELECT ifnull(max(seq), 0) FROM finished_operations)))");
 
 /// Checkpoints or the account's serials may be lost, so the next sync must compare all records.
 constexpr QLatin1StringView beginRepairSql(R"(UPDATE accounts SET repair_serial = next, response_serial = next

@@ -112,8 +112,6 @@ Result<void> copyAccountRows(Connection &connection, AccountId account)
     // Every database has the local-only account.
     TRY(execute(connection, copy.arg("accounts"_L1, "account_id = ? OR server_origin = ''"_L1), account));
     TRY(execute(connection, copy.arg("collections"_L1, "true"_L1)));
-    TRY(execute(connection, u"DELETE FROM backup.sqlite_sequence"_s));
-    TRY(execute(connection, copy.arg("sqlite_sequence"_L1, "true"_L1)));
     TRY(execute(connection, copy.arg("meta"_L1, "key IN ('install_id', ?)"_L1), localPeriodKey));
     return execute(connection, u"INSERT INTO backup.meta VALUES (?, ?)"_s, backupAccountKey,
                    QString::number(account.key()));

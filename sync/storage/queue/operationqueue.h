@@ -35,7 +35,7 @@ public:
     /// Returns the first unfinished operation of a record.
     Result<std::optional<Operation>> head(const RecordId &id) const;
 
-    /// Appends \p operation to the queue. The database assigns its sequence number.
+    /// Appends \p operation to the queue, with a sequence number that no operation has had.
     /// \p isHead saves a query if the caller knows whether the record has no other unfinished operation.
     Result<void> append(Transaction &, const Operation &operation, std::optional<bool> isHead = {});
     /// Deletes the operations of the record \p id and their attempts, without finishing them.

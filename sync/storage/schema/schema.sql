@@ -55,6 +55,7 @@ CREATE TABLE accounts (
     blocked_at INTEGER,
     reuploaded_count INTEGER, -- changes that a repair has uploaded again; NULL if there is nothing to report
     last_acknowledged_at INTEGER, -- when the server last acknowledged an operation
+    last_sequence INTEGER NOT NULL DEFAULT 0, -- at least the seq of each operation that has left the queue
     UNIQUE (server_origin, server_account_id)
 ) STRICT;
 
@@ -63,7 +64,7 @@ VALUES (1, '', '', '', '', 0);
 
 -- The queue: the unfinished operations. Rows are addressed by seq, so operation_id needs no index.
 CREATE TABLE offline_operations (
-    seq INTEGER PRIMARY KEY AUTOINCREMENT, -- queue order; never reused
+    seq INTEGER PRIMARY KEY, -- queue order; never reused
     operation_id BLOB NOT NULL, -- the idempotency key
     account_id INTEGER NOT NULL REFERENCES accounts,
     collection TEXT NOT NULL,

@@ -36,7 +36,8 @@ public:
     /// Commits durably. On failure, none of the changes are stored.
     Result<void> commit();
 
-    bool hasRecordedDayOfUse = false; ///< spares a bulk change one query per revision; see recordDayOfUse()
+    bool hasRecordedDayOfUse = false;   ///< spares a bulk change one query per revision; see recordDayOfUse()
+    std::optional<qint64> lastSequence; ///< of the newest operation; see OperationQueue::append()
 
 private:
     explicit Transaction(Connection &connection) : m_connection(&connection) {}

@@ -97,9 +97,9 @@ private Q_SLOTS:
         resetCosts();
         addEntries(client(), 100);
         const Cost cost = CostMeter::take(CostMeter::Client, 100);
-        QCOMPARE(cost.statements, 4);
+        QCOMPARE(cost.statements, 5); // One of them reads the last sequence number.
         QCOMPARE(cost.commits, 1);
-        VERIFY_BETWEEN(cost.pages, 1, 10); // One of them has the counter of the sequence numbers.
+        VERIFY_BETWEEN(cost.pages, 1, 9);
     }
 
     void pushIsOneCommitPerBatch()

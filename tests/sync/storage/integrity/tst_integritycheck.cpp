@@ -181,7 +181,7 @@ void TestIntegrityCheck::reportsViolation_data()
     row("unknown state", 3, operation(1), "UPDATE finished_operations SET state = 9 WHERE seq = 1");
     row("unfinished outside the queue", 3, operation(1),
         "UPDATE finished_operations SET state = 0 WHERE seq = 1");
-    row("sequence number would be reused", 3, operation(12, 3), "UPDATE sqlite_sequence SET seq = 11");
+    row("sequence number would be reused", 3, operation(11), "UPDATE accounts SET last_sequence = 10");
     row("successor of another entry", 3, operation(2),
         "UPDATE finished_operations SET superseded_by = (SELECT operation_id FROM offline_operations "
         "WHERE seq = 6) WHERE seq = 2");

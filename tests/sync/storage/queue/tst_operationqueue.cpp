@@ -29,6 +29,7 @@ private Q_SLOTS:
     void finishAllFollowsStateTable_data();
     void finishAllFollowsStateTable();
     void supersedesOnlyUnsentOperation();
+    void sequenceNumberIsNotReused();
     void headIsFirstUnfinishedOperation();
     void queriesSeeLeasedRecordAsSending();
     void baseVersionIsSetOnce();
@@ -117,6 +118,18 @@ void TestOperationQueue::supersedesOnlyUnsentOperation()
                                                      attemptOutcome(AttemptResult::NotReachable)));
     QCOMPARE(fixture().lastOperation(id).state, OperationState::Pending);
     QVERIFY(!supersede());
+}
+
+void TestOperationQueue::sequenceNumberIsNotReused()
+{
+    const RecordId acknowledged = fixture().addSynced(1);
+    const RecordId removed = fixture().add(2);
+    const qint64 removedSequence = fixture().lastOperation(removed).sequence;
+    QVERIFY(removedSequence > fixture().lastOperation(acknowledged).sequence);
+    auto transaction = begin();
+    unwrap(m_queue->removeAll(transaction, removed));
+    unwrap(transaction.commit());
+    QVERIFY(fixture().lastOperation(fixture().add(3)).sequence > removedSequence);
 }
 
 void TestOperationQueue::headIsFirstUnfinishedOperation()
