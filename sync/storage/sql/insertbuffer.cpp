@@ -31,7 +31,8 @@ Result<void> InsertBuffer::flushBefore(const QString &sql)
 {
     if (m_isWriting || m_groups.empty())
         return {};
-    const bool needsAll = sql == u"COMMIT" || sql.contains(u"accounts");
+    const bool mayChangeAccounts = !sql.startsWith(u"SELECT") && sql.contains(u"accounts");
+    const bool needsAll = sql == u"COMMIT" || mayChangeAccounts;
     for (Group &group : m_groups) {
         if (group.rowCount > 0 && (needsAll || sql.contains(group.sql.table)))
             TRY(write(group));

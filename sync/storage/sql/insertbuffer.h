@@ -24,7 +24,8 @@ struct InsertSql
 /// Collects the rows that a Transaction inserts, and writes several with one statement. SQLite opens each
 /// index for each execution, which takes longer than inserting a row.
 ///
-/// The rows are written before the commit, and before any statement that names their table or `accounts`.
+/// The rows are written before the commit, and before any statement that names their table or may change
+/// `accounts`.
 class InsertBuffer
 {
 public:
