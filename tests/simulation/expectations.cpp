@@ -91,9 +91,12 @@ QString resultLabel(const Delivery &delivery)
 ///
 /// Quarantine requires a payload from a newer client. An expired lease returns to Pending before it is
 /// acquired again. An operation that may have reached the server is canceled there before it is discarded or
-/// superseded, so no late acknowledgment arrives.
+/// superseded, so no late acknowledgment arrives. The server replays an executed operation, so its retry
+/// meets no conflict; tst_reconciler covers that order of responses.
 bool isUnreachableTransition(OperationState from, OperationState to)
 {
+    if (from == OperationState::Conflict && to == OperationState::Done)
+        return true;
     return from == to || to == OperationState::Quarantined || from == OperationState::Quarantined ||
            from == OperationState::Superseded || from == OperationState::Discarded;
 }
