@@ -111,8 +111,7 @@ Version2Tracker::Version2Tracker(const Fields &record)
                 .monthStartDay = numberBetween(record, u"monthStartDay"_s, 1, 31),
                 .group = record.get<QString>(u"groupName"_s),
                 .position = record.get<QString>(u"position"_s),
-                .person = record.get<QString>(u"person"_s),
-                .isJournal = record.get<bool>(u"journal"_s)}
+                .person = record.get<QString>(u"person"_s)}
 {
     const auto key = record.get<QString>(u"key"_s);
     if (m_tracker.name.isEmpty())
@@ -144,6 +143,14 @@ void Version2Tracker::addFields(const Fields &record)
     const Fields added = membersOf(record.value(u"addedFields"_s));
     for (const QStringList keys = keysByPosition(added); const QString &key : keys)
         addField(key, membersOf(added.value(key)), record);
+
+    // Version 2.0 did not store the template, but its fields have the same keys in every language.
+    if (record.get<bool>(u"journal"_s))
+        m_tracker.declaredSubject = Subject::Journal;
+    else if (m_tracker.fields.first().key == u"doses")
+        m_tracker.declaredSubject = Subject::Medication;
+    else if (m_tracker.fields.first().key == u"duration" && m_tracker.kind == TrackerKind::DailyTotal)
+        m_tracker.declaredSubject = Subject::Sleep;
     m_tracker.applyTargetHistories();
 }
 

@@ -628,7 +628,7 @@ void describeLatest(SummaryText &text, const Tracker &tracker, const Reading &la
         }
     }
     constexpr int maxNoteLength = 40;
-    if (tracker.isJournal && !latest.note.isEmpty())
+    if (tracker.isJournal() && !latest.note.isEmpty())
         text.value = latest.note.simplified().left(maxNoteLength);
     else if (latest.hasValues() && !numbers.join(QString()).isEmpty())
         text.value = joinValues(fields, numbers, locale);

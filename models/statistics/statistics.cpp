@@ -744,7 +744,7 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView 
     std::optional<qint64> latestKey;
     bool hasValues = false;
     TRY(source.scan({}, Qt::DescendingOrder, [&](const Reading &reading) {
-        if (!latestKey || (!hasValues && reading.values.front() && !tracker.isJournal))
+        if (!latestKey || (!hasValues && reading.values.front() && !tracker.isJournal()))
             latestKey = reading.key;
         hasValues = hasValues || reading.values.front();
         if (const auto &value = reading.values.front(); value && isAveraged(tracker.kind))

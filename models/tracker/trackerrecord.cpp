@@ -154,7 +154,9 @@ QList<TrackerField> withUnitChangesMarked(const Tracker &edited, const Tracker &
 
 std::optional<Reminder> decodeReminder(const Fields &object)
 {
-    Reminder reminder{{}, Schedule::fromString(object.get<QString>(u"days"_s)).value_or(Schedule())};
+    Reminder reminder{{},
+                      Schedule::fromString(object.get<QString>(u"days"_s)).value_or(Schedule()),
+                      QDate::fromString(object.get<QString>(u"from"_s), Qt::ISODate)};
     for (const QStringList texts = textsOf(object.value(u"times"_s)); const QString &text : texts) {
         if (const QTime time = QTime::fromString(text, Qt::ISODate); time.isValid())
             reminder.times += time;
@@ -169,7 +171,9 @@ FieldValue encodeReminder(const std::optional<Reminder> &reminder)
     QStringList times;
     for (const QTime time : reminder->times)
         times += time.toString(u"HH:mm"_s);
-    return objectOf({{u"times"_s, textSet(times)}, {u"days"_s, reminder->days.toString()}});
+    return objectOf({{u"times"_s, textSet(times)},
+                     {u"days"_s, reminder->days.toString()},
+                     {u"from"_s, reminder->from.toString(Qt::ISODate)}});
 }
 
 void decodeState(const Fields &stored, Tracker &tracker)
@@ -209,7 +213,10 @@ Fields encodeProperties(const Tracker &tracker)
             {u"groupName"_s, tracker.group},
             {u"position"_s, tracker.position},
             {u"person"_s, tracker.person},
-            {u"journal"_s, trueOrAbsent(tracker.isJournal)},
+            {u"subject"_s,
+             tracker.declaredSubject == Subject::Other ? QString() : subjectName(tracker.declaredSubject)},
+            {u"setupPending"_s, trueOrAbsent(tracker.isSetupPending)},
+            {u"startDay"_s, tracker.startDay.toString(Qt::ISODate)},
             {u"state"_s, trackerStateName(tracker.state)},
             {u"inactiveSince"_s, tracker.inactiveSince.toString(Qt::ISODate)},
             {u"mergedInto"_s, mergedInto},
@@ -244,7 +251,9 @@ const Collection &trackerCollection()
                    {.name = u"groupName"_s, .maximumCodePoints = maximumTrackerNameCodePoints},
                    {.name = u"position"_s},
                    {.name = u"person"_s, .maximumCodePoints = 100},
-                   {.name = u"journal"_s, .type = Field::Boolean},
+                   {.name = u"subject"_s},
+                   {.name = u"setupPending"_s, .type = Field::Boolean},
+                   {.name = u"startDay"_s, .type = Field::Date},
                    {.name = u"state"_s, .mergeGroup = stateMergeGroup},
                    {.name = u"inactiveSince"_s, .type = Field::Date, .mergeGroup = stateMergeGroup},
                    {.name = u"mergedInto"_s, .mergeGroup = stateMergeGroup},
@@ -274,7 +283,9 @@ Tracker decodeTracker(const Record &record)
         .group = stored.get<QString>(u"groupName"_s),
         .position = stored.get<QString>(u"position"_s),
         .person = stored.get<QString>(u"person"_s),
-        .isJournal = stored.get<bool>(u"journal"_s),
+        .declaredSubject = subjectFromName(stored.get<QString>(u"subject"_s)).value_or(Subject::Other),
+        .isSetupPending = stored.get<bool>(u"setupPending"_s),
+        .startDay = QDate::fromString(stored.get<QString>(u"startDay"_s), Qt::ISODate),
         .stored = {.record = record}};
     if (tracker.name.isEmpty())
         tracker.name = Tracker::placeholder(record.id).name;
@@ -390,7 +401,7 @@ Fields movableProperties(const Tracker &tracker)
     const Fields all = encodeTracker(tracker);
     Fields movable;
     for (const QString &property : {u"reminder"_s, u"monthStartDay"_s, u"groupName"_s, u"person"_s,
-                                    u"journal"_s, u"defaultValue"_s, u"formulas"_s})
+                                    u"subject"_s, u"startDay"_s, u"defaultValue"_s, u"formulas"_s})
         movable.set(property, all.value(property));
     return movable;
 }

@@ -52,7 +52,7 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
     const auto id = tracker ? std::optional(tracker->id) : std::nullopt;
     const Draft previous = draft();
     m_inputs->setTracker(tracker);
-    if (tracker && tracker->isJournal)
+    if (tracker && tracker->isJournal())
         setFocusProxy(m_note);
     else
         setFocusProxy(m_inputs);

@@ -138,7 +138,7 @@ void TrackerCard::updateInput()
     const QList<TrackerField> fields = m_tracker.visibleFields();
     const TrackerField &primary = fields.first();
     const QString names = fieldNamesOf(m_tracker);
-    if (m_tracker.isJournal)
+    if (m_tracker.isJournal())
         m_input->setPlaceholderText(tr("Note"));
     else if (fields.size() > 1 || primary.unit.isEmpty())
         m_input->setPlaceholderText(names);
@@ -185,7 +185,7 @@ void TrackerCard::submit()
     EntryFields fields{};
     fields.trackerId = m_tracker.id;
     const bool addsDefault = text().isEmpty() && m_tracker.defaultValue;
-    if (m_tracker.isJournal && !text().isEmpty()) {
+    if (m_tracker.isJournal() && !text().isEmpty()) {
         const auto entry = validateTexts(fields, {{u"note"_s, text()}}, locale());
         if (const auto *error = std::get_if<FieldError>(&entry))
             return showError(error->text);

@@ -197,7 +197,9 @@ QString trackerMemberTitle(const QString &name)
                                         {u"groupName"_s, TrackerRecord::tr("Group")},
                                         {u"position"_s, TrackerRecord::tr("Position in the sidebar")},
                                         {u"person"_s, TrackerRecord::tr("Name on reports")},
-                                        {u"journal"_s, TrackerRecord::tr("Journal")},
+                                        {u"subject"_s, TrackerRecord::tr("Template")},
+                                        {u"setupPending"_s, TrackerRecord::tr("Setup is pending")},
+                                        {u"startDay"_s, TrackerRecord::tr("Start")},
                                         {u"state"_s, TrackerRecord::tr("State")},
                                         {u"distinctFrom"_s, TrackerRecord::tr("Kept apart from")}};
     return titles.value(name);
@@ -222,8 +224,8 @@ QString trackerMemberText(const Fields &record, const QString &name, const Track
         return reminderText(*tracker.reminder, locale);
     if (name == u"position")
         return tracker.position.isEmpty() ? TrackerRecord::tr("By name") : TrackerRecord::tr("Moved by hand");
-    if (name == u"journal")
-        return yesOrNoText(tracker.isJournal);
+    if (name == u"setupPending")
+        return yesOrNoText(tracker.isSetupPending);
     if (name == u"state")
         return trackerStateText(tracker, trackers, locale);
     QStringList lines;

@@ -128,7 +128,7 @@ QByteArray encodeDefinition(const Tracker &tracker)
         .text("name", tracker.title())
         .text("color", tracker.color)
         .text("group", tracker.group)
-        .boolean("journal", tracker.isJournal)
+        .boolean("journal", tracker.isJournal())
         .rawJson("fields", jsonArray(fields));
     if (const auto value = oneTapValue(tracker))
         writer.rawJson("oneTapValue", encodePhoneValue(*value));

@@ -8,118 +8,174 @@ namespace daybook {
 
 namespace {
 
+/// The keys of the fields are the same in every language, so that scripts and other devices can rely on them.
 class TrackerTemplates
 {
     Q_DECLARE_TR_FUNCTIONS(TrackerTemplates)
 
 public:
-    static QList<TrackerTemplate> create(const QLocale &locale);
+    explicit TrackerTemplates(const QLocale &locale) : m_locale(locale) {}
+
+    QList<TrackerTemplate> create()
+    {
+        addHealth();
+        addDailyLife();
+        addHousehold();
+        m_group = tr("Anything Else");
+        add(u"custom"_s, tr("Custom"), tr("Your own fields and units"), Subject::Other, 6,
+            TrackerKind::Measurement, {{u"value"_s, tr("Value")}});
+        return m_templates;
+    }
+
+private:
+    Tracker &add(const QString &id, const QString &name, const QString &description, Subject subject,
+                 int colorIndex, TrackerKind kind, const QList<TrackerField> &fields)
+    {
+        const bool isMonthly = kind == TrackerKind::Meter || subject == Subject::Money;
+        m_templates.append({id,
+                            m_group,
+                            description,
+                            {.name = name,
+                             .color = trackerColors().at(colorIndex),
+                             .kind = kind,
+                             .fields = fields,
+                             .targetPeriod = isMonthly ? PeriodUnit::Month : PeriodUnit::Day,
+                             .declaredSubject = subject}});
+        return m_templates.last().tracker;
+    }
+
+    bool usesUSUnits() const { return m_locale.measurementSystem() == QLocale::ImperialUSSystem; }
+    static Quantity count(qint64 number) { return {*Decimal::fromThousandths(number * 1000), {}}; }
+
+    TrackerField moneyField(const QString &key, const QString &name) const
+    {
+        const QString currency = m_locale.currencySymbol(QLocale::CurrencyIsoCode);
+        return {.key = key,
+                .name = name,
+                .unit = currency,
+                .decimals = currencyDecimals(currency),
+                .spendingSign = 1};
+    }
+
+    void addHealth()
+    {
+        using enum TrackerKind;
+        m_group = tr("Health");
+        add(u"weight"_s, tr("Weight"), tr("Trend, goal and BMI"), Subject::Weight, 1, Measurement,
+            {{u"weight"_s, tr("Weight"), usesUSUnits() ? u"lb"_s : u"kg"_s, 1}});
+        add(u"blood-pressure"_s, tr("Blood Pressure"), tr("Readings and averages"), Subject::BloodPressure, 0,
+            Measurement,
+            {{u"systolic"_s, tr("Systolic"), u"mmHg"_s, 0},
+             {u"diastolic"_s, tr("Diastolic"), u"mmHg"_s, 0},
+             {u"pulse"_s, tr("Pulse"), u"bpm"_s, 0}});
+        static const QList<QLocale::Territory> molarTerritories{
+            QLocale::Australia,  QLocale::Canada,      QLocale::China,        QLocale::Czechia,
+            QLocale::Denmark,    QLocale::Finland,     QLocale::Ireland,      QLocale::Netherlands,
+            QLocale::NewZealand, QLocale::Norway,      QLocale::Russia,       QLocale::SouthAfrica,
+            QLocale::Sweden,     QLocale::Switzerland, QLocale::UnitedKingdom};
+        const bool isMolar = molarTerritories.contains(m_locale.territory());
+        add(u"glucose"_s, tr("Glucose"), tr("Fasting and after meals"), Subject::Glucose, 8, Measurement,
+            {{u"glucose"_s, tr("Glucose"), isMolar ? u"mmol/L"_s : u"mg/dL"_s, isMolar ? 1 : 0}});
+        add(u"sleep"_s, tr("Sleep"), tr("Hours per night"), Subject::Sleep, 4, DailyTotal,
+            {{.key = u"duration"_s, .name = tr("Duration"), .type = FieldType::Duration}});
+        add(u"medication"_s, tr("Medication"), tr("The doses of one drug"), Subject::Medication, 8, Amount,
+            {{u"doses"_s, tr("Dose")}})
+            .defaultValue = count(1);
+    }
+
+    void addDailyLife()
+    {
+        using enum TrackerKind;
+        m_group = tr("Daily Life");
+        add(u"habit"_s, tr("Habit"), tr("Check off each day"), Subject::Habit, 5, Amount,
+            {{.key = u"done"_s, .name = tr("Done"), .type = FieldType::CheckMark, .minimum = count(1)}})
+            .defaultValue = count(1);
+        add(u"count"_s, tr("Daily Count"), tr("Such as glasses of water"), Subject::Habit, 4, Amount,
+            {{.key = u"count"_s, .name = tr("Count"), .decimals = 0, .minimum = count(1)}})
+            .defaultValue = count(1);
+        add(u"avoid"_s, tr("Habit to Avoid"), tr("Count the days without it"), Subject::Habit, 6, Amount,
+            {{.key = u"count"_s, .name = tr("Times"), .decimals = 0, .maximum = count(0)}})
+            .defaultValue = count(1);
+        const TrackerField mood{.key = u"mood"_s,
+                                .name = tr("Mood"),
+                                .type = FieldType::Rating,
+                                .ratingWords = {tr("Awful"), tr("Bad"), tr("Okay"), tr("Good"), tr("Great")}};
+        add(u"mood"_s, tr("Mood"), tr("A rating and a note"), Subject::Mood, 7, Measurement, {mood});
+        add(u"journal"_s, tr("Journal"), tr("Notes by day"), Subject::Journal, 9, Measurement, {mood});
+    }
+
+    void addHousehold()
+    {
+        using enum TrackerKind;
+        m_group = tr("Money and Home");
+        TrackerField income = moneyField(u"income"_s, tr("Income"));
+        income.isIncome = true;
+        add(u"money"_s, tr("Money"), tr("Spending, income and budget"), Subject::Money, 2, Amount,
+            {moneyField(u"amount"_s, tr("Amount")), income});
+
+        const auto addMeter = [this](Subject subject, const QString &name, int colorIndex,
+                                     const QString &unit) {
+            add(subjectName(subject), name, tr("Meter readings and cost"), subject, colorIndex,
+                TrackerKind::Meter, {{u"reading"_s, tr("Reading"), unit}});
+        };
+        addMeter(Subject::Electricity, tr("Electricity"), 3, u"kWh"_s);
+        addMeter(Subject::Gas, tr("Gas"), 7, u"m³"_s);
+        addMeter(Subject::Water, tr("Water"), 1, u"m³"_s);
+
+        Tracker &car =
+            add(u"car"_s, tr("Car"), tr("Fill-ups and fuel economy"), Subject::Car, 9, Amount,
+                {{.key = carfield::odometer, .name = tr("Odometer"), .aggregation = Meter},
+                 {carfield::fuel, tr("Fuel")},
+                 moneyField(u"cost"_s, tr("Cost")),
+                 {.key = carfield::partial, .name = tr("Not full"), .type = FieldType::CheckMark},
+                 {.key = carfield::missed, .name = tr("Missed one"), .type = FieldType::CheckMark}});
+        car.targetPeriod = PeriodUnit::Month;
+        QString economy = usesUSUnits() ? u"mpg (US)"_s : u"L/100 km"_s;
+        if (m_locale.measurementSystem() == QLocale::ImperialUKSystem)
+            economy = u"mpg (UK)"_s;
+        setFuelEconomyUnits(car, *std::ranges::find(fuelEconomyUnits(), economy, &FuelEconomyUnits::economy));
+    }
+
+    QLocale m_locale;
+    QString m_group;
+    QList<TrackerTemplate> m_templates;
 };
-
-/// The keys of \p fields are the same in every language, so that scripts and other devices can rely on them.
-Tracker templateTracker(const QString &name, int colorIndex, TrackerKind kind,
-                        const QList<TrackerField> &fields, PeriodUnit targetPeriod = PeriodUnit::Day,
-                        const std::optional<Quantity> &defaultValue = {})
-{
-    return {.name = name,
-            .color = trackerColors().at(colorIndex),
-            .kind = kind,
-            .fields = fields,
-            .targetPeriod = targetPeriod,
-            .defaultValue = defaultValue};
-}
-
-QList<TrackerTemplate> TrackerTemplates::create(const QLocale &locale)
-{
-    using enum TrackerKind;
-    const Quantity one(*Decimal::fromThousandths(1000), {});
-
-    static const QStringList currenciesWithoutFraction{u"CLP"_s, u"ISK"_s, u"JPY"_s, u"KRW"_s, u"VND"_s};
-    const QString currency = locale.currencySymbol(QLocale::CurrencyIsoCode);
-    const int currencyDecimals = currenciesWithoutFraction.contains(currency) ? 0 : 2;
-    const auto meter = [](const QString &name, int colorIndex, const QString &unit) {
-        return templateTracker(name, colorIndex, Meter, {{u"reading"_s, tr("Reading"), unit}},
-                               PeriodUnit::Month);
-    };
-    const auto glucose = [](const QString &unit, int decimals) {
-        return templateTracker(tr("Glucose"), 8, Measurement,
-                               {{u"glucose"_s, tr("Glucose"), unit, decimals}});
-    };
-    const bool isImperial = locale.measurementSystem() == QLocale::ImperialUSSystem;
-    const QString weightUnit = isImperial ? u"lb"_s : u"kg"_s;
-    const QString heightUnit = isImperial ? u"in"_s : u"m"_s;
-    const QString fuelUnit = isImperial ? u"US gal"_s : u"L"_s;
-    const QString distanceUnit = isImperial ? u"mi"_s : u"km"_s;
-    const TrackerField weight{u"weight"_s, tr("Weight"), weightUnit, 1};
-    const TrackerField amount{.key = u"amount"_s,
-                              .name = tr("Amount"),
-                              .unit = currency,
-                              .decimals = currencyDecimals,
-                              .spendingSign = 1};
-    const auto money = [&amount](const QString &key, const QString &name) {
-        TrackerField field = amount;
-        field.key = key;
-        field.name = name;
-        return field;
-    };
-    TrackerField income = money(u"income"_s, tr("Income"));
-    income.isIncome = true;
-    Tracker bmi = templateTracker(tr("Weight and BMI"), 1, Measurement, {weight});
-    // The user must enter the height, because any default would give a plausible but wrong result.
-    bmi.calculatedFields = {{u"height"_s, tr("Height"), heightUnit},
-                            {u"bmi"_s, tr("BMI"), {}, 1, u"{weight@kg} / {height@m}^2"_s}};
-    Tracker fuel = templateTracker(tr("Car"), 9, Amount,
-                                   {{u"fuel"_s, tr("Fuel"), fuelUnit},
-                                    {u"distance"_s, tr("Distance"), distanceUnit},
-                                    money(u"cost"_s, tr("Cost"))},
-                                   PeriodUnit::Month);
-    const CalculatedField imperialEconomy{u"economy"_s, tr("Economy"), u"mpg"_s, 1,
-                                          u"{distance@mi} / {fuel@US gal}"_s};
-    const CalculatedField metricEconomy{u"economy"_s, tr("Economy"), u"L/100 km"_s, 2,
-                                        u"{fuel@L} / {distance@km} * 100"_s};
-    fuel.calculatedFields = {isImperial ? imperialEconomy : metricEconomy};
-    const TrackerField mood{.key = u"mood"_s,
-                            .name = tr("Mood"),
-                            .type = FieldType::Rating,
-                            .ratingWords = {tr("Awful"), tr("Bad"), tr("Okay"), tr("Good"), tr("Great")}};
-    Tracker journal = templateTracker(tr("Journal"), 9, Measurement, {mood});
-    journal.isJournal = true;
-    return {
-        {u"weight"_s, tr("Trend and goal"), templateTracker(tr("Weight"), 1, Measurement, {weight})},
-        {u"blood-pressure"_s, tr("Systolic, diastolic and pulse"),
-         templateTracker(tr("Blood Pressure"), 0, Measurement,
-                         {{u"systolic"_s, tr("Systolic"), u"mmHg"_s, 0},
-                          {u"diastolic"_s, tr("Diastolic"), u"mmHg"_s, 0},
-                          {u"pulse"_s, tr("Pulse"), u"bpm"_s, 0}})},
-        {u"glucose-mmol"_s, tr("Blood sugar in mmol/L"), glucose(u"mmol/L"_s, 1)},
-        {u"glucose-mg"_s, tr("Blood sugar in mg/dL"), glucose(u"mg/dL"_s, 0)},
-        {u"expenses"_s, tr("Monthly total and budget"),
-         templateTracker(tr("Expenses"), 2, Amount, {amount}, PeriodUnit::Month)},
-        {u"electricity"_s, tr("Meter readings in kWh"), meter(tr("Electricity"), 3, u"kWh"_s)},
-        {u"gas"_s, tr("Meter readings in m³"), meter(tr("Gas"), 7, u"m³"_s)},
-        {u"water"_s, tr("Meter readings in m³"), meter(tr("Water"), 1, u"m³"_s)},
-        {u"sleep"_s, tr("Hours and minutes per night"),
-         templateTracker(tr("Sleep"), 4, DailyTotal,
-                         {{.key = u"duration"_s, .name = tr("Duration"), .type = FieldType::Duration}})},
-        {u"habit"_s, tr("One-click entries and streaks"),
-         templateTracker(tr("Habit"), 5, Amount,
-                         {{.key = u"count"_s, .name = tr("Count"), .decimals = 0, .minimum = one}},
-                         PeriodUnit::Day, one)},
-        {u"budget"_s, tr("Spending, income and balance"),
-         templateTracker(tr("Budget"), 2, Amount, {amount, income}, PeriodUnit::Month)},
-        {u"bmi"_s, tr("Calculated from your height"), bmi},
-        {u"fuel"_s, tr("Fuel economy per trip"), fuel},
-        {u"mood"_s, tr("A rating and a note"), templateTracker(tr("Mood"), 7, Measurement, {mood})},
-        {u"medication"_s, tr("Doses, with the drug as label"),
-         templateTracker(tr("Medication"), 8, Amount, {{u"doses"_s, tr("Doses")}}, PeriodUnit::Day, one)},
-        {u"journal"_s, tr("Notes by day"), journal},
-        {u"custom"_s, tr("Your own fields and units"),
-         templateTracker(tr("Custom"), 6, Measurement, {{u"value"_s, tr("Value")}})},
-    };
-}
 
 } // namespace
 
-QList<TrackerTemplate> trackerTemplates(const QLocale &locale) { return TrackerTemplates::create(locale); }
+QList<TrackerTemplate> trackerTemplates(const QLocale &locale) { return TrackerTemplates(locale).create(); }
+
+std::optional<Tracker> templateTracker(const QString &id, const QLocale &locale)
+{
+    const QList<TrackerTemplate> templates = trackerTemplates(locale);
+    const auto found = std::ranges::find(templates, id, &TrackerTemplate::id);
+    return found == templates.end() ? std::nullopt : std::optional(found->tracker);
+}
+
+int currencyDecimals(const QString &currency)
+{
+    static const QStringList withoutFraction{u"CLP"_s, u"ISK"_s, u"JPY"_s, u"KRW"_s, u"VND"_s};
+    return withoutFraction.contains(currency) ? 0 : 2;
+}
+
+const QList<FuelEconomyUnits> &fuelEconomyUnits()
+{
+    static const QList<FuelEconomyUnits> units{
+        {u"L/100 km"_s, u"km"_s, u"L"_s, u"{fuel@L} / {odometer@km} * 100"_s},
+        {u"km/L"_s, u"km"_s, u"L"_s, u"{odometer@km} / {fuel@L}"_s},
+        {u"mpg (US)"_s, u"mi"_s, u"US gal"_s, u"{odometer@mi} / {fuel@US gal}"_s},
+        {u"mpg (UK)"_s, u"mi"_s, u"L"_s, u"{odometer@mi} / {fuel@UK gal}"_s}};
+    return units;
+}
+
+void setFuelEconomyUnits(Tracker &car, const FuelEconomyUnits &units)
+{
+    car.field(carfield::odometer)->unit = units.distance;
+    car.field(carfield::fuel)->unit = units.fuel;
+    car.calculatedFields.removeIf(
+        [](const CalculatedField &field) { return field.key == carfield::economy; });
+    car.calculatedFields.prepend(
+        {carfield::economy, TrackerTemplates::tr("Economy"), units.economy, 2, units.formula});
+}
 
 } // namespace daybook

@@ -4,20 +4,34 @@
 
 namespace daybook {
 
-/// A predefined tracker. Templates have no targets, except for the habit, because Daybook gives no medical
-/// advice.
+/// A predefined tracker. Only habits have a target, because Daybook gives no medical advice. See
+/// trackersetup.h for the questions that complete the definition.
 struct TrackerTemplate
 {
-    /// Untranslated: `weight`, `blood-pressure`, `glucose-mmol`, `glucose-mg`, `expenses`, `electricity`,
-    /// `gas`, `water`, `sleep`, `habit`, `budget`, `bmi`, `fuel`, `mood`, `medication`, `journal` or
-    /// `custom`.
-    QString id;
+    QString id;          ///< untranslated, such as `blood-pressure`
+    QString group;       ///< the translated heading under which the template is listed
     QString description; ///< one translated line
     Tracker tracker;     ///< has translated names and no id; see newTracker()
 };
 
-/// Returns the templates in the order of their ids above. The currency and the unit of weight follow
-/// \p locale.
+/// Returns the templates by group. The currency and the units follow \p locale.
 QList<TrackerTemplate> trackerTemplates(const QLocale &locale = {});
+/// Returns the tracker of the template \p id, or no value if there is no such template.
+std::optional<Tracker> templateTracker(const QString &id, const QLocale &locale = {});
+
+/// Returns the usual fraction digits of the ISO 4217 code \p currency.
+int currencyDecimals(const QString &currency);
+
+/// The units of a car.
+struct FuelEconomyUnits
+{
+    QString economy;
+    QString distance;
+    QString fuel;
+    QString formula; ///< of the economy
+};
+const QList<FuelEconomyUnits> &fuelEconomyUnits();
+/// Gives the Subject::Car \p car the display units \p units, and the formula for its fuel economy.
+void setFuelEconomyUnits(Tracker &car, const FuelEconomyUnits &units);
 
 } // namespace daybook
