@@ -12,10 +12,11 @@ add_library(daybook_profile STATIC
   profile/conversion.cpp profile/conversion.h
   profile/profilepaths.cpp profile/profilepaths.h
   profile/restore.cpp profile/restore.h
+  profile/sampledata.cpp profile/sampledata.h
   profile/singleinstance.cpp profile/singleinstance.h
   profile/supportreport.cpp profile/supportreport.h)
 target_link_libraries(daybook_profile
-  PUBLIC daybook_conversion daybook_diagnostics daybook_importexport daybook_client Qt6::Network)
+  PUBLIC daybook_conversion daybook_diagnostics daybook_items daybook_importexport daybook_client Qt6::Network)
 
 add_subdirectory(cli)
 add_subdirectory(examples/minimal EXCLUDE_FROM_ALL)
@@ -53,6 +54,7 @@ add_library(daybook_application STATIC
   controllers/diagnostics/inspectorcontroller.cpp controllers/diagnostics/inspectorcontroller.h
   desktop/application.cpp desktop/application.h
   desktop/recoveryflow.cpp desktop/recoveryflow.h
+  desktop/samplewindow.cpp desktop/samplewindow.h
   desktop/scenariolauncher.cpp desktop/scenariolauncher.h
   desktop/scenariorun.cpp desktop/scenariorun.h
   desktop/scenarios.cpp desktop/scenarios.h

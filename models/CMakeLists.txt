@@ -24,6 +24,7 @@ add_library(daybook_tracker STATIC
   calendar/datepattern.cpp calendar/datepattern.h
   calendar/dueitem.h
   calendar/recurrence.cpp calendar/recurrence.h
+  calendar/reminder.cpp calendar/reminder.h
   calendar/schedule.cpp calendar/schedule.h
   calendar/timeresolver.cpp calendar/timeresolver.h
   query/entryfilter.cpp query/entryfilter.h
@@ -36,6 +37,7 @@ add_library(daybook_tracker STATIC
   statistics/downsampler.cpp statistics/downsampler.h
   statistics/fieldscale.cpp statistics/fieldscale.h
   statistics/figuretext.cpp statistics/figuretext.h
+  statistics/fillupreadings.cpp statistics/fillupreadings.h
   statistics/meterseries.cpp statistics/meterseries.h
   statistics/reading.h
   statistics/series.h
@@ -60,6 +62,7 @@ add_library(daybook_tracker STATIC
   tracker/editing/trackermerge.cpp tracker/editing/trackermerge.h
   tracker/editing/trackertemplates.cpp tracker/editing/trackertemplates.h
   tracker/editing/unitcorrection.cpp tracker/editing/unitcorrection.h
+  units/height.cpp units/height.h
   units/rational.cpp units/rational.h
   units/unit.cpp units/unit.h)
 target_link_libraries(daybook_tracker PUBLIC daybook_entry PRIVATE daybook_protocol Boost::headers PkgConfig::muparser)
@@ -146,14 +149,15 @@ add_library(daybook_conversion STATIC
   conversion/version2tracker.cpp conversion/version2tracker.h)
 target_link_libraries(daybook_conversion PUBLIC daybook_tracker daybook_store Qt6::Sql PRIVATE daybook_protocol)
 
-# Item models. They read through the RecordSource interface.
+# Item models, which read through the RecordSource interface, and the other code for typed and displayed text.
 add_library(daybook_items STATIC
   items/attemptmodel.cpp items/attemptmodel.h
   items/datetimeformat.cpp items/datetimeformat.h
   items/datewatcher.cpp items/datewatcher.h
   items/entrycolumns.cpp items/entrycolumns.h
   items/entrytablemodel.cpp items/entrytablemodel.h
-  items/typeddatetime.cpp items/typeddatetime.h)
+  items/typeddatetime.cpp items/typeddatetime.h
+  setup/trackersetup.cpp setup/trackersetup.h)
 target_link_libraries(daybook_items PUBLIC daybook_tracker daybook_store)
 
 daybook_add_moc(daybook_entrystore daybook_items)

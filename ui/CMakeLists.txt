@@ -25,6 +25,7 @@ add_library(daybook_ui STATIC
   chart/chartview.cpp chart/chartview.h
   chart/correlationrenderer.cpp chart/correlationrenderer.h
   chart/habitcalendar.cpp chart/habitcalendar.h
+  chart/dosetable.cpp chart/dosetable.h
   chart/labelbreakdown.cpp chart/labelbreakdown.h
   chart/trackerchart.cpp chart/trackerchart.h
   conflict/conflictdialog.cpp conflict/conflictdialog.h conflict/conflictdialog.ui
@@ -83,6 +84,7 @@ add_library(daybook_ui STATIC
   mainwindow/toast.cpp mainwindow/toast.h
   mainwindow/trayicon.cpp mainwindow/trayicon.h
   overview/figuretiles.cpp overview/figuretiles.h
+  overview/habitstrip.cpp overview/habitstrip.h
   overview/overviewpage.cpp overview/overviewpage.h
   overview/tilelayout.cpp overview/tilelayout.h
   overview/trackercard.cpp overview/trackercard.h
@@ -93,6 +95,7 @@ add_library(daybook_ui STATIC
   pages/omissionnotice.cpp pages/omissionnotice.h
   pages/pagearea.cpp pages/pagearea.h
   pages/periodselector.cpp pages/periodselector.h
+  pages/setuppanel.cpp pages/setuppanel.h
   pages/sidebardrawer.cpp pages/sidebardrawer.h
   pages/trackernotice.cpp pages/trackernotice.h
   pages/unlikelyentriesdialog.cpp pages/unlikelyentriesdialog.h

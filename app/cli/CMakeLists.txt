@@ -17,7 +17,6 @@ add_library(daybook-cli_objects OBJECT
   main.cpp
   queuecommands.cpp
   recurringcommands.cpp
-  sampledata.cpp sampledata.h
   settingcommands.cpp
   sharedoptions.cpp sharedoptions.h
   statscommand.cpp

@@ -180,10 +180,14 @@ QStringList describeTracker(const Tracker &tracker)
         if (field.isIncome)
             line += "  income"_L1;
         lines += line;
-        for (const Tariff &tariff : field.tariffs)
+        for (const Tariff &tariff : field.tariffs) {
             lines += u"  price=%1 %2/%3  standing-charge=%4 per %5  %6"_s.arg(
-                tariff.price.toString(6), tariff.currency, tariff.unit, tariff.standingCharge.toString(6),
-                periodUnitName(tariff.period), formatSettingStart(tariff.from));
+                tariff.price.toString(6), tariff.currency, tariff.priceUnit(),
+                tariff.standingCharge.toString(6), periodUnitName(tariff.period),
+                formatSettingStart(tariff.from));
+            if (tariff.kilowattHours)
+                lines.last() += u"  %1 kWh/%2"_s.arg(tariff.kilowattHours->toString(6), tariff.unit);
+        }
         for (const SensorUnit &sensor : field.sensors)
             lines += u"  sensor=%1  unit=%2"_s.arg(sensor.name, sensor.unit);
     }
@@ -338,12 +342,14 @@ QJsonObject toJson(const Tracker &tracker)
     for (const TrackerField &field : tracker.visibleFields()) {
         QJsonArray prices;
         for (const Tariff &tariff : field.tariffs)
-            prices.append(QJsonObject{{u"from"_s, toJsonOrNull(tariff.from)},
-                                      {u"price"_s, tariff.price.toDouble()},
-                                      {u"unit"_s, tariff.unit},
-                                      {u"standingCharge"_s, tariff.standingCharge.toDouble()},
-                                      {u"per"_s, periodUnitName(tariff.period)},
-                                      {u"currency"_s, tariff.currency}});
+            prices.append(QJsonObject{
+                {u"from"_s, toJsonOrNull(tariff.from)},
+                {u"price"_s, tariff.price.toDouble()},
+                {u"unit"_s, tariff.unit},
+                {u"kilowattHours"_s, tariff.kilowattHours ? tariff.kilowattHours->toDouble() : QJsonValue()},
+                {u"standingCharge"_s, tariff.standingCharge.toDouble()},
+                {u"per"_s, periodUnitName(tariff.period)},
+                {u"currency"_s, tariff.currency}});
         QJsonArray sensors;
         for (const SensorUnit &sensor : field.sensors)
             sensors.append(QJsonObject{{u"name"_s, sensor.name}, {u"unit"_s, sensor.unit}});

@@ -37,6 +37,7 @@ struct PriceArguments
     std::optional<Rational> price; ///< empty to remove the tariff
     QDate from;
     std::optional<Rational> standingCharge;
+    std::optional<Rational> kilowattHours;
     std::optional<PeriodUnit> period;
     QString currency;
     QString field;
@@ -69,6 +70,8 @@ Result<void> setPrice(TrackerField &field, const Rational &price, const PriceArg
     tariff.price = price;
     tariff.unit = arguments.unit.value_or(field.displayUnit());
     tariff.standingCharge = arguments.standingCharge.value_or(tariff.standingCharge);
+    if (arguments.kilowattHours)
+        tariff.kilowattHours = arguments.kilowattHours->sign() > 0 ? arguments.kilowattHours : std::nullopt;
     tariff.period = arguments.period.value_or(tariff.period);
     if (!arguments.currency.isEmpty())
         tariff.currency = arguments.currency;
@@ -135,6 +138,8 @@ void addTrackerSettingCommands(Command tracker)
     price.addFlag("--correct", "Replace the latest price, or the price on the --from day", prices.corrects);
     price.addOption("--unit", "UNIT", "The unit that costs PRICE (default: that of the field)", prices.unit,
                     parseUnit);
+    price.addOption("--kwh-per-unit", "FACTOR", "The energy in one unit of gas, if PRICE is per kWh",
+                    prices.kilowattHours, parsePrice);
     price.addOption("--standing-charge", "AMOUNT", "The fixed charge", prices.standingCharge, parsePrice);
     price.addChoiceOption("--per", "PERIOD", "The period of the fixed charge", prices.period,
                           Choices<PeriodUnit>{{"month", PeriodUnit::Month}, {"day", PeriodUnit::Day}});

@@ -87,8 +87,8 @@ QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
 
 QJsonArray omissionsJson(const TrackerStatistics &statistics)
 {
-    constexpr std::array kindNames{"values"_L1,   "formula"_L1, "price"_L1,
-                                   "currency"_L1, "income"_L1,  "target"_L1};
+    constexpr std::array kindNames{"values"_L1, "formula"_L1, "price"_L1,     "currency"_L1,
+                                   "income"_L1, "target"_L1,  "incomplete"_L1};
     QJsonArray json;
     for (const Omission &omission : statistics.omissions)
         json.append(QJsonObject{{"kind"_L1, kindNames.at(size_t(omission.kind))},
@@ -116,6 +116,8 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
     if (statistics.streak)
         json["streak"_L1] =
             QJsonObject{{"current"_L1, statistics.streak->current}, {"best"_L1, statistics.streak->best}};
+    if (statistics.streak && statistics.streak->bestUnit)
+        json["bestStreakUnit"_L1] = periodUnitName(*statistics.streak->bestUnit);
     if (const auto &goal = statistics.goal)
         json["goal"_L1] = QJsonObject{{"value"_L1, statsNumber(goal->goal)},
                                       {"start"_L1, statsNumber(goal->start)},
@@ -130,6 +132,11 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
     case TrackerKind::Measurement:
         for (size_t part = 0; part < dayPartNames.size(); ++part)
             json[dayPartNames[part]] = bucketJson(tracker, statistics.dayParts[part]);
+        for (const LabelTotal &label : statistics.labels)
+            items.append(QJsonObject{
+                {"label"_L1, label.label}, {"count"_L1, label.count}, {"mean"_L1, statsNumber(label.mean)}});
+        if (!items.isEmpty())
+            json["labels"_L1] = items;
         break;
     case TrackerKind::DailyTotal: break;
     case TrackerKind::Amount:
@@ -221,7 +228,7 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
     for (qsizetype index = 0; index < statistics.overall.fields.size(); ++index)
         sections.append(fieldTable(statistics, buckets, index));
     const auto hasName = [](const LabelTotal &label) { return !label.label.isEmpty(); };
-    if (std::any_of(statistics.labels.begin(), statistics.labels.end(), hasName)) {
+    if (tracker.kind == TrackerKind::Amount && std::ranges::any_of(statistics.labels, hasName)) {
         QList<QStringList> rows{{u"Label"_s, u"count"_s, u"total"_s, u"share"_s}};
         for (const LabelTotal &label : statistics.labels)
             rows.append({hasName(label) ? toSingleLine(label.label) : u"(none)"_s,
@@ -231,7 +238,9 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
         sections.append(alignedTable(rows));
     }
     // The tables already have the other figures of the window.
-    static const QStringList ids = u"progress goal rate income balance cost forecast"_s.split(u' ');
+    static const QStringList ids =
+        u"latest label goal progress rate target income balance month monthCost cost forecast dosesToday lastDose"_s
+            .split(u' ');
     QString figures;
     for (const Figure &figure : summaryFigures(statistics, QLocale::c())) {
         if (ids.contains(figure.id))
@@ -240,9 +249,11 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
     if (!figures.isEmpty())
         sections.append(figures);
     if (const auto &streak = statistics.streak)
-        sections.append(u"streak in %1s: %2 (best: %3)\n"_s.arg(periodUnitName(tracker.targetPeriod))
-                            .arg(streak->current)
-                            .arg(streak->best));
+        sections.append(
+            u"streak in %1s: %2 (best: %3%4)\n"_s.arg(periodUnitName(tracker.targetPeriod))
+                .arg(streak->current)
+                .arg(streak->best)
+                .arg(streak->bestUnit ? u" %1s"_s.arg(periodUnitName(*streak->bestUnit)) : QString()));
     return sections.join(u'\n');
 }
 

@@ -1,7 +1,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
-#include "app/cli/sampledata.h"
 #include "app/cli/sharedoptions.h"
+#include "app/profile/sampledata.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
@@ -74,12 +74,11 @@ struct TrackerOptions
 
 Result<Tracker> parseTemplate(const QString &text)
 {
+    if (const auto tracker = templateTracker(text))
+        return *tracker;
     QStringList ids;
-    for (const TrackerTemplate &candidate : trackerTemplates()) {
-        if (candidate.id == text)
-            return candidate.tracker;
+    for (const TrackerTemplate &candidate : trackerTemplates())
         ids += candidate.id;
-    }
     return expectedError(u"one of "_s + ids.join(", "_L1), text);
 }
 
@@ -902,19 +901,6 @@ void addSettingsCommand(Command parent)
                       arguments.timeZone, parseTimeZone);
 }
 
-Result<void> saveSampleData(EntryStore &store, const SampleData &sample)
-{
-    for (const Tracker &tracker : sample.trackers)
-        TRY(store.saveTracker(tracker));
-    TRY_ASSIGN(const TrackerList trackers, store.trackers());
-    QList<CheckedEntry> entries;
-    for (const EntryFields &draft : sample.entries) {
-        TRY_ASSIGN(const CheckedEntry entry, checkEntry(draft, trackers.forId(draft.trackerId)));
-        entries += entry;
-    }
-    return store.addEntries(entries);
-}
-
 Result<ExitCode> runSampleData(const CommandContext &context)
 {
     TRY_ASSIGN(const auto store, context.openStore());
@@ -931,7 +917,7 @@ Result<ExitCode> runSampleData(const CommandContext &context)
     if (!trackers.listed().isEmpty())
         return Error{ErrorKind::Rejected, u"Sample data can only be added to an empty account. Use --data "
                                           "with a new folder to try it."_s};
-    TRY(store->transaction([&] { return saveSampleData(*store, sample); }));
+    TRY(saveSampleData(*store, sample));
     context.notifyDataChanged();
     return reportSampleData(context.console, sample.trackers.size(), sample.entries.size());
 }

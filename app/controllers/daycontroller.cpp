@@ -32,11 +32,14 @@ DayController::DayController(EntryStore &store, const MainWindowActions &actions
     connect(actions.enterDays, &QAction::triggered, this, &DayController::openGrid);
     const HabitCalendar *calendar = &pages.entryPage().chart().calendar();
     connect(calendar, &HabitCalendar::checkRequested, this, [this](QDate day, bool isChecked) {
-        if (isChecked)
-            check(day);
-        else
-            uncheck(day);
+        setChecked(currentTracker(), day, isChecked, m_pages.entryPage().labelFilter());
     });
+    connect(&pages, &PageArea::dayCheckRequested, this,
+            [this](const RecordId &id, QDate day, bool isChecked) {
+                setChecked(m_state.trackers().forId(id), day, isChecked);
+            });
+    connect(&pages, &PageArea::reminderEntryRequested, this,
+            [this](const RecordId &id) { check(m_state.trackers().forId(id), today(), {}); });
     connect(calendar, &HabitCalendar::skipRequested, this, &DayController::skip);
 }
 
@@ -85,14 +88,27 @@ void DayController::openGrid()
     m_grid->open();
 }
 
-void DayController::check(QDate day)
+/// Returns the day for which an entry with the current time counts.
+QDate DayController::today() const
 {
-    const Tracker tracker = currentTracker();
+    return m_state.calendar().dayOf(withLocalOffset(m_store.handle().clock->now()));
+}
+
+void DayController::setChecked(const Tracker &tracker, QDate day, bool isChecked,
+                               const std::optional<QString> &label)
+{
+    if (isChecked)
+        check(tracker, day, label.value_or(QString()));
+    else
+        uncheck(tracker, day, label);
+}
+
+void DayController::check(const Tracker &tracker, QDate day, const QString &label)
+{
     const TrackerField field = tracker.visibleFields().constFirst();
-    const OffsetDateTime now = withLocalOffset(m_store.handle().clock->now());
-    const bool isToday = m_state.calendar().dayOf(now) == day;
-    EntryFields draft{.recordedAt = isToday ? EntryTime(now) : EntryTime(day),
-                      .label = m_pages.entryPage().labelFilter().value_or(QString())};
+    EntryFields draft{.recordedAt = day, .label = label};
+    if (day == today())
+        draft.recordedAt = withLocalOffset(m_store.handle().clock->now());
     if (field.type == FieldType::CheckMark)
         draft.setValue(field.key, field.displayed(*Decimal::fromThousandths(1000)));
     else
@@ -100,31 +116,23 @@ void DayController::check(QDate day)
     const auto entry = checkEntry(draft, tracker);
     if (!entry)
         return m_message.showWarning(TrackerDialog::describe(entry.error()));
-    m_entries.applyEdit(1, [&entry](EntryStore &store) { return store.addEntries({*entry}); });
+    m_entries.applyUndoable(
+        1, [&entry](EntryStore &store) { return store.addEntries({*entry}); },
+        tr("Added an entry to %1.").arg(tracker.title()));
 }
 
-/// Deletes the last entry that checks \p day. Asks first if that entry has more than the check.
-void DayController::uncheck(QDate day)
+void DayController::uncheck(const Tracker &tracker, QDate day, const std::optional<QString> &label)
 {
-    const Tracker tracker = currentTracker();
-    const TrackerField field = tracker.visibleFields().constFirst();
-    const auto label = m_pages.entryPage().labelFilter();
     constexpr int maxEntries = 2000;
     auto entries = entriesIn(tracker, {day, day}, maxEntries);
     if (!entries)
         return m_message.showError(entries.error());
-    entries->removeIf([&](const Entry &entry) {
-        return entry.fields.value(field.key).value_or(Quantity()).number <= Decimal() ||
-               (label && foldCase(entry.fields.label) != foldCase(*label));
-    });
-    if (entries->isEmpty())
-        return;
-    const Entry last = entries->last();
-    if (!last.fields.note.isEmpty() || last.fields.values.size() > 1)
-        return m_entries.confirmDeletion(last);
+    entries->removeIf(
+        [&](const Entry &entry) { return label && foldCase(entry.fields.label) != foldCase(*label); });
     m_entries.applyUndoable(
-        1, [&last](EntryStore &store) { return store.remove(QList{last.id}); },
-        tr("The entry of %1 was deleted.").arg(QLocale().toString(day, dateFormat(QLocale()))));
+        entries->size(),
+        [tracker, checks = *entries](EntryStore &store) { return store.uncheck(tracker, checks); },
+        tr("%1 was unchecked.").arg(QLocale().toString(day, dateFormat(QLocale()))));
 }
 
 void DayController::skip(QDate day, bool isSkipped)

@@ -13,7 +13,7 @@ class PageArea;
 class ResultMessage;
 struct MainWindowActions;
 
-/// Carries out the commands for whole days of the open tracker: the grid of past days, and checking and
+/// Carries out the commands for whole days: the grid of past days, and checking and
 /// skipping a day of a habit. Lives on the GUI thread.
 class DayController final : public QObject
 {
@@ -32,8 +32,11 @@ private:
     Tracker currentTracker() const;
     Result<QList<Entry>> entriesIn(const Tracker &tracker, const DateRange &days, int limit) const;
     void openGrid();
-    void check(QDate day);
-    void uncheck(QDate day);
+    void setChecked(const Tracker &tracker, QDate day, bool isChecked,
+                    const std::optional<QString> &label = {});
+    void check(const Tracker &tracker, QDate day, const QString &label);
+    void uncheck(const Tracker &tracker, QDate day, const std::optional<QString> &label);
+    QDate today() const;
     void skip(QDate day, bool isSkipped);
 
     EntryStore &m_store;

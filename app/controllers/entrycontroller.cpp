@@ -288,9 +288,9 @@ void EntryController::addFromOverview(const CheckedEntry &entry)
     OverviewPage &page = *m_pages.overviewPage();
     if (!reportIfFailed(store().addEntry(entry), page))
         return;
-    m_message.clear();
     page.entryAdded();
-    m_undoKeys.routeToWindow();
+    m_message.showUndoable(
+        tr("Added an entry to %1.").arg(m_state.trackers().forId(entry.fields().trackerId).title()));
 }
 
 void EntryController::openEditor(const Entry &entry)

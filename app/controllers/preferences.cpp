@@ -11,6 +11,7 @@ constexpr QLatin1StringView languageKey("window/language");
 constexpr QLatin1StringView windowStateGroup("arrangement/");
 constexpr QLatin1StringView declinedLocalEntriesKey("accounts/kept-apart");
 constexpr QLatin1StringView workOfflineKey("sync/work-offline");
+constexpr QLatin1StringView reminderOfferKey("reminders/offer-answered");
 
 } // namespace
 
@@ -62,6 +63,10 @@ void Preferences::setShownReminders(const QStringList &marks)
 {
     m_settings.setValue(shownRemindersKey, marks);
 }
+
+bool Preferences::isReminderOfferAnswered() const { return m_settings.value(reminderOfferKey).toBool(); }
+
+void Preferences::setReminderOfferAnswered() { m_settings.setValue(reminderOfferKey, true); }
 
 bool Preferences::isWorkingOffline() const { return m_settings.value(workOfflineKey).toBool(); }
 

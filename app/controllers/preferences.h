@@ -33,9 +33,14 @@ public:
     qint64 declinedLocalEntryCount() const;
     void setDeclinedLocalEntryCount(qint64 count);
 
-    /// Returns the marks with which ReminderScheduler remembers dismissed reminders across restarts.
+    /// Returns the marks with which ReminderScheduler remembers skipped and postponed reminders across
+    /// restarts.
     QStringList shownReminders() const;
     void setShownReminders(const QStringList &marks);
+
+    /// Returns true if the user has answered the offer to keep Daybook running for reminders.
+    bool isReminderOfferAnswered() const;
+    void setReminderOfferAnswered();
 
     bool isWorkingOffline() const;
     /// Writes the setting to disk immediately, so that it survives a crash. Fails with StoreReadOnly.

@@ -37,13 +37,13 @@ void RecurrenceController::run(DueItemList::Command command, const QList<DueItem
 {
     const auto count = static_cast<int>(items.size());
     switch (command) {
-    case DueItemList::Command::Add: return add(items);
+    case DueItemList::Command::AddEntries: return add(items);
     case DueItemList::Command::EditAndAdd: return editAndAdd(items.first());
     case DueItemList::Command::UseSimilar:
         return m_entries.applyUndoable(
             count, [items](EntryStore &store) { return store.useSimilarEntries(items); },
             tr("The existing entry now counts as the recurring entry."));
-    case DueItemList::Command::Skip:
+    case DueItemList::Command::SkipEntries:
         return m_entries.applyUndoable(
             count, [items](EntryStore &store) { return store.skipDueItems(items); },
             tr("%Ln entry(s) skipped.", nullptr, count));
@@ -58,9 +58,8 @@ void RecurrenceController::add(const QList<DueItem> &items)
         const Tracker tracker = m_state.trackers().forId(item.entry.trackerId);
         const auto entry = checkEntry(item.entry, tracker);
         if (!entry)
-            return m_message.showWarning(
-                tr("A due entry no longer fits “%1” (%2). Choose Edit and Add, or skip it.")
-                    .arg(tracker.title(), entry.error().detail));
+            return m_message.showWarning(tr("A due entry no longer fits “%1” (%2). Choose Edit, or skip it.")
+                                             .arg(tracker.title(), entry.error().detail));
         entries += *entry;
         fields += entry->fields();
     }

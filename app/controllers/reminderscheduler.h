@@ -3,7 +3,7 @@
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
 
-#include <DaybookSync/RecordSource>
+#include <DaybookSync/Account>
 
 #include <QObject>
 
@@ -11,59 +11,44 @@ namespace daybook {
 
 class Preferences;
 
-/// Decides which trackers to remind the user of.
-///
-/// A reminder stays until it is done or dismissed, also across days and restarts. See "Reminders" in
-/// trackers.md. The scheduler has no timer; the owner calls check().
+/// Applies dueReminder() to the trackers of one account, and remembers the times that the user has skipped or
+/// postponed on this device. The scheduler has no timer; the owner calls check().
 class ReminderScheduler final : public QObject
 {
     Q_OBJECT
 
 public:
-    /// \p clock and \p preferences must outlive the scheduler.
-    ReminderScheduler(const Clock &clock, Preferences &preferences, QObject *parent = nullptr);
+    static constexpr std::chrono::minutes snoozeDuration{30};
 
-    /// Withdraws the reminder and removes the trackers. \p entries is not owned, and is null if no account is
-    /// open.
-    void setAccount(AccountId account, const RecordSource *entries);
+    /// \p clock and \p preferences must outlive the scheduler.
+    ReminderScheduler(const Clock &clock, Preferences &preferences, AccountId account,
+                      QObject *parent = nullptr);
+
     void setTrackers(const TrackerList &trackers, int dayStartHour);
-    /// Sets the progress toward the goals. A tracker with a goal is not due before it has a summary.
+    /// Sets the recent entries and the progress. A tracker is not due before it has a summary.
     void setSummaries(const TrackerSummaries &summaries) { m_summaries = summaries; }
-    /// Shows the reminders that have become due, and withdraws those that are no longer due.
+
+    /// Emits remindersChanged() if a reminder has become due, or is no longer due.
     void check();
-    /// Records that the user has closed the reminder, so that it returns only at its next time.
-    void dismiss();
+    void skip(const DueReminder &reminder);   ///< hides \p reminder; the next time reminds again
+    void snooze(const DueReminder &reminder); ///< hides \p reminder for snoozeDuration
 
 Q_SIGNALS:
-    /// Replaces the reminder. \p text is empty if there is none. \p trackerId is the first tracker that it
-    /// names.
-    void reminderChanged(const QString &text, const daybook::RecordId &trackerId);
+    void remindersChanged(const QList<daybook::DueReminder> &reminders); ///< oldest first
 
 private:
-    /// One of the times of a reminder on one day.
-    struct Slot
-    {
-        QDate day;
-        QList<int> minutes;  ///< all times of that day since its start, in ascending order
-        qsizetype index = 0; ///< in `minutes`
-
-        qint64 number() const { return day.toJulianDay() * 24 * 60 + minutes[index]; }
-    };
-
-    int minuteOf(QTime time) const;
-    std::optional<Slot> latestSlot(const Tracker &tracker, const OffsetDateTime &now) const;
-    bool isDone(const Tracker &tracker, const Slot &slot, QDate today) const;
-    QString markPrefix(const Tracker &tracker) const;
-    void setMark(const Tracker &tracker, qint64 slotNumber);
+    QString markPrefix(const RecordId &trackerId) const;
+    QString markOf(const DueReminder &reminder) const;
+    bool isHidden(const DueReminder &reminder) const;
+    void hide(const DueReminder &reminder, const QString &mark);
 
     const Clock &m_clock;
     Preferences &m_preferences;
     AccountId m_account;
-    const RecordSource *m_entries = nullptr;
-    QList<Tracker> m_trackers; ///< only the trackers with an active reminder
+    QList<Tracker> m_trackers; ///< only those with a reminder
     int m_dayStartHour = 0;
     TrackerSummaries m_summaries;
-    QMap<RecordId, qint64> m_shown; ///< the Slot::number() by tracker
+    QList<DueReminder> m_due;
 };
 
 } // namespace daybook

@@ -6,7 +6,9 @@
 #include "models/store/entrystore.h"
 #include "ui/actions/mainwindowactions.h"
 #include "ui/backup/backupfolderedit.h"
+#include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/desktopintegration.h"
+#include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/accountstate.h"
 #include "ui/presentation/errortext.h"
 
@@ -16,18 +18,47 @@ namespace daybook {
 
 SettingsController::SettingsController(QString dataFolder, EntryStore &store,
                                        const MainWindowActions &actions, const AccountState &state,
-                                       DesktopIntegration &desktop, QWidget &window, Preferences &preferences,
+                                       DesktopIntegration &desktop, BannerArea &banners,
+                                       ResultMessage &message, QWidget &window, Preferences &preferences,
                                        BackupScheduler &backups, QObject *parent)
     : QObject(parent),
       m_dataFolder(std::move(dataFolder)),
       m_store(store),
       m_state(state),
       m_desktop(desktop),
+      m_banners(banners),
+      m_message(message),
       m_window(window),
       m_preferences(preferences),
       m_backups(backups)
 {
     connect(actions.settings, &QAction::triggered, this, &SettingsController::openDialog);
+    connect(&state, &AccountState::trackersChanged, this, &SettingsController::updateReminderOffer);
+
+    connect(&banners, &BannerArea::reminderOfferAnswered, this, &SettingsController::answerReminderOffer);
+}
+
+void SettingsController::updateReminderOffer()
+{
+    const auto reminds = [](const Tracker &tracker) { return tracker.reminder && tracker.isActive(); };
+    const bool isOpen = !m_preferences.isReminderOfferAnswered() && !m_state.status().isTemporaryProfile;
+    m_banners.setReminderOfferVisible(isOpen && std::ranges::any_of(m_state.trackers().listed(), reminds));
+}
+
+void SettingsController::answerReminderOffer(bool isAccepted)
+{
+    if (isAccepted) {
+        m_desktop.setOptions({.showsNotifications = true, .keepsRunning = true});
+        if (const auto saved = setStartsAtLogin(m_dataFolder, true); !saved)
+            return m_message.showError(loginErrorText(saved.error()));
+    }
+    m_preferences.setReminderOfferAnswered();
+    updateReminderOffer();
+}
+
+QString SettingsController::loginErrorText(const Error &error)
+{
+    return tr("The start at login could not be changed. Check that you can write to %1.").arg(error.detail);
 }
 
 void SettingsController::openDialog()
@@ -65,8 +96,7 @@ void SettingsController::saveDeviceSettings(const DeviceSettings &settings)
     if (m_state.status().isTemporaryProfile)
         return;
     if (const auto saved = setStartsAtLogin(m_dataFolder, settings.startsAtLogin); !saved)
-        m_dialog->showError(tr("The start at login could not be changed. Check that you can write to %1.")
-                                .arg(saved.error().detail));
+        m_dialog->showError(loginErrorText(saved.error()));
 }
 
 void SettingsController::saveAccountSettings(const AccountSettings &settings)

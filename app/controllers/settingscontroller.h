@@ -9,9 +9,11 @@ namespace daybook {
 
 class AccountState;
 class BackupScheduler;
+class BannerArea;
 class DesktopIntegration;
 class EntryStore;
 class Preferences;
+class ResultMessage;
 struct MainWindowActions;
 
 /// Opens the Settings dialog, and stores and applies the settings of the device and of one account. Lives on
@@ -23,8 +25,9 @@ class SettingsController final : public QObject
 public:
     /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
     SettingsController(QString dataFolder, EntryStore &store, const MainWindowActions &actions,
-                       const AccountState &state, DesktopIntegration &desktop, QWidget &window,
-                       Preferences &preferences, BackupScheduler &backups, QObject *parent = nullptr);
+                       const AccountState &state, DesktopIntegration &desktop, BannerArea &banners,
+                       ResultMessage &message, QWidget &window, Preferences &preferences,
+                       BackupScheduler &backups, QObject *parent = nullptr);
 
 Q_SIGNALS:
     void accountSettingsSaved();
@@ -32,6 +35,9 @@ Q_SIGNALS:
     void storeFailed(const daybook::Error &error);
 
 private:
+    void updateReminderOffer();
+    void answerReminderOffer(bool isAccepted);
+    static QString loginErrorText(const Error &error);
     void openDialog();
     void saveDeviceSettings(const DeviceSettings &settings);
     void saveAccountSettings(const AccountSettings &settings);
@@ -40,6 +46,8 @@ private:
     EntryStore &m_store;
     const AccountState &m_state;
     DesktopIntegration &m_desktop;
+    BannerArea &m_banners;
+    ResultMessage &m_message;
     QWidget &m_window;
     Preferences &m_preferences;
     BackupScheduler &m_backups;

@@ -36,7 +36,7 @@ TrackerController::TrackerController(AccountSession &session, AccountState &stat
       m_window(window),
       m_entries(entries),
       m_loader(session.store().handle()),
-      m_reminders(m_clock, preferences)
+      m_reminders(m_clock, preferences, session.account().id)
 {
     EntryPage *page = &pages.entryPage();
     connect(page, &EntryPage::statisticsRequested, &m_loader, &StatisticsLoader::setRequest);
@@ -51,7 +51,9 @@ TrackerController::TrackerController(AccountSession &session, AccountState &stat
     connect(&m_minuteTimer, &QTimer::timeout, this, &TrackerController::checkTime);
     connectCommands();
 
-    m_reminders.setAccount(session.account().id, &session.store());
+    connect(&m_reminders, &ReminderScheduler::remindersChanged, &state, &AccountState::setDueReminders);
+    connect(&pages, &PageArea::reminderSkipped, &m_reminders, &ReminderScheduler::skip);
+    connect(&pages, &PageArea::reminderPostponed, &m_reminders, &ReminderScheduler::snooze);
     readTrackers();
     m_today = state.calendar().dayAt(m_clock.now());
     m_minuteTimer.setSingleShot(true);

@@ -36,7 +36,6 @@ public:
 
     /// Updates the window's trackers and calendar without waiting for the background load.
     void readTrackers();
-    ReminderScheduler &reminders() { return m_reminders; }
 
 Q_SIGNALS:
     /// Emitted after the window has shown \p error, so that the application can offer recovery.

@@ -31,7 +31,8 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_recurrences(m_session.store(), m_window.windowActions(), m_window.state(), m_window.pages(),
                     m_window.message(), m_window, m_entries),
       m_settings(services.paths.path(), m_session.store(), m_window.windowActions(), m_window.state(),
-                 m_window.desktop(), m_window, services.preferences, services.backups),
+                 m_window.desktop(), m_window.banners(), m_window.message(), m_window, services.preferences,
+                 services.backups),
       m_importExport(services.paths, m_session, m_window.windowActions(), m_window.state(), m_window.pages(),
                      m_window.undoKeys(), m_window.leaveConfirmation(), m_window.message(), m_window),
       m_reports(m_session.store(), m_window.windowActions(), m_window.pages(), m_window.message(), m_window),
@@ -92,9 +93,10 @@ void Workspace::connectWindow()
     connect(&m_secondDevice, &SecondDevice::stateChanged, confirmation,
             &LeaveConfirmation::dismissIfOutdated);
 
-    ReminderScheduler *reminders = &m_trackers.reminders();
-    connect(reminders, &ReminderScheduler::reminderChanged, &m_window, &MainWindow::setReminder);
-    connect(&m_window.banners(), &BannerArea::reminderDismissed, reminders, &ReminderScheduler::dismiss);
+    connect(&m_window.pages(), &PageArea::sampleDataRequested, this, [this] {
+        if (const auto opened = m_sampleWindow.open(); !opened)
+            m_window.message().showError(opened.error());
+    });
 
     const auto connectInspector = [this] { m_inspector.setInspector(m_window.inspector()); };
     if (m_window.hasInspector())

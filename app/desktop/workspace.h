@@ -15,6 +15,7 @@
 #include "app/controllers/reportcontroller.h"
 #include "app/controllers/settingscontroller.h"
 #include "app/controllers/trackercontroller.h"
+#include "app/desktop/samplewindow.h"
 #include "app/desktop/seconddevice.h"
 
 #include <QObject>
@@ -97,6 +98,7 @@ private:
     SignOutController m_signOut;
     InspectorController m_inspector;
     SecondDevice m_secondDevice;
+    SampleWindow m_sampleWindow;
 };
 
 } // namespace daybook

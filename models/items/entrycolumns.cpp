@@ -110,8 +110,11 @@ EntryColumns::EntryColumns(TrackerList trackers, const std::optional<RecordId> &
         for (TrackerField &field : m_fields)
             field.name = m_tracker->uniqueNameOf(field);
         for (const CalculatedField &field : m_tracker->shownCalculatedFields()) {
+            const Calculator calculator(*m_tracker, field.key);
+            if (calculator.usesOdometer())
+                continue;
             m_fields += field.toField();
-            m_calculators.insert(field.key, Calculator(*m_tracker, field.key));
+            m_calculators.insert(field.key, calculator);
         }
     }
 }

@@ -39,6 +39,7 @@ Reading CalculatedReadings::calculate(Reading reading) const
     if (const auto result = m_calculator.evaluate(values, reading.recordedAt.date()))
         millionths = std::llround(*result * 1e6);
     reading.values = {millionths};
+    reading.isIncomplete = !millionths && !values.isEmpty() && reading.inconvertible.isEmpty();
     return reading;
 }
 

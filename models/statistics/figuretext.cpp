@@ -3,6 +3,8 @@
 #include "models/calendar/datepattern.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/valuetext.h"
+#include "sync/internal/dateformat.h"
+#include "sync/internal/textsearch.h"
 
 #include <QCoreApplication>
 
@@ -14,7 +16,6 @@ namespace daybook {
 
 namespace {
 
-constexpr int maxFigures = 5; ///< a further figure is shown only if it is important
 constexpr int maxFigureDecimals = 3;
 
 /// Provides the translation context.
@@ -268,14 +269,72 @@ QString goalDistanceText(const TrackerField &field, const GoalProgress &progress
         .arg(quantityText(field, formatRounded(field, remaining, locale), locale));
 }
 
-/// Names the direction from the start to the current value, or to the goal if the value has not changed.
+/// Names the direction from the start to the current value.
 QString goalDirectionText(const TrackerField &field, const GoalProgress &progress)
 {
-    const Rational &end = progress.current == progress.start ? progress.goal : progress.current;
-    const bool isDown = end < progress.start;
+    const bool isDown = progress.current < progress.start;
     if (dimensionOf(field.unit) == Dimension::Mass)
         return isDown ? FigureText::tr("Lost") : FigureText::tr("Gained");
     return isDown ? FigureText::tr("Down") : FigureText::tr("Up");
+}
+
+bool hasBudget(const TrackerField &field) { return field.upperLimit() && !field.lowerLimit(); }
+
+/// Returns the part of the budget of \p field that \p total leaves. It is negative if the budget is exceeded.
+Rational budgetLeft(const TrackerField &field, const Rational &total)
+{
+    return field.upperLimit().value_or(Rational()) - total * field.targetFactor();
+}
+
+/// Formats the primary values of \p reading with their unit.
+QString readingText(const Tracker &tracker, const Reading &reading, const QLocale &locale)
+{
+    const QList<TrackerField> fields = headlineFields(tracker);
+    QStringList numbers;
+    for (const TrackerField &field : fields) {
+        const std::optional<qint64> steps = reading.values.value(numbers.size());
+        const Rational value = fromSteps(field, steps.value_or(0));
+        if (!steps)
+            numbers.append(QString());
+        else if (field.type == FieldType::CheckMark || field.type == FieldType::Rating)
+            numbers.append(formatValue(field, value, locale));
+        else if (tracker.calculatedField(field.key))
+            numbers.append(formatRounded(field, value, locale));
+        else
+            numbers.append(formatExact(field, value, locale));
+    }
+    return numbers.join(QString()).isEmpty() ? unknownFigure() : joinValues(fields, numbers, locale);
+}
+
+/// Names the month \p month of a meter, such as `this month` or `December`.
+QString meterMonthName(const Bucket &month, QDate today, const QLocale &locale)
+{
+    if (month.period.range.contains(today))
+        return FigureText::tr("this month");
+    return bucketName({month.period, month.period.range}, today, locale);
+}
+
+/// Returns the number of the \p doses of one day, such as `1 of 2`.
+QString doseCountText(const Settlement &doses, const QLocale &locale)
+{
+    const qint64 planned = doses.times.size();
+    const qint64 settled = std::ranges::count_if(
+        doses.times, [](const ReminderTime &time) { return time.settledBy.has_value(); });
+    const qint64 others = doses.others.size();
+    if (planned == 0)
+        return FigureText::tr("%Ln dose(s)", nullptr, pluralCount(others));
+    const QString text = FigureText::tr("%1 of %2").arg(locale.toString(settled), locale.toString(planned));
+    //: %1 is a text such as "1 of 2".
+    return others == 0 ? text : FigureText::tr("%1, %Ln extra", nullptr, pluralCount(others)).arg(text);
+}
+
+/// Lists the times of the \p doses of one day, such as `08:00 ✓ · 20:00`.
+QString doseTimesText(const Settlement &doses, const QLocale &locale)
+{
+    QStringList parts;
+    for (const ReminderTime &time : doses.times)
+        parts += locale.toString(time.time, timeFormat(locale)) + (time.settledBy ? u"\u00a0✓"_s : QString());
+    return parts.join(u" · "_s);
 }
 
 /// Creates the figures for one TrackerStatistics.
@@ -290,66 +349,189 @@ public:
     {
     }
 
+    /// Returns the figures, of which some may have no value.
+    QList<Figure> figures() const
+    {
+        if (m_statistics.doses)
+            return doseFigures(*m_statistics.doses);
+        return isAveraged(m_tracker.kind) ? measurementFigures() : totalFigures();
+    }
+
+private:
     QList<Figure> measurementFigures() const
     {
-        QList<Figure> figures{mean(u"average"_s, FigureText::tr("Average"), m_statistics.overall)};
-        figures << calculated();
+        const bool isEconomy = !m_statistics.relatedTotals.isEmpty();
+        const Figure average = mean(u"average"_s, FigureText::tr("Average"), m_statistics.overall);
+        QList<Figure> figures = labelMeans();
+        if (isEconomy)
+            return figures << average << latest() << relatedTotals();
+
+        figures << latest();
+        // With one reading, all of these figures would repeat it.
+        const bool hasSeveral = m_statistics.overall.fields.first().count > 1;
+        if (hasSeveral && m_tracker.subject() != Subject::Glucose)
+            figures << trend();
         if (m_statistics.goal)
-            figures << trend() << goalFigures(*m_statistics.goal);
-        else if (hasMorningAndEvening(m_statistics))
+            figures << goalFigures(*m_statistics.goal);
+        figures << calculated();
+        if (hasSeveral)
+            figures << average;
+        if (hasSeveral && hasMorningAndEvening(m_statistics) && m_statistics.labels.size() < 2)
             figures << mean(u"morning"_s, FigureText::tr("Morning"), m_statistics.dayPart(DayPart::Morning))
                     << mean(u"evening"_s, FigureText::tr("Evening"), m_statistics.dayPart(DayPart::Evening));
-        else
-            figures << trend() << range();
-        if (figures.size() > maxFigures)
-            figures.remove(2);
         if (targetFieldIndex(m_tracker)) {
             const TargetCounts &counts = m_statistics.readingsInTarget;
             figures << shareInTarget(counts, m_locale.toString(counts.total()));
         }
-        if (m_statistics.previous && figures.size() < maxFigures)
+        if (hasSeveral && headlineFields(m_tracker).size() == 1 && m_fields.first().type != FieldType::Rating)
+            figures << range();
+        if (m_statistics.previous)
             figures << change(*m_statistics.previous, &FieldStatistics::mean, FigureText::tr("Change"));
         return figures;
     }
 
     QList<Figure> totalFigures() const
     {
-        const bool isMeter = m_tracker.kind == TrackerKind::Meter;
-        const auto flow = cashFlowOf(m_tracker, m_statistics.overall);
-        QString title = FigureText::tr("Total");
-        if (isMeter)
-            title = FigureText::tr("Consumption");
-        else if (flow)
-            title = FigureText::tr("Spending");
-        QList<Figure> figures{total(u"total"_s, title, m_statistics.overall)};
-        figures << calculated() << costFigures();
+        const auto index = targetFieldIndex(m_tracker);
+        const bool isTargetPeriod = index && m_statistics.period.unit == m_tracker.targetPeriod;
+        const bool leadsWithBudget = isTargetPeriod && m_tracker.subject() == Subject::Money;
+        const bool isHabit = m_tracker.isHabit();
+        QList<Figure> figures;
         if (!m_statistics.irregularReadings.isEmpty())
             figures << fallingReading();
-        bool hasStreak = false;
-        if (const auto index = targetFieldIndex(m_tracker)) {
-            const TargetCounts &counts = m_statistics.periodsInTarget;
-            if (m_statistics.period.unit == m_tracker.targetPeriod)
-                figures << targetProgress(*index);
-            else if (counts.total() > 0)
-                figures << shareInTarget(counts, periodCountText(m_tracker.targetPeriod, counts.total()));
-            hasStreak = m_fields[*index].hasPositiveMinimum();
-        }
-        if (flow)
-            figures << cashFigures(*flow);
-        else if (hasStreak)
+        if (isHabit && index)
             figures << streak();
-        else if (figures.size() < maxFigures)
-            figures << dailyAverage();
-        if (const auto &previous = m_statistics.previous; previous && figures.size() < maxFigures) {
-            if (figures.size() + 2 <= maxFigures)
-                figures << total(u"previous"_s, bucketName(*previous, m_statistics.today, m_locale),
-                                 *previous);
+        if (leadsWithBudget)
+            figures << targetProgress(*index);
+        if (m_statistics.latestMonth)
+            figures << monthFigures(*m_statistics.latestMonth);
+        figures << total(u"total"_s, totalTitle(), m_statistics.overall) << calculated() << costFigures();
+
+        const TargetCounts &counts = m_statistics.periodsInTarget;
+        if (isTargetPeriod && !leadsWithBudget)
+            figures << targetProgress(*index);
+        else if (index && !isTargetPeriod)
+            figures << shareInTarget(counts, periodCountText(m_tracker.targetPeriod, counts.total()));
+        if (isHabit)
+            return figures;
+        if (const auto flow = cashFlowOf(m_tracker, m_statistics.overall); flow && flow->income.sign() != 0)
+            figures << cashFigures(*flow);
+        if (index && m_fields[*index].hasPositiveMinimum())
+            figures << streak();
+        if (const auto &previous = m_statistics.previous)
             figures << changeOfTotal(*previous);
+        figures << dailyAverage();
+        if (const auto &previous = m_statistics.previous)
+            figures << total(u"previous"_s, bucketName(*previous, m_statistics.today, m_locale), *previous);
+        return figures;
+    }
+
+    QString totalTitle() const
+    {
+        if (m_tracker.kind == TrackerKind::Meter)
+            return m_fields.first().key == carfield::odometer ? FigureText::tr("Distance")
+                                                              : FigureText::tr("Consumption");
+        if (m_fields.first().type == FieldType::CheckMark)
+            return FigureText::tr("Days checked");
+        return m_tracker.subject() == Subject::Money && m_fields.first().spendingSign != 0
+                   ? FigureText::tr("Spending")
+                   : FigureText::tr("Total");
+    }
+
+    QList<Figure> doseFigures(const Settlement &doses) const
+    {
+        const QDate today = m_statistics.today;
+        QList<EntryTime> taken = doses.others;
+        for (const ReminderTime &time : doses.times) {
+            if (time.settledBy)
+                taken += *time.settledBy;
+        }
+        QList<Figure> figures;
+        if (m_statistics.doseDays.contains(today)) {
+            const Settlement own = doses.onDay(today, m_statistics.calendar.dayStartHour());
+            figures.append({u"dosesToday"_s, FigureText::tr("Today"), doseCountText(own, m_locale),
+                            doseTimesText(own, m_locale)});
+        }
+        if (taken.isEmpty())
+            return figures;
+        const EntryTime last = *std::max_element(taken.cbegin(), taken.cend());
+        figures.append({u"lastDose"_s, FigureText::tr("Last dose"), entryAgeText(last, today, m_locale)});
+        figures.append({u"doses"_s, FigureText::tr("Doses"), m_locale.toString(taken.size()),
+                        shortDayRange(m_statistics.doseDays, m_locale)});
+        return figures;
+    }
+
+    /// Returns the last reading of the period that is not in the future.
+    Figure latest() const
+    {
+        const QDate today = m_statistics.today;
+        const auto dayOf = [this](const Reading &reading) {
+            return m_statistics.calendar.dayOf(reading.recordedAt);
+        };
+        const auto reading =
+            std::find_if(m_statistics.points.crbegin(), m_statistics.points.crend(),
+                         [&](const Reading &point) { return point.values.front() && dayOf(point) <= today; });
+        if (reading == m_statistics.points.crend())
+            return {u"latest"_s, {}, unknownFigure()};
+        QString title = FigureText::tr("Latest");
+        if (dayOf(*reading) == today && m_tracker.subject() == Subject::Sleep)
+            title = FigureText::tr("Last night");
+        else if (dayOf(*reading) == today && m_tracker.subject() == Subject::Mood)
+            title = FigureText::tr("Today");
+        return {u"latest"_s, title, readingText(m_tracker, *reading, m_locale),
+                entryAgeText(reading->recordedAt, today, m_locale)};
+    }
+
+    /// Returns the means of the most frequent labels, the lowest first.
+    QList<Figure> labelMeans() const
+    {
+        constexpr qsizetype maxLabels = 3;
+        QList<LabelTotal> labels = m_statistics.labels;
+        labels.removeIf([](const LabelTotal &label) { return label.label.isEmpty(); });
+        std::ranges::stable_sort(labels, std::greater(), &LabelTotal::count);
+        labels.resize(std::min(labels.size(), maxLabels));
+        std::ranges::stable_sort(labels, {}, &LabelTotal::mean);
+        QList<Figure> figures;
+        for (const LabelTotal &label : std::as_const(labels))
+            figures.append({u"label"_s, label.label,
+                            roundedQuantity(m_fields.first(), label.mean.value_or(Rational())),
+                            FigureText::tr("mean of %Ln reading(s)", nullptr, pluralCount(label.count))});
+        return figures;
+    }
+
+    QList<Figure> relatedTotals() const
+    {
+        QList<Figure> figures;
+        for (const auto &[field, sum] : m_statistics.relatedTotals) {
+            const bool isOdometer = field.key == carfield::odometer;
+            figures.append({u"related"_s, isOdometer ? FigureText::tr("Distance") : field.name,
+                            isOdometer ? roundedQuantity(field, sum) : exactQuantity(field, sum, m_locale),
+                            FigureText::tr("for this period")});
         }
         return figures;
     }
 
-private:
+    QList<Figure> monthFigures(const Bucket &month) const
+    {
+        const bool isCurrent = month.period.range.contains(m_statistics.today);
+        const QString name = meterMonthName(month, m_statistics.today, m_locale);
+        Figure use = total(u"month"_s, isCurrent ? FigureText::tr("This month") : name, month);
+        if (month.range != month.period.range)
+            use.detail =
+                FigureText::tr("until %1").arg(dateText(month.range.to, m_statistics.today, m_locale));
+        if (!month.cost)
+            return {use};
+        return {use,
+                {u"monthCost"_s, FigureText::tr("Cost"), formatCost(*month.cost, m_locale),
+                 month.cost->lacksPrice ? FigureText::tr("some prices are missing") : name,
+                 month.cost->lacksPrice}};
+    }
+
+    QString roundedQuantity(const TrackerField &field, const Rational &value) const
+    {
+        return quantityText(field, formatRounded(field, value, m_locale), m_locale);
+    }
+
     /// Returns the number for a field, or an empty string if it is unknown.
     using FieldFormatter = std::function<QString(const TrackerField &field, qsizetype index)>;
 
@@ -389,9 +571,9 @@ private:
         if (!m_statistics.calculated)
             return {};
         const TrackerField field = fields.first().toField();
-        return {{u"calculated"_s, field.name,
-                 quantityText(field, formatRounded(field, *m_statistics.calculated, m_locale), m_locale),
-                 FigureText::tr("for this period")}};
+        return {{u"calculated"_s, field.name, roundedQuantity(field, *m_statistics.calculated),
+                 m_tracker.subject() == Subject::Weight ? FigureText::tr("at the latest reading")
+                                                        : FigureText::tr("for this period")}};
     }
 
     QList<Figure> goalFigures(const GoalProgress &progress) const
@@ -399,25 +581,22 @@ private:
         const TrackerField &field = m_fields.first();
         const Rational change = progress.current - progress.start;
         const QString since = dateText(progress.startDay, m_statistics.today, m_locale);
-        Figure rate{u"rate"_s, FigureText::tr("Per week"), unknownFigure(),
-                    FigureText::tr("after the first week")};
-        if (const auto perWeek = progress.changePerWeek()) {
-            rate.value =
-                quantityText(field, formatChange(m_tracker.kind, field, *perWeek, {}, m_locale), m_locale);
-            rate.detail = FigureText::tr("since %1").arg(since);
-        }
-        return {
-            {u"progress"_s, goalDirectionText(field, progress),
-             quantityText(field,
-                          formatMagnitude(field, change, roundedDecimals(field, progress.start), m_locale),
-                          m_locale),
-             //: The first and the latest reading
-             FigureText::tr("from %1 to %2")
-                 .arg(formatExact(field, progress.start, m_locale),
-                      exactQuantity(field, progress.current, m_locale))},
+        QList<Figure> figures{
             {u"goal"_s, FigureText::tr("Goal: %1").arg(exactQuantity(field, progress.goal, m_locale)),
-             formatPercentage(progress.percentage(), m_locale), goalDistanceText(field, progress, m_locale)},
-            rate};
+             formatPercentage(progress.percentage(), m_locale), goalDistanceText(field, progress, m_locale)}};
+        if (change.sign() != 0)
+            figures.append(
+                {u"progress"_s, goalDirectionText(field, progress),
+                 quantityText(
+                     field, formatMagnitude(field, change, roundedDecimals(field, progress.start), m_locale),
+                     m_locale),
+                 FigureText::tr("since %1").arg(since)});
+        if (const auto perWeek = progress.changePerWeek())
+            figures.append(
+                {u"rate"_s, FigureText::tr("Per week"),
+                 quantityText(field, formatChange(m_tracker.kind, field, *perWeek, {}, m_locale), m_locale),
+                 FigureText::tr("since %1").arg(since)});
+        return figures;
     }
 
     QList<Figure> cashFigures(const CashFlow &flow) const
@@ -440,7 +619,7 @@ private:
         QList<Figure> figures;
         if (const auto &cost = m_statistics.overall.cost)
             figures.append({u"cost"_s, FigureText::tr("Cost"), formatCost(*cost, m_locale),
-                            detail(*cost, FigureText::tr("with standing charge")), cost->lacksPrice});
+                            detail(*cost, FigureText::tr("for this period")), cost->lacksPrice});
         if (const auto &forecast = m_statistics.forecast) {
             const QString amount =
                 withUnit(formatNumber({}, forecast->total, 0, m_locale), forecast->currency, m_locale);
@@ -452,25 +631,41 @@ private:
         return figures;
     }
 
+    /// Returns the 7-day average on the day of the last entry, where the line in the chart ends.
     Figure trend() const
     {
         Figure figure{u"trend"_s, FigureText::tr("7-day average"), unknownFigure()};
-        QList<MovingAverage> averages = m_statistics.averages.value(0);
-        // End at the last entry, like the line in the chart.
-        if (!m_statistics.points.isEmpty()) {
-            const QDate lastDay = m_statistics.calendar.dayOf(m_statistics.points.last().recordedAt);
-            while (averages.size() > 1 && averages.last().day > lastDay)
-                averages.removeLast();
-        }
-        if (averages.isEmpty())
+        if (m_statistics.points.isEmpty())
             return figure;
+        const QDate lastDay = m_statistics.calendar.dayOf(m_statistics.points.last().recordedAt);
+        const auto averageOn = [this](qsizetype field, QDate day) -> std::optional<Rational> {
+            const QList<MovingAverage> averages = m_statistics.averages.value(field);
+            const auto next = std::ranges::upper_bound(averages, day, std::less(), &MovingAverage::day);
+            const bool isNear =
+                next != averages.begin() && std::prev(next)->day.daysTo(day) < m_statistics.averageStep;
+            return isNear ? std::optional(std::prev(next)->value) : std::nullopt;
+        };
+        const auto current = averageOn(0, lastDay);
+        if (!current)
+            return figure;
+        figure.value = headline([&](const TrackerField &field, qsizetype index) {
+            const auto average = averageOn(index, lastDay);
+            return average ? formatRounded(field, *average, m_locale) : QString();
+        });
+
         const TrackerField &field = m_fields.first();
-        const MovingAverage &latest = averages.last();
-        figure.value = quantityText(field, formatRounded(field, latest.value, m_locale), m_locale);
-        if (field.hasTarget())
-            figure.detail = targetDistanceText(field, latest.value, m_locale);
+        const auto weekBefore = averageOn(0, lastDay.addDays(-7));
+        const bool isCurrent = lastDay.daysTo(m_statistics.today) <= 1;
+        if (isCurrent && weekBefore && m_tracker.subject() == Subject::Weight)
+            figure.detail =
+                FigureText::tr("%1 in a week")
+                    .arg(quantityText(field,
+                                      formatChange(m_tracker.kind, field, *current, *weekBefore, m_locale),
+                                      m_locale));
+        else if (isCurrent && field.hasTarget() && headlineFields(m_tracker).size() == 1)
+            figure.detail = targetDistanceText(field, *current, m_locale);
         else
-            figure.detail = ageText(latest.day, m_statistics.today, m_locale);
+            figure.detail = FigureText::tr("until %1").arg(dateText(lastDay, m_statistics.today, m_locale));
         return figure;
     }
 
@@ -488,8 +683,10 @@ private:
 
     Figure shareInTarget(const TargetCounts &counts, const QString &totalText) const
     {
+        const QString withinLimit =
+            m_tracker.isHabitToAvoid() ? FigureText::tr("Days without") : FigureText::tr("Within budget");
         Figure figure{u"inTarget"_s,
-                      textForTarget(m_tracker, {.budget = FigureText::tr("Within budget"),
+                      textForTarget(m_tracker, {.budget = withinLimit,
                                                 .goal = FigureText::tr("Goal reached"),
                                                 .range = FigureText::tr("In range")}),
                       unknownFigure()};
@@ -507,7 +704,7 @@ private:
         const QString name = bucketName(previous, m_statistics.today, m_locale);
         // A meter can have a consumption without readings in the period.
         if (previous.count == 0 && (m_tracker.kind != TrackerKind::Meter || !previous.fields.first().total))
-            return {u"change"_s, title, unknownFigure(), FigureText::tr("no entries in %1").arg(name)};
+            return {u"change"_s, title, unknownFigure()};
         const QString value = headline([&](const TrackerField &field, qsizetype index) {
             const std::optional<Rational> &current = m_statistics.overall.fields[index].*member;
             const std::optional<Rational> &before = previous.fields[index].*member;
@@ -516,8 +713,8 @@ private:
             return formatChange(m_tracker.kind, field, *current, *before, m_locale);
         });
         if (m_tracker.kind == TrackerKind::Meter && previous.isPartial)
-            return {u"change"_s, title, value, FigureText::tr("compared with part of %1").arg(name)};
-        return {u"change"_s, title, value, FigureText::tr("compared with %1").arg(name)};
+            return {u"change"_s, title, value, FigureText::tr("vs. part of %1").arg(name)};
+        return {u"change"_s, title, value, FigureText::tr("vs. %1").arg(name)};
     }
 
     /// A running or partly covered period is not comparable with the total of a whole period.
@@ -535,12 +732,13 @@ private:
             const std::optional<Rational> &total = bucket.fields[index].total;
             return total ? formatTotal(m_tracker.kind, field, *total, m_locale) : QString();
         });
+        if (m_fields.first().type == FieldType::CheckMark)
+            return {id, title, value, FigureText::tr("for this period")};
         if (m_tracker.kind == TrackerKind::Amount) {
             const qint64 count = m_tracker.hasIncome() ? bucket.fields.first().count : bucket.count;
             return {id, title, value, FigureText::tr("%Ln entry(s)", nullptr, pluralCount(count))};
         }
-        if (!bucket.fields.first().total)
-            return {id, title, value, FigureText::tr("not enough readings")};
+
         if (bucket.isPartial)
             return {id, title, value, FigureText::tr("partly covered by readings")};
         return {id, title, value, readingCountText(bucket.count)};
@@ -555,6 +753,8 @@ private:
                                                 .range = FigureText::tr("Range")}),
                       unknownFigure(), targetText(field, m_locale)};
         const std::optional<Rational> &total = m_statistics.overall.fields[index].total;
+        if (hasBudget(field) && m_tracker.subject() == Subject::Money)
+            return budget(field, total.value_or(Rational()));
         if (!total)
             return figure;
         if (const auto limit = targetLimit(field); limit && limit->sign() > 0) {
@@ -568,12 +768,23 @@ private:
         return figure;
     }
 
+    Figure budget(const TrackerField &field, const Rational &total) const
+    {
+        const Rational left = budgetLeft(field, total + m_statistics.dueTotal);
+        const QString limit = exactQuantity(field, field.upperLimit().value_or(Rational()), m_locale);
+        const QString detail = m_statistics.dueTotal.sign() == 0 ? FigureText::tr("budget: %1")
+                                                                 : FigureText::tr("of %1, after due items");
+        return {u"target"_s, left.sign() < 0 ? FigureText::tr("Over budget") : FigureText::tr("Left"),
+                exactQuantity(field, left.abs(), m_locale), detail.arg(limit), left.sign() < 0};
+    }
+
     Figure streak() const
     {
         const Streak streak = m_statistics.streak.value_or(Streak());
+        const QString best = periodCountText(streak.bestUnit.value_or(m_tracker.targetPeriod), streak.best);
         return {u"streak"_s, FigureText::tr("Streak"),
                 periodCountText(m_tracker.targetPeriod, streak.current),
-                FigureText::tr("best: %1").arg(periodCountText(m_tracker.targetPeriod, streak.best))};
+                streak.best > 0 ? FigureText::tr("best: %1").arg(best) : QString()};
     }
 
     Figure dailyAverage() const
@@ -606,60 +817,103 @@ private:
     QLocale m_locale;
 };
 
-/// Sets `value`, `when`, `line` and `target` from the latest reading.
-void describeLatest(SummaryText &text, const Tracker &tracker, const Reading &latest, const QLocale &locale)
+SummaryText summaryOf(const QString &value, const QString &when, const QString &target = {})
 {
-    const QList<TrackerField> fields = headlineFields(tracker);
-    QStringList numbers;
-    std::optional<int> comparison;
-    for (const TrackerField &field : fields) {
-        const std::optional<qint64> steps = latest.values.value(numbers.size());
-        const Rational value = fromSteps(field, steps.value_or(0));
-        const bool isSymbol = field.type == FieldType::CheckMark || field.type == FieldType::Rating;
-        if (!steps)
-            numbers.append(QString());
-        else if (isSymbol)
-            numbers.append(formatValue(field, value, locale));
-        else
-            numbers.append(formatExact(field, value, locale));
-        if (steps && field.hasTarget() && isAveraged(tracker.kind) && comparison.value_or(0) == 0) {
-            comparison = field.compareWithTarget(value);
-            text.target = targetDistanceText(field, value, locale);
-        }
-    }
-    constexpr int maxNoteLength = 40;
-    if (tracker.isJournal() && !latest.note.isEmpty())
-        text.value = latest.note.simplified().left(maxNoteLength);
-    else if (latest.hasValues() && !numbers.join(QString()).isEmpty())
-        text.value = joinValues(fields, numbers, locale);
-    else
-        text.value = unknownFigure();
-    text.when = text.lastEntry;
-    text.line = text.value + u" \u00b7 "_s + text.when;
+    return {value, when, value + u" \u00b7 "_s + when, target};
 }
 
-/// Sets `value`, `when`, `line` and `target` from the total of \p summary.
-void describeTotal(SummaryText &text, const Tracker &tracker, const TrackerSummary &summary,
-                   const QLocale &locale)
+SummaryText latestSummary(const Tracker &tracker, const TrackerSummary &summary, const Reading &latest,
+                          const QLocale &locale)
+{
+    SummaryText text =
+        summaryOf(readingText(tracker, latest, locale), ageText(summary.latestDay, summary.today, locale));
+    for (qsizetype index = 0; const TrackerField &field : headlineFields(tracker)) {
+        const std::optional<qint64> steps = latest.values.value(index++);
+        if (!steps || !field.hasTarget() || !isAveraged(tracker.kind))
+            continue;
+        text.target = targetDistanceText(field, fromSteps(field, *steps), locale);
+        if (field.compareWithTarget(fromSteps(field, *steps)) != 0)
+            break;
+    }
+    if (summary.goal)
+        text.target = goalDistanceText(tracker.visibleFields().constFirst(), *summary.goal, locale);
+    return text;
+}
+
+SummaryText totalSummary(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale)
 {
     const Rational total = summary.total.value_or(Rational());
     const TrackerField field = tracker.visibleFields().at(targetFieldIndex(tracker).value_or(0));
     const QString number = formatTotal(tracker.kind, field, total, locale);
-    if (field.hasPositiveMinimum()) {
-        const QString minimum = exactQuantity(field, field.lowerLimit().value_or(Rational()), locale);
-        text.value = FigureText::tr("%1 of %2").arg(number, minimum);
-    } else {
-        text.value = quantityText(field, number, locale);
+    SummaryText text{quantityText(field, number, locale), runningPeriodText(summary.period)};
+    if (field.hasPositiveMinimum())
+        text.value = FigureText::tr("%1 of %2")
+                         .arg(number, exactQuantity(field, field.lowerLimit().value_or(Rational()), locale));
+    if (field.hasTarget())
+        text.target = targetProgressText(tracker.kind, field, total, summary.dueTotal, locale);
+    if (hasBudget(field) && tracker.subject() == Subject::Money) {
+        const Rational left = budgetLeft(field, total + summary.dueTotal);
+        const QString spent = exactQuantity(field, total * field.targetFactor(), locale);
+        text.value = (left.sign() < 0 ? FigureText::tr("%1 over") : FigureText::tr("%1 left"))
+                         .arg(exactQuantity(field, left.abs(), locale));
+        text.target = FigureText::tr("%1 spent").arg(spent);
+        if (summary.dueTotal.sign() != 0)
+            text.target =
+                FigureText::tr("%1 spent, %2 due")
+                    .arg(spent, exactQuantity(field, summary.dueTotal * field.targetFactor(), locale));
     }
-    text.when = runningPeriodText(summary.period);
     if (summary.omittedCount > 0)
         //: %1 is a period, such as "this month".
         text.when = FigureText::tr("%1, without %Ln value(s)", nullptr, pluralCount(summary.omittedCount))
                         .arg(text.when);
     //: A total and its period, such as "186 kWh this month".
     text.line = FigureText::tr("%1 %2", "total and period").arg(text.value, text.when);
-    if (field.hasTarget())
-        text.target = targetProgressText(tracker.kind, field, total, summary.dueTotal, locale);
+    if (summary.targetComparison < 0 && tracker.isExcused(summary.today))
+        text.line = text.target = FigureText::tr("day off");
+    else if (summary.streak > 0)
+        text.target +=
+            u" \u00b7 "_s +
+            FigureText::tr("Streak: %1").arg(periodCountText(tracker.targetPeriod, summary.streak));
+    return text;
+}
+
+SummaryText habitSummary(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale)
+{
+    const QString streak = periodCountText(tracker.targetPeriod, summary.streak);
+    if (tracker.isHabitToAvoid())
+        return summaryOf(streak, FigureText::tr("without it"));
+    SummaryText text = totalSummary(tracker, summary, locale);
+    if (!targetFieldIndex(tracker))
+        return text;
+    const bool isYesOrNo = tracker.visibleFields().constFirst().type == FieldType::CheckMark;
+    if (isYesOrNo && tracker.targetPeriod == PeriodUnit::Day && !tracker.isExcused(summary.today))
+        text.line = summary.targetComparison < 0 || !summary.total ? FigureText::tr("not done yet")
+                                                                   : FigureText::tr("done today");
+    return {FigureText::tr("Streak: %1").arg(streak), text.line, text.line};
+}
+
+SummaryText meterSummary(const Tracker &tracker, const TrackerSummary &summary, const Bucket &month,
+                         const QLocale &locale)
+{
+    const TrackerField field = tracker.visibleFields().constFirst();
+    const QString use = formatRounded(field, month.fields.first().total.value_or(Rational()), locale);
+    SummaryText text =
+        summaryOf(quantityText(field, use, locale), meterMonthName(month, summary.today, locale));
+    if (month.cost && !month.cost->lacksPrice)
+        text.target = formatCost(*month.cost, locale);
+    text.when = FigureText::tr("%1 · last reading %2")
+                    .arg(text.when, ageText(summary.latestDay, summary.today, locale));
+    return text;
+}
+
+SummaryText doseSummary(const TrackerSummary &summary, const Settlement &doses, const QLocale &locale)
+{
+    SummaryText text =
+        summaryOf(doseCountText(doses, locale), FigureText::tr("today"), doseTimesText(doses, locale));
+    if (summary.lastEntry)
+        text.when =
+            FigureText::tr("last dose %1").arg(entryAgeText(*summary.lastEntry, summary.today, locale));
+    return text;
 }
 
 QString limitsText(const TrackerField &field, const QString &unit, const QLocale &locale)
@@ -682,13 +936,20 @@ QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale 
 {
     if (statistics.overall.fields.isEmpty())
         return {};
-    const FigureBuilder builder(statistics, locale);
-    return isAveraged(statistics.tracker.kind) ? builder.measurementFigures() : builder.totalFigures();
+    QList<Figure> figures = FigureBuilder(statistics, locale).figures();
+    figures.removeIf([](const Figure &figure) { return figure.value == unknownFigure(); });
+    return figures;
 }
 
 QString omissionText(const Tracker &tracker, const Omission &omission, const QLocale &locale)
 {
-    if (const CalculatedField *calculated = tracker.calculatedField(omission.fieldKey))
+    const CalculatedField *calculated = tracker.calculatedField(omission.fieldKey);
+    if (calculated && omission.kind == Omission::Kind::Incomplete)
+        return FigureText::tr(
+                   "The total of “%1” leaves out %Ln entry(s) for which the formula has no result.", nullptr,
+                   pluralCount(omission.count))
+            .arg(calculated->name);
+    if (calculated)
         return FigureText::tr("“%1” cannot be calculated. %2")
             .arg(calculated->name, Calculator(tracker, calculated->key).problem());
     const TrackerField *field = tracker.field(omission.fieldKey);
@@ -700,6 +961,7 @@ QString omissionText(const Tracker &tracker, const Omission &omission, const QLo
     switch (omission.kind) {
     case Omission::Kind::Values:
     case Omission::Kind::Formula:
+    case Omission::Kind::Incomplete:
         text =
             FigureText::tr("The figures leave out %Ln value(s) of “%1” whose unit cannot be converted (%2).",
                            nullptr, count);
@@ -739,24 +1001,33 @@ bool hasMorningAndEvening(const TrackerStatistics &statistics)
 
 SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary, const QLocale &locale)
 {
-    const TrackerView tracker(definition);
-    SummaryText text{unknownFigure()};
-    if (!summary.latest) {
-        text.when = text.line = FigureText::tr("No entries yet");
-        return text;
-    }
-    text.lastEntry = ageText(summary.latestDay, summary.today, locale);
+    const TrackerView tracker(definition, TrackerView::leadingKeyOf(definition));
+    const auto withoutValue = [](const QString &text) { return SummaryText{unknownFigure(), text, text}; };
+    if (summary.doses)
+        return doseSummary(summary, *summary.doses, locale);
+    if (tracker.isHabit())
+        return habitSummary(tracker, summary, locale);
+    if (!summary.latest)
+        return withoutValue(FigureText::tr("No entries yet"));
+    // A note is private, so it never appears outside its page.
+    if (const QString age = ageText(summary.latestDay, summary.today, locale);
+        tracker.isJournal() || (!summary.latest->hasValues() && !summary.total))
+        return withoutValue(FigureText::tr("last entry %1").arg(age));
+    if (summary.latestMonth && !(summary.total && targetFieldIndex(tracker)))
+        return meterSummary(tracker, summary, *summary.latestMonth, locale);
     if (summary.total)
-        describeTotal(text, tracker, summary, locale);
-    else
-        describeLatest(text, tracker, *summary.latest, locale);
-    if (summary.goal)
-        text.target = goalDistanceText(tracker.visibleFields().constFirst(), *summary.goal, locale);
-    if (summary.targetComparison < 0 && tracker.isExcused(summary.today))
-        text.line = text.target = FigureText::tr("day off");
-    if (summary.streak > 0)
-        text.streak = FigureText::tr("Streak: %1").arg(periodCountText(tracker.targetPeriod, summary.streak));
-    return text;
+        return totalSummary(tracker, summary, locale);
+    return latestSummary(tracker, summary, *summary.latest, locale);
+}
+
+QString entryAgeText(const EntryTime &recordedAt, QDate today, const QLocale &locale)
+{
+    const QString day = ageText(recordedAt.date(), today, locale);
+    if (!recordedAt.time() || recordedAt.date().daysTo(today) > 1)
+        return day;
+    //: A day and a time, such as "yesterday, 08:44"
+    return FigureText::tr("%1, %2").arg(
+        day, locale.toString(recordedAt.time()->wallClock().time(), timeFormat(locale)));
 }
 
 QString periodText(const Period &period, const QLocale &locale)

@@ -7,20 +7,24 @@ namespace daybook {
 /// The translated text of one summary tile.
 struct Figure
 {
-    /// Untranslated. Measurements: `average`, `morning`, `evening`, `trend`, `range`, `inTarget`, `change`,
-    /// `progress`, `goal`, `rate`. Amounts and meters: `total`, `target`, `inTarget`, `streak`,
-    /// `dailyAverage`, `previous`, `change`, `fallingReading`, `income`, `balance`, `cost`, `forecast`. Both:
-    /// `calculated`.
+    /// Untranslated. Measurements: `latest`, `average`, `label`, `morning`, `evening`, `trend`, `range`,
+    /// `progress`,
+    /// `goal`, `rate`, `related`. Amounts and meters: `total`, `target`, `streak`, `dailyAverage`,
+    /// `previous`, `fallingReading`, `income`, `balance`, `month`, `monthCost`, `cost`, `forecast`,
+    /// `dosesToday`, `lastDose`, `doses`. Both: `calculated`, `inTarget`, `change`.
     QString id;
     QString title = {};
-    QString value = {}; ///< a dash if it is unknown
+    QString value = {};
     QString detail = {};
     bool isWarning = false; ///< a maximum is exceeded, or a meter reading needs correction
 
     bool operator==(const Figure &) const = default;
 };
 
-/// Returns three to six figures that suit the tracker's kind and data, the most important first.
+/// The most figures that a page or a report shows.
+constexpr qsizetype maxShownFigures = 6;
+
+/// Returns the figures that suit the tracker's subject and have a value, the most important first.
 QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale = {});
 
 /// Returns a sentence that names \p omission, which belongs to \p tracker or to a view of it.
@@ -36,12 +40,13 @@ struct SummaryText
     QString value;       ///< such as `124/79 mmHg`, `€842.30` or `2 of 3`; a dash if there are no entries
     QString when = {};   ///< such as `today`, `3 days ago` or `this month`
     QString line = {};   ///< both in one line for the sidebar, such as `124/79 mmHg · today`
-    QString target = {}; ///< such as `€157.70 left of €1,000.00` or `2.3 kg above target`; can be empty
-    QString streak = {}; ///< such as `Streak: 3 days`; can be empty
-    QString lastEntry = {}; ///< the age of the latest entry, such as `yesterday`; empty if there is none
+    QString target = {}; ///< such as `€842.30 spent` or `2.3 kg to go`; can be empty
 };
 
 SummaryText summaryText(const Tracker &tracker, const TrackerSummary &summary, const QLocale &locale = {});
+
+/// Returns the day and the time of an entry, such as `yesterday, 08:44`.
+QString entryAgeText(const EntryTime &recordedAt, QDate today, const QLocale &locale = {});
 
 /// Returns a title such as `December 2026`, `2026`, `Dec 21 – Dec 27, 2026` or `All Time`.
 QString periodText(const Period &period, const QLocale &locale = {});

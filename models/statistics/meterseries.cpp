@@ -248,8 +248,10 @@ std::optional<Cost> MeterSeries::cost(const DateRange &days, const UsageFunction
             }
             const int daysPerCharge = tariff->period == PeriodUnit::Day ? 1 : part.from.daysInMonth();
             const Rational periods(part.dayCount(), daysPerCharge);
-            cost.total = cost.total + total * conversion->factor * tariff->price +
-                         tariff->standingCharge * periods * coverage;
+            cost.total =
+                cost.total +
+                total * conversion->factor * tariff->kilowattHours.value_or(Rational(1)) * tariff->price +
+                tariff->standingCharge * periods * coverage;
             isKnown = true;
         }
     }
@@ -261,25 +263,52 @@ std::optional<Cost> MeterSeries::cost(const DateRange &days, const UsageFunction
     return isKnown ? std::optional(cost) : std::nullopt;
 }
 
+/// Returns true if the readings of \p field around \p days are near enough to each other to show the season.
+bool MeterSeries::showsSeason(size_t field, const DateRange &days) const
+{
+    constexpr std::chrono::days maxInterval(100); // Some meters are read once a quarter.
+    const Curve &curve = m_curves[field];
+    const auto next = firstPointFrom(curve, m_calendar.startOf(days.from.addDays(days.dayCount() / 2)));
+    return next != curve.begin() && next != curve.end() && next->increase &&
+           next->at - std::prev(next)->at <= maxInterval;
+}
+
 std::optional<Cost> MeterSeries::forecast(QDate today) const
 {
-    constexpr int minCoveredDays = 7;
-    const DateRange lastYear = Period::lastDays(365, today).range;
-    return cost(m_calendar.period(PeriodUnit::Year, today).range, [&](size_t field, const DateRange &days) {
-        const Usage recent = usage(field, lastYear);
-        const Rational coveredDays = recent.coverage * Rational(lastYear.dayCount());
-        if (coveredDays < Rational(minCoveredDays))
-            return Usage();
-        // The same days of the previous year have the same season.
+    bool isComplete = true;
+    const auto estimate = [&](size_t field, const DateRange &days) {
+        const Usage known = usage(field, days);
+        if (known.coverage == Rational(1) || m_curves[field].empty())
+            return known;
         const DateRange earlierDays{days.from.addYears(-1), days.to.addYears(-1)};
         const Usage earlier = usage(field, earlierDays);
-        Rational perDay = recent.total / coveredDays;
-        if (earlier.coverage == Rational(1))
-            perDay = earlier.total / Rational(earlierDays.dayCount());
-        const Usage known = usage(field, days);
+        if (!showsSeason(field, earlierDays) || earlier.coverage.sign() == 0) {
+            isComplete = false;
+            return known;
+        }
+        const Rational perDay = earlier.total / (earlier.coverage * Rational(earlierDays.dayCount()));
         return Usage{known.total + perDay * Rational(days.dayCount()) * (Rational(1) - known.coverage),
                      Rational(1)};
-    });
+    };
+    const std::optional<Cost> year = cost(m_calendar.period(PeriodUnit::Year, today).range, estimate);
+    return isComplete ? year : std::nullopt;
+}
+
+std::optional<Bucket> MeterSeries::latestMonth(QDate today) const
+{
+    const Curve &curve = m_curves.front();
+    const auto end = firstPointFrom(curve, m_calendar.startOf(today.addDays(1)));
+    if (end == curve.begin())
+        return {};
+    // A reading on the first day completes the previous month, and says little about the new one.
+    const QDate lastDay = m_calendar.dayAt(std::prev(end)->at);
+    Period month = m_calendar.period(PeriodUnit::Month, lastDay.addDays(-1));
+    if (!bucket(month.range).fields.constFirst().total)
+        month = m_calendar.period(PeriodUnit::Month, lastDay);
+    Bucket latest = bucket(month.range);
+    latest.period = month;
+    latest.range.to = std::min(month.range.to, lastDay);
+    return latest.fields.constFirst().total ? std::optional(latest) : std::nullopt;
 }
 
 QList<MeterSeries::Irregularity> MeterSeries::irregularities(const DateRange &days, qsizetype limit) const

@@ -30,6 +30,9 @@ public:
 
     /// Estimates the cost of the calendar year of \p today. See "Costs" in statistics.md.
     std::optional<Cost> forecast(QDate today) const;
+    /// Returns the last month up to \p today for which the consumption is known. Its Bucket::range ends with
+    /// the last reading.
+    std::optional<Bucket> latestMonth(QDate today) const;
 
     /// Returns the tariffs of \p days that a Cost leaves out.
     QList<Omission> omittedTariffs(const DateRange &days) const;
@@ -69,6 +72,7 @@ private:
     void accumulate(size_t field);
     Usage usage(size_t field, const DateRange &days) const;
     QString currency() const;
+    bool showsSeason(size_t field, const DateRange &days) const;
     std::optional<Cost> cost(const DateRange &days, const UsageFunction &usageOf) const;
 
     std::vector<Curve> m_curves; ///< by field

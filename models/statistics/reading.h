@@ -33,6 +33,8 @@ struct Reading
     QString note = {};
     QList<double> inputs = {}; ///< of a calculated value, in steps; see Calculator::inputs()
     QList<InconvertibleValue> inconvertible = {}; ///< these values are empty in `values`
+    bool isIncomplete =
+        false; ///< a calculated value has no result, although the entry has some of its inputs
 
     bool hasValues() const { return std::ranges::any_of(values, &std::optional<qint64>::has_value); }
 
@@ -61,7 +63,8 @@ public:
     /// Calls \p visit for the readings whose EntryTime::date() is in \p dates, in \p order of
     /// EntryTime::sortKey().
     ///
-    /// For speed, the readings may lack `id` and `note`, and also `label` unless the tracker is an amount.
+    /// For speed, the readings may lack `id` and `note`, and also `label` unless the tracker
+    /// hasLabelFigures().
     virtual Result<void> scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit) = 0;
     /// Returns the complete readings for \p keys, in the same order.
     virtual Result<QList<Reading>> readings(const QList<qint64> &keys) = 0;

@@ -225,8 +225,9 @@ DateRange wholeTargetPeriods(const DateRange &days, const Tracker &tracker, cons
 class Breakdown
 {
 public:
-    Breakdown(TrackerKind kind, std::vector<FieldScale> scales, int dayStartHour)
-        : m_kind(kind),
+    Breakdown(const TrackerView &tracker, std::vector<FieldScale> scales, int dayStartHour)
+        : m_kind(tracker.kind),
+          m_hasLabels(hasLabelFigures(tracker)),
           m_scales(std::move(scales)),
           m_dayStartHour(dayStartHour)
     {
@@ -237,11 +238,11 @@ public:
     {
         for (const InconvertibleValue &value : reading.inconvertible)
             addOmission(m_omissions, {Omission::Kind::Values, value.fieldKey, value.unit});
+        if (reading.isIncomplete && m_kind == TrackerKind::Amount)
+            addOmission(m_omissions, {Omission::Kind::Incomplete, m_scales.front().field().key});
         if (isAveraged(m_kind))
             addMeasurement(reading);
-        else if (const auto &value = reading.values.front();
-                 value && m_kind == TrackerKind::Amount &&
-                 m_scales.front().field().type != FieldType::CheckMark)
+        if (const auto &value = reading.values.front(); value && m_hasLabels)
             m_labels[reading.label].add(*value);
     }
 
@@ -305,8 +306,11 @@ private:
             tally.add(m_labels.value(label));
         }
         QList<LabelTotal> totals;
-        for (const auto &[spelling, tally] : std::as_const(groups))
+        for (const auto &[spelling, tally] : std::as_const(groups)) {
             totals.append({spelling, tally.count, tally.sum.dividedBy(m_scales.front().stepsPerUnit())});
+            if (isAveraged(m_kind))
+                totals.last().mean = tally.mean(m_scales.front());
+        }
         const TrackerField &field = m_scales.front().field();
         const bool isNegativeSpending = field.spendingSign < 0 && !field.isIncome;
         const Rational sign(isNegativeSpending ? -1 : 1);
@@ -324,6 +328,7 @@ private:
     }
 
     TrackerKind m_kind;
+    bool m_hasLabels;
     std::vector<FieldScale> m_scales;
     int m_dayStartHour;
     std::array<std::vector<Tally>, 3> m_dayParts;
@@ -357,6 +362,31 @@ void addMovingAverages(TrackerStatistics &statistics, const DailySeries &series,
     }
 }
 
+/// Replaces the best of \p streak if a longer one had a target with another period.
+void addEarlierBestStreak(Streak &streak, const TrackerStatistics &statistics, const Series &series,
+                          const DateRange &history)
+{
+    const auto daysOf = [](PeriodUnit unit, int count) {
+        return count * QList{1, 7, 30}.at(static_cast<int>(unit));
+    };
+    const PeriodUnit current = statistics.tracker.targetPeriod;
+    Tracker earlier = statistics.tracker;
+    const QList<Target> targets =
+        earlier.visibleFields().at(targetFieldIndex(earlier).value_or(0)).targetHistory;
+    for (const PeriodUnit unit : {PeriodUnit::Day, PeriodUnit::Week, PeriodUnit::Month}) {
+        if (unit == current || targets.size() < 2 || std::ranges::count(targets, unit, &Target::period) == 0)
+            continue;
+        earlier.targetPeriod = unit;
+        const int best = streakOf(targetOutcomes(series, earlier, statistics.calendar, recentDaysOf(history)),
+                                  statistics.today)
+                             .best;
+        if (daysOf(unit, best) > daysOf(streak.bestUnit.value_or(current), streak.best)) {
+            streak.best = best;
+            streak.bestUnit = unit;
+        }
+    }
+}
+
 /// \p history lasts from the first entry to today.
 void addTargetPeriods(TrackerStatistics &statistics, const Series &series, const DateRange &history)
 {
@@ -364,6 +394,7 @@ void addTargetPeriods(TrackerStatistics &statistics, const Series &series, const
         return targetOutcomes(series, statistics.tracker, statistics.calendar, recentDaysOf(days));
     };
     statistics.streak = streakOf(outcomesOf(history), statistics.today);
+    addEarlierBestStreak(*statistics.streak, statistics, series, history);
     const DateRange &requested = statistics.period.range;
     for (const TargetOutcome &outcome : outcomesOf(commonDays(history, statistics.overall.range))) {
         if (outcome.comparison && requested.contains(outcome.days.from) &&
@@ -376,6 +407,11 @@ void addTargetPeriods(TrackerStatistics &statistics, const Series &series, const
 HabitDay::State habitStateOn(QDate day, const Rational &total, const Tracker &tracker,
                              const TrackerField &field, const DateRange &history)
 {
+    if (tracker.isHabitToAvoid() && total.sign() > 0)
+        return HabitDay::Missed;
+    if (tracker.isHabitToAvoid())
+        return day >= history.from && day < history.to ? HabitDay::Done : HabitDay::Open;
+
     const bool isDaily = field.hasPositiveMinimum() && targetUnitOn(day, tracker, field) == PeriodUnit::Day;
     const bool isBegun = total.sign() > 0;
     if (isBegun && (!isDaily || field.compareWithTarget(total) >= 0))
@@ -388,41 +424,109 @@ HabitDay::State habitStateOn(QDate day, const Rational &total, const Tracker &tr
     return wasDue ? HabitDay::Missed : HabitDay::Open;
 }
 
-void addHabitDays(TrackerStatistics &statistics, const Series &series, const DateRange &history)
+QMap<QDate, HabitDay> habitDaysOf(const DateRange &days, const Tracker &tracker, const Series &series,
+                                  const DateRange &history)
 {
-    const Tracker &tracker = statistics.tracker;
     const TrackerField current = tracker.visibleFields().constFirst();
-    for (QDate day = statistics.overall.range.from; day <= statistics.overall.range.to;
-         day = day.addDays(1)) {
+    const bool isAvoided = tracker.isHabitToAvoid();
+    QMap<QDate, HabitDay> habitDays;
+    for (QDate day = days.from; day <= days.to; day = day.addDays(1)) {
         const Rational total = series.bucket({day, day}).fields.constFirst().total.value_or(Rational());
-        statistics.habitDays[day] = {habitStateOn(day, total, tracker, current.asOf(day), history), total};
+        const HabitDay::State state = habitStateOn(day, total, tracker, current.asOf(day), history);
+        habitDays[day] = {state, total, state == (isAvoided ? HabitDay::Missed : HabitDay::Done)};
     }
+    return habitDays;
+}
+
+/// Returns the days from the first entry or the start of \p tracker to \p today.
+DateRange historyOf(const Tracker &tracker, QDate firstDay, QDate today)
+{
+    return {tracker.startDay.isValid() ? std::min(tracker.startDay, firstDay) : firstDay, today};
+}
+
+/// Returns the times of up to \p limit of the newest entries of \p dates that can settle a reminder, oldest
+/// first. These are the entries with a value, unless the tracker has none of its own.
+Result<QList<EntryTime>> settlingEntries(ReadingSource &entries, const TrackerView &tracker,
+                                         const DateRange &dates, qsizetype limit)
+{
+    const bool needsValue =
+        !tracker.isJournal() && !tracker.calculatedField(tracker.visibleFields().constFirst().key);
+    const auto counts = [&tracker](const std::optional<qint64> &value) {
+        return value && (*value != 0 || tracker.kind != TrackerKind::Amount);
+    };
+    QList<EntryTime> times;
+    TRY(entries.scan(dates, Qt::DescendingOrder, [&](const Reading &reading) {
+        if (!needsValue || std::ranges::any_of(reading.values, counts) || !reading.inconvertible.isEmpty())
+            times.prepend(reading.recordedAt);
+        return times.size() < limit;
+    }));
+    return times;
+}
+
+Result<void> addDoses(TrackerStatistics &statistics, ReadingSource &entries)
+{
+    constexpr int maxDoses = 5000;
+    const Tracker &tracker = statistics.tracker;
+    const QDate lastDay = std::min(statistics.overall.range.to, statistics.today);
+    const DateRange days =
+        commonDays(statistics.overall.range, Period::lastDays(TrackerStatistics::maxDoseDays, lastDay).range);
+    TRY_ASSIGN(const QList<EntryTime> doses, settlingEntries(entries, statistics.tracker,
+                                                             {days.from.addDays(-Reminder::maxGapDays),
+                                                              days.to.addDays(Reminder::maxGapDays)},
+                                                             maxDoses));
+    statistics.doseDays = days;
+    statistics.doses = tracker.reminder.value_or(Reminder())
+                           .settle(days, doses, statistics.calendar.dayStartHour(), tracker.skippedDays);
+    return {};
+}
+
+/// Returns the first reading with a primary value in \p order among those of \p days up to \p latest.
+Result<std::optional<Reading>> findValue(ReadingSource &source, const Calendar &calendar,
+                                         const DateRange &days, Qt::SortOrder order,
+                                         Instant latest = Instant::max())
+{
+    std::optional<Reading> found;
+    TRY(source.scan(datesFor(days), order, [&](const Reading &reading) {
+        if (reading.values.front() && days.contains(calendar.dayOf(reading.recordedAt)) &&
+            calendar.instantOf(reading.recordedAt) <= latest)
+            found = reading;
+        return !found;
+    }));
+    return found;
 }
 
 /// Returns the progress of the first field at the end of \p lastDay, or no value without a goal or a reading.
+/// See "Goals" in statistics.md.
 Result<std::optional<GoalProgress>> findGoalProgress(ReadingSource &source, const Tracker &tracker,
                                                      const Calendar &calendar, QDate lastDay)
 {
+    constexpr int maxStartAgeDays = 30;
     const TrackerField field = tracker.visibleFields().constFirst();
     std::optional<GoalProgress> progress;
     const Goal goal = field.goal(lastDay).value_or(Goal());
     const std::optional<Rational> goalValue = field.toDisplay(goal.value);
     if (!goalValue || !isAveraged(tracker.kind))
         return progress;
-    const DateRange days{goal.from, lastDay};
-    for (const Qt::SortOrder order : {Qt::AscendingOrder, Qt::DescendingOrder}) {
-        TRY(source.scan(datesFor(days), order, [&](const Reading &reading) {
-            const QDate day = calendar.dayOf(reading.recordedAt);
-            if (!reading.values.front() || !days.contains(day))
-                return true;
-            const Rational value = fromSteps(field, *reading.values.front());
-            if (!progress)
-                progress = {day, value, day, value, *goalValue};
-            progress->currentDay = day;
-            progress->current = value;
-            return false;
-        }));
+    TRY_ASSIGN(const auto current, findValue(source, calendar, {{}, lastDay}, Qt::DescendingOrder));
+    if (!current)
+        return progress;
+    const QDate currentDay = calendar.dayOf(current->recordedAt);
+
+    std::optional<Reading> start;
+    if (goal.setAt) {
+        TRY_ASSIGN(start, findValue(source, calendar, {goal.from.addDays(-maxStartAgeDays), goal.from},
+                                    Qt::DescendingOrder, *goal.setAt));
     }
+    if (!start) {
+        const QDate from = goal.from.isValid() ? goal.from : currentDay.addYears(-1);
+        TRY_ASSIGN(start, findValue(source, calendar, {from, lastDay}, Qt::AscendingOrder));
+    }
+    const auto valueOf = [&field](const Reading &reading) {
+        return fromSteps(field, reading.values.front().value_or(0));
+    };
+    if (start)
+        progress = {calendar.dayOf(start->recordedAt), valueOf(*start), currentDay, valueOf(*current),
+                    *goalValue};
     return progress;
 }
 
@@ -463,7 +567,7 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
     const Period lastPoint = calendar.period(std::min(tracker.targetPeriod, PeriodUnit::Week), today);
     TRY_ASSIGN(const auto first, findOutermostReading(source, Qt::AscendingOrder, tracker, calendar));
     const QDate firstDay = first ? first->day : today;
-    const DateRange history{std::min(firstDay, today), today};
+    const DateRange history = historyOf(tracker, std::min(firstDay, today), today);
     const auto series = createSeries(tracker, calendar, history);
     const qsizetype index = targetFieldIndex(tracker).value_or(0);
     const TrackerField field = tracker.visibleFields().at(index);
@@ -489,7 +593,11 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
         if (const auto limit = targetLimit(field); limit && limit->sign() > 0)
             summary.progress = (*summary.total * field.targetFactor() / *limit).toDouble();
     }
-    if (field.hasPositiveMinimum()) {
+    if (tracker.isHabit())
+        summary.habitDays = habitDaysOf(Period::lastDays(7, today).range, tracker, *series, history);
+    if (tracker.kind == TrackerKind::Meter)
+        summary.latestMonth = static_cast<const MeterSeries &>(*series).latestMonth(today);
+    if (field.hasPositiveMinimum() || tracker.isHabitToAvoid()) {
         TRY_ASSIGN(summary.streak, readCurrentStreak(source, tracker, calendar, history));
     }
     return {};
@@ -603,6 +711,13 @@ std::optional<CashFlow> cashFlowOf(const Tracker &tracker, const Bucket &bucket)
     return flow;
 }
 
+bool hasLabelFigures(const TrackerView &tracker)
+{
+    if (tracker.kind == TrackerKind::Amount)
+        return tracker.visibleFields().constFirst().type != FieldType::CheckMark;
+    return tracker.subject() == Subject::Glucose;
+}
+
 Rational fromSteps(const TrackerField &field, qint64 steps)
 {
     return Rational(steps, FieldScale::stepsPerUnit(field));
@@ -660,7 +775,9 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
     TRY_ASSIGN(const auto foundLast, findOutermostReading(source, Qt::DescendingOrder, tracker, calendar));
     const OutermostReading first = foundFirst.value_or(OutermostReading{today, today});
     const OutermostReading last = foundLast.value_or(first);
-    const DateRange days = boundedRange(period.range, {first.day, last.day});
+    const DateRange history = historyOf(tracker, first.day, today);
+    const DateRange days = boundedRange(
+        period.range, {history.from, tracker.startDay.isValid() ? std::max(today, last.day) : last.day});
     if (days.from > days.to)
         return Error{ErrorKind::InvalidArgument, u"the period ends before it starts"_s};
 
@@ -677,7 +794,6 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
             u"the period has more than %1 %2s; choose a shorter period or a larger unit"_s.arg(
                 QString::number(TrackerStatistics::maxBuckets), periodUnitName(statistics.bucketUnit))};
 
-    const DateRange history{first.day, today};
     const bool hasTargetPeriods = !isAveraged(tracker.kind) && targetFieldIndex(tracker);
     DateRange neededDays{days.from.addDays(-6), days.to}; // The 7-day average needs the preceding days.
     if (period.range.isBounded())
@@ -688,7 +804,7 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
     const auto series = createSeries(tracker, calendar, history);
     Downsampler downsampler(clockOf(std::max(first.at, EntryTime(days.from.addDays(-1)))),
                             clockOf(std::min(last.at, EntryTime(datesFor(days).to))));
-    Breakdown breakdown(tracker.kind, series->scales(), calendar.dayStartHour());
+    Breakdown breakdown(tracker, series->scales(), calendar.dayStartHour());
     TRY(series->read(source, neededDays, days, [&](const Reading &reading) {
         if (reading.hasValues())
             downsampler.add(reading);
@@ -704,7 +820,7 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
         addPreviousPeriod(statistics, *series);
     if (hasTargetPeriods) {
         const DateRange noDays{today.addDays(1), today};
-        addTargetPeriods(statistics, *series, foundFirst ? history : noDays);
+        addTargetPeriods(statistics, *series, foundFirst || tracker.startDay.isValid() ? history : noDays);
     }
     if (isAveraged(tracker.kind))
         addMovingAverages(statistics, static_cast<const DailySeries &>(*series), {first.day, last.day});
@@ -712,12 +828,16 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
     TRY_ASSIGN(statistics.goal, findGoalProgress(source, tracker, calendar, lastGoalDay));
     addFieldOmissions(statistics);
     if (tracker.isHabit() && days.dayCount() <= TrackerStatistics::maxHabitDays)
-        addHabitDays(statistics, *series, history);
+        statistics.habitDays = habitDaysOf(days, tracker, *series, history);
+    if (tracker.subject() == Subject::Medication)
+        TRY(addDoses(statistics, entries));
     if (tracker.kind == TrackerKind::Meter) {
         const auto &meter = static_cast<const MeterSeries &>(*series);
         if (days.from.year() <= today.year() && days.to.year() >= today.year())
             statistics.forecast = meter.forecast(today);
         statistics.omissions += meter.omittedTariffs(days);
+        if (period.range.contains(today) && (period.isRolling || !period.range.isBounded()))
+            statistics.latestMonth = meter.latestMonth(today);
         const auto found = meter.irregularities(days, maxIrregularReadings);
         QList<qint64> keys;
         for (const MeterSeries::Irregularity &irregularity : found)
@@ -758,6 +878,22 @@ Result<TrackerSummary> computeSummary(ReadingSource &entries, const TrackerView 
         summary.latest = latest.first();
         summary.latestDay = dayOfReading(latest.first(), tracker, calendar);
     }
+    const bool isMedication = tracker.subject() == Subject::Medication;
+    if (tracker.reminder || isMedication) {
+        constexpr int maxRecentEntries = 200;
+        TRY_ASSIGN(summary.recentEntries,
+                   settlingEntries(entries, tracker,
+                                   datesFor({today.addDays(-2 * Reminder::maxGapDays), today}),
+                                   maxRecentEntries));
+    }
+    if (!summary.recentEntries.isEmpty())
+        summary.lastEntry = summary.recentEntries.last();
+    else if (summary.latest && (summary.latest->hasValues() || !isMedication))
+        summary.lastEntry = summary.latest->recordedAt;
+    if (isMedication)
+        summary.doses =
+            tracker.reminder.value_or(Reminder())
+                .settle({today, today}, summary.recentEntries, calendar.dayStartHour(), tracker.skippedDays);
     if (!isAveraged(tracker.kind))
         TRY(summarizeTotals(summary, source, tracker, calendar));
     TRY_ASSIGN(summary.goal, findGoalProgress(source, tracker, calendar, today));

@@ -91,13 +91,15 @@ struct MovingAverage
     bool operator==(const MovingAverage &) const = default;
 };
 
-/// The sum of the primary values that have one label. Labels that differ only in case are combined.
+/// The primary values that have one label. Labels that differ only in case are combined.
 struct LabelTotal
 {
     QString label; ///< empty for entries without a label
     qint64 count = 0;
     Rational total = {};
     int percentage = 0; ///< the share of all positive totals; these shares add up to 100
+    std::optional<Rational> mean =
+        {}; ///< only of a measurement, for which `total` and `percentage` mean nothing
 
     bool operator==(const LabelTotal &) const = default;
 };
@@ -107,6 +109,8 @@ struct Streak
 {
     int current = 0; ///< up to today; the running period cannot break it
     int best = 0;
+    /// The unit of `best` if the target had another period at that time.
+    std::optional<PeriodUnit> bestUnit = {};
 
     bool operator==(const Streak &) const = default;
 };
@@ -157,7 +161,7 @@ struct GoalProgress
 struct HabitDay
 {
     enum State {
-        Done, ///< the daily target is reached, or there is none and the day has a total
+        Done, ///< the daily target is met, or there is none and the day has a total
         Begun,
         Missed,
         Skipped,
@@ -166,6 +170,7 @@ struct HabitDay
 
     State state = Open;
     Rational total = {};
+    bool isChecked = false; ///< a click removes an entry instead of adding one
 
     bool operator==(const HabitDay &) const = default;
 };
@@ -189,6 +194,7 @@ struct Omission
         Currency, ///< `count` tariffs are in the currency `unit`, which is not that of the Cost
         Income,   ///< `count` values of income are in the currency `unit`, which is not that of the spending
         Target,   ///< a limit or the goal is in `unit`
+        Incomplete, ///< `count` entries of the period have no result for a formula that is summed
     };
 
     Kind kind = Kind::Values;
@@ -207,6 +213,7 @@ struct TrackerStatistics
 {
     static constexpr int maxBuckets = 10'000;
     static constexpr int maxHabitDays = 372;
+    static constexpr int maxDoseDays = 93;
 
     /// Has the targets and goals that applied at the end of the period.
     TrackerView tracker = {};
@@ -229,9 +236,11 @@ struct TrackerStatistics
     std::optional<QString> label = {}; ///< the StatisticsRequest::label that applies
     QStringList usedLabels = {};       ///< those of the newest entries
     QList<EntryNote> notes = {};       ///< oldest first; see "Notes" in statistics.md
-    /// The mean or total of the first of Tracker::shownCalculatedFields(), unless the view shows a calculated
-    /// field.
+    /// The mean or total of the first of Tracker::shownCalculatedFields(), or its latest value for a weight.
+    /// Empty if the view shows a calculated field.
     std::optional<Rational> calculated = {};
+    /// The totals of the amounts and meters of a car, if the view shows its fuel economy.
+    QList<std::pair<TrackerField, Rational>> relatedTotals = {};
 
     // Measurements and daily totals only. The readings of a daily total are the sums of its days.
     std::array<Bucket, 3> dayParts = {}; ///< by DayPart; only `count` and `fields` are set
@@ -243,12 +252,16 @@ struct TrackerStatistics
     int averageStep = 1;
     std::optional<GoalProgress> goal = {}; ///< of the first field, at the end of the period
 
+    QList<LabelTotal> labels = {}; ///< of an amount or of glucose; largest total first
+
     // Amounts only:
-    QList<LabelTotal> labels = {}; ///< largest total first
     /// The start of the previous period, with as many days as have begun in this period. Set only while this
     /// period is running.
     std::optional<Bucket> previousToDate = {};
     QMap<QDate, HabitDay> habitDays = {}; ///< `overall.range` of a habit, unless it exceeds maxHabitDays
+    /// The doses of a medication on the last maxDoseDays of `overall.range` up to today.
+    std::optional<Settlement> doses = {};
+    DateRange doseDays = {};
 
     // Amounts and meters that have a targetFieldIndex():
     TargetCounts periodsInTarget = {}; ///< the target periods that lie in `period`, since the first entry
@@ -257,18 +270,24 @@ struct TrackerStatistics
     // Meters only:
     QList<IrregularReading> irregularReadings = {}; ///< up to 1,000 that affect this period, oldest first
     std::optional<Cost> forecast = {};              ///< for the current year, if the period overlaps it
+    std::optional<Bucket> latestMonth =
+        {}; ///< see MeterSeries::latestMonth(); only for a rolling or unbounded period that contains today
 
     const Bucket &dayPart(DayPart part) const { return dayParts[static_cast<size_t>(part)]; }
 
     bool operator==(const TrackerStatistics &) const = default;
 };
 
-/// The current state of a tracker, for the sidebar, the overview and reminders.
+/// The current state of a tracker, for the sidebar, the Today page and reminders.
 struct TrackerSummary
 {
     QDate today = {};
     std::optional<Reading> latest = {};
     QDate latestDay = {}; ///< the day of `latest`
+    /// The times of the entries that can settle a reminder, oldest first. Only a tracker with a reminder and
+    /// a medication have them, for the last two months.
+    QList<EntryTime> recentEntries = {};
+    std::optional<EntryTime> lastEntry = {}; ///< the last of `recentEntries`, or else the time of `latest`
 
     /// The latest primary values of a measurement, or else recent daily or weekly totals. Oldest first.
     QList<double> sparkline = {};
@@ -282,13 +301,19 @@ struct TrackerSummary
     std::optional<double> progress = {}; ///< `total` divided by targetLimit(); can exceed 1
     int targetComparison = 0;            ///< compareWithTarget() for `total`
     Rational dueTotal = {};              ///< the sum of the due items of `period`, for a budget
-    int streak = 0;                      ///< Streak::current if the target has a minimum, otherwise 0
+    int streak = 0; ///< Streak::current of a habit or a target with a minimum, otherwise 0
+    QMap<QDate, HabitDay> habitDays = {};   ///< the last seven days of a habit
+    std::optional<Settlement> doses = {};   ///< of today, for a medication
+    std::optional<Bucket> latestMonth = {}; ///< see MeterSeries::latestMonth()
 
     bool operator==(const TrackerSummary &) const = default;
 };
 
 /// Summaries by Tracker::id.
 using TrackerSummaries = QHash<RecordId, TrackerSummary>;
+
+/// Returns true if the view \p tracker has TrackerStatistics::labels.
+bool hasLabelFigures(const TrackerView &tracker);
 
 /// Returns \p steps, an element of Reading::values, in the display unit of \p field.
 Rational fromSteps(const TrackerField &field, qint64 steps);

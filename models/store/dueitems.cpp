@@ -1,5 +1,6 @@
 #include "models/store/dueitems.h"
 
+#include "models/entry/entryscan.h"
 #include "models/query/entryfilter.h"
 #include "models/tracker/paymentmatcher.h"
 
@@ -69,7 +70,50 @@ Result<QList<Entry>> entriesAround(const RecordReader &reader, const Tracker &tr
     return entries;
 }
 
+/// Returns true if the progress toward the goal of an amount makes \p due unnecessary. \p times contains it.
+bool isOnTrack(const Tracker &tracker, const TrackerSummary &summary, const ReminderTime &due,
+               const QList<ReminderTime> &times, int dayStartHour)
+{
+    const double progress = summary.progress.value_or(0);
+    if (progress >= 1 || due.day < summary.period.range.from) // A new entry cannot help a past period.
+        return true;
+    const bool isDaily = tracker.targetPeriod == PeriodUnit::Day;
+    const auto isAnswer = [&](const EntryTime &entry) {
+        return isDaily ? entry.time() && clockOf(entry) >= due.at : entry.day(dayStartHour) >= due.day;
+    };
+    if (std::ranges::any_of(summary.recentEntries, isAnswer))
+        return true;
+    // The times of a day divide a daily goal, so four of eight glasses settle the first of two times.
+    const auto passedCount = std::ranges::count_if(
+        times, [&due](const ReminderTime &time) { return time.day == due.day && time.at <= due.at; });
+    return isDaily && progress * double(tracker.reminder->times.size()) + 1e-9 >= double(passedCount);
+}
+
 } // namespace
+
+std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSummary &summary,
+                                       const OffsetDateTime &now, int dayStartHour)
+{
+    if (!tracker.reminder || tracker.isArchived() || tracker.isMerged())
+        return {};
+    const QDate today = EntryTime(now).day(dayStartHour);
+    const Instant clock = clockOf(now);
+    const QList<ReminderTime> times = tracker.reminder
+                                          ->settle({today.addDays(-Reminder::maxGapDays), today},
+                                                   summary.recentEntries, dayStartHour, tracker.skippedDays)
+                                          .times;
+    const auto due = std::ranges::find_if(
+        times, [clock](const ReminderTime &time) { return time.at <= clock && clock < time.closes; });
+    if (due == times.end() || tracker.isExcused(due->day))
+        return {};
+
+    const TrackerView view(tracker);
+    const bool hasGoal = view.kind == TrackerKind::Amount && tracker.subject() != Subject::Medication &&
+                         view.visibleFields().at(targetFieldIndex(view).value_or(0)).hasPositiveMinimum();
+    if (hasGoal ? isOnTrack(tracker, summary, *due, times, dayStartHour) : due->settledBy.has_value())
+        return {};
+    return DueReminder{tracker.id, *due, summary.lastEntry};
+}
 
 Result<QSet<QString>> settledPeriods(const RecordReader &reader, const RecordId &ruleId)
 {

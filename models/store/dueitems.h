@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/calendar/dueitem.h"
-#include "models/tracker/tracker.h"
+#include "models/statistics/statistics.h"
 
 namespace daybook {
 
@@ -12,6 +12,11 @@ class RecordReader;
 ///
 /// Pass today for the list of the user, and a later day for a budget or an import.
 Result<QList<DueItem>> dueItems(const RecordReader &reader, const Tracker &tracker, QDate lastDay);
+
+/// Returns the time of the reminder of \p tracker that is due when the device's clock shows \p now. See
+/// "Reminders" in trackers.md. The function is pure.
+std::optional<DueReminder> dueReminder(const Tracker &tracker, const TrackerSummary &summary,
+                                       const OffsetDateTime &now, int dayStartHour);
 
 /// Returns the Occurrence::period of each entry that names the rule \p ruleId.
 Result<QSet<QString>> settledPeriods(const RecordReader &reader, const RecordId &ruleId);

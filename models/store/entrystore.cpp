@@ -266,6 +266,28 @@ Result<void> EntryStore::restoreEntries(const QList<RecordId> &ids)
     return trackerResult ? entryResult : trackerResult;
 }
 
+Result<void> EntryStore::uncheck(const Tracker &tracker, QList<Entry> entries)
+{
+    const TrackerField field = tracker.visibleFields().constFirst();
+    entries.removeIf([&field](const Entry &entry) {
+        return entry.fields.value(field.key).value_or(Quantity()).number <= Decimal();
+    });
+    const bool isMetByOneClick =
+        tracker.targetPeriod == PeriodUnit::Day && field.minimum && field.minimum == tracker.defaultValue;
+    if (field.type != FieldType::CheckMark && !isMetByOneClick)
+        entries = entries.last(std::min<qsizetype>(entries.size(), 1));
+
+    QList<RecordChange> changes;
+    for (const Entry &entry : std::as_const(entries)) {
+        EntryFields rest = entry.fields;
+        rest.setValue(field.key, {});
+        const bool isEmpty = rest.values.isEmpty() && rest.note.isEmpty();
+        changes.append({entry.id, Fields(entry.fields), isEmpty ? std::nullopt : std::optional<Fields>(rest),
+                        entryCollection().name});
+    }
+    return apply(MutationKind::Edit, changes);
+}
+
 Result<void> EntryStore::confirmEntries(const QList<RecordId> &ids)
 {
     return editEntries({}, ids, [](EntryFields &fields) {
@@ -333,7 +355,8 @@ Result<void> EntryStore::saveTracker(const Tracker &tracker, QDate targetStart)
     TRY(checkName(tracker));
     TRY(checkTracker(tracker));
     const MutationKind kind = tracker.isInUse() ? MutationKind::Edit : MutationKind::Add;
-    return apply(kind, trackerChanges(tracker, targetStart));
+    TRY_ASSIGN(const QDate day, today());
+    return apply(kind, trackerChanges(withStartTimes(tracker, day, handle().clock->now()), targetStart));
 }
 
 Result<void> EntryStore::archiveTracker(Tracker tracker)

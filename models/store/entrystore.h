@@ -49,6 +49,10 @@ public:
     Result<void> restoreRevision(const Record &current, const Revision &revision);
     /// Works like RecordStore::undoDeletions(), and also restores the deleted trackers of the entries.
     Result<void> restoreEntries(const QList<RecordId> &ids);
+    /// Unchecks the day of the habit \p tracker that has \p entries, oldest first, as one undo step. Removes
+    /// the
+    /// last count, or all checks of a yes/no habit. An entry that also has a note or other values keeps them.
+    Result<void> uncheck(const Tracker &tracker, QList<Entry> entries);
     /// Records that the user keeps the unlikely values of the entries \p ids, as one undo step.
     Result<void> confirmEntries(const QList<RecordId> &ids);
     Result<Entry> entry(const RecordId &id) const; ///< includes entries whose deletion is pending

@@ -1,6 +1,7 @@
 #include "models/store/readingquery.h"
 
 #include "models/statistics/calculatedreadings.h"
+#include "models/statistics/fillupreadings.h"
 #include "models/store/dueitems.h"
 #include "models/store/entrystore.h"
 #include "models/store/readingscanner.h"
@@ -13,6 +14,47 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Owns the sources that provide the readings of a view.
+class ViewReadings
+{
+public:
+    ViewReadings(const RecordReader &reader, const TrackerView &view, const Progress &progress,
+                 const std::optional<QString> &label = {})
+        : m_scanner(reader, isCalculated(view) ? view.inputView() : view, progress, label)
+    {
+        if (!isCalculated(view))
+            return;
+        if (Calculator(view, view.fields.last().key).usesOdometer())
+            m_source = &m_fillUps.emplace(*m_source, view);
+        m_source = &m_results.emplace(*m_source, view);
+    }
+    Q_DISABLE_COPY_MOVE(ViewReadings)
+    ~ViewReadings() = default;
+
+    ReadingSource &source() { return *m_source; }
+
+private:
+    static bool isCalculated(const TrackerView &view)
+    {
+        return view.calculatedField(view.fields.last().key) != nullptr;
+    }
+
+    ReadingScanner m_scanner;
+    std::optional<FillUpReadings> m_fillUps;
+    std::optional<CalculatedReadings> m_results;
+    ReadingSource *m_source = &m_scanner;
+};
+
+/// Returns the value of TrackerStatistics::calculated for the statistics of the calculated field.
+std::optional<Rational> calculatedFigure(const Tracker &tracker, const TrackerStatistics &calculated)
+{
+    const FieldStatistics &values = calculated.overall.fields.first();
+    if (tracker.subject() == Subject::Weight && !calculated.points.isEmpty())
+        return fromSteps(calculated.tracker.fields.last(),
+                         calculated.points.last().values.front().value_or(0));
+    return isAveraged(calculated.tracker.kind) ? values.mean : values.total;
+}
 
 /// Returns the trackers that get a summary.
 QList<Tracker> trackersToSummarize(const TrackerList &list)
@@ -114,22 +156,19 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     const Tracker tracker = withUniqueFieldNames(trackers.forId(request.trackerId));
     const auto compute = [&](const QString &fieldKey) -> Result<TrackerStatistics> {
         TrackerView view(tracker, fieldKey);
-        const auto label = view.kind == TrackerKind::Meter ? std::nullopt : request.label;
+        const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
+        const bool needsAllEntries =
+            view.kind == TrackerKind::Meter || (isCalculated && Calculator(tracker, fieldKey).usesOdometer());
+        const auto label = needsAllEntries ? std::nullopt : request.label;
         for (TrackerField &field : view.fields) {
             if (label && view.kind == TrackerKind::Amount) { // The target is for the total of all labels.
                 field.minimum = field.maximum = std::nullopt;
                 field.targetHistory.clear();
             }
         }
-        const bool isCalculated = tracker.calculatedField(fieldKey) != nullptr;
-        const TrackerView scanned = isCalculated ? view.inputView() : view;
-        ReadingScanner scanner(m_reader, scanned, m_progress, label);
-        std::optional<CalculatedReadings> results;
-        ReadingSource *source = &scanner;
-        if (isCalculated)
-            source = &results.emplace(scanner, view);
+        ViewReadings readings(m_reader, view, m_progress, label);
         TRY_ASSIGN(TrackerStatistics computed,
-                   computeStatistics(*source, view, request.period,
+                   computeStatistics(readings.source(), view, request.period,
                                      Calendar(AccountSettings::from(settingRecords)), now,
                                      request.bucketUnit));
         computed.label = label;
@@ -141,11 +180,22 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     if (const auto calculated = tracker.shownCalculatedFields();
         !calculated.isEmpty() && !tracker.calculatedField(request.fieldKey)) {
         TRY_ASSIGN(const TrackerStatistics other, compute(calculated.first().key));
-        const FieldStatistics &values = other.overall.fields.first();
-        statistics.calculated = isAveraged(other.tracker.kind) ? values.mean : values.total;
+        statistics.calculated = calculatedFigure(tracker, other);
         for (const Omission &omission : other.omissions) {
             if (!statistics.omissions.contains(omission))
                 statistics.omissions += omission;
+        }
+    }
+    const bool isEconomy =
+        tracker.calculatedField(request.fieldKey) && request.fieldKey == TrackerView::leadingKeyOf(tracker);
+    for (const QString &key : isEconomy ? TrackerView::keysOf(tracker) : QStringList()) {
+        if (tracker.calculatedField(key))
+            continue;
+        TRY_ASSIGN(const TrackerStatistics other, compute(key));
+        for (qsizetype index = 0; const TrackerField &field : other.tracker.visibleFields()) {
+            const std::optional<Rational> &total = other.overall.fields.at(index++).total;
+            if (total && total->sign() != 0 && field.type != FieldType::CheckMark)
+                statistics.relatedTotals.append({field, *total});
         }
     }
     if (statistics.tracker.kind != TrackerKind::Meter) {
@@ -189,9 +239,9 @@ Result<TrackerOverview> ReadingQuery::overview(Instant now) const
 
     const Calendar calendar(overview.settings);
     for (const Tracker &tracker : trackersToSummarize(overview.trackers)) {
-        const TrackerView view(tracker);
-        ReadingScanner source(m_reader, view, m_progress);
-        auto summary = computeSummary(source, view, calendar, now);
+        const TrackerView view(tracker, TrackerView::leadingKeyOf(tracker));
+        ViewReadings readings(m_reader, view, m_progress);
+        auto summary = computeSummary(readings.source(), view, calendar, now);
         if (!summary && summary.error().kind == ErrorKind::InvalidValue)
             continue; // The tracker's own page explains that error.
         if (!summary)

@@ -1,6 +1,7 @@
 #include "models/store/readingscanner.h"
 
 #include "models/query/entryfilter.h"
+#include "models/statistics/statistics.h"
 #include "sync/internal/textsearch.h"
 
 #include <DaybookSync/RecordReader>
@@ -28,6 +29,7 @@ ReadingScanner::ReadingScanner(const RecordReader &reader, const TrackerView &tr
                                const std::optional<QString> &label)
     : m_reader(reader),
       m_tracker(tracker),
+      m_hasLabelFigures(!tracker.visibleFields().isEmpty() && hasLabelFigures(tracker)),
       m_scales(FieldScale::forView(tracker)),
       m_progress(std::move(progress)),
       m_label(label ? std::optional(foldCase(*label)) : std::nullopt)
@@ -36,7 +38,7 @@ ReadingScanner::ReadingScanner(const RecordReader &reader, const TrackerView &tr
 
 Result<void> ReadingScanner::scan(const DateRange &dates, Qt::SortOrder order, const Visitor &visit)
 {
-    const bool hasLabel = m_tracker.kind == TrackerKind::Amount || m_label;
+    const bool hasLabel = m_hasLabelFigures || m_label;
     QStringList fields = valueFields();
     const int labelField = int(fields.size());
     if (hasLabel)

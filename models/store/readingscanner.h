@@ -43,6 +43,7 @@ private:
 
     const RecordReader &m_reader;
     TrackerView m_tracker;
+    bool m_hasLabelFigures;
     std::vector<FieldScale> m_scales; ///< by visible field
     Progress m_progress;
     std::optional<QString> m_label; ///< folded

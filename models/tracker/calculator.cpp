@@ -1,4 +1,5 @@
 #include "models/tracker/calculator.h"
+#include "models/units/height.h"
 
 #include <QRegularExpression>
 
@@ -65,6 +66,22 @@ std::optional<UnitConversion> conversionFor(const Reference &reference, const Tr
 {
     const QString unit = reference.unit.isEmpty() ? source.displayUnit() : reference.unit;
     return conversionBetween(source.displayUnit(), unit);
+}
+
+void setConstant(CalculatedField &field, const Rational &number, QDate from)
+{
+    if (field.constants.isEmpty())
+        from = {};
+    else if (from.isNull())
+        from = field.constants.last().from;
+    field.formula.clear();
+    insertSetting(field.constants, {from, number, field.unit});
+}
+
+bool isOdometer(const Tracker &tracker, const TrackerField &field)
+{
+    return field.key == carfield::odometer && tracker.aggregationOf(field) == TrackerKind::Meter &&
+           tracker.field(carfield::fuel);
 }
 
 mu::string_type toParserText(const QString &text)
@@ -141,7 +158,8 @@ void Calculator::Private::addStep(const CalculatedField &field, QStringList depe
             problem = tr("The formula of “%1” expects “%2” in %3. Check that the formula and its unit suit "
                          "the new unit.")
                           .arg(field.name, source->name, reference.unit);
-        else if (!calculated && tracker.aggregationOf(*source) == TrackerKind::Meter)
+        else if (!calculated && tracker.aggregationOf(*source) == TrackerKind::Meter &&
+                 !isOdometer(tracker, *source))
             problem =
                 tr("A formula cannot use the meter “%1”. Add a field for the amount since the last entry.")
                     .arg(source->name);
@@ -186,7 +204,8 @@ Calculator::Calculator(const Tracker &tracker, const QString &fieldKey) : d(std:
     for (const TrackerField &field : tracker.fields) {
         if (!d->values.contains(field.key) || tracker.calculatedField(field.key))
             continue;
-        const bool isAmount = tracker.aggregationOf(field) == TrackerKind::Amount;
+        const bool isAmount =
+            tracker.aggregationOf(field) == TrackerKind::Amount || isOdometer(tracker, field);
         d->inputs += field;
         d->hasAmounts = d->hasAmounts || isAmount;
         sample += std::sqrt(double(sample.size()) * 10 + 7);
@@ -200,6 +219,11 @@ Calculator::Calculator(const Tracker &tracker, const QString &fieldKey) : d(std:
 QString Calculator::problem() const { return d->problem; }
 
 QList<TrackerField> Calculator::inputs() const { return d->inputs; }
+
+bool Calculator::usesOdometer() const
+{
+    return std::ranges::any_of(d->inputs, std::bind_front(isOdometer, std::cref(d->tracker)));
+}
 
 bool Calculator::isRatio() const { return d->isRatio; }
 
@@ -229,6 +253,8 @@ std::optional<double> Calculator::evaluate(const QList<double> &values, QDate da
 
 std::optional<Rational> Calculator::valueOf(const EntryFields &entry) const
 {
+    if (usesOdometer())
+        return {};
     QList<double> values;
     for (const TrackerField &field : std::as_const(d->inputs)) {
         if (const auto value = field.toDisplay(entry.value(field.key)))
@@ -302,8 +328,20 @@ Result<QString> Calculator::parseFormula(const Tracker &tracker, const QString &
 Result<void> Calculator::setFormula(Tracker &tracker, const QString &fieldKey, const QString &text,
                                     const QLocale &locale, QDate from)
 {
-    TRY_ASSIGN(const QString formula, parseFormula(tracker, fieldKey, text, locale));
     CalculatedField &field = *std::ranges::find(tracker.calculatedFields, fieldKey, &CalculatedField::key);
+    if (const auto fromMeters = conversionBetween(u"m"_s, field.unit);
+        fromMeters && fieldKey == heightKey && tracker.subject() == Subject::Weight) {
+        if (from.isNull() && !field.constants.isEmpty() &&
+            text.simplified() == formulaText(tracker, field, locale))
+            return {};
+        const std::optional<Rational> meters = parseHeight(text, locale);
+        if (!meters)
+            return Error{ErrorKind::InvalidValue,
+                         tr("“%1” is not a height. Enter it like 175 cm or 5'9\".").arg(text.left(40))};
+        setConstant(field, (*fromMeters)(*meters), from);
+        return {};
+    }
+    TRY_ASSIGN(const QString formula, parseFormula(tracker, fieldKey, text, locale));
     if (formula.isEmpty() || !referencesIn(formula).isEmpty()) {
         field.formula = formula;
         field.constants.clear();
@@ -318,12 +356,7 @@ Result<void> Calculator::setFormula(Tracker &tracker, const QString &fieldKey, c
     const auto number = calculator.evaluate({}, {});
     if (!number || std::abs(*number) >= 1e9) // See Rational::fromUserText().
         return Error{ErrorKind::InvalidValue, tr("Enter a number or a formula for “%1”.").arg(field.name)};
-    if (field.constants.isEmpty())
-        from = {};
-    else if (from.isNull())
-        from = field.constants.last().from;
-    field.formula.clear();
-    insertSetting(field.constants, {from, Rational(std::llround(*number * 1e6), 1'000'000), field.unit});
+    setConstant(field, Rational(std::llround(*number * 1e6), 1'000'000), from);
     return {};
 }
 

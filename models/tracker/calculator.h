@@ -16,6 +16,8 @@ class Calculator
     Q_DECLARE_TR_FUNCTIONS(Calculator)
 
 public:
+    /// The key of the constant for the height of a Subject::Weight. setFormula() reads it with parseHeight().
+    static constexpr QLatin1StringView heightKey{"height"};
     static constexpr int maxFormulaLength = 200; ///< of the typed text
 
     /// Prepares the calculated field \p fieldKey, which \p tracker must have.
@@ -25,6 +27,10 @@ public:
     QString problem() const;
     /// Returns the stored fields on which the result depends, in the order of Tracker::fields.
     QList<TrackerField> inputs() const;
+    /// Returns true if the formula uses the odometer of a car. It then applies to the sums from one full tank
+    /// to
+    /// the next, and not to one entry; see FillUpReadings.
+    bool usesOdometer() const;
     /// Returns true if the result divides amounts, so that a period has the quotient of their sums.
     bool isRatio() const;
     /// Returns Amount if an input is an amount and the result is no ratio, and otherwise Measurement.

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/calendar/recurrence.h"
+#include "models/calendar/reminder.h"
 #include "models/entry/entry.h"
 #include "models/tracker/storedtracker.h"
 #include "models/tracker/trackerfield.h"
@@ -22,16 +23,6 @@ constexpr int maximumUnitCodePoints = 16;
 /// Values of Error::code.
 inline constexpr QLatin1StringView duplicateTrackerName{"DUPLICATE_TRACKER_NAME"};
 inline constexpr QLatin1StringView incompatibleTrackers{"INCOMPATIBLE_TRACKERS"};
-
-/// The times at which the user wants to be reminded of a tracker.
-struct Reminder
-{
-    QList<QTime> times; ///< at least one, in ascending order; on the device's clock, in whole minutes
-    Schedule days = {}; ///< without an interval
-    QDate from = {};    ///< the first day of these times, or null if it is unknown; set by EntryStore
-
-    bool operator==(const Reminder &) const = default;
-};
 
 /// The value of a constant, such as a height, from a certain day.
 struct ConstantValue

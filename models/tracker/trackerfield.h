@@ -57,6 +57,10 @@ struct Tariff
     PeriodUnit period = PeriodUnit::Month; ///< Day or Month
     QString unit = {};                     ///< the display unit of the field when the price was typed
     QString currency = {};                 ///< see canonicalUnit()
+    /// The energy in one `unit` of gas. If it is set, `price` is per kWh instead.
+    std::optional<Rational> kilowattHours = {};
+
+    QString priceUnit() const { return kilowattHours ? QStringLiteral("kWh") : unit; }
 
     bool operator==(const Tariff &) const = default;
 };
@@ -82,8 +86,10 @@ void insertSetting(QList<Setting> &settings, const Setting &setting)
 /// The value toward which the user works. Unlike a limit, it marks no value as wrong.
 struct Goal
 {
-    QDate from = {}; ///< progress counts from the first reading on or after this day, which can be null
+    QDate from = {};                    ///< null for a goal that has always applied
     std::optional<Quantity> value = {}; ///< empty if the user has had no goal since that day
+    /// The instant at which the user set a goal that starts on that day. See "Goals" in statistics.md.
+    std::optional<Instant> setAt = {};
 
     bool operator==(const Goal &) const = default;
 };

@@ -352,6 +352,25 @@ QList<RecordChange> trackerChanges(const Tracker &tracker, QDate targetStart)
     return changes;
 }
 
+Tracker withStartTimes(Tracker edited, QDate today, Instant now)
+{
+    if (std::optional<Reminder> &reminder = edited.reminder) {
+        const std::optional<Reminder> stored = storedDefinition(edited).reminder;
+        const bool isUnchanged = stored && stored->times == reminder->times && stored->days == reminder->days;
+        reminder->from = isUnchanged ? stored->from : today;
+    }
+    if (edited.isHabitToAvoid() && edited.startDay.isNull() && !edited.stored.latestEntryAt)
+        edited.startDay = today;
+    for (TrackerField &field : edited.fields) {
+        if (field.goals.isEmpty() || !edited.stored.latestEntryAt)
+            continue;
+        Goal &goal = field.goals.last();
+        if (goal.value && goal.from == today && !isStoredGoal(edited, field.key, goal))
+            goal.setAt = now;
+    }
+    return edited;
+}
+
 Result<void> checkTracker(const Tracker &tracker)
 {
     TRY(checkNameAndUnit(tracker.name, {}));

@@ -37,4 +37,8 @@ Fields movableProperties(const Tracker &tracker);
 /// Returns the movableProperties() that no merge has copied. An offline device can set them after a merge.
 Fields uncopiedProperties(const Tracker &tracker);
 
+/// Returns \p edited with the start of each new or changed reminder, goal and habit to avoid, so that they do
+/// not apply to the past.
+Tracker withStartTimes(Tracker edited, QDate today, Instant now);
+
 } // namespace daybook

@@ -62,6 +62,22 @@ std::optional<Rational> exactNumber(const Fields &value, const QString &name)
     return Rational::fromUserText(value.get<QString>(name), QLocale::c());
 }
 
+Fields encodeGoal(const Goal &goal)
+{
+    Fields value = membersOf(encodeQuantity(goal.value));
+    if (goal.setAt)
+        value.set(u"setAt"_s, EntryTime(OffsetDateTime{*goal.setAt, {}}).toString());
+    return value;
+}
+
+Goal decodeGoal(QDate from, const Fields &value)
+{
+    Goal goal{from, decodeQuantity(objectOf(Fields(value).set(u"setAt"_s, {})))};
+    if (const auto setAt = EntryTime::fromString(value.get<QString>(u"setAt"_s)); setAt && setAt->time())
+        goal.setAt = setAt->time()->instant;
+    return goal;
+}
+
 /// Returns false if \p setting is invalid, or belongs to a field that \p tracker lacks.
 bool decodeSetting(const Fields &setting, Tracker &tracker)
 {
@@ -82,7 +98,7 @@ bool decodeSetting(const Fields &setting, Tracker &tracker)
                        decodeQuantity(value.value(u"maximum"_s)), *period,
                        Schedule::fromString(value.get<QString>(u"days"_s)).value_or(Schedule())});
     } else if (kind == settingkind::goal && field) {
-        insertSetting(field->goals, {from, decodeQuantity(setting.value(u"value"_s))});
+        insertSetting(field->goals, decodeGoal(from, value));
     } else if (kind == settingkind::sensor && field) {
         field->sensors.insert(setting.get<QString>(u"sensor"_s), {value.get<QString>(u"name"_s), unit});
     } else if (kind == settingkind::tariff && field && hasPeriod) {
@@ -91,7 +107,8 @@ bool decodeSetting(const Fields &setting, Tracker &tracker)
         if (!price || !charge)
             return false;
         insertSetting(field->tariffs,
-                      {from, *price, *charge, *period, unit, value.get<QString>(u"currency"_s)});
+                      {from, *price, *charge, *period, unit, value.get<QString>(u"currency"_s),
+                       exactNumber(value, u"kilowattHours"_s)});
     } else if (kind == settingkind::constant) {
         const auto constant = std::ranges::find(tracker.calculatedFields, fieldKey, &CalculatedField::key);
         const auto number = exactNumber(value, u"number"_s);
@@ -126,6 +143,12 @@ RecordId sensorSettingId(const RecordId &trackerId, const QString &fieldKey, con
     return settingIdOf(trackerId, sensorSetting(fieldKey, sensorKey));
 }
 
+bool isStoredGoal(const Tracker &tracker, const QString &fieldKey, const Goal &goal)
+{
+    const RecordId id = settingIdOf(tracker.id, datedSetting(settingkind::goal, fieldKey, goal.from));
+    return membersOf(tracker.stored.settings.value(id).value(u"value"_s)) == encodeGoal(goal);
+}
+
 QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart)
 {
     QMap<RecordId, Fields> settings;
@@ -141,14 +164,16 @@ QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart)
                  {u"period"_s, periodUnitName(target.period)},
                  {u"days"_s, target.days.toString()}});
         for (const Goal &goal : field.goals)
-            add(datedSetting(settingkind::goal, field.key, goal.from), membersOf(encodeQuantity(goal.value)));
+            add(datedSetting(settingkind::goal, field.key, goal.from), encodeGoal(goal));
         for (const Tariff &tariff : field.tariffs)
             add(datedSetting(settingkind::tariff, field.key, tariff.from),
                 {{u"price"_s, tariff.price.toString(maxSettingDecimals)},
                  {u"unit"_s, canonicalUnit(tariff.unit)},
                  {u"standingCharge"_s, tariff.standingCharge.toString(maxSettingDecimals)},
                  {u"period"_s, periodUnitName(tariff.period)},
-                 {u"currency"_s, canonicalUnit(tariff.currency)}});
+                 {u"currency"_s, canonicalUnit(tariff.currency)},
+                 {u"kilowattHours"_s,
+                  tariff.kilowattHours ? tariff.kilowattHours->toString(maxSettingDecimals) : QString()}});
         for (const auto &[sensorKey, sensor] : field.sensors.asKeyValueRange())
             add(sensorSetting(field.key, sensorKey),
                 {{u"name"_s, sensor.name}, {u"unit"_s, canonicalUnit(sensor.unit)}});

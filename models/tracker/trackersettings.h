@@ -26,6 +26,9 @@ void addStoredSetting(Tracker &tracker, const Record &setting);
 /// Returns the records of trackerSettingCollection() for \p tracker by id. A changed target applies from
 /// \p targetStart, or for all time if that is null.
 QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart = {});
+/// Returns true if \p tracker was read with \p goal for the field \p fieldKey.
+bool isStoredGoal(const Tracker &tracker, const QString &fieldKey, const Goal &goal);
+
 /// Returns the part of trackerChanges() that stores settings and rules.
 QList<RecordChange> settingChanges(const Tracker &tracker, QDate targetStart);
 /// Returns the changes that mark the settings of \p source as copied by a merge. A merged tracker ignores

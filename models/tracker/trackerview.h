@@ -24,7 +24,12 @@ public:
     /// aggregation, followed by Tracker::shownCalculatedFields().
     static QStringList keysOf(const Tracker &tracker);
 
-    /// Returns this view of a calculated field with the inputs of the formula as its visible fields.
+    /// Returns the key of the view with which a page opens: the fuel economy of a car, or else the first
+    /// visible field.
+    static QString leadingKeyOf(const Tracker &tracker);
+
+    /// Returns this view of a calculated field with the inputs of the formula as its visible fields. With an
+    /// odometer, all fields of the car are visible.
     TrackerView inputView() const;
 
 private:

@@ -8,9 +8,8 @@
 
 namespace daybook {
 
-namespace {
-
-QColor habitFillColor(HabitDay::State state, const QColor &habitColor, const QColor &textColor, bool isFaint)
+QColor CalendarRenderer::fillColor(HabitDay::State state, const QColor &habitColor, const QColor &textColor,
+                                   bool isFaint)
 {
     switch (state) {
     case HabitDay::Done: return habitColor;
@@ -22,21 +21,19 @@ QColor habitFillColor(HabitDay::State state, const QColor &habitColor, const QCo
     return translucent(textColor, isFaint ? 0.03F : 0.07F);
 }
 
-/// Returns the total of \p habit or a symbol, which shows the state without color too.
-QString habitMark(const HabitDay &habit, const TrackerField &field, const QLocale &locale)
+QString CalendarRenderer::markOf(const HabitDay &habit, const Tracker &tracker, const QLocale &locale)
 {
     const bool isDone = habit.state == HabitDay::Done;
-    const bool isSingleCheck = isDone && habit.total == Rational(1);
-    if (habit.total.sign() != 0 && !isSingleCheck)
-        return formatExact(field, habit.total, locale);
+    if (habit.total == Rational(1) && habit.isChecked && !isDone) // A lapse in a habit to avoid.
+        return QStringLiteral("×");
+    if (habit.total.sign() != 0 && !(isDone && habit.total == Rational(1)))
+        return formatExact(tracker.visibleFields().constFirst(), habit.total, locale);
     if (isDone)
         return QStringLiteral("✓");
     if (habit.state == HabitDay::Skipped)
         return QStringLiteral("–");
     return {};
 }
-
-} // namespace
 
 CalendarRenderer::CalendarRenderer(const TrackerStatistics &statistics, const QRectF &rect, const QFont &font,
                                    const QPalette &palette, const QLocale &locale)
@@ -77,16 +74,26 @@ QDate CalendarRenderer::dayAt(const QPointF &position) const
     return found == m_statistics.habitDays.keyEnd() ? QDate() : *found;
 }
 
+QString CalendarRenderer::describe(QDate day, const HabitDay &habit, const Tracker &tracker,
+                                   const QLocale &locale)
+{
+    const TrackerField field = tracker.visibleFields().constFirst();
+    const QString openText = tracker.isExcused(day) ? tr("day off") : tr("no entry");
+    // In the order of HabitDay::State.
+    QStringList states{tr("done"), tr("begun"), tr("missed"), tr("skipped"), openText};
+    if (tracker.isHabitToAvoid()) {
+        states[HabitDay::Done] = tr("avoided");
+        states[HabitDay::Missed] = tr("not avoided");
+    }
+    QStringList parts{locale.toString(day, QLocale::LongFormat), states.at(habit.state)};
+    if (habit.total.sign() != 0 && field.type != FieldType::CheckMark)
+        parts += withUnit(formatExact(field, habit.total, locale), field.unit, locale);
+    return parts.join(QStringLiteral(" · "));
+}
+
 QString CalendarRenderer::dayText(QDate day) const
 {
-    const HabitDay habit = m_statistics.habitDays.value(day);
-    const TrackerField field = m_statistics.tracker.visibleFields().constFirst();
-    const QString openText = m_statistics.tracker.isExcused(day) ? tr("day off") : tr("no entry");
-    // In the order of HabitDay::State.
-    const QStringList states{tr("done"), tr("begun"), tr("missed"), tr("skipped"), openText};
-    QStringList parts{m_locale.toString(day, QLocale::LongFormat), states.at(habit.state)};
-    if (habit.total.sign() != 0 && field.type != FieldType::CheckMark)
-        parts += withUnit(formatExact(field, habit.total, m_locale), field.unit, m_locale);
+    QStringList parts{describe(day, m_statistics.habitDays.value(day), m_statistics.tracker, m_locale)};
     for (const EntryNote &note : m_statistics.notes) {
         if (m_statistics.calendar.dayOf(note.recordedAt) == day)
             parts += note.text;
@@ -127,7 +134,6 @@ void CalendarRenderer::paint(QPainter &painter) const
     paintHeadings(painter);
     const QColor color = trackerColor(m_statistics.tracker.color, m_palette);
     const QColor text = m_palette.text().color();
-    const TrackerField field = m_statistics.tracker.visibleFields().constFirst();
     QSet<QDate> notedDays;
     for (const EntryNote &note : m_statistics.notes)
         notedDays += m_statistics.calendar.dayOf(note.recordedAt);
@@ -137,7 +143,7 @@ void CalendarRenderer::paint(QPainter &painter) const
         const bool isFaint = day > m_statistics.today ||
                              (habit.state == HabitDay::Open && m_statistics.tracker.isExcused(day));
         painter.setPen(day == m_statistics.today ? QPen(text, 1.2) : QPen(Qt::NoPen));
-        painter.setBrush(habitFillColor(habit.state, color, text, isFaint));
+        painter.setBrush(fillColor(habit.state, color, text, isFaint));
         const qreal radius = std::min(cell.height() / 5, 5.0);
         painter.drawRoundedRect(cell, radius, radius);
         QColor markColor = text;
@@ -149,7 +155,7 @@ void CalendarRenderer::paint(QPainter &painter) const
         if (notedDays.contains(day))
             painter.drawEllipse(cell.topRight() + QPointF(-radius - 1, radius + 1), 1, 1);
         if (hasWeeksAsRows()) {
-            const QString mark = habitMark(habit, field, m_locale);
+            const QString mark = markOf(habit, m_statistics.tracker, m_locale);
             painter.drawText(cell.adjusted(6, 0, 0, 0), Qt::AlignVCenter | Qt::TextDontClip,
                              m_locale.toString(day.day()));
             painter.drawText(cell.adjusted(12, 0, 0, 0), Qt::AlignCenter | Qt::TextDontClip, mark);

@@ -30,6 +30,13 @@ public:
     /// Returns the date of \p day, followed by its state.
     QString dayText(QDate day) const;
 
+    /// Returns the date \p day of a habit, followed by its state and its total.
+    static QString describe(QDate day, const HabitDay &habit, const Tracker &tracker, const QLocale &locale);
+    /// Returns the total of \p habit or a symbol, which shows the state without color too.
+    static QString markOf(const HabitDay &habit, const Tracker &tracker, const QLocale &locale);
+    static QColor fillColor(HabitDay::State state, const QColor &habitColor, const QColor &textColor,
+                            bool isFaint);
+
 private:
     static constexpr int maxWeekRows = 6; ///< the most weeks that a month can overlap
 

@@ -54,8 +54,7 @@ QDate HabitCalendar::dayAt(const QPointF &position) const
 void HabitCalendar::toggleCheck()
 {
     if (m_currentDay <= m_statistics.today)
-        Q_EMIT checkRequested(m_currentDay,
-                              m_statistics.habitDays.value(m_currentDay).state != HabitDay::Done);
+        Q_EMIT checkRequested(m_currentDay, !m_statistics.habitDays.value(m_currentDay).isChecked);
 }
 
 void HabitCalendar::toggleSkip()
@@ -131,8 +130,8 @@ void HabitCalendar::contextMenuEvent(QContextMenuEvent *event)
         return;
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    const bool isDone = m_statistics.habitDays.value(m_currentDay).state == HabitDay::Done;
-    menu->addAction(isDone ? tr("Un&check") : tr("&Check"), this, &HabitCalendar::toggleCheck)
+    const bool isChecked = m_statistics.habitDays.value(m_currentDay).isChecked;
+    menu->addAction(isChecked ? tr("Un&check") : tr("&Check"), this, &HabitCalendar::toggleCheck)
         ->setEnabled(m_currentDay <= m_statistics.today);
     const bool isSkipped = m_statistics.tracker.skippedDays.contains(m_currentDay);
     menu->addAction(isSkipped ? tr("Do Not &Skip") : tr("&Skip This Day"), this, &HabitCalendar::toggleSkip);

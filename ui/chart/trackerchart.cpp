@@ -3,6 +3,7 @@
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "ui/chart/chartview.h"
+#include "ui/chart/dosetable.h"
 #include "ui/chart/habitcalendar.h"
 #include "ui/chart/labelbreakdown.h"
 #include "ui/presentation/theme.h"
@@ -87,10 +88,12 @@ TrackerChart::TrackerChart(QWidget *parent)
       m_caption(new ElidedLabel),
       m_view(new ChartView),
       m_calendar(new HabitCalendar),
+      m_doses(new DoseTable),
       m_labels(new LabelBreakdown)
 {
     m_view->setObjectName(u"chartView"_s);
     m_calendar->setObjectName(u"habitCalendar"_s);
+    m_doses->setObjectName(u"doseTable"_s);
     m_labels->setObjectName(u"labelBreakdown"_s);
     for (QLabel *label : {m_fieldLabel, m_caption}) {
         label->setTextFormat(Qt::PlainText);
@@ -107,13 +110,15 @@ TrackerChart::TrackerChart(QWidget *parent)
     column->addLayout(header);
     column->addWidget(m_view, 1);
     column->addWidget(m_calendar, 1);
+    column->addWidget(m_doses, 1);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(fontMetrics().height());
     row->addLayout(column, 3);
     row->addWidget(m_labels, 1);
     setTabOrder(m_view, m_calendar);
-    setTabOrder(m_calendar, m_labels);
+    setTabOrder(m_calendar, m_doses);
+    setTabOrder(m_doses, m_labels);
 
     connect(m_view, &ChartView::entryActivated, this, &TrackerChart::entryActivated);
     updateLegend();
@@ -123,6 +128,7 @@ void TrackerChart::setStatistics(const TrackerStatistics &statistics)
 {
     m_view->setChartData(ChartData(statistics, m_shownFields.value(statistics.tracker.id)));
     m_calendar->setStatistics(statistics);
+    m_doses->setStatistics(statistics);
     updateLegend();
 }
 
@@ -135,7 +141,10 @@ void TrackerChart::updateLegend()
 {
     const ChartData &chart = m_view->chartData();
     const qsizetype fieldCount = chart.isCalendar() ? 1 : chart.statistics().tracker.visibleFields().size();
-    m_view->setHidden(chart.isCalendar());
+    const bool showsDoses = chart.statistics().doses.has_value();
+    m_view->setHidden(chart.isCalendar() || showsDoses);
+    m_doses->setVisible(showsDoses);
+    m_caption->setHidden(showsDoses);
     m_calendar->setVisible(chart.isCalendar());
     // A tracker can lose its other fields while the primary field is hidden, so keep that button.
     const bool showsOnlyField = fieldCount == 1 && (chart.isCalendar() || !chart.fields().isEmpty());
@@ -164,8 +173,10 @@ void TrackerChart::updateLegend()
         m_legendButtons[field]->setChecked(chart.fields().contains(field));
     }
     m_fieldLabel->setText(fieldCount == 1 ? chart.legendText(0) : QString());
-    m_fieldLabel->setVisible(buttonCount == 0);
-    if (chart.isCalendar())
+    m_fieldLabel->setVisible(buttonCount == 0 && !showsDoses);
+    if (chart.isCalendar() && chart.statistics().tracker.isHabitToAvoid())
+        m_caption->setText(tr("Click a day on which you did not avoid it"));
+    else if (chart.isCalendar())
         m_caption->setText(tr("Click a day to check it, or right-click to skip it"));
     else
         m_caption->setText(chart.caption());

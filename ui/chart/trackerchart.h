@@ -11,13 +11,14 @@ class QLabel;
 namespace daybook {
 
 class ChartView;
+class DoseTable;
 class FlowLayout;
 class HabitCalendar;
 class LabelBreakdown;
 class LegendButton;
 
 /// Shows the chart of one tracker with its legend, and the totals by label if the tracker is an amount. A
-/// habit has a calendar instead.
+/// habit has a calendar instead, and a medication a table of its doses.
 ///
 /// The legend shows and hides fields. Initially, the chart shows the fields that have the unit of the primary
 /// field.
@@ -52,6 +53,7 @@ private:
     QLabel *m_caption;
     ChartView *m_view;
     HabitCalendar *m_calendar;
+    DoseTable *m_doses;
     LabelBreakdown *m_labels;
     QHash<RecordId, QHash<QString, bool>> m_shownFields; ///< by tracker id and field key
 };

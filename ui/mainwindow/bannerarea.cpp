@@ -14,6 +14,7 @@
 #include <QEvent>
 #include <QLabel>
 #include <QPushButton>
+#include <QSystemTrayIcon>
 
 namespace daybook {
 
@@ -51,7 +52,8 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
       m_problemButton(new QPushButton),
       m_faultBanner(new FaultBanner),
       m_invalidRecordsBanner(new InvalidRecordsBanner),
-      m_reminderLabel(createWrappingLabel())
+      m_reminderLabel(createWrappingLabel()),
+      m_state(state)
 {
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
@@ -84,15 +86,22 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
     column->addWidget(m_faultBanner);
     column->addWidget(m_invalidRecordsBanner);
     m_backupBanners = new BackupBanners(actions.settings, this);
-    const auto dismissReminder = [this] {
-        m_reminderBanner->hide();
-        Q_EMIT reminderDismissed();
-    };
-    m_reminderBanner =
-        addBanner("reminder", "waiting", m_reminderLabel,
-                  createButtonRow({{"openReminderButton", tr("Add Entry"),
-                                    [this] { Q_EMIT trackerRequested(m_reminderTrackerId); }},
-                                   {"dismissReminderButton", tr("Dismiss"), dismissReminder}}));
+    QAction *today = actions.pageAction(Destination::Page::Overview);
+    m_reminderBanner = addBanner(
+        "reminder", "waiting", m_reminderLabel,
+        createButtonRow({{"openReminderButton", tr("Go to Today"), [today] { today->trigger(); }}}));
+    QLabel *offer = createWrappingLabel();
+    if (QSystemTrayIcon::isSystemTrayAvailable())
+        offer->setText(tr("Reminders appear only while Daybook is running. It can start at login, and keep "
+                          "running after you close the window."));
+    else
+        offer->setText(tr("Reminders appear only while Daybook is running. It can start at login. Minimize "
+                          "its window instead of closing it."));
+    m_reminderOffer = addBanner("reminderOffer", "waiting", offer,
+                                createButtonRow({{"acceptReminderOfferButton", tr("Keep Running"),
+                                                  [this] { Q_EMIT reminderOfferAnswered(true); }},
+                                                 {"declineReminderOfferButton", tr("Not Now"),
+                                                  [this] { Q_EMIT reminderOfferAnswered(false); }}}));
 
     connect(m_problemButton, &QPushButton::clicked, this, [this, &actions] {
         using enum Destination::Page;
@@ -140,18 +149,30 @@ void BannerArea::updateStatus(const ViewState &viewState)
 
 void BannerArea::setCurrentPage(const Destination &destination)
 {
+    m_destination = destination;
+    updateReminderBanner();
     using enum Destination::Page;
     m_isProblemPageOpen = destination.page == Errors || destination.page == Conflicts;
     updateProblemBanner();
 }
 
-void BannerArea::setReminder(const QString &text, const RecordId &trackerId)
+void BannerArea::setReminder(const QString &text)
 {
-    m_reminderTrackerId = trackerId;
-    m_reminderLabel->setText(text);
-    m_reminderBanner->setHidden(text.isEmpty());
-    if (!text.isEmpty())
+    if (!text.isEmpty() && text != m_reminderLabel->text())
         announce(this, text);
+    m_reminderLabel->setText(text);
+    updateReminderBanner();
+}
+
+void BannerArea::setReminderOfferVisible(bool visible) { m_reminderOffer->setVisible(visible); }
+
+void BannerArea::updateReminderBanner()
+{
+    const auto isListed = [this](const DueReminder &reminder) {
+        return m_destination.page == Destination::Page::Overview ||
+               m_destination == Destination::forTracker(reminder.trackerId);
+    };
+    m_reminderBanner->setHidden(std::ranges::all_of(m_state.dueReminders(), isListed));
 }
 
 void BannerArea::setProfileNotice(const QString &text)

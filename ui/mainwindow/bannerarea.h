@@ -30,8 +30,11 @@ public:
 
     /// Hides the banner about errors and conflicts while \p destination is one of their pages.
     void setCurrentPage(const Destination &destination);
-    /// Shows a reminder whose button opens the tracker \p trackerId, or hides it if \p text is empty.
-    void setReminder(const QString &text, const RecordId &trackerId);
+    /// Shows \p text about the due reminders on the pages that do not list all of them. Hides it if it is
+    /// empty.
+    void setReminder(const QString &text);
+    /// Offers to keep Daybook running and to start it at login; see reminderOfferAnswered().
+    void setReminderOfferVisible(bool visible);
     /// Shows \p text, which explains that the window belongs to a temporary profile.
     void setProfileNotice(const QString &text);
     BackupBanners &backupBanners() { return *m_backupBanners; }
@@ -39,8 +42,7 @@ public:
 Q_SIGNALS:
     void inspectorResetRequested(); ///< See FaultBanner::resetRequested().
     void diagnosticsRequested();
-    void reminderDismissed();
-    void trackerRequested(const daybook::RecordId &id);
+    void reminderOfferAnswered(bool isAccepted);
 
 protected:
     bool event(QEvent *event) override;
@@ -52,6 +54,7 @@ private:
                             const QString &buttonText, QAction *action);
 
     void updateProblemBanner();
+    void updateReminderBanner();
 
     Banner *m_profileBanner = nullptr;
     Banner *m_signInBanner = nullptr;
@@ -68,7 +71,9 @@ private:
     BackupBanners *m_backupBanners = nullptr;
     Banner *m_reminderBanner = nullptr;
     QLabel *m_reminderLabel;
-    RecordId m_reminderTrackerId;
+    Banner *m_reminderOffer = nullptr;
+    const AccountState &m_state;
+    Destination m_destination;
     RecordCounts m_counts;
     bool m_isProblemPageOpen = false;
 };

@@ -19,6 +19,7 @@
 #include "ui/pages/entrypage.h"
 #include "ui/pages/omissionnotice.h"
 #include "ui/pages/pagearea.h"
+#include "ui/pages/setuppanel.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/presentation/errortext.h"
 #include "ui/presentation/theme.h"
@@ -89,7 +90,7 @@ void MainWindow::setEntryModel(EntryTableModel *model)
 {
     dismissPrompt(*this);
     closeFileDialogs(*this);
-    setReminder({}, {});
+
     m_message->clear();
     if (!m_state.status().account.isLocalOnly())
         m_pages->entryPage().form().reset(); // The input belongs to the previous account.
@@ -106,10 +107,22 @@ void MainWindow::updateStatus(const ViewState &status)
     m_leaveConfirmation->dismissIfOutdated();
 }
 
-void MainWindow::setReminder(const QString &text, const RecordId &trackerId)
+void MainWindow::announceReminders()
 {
-    m_banners->setReminder(text, trackerId);
-    m_desktop->notificationPolicy().setReminder(text);
+    const QDate today = m_state.calendar().dayAt(m_clock.now());
+    QStringList titles;
+    QStringList lines;
+    for (const DueReminder &reminder : m_state.dueReminders()) {
+        const Tracker tracker = m_state.trackers().forId(reminder.trackerId);
+        titles += tracker.title();
+        //: A tracker, and the time at which it is due
+        lines +=
+            tr("%1: %2").arg(tracker.title(), DueItemList::reminderText(reminder, tracker, today, locale()));
+    }
+    //: %1 is a list of trackers.
+    m_banners->setReminder(
+        titles.isEmpty() ? QString() : tr("Reminder: an entry is due for %1.").arg(titles.join(u", "_s)));
+    m_desktop->notificationPolicy().setReminder(lines.join(u'\n'));
 }
 
 void MainWindow::showTracker(const RecordId &id) { m_pages->activatePage(Destination::forTracker(id)); }
@@ -279,7 +292,7 @@ void MainWindow::connectPages()
         m_trackerActions->setCurrentTracker(m_pages->currentTrackerId());
     });
     connect(&m_pages->sidebar(), &Sidebar::destinationChanged, m_message, &ResultMessage::clearTransient);
-    connect(m_banners, &BannerArea::trackerRequested, this, &MainWindow::showTracker);
+    connect(&m_state, &AccountState::dueRemindersChanged, this, &MainWindow::announceReminders);
 }
 
 void MainWindow::connectTrackerActions()
@@ -290,7 +303,10 @@ void MainWindow::connectTrackerActions()
     m_actions.trackerMenu->addSeparator();
     m_actions.trackerMenu->addActions({m_actions.recurringEntries, m_actions.prices, m_actions.compare});
     connect(m_actions.prices, &QAction::triggered, m_trackerActions, &TrackerActions::editPrices);
-    connect(&m_pages->entryPage(), &EntryPage::settingsRequested, m_trackerActions, &TrackerActions::edit);
+    const SetupPanel *setup = &m_pages->entryPage().setupPanel();
+    connect(setup, &SetupPanel::editorRequested, m_trackerActions, &TrackerActions::edit);
+    connect(setup, &SetupPanel::saveRequested, m_trackerActions, &TrackerActions::saveEdited);
+    connect(m_trackerActions, &TrackerActions::saved, setup, &SetupPanel::finishSaving);
     Sidebar *sidebar = &m_pages->sidebar();
     sidebar->addActions(m_trackerActions->currentTrackerActions());
     connect(sidebar, &Sidebar::newTrackerRequested, m_trackerActions->newAction(), &QAction::trigger);

@@ -55,8 +55,6 @@ public:
     ///
     /// \p model may be null. It must outlive the window or be replaced first.
     void setEntryModel(EntryTableModel *model);
-    /// Shows a reminder for the tracker \p trackerId, or removes the reminder if \p text is empty.
-    void setReminder(const QString &text, const RecordId &trackerId);
     /// Sets the folder that the About dialog names.
     void setDataFolder(const QString &path) { m_dataFolder = path; }
 
@@ -97,6 +95,7 @@ private:
     void showTracker(const RecordId &id);
     void selectEntries(const QList<RecordId> &ids);
     void updateStatus(const ViewState &status);
+    void announceReminders();
     bool confirmQuit();
 
     const Clock &m_clock;

@@ -23,7 +23,7 @@ public:
     explicit FigureTile(QWidget *parent = nullptr);
 
     void setFigure(const Figure &figure, Size size);
-    /// Returns the width that a tile of \p size needs for \p figure. Its title and detail may be elided.
+    /// Returns the width that a tile of \p size needs for \p figure. Its title and detail may wrap.
     static int widthFor(const Figure &figure, Size size, const QFont &font);
 
 protected:
@@ -38,23 +38,32 @@ private:
 
 namespace {
 
+QLabel *createCaption(const QString &name)
+{
+    QLabel *label = createWrappingLabel();
+    label->setObjectName(name);
+    label->setForegroundRole(QPalette::PlaceholderText);
+    label->setTextInteractionFlags(Qt::NoTextInteraction);
+    return label;
+}
+
 QFont tileValueFont(const QFont &font, FigureTile::Size size)
 {
-    return scaledFont(font, size == FigureTile::Size::Large ? 1.7 : 1.25, QFont::Bold);
+    return scaledFont(font, size == FigureTile::Size::Large ? 1.9 : 1.3, QFont::Bold);
 }
 
 QMargins tileMargins(FigureTile::Size size)
 {
-    return size == FigureTile::Size::Large ? QMargins(14, 8, 10, 8) : QMargins(9, 4, 5, 4);
+    return size == FigureTile::Size::SmallWithoutDetail ? QMargins(9, 4, 5, 4) : QMargins(12, 7, 6, 7);
 }
 
 } // namespace
 
 FigureTile::FigureTile(QWidget *parent)
     : QWidget(parent),
-      m_title(createElidedLabel(u"figureTitle"_s, QPalette::PlaceholderText)),
+      m_title(createCaption(u"figureTitle"_s)),
       m_value(createElidedLabel(u"figureValue"_s)),
-      m_detail(createElidedLabel(u"figureDetail"_s, QPalette::PlaceholderText)),
+      m_detail(createCaption(u"figureDetail"_s)),
       m_warningIcon(new IconLabel(themedIcon("needs-attention"_L1, Severity::Warning)))
 {
     m_title->setFont(scaledFont(font(), 0.92));
@@ -67,6 +76,7 @@ FigureTile::FigureTile(QWidget *parent)
     column->addLayout(titleRow);
     column->addWidget(m_value);
     column->addWidget(m_detail);
+    column->addStretch();
 }
 
 void FigureTile::setFigure(const Figure &figure, Size size)
@@ -88,7 +98,7 @@ int FigureTile::widthFor(const Figure &figure, Size size, const QFont &font)
 {
     const int lineHeight = QFontMetrics(font).height();
     const int valueWidth = QFontMetrics(tileValueFont(font, size)).horizontalAdvance(figure.value) + 2;
-    const int minWidthInLines = size == Size::Large ? 7 : 4;
+    const int minWidthInLines = size == Size::SmallWithoutDetail ? 4 : 5;
     constexpr int maxWidthInLines = 14;
     const int textWidth = std::clamp(valueWidth, lineHeight * minWidthInLines, lineHeight * maxWidthInLines);
     return textWidth + tileMargins(size).left() + tileMargins(size).right();
@@ -126,28 +136,21 @@ void FigureTiles::setCompact(bool compact)
     updateTiles();
 }
 
-void FigureTiles::resizeEvent(QResizeEvent *) { updateTiles(); }
-
 void FigureTiles::updateTiles()
 {
     using Size = FigureTile::Size;
-    const auto tileWidth = [this](Size size) {
-        int widest = 1;
-        for (const Figure &figure : std::as_const(m_figures))
-            widest = std::max(widest, FigureTile::widthFor(figure, size, font()));
-        return widest;
-    };
-    const int gap = m_layout->spacing();
-    const bool fitsLargeTiles = (tileWidth(Size::Large) + gap) * m_figures.size() - gap <= width();
-    Size size = Size::Small;
-    if (m_isCompact)
-        size = Size::SmallWithoutDetail;
-    else if (fitsLargeTiles)
-        size = Size::Large;
-    // The minimum is that of small tiles, so that large tiles do not prevent the window from shrinking.
-    m_layout->setMinTileWidth(tileWidth(Size::Small));
-    for (qsizetype i = 0; i < m_tiles.size(); ++i)
+    int leadWidth = 0;
+    int otherWidth = 1;
+    for (qsizetype i = 0; i < m_tiles.size(); ++i) {
+        Size size = i == 0 ? Size::Large : Size::Small;
+        if (m_isCompact)
+            size = Size::SmallWithoutDetail;
         m_tiles.at(i)->setFigure(m_figures.at(i), size);
+        int &widest = size == Size::Large ? leadWidth : otherWidth;
+        widest = std::max(widest, FigureTile::widthFor(m_figures.at(i), size, font()));
+    }
+    m_layout->setMinTileWidth(otherWidth);
+    m_layout->setLeadExtraWidth(std::max(leadWidth - otherWidth, 0));
 }
 
 } // namespace daybook

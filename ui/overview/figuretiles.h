@@ -9,9 +9,7 @@ namespace daybook {
 class FigureTile;
 class TileLayout;
 
-/// Shows summary figures as a row of tiles of equal width.
-///
-/// If the row is too narrow, the tiles use a smaller font. If that is not enough, the row wraps.
+/// Shows summary figures as a row of tiles that wraps if it is too narrow. The first figure is the largest.
 ///
 /// A tile has the object name of its Figure::id followed by `Tile`, and the labels `figureTitle`,
 /// `figureValue` and `figureDetail`.
@@ -26,9 +24,6 @@ public:
     /// Uses the smaller font at any width, and shows Figure::detail only in the tooltip. Use it in a low
     /// window.
     void setCompact(bool compact);
-
-protected:
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void updateTiles();

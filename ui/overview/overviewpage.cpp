@@ -1,6 +1,5 @@
 #include "ui/overview/overviewpage.h"
 
-#include "sync/internal/widgets/accessibility.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entrylookup.h"
 #include "ui/overview/tilelayout.h"
@@ -48,21 +47,30 @@ OverviewPage::OverviewPage(const Clock &clock, const AccountState &state, QWidge
       m_welcomePage(new WelcomePage),
       m_cardPage(new QWidget),
       m_cardLayout(new TileLayout(TileLayout::Columns::Fixed, fontInfo().pixelSize() * 22)),
+      m_tabAnchor(new QWidget(m_cardPage)),
+      m_dateLabel(new QLabel),
       m_moreLabel(createWrappingLabel())
 {
     setObjectName(u"overviewPage"_s);
+    m_tabAnchor->setFocusPolicy(Qt::TabFocus);
+    m_tabAnchor->hide();
     setFrameShape(NoFrame);
     setFocusPolicy(Qt::NoFocus);
     setWidgetResizable(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 
-    auto *title = new QLabel(tr("Overview"));
+    auto *title = new QLabel(tr("Today"));
     title->setFont(scaledFont(font(), 1.6, QFont::Bold));
     m_moreLabel->setForegroundRole(QPalette::PlaceholderText);
     auto *cardColumn = new QVBoxLayout(m_cardPage);
     cardColumn->setContentsMargins(0, 0, 0, 0);
     cardColumn->setSpacing(14);
-    cardColumn->addWidget(title);
+    m_dateLabel->setForegroundRole(QPalette::PlaceholderText);
+    auto *titleRow = new QHBoxLayout;
+    titleRow->addWidget(title);
+    titleRow->addStretch();
+    titleRow->addWidget(m_dateLabel);
+    cardColumn->addLayout(titleRow);
     cardColumn->addLayout(m_cardLayout);
     cardColumn->addWidget(m_moreLabel);
 
@@ -79,10 +87,18 @@ OverviewPage::OverviewPage(const Clock &clock, const AccountState &state, QWidge
 
     connect(m_welcomePage, &WelcomePage::templateChosen, this, &OverviewPage::templateChosen);
     connect(m_welcomePage, &WelcomePage::importRequested, this, &OverviewPage::importRequested);
+    connect(m_welcomePage, &WelcomePage::sampleDataRequested, this, &OverviewPage::sampleDataRequested);
     connect(m_welcomePage, &WelcomePage::signInRequested, this, &OverviewPage::signInRequested);
     connect(&state, &AccountState::statusChanged, m_welcomePage, &WelcomePage::setViewState);
     connect(&state, &AccountState::trackersChanged, this, &OverviewPage::updateVisibleCards);
     connect(&state, &AccountState::summariesChanged, this, &OverviewPage::updateVisibleCards);
+}
+
+void OverviewPage::setLookup(const EntryLookup *lookup)
+{
+    m_lookup = lookup;
+    for (TrackerCard *card : std::as_const(m_cards))
+        card->setLookup(lookup);
 }
 
 void OverviewPage::updateVisibleCards()
@@ -94,6 +110,9 @@ void OverviewPage::updateVisibleCards()
 void OverviewPage::addTopWidget(QWidget *widget)
 {
     static_cast<QBoxLayout *>(m_cardPage->layout())->insertWidget(1, widget);
+    // The widget is now the last in the tab order, so move the cards behind it.
+    setTabOrder(widget->findChild<QWidget *>(), m_tabAnchor);
+    updateTabOrder();
 }
 
 void OverviewPage::reset()
@@ -107,7 +126,6 @@ void OverviewPage::entryAdded()
     if (!m_pendingCard)
         return;
     m_pendingCard->clear();
-    announce(this, tr("Added an entry to %1.").arg(m_pendingCard->tracker().title()));
 }
 
 void OverviewPage::showError(const QString &text)
@@ -129,6 +147,17 @@ void OverviewPage::focusFirstInput()
         m_welcomePage->setFocus();
 }
 
+bool OverviewPage::focusCard(const RecordId &trackerId)
+{
+    const auto card = std::ranges::find(std::as_const(m_cards), trackerId,
+                                        [](const TrackerCard *other) { return other->tracker().id; });
+    if (card == m_cards.cend())
+        return false;
+    (*card)->focusInput();
+    ensureWidgetVisible(*card);
+    return true;
+}
+
 void OverviewPage::showEvent(QShowEvent *event)
 {
     updateCards(event->spontaneous() ? CardPositions::Keep : CardPositions::Reset);
@@ -139,6 +168,7 @@ void OverviewPage::showEvent(QShowEvent *event)
 /// removed only if its tracker is gone or archived. A card with input is never removed.
 void OverviewPage::updateCards(CardPositions positions)
 {
+    m_dateLabel->setText(locale().toString(m_state.calendar().dayAt(m_clock.now()), QLocale::LongFormat));
     const bool keepsPositions = positions == CardPositions::Keep;
     const QList<Tracker> listed = m_state.trackers().ordered();
     QList<TrackerCard *> unused = m_cards;
@@ -175,14 +205,14 @@ void OverviewPage::updateCards(CardPositions positions)
     qDeleteAll(unused);
 
     if (std::exchange(m_cards, cards) != cards) {
-        QWidget *previous = m_welcomePage->findChild<QWidget *>(u"welcomeSignInButton"_s);
         for (TrackerCard *card : std::as_const(cards)) {
             m_cardLayout->removeWidget(card);
             m_cardLayout->addWidget(card);
             card->show();
-            previous = card->appendToTabOrder(previous);
         }
+        updateTabOrder();
     }
+
     const bool isEmpty = listed.isEmpty() && cards.isEmpty();
     m_welcomePage->setVisible(isEmpty);
     m_cardPage->setVisible(!isEmpty);
@@ -191,9 +221,20 @@ void OverviewPage::updateCards(CardPositions positions)
     m_moreLabel->setVisible(otherCount > 0 && (cards.isEmpty() || cards.size() >= maxCards));
 }
 
+void OverviewPage::updateTabOrder()
+{
+    QWidget *previous = m_tabAnchor;
+    for (TrackerCard *card : std::as_const(m_cards))
+        previous = card->appendToTabOrder(previous);
+}
+
 TrackerCard *OverviewPage::createCard()
 {
     auto *card = new TrackerCard(m_cardPage);
+    card->setLookup(m_lookup);
+    connect(card, &TrackerCard::dayCheckRequested, this, [this, card](QDate day, bool isChecked) {
+        Q_EMIT dayCheckRequested(card->tracker().id, day, isChecked);
+    });
     connect(card, &TrackerCard::clicked, this, [this, card] { Q_EMIT trackerRequested(card->tracker().id); });
     connect(card, &TrackerCard::addRequested, this,
             [this, card](const EntryFields &fields) { addEntry(card, fields); });
@@ -216,7 +257,7 @@ void OverviewPage::addEntry(TrackerCard *card, EntryFields fields)
     }
     if (isTyped && entry->question()) {
         card->clear();
-        Q_EMIT entryFormRequested(fields.trackerId, values);
+        Q_EMIT entryFormRequested(fields.trackerId, values, fields.label);
         return;
     }
     m_pendingCard = card;

@@ -30,7 +30,7 @@ public:
     OverviewPage(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
 
     /// Sets the source of earlier values for the plausibility check. \p lookup may be null and is not owned.
-    void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
+    void setLookup(const EntryLookup *lookup);
     /// Removes all cards with their input. Call this after AccountState::reset().
     void reset();
 
@@ -43,6 +43,9 @@ public:
     /// Focuses the input of the first card, or the first template.
     void focusFirstInput();
 
+    /// Focuses the input of the card of \p trackerId. Returns false if the tracker has no card.
+    bool focusCard(const RecordId &trackerId);
+
     /// Places \p widget between the title and the cards, and takes ownership of it.
     void addTopWidget(QWidget *widget);
 
@@ -50,10 +53,12 @@ Q_SIGNALS:
     void addEntryRequested(const daybook::CheckedEntry &entry);
     /// Requests to open the page of the tracker \p trackerId and to submit \p values in its form, because the
     /// form must ask a question about them. The card is already cleared.
-    void entryFormRequested(const daybook::RecordId &trackerId, const QString &values);
+    void entryFormRequested(const daybook::RecordId &trackerId, const QString &values, const QString &label);
+    void dayCheckRequested(const daybook::RecordId &trackerId, QDate day, bool isChecked); ///< for a habit
     void trackerRequested(const daybook::RecordId &trackerId); ///< The user wants to open the tracker's page.
     void templateChosen(const QString &id);                    ///< See TrackerActions::createFromTemplate().
     void importRequested();
+    void sampleDataRequested();
     void signInRequested();
 
 protected:
@@ -64,6 +69,7 @@ private:
 
     void updateVisibleCards();
     void updateCards(CardPositions positions);
+    void updateTabOrder();
     TrackerCard *createCard();
     void addEntry(TrackerCard *card, EntryFields fields);
 
@@ -73,6 +79,8 @@ private:
     WelcomePage *m_welcomePage;
     QWidget *m_cardPage;
     TileLayout *m_cardLayout;
+    QWidget *m_tabAnchor; ///< precedes the cards in the tab order, and never has the focus
+    QLabel *m_dateLabel;
     QLabel *m_moreLabel;
     QList<TrackerCard *> m_cards;        ///< in display order
     QPointer<TrackerCard> m_pendingCard; ///< the source of the last addEntryRequested()

@@ -24,6 +24,12 @@ void TileLayout::setMinTileWidth(int width)
         invalidate();
 }
 
+void TileLayout::setLeadExtraWidth(int width)
+{
+    if (std::exchange(m_leadExtraWidth, width) != width)
+        invalidate();
+}
+
 void TileLayout::addItem(QLayoutItem *item)
 {
     m_items.append(item);
@@ -61,21 +67,25 @@ void TileLayout::setGeometry(const QRect &rect)
 QList<QRect> TileLayout::cellRects(int width) const
 {
     const int gap = spacing();
-    int columnCount = std::max(1, (width + gap) / (m_minTileWidth + gap));
+    const int sharedWidth = width + gap - m_leadExtraWidth;
+    int columnCount = std::max(1, sharedWidth / (m_minTileWidth + gap));
     if (m_columns == Columns::Balanced && count() > 0) {
         const int rowCount = (count() + columnCount - 1) / columnCount;
         columnCount = (count() + rowCount - 1) / rowCount;
     }
-    const auto left = [&](int column) { return column * (width + gap) / columnCount; };
-    const auto heightOf = [tileWidth = left(1) - gap](const QLayoutItem *item) {
+    const auto left = [&](int column) {
+        return column == 0 ? 0 : m_leadExtraWidth + column * sharedWidth / columnCount;
+    };
+    const auto heightOf = [&](const QLayoutItem *item, int column) {
+        const int tileWidth = left(column + 1) - left(column) - gap;
         return item->hasHeightForWidth() ? item->heightForWidth(tileWidth) : item->sizeHint().height();
     };
     QList<QRect> cells;
     for (int first = 0, top = 0; first < count(); first += columnCount) {
         const QList<QLayoutItem *> row = m_items.mid(first, columnCount);
         int height = 0;
-        for (const QLayoutItem *item : row)
-            height = std::max(height, heightOf(item));
+        for (int column = 0; column < row.size(); ++column)
+            height = std::max(height, heightOf(row[column], column));
         for (int column = 0; column < row.size(); ++column)
             cells.append({left(column), top, left(column + 1) - left(column) - gap, height});
         top += height + gap;

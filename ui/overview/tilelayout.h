@@ -19,6 +19,8 @@ public:
     ~TileLayout() override;
 
     void setMinTileWidth(int width);
+    /// Makes the first column wider than the others by \p width.
+    void setLeadExtraWidth(int width);
 
     void addItem(QLayoutItem *item) override;
     QLayoutItem *itemAt(int index) const override { return m_items.value(index); }
@@ -37,6 +39,7 @@ private:
 
     Columns m_columns;
     int m_minTileWidth;
+    int m_leadExtraWidth = 0;
     QList<QLayoutItem *> m_items;
 };
 

@@ -1,15 +1,20 @@
 #include "ui/overview/trackercard.h"
 
 #include "models/statistics/figuretext.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerview.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
+#include "ui/editor/entrylookup.h"
 #include "ui/editor/entryvalidation.h"
+#include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
+#include "ui/overview/habitstrip.h"
 #include "ui/presentation/theme.h"
+#include "ui/widgets/choicebuttons.h"
 #include "ui/widgets/painting.h"
 
 #include <DaybookSync/SyncBadgeDelegate>
@@ -30,8 +35,12 @@ namespace {
 QString fieldNamesOf(const Tracker &tracker)
 {
     QStringList names;
-    for (const TrackerField &field : tracker.visibleFields())
+    for (const TrackerField &field : tracker.visibleFields()) {
+        const bool isOnlyInForm = !names.isEmpty() && (field.isIncome || field.type == FieldType::CheckMark);
+        if (isOnlyInForm)
+            break;
         names += field.name.isEmpty() ? TrackerCard::tr("Value") : tracker.uniqueNameOf(field);
+    }
     return names.join(u" / "_s);
 }
 
@@ -39,7 +48,7 @@ QString fieldNamesOf(const Tracker &tracker)
 
 TrackerCard::TrackerCard(QWidget *parent)
     : QWidget(parent),
-      m_dotArea(new QWidget),
+      m_icon(new IconLabel),
       m_sparklineArea(new QWidget),
       m_progressArea(new QWidget),
       m_name(createElidedLabel(u"cardName"_s)),
@@ -47,17 +56,34 @@ TrackerCard::TrackerCard(QWidget *parent)
       m_value(createElidedLabel(u"cardValue"_s)),
       m_age(createElidedLabel(u"cardAge"_s, QPalette::PlaceholderText)),
       m_target(createElidedLabel(u"cardTarget"_s, QPalette::PlaceholderText)),
-      m_streak(createElidedLabel(u"cardStreak"_s)),
+      m_days(new HabitStrip),
+      m_choices(new ChoiceButtons),
       m_input(new ValueEdit),
+      m_label(new SuggestionEdit),
       m_addButton(new QPushButton),
       m_message(new InlineMessage)
 {
     setupUi();
     connect(m_input, &QLineEdit::returnPressed, this, &TrackerCard::submit);
+    connect(m_label, &QLineEdit::returnPressed, this, &TrackerCard::submit);
+    connect(m_days, &HabitStrip::checkRequested, this, &TrackerCard::dayCheckRequested);
+    connect(m_choices, &ChoiceButtons::chosen, this, [this](int index) {
+        if (isRating())
+            submitRating(index);
+        else
+            m_input->setFocus();
+    });
+    connect(m_message, &InlineMessage::suggestionChosen, this, [this](const QString &suggestion) {
+        m_input->setText(suggestion);
+        m_input->setFocus();
+        submit();
+    });
     connect(m_addButton, &QPushButton::clicked, this, &TrackerCard::submit);
     connect(m_input, &QLineEdit::textChanged, this, [this] {
         m_message->clear();
         updateInput();
+        if (m_lookup && m_label->isVisible() && m_input->text().size() == 1)
+            m_label->setSuggestions(m_lookup->labels(m_tracker.id));
     });
 }
 
@@ -65,12 +91,16 @@ void TrackerCard::setupUi()
 {
     setAttribute(Qt::WA_Hover);
     setCursor(Qt::PointingHandCursor);
-    m_dotArea->setFixedWidth(12);
+
     m_sparklineArea->setFixedWidth(fontInfo().pixelSize() * 6);
     m_progressArea->setFixedHeight(14);
     m_name->setFont(scaledFont(font(), 1, QFont::Bold));
     m_value->setFont(scaledFont(font(), 1.7, QFont::Bold));
     m_input->setObjectName(u"cardInput"_s);
+    m_choices->setObjectName(u"cardChoices"_s);
+    m_label->setObjectName(u"cardLabel"_s);
+    m_label->setPlaceholderText(tr("Label"));
+    m_label->setAccessibleName(m_label->placeholderText());
     m_addButton->setObjectName(u"cardAddButton"_s);
     m_addButton->setCursor(Qt::ArrowCursor);
     m_addButton->setAutoDefault(true); // Enter triggers the focused button.
@@ -83,7 +113,9 @@ void TrackerCard::setupUi()
         return row;
     };
     QHBoxLayout *titleRow = createRow(m_name, m_syncIcon);
-    titleRow->insertWidget(0, m_dotArea);
+    titleRow->insertWidget(0, m_icon);
+    QHBoxLayout *inputRow = createRow(m_input, m_addButton);
+    inputRow->insertWidget(1, m_label, 1);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(14, 12, 14, 14);
     column->setSpacing(2);
@@ -92,10 +124,15 @@ void TrackerCard::setupUi()
     column->addLayout(createRow(m_value, m_sparklineArea));
     column->addWidget(m_age);
     column->addWidget(m_progressArea);
-    column->addLayout(createRow(m_target, m_streak));
+    column->addWidget(m_target);
     column->addSpacing(8);
     column->addStretch();
-    column->addLayout(createRow(m_input, m_addButton));
+    auto *inputs = new QVBoxLayout;
+    inputs->setSpacing(6);
+    inputs->addWidget(m_days);
+    inputs->addWidget(m_choices);
+    inputs->addLayout(inputRow);
+    column->addLayout(inputs);
     column->addWidget(m_message);
 }
 
@@ -114,21 +151,50 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     m_syncIcon->setVisible(isUnsynced(syncState));
     m_value->setText(texts.value);
     m_value->setToolTip(plainToolTip(texts.value));
-    const bool namesLastEntry = !texts.lastEntry.isEmpty() && texts.lastEntry != texts.when;
-    //: %1 is a period such as "this month", and %2 is a day such as "yesterday".
-    m_age->setText(namesLastEntry ? tr("%1 · last entry %2").arg(texts.when, texts.lastEntry) : texts.when);
+    m_age->setText(texts.when);
+    m_age->setToolTip(plainToolTip(texts.when));
     m_target->setText(texts.target);
     m_target->setToolTip(plainToolTip(texts.target));
-    m_streak->setText(texts.streak);
-    m_sparklineArea->setVisible(m_summary.sparkline.size() > 1);
+    m_icon->setIcon(trackerIcon(tracker, palette()));
+
     const TrackerView view(tracker);
+    const Subject subject = tracker.subject();
+    const bool isHabit = subject == Subject::Habit;
+    const bool hasTrend = !isHabit && subject != Subject::Medication && subject != Subject::Journal;
     const bool hasGoal = isAveraged(view.kind) && view.visibleFields().constFirst().goal();
-    const bool hasTarget = targetFieldIndex(view) || hasGoal;
-    m_target->setVisible(hasTarget);
-    m_streak->setVisible(hasTarget && !texts.streak.isEmpty());
-    m_progressArea->setVisible(hasGoal || (hasTarget && !isAveraged(view.kind)));
+    m_sparklineArea->setVisible(hasTrend && m_summary.sparkline.size() > 1);
+    m_target->setVisible(!isHabit && subject != Subject::Journal);
+    m_progressArea->setVisible(hasGoal || (hasTrend && targetFieldIndex(view) && !isAveraged(view.kind)));
+
+    const TrackerField first = view.visibleFields().constFirst();
+    const bool needsNoValue =
+        isRating() || (isHabit && (first.type == FieldType::CheckMark || tracker.isHabitToAvoid()));
+    QStringList choices = isRating() ? first.ratingWords : suggestedLabels(tracker);
+    constexpr qsizetype maxWords = 5; // More words do not fit into a card.
+    for (qsizetype i = 0; isRating() && i < choices.size(); ++i) {
+        if (choices[i].isEmpty() || choices.size() > maxWords)
+            choices[i] = locale().toString(i + 1);
+    }
+    m_choices->setChoices(choices);
+    m_choices->setAccessibleName(tracker.title());
+    m_choices->setVisible(!choices.isEmpty());
+    m_days->setVisible(isHabit);
+    if (isHabit)
+        m_days->setDays(tracker, m_summary.habitDays);
+    m_input->setHidden(needsNoValue && text().isEmpty());
+    m_addButton->setHidden(m_input->isHidden());
+    m_label->setVisible(subject == Subject::Money);
     updateInput();
     update();
+}
+
+bool TrackerCard::isRating() const { return m_tracker.subject() == Subject::Mood; }
+
+QString TrackerCard::label() const
+{
+    if (!m_label->isHidden())
+        return m_label->text().trimmed();
+    return suggestedLabels(m_tracker).value(m_choices->currentIndex());
 }
 
 void TrackerCard::updateInput()
@@ -146,11 +212,9 @@ void TrackerCard::updateInput()
         m_input->setPlaceholderText(u"%1 (%2)"_s.arg(names, unitSymbol(primary.unit)));
     m_input->setAccessibleName(tr("New entry for %1").arg(m_tracker.title()));
     m_input->setAccessibleDescription(
-        QStringList{m_value->text(), m_age->text(), m_target->text(), m_streak->text()}
-            .join(u'\n')
-            .trimmed());
+        QStringList{m_value->text(), m_age->text(), m_target->text()}.join(u'\n').trimmed());
     if (m_tracker.defaultValue && text().isEmpty())
-        m_addButton->setText(tr("Add %1").arg(formatValue(primary, *m_tracker.defaultValue, locale())));
+        m_addButton->setText(tr("Add %1").arg(formatQuantity(primary, *m_tracker.defaultValue, locale())));
     else
         m_addButton->setText(tr("Add"));
     m_addButton->setAccessibleDescription(m_tracker.title());
@@ -161,23 +225,35 @@ QString TrackerCard::text() const { return m_input->text().trimmed(); }
 void TrackerCard::clear()
 {
     m_input->setText({}); // Unlike clear(), this erases the undo history, which holds the saved input.
+    if (m_label->hasFocus())
+        m_input->setFocus();
+    m_label->setText({});
+    m_choices->setCurrentIndex(-1);
     m_message->clear();
 }
 
 void TrackerCard::showError(const QString &text)
 {
     m_message->showError(text);
-    m_input->setFocus();
+    focusInput();
 }
 
 // With a focus proxy instead, Tab would return from the last card to the first.
-void TrackerCard::focusInput() { m_input->setFocus(); }
+void TrackerCard::focusInput()
+{
+    if (!m_input->isHidden())
+        m_input->setFocus();
+    else if (isRating())
+        m_choices->setFocus();
+    else
+        m_days->todayButton()->setFocus();
+}
 
 QWidget *TrackerCard::appendToTabOrder(QWidget *previous)
 {
-    setTabOrder(previous, m_input);
-    setTabOrder(m_input, m_addButton);
-    return m_addButton;
+    for (QWidget *next : QWidgetList{m_days->todayButton(), m_choices, m_input, m_label, m_addButton})
+        setTabOrder(std::exchange(previous, next), next);
+    return previous;
 }
 
 void TrackerCard::submit()
@@ -193,23 +269,39 @@ void TrackerCard::submit()
     } else if (addsDefault) {
         fields.setValue(m_tracker.visibleFields().constFirst().key, m_tracker.defaultValue);
     } else if (!parseValues(m_typedFor, text(), fields, locale())) {
-        return showError(invalidInputText());
+        return explainInvalidInput();
     }
+    const auto labeled = validateTexts(fields, {{u"label"_s, label()}}, locale());
+    if (const auto *error = std::get_if<FieldError>(&labeled))
+        return showError(error->text);
+    Q_EMIT addRequested(std::get<EntryFields>(labeled));
+}
+
+void TrackerCard::submitRating(int index)
+{
+    if (index < 0)
+        return;
+    const TrackerField field = m_tracker.visibleFields().constFirst();
+    EntryFields fields{m_tracker.id};
+    fields.setValue(field.key, field.displayed(*Decimal::fromThousandths(qint64(index + 1) * 1000)));
     Q_EMIT addRequested(fields);
 }
 
-QString TrackerCard::invalidInputText() const
+void TrackerCard::explainInvalidInput()
 {
     const QList<TrackerField> fields = m_tracker.visibleFields();
-    if (const QStringList meanings = possibleMeanings(text(), fields.size(), locale()); meanings.size() > 1)
-        return ambiguousValueError(text(), meanings).text;
-    if (fields.size() == 1 || text().isEmpty()) {
+    FieldError problem{{},
+                       tr("“%1” is not valid. Enter numbers in this order: %2.")
+                           .arg(text().left(maxQuotedInputLength), fieldNamesOf(m_tracker))};
+    if (const QStringList meanings = possibleMeanings(text(), fields.size(), locale()); meanings.size() > 1) {
+        problem = ambiguousValueError(text(), meanings);
+    } else if (fields.size() == 1 || text().isEmpty() || m_tracker.subject() == Subject::Money) {
         const auto value = validateValue(fields.first(), text(), locale());
         if (const auto *error = std::get_if<FieldError>(&value))
-            return error->text;
+            problem = *error;
     }
-    return tr("“%1” is not valid. Enter numbers in this order: %2.")
-        .arg(text().left(maxQuotedInputLength), fieldNamesOf(m_tracker));
+    m_message->showSuggestions(problem.text, problem.suggestions, m_input);
+    m_input->setFocus();
 }
 
 void TrackerCard::paintEvent(QPaintEvent *)
@@ -217,8 +309,8 @@ void TrackerCard::paintEvent(QPaintEvent *)
     QPainter painter(this);
     const QColor color = trackerColor(m_tracker.color, palette());
     drawCard(painter, rect(), palette(), underMouse());
-    drawColorDot(painter, m_dotArea->geometry(), color);
-    drawSparkline(painter, m_sparklineArea->geometry().adjusted(0, 2, 0, -2), m_summary.sparkline, color);
+    if (!m_sparklineArea->isHidden())
+        drawSparkline(painter, m_sparklineArea->geometry().adjusted(0, 2, 0, -2), m_summary.sparkline, color);
     if (m_progressArea->isHidden())
         return;
     QRectF bar = m_progressArea->geometry().adjusted(0, 6, 0, -2);

@@ -10,10 +10,15 @@ class QPushButton;
 
 namespace daybook {
 
+class ChoiceButtons;
+class EntryLookup;
+class HabitStrip;
 class IconLabel;
 class InlineMessage;
+class SuggestionEdit;
 
-/// Shows the state of one tracker on the OverviewPage, with an input for a new entry.
+/// Shows the state of one tracker on the OverviewPage, with the inputs that suit its subject: the days of a
+/// habit, the points of a rating, or a text field.
 ///
 /// The height depends only on the definition of the tracker and on an error message, not on the summary.
 class TrackerCard final : public QWidget
@@ -27,6 +32,9 @@ public:
     /// \p summary is empty while it is being loaded. Keeps the input.
     void setTracker(const Tracker &tracker, const std::optional<TrackerSummary> &summary);
 
+    /// Sets the source of the suggested labels. \p lookup may be null and is not owned.
+    void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
+
     QString text() const; ///< the input, without surrounding spaces
     void clear();
     void showError(const QString &text);
@@ -37,6 +45,7 @@ public:
 Q_SIGNALS:
     /// Emitted for valid input. The time of \p fields is not set.
     void addRequested(const daybook::EntryFields &fields);
+    void dayCheckRequested(QDate day, bool isChecked);
     void clicked(); ///< Emitted for a click outside the controls.
 
 protected:
@@ -47,13 +56,17 @@ protected:
 private:
     void setupUi();
     void updateInput();
+    bool isRating() const;
+    QString label() const;
     void submit();
-    QString invalidInputText() const;
+    void submitRating(int index);
+    void explainInvalidInput();
 
     Tracker m_tracker;
     Tracker m_typedFor; ///< the definition when the typing began; another device can change the units
     TrackerSummary m_summary;
-    QWidget *m_dotArea;
+    const EntryLookup *m_lookup = nullptr;
+    IconLabel *m_icon;
     QWidget *m_sparklineArea;
     QWidget *m_progressArea;
     QLabel *m_name;
@@ -61,8 +74,10 @@ private:
     QLabel *m_value;
     QLabel *m_age;
     QLabel *m_target;
-    QLabel *m_streak;
+    HabitStrip *m_days;
+    ChoiceButtons *m_choices; ///< the points of a rating, or the suggested labels
     QLineEdit *m_input;
+    SuggestionEdit *m_label;
     QPushButton *m_addButton;
     InlineMessage *m_message;
 };

@@ -1,9 +1,12 @@
 #include "ui/overview/welcomepage.h"
 
 #include "models/tracker/editing/trackertemplates.h"
+#include "sync/internal/widgets/flowlayout.h"
+#include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/overview/tilelayout.h"
 #include "ui/presentation/syncblocker.h"
+#include "ui/presentation/theme.h"
 #include "ui/widgets/painting.h"
 
 #include <QAbstractButton>
@@ -20,7 +23,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// A card-shaped button that shows the name, color and description of a tracker template.
+/// A card-shaped button that shows the name, icon and description of a tracker template.
 class TemplateButton final : public QAbstractButton
 {
 public:
@@ -30,16 +33,10 @@ public:
 protected:
     void paintEvent(QPaintEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
-
-private:
-    QString m_color;
-    QWidget *m_dotArea;
 };
 
 TemplateButton::TemplateButton(const TrackerTemplate &trackerTemplate, QWidget *parent)
-    : QAbstractButton(parent),
-      m_color(trackerTemplate.tracker.color),
-      m_dotArea(new QWidget)
+    : QAbstractButton(parent)
 {
     setObjectName(trackerTemplate.id + u"Template"_s);
     setAccessibleName(trackerTemplate.tracker.name);
@@ -48,7 +45,6 @@ TemplateButton::TemplateButton(const TrackerTemplate &trackerTemplate, QWidget *
     setCursor(Qt::PointingHandCursor);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
 
-    m_dotArea->setFixedWidth(12);
     QLabel *name = createElidedLabel({}, QPalette::WindowText);
     name->setFont(scaledFont(font(), 1, QFont::Bold));
     name->setText(trackerTemplate.tracker.name);
@@ -57,12 +53,13 @@ TemplateButton::TemplateButton(const TrackerTemplate &trackerTemplate, QWidget *
     description->setAlignment(Qt::AlignTop);
     description->setText(trackerTemplate.description);
     auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(14, 10, 12, 10);
+    grid->setContentsMargins(12, 8, 8, 8);
     grid->setHorizontalSpacing(8);
     grid->setVerticalSpacing(2);
-    grid->addWidget(m_dotArea, 0, 0);
+    grid->addWidget(new IconLabel(trackerIcon(trackerTemplate.tracker, palette())), 0, 0);
     grid->addWidget(name, 0, 1);
-    grid->addWidget(description, 1, 1);
+    grid->addWidget(description, 1, 0, 1, 2);
+    grid->setColumnStretch(1, 1);
     grid->setRowStretch(1, 1);
 }
 
@@ -72,7 +69,6 @@ void TemplateButton::paintEvent(QPaintEvent *)
     drawCard(painter, rect(), palette(), underMouse() || hasFocus());
     if (hasFocus() && window()->testAttribute(Qt::WA_KeyboardFocusChange))
         drawCard(painter, rect().adjusted(1, 1, -1, -1), palette(), true);
-    drawColorDot(painter, m_dotArea->geometry(), trackerColor(m_color, palette()));
 }
 
 void TemplateButton::keyPressEvent(QKeyEvent *event)
@@ -97,10 +93,20 @@ WelcomePage::WelcomePage(QWidget *parent)
 
     auto *choices = new QVBoxLayout(m_choices);
     choices->setContentsMargins(0, 8, 0, 0);
-    choices->setSpacing(20);
-    auto *templates = new TileLayout(TileLayout::Columns::Fixed, fontInfo().pixelSize() * 15);
-    choices->addLayout(templates);
+    choices->setSpacing(6);
+    QString group;
+    TileLayout *templates = nullptr;
     for (const TrackerTemplate &trackerTemplate : trackerTemplates(locale())) {
+        if (!templates || trackerTemplate.group != group) {
+            group = trackerTemplate.group;
+            auto *heading = new QLabel(group);
+            heading->setFont(scaledFont(font(), 1, QFont::Bold));
+            heading->setForegroundRole(QPalette::PlaceholderText);
+            heading->setContentsMargins(0, 8, 0, 0);
+            choices->addWidget(heading);
+            templates = new TileLayout(TileLayout::Columns::Fixed, fontInfo().pixelSize() * 25 / 2);
+            choices->addLayout(templates);
+        }
         auto *button = new TemplateButton(trackerTemplate);
         templates->addWidget(button);
         connect(button, &QAbstractButton::clicked, this,
@@ -109,10 +115,11 @@ WelcomePage::WelcomePage(QWidget *parent)
             setFocusProxy(button);
     }
 
-    auto *buttonRow = new QHBoxLayout;
+    choices->addSpacing(14);
+    auto *buttonRow = new FlowLayout;
     buttonRow->setSpacing(8);
     choices->addLayout(buttonRow);
-    buttonRow->addWidget(new QLabel(tr("Already have data?")));
+
     const auto addButton = [&](const QString &text, const QString &name, void (WelcomePage::*signal)()) {
         auto *button = new QPushButton(text);
         button->setObjectName(name);
@@ -121,9 +128,9 @@ WelcomePage::WelcomePage(QWidget *parent)
         buttonRow->addWidget(button);
         return button;
     };
+    addButton(tr("Try the Sample &Data"), u"welcomeSampleButton"_s, &WelcomePage::sampleDataRequested);
     addButton(tr("&Import…"), u"welcomeImportButton"_s, &WelcomePage::importRequested);
     m_signInButton = addButton(tr("&Sign In…"), u"welcomeSignInButton"_s, &WelcomePage::signInRequested);
-    buttonRow->addStretch();
 
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);

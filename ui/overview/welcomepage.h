@@ -8,7 +8,7 @@ class QLabel;
 
 namespace daybook {
 
-/// Offers the templates, Import and Sign In while there are no trackers.
+/// Offers the templates by group, the sample data, Import and Sign In while there are no trackers.
 ///
 /// Until the account's data is downloaded, the page shows only a notice, because the account probably has
 /// trackers already.
@@ -24,6 +24,7 @@ public:
 Q_SIGNALS:
     void templateChosen(const QString &id);
     void importRequested();
+    void sampleDataRequested();
     void signInRequested();
 
 private:

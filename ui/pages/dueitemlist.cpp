@@ -2,178 +2,205 @@
 
 #include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
-#include "sync/internal/widgets/flowlayout.h"
+#include "models/statistics/figuretext.h"
+#include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/widgetutils.h"
+#include "ui/presentation/theme.h"
 #include "ui/widgets/painting.h"
 
+#include <QApplication>
 #include <QBoxLayout>
 #include <QLabel>
+#include <QPainter>
 #include <QPushButton>
-#include <QTreeWidget>
 
 namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-namespace {
-
-constexpr int maxVisibleDueItems = 4;
-
-bool hasSimilarEntry(const DueItem &item) { return item.similar.has_value(); }
-
-} // namespace
-
 DueItemList::DueItemList(const Clock &clock, const AccountState &state, QWidget *parent)
     : QWidget(parent),
       m_clock(clock),
       m_state(state),
-      m_heading(new QLabel),
-      m_list(new QTreeWidget(this))
+      m_tabAnchor(new QWidget(this))
 {
-    m_heading->setFont(scaledFont(font(), 1, QFont::Bold));
-    QSizePolicy stretching = m_heading->sizePolicy();
-    stretching.setHorizontalStretch(1);
-    m_heading->setSizePolicy(stretching);
-    m_list->setObjectName(u"dueItemList"_s);
-    m_list->setAccessibleName(tr("Due entries"));
-    m_list->setHeaderLabels({tr("Tracker"), tr("Date"), tr("Value"), tr("Description")});
-    m_list->setHeaderHidden(true);
-    m_list->setRootIsDecorated(false);
-    m_list->setAllColumnsShowFocus(true);
-    m_list->setUniformRowHeights(true);
-    m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
-    m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-
-    auto *header = new FlowLayout;
-    header->setContentsMargins({});
-    header->addWidget(m_heading);
-    const auto addButton = [header](const QString &name, const QString &text, const QString &toolTip) {
-        auto *button = new QPushButton(text);
-        button->setObjectName(name);
-        button->setToolTip(toolTip);
-        button->setAutoDefault(true); // Enter triggers the focused button.
-        header->addWidget(button);
-        return button;
-    };
-    m_useButton = addButton(u"useSimilarButton"_s, tr("Use Existing Entry"),
-                            tr("Count the similar entry instead of adding another one"));
-    m_addButton = addButton(u"addDueButton"_s, tr("Add"), tr("Add the selected entries"));
-    m_editButton =
-        addButton(u"editDueButton"_s, tr("Edit and Add…"), tr("Add the entry with another value or date"));
-    m_skipButton = addButton(u"skipDueButton"_s, tr("Skip"),
-                             tr("Do not add the selected entries. To select several, hold Shift or Ctrl."));
-    m_addAllButton =
-        addButton(u"addAllDueButton"_s, tr("Add All"), tr("Add all due entries that have no similar entry"));
-    m_heading->setMinimumHeight(m_addButton->sizeHint().height());
+    setObjectName(u"dueItemList"_s);
+    m_tabAnchor->setFocusPolicy(Qt::TabFocus);
+    m_tabAnchor->hide();
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->addLayout(header);
-    column->addWidget(m_list);
+    column->setContentsMargins(14, 8, 10, 8);
+    column->setSpacing(6);
 
-    for (const auto &[button, command] : {std::pair(m_useButton, Command::UseSimilar),
-                                          {m_addButton, Command::Add},
-                                          {m_editButton, Command::EditAndAdd},
-                                          {m_skipButton, Command::Skip}})
-        connect(button, &QPushButton::clicked, this,
-                [this, chosen = command] { Q_EMIT commandChosen(chosen, selectedItems()); });
-    connect(m_addAllButton, &QPushButton::clicked, this, [this] {
-        QList<DueItem> items = m_items;
-        items.removeIf(hasSimilarEntry);
-        Q_EMIT commandChosen(Command::Add, items);
-    });
-    connect(m_list, &QTreeWidget::activated, m_editButton, &QPushButton::click);
-    connect(m_list, &QTreeWidget::itemSelectionChanged, this, &DueItemList::updateButtons);
-    connect(&state, &AccountState::dueItemsChanged, this, &DueItemList::updateItems);
-    updateItems();
+    for (const auto signal : {&AccountState::dueItemsChanged, &AccountState::dueRemindersChanged})
+        connect(&state, signal, this, &DueItemList::updateRows);
+    hide();
 }
 
 void DueItemList::setDestination(const Destination &destination)
 {
     m_destination = destination;
-    updateItems();
+    updateRows();
 }
 
-/// Keeps the selected items selected. If they are gone, selects the item that has taken their place.
-void DueItemList::updateItems()
+QString DueItemList::reminderText(const DueReminder &reminder, const Tracker &tracker, QDate today,
+                                  const QLocale &locale)
 {
-    QSet<RecordId> selectedIds;
-    for (const DueItem &item : selectedItems())
-        selectedIds += item.occurrence().entryId();
-    const bool showsAll = m_destination.page == Destination::Page::Overview;
+    const QString time = locale.toString(reminder.time.time, timeFormat(locale));
+    QString due = tr("Due at %1").arg(time);
+    if (reminder.time.day != today)
+        //: A day and a time
+        due = tr("Due since %1, %2").arg(entryAgeText(reminder.time.day, today, locale), time);
+    if (!reminder.lastEntry)
+        return tr("%1 · no entry yet").arg(due);
+    const QString text =
+        tracker.subject() == Subject::Medication ? tr("%1 · last dose %2") : tr("%1 · last entry %2");
+    return text.arg(due, entryAgeText(*reminder.lastEntry, today, locale));
+}
+
+bool DueItemList::shows(const RecordId &trackerId) const
+{
+    return m_destination.page == Destination::Page::Overview ||
+           m_destination == Destination::forTracker(trackerId);
+}
+
+/// If the focused row is gone, focuses the row that has taken its place.
+void DueItemList::updateRows()
+{
+    constexpr qsizetype maxItemRows = 4;
+    QList<DueReminder> reminders = m_state.dueReminders();
+    reminders.removeIf([this](const DueReminder &reminder) { return !shows(reminder.trackerId); });
     QList<DueItem> items = m_state.dueItems();
-    items.removeIf([&](const DueItem &item) {
-        return !showsAll && Destination::forTracker(item.entry.trackerId) != m_destination;
-    });
-    const auto count = static_cast<int>(items.size());
-    const QSignalBlocker blocker(m_list);
-    if (std::exchange(m_items, items) != items) {
-        const int currentRow = std::min(std::max(m_list->currentIndex().row(), 0), count - 1);
-        m_list->clear();
-        for (const DueItem &item : std::as_const(items))
-            (new QTreeWidgetItem(m_list))->setSelected(selectedIds.contains(item.occurrence().entryId()));
-        m_list->setCurrentItem(m_list->selectedItems().value(0, m_list->topLevelItem(currentRow)), DayColumn,
-                               QItemSelectionModel::Select | QItemSelectionModel::Rows);
-    }
+    items.removeIf([this](const DueItem &item) { return !shows(item.entry.trackerId); });
 
     const QDate today = m_state.calendar().dayAt(m_clock.now());
-    const int rowHeight = fontMetrics().height() * 7 / 4;
-    for (int row = 0; row < count; ++row) {
-        const QStringList texts = textsOf(items.at(row), today);
-        QTreeWidgetItem *item = m_list->topLevelItem(row);
-        for (int column = 0; column < texts.size(); ++column)
-            item->setText(column, texts.at(column));
-        item->setToolTip(DescriptionColumn, plainToolTip(texts.last()));
-        item->setSizeHint(DescriptionColumn, {0, rowHeight});
+    QList<Row> rows;
+    for (const DueReminder &reminder : std::as_const(reminders))
+        rows += reminderRow(reminder, today);
+    for (const DueItem &item : items.mid(0, maxItemRows))
+        rows += itemRow(item, today);
+    if (items.size() > 1)
+        rows += allItemsRow(items);
+    QStringList texts;
+    for (const Row &row : std::as_const(rows))
+        texts << row.tracker.value_or(Tracker()).title() << row.text;
+    if (reminders == m_reminders && items == m_items && texts == m_texts)
+        return;
+    m_reminders = reminders;
+    m_items = items;
+    m_texts = texts;
+
+    const QList<QWidget *> previousRows = std::exchange(m_rows, {});
+    QWidget *previous = m_tabAnchor;
+    for (const Row &row : std::as_const(rows)) {
+        m_rows += createRow(row);
+        for (const auto buttons = m_rows.last()->findChildren<QPushButton *>();
+             QPushButton * button : buttons)
+            setTabOrder(std::exchange(previous, button), button);
     }
-    m_list->setColumnHidden(TrackerColumn, !showsAll);
-    for (const Column column : {TrackerColumn, DayColumn, ValueColumn}) {
-        m_list->resizeColumnToContents(column);
-        m_list->setColumnWidth(column, std::min(m_list->columnWidth(column) + rowHeight, 8 * rowHeight));
+    for (qsizetype index = 0; QWidget * row : previousRows) {
+        const bool hasFocus = row->isAncestorOf(QApplication::focusWidget());
+        if (hasFocus && m_rows.isEmpty())
+            Q_EMIT emptied();
+        else if (hasFocus)
+            m_rows.value(index, m_rows.last())->findChild<QPushButton *>()->setFocus();
+        ++index;
+        row->hide();
+        row->deleteLater(); // One of its buttons may have caused this update.
     }
-    m_list->setFixedHeight(std::min(count, maxVisibleDueItems) * rowHeight + 2 * m_list->frameWidth());
-    m_heading->setText(tr("%Ln recurring entry(s) due", nullptr, count));
-    updateButtons();
-    setHidden(items.isEmpty());
+    setHidden(m_rows.isEmpty());
 }
 
-/// Returns a text for each Column.
-QStringList DueItemList::textsOf(const DueItem &item, QDate today) const
+DueItemList::Row DueItemList::reminderRow(const DueReminder &reminder, QDate today)
+{
+    const Tracker tracker = m_state.trackers().forId(reminder.trackerId);
+    return {tracker,
+            reminderText(reminder, tracker, today, locale()),
+            {{"reminderDoneButton", tr("Done"), [this, reminder] { Q_EMIT reminderDone(reminder); }},
+             {"reminderLaterButton", tr("Later"), [this, reminder] { Q_EMIT reminderPostponed(reminder); }},
+             {"reminderSkipButton", tr("Skip"), [this, reminder] { Q_EMIT reminderSkipped(reminder); }}}};
+}
+
+DueItemList::Row DueItemList::itemRow(const DueItem &item, QDate today)
 {
     const Tracker tracker = m_state.trackers().forId(item.entry.trackerId);
-    QStringList description{item.entry.note.simplified(), item.entry.label};
+    QStringList parts{item.entry.note.simplified(), item.entry.label,
+                      readingsText(tracker, item.entry, locale()), dayText(item.day(), today, locale())};
+    const auto run = [this, item](Command command) {
+        return [this, item, command] { Q_EMIT commandChosen(command, {item}); };
+    };
+    QList<Button> buttons{
+        {"addDueButton", item.similar ? tr("Add Anyway") : tr("Add"), run(Command::AddEntries)},
+        {"editDueButton", tr("Edit…"), run(Command::EditAndAdd)},
+        {"skipDueButton", tr("Skip"), run(Command::SkipEntries)}};
     if (item.similar) {
         const EntryFields &similar = item.similar->fields;
         //: A value and a day
-        description += tr("Similar entry: %1 (%2)")
-                           .arg(readingsText(tracker, similar, locale()),
-                                dayText(similar.recordedAt.date(), today, locale()));
-        description += similar.note.simplified();
+        parts += tr("Similar entry: %1 (%2)")
+                     .arg(readingsText(tracker, similar, locale()),
+                          dayText(similar.recordedAt.date(), today, locale()));
+        parts += similar.note.simplified();
+        buttons.prepend({"useSimilarButton", tr("Use Existing"), run(Command::UseSimilar)});
     }
-    description.removeAll(QString());
-    return {tracker.title(), dayText(item.day(), today, locale()),
-            readingsText(tracker, item.entry, locale()), description.join(u" · "_s)};
+    parts.removeAll(QString());
+    return {tracker, parts.join(u" · "_s), buttons};
 }
 
-void DueItemList::updateButtons()
+DueItemList::Row DueItemList::allItemsRow(const QList<DueItem> &items)
 {
-    const QList<DueItem> selected = selectedItems();
-    const bool offersSimilar = std::ranges::any_of(selected, hasSimilarEntry);
-    m_useButton->setVisible(offersSimilar);
-    m_addButton->setText(offersSimilar ? tr("Add Anyway") : tr("Add"));
-    m_addButton->setEnabled(!selected.isEmpty());
-    m_editButton->setEnabled(selected.size() == 1);
-    m_skipButton->setEnabled(!selected.isEmpty());
-    m_addAllButton->setEnabled(!std::ranges::all_of(m_items, hasSimilarEntry));
+    QList<DueItem> distinct = items;
+    distinct.removeIf([](const DueItem &item) { return item.similar.has_value(); });
+    Row row{{},
+            tr("%Ln recurring entry(s) due", nullptr, int(items.size())),
+            {{"skipAllDueButton", tr("Skip All"),
+              [this, items] { Q_EMIT commandChosen(Command::SkipEntries, items); }}}};
+    if (!distinct.isEmpty())
+        row.buttons.prepend({"addAllDueButton", tr("Add All"),
+                             [this, distinct] { Q_EMIT commandChosen(Command::AddEntries, distinct); }});
+    return row;
 }
 
-QList<DueItem> DueItemList::selectedItems() const
+QWidget *DueItemList::createRow(const Row &row)
 {
-    QList<DueItem> selected;
-    for (int row = 0; row < m_list->topLevelItemCount(); ++row) {
-        if (m_list->topLevelItem(row)->isSelected())
-            selected += m_items.at(row);
+    auto *widget = new QWidget;
+    auto *line = new QHBoxLayout(widget);
+    line->setContentsMargins({});
+    auto *texts = new QVBoxLayout;
+    texts->setSpacing(0);
+    const QString title = row.tracker ? row.tracker->title() : QString();
+    const bool hasTitle = row.tracker && m_destination.page == Destination::Page::Overview;
+    if (hasTitle) {
+        line->addWidget(new IconLabel(trackerIcon(*row.tracker, palette())));
+        QLabel *name = createElidedLabel(u"dueTitle"_s);
+        name->setFont(scaledFont(font(), 1, QFont::Bold));
+        name->setText(title);
+        texts->addWidget(name);
     }
-    return selected;
+    QLabel *description = createWrappingLabel();
+    description->setObjectName(u"dueText"_s);
+    description->setForegroundRole(hasTitle || !row.tracker ? QPalette::PlaceholderText
+                                                            : QPalette::WindowText);
+    constexpr qsizetype maxLength = 200;
+    description->setText(row.text.left(maxLength));
+    texts->addWidget(description);
+    line->addLayout(texts, 1);
+
+    for (const auto &[name, text, handler] : row.buttons) {
+        auto *button = new QPushButton(text);
+        button->setObjectName(QLatin1StringView(name));
+        button->setAutoDefault(true); // Enter triggers the focused button.
+        button->setAccessibleDescription(title + u' ' + row.text);
+        connect(button, &QPushButton::clicked, this, handler);
+        line->addWidget(button);
+    }
+    layout()->addWidget(widget);
+    widget->show();
+    return widget;
+}
+
+void DueItemList::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    drawCard(painter, rect(), palette(), true);
 }
 
 } // namespace daybook

@@ -5,50 +5,71 @@
 
 #include <QWidget>
 
-class QLabel;
-class QPushButton;
-class QTreeWidget;
+#include <functional>
 
 namespace daybook {
 
-/// Lists AccountState::dueItems(), with buttons that add or skip them. It is hidden while nothing is due.
+/// Lists the due reminders and recurring entries, each with its own buttons. It is hidden while nothing is
+/// due.
 class DueItemList final : public QWidget
 {
     Q_OBJECT
 
 public:
-    enum class Command { Add, EditAndAdd, UseSimilar, Skip };
+    enum class Command { AddEntries, EditAndAdd, UseSimilar, SkipEntries };
     Q_ENUM(Command)
 
     /// \p clock and \p state must outlive the list. It is hidden until setDestination() is called.
     DueItemList(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
 
-    /// Shows the items of one tracker, all items for the Overview, and no items for other pages.
+    /// Shows the items of one tracker, all items for Today, and no items for other pages.
     void setDestination(const Destination &destination);
+
+    /// Returns the time of \p reminder, which belongs to \p tracker, and the time of the last entry.
+    static QString reminderText(const DueReminder &reminder, const Tracker &tracker, QDate today,
+                                const QLocale &locale);
 
 Q_SIGNALS:
     /// \p items is not empty, and has one element for Command::EditAndAdd.
     void commandChosen(daybook::DueItemList::Command command, const QList<daybook::DueItem> &items);
+    void reminderDone(const daybook::DueReminder &reminder);
+    void reminderPostponed(const daybook::DueReminder &reminder);
+    void reminderSkipped(const daybook::DueReminder &reminder);
+    void emptied(); ///< Emitted if the last row is removed while it has the focus.
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
 
 private:
-    enum Column { TrackerColumn, DayColumn, ValueColumn, DescriptionColumn };
+    struct Button
+    {
+        const char *name;
+        QString text;
+        std::function<void()> handler;
+    };
+    struct Row
+    {
+        std::optional<Tracker> tracker;
+        QString text;
+        QList<Button> buttons;
+    };
 
-    void updateItems();
-    QStringList textsOf(const DueItem &item, QDate today) const;
-    void updateButtons();
-    QList<DueItem> selectedItems() const;
+    bool shows(const RecordId &trackerId) const;
+    void updateRows();
+    Row reminderRow(const DueReminder &reminder, QDate today);
+    Row itemRow(const DueItem &item, QDate today);
+    Row allItemsRow(const QList<DueItem> &items);
+    QWidget *createRow(const Row &row);
 
     const Clock &m_clock;
     const AccountState &m_state;
     Destination m_destination{Destination::Page::AllEntries};
-    QList<DueItem> m_items; ///< one for each row
-    QLabel *m_heading;
-    QTreeWidget *m_list;
-    QPushButton *m_useButton = nullptr;
-    QPushButton *m_addButton = nullptr;
-    QPushButton *m_editButton = nullptr;
-    QPushButton *m_skipButton = nullptr;
-    QPushButton *m_addAllButton = nullptr;
+    // The rows are created again only if one of these members changes.
+    QList<DueReminder> m_reminders;
+    QList<DueItem> m_items;
+    QStringList m_texts;
+    QList<QWidget *> m_rows;
+    QWidget *m_tabAnchor; ///< precedes the buttons in the tab order, and never has the focus
 };
 
 } // namespace daybook

@@ -15,6 +15,7 @@
 #include "ui/overview/figuretiles.h"
 #include "ui/pages/dueitemlist.h"
 #include "ui/pages/omissionnotice.h"
+#include "ui/pages/setuppanel.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/widgets/painting.h"
 
@@ -114,6 +115,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_omissionNotice(new OmissionNotice),
       m_dueItems(new DueItemList(clock, state)),
       m_form(new EntryForm(clock)),
+      m_setup(new SetupPanel(clock, state)),
       m_tiles(new FigureTiles),
       m_splitter(new QSplitter(Qt::Vertical)),
       m_chart(new TrackerChart),
@@ -123,6 +125,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     connectActions();
     connect(&state, &AccountState::trackersChanged, this, &EntryPage::updateTrackers);
     connect(&state, &AccountState::dueItemsChanged, this, &EntryPage::updateSections);
+    connect(&state, &AccountState::dueRemindersChanged, this, &EntryPage::updateSections);
     connect(&state, &AccountState::calendarChanged, this, &EntryPage::applyCalendar);
     connect(&state, &AccountState::unsyncedRecordsChanged, this, &EntryPage::updateHeader);
     connect(m_periodSelector, &PeriodSelector::periodChanged, this, &EntryPage::applyPeriod);
@@ -133,7 +136,9 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     });
     connect(m_fieldBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
     connect(m_labelBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
-    connect(m_settingsButton, &QToolButton::clicked, this, &EntryPage::settingsRequested);
+    connect(m_settingsButton, &QToolButton::clicked, m_setup, &SetupPanel::toggle);
+    connect(m_setup, &SetupPanel::visibilityChanged, this, &EntryPage::updateSections);
+    connect(m_setup, &SetupPanel::finished, this, &EntryPage::focusFirstInput);
     connect(m_moreButton, &QToolButton::clicked, this, [this] {
         auto *menu = new QMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -220,6 +225,7 @@ void EntryPage::setupUi()
     column->addLayout(m_header);
     column->addWidget(periodError);
     column->addWidget(m_form);
+    column->addWidget(m_setup);
     column->addWidget(m_dueItems);
     column->addWidget(m_notice);
     column->addWidget(m_omissionNotice);
@@ -251,8 +257,9 @@ void EntryPage::setDestination(const Destination &destination)
     m_chart->clear();
     m_browser->setUnlikelyEntries({});
     // Blank tiles reserve their space, so that the table does not move when the statistics arrive.
-    m_tiles->setFigures(QList<Figure>(m_tracker ? 4 : 0));
+    m_tiles->setFigures(QList<Figure>(m_tracker && m_tracker->stored.latestEntryAt ? 4 : 0));
     m_form->setTracker(m_tracker);
+    m_setup->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, m_state.trackers());
     m_omissionNotice->clear();
     m_dueItems->setDestination(destination);
@@ -281,6 +288,7 @@ void EntryPage::updateTrackers(const TrackerList &trackers)
         return;
     m_tracker = trackers.forId(m_tracker->id);
     m_form->setTracker(m_tracker);
+    m_setup->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, trackers);
     m_actions.updateForTracker(m_tracker);
     applyCalendar();
@@ -296,10 +304,15 @@ void EntryPage::updateFieldBox()
     QList<TrackerField> fields;
     if (hasSeveralViews) {
         fields = m_tracker->visibleFields();
+        fields.removeIf([](const TrackerField &field) {
+            return field.key == carfield::partial || field.key == carfield::missed;
+        });
         for (const CalculatedField &field : m_tracker->shownCalculatedFields())
             fields += field.toField();
     }
-    const QVariant selected = m_fieldBox->currentData();
+    QVariant selected = m_fieldBox->currentData();
+    if (hasSeveralViews && !selected.isValid())
+        selected = TrackerView::leadingKeyOf(*m_tracker);
     m_fieldBox->clear();
     for (const TrackerField &field : std::as_const(fields))
         m_fieldBox->addItem(m_tracker->uniqueNameOf(field), field.key);
@@ -345,10 +358,11 @@ void EntryPage::setStatistics(const TrackerStatistics &statistics)
 {
     if (!m_tracker || statistics.tracker.id != m_tracker->id || statistics.period != period())
         return;
-    m_tiles->setFigures(summaryFigures(statistics));
+    m_tiles->setFigures(summaryFigures(statistics).mid(0, maxShownFigures));
     m_chart->setStatistics(statistics);
     m_notice->setStatistics(statistics);
-    m_omissionNotice->setOmissions(*m_tracker, statistics.omissions);
+    // Doses are counted, so their units do not matter.
+    m_omissionNotice->setOmissions(*m_tracker, statistics.doses ? QList<Omission>() : statistics.omissions);
     if (statistics.tracker.kind == TrackerKind::Meter && labelFilter()) { // A meter needs all readings.
         m_labelBox->setCurrentIndex(0);
         applyPeriod();
@@ -474,10 +488,11 @@ void EntryPage::showInitialPeriod()
         return;
     const Calendar &calendar = m_state.calendar();
     QDate day = calendar.dayAt(m_clock.now());
-    // A traveler's date can be ahead of the account's. A habit stays on today, which the user wants to check.
+    // A traveler's date can be ahead of the account's. A habit and a medication stay on today.
     if (const QDate ownToday = m_state.summaries().value(m_tracker->id).today; ownToday > day)
         day = ownToday;
-    else if (m_tracker->stored.latestEntryAt && !TrackerView(*m_tracker).isHabit())
+    else if (m_tracker->stored.latestEntryAt && !m_tracker->isHabit() &&
+             m_tracker->subject() != Subject::Medication)
         day = std::min(day, calendar.dayOf(*m_tracker->stored.latestEntryAt));
     m_periodSelector->showDays({day, day});
 }
@@ -578,7 +593,7 @@ void EntryPage::updateSections()
     const bool hasFilterRow = !m_filters->isHidden() && m_header->indexOf(m_filters) < 0;
     if (hasFilterRow)
         spareHeight -= m_filters->sizeHint().height() + spacing;
-    for (const QWidget *section : QWidgetList{m_dueItems, m_notice, m_omissionNotice}) {
+    for (const QWidget *section : QWidgetList{m_setup, m_dueItems, m_notice, m_omissionNotice}) {
         if (!section->isHidden())
             spareHeight -= preferredHeight(*section, area.width()) + spacing;
     }

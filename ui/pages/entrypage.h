@@ -20,6 +20,7 @@ class EntryBrowser;
 class EntryForm;
 class FigureTiles;
 class OmissionNotice;
+class SetupPanel;
 class TrackerChart;
 class TrackerNotice;
 struct MainWindowActions;
@@ -59,6 +60,7 @@ public:
     OmissionNotice &omissionNotice() { return *m_omissionNotice; }
     DueItemList &dueItems() { return *m_dueItems; }
     EntryForm &form() { return *m_form; }
+    SetupPanel &setupPanel() { return *m_setup; }
     TrackerChart &chart() { return *m_chart; }
     std::optional<QString> labelFilter() const; ///< empty for all labels
     EntryBrowser &browser() { return *m_browser; }
@@ -76,7 +78,6 @@ Q_SIGNALS:
     void statisticsRequested(const std::optional<daybook::StatisticsRequest> &request);
     /// Emitted when the user clicks the sync badge of the tracker, whose state is \p record.
     void trackerBadgeClicked(const daybook::Record &record);
-    void settingsRequested(); ///< for the tracker
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -118,6 +119,7 @@ private:
     OmissionNotice *m_omissionNotice;
     DueItemList *m_dueItems;
     EntryForm *m_form;
+    SetupPanel *m_setup;
     FigureTiles *m_tiles;
     QSplitter *m_splitter;
     TrackerChart *m_chart;

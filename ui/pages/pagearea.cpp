@@ -81,7 +81,7 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
             showPage({Destination::Page::AllEntries});
         m_entryPage->focusSearch();
     });
-    connect(&m_entryPage->dueItems(), &DueItemList::commandChosen, this, &PageArea::dueCommandChosen);
+    connectDueItems(m_entryPage->dueItems());
     connect(m_entryPage, &EntryPage::trackerBadgeClicked, this, [this](const Record &record) {
         using enum Destination::Page;
         switch (record.sync.state) {
@@ -243,7 +243,9 @@ void PageArea::createOverviewPage()
     auto *dueItems = new DueItemList(m_clock, m_state);
     m_overviewPage->addTopWidget(dueItems);
     dueItems->setDestination({Destination::Page::Overview});
-    connect(dueItems, &DueItemList::commandChosen, this, &PageArea::dueCommandChosen);
+    connectDueItems(*dueItems);
+    connect(m_overviewPage, &OverviewPage::dayCheckRequested, this, &PageArea::dayCheckRequested);
+    connect(m_overviewPage, &OverviewPage::sampleDataRequested, this, &PageArea::sampleDataRequested);
     connect(m_overviewPage, &OverviewPage::addEntryRequested, this, &PageArea::quickAddRequested);
     connect(m_overviewPage, &OverviewPage::templateChosen, this, &PageArea::templateChosen);
     connect(m_overviewPage, &OverviewPage::importRequested, m_actions.importEntries, &QAction::trigger);
@@ -251,10 +253,31 @@ void PageArea::createOverviewPage()
     connect(m_overviewPage, &OverviewPage::trackerRequested, this,
             [this](const RecordId &id) { activatePage(Destination::forTracker(id)); });
     connect(m_overviewPage, &OverviewPage::entryFormRequested, this,
-            [this](const RecordId &id, const QString &values) {
+            [this](const RecordId &id, const QString &values, const QString &label) {
                 activatePage(Destination::forTracker(id));
-                m_entryPage->form().submit(values);
+                m_entryPage->form().submit(values, label);
             });
+}
+
+void PageArea::connectDueItems(const DueItemList &list)
+{
+    connect(&list, &DueItemList::commandChosen, this, &PageArea::dueCommandChosen);
+    connect(&list, &DueItemList::reminderDone, this, &PageArea::finishReminder);
+    connect(&list, &DueItemList::reminderPostponed, this, &PageArea::reminderPostponed);
+    connect(&list, &DueItemList::reminderSkipped, this, &PageArea::reminderSkipped);
+    connect(&list, &DueItemList::emptied, this, &PageArea::focusFirstInput);
+}
+
+/// Records the entry for \p reminder if it needs no input, and otherwise focuses that input.
+void PageArea::finishReminder(const DueReminder &reminder)
+{
+    const Tracker tracker = m_state.trackers().forId(reminder.trackerId);
+    if (tracker.isHabitToAvoid()) // An entry would record a lapse.
+        Q_EMIT reminderSkipped(reminder);
+    else if (tracker.isHabit() || (tracker.subject() == Subject::Medication && tracker.defaultValue))
+        Q_EMIT reminderEntryRequested(tracker.id);
+    else if (m_destination.page != Destination::Page::Overview || !m_overviewPage->focusCard(tracker.id))
+        activatePage(Destination::forTracker(tracker.id));
 }
 
 void PageArea::focusFirstInput()

@@ -62,6 +62,13 @@ Q_SIGNALS:
     /// Forwards DueItemList::commandChosen() of all pages.
     void dueCommandChosen(daybook::DueItemList::Command command, const QList<daybook::DueItem> &items);
     void templateChosen(const QString &id);
+    void sampleDataRequested();
+    /// Requests to add the one-click entry of the tracker \p trackerId on \p day, or to remove it.
+    void dayCheckRequested(const daybook::RecordId &trackerId, QDate day, bool isChecked);
+    /// Requests to add the one-click entry of the tracker \p trackerId now, to settle its reminder.
+    void reminderEntryRequested(const daybook::RecordId &trackerId);
+    void reminderPostponed(const daybook::DueReminder &reminder);
+    void reminderSkipped(const daybook::DueReminder &reminder);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -74,6 +81,8 @@ private:
     void restoreLastPage();
     void updateStack();
     void createOverviewPage();
+    void connectDueItems(const DueItemList &list);
+    void finishReminder(const DueReminder &reminder);
     void focusFirstInput();
 
     const Clock &m_clock;

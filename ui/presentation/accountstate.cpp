@@ -40,10 +40,17 @@ void AccountState::setDueItems(const QList<DueItem> &items)
     Q_EMIT dueItemsChanged();
 }
 
+void AccountState::setDueReminders(const QList<DueReminder> &reminders)
+{
+    m_dueReminders = reminders;
+    Q_EMIT dueRemindersChanged();
+}
+
 void AccountState::reset()
 {
     Q_EMIT aboutToReset();
     setDueItems({});
+    setDueReminders({});
     setCalendar(Calendar());
     setTrackers({});
     setSummaries({});

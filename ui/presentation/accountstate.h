@@ -25,6 +25,8 @@ class AccountState final : public QObject
     Q_PROPERTY(QList<daybook::Record> unsyncedRecords READ unsyncedRecords WRITE setUnsyncedRecords NOTIFY
                    unsyncedRecordsChanged)
     Q_PROPERTY(QList<daybook::DueItem> dueItems READ dueItems WRITE setDueItems NOTIFY dueItemsChanged)
+    Q_PROPERTY(QList<daybook::DueReminder> dueReminders READ dueReminders WRITE setDueReminders NOTIFY
+                   dueRemindersChanged)
 
 public:
     using QObject::QObject;
@@ -43,6 +45,9 @@ public:
     const QList<DueItem> &dueItems() const { return m_dueItems; } ///< of all trackers, until today
     void setDueItems(const QList<DueItem> &items);
 
+    const QList<DueReminder> &dueReminders() const { return m_dueReminders; } ///< oldest first
+    void setDueReminders(const QList<DueReminder> &reminders);
+
     /// Removes the data of the previous account. The status stays until the next account replaces it.
     void reset();
 
@@ -53,6 +58,7 @@ Q_SIGNALS:
     void summariesChanged(const daybook::TrackerSummaries &summaries);
     void unsyncedRecordsChanged(const QList<daybook::Record> &records);
     void dueItemsChanged();
+    void dueRemindersChanged();
     void aboutToReset();
 
 private:
@@ -62,6 +68,7 @@ private:
     TrackerSummaries m_summaries;
     QList<Record> m_unsyncedRecords;
     QList<DueItem> m_dueItems;
+    QList<DueReminder> m_dueReminders;
 };
 
 } // namespace daybook

@@ -141,10 +141,14 @@ QStringList settingValueTexts(const Tracker &tracker, const QLocale &locale)
         const Tariff &tariff = field.tariffs.first();
         const bool isDaily = tariff.period == PeriodUnit::Day;
         const QString charge = isDaily ? TrackerRecord::tr("%1 per day") : TrackerRecord::tr("%1 per month");
-        return {TrackerRecord::tr("%1 per %2")
-                    .arg(settingNumberText(tariff.price, tariff.currency, locale),
-                         unitSymbol(tariff.unit, locale)),
-                charge.arg(settingNumberText(tariff.standingCharge, tariff.currency, locale))};
+        QStringList parts{TrackerRecord::tr("%1 per %2")
+                              .arg(settingNumberText(tariff.price, tariff.currency, locale),
+                                   unitSymbol(tariff.priceUnit(), locale)),
+                          charge.arg(settingNumberText(tariff.standingCharge, tariff.currency, locale))};
+        if (tariff.kilowattHours)
+            parts += TrackerRecord::tr("%1 per %2")
+                         .arg(settingNumberText(*tariff.kilowattHours, u"kWh"_s, locale), tariff.unit);
+        return parts;
     }
     const auto limit = field.minimum ? field.minimum : field.maximum;
     QStringList parts{limit ? targetText(fieldAccepting(field, limit), locale) : TrackerRecord::tr("None")};

@@ -144,7 +144,9 @@ void ReportDocument::addHeader(const QString &title, const QString &subtitle, co
 void ReportDocument::addFigures(const TrackerStatistics &statistics)
 {
     constexpr qreal gap = 8;
-    const QList<Figure> figures = summaryFigures(statistics, m_locale);
+    const QList<Figure> figures = summaryFigures(statistics, m_locale).mid(0, maxShownFigures);
+    if (figures.isEmpty())
+        return;
     const qreal width = (m_layout.contentRect().width() + gap) / static_cast<qreal>(figures.size()) - gap;
     const PageTextStyle detailStyle = mutedReportText(9);
     const auto detailLines = [&](const Figure &figure) {

@@ -265,6 +265,8 @@ PageTable reportEntryTable(const ReportSection &section, bool includesNotes, con
     const auto calculatedFields = hasRoom ? tracker.shownCalculatedFields() : QList<CalculatedField>();
     for (const CalculatedField &calculated : calculatedFields) {
         const Calculator calculator(tracker, calculated.key);
+        if (calculator.usesOdometer())
+            continue;
         table.columns.append({calculated.toField().title(), Qt::AlignRight});
         for (qsizetype row = 0; row < table.rows.size(); ++row) {
             const auto value = calculator.valueOf(section.entries[row]);

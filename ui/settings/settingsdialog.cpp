@@ -122,6 +122,7 @@ void SettingsDialog::addDeviceRows(QFormLayout &form)
     m_startAtLogin->setObjectName(u"startAtLoginCheckBox"_s);
     m_startAtLogin->setChecked(m_device.startsAtLogin);
     form.addRow(QString(), m_startAtLogin);
+    addSettingsNote(form, tr("Reminders appear only while Daybook is running."));
     m_backupFolder = new BackupFolderEdit;
     form.addRow(tr("Automatic backup:"), m_backupFolder);
 }

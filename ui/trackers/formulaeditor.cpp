@@ -21,6 +21,7 @@ using namespace Qt::StringLiterals;
 
 FormulaEditor::FormulaEditor(const Tracker &tracker, QDate today, QWidget *parent)
     : QWidget(parent),
+      m_tracker(tracker),
       m_today(today),
       m_layout(new QVBoxLayout(this)),
       m_heading(new QLabel(tr("Calculated fields"))),
@@ -61,7 +62,8 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
                   new QComboBox,
                   removeButton,
                   new ChangeDateEdit(m_today),
-                  new InlineMessage};
+                  new InlineMessage,
+                  createElidedLabel(u"formulaUnits"_s, QPalette::PlaceholderText)};
     row.name->setPlaceholderText(tr("Name"));
     row.formula->setPlaceholderText(tr("Number or formula"));
     row.unit->setPlaceholderText(tr("Unit"));
@@ -72,8 +74,6 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
     removeButton->setAutoRaise(true);
     removeButton->setToolTip(tr("Remove calculated field"));
     row.error->setObjectName(u"formulaMessage"_s);
-    QLabel *units = createElidedLabel(u"formulaUnits"_s, QPalette::PlaceholderText);
-    units->setText(Calculator::unitsText(tracker, field.formula));
 
     auto *grid = new QGridLayout(row.widget);
     grid->setContentsMargins({});
@@ -97,15 +97,15 @@ void FormulaEditor::addRow(const Tracker &tracker, const CalculatedField &field)
     addControl(row.unit, u"formulaUnitEdit"_s, tr("Unit"), 3, 2);
     addControl(row.decimals, u"formulaDecimalsComboBox"_s, tr("Decimals"), 4, 0);
     addControl(removeButton, u"removeFormulaButton"_s, removeButton->toolTip(), 5, 0);
-    grid->addWidget(units, 1, 2, 1, 4);
+    grid->addWidget(row.units, 1, 2, 1, 4);
     grid->addWidget(row.changeDate, 2, 0, 1, 6);
     row.changeDate->appendToTabOrder(removeButton);
     grid->addWidget(row.error, 3, 0, 1, 6);
-    units->setHidden(units->text().isEmpty());
 
     for (const QLineEdit *edit : {row.name, row.formula, row.unit}) {
         connect(edit, &QLineEdit::textEdited, row.error, &InlineMessage::clear);
         connect(edit, &QLineEdit::textEdited, this, &FormulaEditor::edited);
+        connect(edit, &QLineEdit::textEdited, this, &FormulaEditor::updateUnits);
         if (tracker.stored.latestEntryAt)
             connect(edit, &QLineEdit::textChanged, this,
                     [row] { row.changeDate->setVisible(isConstantChanged(row)); });
@@ -133,6 +133,42 @@ void FormulaEditor::updateRows()
         row.decimals->setVisible(m_showsAllOptions);
         row.removeButton->setVisible(m_showsAllOptions);
     }
+    updateUnits();
+}
+
+void FormulaEditor::setEditedField(const TrackerField &field)
+{
+    if (TrackerField *stored = m_tracker.field(field.key))
+        *stored = field;
+    updateUnits();
+}
+
+/// Shows below each formula the units in which it reads its fields.
+void FormulaEditor::updateUnits()
+{
+    m_tracker.calculatedFields.clear();
+    for (const Row &row : std::as_const(m_rows))
+        m_tracker.calculatedFields += typedField(row);
+    for (const Row &row : std::as_const(m_rows)) {
+        Tracker typed = m_tracker;
+        const bool isValid = row.formula->text() == row.initialText ||
+                             Calculator::setFormula(typed, row.field.key, row.formula->text(), locale());
+        row.units->setText(isValid
+                               ? Calculator::unitsText(typed, typed.calculatedField(row.field.key)->formula)
+                               : QString());
+        row.units->setHidden(row.units->text().isEmpty());
+    }
+}
+
+/// Returns the field of \p row with its initial formula.
+CalculatedField FormulaEditor::typedField(const Row &row)
+{
+    return {row.field.key,
+            TrackerDialog::cleanText(*row.name),
+            typedUnit(*row.unit, row.field.unit),
+            row.decimals->currentIndex(),
+            row.field.formula,
+            row.field.constants};
 }
 
 bool FormulaEditor::isConstantChanged(const Row &row)
@@ -154,12 +190,7 @@ bool FormulaEditor::applyTo(Tracker &tracker)
     tracker.calculatedFields.clear();
     for (const Row &row : std::as_const(m_rows)) {
         row.error->clear();
-        const CalculatedField field{row.field.key,
-                                    TrackerDialog::cleanText(*row.name),
-                                    typedUnit(*row.unit, row.field.unit),
-                                    row.decimals->currentIndex(),
-                                    row.field.formula,
-                                    row.field.constants};
+        const CalculatedField field = typedField(row);
         if (const QString problem = TrackerDialog::nameProblem(field.name); !problem.isEmpty())
             return fail(row, row.name, problem);
         if (names.contains(field.name, Qt::CaseInsensitive))

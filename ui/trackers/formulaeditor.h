@@ -25,6 +25,9 @@ public:
 
     /// Also shows the controls that add and remove fields, and set their decimals.
     void showAllOptions();
+    /// Updates the units that are shown below each formula after the user has edited \p field.
+    void setEditedField(const TrackerField &field);
+
     /// Replaces the calculated fields of \p tracker, which must have its edited stored fields. If the input
     /// is invalid, shows an error, focuses its control and returns false.
     bool applyTo(Tracker &tracker);
@@ -45,12 +48,16 @@ private:
         QWidget *removeButton;
         ChangeDateEdit *changeDate;
         InlineMessage *error;
+        QLabel *units;
     };
 
     void addRow(const Tracker &tracker, const CalculatedField &field);
     void updateRows();
+    void updateUnits();
+    static CalculatedField typedField(const Row &row);
     static bool isConstantChanged(const Row &row);
 
+    Tracker m_tracker; ///< see setEditedField()
     QDate m_today;
     QList<Row> m_rows;
     QVBoxLayout *m_layout;

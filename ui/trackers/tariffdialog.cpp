@@ -42,11 +42,14 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
     column->addStretch();
     addWidget(createScrollArea(rows), 1);
     const bool hasMeterColumn = m_meters.size() > 1;
-    const QStringList headings{tr("Meter"), tr("From"), tr("Price"), tr("Standing charge")};
+    const QStringList headings{tr("Meter"), tr("From"), tr("Energy content"), tr("Price"),
+                               tr("Standing charge")};
     const int firstColumn = hasMeterColumn ? 0 : 1;
-    for (int i = firstColumn; i < headings.size(); ++i)
-        m_grid->addWidget(new QLabel(headings[i]), 0, i);
-    m_grid->setColumnStretch(2, 1);
+    for (int i = firstColumn; i < headings.size(); ++i) {
+        if (i != 2 || mayBeBilledInEnergy())
+            m_grid->addWidget(new QLabel(headings[i]), 0, i);
+    }
+    m_grid->setColumnStretch(3, 1);
 
     auto *footer = new QWidget;
     auto *footerRow = new QHBoxLayout(footer);
@@ -78,7 +81,7 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
     setTabOrder(addButton, m_currency);
     updateRows();
     m_rows.last().price->setFocus();
-    const QSize sizeInLines(hasMeterColumn ? 44 : 38, 20);
+    const QSize sizeInLines(hasMeterColumn || mayBeBilledInEnergy() ? 46 : 38, 20);
     resize((sizeInLines * fontMetrics().height()).boundedTo(availableClientArea(*this).size()));
 
     connect(m_currency, &QLineEdit::textChanged, this, &TariffDialog::updateRows);
@@ -88,6 +91,7 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
         const Row previous = m_rows.last();
         addRow(previous.field->currentData().toString(), {});
         const Row &row = m_rows.last();
+        row.energy->setText(previous.energy->text());
         row.charge->setText(previous.charge->text());
         row.period->setCurrentIndex(previous.period->currentIndex());
         row.from->setDate(m_today);
@@ -100,10 +104,15 @@ TariffDialog::TariffDialog(const Tracker &tracker, QDate today, QWidget *parent)
 
 void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &tariff)
 {
-    const Row row{new QComboBox,     new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; }),
-                  new ValueEdit,     new ValueEdit,
-                  new QComboBox,     new ChangeDateEdit(m_today),
-                  new InlineMessage, tariff};
+    const Row row{new QComboBox,
+                  new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; }),
+                  new ValueEdit,
+                  new ValueEdit,
+                  new ValueEdit,
+                  new QComboBox,
+                  new ChangeDateEdit(m_today),
+                  new InlineMessage,
+                  tariff};
     for (const TrackerField &meter : std::as_const(m_meters))
         row.field->addItem(meter.name, meter.key);
     row.field->setCurrentIndex(row.field->findData(fieldKey));
@@ -118,6 +127,7 @@ void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &
             return formatNumber({.key = {}, .decimals = 2}, amount, 6, ungrouped);
         };
         row.from->setDate(tariff->from);
+        row.energy->setText(tariff->kilowattHours ? text(*tariff->kilowattHours) : QString());
         row.price->setText(text(tariff->price));
         row.charge->setText(tariff->standingCharge.sign() == 0 ? QString() : text(tariff->standingCharge));
         row.period->setCurrentIndex(tariff->period == PeriodUnit::Day ? 1 : 0);
@@ -126,6 +136,7 @@ void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &
     const std::tuple<QWidget *, const char *, QString> controls[] = {
         {row.field, "meterComboBox", tr("Meter")},
         {row.from, "priceFromEdit", tr("From")},
+        {row.energy, "energyContentEdit", tr("Energy content")},
         {row.price, "priceEdit", tr("Price")},
         {row.charge, "standingChargeEdit", tr("Standing charge")},
         {row.period, "chargePeriodComboBox", tr("Period of the standing charge")}};
@@ -140,14 +151,23 @@ void TariffDialog::addRow(const QString &fieldKey, const std::optional<Tariff> &
             connect(edit, &QLineEdit::textChanged, this, &TariffDialog::updateRows);
         }
     }
-    m_grid->addWidget(row.changeDate, gridRow + 1, 0, 1, 5);
+    m_grid->addWidget(row.changeDate, gridRow + 1, 0, 1, 6);
     m_lastControl = row.changeDate->appendToTabOrder(m_lastControl);
-    m_grid->addWidget(row.error, gridRow + 2, 0, 1, 5);
+    m_grid->addWidget(row.error, gridRow + 2, 0, 1, 6);
     row.field->setVisible(m_meters.size() > 1);
+    row.energy->setVisible(mayBeBilledInEnergy());
     connect(row.changeDate, &ChangeDateEdit::edited, row.error, &InlineMessage::clear);
     for (const QComboBox *box : {row.field, row.period})
         connect(box, &QComboBox::currentIndexChanged, this, &TariffDialog::updateRows);
     m_rows += row;
+}
+
+bool TariffDialog::mayBeBilledInEnergy() const
+{
+    return m_tracker.subject() != Subject::Water &&
+           std::ranges::any_of(m_meters, [](const TrackerField &meter) {
+               return dimensionOf(meter.unit) == Dimension::Volume;
+           });
 }
 
 QString TariffDialog::unitOf(const Row &row) const
@@ -166,16 +186,17 @@ QString TariffDialog::currencyOf(const Row &row) const
     return typed;
 }
 
-/// Returns no value if the price or the standing charge is invalid.
+/// Returns no value if a number is invalid.
 std::optional<Tariff> TariffDialog::tariffOf(const Row &row) const
 {
     const auto price = Rational::fromUserText(row.price->text(), locale());
     const bool hasCharge = !row.charge->text().trimmed().isEmpty();
     const auto charge = hasCharge ? Rational::fromUserText(row.charge->text(), locale()) : Rational();
-    if (!price || !charge)
+    const auto energy = Rational::fromUserText(row.energy->text(), locale());
+    if (!price || !charge || (!row.energy->text().trimmed().isEmpty() && energy <= Rational()))
         return {};
     const PeriodUnit period = row.period->currentIndex() == 1 ? PeriodUnit::Day : PeriodUnit::Month;
-    return Tariff{row.from->date(), *price, *charge, period, unitOf(row), currencyOf(row)};
+    return Tariff{row.from->date(), *price, *charge, period, unitOf(row), currencyOf(row), energy};
 }
 
 /// Returns true if the user has typed over a price that applies to past readings.
@@ -185,14 +206,15 @@ bool TariffDialog::replacesPastPrice(const Row &row) const
     if (!typed || !row.stored || !m_tracker.stored.latestEntryAt || row.stored->from >= m_today)
         return false;
     return typed->price != row.stored->price || typed->standingCharge != row.stored->standingCharge ||
-           typed->period != row.stored->period;
+           typed->period != row.stored->period || typed->kilowattHours != row.stored->kilowattHours;
 }
 
 void TariffDialog::updateRows()
 {
     for (const Row &row : std::as_const(m_rows)) {
         const QString currency = unitSymbol(currencyOf(row), locale());
-        const QString unit = unitOf(row);
+        row.energy->setUnit(u"kWh/"_s + unitOf(row));
+        const QString unit = row.energy->text().trimmed().isEmpty() ? unitOf(row) : u"kWh"_s;
         row.price->setUnit(unit.isEmpty() ? currency : currency + u'/' + unit);
         row.charge->setUnit(currency);
         row.price->update();
@@ -215,6 +237,10 @@ void TariffDialog::save()
         if (row.price->text().trimmed().isEmpty())
             continue;
         const auto typed = tariffOf(row);
+        if (!typed && !row.energy->text().trimmed().isEmpty() &&
+            Rational::fromUserText(row.energy->text(), locale()) <= Rational())
+            return fail(row.energy, tr("Enter the energy content as a positive number, such as %1.")
+                                        .arg(locale().toString(11.2)));
         if (!typed) {
             const bool isPriceValid = Rational::fromUserText(row.price->text(), locale()).has_value();
             QLineEdit *edit = isPriceValid ? row.charge : row.price;

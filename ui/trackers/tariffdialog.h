@@ -30,6 +30,7 @@ private:
     {
         QComboBox *field;
         DateTimeEdit *from;
+        ValueEdit *energy; ///< see Tariff::kilowattHours
         ValueEdit *price;
         ValueEdit *charge;
         QComboBox *period;
@@ -40,6 +41,7 @@ private:
 
     void addRow(const QString &fieldKey, const std::optional<Tariff> &tariff);
     void updateRows();
+    bool mayBeBilledInEnergy() const;
     QString unitOf(const Row &row) const;
     QString currencyOf(const Row &row) const;
     std::optional<Tariff> tariffOf(const Row &row) const;

@@ -62,7 +62,9 @@ QList<UnitCorrection> changedUnits(const Tracker &original, const Tracker &edite
         const bool isSameUnit =
             old->displayUnit() == field.displayUnit() || (conversion && conversion->isIdentity());
         const bool staysTime = old->isDuration() && conversion;
-        if (!isSameUnit && !staysTime)
+        const bool namesDose =
+            original.subject() == Subject::Medication && from.isEmpty(); // 1 dose is not 1 mg.
+        if (!isSameUnit && !staysTime && !namesDose)
             changes.append({field.key, from, field.displayUnit()});
     }
     return changes;
@@ -160,6 +162,7 @@ void TrackerActions::requestSucceeded()
     if (!completion)
         return;
     closeDialogs();
+    Q_EMIT saved();
     if (completion->idToShow)
         Q_EMIT showTrackerRequested(*completion->idToShow);
     if (!completion->text.isEmpty())
@@ -181,33 +184,38 @@ void TrackerActions::chooseTemplate()
     QList<TrackerChoiceDialog::Choice> choices;
     for (const TrackerTemplate &item : trackerTemplates())
         choices.append({item.id, item.tracker, item.description});
-    auto *dialog = new TrackerChoiceDialog(tr("New Tracker"), tr("&Next"),
-                                           tr("Choose a template. You can adjust it in the next step."),
-                                           choices, m_window);
+    auto *dialog =
+        new TrackerChoiceDialog(tr("New Tracker"), tr("C&reate"),
+                                tr("Choose a template. You can adjust it afterward."), choices, m_window);
     connect(dialog, &TrackerDialog::submitted, this,
-            [this, dialog] { editTemplate(dialog->choice().id, dialog->choice().tracker); });
+            [this, dialog] { createFromTemplate(dialog->choice().id); });
     openDialog(dialog);
 }
 
 void TrackerActions::createFromTemplate(const QString &templateId)
 {
-    for (const TrackerTemplate &item : trackerTemplates()) {
-        if (item.id == templateId)
-            editTemplate(templateId, item.tracker);
-    }
+    const std::optional<Tracker> definition = templateTracker(templateId);
+    if (!definition)
+        return;
+    if (templateId == customTemplateId)
+        return editCustomTracker(*definition);
+    Tracker tracker = newTracker(*definition, m_clock.now());
+    tracker.isSetupPending = true;
+    for (int number = 2; !m_state.trackers().named(tracker.name).isEmpty(); ++number)
+        tracker.name = definition->name + u' ' + QString::number(number);
+    save(tracker, {.idToShow = tracker.id});
 }
 
-void TrackerActions::editTemplate(const QString &templateId, Tracker definition)
+void TrackerActions::editCustomTracker(Tracker definition)
 {
-    if (templateId == customTemplateId) {
-        definition.name.clear();
-        definition.color = trackerColors()[m_state.trackers().listed().size() % trackerColors().size()];
-    }
+    definition.name.clear();
+    definition.color = trackerColors()[m_state.trackers().listed().size() % trackerColors().size()];
     auto *dialog = new TrackerEditDialog(definition, TrackerEditDialog::Mode::Create, m_state.calendar(),
                                          today(), m_window);
     connect(dialog, &TrackerEditDialog::saveRequested, this,
-            [this, definition](const Tracker &edited, QDate targetStart) {
-                create(definition, edited, targetStart);
+            [this](const Tracker &edited, QDate targetStart) {
+                const Tracker tracker = newTracker(edited, m_clock.now());
+                save(tracker, {.idToShow = tracker.id}, targetStart);
             });
     openDialog(dialog);
 }
@@ -233,8 +241,6 @@ void TrackerActions::move(int step)
         save(*moved, {});
 }
 
-/// Requests to save \p edited. If it changes a unit, first asks whether to convert or correct the existing
-/// entries.
 void TrackerActions::saveEdited(const Tracker &edited, QDate targetStart)
 {
     const Tracker original =
@@ -244,9 +250,12 @@ void TrackerActions::saveEdited(const Tracker &edited, QDate targetStart)
     const QList<UnitCorrection> changes = changedUnits(original, edited);
     if (changes.isEmpty())
         return save(edited, {}, targetStart);
-    countUnits(edited.id, changes, [=, this](const UnitCorrectionDialog::Counts &counts) {
-        askAboutChangedUnits(edited, changes, counts, targetStart);
-    });
+    const auto hasEditor = [this] { return m_dialog && m_dialog->isVisible(); };
+    countUnits(edited.id, changes,
+               [=, this, hadEditor = hasEditor()](const UnitCorrectionDialog::Counts &counts) {
+                   if (hasEditor() == hadEditor) // Otherwise the user has closed the editor during the count.
+                       askAboutChangedUnits(edited, changes, counts, targetStart);
+               });
 }
 
 void TrackerActions::countUnits(const RecordId &trackerId, const QList<UnitCorrection> &corrections,
@@ -269,8 +278,7 @@ void TrackerActions::setUnitCounts(const UnitCorrectionDialog::Counts &counts)
 void TrackerActions::askAboutChangedUnits(const Tracker &edited, QList<UnitCorrection> changes,
                                           const UnitCorrectionDialog::Counts &counts, QDate targetStart)
 {
-    if (!m_dialog || !m_dialog->isVisible()) // The user has closed the editor during the count.
-        return;
+
     changes.removeIf([&](const UnitCorrection &change) {
         const bool losesTargets =
             !edited.field(change.fieldKey)->accepts(change.from) && change.affectsTargets(edited);
@@ -279,8 +287,9 @@ void TrackerActions::askAboutChangedUnits(const Tracker &edited, QList<UnitCorre
     });
     if (changes.isEmpty())
         return save(edited, {}, targetStart);
-    m_unitQuestion.reset(new UnitCorrectionDialog(edited, changes, counts,
-                                                  UnitCorrectionDialog::Reason::ChangedUnit, m_dialog.get()));
+    m_unitQuestion.reset(
+        new UnitCorrectionDialog(edited, changes, counts, UnitCorrectionDialog::Reason::ChangedUnit,
+                                 m_dialog && m_dialog->isVisible() ? m_dialog.get() : m_window));
     connect(m_unitQuestion.get(), &UnitCorrectionDialog::keepRequested, this,
             [=, this] { save(edited, {}, targetStart); });
     connect(m_unitQuestion.get(), &UnitCorrectionDialog::correctionRequested, this,
@@ -469,20 +478,6 @@ void TrackerActions::confirmDeletion()
                 Q_EMIT deleteRequested(deleted);
             });
     openDialog(box);
-}
-
-/// Creates the tracker that the user has \p edited from the template \p definition.
-void TrackerActions::create(const Tracker &definition, const Tracker &edited, QDate targetStart)
-{
-    Tracker tracker = newTracker(edited, m_clock.now());
-    // The goal and the default value of a template take the unit that the user has typed.
-    for (const UnitCorrection &change : changedUnits(definition, edited)) {
-        if (edited.field(change.fieldKey)->accepts(change.from))
-            continue;
-        if (const auto corrected = change.applyTo(tracker); !corrected)
-            return requestFailed(corrected.error());
-    }
-    save(tracker, {.idToShow = tracker.id}, targetStart);
 }
 
 void TrackerActions::save(const Tracker &tracker, const Completion &completion, QDate targetStart)

@@ -31,7 +31,8 @@ public:
     /// Selects the tracker to which the actions apply. Without \p id, only newAction() is enabled.
     void setCurrentTracker(const std::optional<RecordId> &id);
 
-    /// Opens the editor for a new tracker from the template \p templateId.
+    /// Requests to create a tracker from the template \p templateId. The custom template opens the editor
+    /// first.
     void createFromTemplate(const QString &templateId);
     void edit();       ///< opens the editor for the current tracker
     void editPrices(); ///< opens the dialog for the tariffs of the current tracker
@@ -50,6 +51,10 @@ public:
     void chooseCurrency(); ///< opens the CurrencyDialog for the current tracker
     /// Requests to move the values of the current tracker's field \p fromKey to \p toKey.
     void combineFields(const QString &fromKey, const QString &toKey);
+    /// Requests to save \p edited. If it changes a unit, first asks whether to convert or correct the
+    /// existing
+    /// entries.
+    void saveEdited(const Tracker &edited, QDate targetStart);
     void restore(); ///< requests to make the current tracker active after its deletion or merge
     void saveAnswer(const Tracker &tracker) { save(tracker, {}); } ///< requests to save without a dialog
 
@@ -85,6 +90,7 @@ Q_SIGNALS:
 
     /// Emitted after the tracker \p id was created, or another tracker was merged into it.
     void showTrackerRequested(const daybook::RecordId &id);
+    void saved();                        ///< Emitted after each successful request.
     void succeeded(const QString &text); ///< confirms a change that the user can undo
     void failed(const QString &text);    ///< an error to show in the window
 
@@ -103,7 +109,7 @@ private:
     void updateActions();
     void openDialog(QDialog *dialog);
     void chooseTemplate();
-    void editTemplate(const QString &templateId, Tracker definition);
+    void editCustomTracker(Tracker definition);
     void moveUp() { move(-1); }
     void moveDown() { move(1); }
     void move(int step);
@@ -111,8 +117,7 @@ private:
     void merge() { mergeInto(currentTracker().id, {}); }
     void toggleArchived();
     void confirmDeletion();
-    void create(const Tracker &definition, const Tracker &edited, QDate targetStart);
-    void saveEdited(const Tracker &edited, QDate targetStart);
+
     void countUnits(const RecordId &trackerId, const QList<UnitCorrection> &corrections,
                     const CountsHandler &onCounted);
     void askAboutChangedUnits(const Tracker &edited, QList<UnitCorrection> changes,

@@ -1,6 +1,7 @@
 #include "ui/trackers/trackerchoicedialog.h"
 
 #include "sync/internal/widgets/widgetutils.h"
+#include "ui/presentation/theme.h"
 #include "ui/widgets/dialogsize.h"
 
 #include <QLabel>
@@ -36,7 +37,7 @@ TrackerChoiceDialog::TrackerChoiceDialog(const QString &title, const QString &ac
         auto *item = new QTreeWidgetItem(m_list, {choice.tracker.title(), choice.description});
         item->setData(0, Qt::UserRole, choice.id);
         item->setData(0, Qt::AccessibleDescriptionRole, choice.description);
-        item->setIcon(0, colorIcon(choice.tracker.color));
+        item->setIcon(0, trackerIcon(choice.tracker, palette()));
         item->setSizeHint(0, {0, rowHeight});
         item->setForeground(1, palette().placeholderText());
         item->setToolTip(1, plainToolTip(choice.description));

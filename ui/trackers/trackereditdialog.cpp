@@ -173,7 +173,7 @@ void TrackerEditDialog::addGoal()
     m_goal->setPlaceholderText(tr("None"));
     m_goalStart = new DateTimeEdit(DateTimeEdit::Parts::Date, [this] { return m_today; });
     m_goalStart->setObjectName(u"goalStartEdit"_s);
-    m_goalStart->setPlaceholderText(tr("First reading"));
+    m_goalStart->setPlaceholderText(tr("A year ago"));
     m_goalStart->setDate(goal.from);
     m_goalRow = new QWidget;
     auto *row = new QHBoxLayout(m_goalRow);
@@ -356,6 +356,7 @@ void TrackerEditDialog::updateRows()
         m_targetNote->setText(
             tr("The range is optional. A value outside it is marked. Set one limit or both."));
     const TrackerField leading = m_fields->leadingField();
+    m_formulas->setEditedField(leading);
     const bool suitsGoal = kind == TrackerKind::Measurement && leading.type == FieldType::Number &&
                            m_tracker.visibleFields().size() == 1;
     m_goal->setUnit(unitSymbol(leading.unit, locale()));
@@ -500,6 +501,7 @@ void TrackerEditDialog::save()
         return;
     }
     tracker.defaultValue = *defaultValue;
+    tracker.isSetupPending = false;
     Q_EMIT saveRequested(tracker, targetStart(tracker));
 }
 

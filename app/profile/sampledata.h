@@ -4,6 +4,8 @@
 
 namespace daybook {
 
+class EntryStore;
+
 /// Invented trackers and their entries. The name of each tracker ends in "(Sample)".
 struct SampleData
 {
@@ -14,5 +16,7 @@ struct SampleData
 /// Returns about 1,500 entries for the year that ends at \p now, in local time. The result depends only on
 /// \p now and the system time zone.
 SampleData createSampleData(Instant now);
+/// Stores \p sample in one transaction.
+Result<void> saveSampleData(EntryStore &store, const SampleData &sample);
 
 } // namespace daybook

@@ -1,5 +1,7 @@
-#include "app/cli/sampledata.h"
+#include "app/profile/sampledata.h"
 
+#include "models/setup/trackersetup.h"
+#include "models/store/entrystore.h"
 #include "models/tracker/editing/trackertemplates.h"
 
 #include <QDateTime>
@@ -15,7 +17,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int sampleDayCount = 365;
-/// The last days have no gaps, so that the overview shows recent values and a streak.
+/// The last days have no gaps, so that the Today page shows recent values and a streak.
 constexpr int completeSampleDays = 6;
 
 /// Rounds \p number to \p decimals fraction digits.
@@ -58,8 +60,8 @@ private:
     /// Adds a tracker, to which the entries that are added next belong.
     Tracker &addTracker(const QString &templateId, const QString &name)
     {
-        const auto templates = trackerTemplates(QLocale(QLocale::English, QLocale::Ireland)); // kg and euros
-        Tracker tracker = std::ranges::find(templates, templateId, &TrackerTemplate::id)->tracker;
+        const QLocale kilogramsAndEuros(QLocale::English, QLocale::Ireland);
+        Tracker tracker = templateTracker(templateId, kilogramsAndEuros).value_or(Tracker());
         tracker.name = name + " (Sample)"_L1;
         tracker.id = RecordId::derived({}, tracker.name.toUtf8());
         return m_data.trackers.emplaceBack(tracker);
@@ -125,9 +127,10 @@ private:
 
     void addWeight()
     {
-        Tracker &tracker = addTracker(u"bmi"_s, u"Weight"_s);
+        Tracker &tracker = addTracker(u"weight"_s, u"Weight"_s);
         tracker.fields[0].setGoal(Quantity(rounded(70), u"kg"_s), day(sampleDayCount - 1));
-        tracker.calculatedFields[0].constants = {{{}, Rational(176, 100), u"m"_s}};
+        tracker =
+            applySetup(tracker, {{{SetupItem::Height, u"176"_s}}}, Calendar(), m_today, QLocale::c()).tracker;
         for (int age = sampleDayCount - 1; age >= 0; --age) {
             const double vacationGain = 1.3 * std::exp(-std::pow((age - 140) / 18.0, 2));
             const double trend = 72.6 + 6.5 * std::pow(double(age) / sampleDayCount, 1.2) + vacationGain;
@@ -153,7 +156,7 @@ private:
             {u"Transport"_s, 17, 14, {{}, u"Train ticket"_s}},
             {u"Leisure"_s, 9, 28, {u"Movie tickets"_s, u"Books"_s, u"Concert"_s}},
             {u"Household"_s, 7, 42, {{}, u"Hardware store"_s}}};
-        Tracker &tracker = addTracker(u"budget"_s, u"Expenses"_s);
+        Tracker &tracker = addTracker(u"money"_s, u"Expenses"_s);
         tracker.fields[0].maximum = tracker.fields[0].displayed(rounded(1600));
         // Payday was three weeks ago, so that the running budget has entries on any date.
         tracker.monthStartDay = day(21).day();
@@ -241,12 +244,14 @@ private:
 
     void addCar()
     {
-        addTracker(u"fuel"_s, u"Car"_s);
+        addTracker(u"car"_s, u"Car"_s);
+        double odometer = 61'480;
         for (int age = sampleDayCount - 5; age > 0; age -= m_random.bounded(10, 24)) {
             const double distance = around(520, 140);
             const double liters = distance / 100 * around(6.3 + 0.5 * winterFactor(day(age)), 0.5);
-            addEntry(age, 17,
-                     {rounded(liters, 2), rounded(distance), rounded(liters * around(1.72, 0.1), 2)});
+            addEntry(
+                age, 17,
+                {rounded(odometer += distance), rounded(liters, 2), rounded(liters * around(1.72, 0.1), 2)});
         }
     }
 
@@ -260,5 +265,20 @@ private:
 } // namespace
 
 SampleData createSampleData(Instant now) { return SampleGenerator(now).generate(); }
+
+Result<void> saveSampleData(EntryStore &store, const SampleData &sample)
+{
+    return store.transaction([&]() -> Result<void> {
+        for (const Tracker &tracker : sample.trackers)
+            TRY(store.saveTracker(tracker));
+        TRY_ASSIGN(const TrackerList trackers, store.trackers());
+        QList<CheckedEntry> entries;
+        for (const EntryFields &draft : sample.entries) {
+            TRY_ASSIGN(const CheckedEntry entry, checkEntry(draft, trackers.forId(draft.trackerId)));
+            entries += entry;
+        }
+        return store.addEntries(entries);
+    });
+}
 
 } // namespace daybook

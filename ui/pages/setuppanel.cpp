@@ -1,0 +1,289 @@
+#include "ui/pages/setuppanel.h"
+
+#include "sync/internal/widgets/inlinemessage.h"
+#include "sync/internal/widgets/widgetutils.h"
+#include "ui/trackers/scheduleedit.h"
+#include "ui/widgets/painting.h"
+
+#include <QBoxLayout>
+#include <QCheckBox>
+#include <QComboBox>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPainter>
+#include <QPushButton>
+
+namespace daybook {
+
+using namespace Qt::StringLiterals;
+
+SetupPanel::SetupPanel(const Clock &clock, const AccountState &state, QWidget *parent)
+    : QWidget(parent),
+      m_clock(clock),
+      m_state(state),
+      m_heading(createWrappingLabel()),
+      m_editorButton(new QPushButton(tr("All Settings…"))),
+      m_row(new QHBoxLayout),
+      m_saveButton(new QPushButton(tr("Save"))),
+      m_closeButton(new QPushButton),
+      m_message(new InlineMessage)
+{
+    setObjectName(u"setupPanel"_s);
+    m_saveButton->setObjectName(u"setupSaveButton"_s);
+    m_closeButton->setObjectName(u"setupCloseButton"_s);
+    m_editorButton->setObjectName(u"setupEditorButton"_s);
+    m_message->setObjectName(u"setupMessage"_s);
+    m_heading->setForegroundRole(QPalette::PlaceholderText);
+
+    auto *footer = new QHBoxLayout;
+    footer->addWidget(m_heading, 1);
+    for (QPushButton *button : {m_saveButton, m_closeButton, m_editorButton}) {
+        button->setAutoDefault(true); // Enter triggers the focused button.
+        footer->addWidget(button);
+    }
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(12, 8, 12, 10);
+    column->addLayout(m_row);
+    column->addWidget(m_message);
+    column->addLayout(footer);
+    hide();
+
+    connect(m_saveButton, &QPushButton::clicked, this, &SetupPanel::save);
+    connect(m_closeButton, &QPushButton::clicked, this, &SetupPanel::dismiss);
+    connect(m_editorButton, &QPushButton::clicked, this, &SetupPanel::editorRequested);
+    connect(m_message, &InlineMessage::suggestionChosen, this, [this](const QString &choice) {
+        std::exchange(m_handleChoice, {})(choice);
+        save();
+    });
+}
+
+void SetupPanel::setTracker(const std::optional<Tracker> &tracker)
+{
+    const std::optional<Tracker> previous = std::exchange(m_tracker, tracker);
+    if (!tracker || !previous || tracker->id != previous->id ||
+        tracker->isSetupPending != previous->isSetupPending) {
+        const bool wasSaving = m_isSaving && tracker && previous && tracker->id == previous->id;
+        setOpen(tracker && tracker->isSetupPending);
+        m_isSaving = wasSaving;
+        return;
+    }
+    const auto isCurrent = [](const Input &input, const SetupQuestion &question) {
+        return input.question.item == question.item && input.question.answer == question.answer;
+    };
+    if (!isHidden() && editedTexts().isEmpty() &&
+        !std::ranges::equal(m_inputs, setupQuestions(*tracker, locale()), isCurrent))
+        setOpen(true);
+}
+
+void SetupPanel::toggle()
+{
+    if (!m_tracker || setupQuestions(*m_tracker, locale()).isEmpty()) {
+        Q_EMIT editorRequested();
+        return;
+    }
+    setOpen(isHidden());
+    if (!isHidden())
+        m_inputs.first().control->setFocus();
+}
+
+void SetupPanel::finishSaving()
+{
+    if (!m_isSaving)
+        return;
+    setOpen(false);
+    Q_EMIT finished();
+}
+
+void SetupPanel::setOpen(bool isOpen)
+{
+    for (const Input &input : std::exchange(m_inputs, {})) {
+        input.title->parentWidget()->hide();
+        input.title->parentWidget()->deleteLater(); // One of its controls may have caused this call.
+    }
+    m_answers = {};
+    m_isSaving = false;
+    m_message->clear();
+    if (isOpen)
+        createInputs();
+    setHidden(m_inputs.isEmpty());
+    Q_EMIT visibilityChanged();
+}
+
+void SetupPanel::createInputs()
+{
+    const Tracker tracker = m_tracker.value_or(Tracker());
+    m_heading->setText(tracker.isSetupPending ? tr("These questions are optional.") : QString());
+    m_closeButton->setText(tracker.isSetupPending ? tr("Skip") : tr("Cancel"));
+    QWidget *previous = m_editorButton;
+    for (const SetupQuestion &question : setupQuestions(tracker, locale())) {
+        auto *cell = new QWidget;
+        auto *column = new QVBoxLayout(cell);
+        column->setContentsMargins({});
+        column->setSpacing(2);
+        Input &input = m_inputs.emplaceBack(Input{question, createWrappingLabel()});
+        input.title->setText(question.title);
+        column->addWidget(input.title);
+        createControl(input, *cell);
+        column->addStretch();
+        input.control->setObjectName(u"setupAnswer%1"_s.arg(m_inputs.size()));
+        input.control->setAccessibleName(question.title);
+        m_row->addWidget(cell, question.item == SetupItem::Days ? 3 : 2);
+        cell->show();
+        setTabOrder(std::exchange(previous, input.control), input.control);
+        for (const auto boxes = cell->findChildren<QCheckBox *>(); QCheckBox * box : boxes)
+            setTabOrder(std::exchange(previous, box), box);
+    }
+    for (QPushButton *button : {m_saveButton, m_closeButton, m_editorButton})
+        setTabOrder(std::exchange(previous, button), button);
+}
+
+void SetupPanel::createControl(Input &input, QWidget &cell)
+{
+    const SetupQuestion &question = input.question;
+    const auto onEdited = [this, item = question.item] { handleEdit(item); };
+    if (question.item == SetupItem::Days)
+        return createDaysControl(input, cell);
+    if (question.choices.isEmpty()) {
+        auto *edit = new QLineEdit(question.answer);
+        edit->setPlaceholderText(question.example);
+        input.control = edit;
+        input.text = [edit] { return edit->text(); };
+        connect(edit, &QLineEdit::textChanged, this, onEdited);
+    } else {
+        auto *box = new QComboBox;
+        box->addItems(question.choices);
+        box->setCurrentText(question.answer);
+        input.control = box;
+        input.text = [box] { return box->currentText(); };
+        connect(box, &QComboBox::currentIndexChanged, this, onEdited);
+    }
+    input.control->setMaximumWidth(fontMetrics().averageCharWidth() * 50);
+    cell.layout()->addWidget(input.control);
+}
+
+void SetupPanel::createDaysControl(Input &input, QWidget &cell)
+{
+    enum { EveryDay, CertainDays };
+    const int times = timesPerWeekIn(input.question.answer);
+    const Schedule schedule = Schedule::fromString(input.question.answer).value_or(Schedule());
+    auto *days = new ScheduleEdit(u"setup"_s, ScheduleEdit::Choices::Weekdays, schedule);
+    auto *box = new QComboBox;
+    box->addItems({tr("Every day"), tr("On certain days")});
+    for (int count = 1; count <= std::max(times, 6); ++count)
+        box->addItem(tr("%n time(s) a week", nullptr, count), count);
+    box->setCurrentIndex(schedule == Schedule() ? EveryDay : CertainDays);
+    if (times > 0)
+        box->setCurrentIndex(box->findData(times));
+    cell.layout()->addWidget(box);
+    cell.layout()->addWidget(days);
+    days->setVisible(box->currentIndex() == CertainDays);
+
+    input.control = box;
+    input.text = [box, days] {
+        if (box->currentData().isValid())
+            return timesPerWeekAnswer(box->currentData().toInt());
+        const std::optional<Schedule> chosen =
+            box->currentIndex() == EveryDay ? Schedule() : days->schedule();
+        return chosen ? chosen->toString() : QString();
+    };
+    const auto onEdited = [this, box, days] {
+        days->setVisible(box->currentIndex() == CertainDays);
+        handleEdit(SetupItem::Days);
+    };
+    connect(box, &QComboBox::currentIndexChanged, this, onEdited);
+    connect(days, &ScheduleEdit::edited, this, onEdited);
+}
+
+SetupTexts SetupPanel::editedTexts() const
+{
+    SetupTexts texts;
+    for (const Input &input : m_inputs) {
+        if (input.text() != input.question.answer)
+            texts.insert(input.question.item, input.text());
+    }
+    return texts;
+}
+
+void SetupPanel::handleEdit(SetupItem item)
+{
+    m_answers.confirmed.removeAll(item);
+    m_answers.corrections.remove(item);
+    m_message->clear();
+    for (const SetupQuestion &question :
+         setupQuestions(m_tracker.value_or(Tracker()), locale(), editedTexts())) {
+        for (const Input &input : std::as_const(m_inputs)) {
+            if (input.question.item != question.item)
+                continue;
+            input.title->setText(question.title);
+            input.control->setAccessibleName(question.title);
+        }
+    }
+}
+
+void SetupPanel::showProblem(const SetupProblem &problem)
+{
+    const auto input = std::ranges::find(std::as_const(m_inputs), problem.item,
+                                         [](const Input &other) { return other.question.item; });
+    QWidget *control = input == m_inputs.cend() ? m_saveButton : input->control;
+    control->setFocus();
+    switch (problem.kind) {
+    case SetupProblem::Impossible: return m_message->showError(problem.text);
+    case SetupProblem::Unlikely:
+        m_handleChoice = [this, problem](const QString &) { m_answers.confirmed += problem.item; };
+        return m_message->showQuestion(problem.text, {tr("Save Anyway")}, control);
+    case SetupProblem::ReplacesPast: break;
+    }
+    const QString correction = tr("It Was Wrong");
+    m_handleChoice = [this, problem, correction](const QString &choice) {
+        m_answers.corrections[problem.item] = choice == correction;
+    };
+    m_message->showQuestion(problem.text, {tr("It Has Changed"), correction}, control);
+}
+
+void SetupPanel::save()
+{
+    if (!m_tracker)
+        return;
+    m_answers.texts = editedTexts();
+    const SetupResult result = applySetup(*m_tracker, m_answers, m_state.calendar(),
+                                          m_state.calendar().dayAt(m_clock.now()), locale());
+    if (result.problem)
+        return showProblem(*result.problem);
+    const auto isOther = [this](const Tracker &other) { return other.id != m_tracker->id; };
+    if (result.tracker.name != m_tracker->name &&
+        std::ranges::any_of(m_state.trackers().named(result.tracker.name), isOther))
+        return showProblem({SetupItem::Name, SetupProblem::Impossible,
+                            tr("Another tracker has this name. Choose a different name.")});
+    m_message->clear();
+    m_isSaving = true;
+    Q_EMIT saveRequested(result.tracker, result.targetStart);
+}
+
+/// Discards the typed answers.
+void SetupPanel::dismiss()
+{
+    m_isSaving = true;
+    if (!m_tracker || !m_tracker->isSetupPending)
+        return finishSaving();
+    Tracker skipped = *m_tracker;
+    skipped.isSetupPending = false;
+    Q_EMIT saveRequested(skipped, {});
+}
+
+void SetupPanel::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    drawCard(painter, rect(), palette());
+}
+
+/// Handles the Enter key that the inputs ignore.
+void SetupPanel::keyPressEvent(QKeyEvent *event)
+{
+    if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter)
+        save();
+    else
+        QWidget::keyPressEvent(event);
+}
+
+} // namespace daybook

@@ -1,0 +1,81 @@
+#pragma once
+
+#include "models/setup/trackersetup.h"
+#include "ui/presentation/accountstate.h"
+
+#include <QWidget>
+
+#include <functional>
+
+class QHBoxLayout;
+class QLabel;
+class QPushButton;
+
+namespace daybook {
+
+class InlineMessage;
+
+/// Asks the setupQuestions() of a tracker on its page. It is visible while Tracker::isSetupPending is set,
+/// and after toggle().
+///
+/// The inputs have the object names `setupAnswer1` to `setupAnswer3`.
+class SetupPanel final : public QWidget
+{
+    Q_OBJECT
+
+public:
+    /// \p clock and \p state must outlive the panel.
+    SetupPanel(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
+
+    /// Follows \p tracker, and keeps the typed answers if only its definition has changed.
+    void setTracker(const std::optional<Tracker> &tracker);
+    /// Shows or hides the questions. Emits editorRequested() instead if the tracker has none.
+    void toggle();
+    /// Completes saveRequested() by hiding the panel. Has no effect after other changes.
+    void finishSaving();
+
+Q_SIGNALS:
+    void saveRequested(const daybook::Tracker &edited, QDate targetStart);
+    void editorRequested();
+    void visibilityChanged();
+    void finished(); ///< Emitted after the user has saved or closed the panel.
+
+protected:
+    void paintEvent(QPaintEvent *event) override;
+    void keyPressEvent(QKeyEvent *event) override;
+
+private:
+    struct Input
+    {
+        SetupQuestion question; ///< at the time when the input was created
+        QLabel *title = nullptr;
+        QWidget *control = nullptr;
+        std::function<QString()> text = {};
+    };
+
+    void setOpen(bool isOpen);
+    void createInputs();
+    void createControl(Input &input, QWidget &cell);
+    void createDaysControl(Input &input, QWidget &cell);
+    SetupTexts editedTexts() const;
+    void handleEdit(SetupItem item);
+    void showProblem(const SetupProblem &problem);
+    void save();
+    void dismiss();
+
+    const Clock &m_clock;
+    const AccountState &m_state;
+    std::optional<Tracker> m_tracker;
+    QList<Input> m_inputs;
+    SetupAnswers m_answers;
+    std::function<void(const QString &)> m_handleChoice; ///< handles the buttons of the current message
+    bool m_isSaving = false;
+    QLabel *m_heading;
+    QPushButton *m_editorButton;
+    QHBoxLayout *m_row;
+    QPushButton *m_saveButton;
+    QPushButton *m_closeButton;
+    InlineMessage *m_message;
+};
+
+} // namespace daybook
