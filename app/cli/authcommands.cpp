@@ -291,9 +291,20 @@ Result<ExitCode> signOutAccount(const CommandContext &context, const SignOutArgu
     TRY(outcome.removal);
 
     TRY_ASSIGN(const QueueSummary queue, loadQueueSummary(context, account));
+    // A discarded change that may have reached the server stays in the queue until it is canceled there.
+    bool isCanceling = false;
+    if (shouldDiscard && exportPath.isEmpty() && queue.unfinished() > 0) {
+        TRY_ASSIGN(const auto kept, AccountManager::unsyncedRecords(context.paths.database(account.id)));
+        isCanceling = kept.isEmpty();
+    }
     const QString noun = queue.unfinished() == 1 ? u"change"_s : u"changes"_s;
-    QString text = u"Signed out %1. Kept %2 unsynced %3 on this computer.\n"_s.arg(
-        toSingleLine(account.username), QString::number(queue.unfinished()), noun);
+    QString text = u"Signed out %1. "_s.arg(toSingleLine(account.username));
+    if (isCanceling)
+        text +=
+            u"%1 discarded %2 may have reached the server, and will be canceled after the next sign-in.\n"_s
+                .arg(QString::number(queue.unfinished()), noun);
+    else
+        text += u"Kept %1 unsynced %2 on this computer.\n"_s.arg(QString::number(queue.unfinished()), noun);
     if (const qint64 failed = queue.needAttention() + queue.conflict; failed > 0)
         text += u"After the next sign-in, %1 will need attention because of a rejection or conflict.\n"_s.arg(
             formatChangeCount(failed));

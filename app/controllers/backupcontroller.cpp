@@ -1,12 +1,10 @@
 #include "app/controllers/backupcontroller.h"
 
 #include "app/controllers/accountsession.h"
-#include "app/controllers/backupscheduler.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/restore.h"
 #include "sync/internal/widgets/savefiledialog.h"
 #include "ui/actions/mainwindowactions.h"
-#include "ui/backup/backupbanners.h"
 #include "ui/backup/restoredialog.h"
 #include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
@@ -26,55 +24,21 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 BackupController::BackupController(ProfilePaths paths, AccountSession &session,
-                                   const MainWindowActions &actions, BackupBanners &banners,
-                                   ResultMessage &message, QWidget &window, BackupScheduler &scheduler,
+                                   const MainWindowActions &actions, ResultMessage &message, QWidget &window,
                                    QObject *parent)
     : QObject(parent),
       m_paths(std::move(paths)),
       m_session(session),
-      m_banners(banners),
       m_message(message),
-      m_window(window),
-      m_scheduler(scheduler)
+      m_window(window)
 {
     connect(actions.backUp, &QAction::triggered, this, &BackupController::chooseBackupFile);
     connect(actions.restore, &QAction::triggered, this, &BackupController::openRestoreDialog);
-    connect(&banners, &BackupBanners::restoreRequested, this, &BackupController::restoreLost);
-    scheduler.setAccount(session.account());
 }
 
 /// Returns true while the job of a dialog runs. The progress dialog of a backup appears with a delay, so
 /// it does not block the actions.
 bool BackupController::isBusy() const { return m_jobs.isBusy() && (m_progressDialog || m_restoreDialog); }
-
-/// Shows the result of a restore, which may have been incomplete.
-void BackupController::reload()
-{
-    m_scheduler.updateLostRecords();
-    m_session.database().reloadRecords();
-}
-
-void BackupController::restoreLost()
-{
-    m_banners.setLostRecords(0);
-    m_message.showSuccess(tr("Restoring entries…"));
-    m_jobs.run(
-        [paths = m_paths, account = m_scheduler.lostRecordsOwner()](const Progress &progress) {
-            return restoreLostRecords(paths.database(), account, AutomaticBackup(paths, account).ownFolder(),
-                                      progress);
-        },
-        [this, isLocalOnly = m_scheduler.lostRecordsOwner().isLocalOnly()](const Result<qint64> &count,
-                                                                           bool) {
-            reload();
-            if (isLocalOnly)
-                Q_EMIT localRecordsRestored();
-            if (count)
-                m_message.showSuccess(
-                    RestoreDialog::tr("%Ln record(s) restored.", nullptr, static_cast<int>(*count)));
-            else
-                m_message.showError(count.error());
-        });
-}
 
 void BackupController::chooseBackupFile()
 {
@@ -132,25 +96,27 @@ void BackupController::restore(const RestoreRequest &request, RestoreDialog *dia
 {
     m_jobs.cancelAll(); // Only an outdated preview can be running.
     const QPointer<RestoreDialog> receiver(dialog);
-    m_jobs.run([database = m_session.store().handle(),
-                request](const Progress &progress) { return restoreAccount(database, request, progress); },
-               [this, receiver, isPreview = request.isPreview,
-                path = request.path](const Result<RestoreReport> &report, bool isCanceled) {
-                   if (!isPreview)
-                       reload();
-                   if (!receiver || (isPreview && isCanceled))
-                       return;
-                   if (!report && report.error().code == storecode::tooOld) {
-                       m_restoreDialog.reset();
-                       Q_EMIT conversionRequested(path);
-                   } else {
-                       receiver->setResult(report);
-                   }
-               },
-               [receiver](const Progress::Value &progress) {
-                   if (receiver)
-                       receiver->setProgress(progress.fraction);
-               });
+    m_jobs.run(
+        [database = m_session.store().handle(), request](const Progress &progress) {
+            return restoreAccount(database, request, progress);
+        },
+        [this, receiver, isPreview = request.isPreview,
+         path = request.path](const Result<RestoreReport> &report, bool isCanceled) {
+            if (!isPreview)
+                m_session.database().reloadRecords(); // A failed restore may have written some records.
+            if (!receiver || (isPreview && isCanceled))
+                return;
+            if (!report && report.error().code == storecode::tooOld) {
+                m_restoreDialog.reset();
+                Q_EMIT conversionRequested(path);
+            } else {
+                receiver->setResult(report);
+            }
+        },
+        [receiver](const Progress::Value &progress) {
+            if (receiver)
+                receiver->setProgress(progress.fraction);
+        });
 }
 
 } // namespace daybook

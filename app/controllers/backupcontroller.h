@@ -9,15 +9,12 @@
 namespace daybook {
 
 class AccountSession;
-class BackupBanners;
-class BackupScheduler;
 class ProgressDialog;
 class RestoreDialog;
 class ResultMessage;
 struct MainWindowActions;
 
-/// Carries out Back Up and Restore for one account, and restores the lost records that BackupScheduler
-/// offers.
+/// Carries out Back Up and Restore for one account.
 ///
 /// All work runs in the background. Lives on the GUI thread.
 class BackupController final : public QObject
@@ -27,12 +24,9 @@ class BackupController final : public QObject
 public:
     /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
     BackupController(ProfilePaths paths, AccountSession &session, const MainWindowActions &actions,
-                     BackupBanners &banners, ResultMessage &message, QWidget &window,
-                     BackupScheduler &scheduler, QObject *parent = nullptr);
+                     ResultMessage &message, QWidget &window, QObject *parent = nullptr);
 
 Q_SIGNALS:
-    /// Emitted after lost records were restored into the local-only account, which may not be current.
-    void localRecordsRestored();
     /// Emitted if the file at \p path, which the user wants to restore, has the format of an earlier version.
     void conversionRequested(const QString &path);
 
@@ -42,15 +36,11 @@ private:
     void backUp(const QString &path);
     void openRestoreDialog();
     void restore(const RestoreRequest &request, RestoreDialog *dialog);
-    void restoreLost();
-    void reload();
 
     ProfilePaths m_paths;
     AccountSession &m_session;
-    BackupBanners &m_banners;
     ResultMessage &m_message;
     QWidget &m_window;
-    BackupScheduler &m_scheduler;
     DialogPointer<ProgressDialog> m_progressDialog;
     DialogPointer<RestoreDialog> m_restoreDialog;
     JobQueue m_jobs;

@@ -1,14 +1,15 @@
 #include "app/controllers/backupscheduler.h"
 
 #include "app/profile/automaticbackup.h"
+#include "app/profile/restore.h"
 #include "sync/internal/logging.h"
 #include "ui/backup/backupbanners.h"
+#include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/mainwindow/resultmessage.h"
 #include "ui/presentation/errortext.h"
 
 #include <DaybookSync/AccountManager>
 #include <DaybookSync/DailySnapshot>
-#include <DaybookSync/LostRecords>
 #include <DaybookSync/SnapshotFolder>
 
 #include <QDir>
@@ -36,7 +37,6 @@ BackupScheduler::BackupScheduler(ProfilePaths paths, const Clock &clock, BackupB
     connect(&m_snapshotTimer, &QTimer::timeout, this, &BackupScheduler::updateAutomaticBackup);
     connect(&m_banners, &BackupBanners::retryRequested, this, &BackupScheduler::updateAutomaticBackup);
     connect(&m_banners, &BackupBanners::backupDeclined, this, [this] { setFolder({}); });
-    connect(&m_banners, &BackupBanners::restoreDeclined, this, &BackupScheduler::declineLost);
 }
 
 void BackupScheduler::start()
@@ -57,7 +57,6 @@ void BackupScheduler::finish()
 void BackupScheduler::setAccount(const Account &account)
 {
     m_account = account;
-    m_banners.setLostRecords(0);
     m_banners.setBackupStatus({});
     if (isStarted())
         startAccountJobs();
@@ -65,7 +64,12 @@ void BackupScheduler::setAccount(const Account &account)
 
 void BackupScheduler::startAccountJobs()
 {
-    updateLostRecords();
+    restoreLost(m_account);
+    // The user may have signed in before the entries that have no account were restored.
+    if (!m_account.isLocalOnly()) {
+        if (const auto localOnly = AccountManager(m_database).localOnly())
+            restoreLost(*localOnly);
+    }
     updateAutomaticBackup();
 }
 
@@ -95,44 +99,20 @@ void BackupScheduler::setFolder(const QString &folder)
     updateAutomaticBackup();
 }
 
-void BackupScheduler::updateLostRecords()
+void BackupScheduler::restoreLost(const Account &owner)
 {
-    using Offer = std::pair<Account, QList<LostRecords>>;
-    m_snapshotJobs.run(
-        [paths = m_paths, current = m_account](const Progress &) -> Result<Offer> {
-            TRY_ASSIGN(const Account localOnly, AccountManager(paths.database()).localOnly());
-            // The user may have signed in before restoring the entries that were recorded without an account.
-            QList<Account> owners{current};
-            if (!current.isLocalOnly())
-                owners += localOnly;
-            for (const Account &owner : std::as_const(owners)) {
-                TRY_ASSIGN(const auto lost, findLostRecords(paths.database(), owner,
-                                                            AutomaticBackup(paths, owner).ownFolder()));
-                if (!lost.isEmpty())
-                    return Offer(owner, lost);
-            }
-            return Offer();
-        },
-        [this, account = m_account.id](const Result<Offer> &offer, bool) {
-            if (!offer) {
-                qCWarning(lcStore) << "cannot search the snapshots:" << offer.error().detail;
-            } else if (account == m_account.id) {
-                const auto &[owner, lost] = *offer;
-                m_lostRecordsOwner = owner;
-                m_banners.setLostRecords(lostRecordCount(lost), lost.value(0).snapshot.createdAt);
-            }
-        });
-}
-
-void BackupScheduler::declineLost()
-{
-    m_snapshotJobs.run([database = m_database, account = m_lostRecordsOwner.id](
-                           const Progress &) { return closeLostRecordsOffer(database.withAccount(account)); },
-                       [this](const Result<void> &result, bool) {
+    m_snapshotJobs.run([paths = m_paths,
+                        owner](const Progress &progress) { return restoreLostData(paths, owner, progress); },
+                       [this, owner](const Result<std::optional<RestoredData>> &result, bool) {
+                           if (result && !result->has_value())
+                               return;
                            if (!result)
                                m_message.showWarning(errorText(result.error()));
+                           else if (owner.id == m_account.id || owner.isLocalOnly())
+                               m_message.showSuccess(
+                                   restoredEntriesText((*result)->entryCount, (*result)->copyTime));
+                           Q_EMIT recordsRestored(owner); // A failed restore may have written some records.
                        });
-    updateLostRecords();
 }
 
 void BackupScheduler::updateSnapshot()

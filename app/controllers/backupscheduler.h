@@ -13,8 +13,8 @@ namespace daybook {
 class BackupBanners;
 class ResultMessage;
 
-/// Writes the daily snapshot and the automatic backup, and searches them for records that a recovery has
-/// lost. Shows the results in the BackupBanners.
+/// Writes the daily snapshot and the automatic backup, and restores the records that a recovery has lost but
+/// could not restore, because the account was signed out or the backup drive was unplugged.
 ///
 /// All work runs in the background, and continues when the account changes. Lives on the GUI thread.
 class BackupScheduler final : public QObject
@@ -31,23 +31,22 @@ public:
     bool isStarted() const { return m_snapshotTimer.isActive(); }
     /// Writes them a last time if they are due, and blocks until they are complete.
     void finish();
-    /// Sets the account for the automatic backup and the search, and hides the previous account's banners.
+    /// Sets the account for the automatic backup and the restore, and hides the previous account's banners.
     void setAccount(const Account &account);
 
     AutomaticBackupStatus status() const;
     /// Sets the folder for the automatic backup of the account. An empty \p folder turns the backup off.
     void setFolder(const QString &folder);
 
-    /// Searches for lost records, and offers to restore them.
-    void updateLostRecords();
-    /// Returns the account of the offered records: the current or the local-only account.
-    const Account &lostRecordsOwner() const { return m_lostRecordsOwner; }
+Q_SIGNALS:
+    /// Emitted after lost records may have been written to \p owner, which need not be the current account.
+    void recordsRestored(const daybook::Account &owner);
 
 private:
     void startAccountJobs();
     void updateSnapshot();
     void updateAutomaticBackup();
-    void declineLost();
+    void restoreLost(const Account &owner);
 
     ProfilePaths m_paths;
     DatabaseHandle m_database;
@@ -55,7 +54,6 @@ private:
     BackupBanners &m_banners;
     ResultMessage &m_message;
     Account m_account;
-    Account m_lostRecordsOwner;
     QTimer m_snapshotTimer;
     bool m_isSnapshotFailureReported = false;
     JobQueue m_snapshotJobs;

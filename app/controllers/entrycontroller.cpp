@@ -170,7 +170,7 @@ void EntryController::connectForms()
                 if (!entry)
                     m_message.showError(entry.error());
                 else if (answer == TrackerNotice::EntryAnswer::Delete)
-                    m_entryActions.confirmDeletion({*entry});
+                    deleteEntries({id});
                 else if (answer == TrackerNotice::EntryAnswer::ReplaceMeter)
                     openEditorForMeterReplacement(*entry);
                 else
@@ -273,7 +273,7 @@ void EntryController::showStopped()
 void EntryController::addFromForm(const CheckedEntry &entry)
 {
     EntryPage &page = m_pages.entryPage();
-    const auto id = store().addEntry(entry, page.form().trackerToSave());
+    const auto id = store().addEntry(entry);
     if (!reportIfFailed(id, page.form()))
         return;
     m_message.clear();

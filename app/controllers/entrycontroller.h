@@ -58,8 +58,6 @@ public:
 
     /// Asks whether to discard the unsynced changes of the record \p id, and then discards them.
     void confirmDiscard(const RecordId &id);
-    /// Asks whether to delete \p entry, and then deletes it.
-    void confirmDeletion(const Entry &entry) { m_entryActions.confirmDeletion({entry}); }
     /// Records that the user keeps the unlikely values of the entries \p ids, and offers to undo that.
     void confirmEntries(const QList<RecordId> &ids);
     /// Runs \p edit like applyEdit(), and then confirms it with \p text and an Undo button.

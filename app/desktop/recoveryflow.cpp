@@ -1,11 +1,13 @@
 #include "app/desktop/recoveryflow.h"
 
 #include "app/profile/profilepaths.h"
+#include "app/profile/restore.h"
 #include "models/store/daybookschema.h"
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/widgets/progressdialog.h"
 
+#include <DaybookSync/AccountManager>
 #include <DaybookSync/Recovery>
 
 #include <QCoreApplication>
@@ -23,17 +25,32 @@ struct RecoveryFlow
     Q_DECLARE_TR_FUNCTIONS(RecoveryFlow)
 };
 
-/// Returns nothing if the application is asked to exit during the recovery.
-std::optional<Result<RecoveryReport>> recoverWithProgress(const DatabaseHandle &database)
+/// Recovers the database, restores the records that the current account still lacks, and returns the summary
+/// for the user.
+Result<QString> recoverAndRestore(const ProfilePaths &paths, const Progress &progress)
 {
-    std::optional<Result<RecoveryReport>> report;
+    TRY_ASSIGN(const RecoveryReport report, recoverDatabase(paths.database(), progress));
+    QString restoredText;
+    // If the restore fails, BackupScheduler repeats it and reports the error.
+    if (const auto account = AccountManager(paths.database()).current()) {
+        if (const auto restored = restoreLostData(paths, *account, progress);
+            restored && restored->has_value())
+            restoredText = restoredEntriesText((*restored)->entryCount, (*restored)->copyTime);
+    }
+    return recoveryReportText(report, restoredText);
+}
+
+/// Returns nothing if the application is asked to exit during the recovery.
+std::optional<Result<QString>> recoverWithProgress(const ProfilePaths &paths)
+{
+    std::optional<Result<QString>> report;
     ProgressDialog dialog({}, RecoveryFlow::tr("Recovering entries…"), nullptr);
     dialog.show();
     QEventLoop loop;
     JobQueue queue;
     QObject::connect(&dialog, &QProgressDialog::canceled, &queue, &JobQueue::cancelAll);
-    queue.run([database](const Progress &progress) { return recoverDatabase(database, progress); },
-              [&](const Result<RecoveryReport> &result, bool) {
+    queue.run([paths](const Progress &progress) { return recoverAndRestore(paths, progress); },
+              [&](const Result<QString> &result, bool) {
                   report = result;
                   loop.quit();
               });
@@ -54,14 +71,12 @@ bool handleDatabaseError(const Error &error, const ProfilePaths &paths)
 
 bool runRecovery(const ProfilePaths &paths)
 {
-    const auto report = recoverWithProgress(paths.database());
+    const auto report = recoverWithProgress(paths);
     if (!report)
         return false;
     if (!*report) // After a cancellation, the caller opens the unchanged database again.
         return report->error().kind == ErrorKind::Canceled || handleDatabaseError(report->error(), paths);
-    if ((*report)->damagedFilePath.isEmpty()) // The file was missing. The main window offers the snapshots.
-        return true;
-    QMessageBox box(QMessageBox::Information, {}, recoveryReportText(**report), QMessageBox::Ok);
+    QMessageBox box(QMessageBox::Information, {}, **report, QMessageBox::Ok);
     box.setTextFormat(Qt::PlainText);
     box.exec();
     return true;

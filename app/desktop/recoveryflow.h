@@ -11,7 +11,8 @@ class ProfilePaths;
 /// Explains \p error and performs the action that the user chooses.
 /// \returns true if the caller should open the database again.
 bool handleDatabaseError(const Error &error, const ProfilePaths &paths);
-/// Recovers the readable data from a corrupt database and shows the result.
+/// Recovers the readable data from a corrupt or missing database, restores the rest from the snapshots and
+/// the automatic backups, and shows the result.
 /// \returns true if the caller should open the database again.
 bool runRecovery(const ProfilePaths &paths);
 

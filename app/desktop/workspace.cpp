@@ -1,6 +1,7 @@
 #include "app/desktop/workspace.h"
 
 #include "app/controllers/account/accountcontroller.h"
+#include "app/controllers/backupscheduler.h"
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/leaveconfirmation.h"
 #include "ui/mainwindow/mainwindow.h"
@@ -38,8 +39,7 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_reports(m_session.store(), m_window.windowActions(), m_window.pages(), m_window.message(), m_window),
       m_correlations(m_session.store().handle(), m_window.windowActions(), m_window.state(), m_window.pages(),
                      m_window, m_reports),
-      m_backups(services.paths, m_session, m_window.windowActions(), m_window.banners().backupBanners(),
-                m_window.message(), m_window, services.backups),
+      m_backups(services.paths, m_session, m_window.windowActions(), m_window.message(), m_window),
       m_conversion(services.paths, m_window.banners().backupBanners(), m_window.message(), m_window),
       m_comparison(m_session, m_window.windowActions(), m_window.state(), m_window),
       m_credentials(services.clock, services.database, m_session.store(), m_window.windowActions(),
@@ -50,6 +50,7 @@ Workspace::Workspace(const Services &services, QObject *parent)
                   services.diagnostics),
       m_secondDevice(services.paths)
 {
+    services.backups.setAccount(m_session.account());
     connectWindow();
     connect(&m_session.model(), &EntryTableModel::readFailed, this, &Workspace::storeFailed);
     connect(&m_entries, &EntryController::storeFailed, this, &Workspace::storeFailed);
@@ -63,10 +64,14 @@ Workspace::Workspace(const Services &services, QObject *parent)
     connect(&m_reports, &ReportController::storeFailed, this, &Workspace::storeFailed);
     connect(&m_settings, &SettingsController::accountSettingsSaved, &m_trackers,
             &TrackerController::readTrackers);
-    connect(&m_backups, &BackupController::localRecordsRestored, this, [accounts = &services.accounts] {
-        accounts->updateLocalEntryCount();
-        accounts->promptAboutLocalData();
-    });
+    connect(&services.backups, &BackupScheduler::recordsRestored, this,
+            [this, accounts = &services.accounts](const Account &owner) {
+                m_session.database().reloadRecords();
+                if (!owner.isLocalOnly())
+                    return;
+                accounts->updateLocalEntryCount();
+                accounts->promptAboutLocalData();
+            });
     connect(&m_backups, &BackupController::conversionRequested, &m_conversion,
             &ConversionController::convertFile);
     connect(&services.accounts, &AccountController::removalEnded, &m_conversion,

@@ -30,12 +30,12 @@ void AccountTransferJob::exportUnsynced(AccountId account, const QString &export
         [paths = m_paths, account, exportPath](const Progress &progress) {
             return daybook::exportUnsynced(paths, account, exportPath, ExistingFile::Replace, progress);
         },
-        [this, account, exportPath](const Result<QList<Record>> &unsynced, bool isCanceled) {
+        [this, account](const Result<QList<Record>> &unsynced, bool isCanceled) {
             if (isCanceled)
                 return;
             m_export = {};
             if (unsynced)
-                Q_EMIT exported(account, *unsynced, !exportPath.isEmpty());
+                Q_EMIT exported(account, *unsynced);
             else
                 Q_EMIT failed(unsynced.error());
         },
@@ -51,13 +51,13 @@ void AccountTransferJob::finishExport()
     m_queue.waitAndFinishAll();
 }
 
-void AccountTransferJob::discardUnsynced(AccountId account, const QList<Record> &unsynced, bool isExported)
+void AccountTransferJob::discardUnsynced(AccountId account, const QList<Record> &unsynced)
 {
     m_retentionPurge.cancel();
-    const InFlightPolicy policy = isExported ? InFlightPolicy::Keep : InFlightPolicy::Cancel;
     m_discard = m_queue.run(
-        [paths = m_paths, account, unsynced, policy](const Progress &progress) {
-            return AccountManager::discardUnsynced(paths.database(account), unsynced, policy, progress);
+        [paths = m_paths, account, unsynced](const Progress &progress) {
+            return AccountManager::discardUnsynced(paths.database(account), unsynced, InFlightPolicy::Keep,
+                                                   progress);
         },
         [this](const Result<void> &result, bool) { Q_EMIT discardFinished(result); },
         [this](const Progress::Value &progress) { Q_EMIT signOutProgressChanged(progress.fraction); });

@@ -24,7 +24,7 @@ public:
     /// Cancels moving and purging, but waits until queued exports and discards are complete.
     ~AccountTransferJob() override;
 
-    /// Collects the unsynced entries of \p account and writes them to \p exportPath, unless it is empty.
+    /// Collects the unsynced entries of \p account and writes them to \p exportPath.
     ///
     /// Replaces an existing file. Cancels a previous export and a running move. Emits exported() or failed().
     void exportUnsynced(AccountId account, const QString &exportPath);
@@ -34,10 +34,10 @@ public:
     /// exits.
     void finishExport();
 
-    /// Discards the changes to the entries in \p unsynced. Emits discardFinished().
+    /// Discards the changes to the entries in \p unsynced with InFlightPolicy::Keep. Emits discardFinished().
     ///
     /// \p account must be signed out, so that none of the changes is sent in the meantime.
-    void discardUnsynced(AccountId account, const QList<Record> &unsynced, bool isExported);
+    void discardUnsynced(AccountId account, const QList<Record> &unsynced);
     /// Stops discarding after the current batch. The remaining changes stay queued.
     void cancelDiscard() { m_discard.cancel(); }
 
@@ -53,8 +53,8 @@ public:
     void purgeExpiredData();
 
 Q_SIGNALS:
-    /// Emitted when exportUnsynced() succeeds. \p isExported is false if no export path was given.
-    void exported(daybook::AccountId account, const QList<daybook::Record> &unsynced, bool isExported);
+    /// Emitted when exportUnsynced() succeeds.
+    void exported(daybook::AccountId account, const QList<daybook::Record> &unsynced);
     /// Emitted at most twice a second during a move, and once at its end.
     void entriesMoved();
     void moveProgressChanged(qint64 recordCount);

@@ -1,9 +1,11 @@
 #include "app/profile/restore.h"
 
+#include "app/profile/automaticbackup.h"
 #include "models/store/entrystore.h"
 #include "models/tracker/trackerrecord.h"
 
 #include <DaybookSync/Backup>
+#include <DaybookSync/LostRecords>
 
 namespace daybook {
 
@@ -83,6 +85,30 @@ Result<RestoreReport> restoreAccount(const DatabaseHandle &database, RestoreRequ
         TRY(skipInactiveDays(database, request, progress));
     request.restoredFields = withNewerData;
     return restoreBackup(database, request, progress);
+}
+
+Result<std::optional<RestoredData>> restoreLostData(const ProfilePaths &paths, const Account &account,
+                                                    const Progress &progress)
+{
+    const QString folder = AutomaticBackup(paths, account).ownFolder();
+    TRY_ASSIGN(const auto lost, findLostRecords(paths.database(), account, folder));
+    if (lost.isEmpty())
+        return std::optional<RestoredData>();
+    TRY(restoreLostRecords(paths.database(), account, folder, progress));
+    // The second search finds the records that were skipped. If there are none, it closes the offer.
+    TRY_ASSIGN(const auto skipped, findLostRecords(paths.database(), account, folder));
+    QSet<RecordId> restored;
+    for (const LostRecords &records : lost)
+        restored.unite(records.ids);
+    for (const LostRecords &records : skipped)
+        restored.subtract(records.ids);
+    if (restored.isEmpty())
+        return std::optional<RestoredData>();
+    TRY_ASSIGN(const auto store, EntryStore::open(paths.database(account.id)));
+    TRY_ASSIGN(const auto entryIds, store->entryIds());
+    const auto isRestored = [&restored](const RecordId &id) { return restored.contains(id); };
+    return std::optional(
+        RestoredData{std::ranges::count_if(entryIds, isRestored), lost.first().snapshot.createdAt});
 }
 
 } // namespace daybook

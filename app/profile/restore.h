@@ -1,5 +1,8 @@
 #pragma once
 
+#include "app/profile/profilepaths.h"
+
+#include <DaybookSync/Clock>
 #include <DaybookSync/DatabaseHandle>
 #include <DaybookSync/Progress>
 #include <DaybookSync/RestoreReport>
@@ -12,5 +15,18 @@ namespace daybook {
 /// imported row. If a tracker becomes active again, nothing is due for the time in which it was not.
 Result<RestoreReport> restoreAccount(const DatabaseHandle &database, RestoreRequest request,
                                      const Progress &progress);
+
+/// The result of restoreLostData().
+struct RestoredData
+{
+    qint64 entryCount = 0; ///< 0 if only trackers or settings were restored
+    Instant copyTime = {}; ///< the time of the newest snapshot or backup that was used
+};
+
+/// Restores the records of \p account that a recovery has lost, from the snapshots and the automatic backups.
+/// Blocks, and may be called on any thread. See findLostRecords().
+/// \returns no value if nothing was restored.
+Result<std::optional<RestoredData>> restoreLostData(const ProfilePaths &paths, const Account &account,
+                                                    const Progress &progress);
 
 } // namespace daybook

@@ -81,7 +81,7 @@ void IncomeClassifier::addTo(ImportReport &report) const
     if (m_incomeCount == 0 && !m_tracker.hasIncome() && !spending.hasTarget() &&
         (spending.spendingSign < 0 || !m_tracker.isInUse())) {
         report.notices += tr("The total of “%1” includes the money received. To show income separately, "
-                             "select its entries in the window and choose Edit > Mark As > Income.")
+                             "right-click its entries in the window and choose Mark As > Income.")
                               .arg(m_tracker.title());
         return;
     }

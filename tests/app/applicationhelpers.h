@@ -5,7 +5,7 @@
 
 namespace daybook {
 
-/// Saves an entry with \p note through the form of All Entries.
+/// Saves an entry with \p note through the form of the default tracker.
 inline void addEntry(Application &application, const QString &note)
 {
     WindowDriver(application).addEntry(QStringLiteral("0"), {}, note);

@@ -63,7 +63,7 @@ public:
         QFAIL(qPrintable(QStringLiteral("Tab does not reach ") + QLatin1StringView(name)));
     }
 
-    /// Triggers the action \p name with its shortcut, or through the menu bar if it has none.
+    /// Triggers the action \p name with its shortcut, or through its menu if it has none.
     void trigger(const char *name) const
     {
         QAction *action = childNamed<QAction>(m_window, name);
@@ -74,16 +74,21 @@ public:
             press(action->shortcut()[0]);
     }
 
-    /// Opens the menus that lead to \p action and chooses it. The action can be that of a submenu.
+    /// Opens the menus that lead to \p action and chooses it. The action can be that of a submenu, or be
+    /// in a context menu.
     void chooseFromMenuBar(QAction *action) const
     {
         if (m_window.menuBar()->actions().contains(action))
             return press(QKeySequence::mnemonic(action->text())[0]);
         for (QObject *owner : action->associatedObjects()) {
-            if (const auto *menu = qobject_cast<QMenu *>(owner)) {
+            auto *widget = qobject_cast<QWidget *>(owner);
+            if (const auto *menu = qobject_cast<QMenu *>(owner))
                 chooseFromMenuBar(menu->menuAction());
-                return chooseFromMenu([action](const QAction *item) { return item == action; });
-            }
+            else if (widget && widget->contextMenuPolicy() == Qt::ActionsContextMenu)
+                openContextMenu(*widget);
+            else
+                continue;
+            return chooseFromMenu([action](const QAction *item) { return item == action; });
         }
         QFAIL("The action is in no menu");
     }
@@ -102,6 +107,15 @@ public:
     }
 
 private:
+    /// Opens the menu that Qt would show for \p widget, but without a nested event loop.
+    static void openContextMenu(QWidget &widget)
+    {
+        auto *menu = new QMenu(&widget);
+        menu->setAttribute(Qt::WA_DeleteOnClose);
+        menu->addActions(widget.actions());
+        menu->popup(widget.mapToGlobal(QPoint()));
+    }
+
     QMainWindow &m_window;
 };
 

@@ -150,33 +150,34 @@ private Q_SLOTS:
         QFETCH(QByteArray, input);
         QFETCH(bool, isSignedOut);
         QFETCH(bool, isReported);
-        if (isSignedOut) {
+        const QString accountId = isSignedOut ? account().serverAccountId : u"a-2"_s;
+        if (isSignedOut)
             driver().signOut();
-            driver().showAllEntries();
-        }
+        driver().showTracker();
         if (input == "editorValue") {
             driver().selectEntry(allEntries(*m_fixture->store).first().id);
             driver().trigger("editAction");
         }
         if (!input.isEmpty())
             childNamed<QLineEdit>(window(), input.constData())->insert(u"4711"_s);
-        m_fixture->switchAccount();
+        m_fixture->signIn(accountId); // The draft without an account is kept if the account has its tracker.
+        m_fixture->reload();
         QCOMPARE(reportsDiscardedInput(), isReported);
         QVERIFY(!window().message().text().contains(u"4711"));
     }
 
     void reportsDiscardedCardInputAlthoughAddRowIsKept()
     {
+        const QString accountId = account().serverAccountId;
         driver().signOut();
-        Tracker tracker = testtrackers::simple("Weight");
-        tracker.name = u"Body weight"_s;
-        unwrap(m_fixture->application->session()->store().saveTracker(tracker));
-        driver().showAllEntries();
+        driver().addEntry(u"1"_s);
+        driver().showTracker();
         childNamed<QLineEdit>(window(), "quickEntryValue")->insert(u"4711"_s);
         driver().trigger("overviewAction");
         WAIT_VERIFY(window().findChild<QLineEdit *>(u"cardInput"_s));
         childNamed<QLineEdit>(window(), "cardInput")->insert(u"71"_s);
-        m_fixture->switchAccount();
+        m_fixture->signIn(accountId);
+        m_fixture->reload();
         QVERIFY(reportsDiscardedInput());
     }
 
@@ -217,6 +218,7 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, action);
         QFETCH(bool, hasJob);
+        driver().showTracker();
         endSession();
         if (hasJob)
             window().leaveConfirmation().setPendingWorkSource(

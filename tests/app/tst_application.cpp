@@ -152,7 +152,6 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
 {
     signIn(QStringLiteral("ana"));
     add(QStringLiteral("private-note"));
-    QTest::keyClicks(childNamed<QLineEdit>(window(), "searchEdit"), QStringLiteral("private"));
     const QString account = accountText(current());
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().unfinished(), 0, syncTimeoutMs);
     driver().addEntry(QStringLiteral("1"), QStringLiteral("private-tracker"));
@@ -168,11 +167,15 @@ void TestApplication::signOutAbortsRequestAndClearsWindow()
                       QStringLiteral("private-second"));
     WAIT_VERIFY(allVisibleText().count(QStringLiteral("private-tracker")) >=
                 2); // In the table and the sidebar.
+    driver().showTracker(QStringLiteral("private-tracker"));
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("4711"));
     QVERIFY(allVisibleText().contains(account));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
-    if (!page.isEmpty())
-        window().pages().activatePage(Destination::forTracker(driver().trackerId(page)));
+    if (page.isEmpty())
+        driver().showAllEntries();
+    else
+        driver().showTracker(page);
+    QTest::keyClicks(childNamed<QLineEdit>(window(), "searchEdit"), QStringLiteral("private"));
     WAIT_VERIFY(allVisibleText().contains(QStringLiteral("private-second")));
 
     driver().signOut();
@@ -197,7 +200,7 @@ void TestApplication::discardCompletesBeforeExit()
     for (int i = 0; i < count; ++i)
         add(QString::number(i));
     QCOMPARE(store().queueSummary().value().unfinished(), count);
-    driver().discardAndSignOut();
+    driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
     m_application.reset();
     QVERIFY(AccountManager(paths().database()).current()->isLocalOnly());
     QVERIFY(profileSummary(paths())->signedOutAccounts.isEmpty());
@@ -208,7 +211,7 @@ void TestApplication::stoppedSignOutKeepsChanges()
     signIn(QStringLiteral("ana"));
     driver().setWorkingOffline(true);
     add(QStringLiteral("kept"));
-    driver().discardAndSignOut();
+    driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
     m_application->window().findChild<QProgressDialog *>()->findChild<QPushButton *>()->click();
     QVERIFY(childNamed<QPushButton>(*driver().dialog<SignOutDialog>(), "signOutButton")->isEnabled());
     m_application.reset();
@@ -229,7 +232,7 @@ void TestApplication::discardDismissesMoveProgress()
     auto *moveProgress = window().findChild<QProgressDialog *>();
     QVERIFY(moveProgress);
     moveProgress->show();
-    driver().discardAndSignOut();
+    driver().exportAndSignOut(m_folder->filePath(QStringLiteral("left.csv")));
     QVERIFY(!driver().dialog<QProgressDialog>());
 }
 

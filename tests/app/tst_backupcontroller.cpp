@@ -9,6 +9,7 @@
 #include "tests/support/serverprocess.h"
 #include "tests/support/testing.h"
 #include "ui/backup/restoredialog.h"
+#include "ui/diagnostics/databaseerrordialog.h"
 
 #include <QCheckBox>
 #include <QFileDialog>
@@ -160,43 +161,31 @@ private Q_SLOTS:
         WAIT_COMPARE(listSnapshots(paths.databasePath()).size(), 1);
     }
 
-    void offersLostEntriesUntilUserDecides_data()
+    void restoresLostEntriesOnceAtStart()
     {
-        QTest::addColumn<QByteArray>("button");
-        QTest::addColumn<int>("entryCount");
-        QTest::newRow("restore") << "restoreLostButton"_ba << 2;
-        QTest::newRow("decline") << "declineLostButton"_ba << 1;
-    }
-
-    void offersLostEntriesUntilUserDecides()
-    {
-        QFETCH(const QByteArray, button);
-        QFETCH(const int, entryCount);
         const QTemporaryDir folder;
         const Installation cli(folder.path());
         const ProfilePaths paths(cli.dataFolder());
         std::optional<Application> application;
         restart(application, paths);
-        addEntry(*application, u"first day"_s);
+        WindowDriver(*application).addEntry(u"72"_s, u"Weight"_s, u"first day"_s);
         application->finishBackups();
         application.reset();
+        const Instant copyTime = listSnapshots(paths.databasePath()).value(0).createdAt;
         QVERIFY(QFile::remove(paths.databasePath()));
         QVERIFY(!Application(paths).start());
         QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
+        QCOMPARE(cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"new"_s}).exitCode, 0);
 
-        restart(application, paths);
-        QVERIFY(showsButton(*application, button));
-        addEntry(*application, u"new"_s);
-        restart(application, paths);
-        QVERIFY(showsButton(*application, button));
-        WindowDriver::click(application->window(), button);
-        WAIT_VERIFY(!showsButton(*application, button));
-        WAIT_COMPARE(storedNotes(*application).size(), entryCount);
-        restart(application, paths);
-        QVERIFY(!showsButton(*application, button));
+        for (const QString &message :
+             {restoredEntriesText(1, copyTime), QString()}) { // The tracker is no entry.
+            restart(application, paths);
+            QCOMPARE(application->window().message().text(), message);
+            QCOMPARE(storedNotes(*application).size(), 2);
+        }
     }
 
-    void offersLostLocalEntriesAfterSignIn()
+    void restoresLostLocalEntriesAfterSignIn()
     {
         const QTemporaryDir folder;
         qputenv("XDG_CONFIG_HOME", folder.filePath(u"config"_s).toUtf8());
@@ -207,21 +196,19 @@ private Q_SLOTS:
         QCOMPARE(cli.runCli({u"add"_s, u"1"_s, u"--note"_s, u"precious"_s}).exitCode, 0);
         QVERIFY(QFile::resize(paths.databasePath(), 0));
         QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
+        const QStringList signIn{u"sign-in"_s,    u"--server"_s, server.url().toString(),
+                                 u"--username"_s, u"ana"_s,      u"--keep-session-in-file"_s};
+        QCOMPARE(cli.runCli(signIn, "a long password\n").exitCode, 0);
+        QCOMPARE(listSnapshots(paths.databasePath()).size(), 1); // An empty database needs none.
         Application application(paths);
         QVERIFY(application.start());
-        WindowDriver(application).signIn(server.url(), u"ana"_s, u"a long password"_s);
-        WAIT_VERIFY(!application.session()->account().isLocalOnly());
-        application.finishBackups();
-        QCOMPARE(listSnapshots(paths.databasePath()).size(), 1); // An empty database needs none.
-        QVERIFY(showsButton(application, "restoreLostButton"));
-        WindowDriver::click(application.window(), "restoreLostButton");
         WAIT_VERIFY(WindowDriver(application).dialog<QMessageBox>()); // Asks whether to move the entry.
         QVERIFY(storedNotes(application).isEmpty());
         QCOMPARE(cli.runCli({u"adopt"_s}).exitCode, 0);
         QCOMPARE(storedNotes(application), QStringList{u"precious"_s});
     }
 
-    void offersLostEntriesOfAutomaticBackup()
+    void restoresLostEntriesOfAutomaticBackup()
     {
         const QTemporaryDir folder;
         const Installation cli(folder.path());
@@ -238,17 +225,14 @@ private Q_SLOTS:
         application.reset();
         QVERIFY(QFile::resize(paths.databasePath(), 0));
         QCOMPARE(cli.runCli({u"rescue"_s}).exitCode, 0);
-        restart(application, paths);
-        QCOMPARE(filesContaining(drive, "SQLite"), filesContaining(drive, "only in the backup"));
         QVERIFY(QDir().rename(drive, unplugged));
 
         for (const int entryCount : {1, 2}) {
-            restart(application, paths);
-            QVERIFY(showsButton(*application, "restoreLostButton"));
-            WindowDriver::click(application->window(), "restoreLostButton");
-            WAIT_COMPARE(storedNotes(*application).size(), entryCount);
-            restart(application, paths);
-            QVERIFY(!showsButton(*application, "restoreLostButton"));
+            for (const bool isReported : {true, false}) {
+                restart(application, paths);
+                QCOMPARE(storedNotes(*application).size(), entryCount);
+                QCOMPARE(application->window().message().text().isEmpty(), !isReported);
+            }
             QDir().rename(unplugged, drive);
         }
     }

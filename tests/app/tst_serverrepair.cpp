@@ -78,7 +78,7 @@ private Q_SLOTS:
         const auto *message = childNamed<InlineMessage>(window, "windowMessage");
         WAIT_VERIFY(message->isVisible());
         VERIFY_CONTAINS(message->text(), "1");
-        driver().trigger("errorsAction");
+        driver().trigger("notSyncedAction");
         QCOMPARE(visibleChildren<QPushButton>(window, "discardCauseButton").size(), 1);
         WindowDriver::click(window, "discardCauseButton");
         QCOMPARE(storedNotes(*m_application).size(), 2);

@@ -1092,7 +1092,7 @@ private Q_SLOTS:
         WAIT_VERIFY(childNamed<QWidget>(work.window(), "problemBanner")->isVisible());
         QVERIFY(!work.sidebar().currentIndex().data(Qt::DecorationRole).isNull());
 
-        work.trigger("conflictsAction");
+        work.trigger("notSyncedAction");
         WAIT_VERIFY(childNamed<QListWidget>(work.window(), "unsyncedRecordList")->isVisible());
         work.tabTo("unsyncedRecordList");
         work.press(Qt::Key_Return);

@@ -85,23 +85,16 @@ public:
                driver().showsText(statusSummary(state).section(u'\n', 0, 0));
     }
 
-    /// Selects the first of \p count conflicting entries and opens its dialog through the menu action.
+    /// Waits for \p count conflicts, and opens the dialog of the first with the Resolve button.
     ConflictDialog *openConflictDialog(int count = 1)
     {
-        driver().trigger("conflictsAction");
-        auto &table = *window().findChild<EntryTableView *>();
-        // The rows of the previous page remain until the scan has finished, and their number may be equal.
-        const auto showsConflicts = [&] {
-            return !m_application.session()->model().isLoading() && table.model()->rowCount() == count;
-        };
+        const auto showsConflicts = [&] { return window().state().status().entryCounts.conflicts == count; };
         if (!QTest::qWaitFor(showsConflicts, longTimeoutMs))
             return nullptr;
-        table.selectRowInPlace(0);
-        if (!QTest::qWaitFor([this] { return driver().action("resolveConflictAction").isEnabled(); },
-                             testTimeoutMs))
-            return nullptr;
-        driver().trigger("resolveConflictAction");
-        return window().findChild<ConflictDialog *>();
+        driver().trigger("notSyncedAction");
+        WindowDriver::click(window(), "resolveConflictsButton");
+        const auto isOpen = [this] { return driver().dialog<ConflictDialog>() != nullptr; };
+        return QTest::qWaitFor(isOpen, testTimeoutMs) ? driver().dialog<ConflictDialog>() : nullptr;
     }
 
     MainWindow &window() { return m_application.window(); }

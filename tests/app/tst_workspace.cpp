@@ -42,6 +42,8 @@ private Q_SLOTS:
 
     void formKeepsInputUntilSaved()
     {
+        driver().showTracker();
+        WAIT_VERIFY(!m_fixture->application->session()->model().isLoading());
         auto *value = childNamed<QLineEdit>(window(), "quickEntryValue");
         const auto *error = window().findChild<EntryForm *>()->findChild<InlineMessage *>();
         QVERIFY(value->hasFocus());
@@ -54,8 +56,21 @@ private Q_SLOTS:
         QVERIFY(!error->isVisible() && value->text().isEmpty() && value->hasFocus());
     }
 
+    void deletesOneEntryWithoutQuestionAndOffersUndo()
+    {
+        driver().selectEntry(m_id);
+        driver().trigger("removeAction");
+        QVERIFY(!driver().dialog<QMessageBox>());
+        QCOMPARE(liveEntryCount(*m_fixture->store), 0);
+        const auto buttons = visibleChildren<QPushButton>(window().message());
+        QCOMPARE(buttons.size(), 1);
+        buttons.first()->click();
+        QCOMPARE(liveEntryCount(*m_fixture->store), 1);
+    }
+
     void reportsThatFilterHidesNewEntry()
     {
+        driver().showTracker();
         QTest::keyClicks(childNamed<QLineEdit>(window(), "searchEdit"), u"xylophone\r"_s);
         driver().addEntry(u"1"_s);
         QCOMPARE(window().message().text(),

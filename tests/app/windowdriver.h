@@ -2,6 +2,7 @@
 
 #include "app/desktop/application.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/account/signindialog.h"
 #include "ui/account/signoutdialog.h"
@@ -89,11 +90,27 @@ public:
 
     void showAllEntries() const { window().pages().activatePage({Destination::Page::AllEntries}); }
 
-    /// Opens All Entries and saves an entry with its form.
+    /// Opens the page of the tracker \p name, or of the default tracker if \p name is empty. Creates a
+    /// missing tracker, without an undo step.
+    void showTracker(const QString &name = {}) const
+    {
+        if (name.isEmpty())
+            return window().pages().activatePage(Destination::forTracker(defaultTracker().id));
+        const EntryStore &store = session().store();
+        if (!store.trackers()->findByTitle(name)) {
+            const Tracker tracker = newTracker(testtrackers::simple(qUtf8Printable(name)));
+            QVERIFY(EntryStore::open(store.handle()).value()->saveTracker(tracker));
+        }
+        window().state().setTrackers(*store.trackers());
+        window().pages().activatePage(Destination::forTracker(trackerId(name)));
+    }
+
+    /// Saves an entry with the form of showTracker(). Then opens All Entries, unless the page of the tracker
+    /// was already open.
     void addEntry(const QString &value, const QString &trackerName = {}, const QString &note = {}) const
     {
-        showAllEntries();
-        childNamed<QLineEdit>(window(), "quickEntryTracker")->setText(trackerName);
+        const Destination previous = window().pages().currentPage();
+        showTracker(trackerName);
         childNamed<QLineEdit>(window(), "quickEntryValue")->setText(value);
         childNamed<QLineEdit>(window(), "quickEntryNote")->setText(note);
         bool isRequested = false;
@@ -103,6 +120,8 @@ public:
         click(window(), "quickEntrySaveButton");
         if (!isRequested) // Confirms a value that the form considers implausible.
             click(window(), "quickEntrySaveButton");
+        if (window().pages().currentPage() != previous)
+            showAllEntries();
     }
 
     /// Waits until the table shows the stored state of the entry, then selects its row. Leaves the Overview.
@@ -134,8 +153,10 @@ public:
 
     void deleteSelectedEntries() const
     {
+        const bool needsConfirmation = table().selectedCount() > 1;
         trigger("removeAction");
-        clickMessageBoxButton(QMessageBox::AcceptRole);
+        if (needsConfirmation)
+            clickMessageBoxButton(QMessageBox::AcceptRole);
     }
 
     /// Toggles offline mode and waits until the sync service reports the new mode.
@@ -174,16 +195,6 @@ public:
         if (const SignOutDialog *form = beginSignOut())
             click(*form, "signOutButton");
         QVERIFY(session().account().isLocalOnly());
-    }
-
-    /// Starts a sign-out that discards the unsynced changes.
-    void discardAndSignOut() const
-    {
-        const SignOutDialog *form = beginSignOut();
-        QVERIFY(form);
-        click(*form, "discardRadioButton");
-        childNamed<QLineEdit>(*form, "confirmationEdit")->setText(session().account().username);
-        click(*form, "signOutButton");
     }
 
     /// Starts a sign-out that exports the unsynced changes to \p path.

@@ -241,8 +241,6 @@ int runPages(const QString &folder)
     const std::pair<const char *, Step> steps[] = {
         {"all entries", show(Page::AllEntries)},
         {"not synced", show(Page::NotSynced)},
-        {"errors", show(Page::Errors)},
-        {"conflicts", show(Page::Conflicts)},
         {"overview", show(Page::Overview)},
         {"tracker", [&] { window.pages().activatePage(Destination::forTracker(entry.trackerId)); }},
         {"report", trigger(actions.report)},

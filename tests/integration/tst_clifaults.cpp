@@ -16,6 +16,7 @@ private Q_SLOTS:
     void staleDeletionConflicts();
     void mixedFaultsCauseNoLossOrDuplicates();
     void reportsFaultHits();
+    void signOutDoesNotReportDiscardedChangeAsKept();
     void retriesRejectedChange();
     void discardsRejectedChange();
     void discardRevertsUnacknowledgedChanges();
@@ -112,6 +113,16 @@ void TestCliFaults::mixedFaultsCauseNoLossOrDuplicates()
     }
     QCOMPARE(m_system->sync().exitCode, 0);
     QCOMPARE(m_system->serverEntries(), expected);
+}
+
+void TestCliFaults::signOutDoesNotReportDiscardedChangeAsKept()
+{
+    m_system->addEntry(QStringLiteral("1"));
+    m_system->sync(fault("lose-reply"));
+    const ProcessResult result = m_system->client.runCli(
+        {QStringLiteral("sign-out"), QStringLiteral("--discard"), QStringLiteral("--yes")});
+    QVERIFY2(result.output.contains("will be canceled") && !result.output.contains("Kept"),
+             result.description());
 }
 
 void TestCliFaults::reportsFaultHits()

@@ -490,7 +490,7 @@ private Q_SLOTS:
         WindowFixture fixture(std::move(entries));
         fixture.window.restoreUiState({}); // Fits the window to the screen, as at startup.
         fixture.window.state().setStatus(fixture.crowdedState());
-        QTest::keyClick(&fixture.window, Qt::Key_3, Qt::ControlModifier);
+        QTest::keyClick(&fixture.window, Qt::Key_2, Qt::ControlModifier);
         fixture.action("syncDetailsAction").trigger();
         fixture.select(0);
         fixture.window.message().showError({ErrorKind::StoreBusy, {}});

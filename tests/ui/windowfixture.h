@@ -153,6 +153,14 @@ public:
 
     void waitUntilLoaded() const { WAIT_VERIFY(!model.isLoading()); }
 
+    /// Lists only the tracker of SyntheticEntrySource and opens its page, which has the form.
+    void showTracker()
+    {
+        setTrackers({SyntheticEntrySource::tracker().name});
+        window.pages().activatePage(Destination::forTracker(SyntheticEntrySource::tracker().id));
+        waitUntilLoaded();
+    }
+
     /// Focuses the table and selects only \p row, regardless of the keyboard modifiers.
     void select(int row)
     {

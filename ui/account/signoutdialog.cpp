@@ -12,12 +12,8 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-using namespace std::chrono_literals;
-
 namespace {
 
-/// How long the dialog shows sync progress after it opens.
-constexpr auto initialSyncDuration = 2s;
 /// In pixels. A wide dialog wraps fewer hints, but it must fit a small screen.
 constexpr int maxInitialWidth = 600;
 
@@ -36,31 +32,16 @@ SignOutDialog::SignOutDialog(const ViewState &state, QWidget *parent)
     m_signOutButton = ui->buttonBox->button(QDialogButtonBox::Ok);
     m_signOutButton->setObjectName(u"signOutButton"_s);
     m_signOutButton->setText(tr("Sign Out"));
-    for (QLabel *hint : {ui->keepHintLabel, ui->syncHintLabel, ui->exportHintLabel, ui->discardHintLabel,
-                         ui->removeHintLabel})
+    for (QLabel *hint : {ui->keepHintLabel, ui->exportHintLabel, ui->removeHintLabel})
         hint->setForegroundRole(QPalette::PlaceholderText);
 
-    // The .ui file defines these texts with a %1 placeholder.
-    const QString &username = state.account.username;
-    ui->keepRadioButton->setText(ui->keepRadioButton->text().arg(escapeMnemonics(username)));
-    ui->confirmationLabel->setText(ui->confirmationLabel->text().arg(escapeMnemonics(username)));
-    ui->confirmationEdit->setAccessibleName(ui->confirmationEdit->accessibleName().arg(username));
+    // The .ui file defines this text with a %1 placeholder.
+    ui->keepRadioButton->setText(ui->keepRadioButton->text().arg(escapeMnemonics(state.account.username)));
 
-    for (QRadioButton *option : findChildren<QRadioButton *>())
-        connect(option, &QRadioButton::toggled, this, &SignOutDialog::updateControls);
-    connect(ui->discardRadioButton, &QRadioButton::clicked, ui->confirmationEdit,
-            qOverload<>(&QWidget::setFocus));
-    connect(ui->confirmationEdit, &QLineEdit::textChanged, this, &SignOutDialog::updateControls);
     connect(ui->buttonBox, &QDialogButtonBox::accepted, this, &SignOutDialog::submit);
     connect(ui->buttonBox, &QDialogButtonBox::rejected, this, &SignOutDialog::reject);
 
     ui->keepRadioButton->setFocus();
-    m_initialSyncTimer.setSingleShot(true);
-    connect(&m_initialSyncTimer, &QTimer::timeout, this, [this] {
-        if (m_phase == Phase::InitialSync)
-            setPhase(Phase::Choosing);
-    });
-    m_initialSyncTimer.start(initialSyncDuration);
     updateControls();
 }
 
@@ -91,36 +72,25 @@ void SignOutDialog::updateHints()
         keepHint = tr("The changes are synced after %1 signs in again and resolves them.");
     setHint(ui->keepRadioButton, ui->keepHintLabel, keepHint.arg(name));
 
-    QString syncHint = tr("Sign out as soon as all changes are synced.");
-    if (hasFailed)
-        syncHint = tr("Sync pending changes, then choose how to handle the rest.");
-    setHint(ui->syncRadioButton, ui->syncHintLabel, syncHint);
-
     QString exportHint = tr("Save unsynced entries to a file, then discard them. Changes to trackers "
                             "and settings are kept.");
-    QString discardHint = tr("Permanently discard unsynced changes. Synced entries are not affected.");
-    if (hasUnacknowledged) {
+    if (hasUnacknowledged)
         exportHint = tr("Save unsynced entries to a file, then discard them. Unconfirmed changes, and "
                         "changes to trackers and settings, are kept until %1 signs in again.")
                          .arg(name);
-        discardHint = tr("Permanently discard unsynced changes. Unconfirmed changes may remain on the server "
-                         "until %1 signs in again on this device.")
-                          .arg(name);
-    }
     setHint(ui->exportRadioButton, ui->exportHintLabel, exportHint);
-    setHint(ui->discardRadioButton, ui->discardHintLabel, discardHint);
     setHint(ui->removeRadioButton, ui->removeHintLabel,
             tr("Daybook first checks that the server has all entries."));
 }
 
-QString SignOutDialog::syncStatusText(bool isSyncing) const
+QString SignOutDialog::syncStatusText() const
 {
     if (const QString reason = syncBlockerFor(m_viewState).reason; !reason.isEmpty())
         return tr("Not syncing: %1.").arg(reason);
-    if (!isSyncing)
-        return tr("Some changes are still pending.");
-    if (m_viewState.service.isBusy || m_viewState.service.lastErrorCode.isEmpty())
+    if (m_viewState.service.isBusy)
         return tr("Syncing…");
+    if (m_viewState.service.lastErrorCode.isEmpty())
+        return tr("Some changes are still pending.");
     return tr("Not syncing: %1.").arg(problemText(m_viewState.service.lastErrorCode).reason);
 }
 
@@ -150,24 +120,9 @@ QString SignOutDialog::countsText() const
 
 void SignOutDialog::setViewState(const ViewState &state)
 {
-    if (m_phase == Phase::Discarding || m_phase == Phase::SignedOut)
-        return;
-    if (!state.isQueueKnown)
+    if (m_phase != Phase::Choosing || !state.isQueueKnown)
         return;
     m_viewState = state;
-    if (state.queue.unfinished() == 0 && m_phase == Phase::Syncing) {
-        setPhase(Phase::SignedOut);
-        Q_EMIT signOutRequested();
-        return;
-    }
-    if (state.queue.queued() == 0 && m_phase == Phase::Syncing) {
-        setPhase(Phase::Choosing);
-        ui->errorMessage->showError(tr("The remaining changes must be resolved before they can be synced."));
-        growToFit(*this);
-        return;
-    }
-    if (state.queue.queued() == 0 && m_phase == Phase::InitialSync)
-        m_phase = Phase::Choosing;
     updateControls();
 }
 
@@ -187,40 +142,26 @@ void SignOutDialog::setPhase(Phase phase)
 
 void SignOutDialog::updateControls()
 {
-    const bool isChoosing = m_phase == Phase::InitialSync || m_phase == Phase::Choosing;
+    const bool isChoosing = m_phase == Phase::Choosing;
     const bool hasPending = m_viewState.queue.queued() > 0;
-    const SyncBlocker blocker = syncBlockerFor(m_viewState);
     ui->countsLabel->setText(countsText());
     updateHints();
     const bool hasUnsynced = m_viewState.queue.unfinished() > 0;
-    for (QWidget *widget :
-         std::initializer_list<QWidget *>{ui->syncRadioButton, ui->syncHintLabel, ui->exportRadioButton,
-                                          ui->exportHintLabel, ui->discardRadioButton, ui->discardHintLabel})
-        widget->setVisible(hasUnsynced);
-    ui->removeHintLabel->setVisible(!hasUnsynced); // All five hints would not fit a small screen.
-    for (QRadioButton *option :
-         {ui->keepRadioButton, ui->exportRadioButton, ui->discardRadioButton, ui->removeRadioButton})
+    ui->exportRadioButton->setVisible(hasUnsynced);
+    ui->exportHintLabel->setVisible(hasUnsynced);
+    for (QRadioButton *option : {ui->keepRadioButton, ui->exportRadioButton, ui->removeRadioButton})
         option->setEnabled(isChoosing);
-    ui->syncRadioButton->setEnabled(isChoosing && !blocker.needsUserAction && hasPending);
-    const bool isDisabledSyncChosen = ui->syncRadioButton->isChecked() && !ui->syncRadioButton->isEnabled();
-    const bool isChoiceUnavailable = hasUnsynced ? isDisabledSyncChosen : !ui->removeRadioButton->isChecked();
-    if (isChoosing && isChoiceUnavailable)
+    if (!hasUnsynced && ui->exportRadioButton->isChecked())
         ui->keepRadioButton->setChecked(true);
 
-    const bool isSyncing = blocker.reason.isEmpty() && m_phase != Phase::Choosing && hasPending;
     ui->syncStatusLabel->setVisible(hasPending);
-    ui->syncStatusLabel->setText(syncStatusText(isSyncing));
-    ui->progressBar->setVisible(isSyncing);
+    ui->syncStatusLabel->setText(syncStatusText());
+    ui->progressBar->setVisible(hasPending && syncBlockerFor(m_viewState).reason.isEmpty());
     m_syncTotal = std::max(m_syncTotal, m_viewState.queue.queued());
     ui->progressBar->setMaximum(static_cast<int>(m_syncTotal));
     ui->progressBar->setValue(static_cast<int>(m_syncTotal - m_viewState.queue.queued()));
 
-    const bool needsConfirmation = ui->discardRadioButton->isChecked();
-    ui->confirmationLabel->setVisible(needsConfirmation);
-    ui->confirmationEdit->setVisible(needsConfirmation);
-    ui->confirmationEdit->setEnabled(isChoosing);
-    const bool isConfirmed = ui->confirmationEdit->text().trimmed() == m_viewState.account.username;
-    m_signOutButton->setEnabled(isChoosing && (!needsConfirmation || isConfirmed));
+    m_signOutButton->setEnabled(isChoosing);
     growToFit(*this);
 }
 
@@ -235,18 +176,11 @@ void SignOutDialog::submit()
     if (ui->keepRadioButton->isChecked()) {
         setPhase(Phase::SignedOut);
         Q_EMIT signOutRequested();
-    } else if (ui->syncRadioButton->isChecked()) {
-        m_syncTotal = 0;
-        setPhase(Phase::Syncing);
-        Q_EMIT syncRequested();
     } else if (ui->exportRadioButton->isChecked()) {
         chooseExportFile();
-    } else if (ui->removeRadioButton->isChecked()) {
+    } else {
         accept();
         Q_EMIT removeDataRequested(m_viewState.account);
-    } else {
-        setPhase(Phase::Discarding);
-        Q_EMIT discardRequested({});
     }
 }
 
@@ -260,12 +194,9 @@ void SignOutDialog::chooseExportFile()
         });
 }
 
-/// While syncing, returns to the choices instead of closing the dialog.
 void SignOutDialog::reject()
 {
-    if (m_phase == Phase::Syncing)
-        setPhase(Phase::Choosing);
-    else if (m_phase != Phase::Discarding)
+    if (m_phase != Phase::Discarding)
         QDialog::reject();
 }
 

@@ -3,7 +3,6 @@
 #include "ui/presentation/viewstate.h"
 
 #include <QDialog>
-#include <QTimer>
 
 #include <memory>
 
@@ -17,8 +16,8 @@ class SignOutDialog;
 
 /// Asks whether to keep the account's data when the user signs out, and how to handle unsynced changes.
 ///
-/// The choices are available immediately, without waiting for the network. If the user chooses to sync first,
-/// the dialog emits signOutRequested() as soon as all changes are synced.
+/// The choices are available immediately, without waiting for the network. The dialog shows the progress of a
+/// running sync.
 class SignOutDialog final : public QDialog
 {
     Q_OBJECT
@@ -34,10 +33,8 @@ public Q_SLOTS:
     void reject() override;
 
 Q_SIGNALS:
-    void syncRequested();
     void signOutRequested(); ///< Requests a sign-out that keeps the unsynced changes on this device.
-    /// Requests a sign-out that discards the unsynced changes. Unless \p exportPath is empty, the changes
-    /// must be exported to that file first.
+    /// Requests a sign-out that exports the unsynced changes to \p exportPath, and then discards them.
     void discardRequested(const QString &exportPath);
     /// Requests a sign-out that removes all data of \p account. The dialog has already closed.
     void removeDataRequested(const daybook::Account &account);
@@ -46,12 +43,12 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    enum class Phase { InitialSync, Choosing, Syncing, Discarding, SignedOut };
+    enum class Phase { Choosing, Discarding, SignedOut };
 
     void setPhase(Phase phase);
     void updateControls();
     void updateHints();
-    QString syncStatusText(bool isSyncing) const;
+    QString syncStatusText() const;
     void submit();
     void chooseExportFile();
     QString countsText() const;
@@ -59,9 +56,8 @@ private:
     std::unique_ptr<Ui::SignOutDialog> ui;
     QPushButton *m_signOutButton = nullptr;
     ViewState m_viewState;
-    Phase m_phase = Phase::InitialSync;
+    Phase m_phase = Phase::Choosing;
     qint64 m_syncTotal = 0; ///< The highest number of pending changes during this sync; the progress maximum.
-    QTimer m_initialSyncTimer;
 };
 
 } // namespace daybook

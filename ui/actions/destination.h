@@ -9,7 +9,7 @@ namespace daybook {
 /// Identifies a page of the main window.
 struct Destination
 {
-    enum class Page { Overview, AllEntries, NotSynced, Errors, Conflicts, Tracker };
+    enum class Page { Overview, AllEntries, NotSynced, Tracker };
 
     Page page = Page::Overview;
     RecordId trackerId = {}; ///< only for Page::Tracker

@@ -123,7 +123,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       changeLabel(createAction(window, "", Menus::tr("Change &Label…"),
                                Menus::tr("Change the label of the selected entries"), Qt::CTRL | Qt::Key_L)),
       correctUnit(
-          createAction(window, "", Menus::tr("Correct the Un&it…"),
+          createAction(window, "", Menus::tr("Correct the &Unit…"),
                        Menus::tr("Keep the numbers of the selected entries, but give them another unit"))),
       markAsMenu(new QMenu(Menus::tr("Mark &As"), window)),
       recurringEntries(createAction(window, "", Menus::tr("Recurr&ing Entries…"),
@@ -194,13 +194,12 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       about(createAction(window, "", Menus::tr("&About Daybook"), Menus::tr("Show the version of Daybook"))),
       pages{createAction(window, "", Menus::tr("O&verview"), {}, Qt::CTRL | Qt::Key_0),
             createAction(window, "", Menus::tr("&All Entries"), {}, Qt::CTRL | Qt::Key_1),
-            createAction(window, "", Menus::tr("&Not Synced"), {}, Qt::CTRL | Qt::Key_2),
-            createAction(window, "", Menus::tr("&Errors"), {}, Qt::CTRL | Qt::Key_3),
-            createAction(window, "", Menus::tr("&Conflicts"), {}, Qt::CTRL | Qt::Key_4)},
+            createAction(window, "", Menus::tr("&Not Synced"), {}, Qt::CTRL | Qt::Key_2)},
       columnsMenu(new QMenu(Menus::tr("C&olumns"), window))
 {
     undo->setAutoRepeat(false); // The user must be able to read the effect of each step.
     redo->setAutoRepeat(false);
+    remove->setAutoRepeat(false); // A held key would delete one entry after another.
     redo->setShortcuts({redo->shortcut(), Qt::CTRL | Qt::Key_Y});
     workOffline->setCheckable(true);
     syncDetails->setCheckable(true);
@@ -293,8 +292,6 @@ void MainWindowActions::setObjectNames() const
     pageAction(Overview)->setObjectName(u"overviewAction"_s);
     pageAction(AllEntries)->setObjectName(u"allEntriesAction"_s);
     pageAction(NotSynced)->setObjectName(u"notSyncedAction"_s);
-    pageAction(Errors)->setObjectName(u"errorsAction"_s);
-    pageAction(Conflicts)->setObjectName(u"conflictsAction"_s);
 }
 
 void MainWindowActions::addMenus(QMainWindow *window)
@@ -311,19 +308,12 @@ void MainWindowActions::addMenus(QMainWindow *window)
     addMenu(Menus::tr("&File"),
             {{newEntry, enterDays}, {importEntries, exportEntries, report}, {backUp, restore}, {quit}});
     addMenu(Menus::tr("&Edit"),
-            {{undo, redo, recentlyDeleted},
-             {copyEntries, pasteEntries},
-             {edit, moveToTracker, changeLabel, correctUnit, markAsMenu->menuAction(), remove, undoDeletion},
-             {find},
-             {settings}});
+            {{undo, redo, recentlyDeleted}, {copyEntries, pasteEntries}, {edit, remove}, {find}, {settings}});
     viewMenu = addMenu(Menus::tr("Vie&w"), {QList<QAction *>(pages.begin(), pages.end()) << sidebar,
-                                            {previousPeriod, nextPeriod, today, goToMonth},
                                             {chart, syncDetails, columnsMenu->menuAction()}});
     viewMenu->setObjectName(u"viewMenu"_s);
     trackerMenu = addMenu(Menus::tr("&Tracker"), {});
-    syncMenu = addMenu(Menus::tr("S&ync"), {{syncNow, workOffline},
-                                            {resolveConflict, retry, sendAsNew, discard, copyDetails},
-                                            {compareWithServer, syncInspector}});
+    syncMenu = addMenu(Menus::tr("S&ync"), {{syncNow, workOffline}, {compareWithServer, syncInspector}});
     accountMenu = addMenu(Menus::tr("&Account"), {{signIn, signOut, switchAccount},
                                                   {changePassword, addPhone, credentials},
                                                   {moveLocalEntries, changeServer, certificate},
@@ -340,9 +330,7 @@ void MainWindowActions::updateForState(const ViewState &viewState)
     workOffline->setEnabled(hasServer);
     workOffline->setChecked(isOffline);
     compareWithServer->setEnabled(hasServer && !isOffline);
-    using enum Destination::Page;
-    for (const auto page : {NotSynced, Errors, Conflicts})
-        pageAction(page)->setVisible(hasServer);
+    pageAction(Destination::Page::NotSynced)->setVisible(hasServer);
     for (QAction *action : {syncMenu->menuAction(), resolveConflict, retry, sendAsNew, discard, copyDetails})
         action->setVisible(hasServer);
     // The scenarios of the inspector need no account.

@@ -14,6 +14,9 @@ class QMenu;
 namespace daybook {
 
 /// Creates the actions and menus of the main window. The window owns all of them.
+///
+/// The menu bar omits most commands for the selection, which are in the context menu of the list, and the
+/// commands for the period, which are in the header of the page.
 struct MainWindowActions
 {
     explicit MainWindowActions(QMainWindow *window);
@@ -82,7 +85,7 @@ struct MainWindowActions
     QAction *certificate;
     QAction *userGuide;
     QAction *about;
-    std::array<QAction *, 5> pages; ///< Indexed by Destination::Page.
+    std::array<QAction *, 3> pages; ///< Indexed by Destination::Page.
     QMenu *columnsMenu;
     QMenu *trackerMenu = nullptr; ///< Initially empty; see TrackerActions.
     QMenu *accountMenu = nullptr;

@@ -1,6 +1,5 @@
 #include "ui/backup/backupbanners.h"
 
-#include "models/items/datetimeformat.h"
 #include "sync/internal/widgets/accessibility.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/backup/backupfolderedit.h"
@@ -47,8 +46,6 @@ void setBackupBannerVisible(Banner &banner, const QLabel &label, bool isVisible)
 
 BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
     : QObject(area),
-      m_lostBanner(new Banner),
-      m_lostLabel(createWrappingLabel()),
       m_failureBanner(new Banner),
       m_failureLabel(createWrappingLabel()),
       m_offBanner(new Banner),
@@ -56,12 +53,7 @@ BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
       m_conversionBanner(new Banner),
       m_conversionLabel(createWrappingLabel())
 {
-    QLayout *row = setupBackupBanner(*m_lostBanner, m_lostLabel);
-    connect(addBackupButton(row, u"restoreLostButton"_s, tr("Restore")), &QPushButton::clicked, this,
-            &BackupBanners::restoreRequested);
-    connect(addBackupButton(row, u"declineLostButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
-            &BackupBanners::restoreDeclined);
-    row = setupBackupBanner(*m_failureBanner, m_failureLabel);
+    QLayout *row = setupBackupBanner(*m_failureBanner, m_failureLabel);
     connect(addBackupButton(row, u"retryBackupButton"_s, tr("Try Again")), &QPushButton::clicked, this,
             &BackupBanners::retryRequested);
     connect(addBackupButton(row, u"backupSettingsButton"_s, tr("Settings…")), &QPushButton::clicked,
@@ -78,20 +70,8 @@ BackupBanners::BackupBanners(QAction *settingsAction, QWidget *area)
     connect(addBackupButton(row, u"declineConversionButton"_s, tr("Dismiss")), &QPushButton::clicked, this,
             &BackupBanners::conversionOfferDeclined);
 
-    for (Banner *banner : {m_conversionBanner, m_lostBanner, m_failureBanner, m_offBanner})
+    for (Banner *banner : {m_conversionBanner, m_failureBanner, m_offBanner})
         area->layout()->addWidget(banner);
-}
-
-void BackupBanners::setLostRecords(qint64 count, Instant snapshotTime)
-{
-    if (count > 0) {
-        const QLocale locale;
-        m_lostLabel->setText(
-            tr("%Ln lost change(s) can be restored from the copy of %1. No entry will be deleted.", nullptr,
-               static_cast<int>(count))
-                .arg(locale.toString(toUtcDateTime(snapshotTime).toLocalTime(), dateTimeFormat(locale))));
-    }
-    setBackupBannerVisible(*m_lostBanner, *m_lostLabel, count > 0);
 }
 
 void BackupBanners::setConversionOffer(const QString &text, const QString &acceptText)

@@ -12,7 +12,7 @@ namespace daybook {
 
 class Banner;
 
-/// Manages the banners that offer to restore or convert records, and that warn about the automatic backup.
+/// Manages the banners that offer to convert records, and that warn about the automatic backup.
 class BackupBanners final : public QObject
 {
     Q_OBJECT
@@ -21,9 +21,6 @@ public:
     /// Appends the hidden banners to the layout of \p area, which becomes the parent.
     BackupBanners(QAction *settingsAction, QWidget *area);
 
-    /// Offers \p count records, the newest of them from a snapshot of \p snapshotTime. Hides the offer if
-    /// \p count is 0.
-    void setLostRecords(qint64 count, Instant snapshotTime = {});
     /// Shows a warning if \p status is failing or undecided, and hides it otherwise.
     void setBackupStatus(const AutomaticBackupStatus &status);
 
@@ -32,16 +29,12 @@ public:
     void setConversionOffer(const QString &text, const QString &acceptText = {});
 
 Q_SIGNALS:
-    void restoreRequested();
-    void restoreDeclined();
     void retryRequested();
     void backupDeclined();
     void conversionOfferAccepted();
     void conversionOfferDeclined();
 
 private:
-    Banner *m_lostBanner;
-    QLabel *m_lostLabel;
     Banner *m_failureBanner;
     QLabel *m_failureLabel;
     Banner *m_offBanner;

@@ -6,6 +6,7 @@
 
 #include <DaybookSync/Result>
 
+#include <QDateTime>
 #include <QDesktopServices>
 #include <QDir>
 #include <QLocale>
@@ -24,13 +25,6 @@ struct DatabaseErrorText
     QString advice;
 };
 
-QString snapshotHint()
-{
-    return DatabaseErrorDialog::tr(
-        "If an automatic snapshot contains entries that are missing after the recovery, Daybook offers to "
-        "restore them. To use a backup, choose File > Restore.");
-}
-
 DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
 {
     if (error.code == databaseMissingCode)
@@ -47,7 +41,9 @@ DatabaseErrorText databaseErrorText(const Error &error, const QString &folder)
             DatabaseErrorDialog::tr(
                 "Daybook can recover all readable entries, including unsynced changes, into a new database. "
                 "The damaged file is kept. Synced entries are downloaded again automatically.") +
-                u"\n\n"_s + snapshotHint()};
+                u"\n\n"_s +
+                DatabaseErrorDialog::tr(
+                    "Entries that are still missing are restored from the automatic snapshots and backups.")};
     case ErrorKind::StoreTooNew:
         return {DatabaseErrorDialog::tr("The database was created by a newer version of Daybook."),
                 DatabaseErrorDialog::tr(
@@ -120,27 +116,43 @@ DatabaseErrorDialog::Action DatabaseErrorDialog::selectedAction() const
     return Action::None;
 }
 
-QString recoveryReportText(const RecoveryReport &report)
+QString restoredEntriesText(qint64 entryCount, Instant copyTime)
+{
+    //: The format of a day without a year, such as January 2. See QDate::toString().
+    const QString format = DatabaseErrorDialog::tr("MMMM d");
+    const QString day = QLocale().toString(toUtcDateTime(copyTime).toLocalTime().date(), format);
+    if (entryCount == 0)
+        return DatabaseErrorDialog::tr("Restored trackers and settings from %1.").arg(day);
+    return DatabaseErrorDialog::tr("Restored %Ln entry(s) from %1.", nullptr, static_cast<int>(entryCount))
+        .arg(day);
+}
+
+QString recoveryReportText(const RecoveryReport &report, const QString &restoredText)
 {
     QStringList lines;
-    if (report.recordCount == 0 && report.unsyncedCount == 0)
-        lines += DatabaseErrorDialog::tr("No entries could be recovered from the damaged database.");
-    else
+    if (!restoredText.isEmpty())
+        lines += restoredText;
+    if (report.recordCount > 0 || report.unsyncedCount > 0)
         lines +=
             DatabaseErrorDialog::tr(
                 "%Ln record(s) recovered (%1 not synced yet). Records are entries, trackers and settings.",
                 nullptr, static_cast<int>(report.recordCount))
                 .arg(QLocale().toString(report.unsyncedCount));
-    if (!report.lostCount && report.recordCount > 0)
+    if (lines.isEmpty())
+        lines +=
+            DatabaseErrorDialog::tr("No entries could be recovered. To use a backup, choose File > Restore.");
+    else if (!restoredText.isEmpty())
+        lines += DatabaseErrorDialog::tr("Later entries and changes may be missing.");
+    else if (!report.lostCount)
         lines += DatabaseErrorDialog::tr("Some entries may be lost. Their number could not be determined.");
     else if (report.lostCount > 0)
         lines += DatabaseErrorDialog::tr("%Ln record(s) could not be recovered.", nullptr,
                                          static_cast<int>(*report.lostCount));
     lines += DatabaseErrorDialog::tr(
         "If you have an account, you may have to sign in again to get its entries back.");
-    lines += snapshotHint();
-    lines += DatabaseErrorDialog::tr("The damaged database was saved as:\n%1")
-                 .arg(QDir::toNativeSeparators(report.damagedFilePath));
+    if (!report.damagedFilePath.isEmpty())
+        lines += DatabaseErrorDialog::tr("The damaged database was saved as:\n%1")
+                     .arg(QDir::toNativeSeparators(report.damagedFilePath));
     return lines.join(u"\n\n"_s);
 }
 

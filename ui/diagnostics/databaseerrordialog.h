@@ -1,5 +1,6 @@
 #pragma once
 
+#include <DaybookSync/Clock>
 #include <DaybookSync/RecoveryReport>
 #include <DaybookSync/Result>
 
@@ -26,7 +27,10 @@ private:
     QPushButton *m_recoverButton = nullptr;
 };
 
-/// Summarizes a database recovery, including the location of the damaged file.
-QString recoveryReportText(const RecoveryReport &report);
+/// Returns a sentence such as "Restored 87 entries from January 2." for a snapshot or backup of \p copyTime.
+QString restoredEntriesText(qint64 entryCount, Instant copyTime);
+/// Summarizes a database recovery, including the location of the damaged file. \p restoredText is the result
+/// of restoredEntriesText(), or empty if nothing was restored.
+QString recoveryReportText(const RecoveryReport &report, const QString &restoredText);
 
 } // namespace daybook

@@ -19,6 +19,7 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
       m_note(new QLineEdit),
       m_time(new TimestampEdit(clock))
 {
+    m_inputs->setTracker(defaultTracker());
     m_note->setObjectName(u"quickEntryNote"_s);
     m_note->setAccessibleName(fieldTitle(u"note"_s));
     m_inputs->addInput(u"note"_s, tr("&Note"), m_note, 5);
@@ -41,25 +42,22 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
 
 void EntryForm::setLookup(const EntryLookup *lookup) { m_inputs->setLookup(lookup); }
 
-void EntryForm::setTrackers(const TrackerList &trackers)
-{
-    m_trackers = trackers;
-    m_inputs->setTrackers(trackers);
-}
+void EntryForm::setTrackers(const TrackerList &trackers) { m_trackers = trackers; }
 
 void EntryForm::setTracker(const std::optional<Tracker> &tracker)
 {
     const auto id = tracker ? std::optional(tracker->id) : std::nullopt;
     const Draft previous = draft();
-    m_inputs->setTracker(tracker);
+    m_inputs->setTracker(tracker.value_or(defaultTracker()));
     if (tracker && tracker->isJournal())
         setFocusProxy(m_note);
     else
         setFocusProxy(m_inputs);
     if (id == m_trackerId)
         return;
-    m_drafts[std::exchange(m_trackerId, id)] = previous;
-    showDraft(m_drafts.take(id));
+    if (const auto previousId = std::exchange(m_trackerId, id))
+        m_drafts[*previousId] = previous;
+    showDraft(id ? m_drafts.take(*id) : Draft());
 }
 
 EntryForm::Draft EntryForm::draft() const
@@ -85,12 +83,10 @@ void EntryForm::submit(const QString &values)
     save();
 }
 
-std::optional<Tracker> EntryForm::trackerToSave() const { return m_inputs->trackerToSave(); }
-
 void EntryForm::clear()
 {
     const auto keptTime = m_time->isKept() ? draft().time : std::nullopt;
-    showDraft({.texts = {{u"tracker"_s, m_inputs->texts().value(u"tracker"_s)}}, .time = keptTime});
+    showDraft({.time = keptTime});
     if (focusProxy() == m_note)
         m_note->setFocus();
     else
@@ -107,13 +103,12 @@ void EntryForm::showError(const QString &text) { m_inputs->message().showError(t
 
 bool EntryForm::hasUnsavedChanges() const
 {
-    const auto hasInput = [](Draft candidate) {
-        candidate.texts.remove(u"tracker"_s);
+    const auto hasInput = [](const Draft &candidate) {
         return !candidate.texts.isEmpty() || !candidate.note.isEmpty();
     };
     for (const auto &[id, stored] : m_drafts.asKeyValueRange()) {
         // The user cannot return to the draft of a deleted tracker.
-        if (hasInput(stored) && (!id || isListed(m_trackers.forId(*id))))
+        if (hasInput(stored) && isListed(m_trackers.forId(id)))
             return true;
     }
     return hasInput(draft());

@@ -18,7 +18,7 @@ class EntryLookup;
 ///
 /// Enter in any input emits saveRequested(). The input stays until the owner calls clear() after saving.
 ///
-/// The inputs have the object names `quickEntryTracker`, `quickEntryValue`, `quickEntryValue2` and so on,
+/// The inputs have the object names `quickEntryValue`, `quickEntryValue2` and so on,
 /// `quickEntryLabel`, `quickEntryNote`, `quickEntryTime` and `quickEntrySaveButton`.
 class EntryForm final : public QWidget
 {
@@ -30,9 +30,9 @@ public:
 
     /// Sets the source of labels and earlier values. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup);
-    /// Sets the trackers that the user can choose from. Keeps the input.
+    /// Sets the trackers whose drafts count for hasUnsavedChanges().
     void setTrackers(const TrackerList &trackers);
-    /// Shows the fields of \p tracker, or a tracker chooser if \p tracker is empty.
+    /// Shows the fields of \p tracker, or puts the input aside if \p tracker is empty. Hide the form then.
     ///
     /// Each tracker has a draft of its own, which reappears when the form returns to that tracker. Call this
     /// again if the definition of the tracker changes.
@@ -40,12 +40,11 @@ public:
 
     /// Replaces the visible input with \p values, such as `120/80 64`, and acts as if the user pressed Enter.
     void submit(const QString &values);
-    /// Clears the visible input except for the chosen tracker and a kept time, and focuses the first value.
+    /// Clears the visible input except for a kept time, and focuses the first value.
     void clear();
     /// Discards the visible input and all drafts. Call this when the account changes.
     void reset();
     void showError(const QString &text);
-    std::optional<Tracker> trackerToSave() const; ///< see EntryInputs::trackerToSave()
     /// Returns true if the visible input or a draft has a value, a label or a note.
     bool hasUnsavedChanges() const;
 
@@ -70,8 +69,8 @@ private:
     EntryInputs *m_inputs;
     QLineEdit *m_note;
     TimestampEdit *m_time;
-    std::optional<RecordId> m_trackerId;           ///< empty for the chooser
-    QMap<std::optional<RecordId>, Draft> m_drafts; ///< the unsaved input for other values of m_trackerId
+    std::optional<RecordId> m_trackerId;
+    QMap<RecordId, Draft> m_drafts; ///< the unsaved input for the other trackers
     TrackerList m_trackers;
 };
 

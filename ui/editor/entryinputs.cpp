@@ -207,17 +207,14 @@ QList<EntryInputs::BoundInput> EntryInputs::boundInputs() const
 void EntryInputs::setTrackers(const TrackerList &trackers)
 {
     m_trackers = trackers;
-    if (m_newTracker && trackers.forId(m_newTracker->id).stored.record)
-        m_newTracker.reset();
     m_chooser->setSuggestions(activeTrackerNames(trackers));
     m_chooser->setPlaceholderText(trackers.forId(defaultTracker().id).title());
-    updateTracker();
 }
 
-void EntryInputs::setTracker(const std::optional<Tracker> &tracker)
+void EntryInputs::setTracker(const Tracker &tracker)
 {
     m_fixedTracker = tracker;
-    m_chooser->parentWidget()->setHidden(tracker.has_value());
+    m_chooser->parentWidget()->hide();
     updateTracker();
 }
 
@@ -261,30 +258,26 @@ void EntryInputs::showEntryValues()
     }
 }
 
-Tracker EntryInputs::chosenTracker()
+/// Returns no value if the chooser has a name that no tracker has.
+std::optional<Tracker> EntryInputs::chosenTracker() const
 {
     if (m_fixedTracker)
-        return *m_fixedTracker;
+        return m_fixedTracker;
     if (m_entry && m_chooser->text() == m_initialTexts.value(u"tracker"_s))
         return m_trackers.forId(m_entry->fields.trackerId);
     const QString name = removeUnstorableCharacters(m_chooser->text()).trimmed();
     if (const auto titled = m_trackers.findByTitle(name); titled)
-        return *titled;
+        return titled;
     // The default tracker is not listed before its first entry.
     if (Tracker general = m_trackers.forId(defaultTracker().id);
         name.isEmpty() || (general.isActive() && foldCase(name) == foldCase(general.name)))
         return general;
-    if (!m_newTracker || m_newTracker->name != name) {
-        const Tracker source =
-            m_entry ? m_trackers.forId(m_entry->fields.trackerId) : Tracker::placeholder({});
-        m_newTracker = TrackerMapping::toNewTracker(source, name).target;
-    }
-    return *m_newTracker;
+    return {};
 }
 
 std::optional<Tracker> EntryInputs::trackerToSave() const
 {
-    if (m_mapping || isNewTracker(m_tracker))
+    if (m_mapping)
         return m_tracker;
     return {};
 }
@@ -307,16 +300,15 @@ void EntryInputs::moveEntry(const Tracker &target)
         else if (text.isEmpty())
             original.setValueIn(m_sourceValues, std::nullopt);
     }
-    const TrackerMapping proposed = isNewTracker(target) ? TrackerMapping::identity(source, target)
-                                                         : TrackerMapping::propose(source, target);
+    const TrackerMapping proposed = TrackerMapping::propose(source, target);
     const TrackerMapping complete = proposed.completed();
     const auto moved = complete.apply(m_sourceValues);
     const bool isMove = source.id != target.id;
     const bool canMove = isMove && moved && !proposed.isAmbiguous && proposed.check();
     m_moveProblem.clear();
     if (isMove && !canMove)
-        m_moveProblem = tr("The fields or units of “%1” differ. Use Edit > Move to Tracker "
-                           "to choose where each value goes.")
+        m_moveProblem = tr("The fields or units of “%1” differ. To choose where each value goes, "
+                           "right-click the entry in the list and choose Move to Tracker.")
                             .arg(target.title());
     if (canMove) {
         m_mapping = complete;
@@ -332,20 +324,21 @@ void EntryInputs::moveEntry(const Tracker &target)
     showEntryValues();
 }
 
-/// Shows the fields of the fixed or chosen tracker. In a new entry, the first typed value stays in the first
-/// input if the user chooses a different tracker, and so on.
+/// Shows the fields of the fixed or chosen tracker.
 void EntryInputs::updateTracker()
 {
-    const Tracker chosen = chosenTracker();
+    const auto chosen = chosenTracker();
+    if (!chosen)
+        return;
     if (m_entry) {
-        if (chosen.id != m_tracker.id || !m_moveProblem.isEmpty())
-            moveEntry(chosen);
+        if (chosen->id != m_tracker.id || !m_moveProblem.isEmpty())
+            moveEntry(*chosen);
         return;
     }
     const QMap<QString, QString> shown = texts();
     QMap<QString, QString> typed = shown;
-    const bool isSameTracker = !m_fields.isEmpty() && chosen.id == m_tracker.id;
-    m_tracker = chosen;
+    const bool isSameTracker = !m_fields.isEmpty() && chosen->id == m_tracker.id;
+    m_tracker = *chosen;
     const QList<TrackerField> oldFields = isSameTracker ? m_fields : QList<TrackerField>();
     m_fields = m_tracker.visibleFields();
     for (const TrackerField &field : oldFields) {
@@ -537,11 +530,11 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
         m_inputs.value(field, this)->setFocus();
         return std::nullopt;
     };
+    if (!chosenTracker())
+        return showError(u"tracker"_s, tr("No tracker has this name. Choose a tracker from the list."));
     if (!m_moveProblem.isEmpty())
         return showError(u"tracker"_s, m_moveProblem);
     EntryFields entry = m_shownValues;
-    if (const QString problem = trackerNameProblem(m_tracker.name); !problem.isEmpty())
-        return showError(u"tracker"_s, problem);
     if (m_label->text() != m_initialTexts.value(u"label"_s))
         otherTexts[u"label"_s] = m_label->text().trimmed();
     if (!distributeTexts() || !readValues(entry) || !hasBothMeterReadings(entry))

@@ -44,11 +44,11 @@ public:
 
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; } ///< \p lookup may be null.
     void setTrackers(const TrackerList &trackers);
-    /// Shows the fields of \p tracker, or the chooser if \p tracker is empty.
+    /// Shows the fields of \p tracker, and hides the chooser.
     ///
     /// If only the definition has changed, each text stays with its field, and a removed field remains
     /// visible while it has text.
-    void setTracker(const std::optional<Tracker> &tracker);
+    void setTracker(const Tracker &tracker);
     /// Shows \p entry for editing. Call setTrackers() first.
     ///
     /// A value that the tracker cannot convert or does not define is edited in its own unit.
@@ -67,8 +67,8 @@ public:
     /// function again with the same input confirms the entry.
     std::optional<CheckedEntry> validate(const Result<EntryTime> &recordedAt,
                                          QMap<QString, QString> otherTexts);
-    /// Returns the tracker that must be saved together with the result of validate(): a tracker whose name
-    /// the user has typed, or one that needs further fields for the edited entry.
+    /// Returns the tracker that must be saved together with the result of validate(), because it may need
+    /// further fields for the edited entry.
     std::optional<Tracker> trackerToSave() const;
     /// Returns the key in texts() of the first value.
     QString firstValueName() const { return boundInputs().constFirst().name(); }
@@ -109,8 +109,7 @@ private:
     QWidget *createCell(QWidget *input, const QString &text = {}, int stretch = 0);
     void createValueInputs(QList<ValueInput> &inputs, QWidget *predecessor, const QString &objectName);
     QList<BoundInput> boundInputs() const;
-    Tracker chosenTracker();
-    bool isNewTracker(const Tracker &tracker) const { return m_newTracker && m_newTracker->id == tracker.id; }
+    std::optional<Tracker> chosenTracker() const;
     void updateTracker();
     void moveEntry(const Tracker &target);
     void showEntryValues();
@@ -148,9 +147,8 @@ private:
     const EntryLookup *m_lookup = nullptr;
     TrackerList m_trackers;
     std::optional<Tracker> m_fixedTracker;
-    Tracker m_tracker;                   ///< m_fixedTracker, or the tracker in the chooser
-    QList<TrackerField> m_fields;        ///< the fields that have an input
-    std::optional<Tracker> m_newTracker; ///< for a typed name; keeps its id until m_trackers has it
+    Tracker m_tracker;            ///< m_fixedTracker, or the tracker in the chooser
+    QList<TrackerField> m_fields; ///< the fields that have an input
     std::optional<Entry> m_entry;
     EntryFields m_sourceValues;              ///< the edited entry in its own tracker
     EntryFields m_shownValues;               ///< m_sourceValues in m_tracker

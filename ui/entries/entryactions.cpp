@@ -273,26 +273,22 @@ void EntryActions::remove()
                           .arg(locale.toString(maxEntriesPerAction)));
         return;
     }
-    QList<Entry> entries = selectedEntries();
-    entries.removeIf([](const Entry &entry) { return entry.deleted; });
-    if (!entries.isEmpty())
-        confirmDeletion(entries);
-}
-
-void EntryActions::confirmDeletion(const QList<Entry> &entries)
-{
     QList<RecordId> ids;
-    for (const Entry &entry : entries)
-        ids.append(entry.id);
-    QString summary;
+    for (const Entry &entry : selectedEntries()) {
+        if (!entry.deleted)
+            ids.append(entry.id);
+    }
+    const auto requestDeletion = [this, ids] {
+        const int row = m_browser.table().firstSelectedRow();
+        Q_EMIT deleteRequested(ids);
+        m_browser.table().selectNearestRow(row);
+    };
     if (ids.size() == 1)
-        summary = confirmationSummary(entryCollection(), entries.first().fields, trackers());
-    openConfirmation(m_browser.window(), tr("Delete %Ln entry(s)?", nullptr, static_cast<int>(ids.size())),
-                     summary, tr("&Delete"), [this, ids] {
-                         const int row = m_browser.table().firstSelectedRow();
-                         Q_EMIT deleteRequested(ids);
-                         m_browser.table().selectNearestRow(row);
-                     });
+        requestDeletion();
+    else if (!ids.isEmpty())
+        openConfirmation(m_browser.window(),
+                         tr("Delete %Ln entry(s)?", nullptr, static_cast<int>(ids.size())), {}, tr("&Delete"),
+                         requestDeletion);
 }
 
 void EntryActions::discard()

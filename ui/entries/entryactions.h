@@ -22,8 +22,8 @@ struct MainWindowActions;
 /// Performs the actions on the selected entries, whether they come from a menu, a shortcut or the Sync
 /// Details panel. The sync actions also apply to a tracker or setting that the panel shows.
 ///
-/// Asks for confirmation before deleting or discarding. The constructor's arguments must outlive this object.
-/// Call dismissPrompt() before destroying it.
+/// Asks for confirmation before discarding a change or deleting several entries. The constructor's arguments
+/// must outlive this object. Call dismissPrompt() before destroying it.
 class EntryActions final : public QObject
 {
     Q_OBJECT
@@ -34,8 +34,6 @@ public:
                  QObject *parent = nullptr);
     /// Asks whether to discard the unsynced changes of \p record, and then emits discardRequested().
     void confirmDiscard(const Record &record);
-    /// Asks whether to delete \p entries, and then emits deleteRequested().
-    void confirmDeletion(const QList<Entry> &entries);
 
 Q_SIGNALS:
     void deleteRequested(const QList<daybook::RecordId> &ids);

@@ -67,7 +67,7 @@ EntryBrowser::EntryBrowser(const Clock &clock, const AccountState &state, QWidge
     connect(m_searchField, &SearchField::searchChanged, this, &EntryBrowser::applyFilter);
     connect(m_searchField, &SearchField::tableFocusRequested, m_table, qOverload<>(&QWidget::setFocus));
     connect(m_failureSummary, &FailureSummary::causeSelected, this, &EntryBrowser::applyFilter);
-    connect(m_failureSummary, &FailureSummary::conflictsRequested, this, &EntryBrowser::conflictsRequested);
+    connect(m_failureSummary, &FailureSummary::resolveRequested, this, &EntryBrowser::openConflict);
     connect(m_recordList, &UnsyncedRecordList::openRequested, this, &EntryBrowser::badgeActivated);
     connect(m_recordList, &UnsyncedRecordList::itemSelectionChanged, this, [this] {
         if (m_recordList->selectedId())
@@ -194,6 +194,7 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
         connect(model, &EntryTableModel::readFailed, this, &EntryBrowser::endBusyState);
         connect(model, &EntryTableModel::loaded, this, &EntryBrowser::endBusyState);
         connect(model, &EntryTableModel::loaded, this, &EntryBrowser::finishReveal);
+        connect(model, &EntryTableModel::loaded, this, &EntryBrowser::finishOpeningConflict);
         model->setTrackers(m_state.trackers());
         model->setCalendar(m_state.calendar());
         m_proxyModel->setSourceModel(model);
@@ -243,8 +244,9 @@ EntryFilter EntryBrowser::filter() const
     result.search = m_searchField->search();
     if (!result.search.isEmpty())
         result.trackers = m_state.trackers();
-    if (result.sync == EntryFilter::Sync::NeedsAttention)
-        result.errorCode = m_failureSummary->selectedCause();
+    result.errorCode = m_failureSummary->selectedCause();
+    if (result.errorCode) // A change that is still retried can have the same error code.
+        result.sync = EntryFilter::Sync::NeedsAttention;
     if (result.from.isValid())
         result.dayStartHour = m_state.calendar().dayStartHour();
     return result;
@@ -374,6 +376,36 @@ void EntryBrowser::openRecord(const RecordId &id)
     Q_EMIT badgeActivated();
 }
 
+/// Emits badgeActivated() for the selected conflict, or else selects the first conflict and emits it.
+void EntryBrowser::openConflict()
+{
+    if (conflict()) {
+        Q_EMIT badgeActivated();
+        return;
+    }
+    resetSearch();
+    applyFilter();
+    for (const Record &record : m_state.unsyncedRecords()) {
+        if (record.sync.state == SyncState::Conflict)
+            return openRecord(record.id);
+    }
+    m_table->sortByColumn(EntryTableModel::Badge, Qt::DescendingOrder);
+    m_isOpeningConflict = true;
+    if (m_model && !m_model->isLoading())
+        finishOpeningConflict();
+}
+
+void EntryBrowser::finishOpeningConflict()
+{
+    if (!std::exchange(m_isOpeningConflict, false))
+        return;
+    m_table->selectRowInPlace(0);
+    m_table->scrollToTop();
+    m_table->setFocus();
+    if (conflict())
+        Q_EMIT badgeActivated();
+}
+
 /// Selects the entry that revealEntry() requested. If it has no row yet, waits for the model to load.
 void EntryBrowser::finishReveal()
 {
@@ -442,7 +474,7 @@ std::optional<AvailableActions> EntryBrowser::availableActions() const
 
 void EntryBrowser::updateFailureSummary()
 {
-    m_failureSummary->setVisible(m_hasFailures && m_scope.sync == EntryFilter::Sync::NeedsAttention);
+    m_failureSummary->setVisible(m_hasFailures && m_scope.sync == EntryFilter::Sync::NotSynced);
 }
 
 void EntryBrowser::applyFilter()
@@ -450,13 +482,18 @@ void EntryBrowser::applyFilter()
     updateFailureSummary();
     updateRecordList();
     m_entryToReveal.reset();
+    m_isOpeningConflict = false;
     if (!m_table->isSelectedRowVisible())
         m_table->scrollToTop();
     if (m_model && m_model->filter() != filter()) {
-        // Each page starts with the newest entry.
-        if (m_model->filter().trackerId != filter().trackerId || m_model->filter().sync != filter().sync)
+        // Each page starts with the newest entry, but conflicts and errors come first.
+        const bool isNewPage =
+            m_model->filter().trackerId != filter().trackerId || m_model->filter().sync != filter().sync;
+        if (isNewPage)
             m_table->sortByColumn(EntryTableModel::Day, Qt::DescendingOrder);
         m_model->setFilter(filter());
+        if (isNewPage && !m_failureSummary->isHidden())
+            m_table->sortByColumn(EntryTableModel::Badge, Qt::DescendingOrder);
         startBusyState();
         countOtherMatches();
     }
@@ -527,25 +564,19 @@ QString EntryBrowser::placeholderText() const
 {
     if (!filter().search.isEmpty() || filter().errorCode || filter().label)
         return tr("No matching entries.");
-    switch (m_scope.sync) {
-    case EntryFilter::Sync::NotSynced: return tr("All entries are synced.");
-    case EntryFilter::Sync::NeedsAttention:
-        return m_hasFailures ? tr("No rejected entries.") : tr("No sync errors.");
-    case EntryFilter::Sync::Conflicts:
-        return m_recordList->isHidden() ? tr("No conflicts.") : tr("No conflicting entries.");
-    case EntryFilter::Sync::All: break;
-    }
+    if (m_scope.sync == EntryFilter::Sync::NotSynced)
+        return tr("All entries are synced.");
     if (mayHideEntries())
         return tr("No entries in this period.");
     const ViewState &status = m_state.status();
     const bool hasAccount = !status.account.isLocalOnly();
-    QString text = tr("No entries yet.\nType a value above and press Enter.");
+    QString text = m_scope.trackerId ? tr("No entries yet.\nType a value above and press Enter.")
+                                     : tr("No entries yet.\nOpen a tracker to add an entry.");
     if (hasAccount && !status.hasPulled)
         text = (tr("The entries of this account have not been downloaded yet.") + u'\n' + m_blocker.advice)
                    .trimmed();
     else if (!hasAccount && !m_scope.trackerId)
-        text = tr("No entries yet.\nType a value above and press Enter.\n\nSign in to sync your entries "
-                  "with other devices.");
+        text += u"\n\n"_s + tr("Sign in to sync your entries with other devices.");
     if (status.localEntryCount > 0 && !m_scope.trackerId)
         text += u"\n\n"_s + tr("This device has %Ln local entry(s) outside this account. To sync "
                                "local entries, choose Account > Move Local Entries to Account.",

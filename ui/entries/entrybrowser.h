@@ -99,7 +99,6 @@ Q_SIGNALS:
     void allPeriodsRequested(); ///< Requests to repeat the search without a period.
     void keepRequested(const QList<daybook::RecordId> &ids); ///< Requests EntryStore::confirmEntries().
     void correctRequested();                                 ///< Requests the editor for the selected entry.
-    void conflictsRequested();
     void detailsCloseRequested();
 
 protected:
@@ -116,6 +115,8 @@ private:
     QList<RecordId> selectedUnlikelyIds() const;
     void updateUnlikelyButtons();
     void finishReveal();
+    void openConflict();
+    void finishOpeningConflict();
     void updateRecordList();
     void countOtherMatches();
     void startBusyState();
@@ -145,6 +146,7 @@ private:
     EntryFilter m_scope;
     QSet<RecordId> m_unlikelyIds;
     std::optional<RecordId> m_entryToReveal; ///< The entry to select once the model has its row.
+    bool m_isOpeningConflict = false;        ///< openConflict() is waiting for the model to load.
     bool m_hasFailures = false;
     bool m_hasSplitterSizes = false;
     QPointer<EntryTableModel> m_model;

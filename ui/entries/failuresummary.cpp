@@ -165,12 +165,12 @@ void FailureSummary::addConflictsRow()
 {
     auto *rowLayout = createSummaryRowLayout(m_conflictsRow, themedIcon("conflict"_L1, Severity::Conflict),
                                              m_conflictsLabel);
-    QPushButton *showButton = createSummaryButton(tr("Show Conflicts"));
-    showButton->setObjectName(u"showConflictsButton"_s);
+    QPushButton *resolveButton = createSummaryButton(tr("Resolve…"));
+    resolveButton->setObjectName(u"resolveConflictsButton"_s);
     m_conflictsLabel->setObjectName(u"conflictsLabel"_s);
-    showButton->setToolTip(tr("Show only the entries that have a conflict"));
-    rowLayout->addWidget(showButton);
-    connect(showButton, &QPushButton::clicked, this, &FailureSummary::conflictsRequested);
+    resolveButton->setToolTip(tr("Compare both versions and choose which to keep"));
+    rowLayout->addWidget(resolveButton);
+    connect(resolveButton, &QPushButton::clicked, this, &FailureSummary::resolveRequested);
     widget()->layout()->addWidget(m_conflictsRow);
     m_conflictsRow->hide();
 }

@@ -13,8 +13,7 @@ namespace daybook {
 
 /// Lists the causes of sync failures, each with advice and buttons to filter or retry its entries.
 ///
-/// Appears above the entry list on the Errors page. At most three rows are visible
-/// without scrolling.
+/// Appears above the entry list on the Not Synced page. At most three rows are visible without scrolling.
 class FailureSummary final : public QScrollArea
 {
     Q_OBJECT
@@ -27,7 +26,7 @@ public:
     ///
     /// If the selected cause is removed, the selection is cleared.
     void setCauses(const QList<FailureGroup> &causes);
-    void setConflictCount(qint64 count); ///< Shows a row that links to the Conflicts page if \p count > 0.
+    void setConflictCount(qint64 count); ///< Shows a row with a Resolve button if \p count > 0.
     /// Selects the cause with \p errorCode, or clears the selection, and emits causeSelected().
     void selectCause(const std::optional<QString> &errorCode);
     /// Returns the error code that the entry list is filtered by, if any.
@@ -37,7 +36,7 @@ Q_SIGNALS:
     void causeSelected(const std::optional<QString> &errorCode);
     void retryCauseRequested(const QString &errorCode);
     void discardCauseRequested(const QString &errorCode); ///< Offered only for lost deletions.
-    void conflictsRequested();
+    void resolveRequested();
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

@@ -53,6 +53,8 @@ QVariant SyncBadgeProxyModel::data(const QModelIndex &index, int role) const
     const bool needsUser = status.state == SyncState::NeedsAttention || status.state == SyncState::Conflict;
     switch (role) {
     case Qt::DisplayRole:
+        if (status.state == SyncState::LocalOnly) // Every row would have the same label.
+            return QString();
         if (isDeleted && !needsUser)
             return tr("Deletion pending");
         return badgeLabel(status, m_clock.now(), m_blocker);

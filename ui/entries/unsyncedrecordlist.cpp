@@ -45,6 +45,7 @@ void UnsyncedRecordList::setRecords(const QList<Record> &records, const TrackerL
 {
     const int rowHeight = fontMetrics().height() * 7 / 4;
     QList<RecordId> ids;
+    int problemCount = 0;
     for (const Record &record : records) {
         if (!matchesSyncFilter(record.sync, filter))
             continue;
@@ -60,6 +61,8 @@ void UnsyncedRecordList::setRecords(const QList<Record> &records, const TrackerL
         row->setToolTip(plainToolTip(description));
         row->setData(Qt::AccessibleDescriptionRole, description);
         row->setSizeHint({0, rowHeight});
+        if (record.sync.state == SyncState::NeedsAttention || record.sync.state == SyncState::Conflict)
+            model()->moveRow({}, rowOf(record.id), {}, problemCount++);
     }
     for (int row = count() - 1; row >= 0; --row) {
         if (ids.contains(item(row)->data(Qt::UserRole).value<RecordId>()))

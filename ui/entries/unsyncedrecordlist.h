@@ -9,7 +9,8 @@
 
 namespace daybook {
 
-/// Lists trackers and settings that have unsynced changes, each with its sync badge.
+/// Lists trackers and settings that have unsynced changes, each with its sync badge. Conflicts and errors
+/// come first.
 ///
 /// The list is hidden while it is empty, and scrolls if it has more than three rows.
 class UnsyncedRecordList final : public QListWidget

@@ -49,7 +49,6 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
     : QWidget(parent),
       m_profileLabel(createWrappingLabel()),
       m_problemLabel(createWrappingLabel()),
-      m_problemButton(new QPushButton),
       m_faultBanner(new FaultBanner),
       m_invalidRecordsBanner(new InvalidRecordsBanner),
       m_reminderLabel(createWrappingLabel()),
@@ -81,8 +80,11 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
     m_certificateBanner = addActionBanner(
         "certificate", "session", tr("Syncing has stopped because the server’s certificate is not trusted."),
         tr("Review Certificate…"), actions.certificate);
-    m_problemBanner = addBanner("problem", "needs-attention", m_problemLabel, m_problemButton);
-    m_problemButton->setObjectName(u"problemButton"_s);
+    m_problemBanner = addBanner(
+        "problem", "needs-attention", m_problemLabel,
+        createButtonRow(
+            {{"problemButton", tr("Review Changes"),
+              [action = actions.pageAction(Destination::Page::NotSynced)] { action->trigger(); }}}));
     column->addWidget(m_faultBanner);
     column->addWidget(m_invalidRecordsBanner);
     m_backupBanners = new BackupBanners(actions.settings, this);
@@ -103,10 +105,6 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
                                                  {"declineReminderOfferButton", tr("Not Now"),
                                                   [this] { Q_EMIT reminderOfferAnswered(false); }}}));
 
-    connect(m_problemButton, &QPushButton::clicked, this, [this, &actions] {
-        using enum Destination::Page;
-        actions.pageAction(m_counts.needAttention > 0 ? Errors : Conflicts)->trigger();
-    });
     connect(m_faultBanner, &FaultBanner::resetRequested, this, &BannerArea::inspectorResetRequested);
     connect(m_invalidRecordsBanner, &InvalidRecordsBanner::detailsRequested, this,
             &BannerArea::diagnosticsRequested);
@@ -151,8 +149,7 @@ void BannerArea::setCurrentPage(const Destination &destination)
 {
     m_destination = destination;
     updateReminderBanner();
-    using enum Destination::Page;
-    m_isProblemPageOpen = destination.page == Errors || destination.page == Conflicts;
+    m_isProblemPageOpen = destination.page == Destination::Page::NotSynced;
     updateProblemBanner();
 }
 
@@ -200,7 +197,6 @@ void BannerArea::updateProblemBanner()
     if (conflicts > 0)
         sentences << tr("%Ln change(s) conflict with another device.", nullptr, conflicts);
     m_problemLabel->setText(sentences.join(u' '));
-    m_problemButton->setText(errors > 0 ? tr("Show Errors") : tr("Show Conflicts"));
     m_problemBanner->setHidden(sentences.isEmpty() || m_isProblemPageOpen);
 }
 

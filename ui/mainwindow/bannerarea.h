@@ -7,7 +7,6 @@
 
 class QAction;
 class QLabel;
-class QPushButton;
 
 namespace daybook {
 
@@ -28,7 +27,7 @@ public:
     /// The buttons trigger \p actions, which must outlive the widget.
     BannerArea(const AccountState &state, const MainWindowActions &actions, QWidget *parent = nullptr);
 
-    /// Hides the banner about errors and conflicts while \p destination is one of their pages.
+    /// Hides the banner about errors and conflicts while \p destination is Not Synced.
     void setCurrentPage(const Destination &destination);
     /// Shows \p text about the due reminders on the pages that do not list all of them. Hides it if it is
     /// empty.
@@ -65,7 +64,6 @@ private:
     Banner *m_problemBanner = nullptr;
     QLabel *m_profileLabel;
     QLabel *m_problemLabel;
-    QPushButton *m_problemButton;
     FaultBanner *m_faultBanner;
     InvalidRecordsBanner *m_invalidRecordsBanner;
     BackupBanners *m_backupBanners = nullptr;

@@ -25,7 +25,7 @@ QString serverRestoredText(const ViewState &viewState)
         text = ResultMessage::tr(
             "The server was restored from a backup. All entries were compared with the server.");
     if (viewState.lostDeletionCount() > 0 || viewState.entryCounts.conflicts > 0)
-        text += u' ' + ResultMessage::tr("Choose View > Errors to review the remaining entries.");
+        text += u' ' + ResultMessage::tr("Choose View > Not Synced to review the remaining entries.");
     return text;
 }
 

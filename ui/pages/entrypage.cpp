@@ -56,16 +56,6 @@ PeriodSelector::Length defaultLengthOf(const Tracker &tracker)
     return isSparse ? PeriodSelector::Last365Days : PeriodSelector::Last30Days;
 }
 
-EntryFilter::Sync syncFilterOf(Destination::Page page)
-{
-    switch (page) {
-    case Destination::Page::NotSynced: return EntryFilter::Sync::NotSynced;
-    case Destination::Page::Errors: return EntryFilter::Sync::NeedsAttention;
-    case Destination::Page::Conflicts: return EntryFilter::Sync::Conflicts;
-    default: return EntryFilter::Sync::All;
-    }
-}
-
 QPushButton *createHeaderButton(const char *name, const QString &text, QAction *action)
 {
     auto *button = new QPushButton(text);
@@ -107,7 +97,6 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_periodSelector(new PeriodSelector(clock)),
       m_chartButton(createHeaderButton("chartButton", {}, actions.chart)),
       m_reportButton(createHeaderButton("reportButton", tr("Report…"), actions.report)),
-      m_exportButton(createHeaderButton("exportButton", tr("Export…"), actions.exportEntries)),
       m_fieldBox(new QComboBox),
       m_labelBox(new QComboBox),
       m_filters(new QWidget),
@@ -157,8 +146,6 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
         m_browser->revealEntry(id);
     });
     connect(m_browser, &EntryBrowser::detailsRequested, m_chart, &TrackerChart::setSelectedEntry);
-    connect(m_browser, &EntryBrowser::conflictsRequested, actions.pageAction(Destination::Page::Conflicts),
-            &QAction::trigger);
     connect(m_browser, &EntryBrowser::detailsCloseRequested, actions.syncDetails, &QAction::trigger);
     connect(m_browser, &EntryBrowser::showAllRequested, this, [this] {
         if (isSyncPage())
@@ -204,7 +191,6 @@ void EntryPage::setupUi()
     m_header->addSpacing(fontMetrics().height() / 2);
     m_header->addWidget(m_chartButton);
     m_header->addWidget(m_reportButton);
-    m_header->addWidget(m_exportButton);
     m_header->setSpacing(6);
     m_splitter->addWidget(m_chart);
     m_splitter->addWidget(m_browser);
@@ -235,6 +221,8 @@ void EntryPage::setupUi()
 
 void EntryPage::connectActions()
 {
+    // These actions are in no menu, so their shortcuts need a widget.
+    addActions({m_actions.previousPeriod, m_actions.nextPeriod, m_actions.today, m_actions.goToMonth});
     connect(m_actions.previousPeriod, &QAction::triggered, this, [this] { m_periodSelector->shift(-1); });
     connect(m_actions.nextPeriod, &QAction::triggered, this, [this] { m_periodSelector->shift(1); });
     connect(m_actions.today, &QAction::triggered, m_periodSelector, &PeriodSelector::showToday);
@@ -268,7 +256,7 @@ void EntryPage::setDestination(const Destination &destination)
     m_labelBox->clear();
     updateLabelBox({});
     m_actions.updateForTracker(m_tracker);
-    m_form->setHidden(isSyncPage());
+    m_form->setVisible(m_tracker.has_value());
     m_periodSelector->setHidden(isSyncPage());
     m_browser->resetSearch();
     m_browser->table().selectionModel()->clear();
@@ -386,10 +374,10 @@ bool EntryPage::finishAdding(const RecordId &id)
 
 void EntryPage::focusFirstInput()
 {
-    if (isSyncPage())
-        m_browser->focusList();
-    else
+    if (m_tracker)
         m_form->setFocus(Qt::ShortcutFocusReason);
+    else
+        m_browser->focusList();
 }
 
 void EntryPage::focusSearch()
@@ -456,13 +444,11 @@ QString EntryPage::title() const
     switch (m_destination.page) {
     case Destination::Page::Tracker: return m_tracker->title();
     case Destination::Page::NotSynced: return tr("Not Synced");
-    case Destination::Page::Errors: return tr("Errors");
-    case Destination::Page::Conflicts: return tr("Conflicts");
     default: return tr("All Entries");
     }
 }
 
-bool EntryPage::isSyncPage() const { return syncFilterOf(m_destination.page) != EntryFilter::Sync::All; }
+bool EntryPage::isSyncPage() const { return m_destination.page == Destination::Page::NotSynced; }
 
 /// Returns the settings key for the current account and tracker. It does not contain the tracker's name.
 QString EntryPage::lengthKey() const
@@ -510,7 +496,7 @@ std::optional<Record> EntryPage::unsyncedTrackerRecord() const
 
 void EntryPage::applyPeriod()
 {
-    m_browser->setScope({.sync = syncFilterOf(m_destination.page),
+    m_browser->setScope({.sync = isSyncPage() ? EntryFilter::Sync::NotSynced : EntryFilter::Sync::All,
                          .trackerId = m_tracker ? std::optional(m_tracker->id) : std::nullopt,
                          .from = period().range.from,
                          .to = period().range.to,
@@ -533,8 +519,7 @@ void EntryPage::updateHeader()
     const int charWidth = fontMetrics().averageCharWidth();
     const int maxTitleWidth = 45 * charWidth;
     const int minFreeWidth = 18 * charWidth;
-    const int buttonsWidth =
-        m_reportButton->sizeHint().width() + m_exportButton->sizeHint().width() + minFreeWidth;
+    const int buttonsWidth = m_reportButton->sizeHint().width() + minFreeWidth;
     int titleWidth = std::min(m_title->sizeHint().width(), maxTitleWidth);
     if (m_tracker)
         titleWidth += 2 * m_moreButton->sizeHint().width();
@@ -554,8 +539,7 @@ void EntryPage::updateHeader()
     }
     m_settingsButton->setVisible(m_tracker.has_value());
     m_moreButton->setVisible(m_tracker.has_value());
-    m_reportButton->setVisible(isWide && !isSyncPage());
-    m_exportButton->setVisible(isWide);
+    m_reportButton->setVisible(isWide && m_tracker);
     const auto record = unsyncedTrackerRecord();
     m_badgeButton->setVisible(record.has_value());
     if (!record)

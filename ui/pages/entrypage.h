@@ -25,8 +25,7 @@ class TrackerChart;
 class TrackerNotice;
 struct MainWindowActions;
 
-/// Shows the entries of one tracker with its figures and its chart, or All Entries, Not Synced, Errors or
-/// Conflicts.
+/// Shows the entries of one tracker with its form, its figures and its chart, or All Entries or Not Synced.
 ///
 /// If the page is too low for both, it shows either the chart or the table.
 class EntryPage final : public QWidget
@@ -111,7 +110,6 @@ private:
     PeriodSelector *m_periodSelector;
     QPushButton *m_chartButton;
     QPushButton *m_reportButton;
-    QPushButton *m_exportButton;
     QComboBox *m_fieldBox; ///< selects the field of the figures if the fields differ in kind
     QComboBox *m_labelBox; ///< filters the whole page
     QWidget *m_filters;    ///< holds both boxes, in the header or in a row of its own

@@ -25,13 +25,7 @@ namespace {
 // These texts are stored in the settings file.
 constexpr QLatin1StringView lastPageKeyPrefix("last-page-");
 /// Indexed by Destination::Page. The page of a tracker is stored as the tracker's id.
-constexpr std::array storedPageNames = {"overview", "all-entries", "not-synced", "errors", "conflicts"};
-
-bool requiresAccount(Destination::Page page)
-{
-    using enum Destination::Page;
-    return page == NotSynced || page == Errors || page == Conflicts;
-}
+constexpr std::array storedPageNames = {"overview", "all-entries", "not-synced"};
 
 } // namespace
 
@@ -70,12 +64,8 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
     for (size_t page = 0; page < actions.pages.size(); ++page)
         connect(actions.pages[page], &QAction::triggered, this,
                 [this, page] { activatePage({static_cast<Destination::Page>(page)}); });
-    connect(actions.newEntry, &QAction::triggered, this, [this] {
-        if (requiresAccount(m_destination.page))
-            activatePage({Destination::Page::AllEntries});
-        else
-            activatePage(m_destination);
-    });
+    connect(actions.newEntry, &QAction::triggered, this,
+            [this] { activatePage(currentTrackerId() ? m_destination : Destination()); });
     connect(actions.find, &QAction::triggered, this, [this] {
         if (m_destination.page == Destination::Page::Overview)
             showPage({Destination::Page::AllEntries});
@@ -83,12 +73,7 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
     });
     connectDueItems(m_entryPage->dueItems());
     connect(m_entryPage, &EntryPage::trackerBadgeClicked, this, [this](const Record &record) {
-        using enum Destination::Page;
-        switch (record.sync.state) {
-        case SyncState::Conflict: showPage({Conflicts}); break;
-        case SyncState::NeedsAttention: showPage({Errors}); break;
-        default: showPage({NotSynced});
-        }
+        showPage({Destination::Page::NotSynced});
         m_entryPage->browser().openRecord(record.id);
     });
 }
@@ -131,7 +116,7 @@ void PageArea::followStatus(const ViewState &status)
     const QString key = lastPageKeyPrefix + QString::number(status.account.id.key());
     if (std::exchange(m_lastPageKey, key) != key)
         restoreLastPage();
-    if (status.account.isLocalOnly() && requiresAccount(m_destination.page))
+    if (status.account.isLocalOnly() && m_destination.page == Destination::Page::NotSynced)
         showPage({});
 }
 
@@ -214,6 +199,9 @@ void PageArea::openPage(const Destination &destination)
 void PageArea::restoreLastPage()
 {
     const QString stored = m_lastPages.value(m_lastPageKey).toString();
+    // These pages of version 2.0 are now part of Not Synced.
+    if (stored == u"errors" || stored == u"conflicts")
+        showPage({Destination::Page::NotSynced});
     for (size_t page = 0; page < storedPageNames.size(); ++page) {
         if (stored == QLatin1StringView(storedPageNames[page]))
             showPage({static_cast<Destination::Page>(page)});

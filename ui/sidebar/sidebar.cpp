@@ -51,7 +51,6 @@ void Sidebar::setDestination(const Destination &destination)
     if (std::exchange(m_destination, destination) == destination)
         return;
     updateModel([this] {
-        m_model->setCurrentPage(m_destination.page);
         if (m_model->isArchived(m_destination))
             m_model->setArchiveExpanded(true);
     });
@@ -94,7 +93,6 @@ void Sidebar::keyPressEvent(QKeyEvent *event)
         activate(index);
     else
         QListView::keyPressEvent(event);
-    releasePreviousPage();
 }
 
 void Sidebar::mouseReleaseEvent(QMouseEvent *event)
@@ -102,7 +100,6 @@ void Sidebar::mouseReleaseEvent(QMouseEvent *event)
     QListView::mouseReleaseEvent(event);
     if (event->button() == Qt::LeftButton && indexAt(event->pos()) == currentIndex())
         activate(currentIndex());
-    releasePreviousPage();
 }
 
 void Sidebar::contextMenuEvent(QContextMenuEvent *event)
@@ -130,13 +127,6 @@ void Sidebar::activate(const QModelIndex &index)
         Q_EMIT newTrackerRequested();
     else if (row.type == Type::ArchiveHeading)
         updateModel([this] { m_model->setArchiveExpanded(!m_model->isArchiveExpanded()); });
-}
-
-/// Removes the row of an empty list that the user has left. This must wait until the view has handled the
-/// input event, because the view still uses its indexes.
-void Sidebar::releasePreviousPage()
-{
-    updateModel([this] { m_model->setCurrentPage(m_destination.page); });
 }
 
 /// Calls \p change. If it resets the model, restores the selection, the current row and the scroll position.

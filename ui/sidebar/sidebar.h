@@ -14,7 +14,7 @@ class SidebarModel;
 /// Lists the pages of the main window: Overview, the entry lists and the trackers.
 ///
 /// The context menu of a tracker consists of QWidget::actions(). Updates keep the selection and the scroll
-/// position. The row of destination() stays until the user leaves it. The object name is `sidebar`.
+/// position. The object name is `sidebar`.
 class Sidebar final : public QListView
 {
     Q_OBJECT
@@ -47,7 +47,6 @@ protected:
 private:
     void updateTrackers(const TrackerList &trackers);
     void activate(const QModelIndex &index);
-    void releasePreviousPage();
     void updateModel(const std::function<void()> &change);
     void selectDestination();
 

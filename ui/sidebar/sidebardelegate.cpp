@@ -33,13 +33,11 @@ QFont sidebarTitleFont(const QStyleOptionViewItem &option)
     return scaledFont(option.font, 1, isSelected ? QFont::Bold : QFont::Normal);
 }
 
-Severity sidebarCountSeverity(Destination::Page page)
+Severity sidebarCountSeverity(const std::optional<SyncState> &problem)
 {
-    switch (page) {
-    case Destination::Page::Errors: return Severity::Error;
-    case Destination::Page::Conflicts: return Severity::Conflict;
-    default: return Severity::Warning;
-    }
+    if (!problem)
+        return Severity::Warning;
+    return *problem == SyncState::Conflict ? Severity::Conflict : Severity::Error;
 }
 
 void drawSidebarBackground(QPainter &painter, const QStyleOptionViewItem &option, const QRectF &rect)
@@ -115,8 +113,8 @@ void SidebarDelegate::paintPage(QPainter &painter, const QStyleOptionViewItem &o
 {
     const QString count = index.data(SidebarModel::DetailRole).toString();
     if (!count.isEmpty()) {
-        const Destination::Page page = m_model.rowAt(index).destination.page;
-        const QColor color = severityColor(sidebarCountSeverity(page), option.palette);
+        const std::optional<SyncState> problem = m_model.problemAt(index);
+        const QColor color = severityColor(sidebarCountSeverity(problem), option.palette);
         const QFont font = scaledFont(option.font, 0.88, QFont::Bold);
         const QSize size(QFontMetrics(font).horizontalAdvance(count) + 18, option.fontMetrics.height() + 2);
         const QRect pill =
@@ -126,6 +124,13 @@ void SidebarDelegate::paintPage(QPainter &painter, const QStyleOptionViewItem &o
         painter.drawRoundedRect(pill, pill.height() / 2.0, pill.height() / 2.0);
         drawSidebarText(painter, pill, count, font, color, Qt::AlignCenter);
         rect.setRight(pill.left() - 6);
+        if (problem) {
+            const int extent = option.fontMetrics.height();
+            const QRect icon = QStyle::alignedRect(Qt::LeftToRight, Qt::AlignRight | Qt::AlignVCenter,
+                                                   QSize(extent, extent), rect);
+            badgeIcon(*problem).paint(&painter, icon);
+            rect.setRight(icon.left() - 6);
+        }
     }
     drawSidebarText(painter, rect, index.data().toString(), sidebarTitleFont(option),
                     option.palette.color(QPalette::WindowText));

@@ -33,10 +33,13 @@ void SidebarModel::setViewState(const ViewState &viewState)
     updateRows(m_trackers);
 }
 
-void SidebarModel::setCurrentPage(Destination::Page page)
+std::optional<SyncState> SidebarModel::problemAt(const QModelIndex &index) const
 {
-    if (std::exchange(m_currentPage, page) != page)
-        updateRows(m_trackers);
+    if (rowAt(index).destination.page != Destination::Page::NotSynced)
+        return {};
+    if (m_counts.needAttention > 0)
+        return SyncState::NeedsAttention;
+    return m_counts.conflicts > 0 ? std::optional(SyncState::Conflict) : std::nullopt;
 }
 
 void SidebarModel::setArchiveExpanded(bool expanded)
@@ -79,6 +82,8 @@ QVariant SidebarModel::data(const QModelIndex &index, int role) const
         QStringList lines{title(index), detail(index)};
         if (hasBadge)
             lines += badgeToolTip(sync, m_clock.now(), m_blocker);
+        if (const auto problem = problemAt(index))
+            lines += badgeLabel(*problem);
         lines.removeAll(QString());
         return lines.join(u'\n');
     };
@@ -119,10 +124,8 @@ void SidebarModel::updateRows(const QList<Tracker> &trackers)
     };
     append({.destination = {Page::Overview}});
     append({.destination = {Page::AllEntries}});
-    for (const Page page : {Page::NotSynced, Page::Errors, Page::Conflicts}) {
-        if (page == m_currentPage || (m_hasAccount && (page == Page::NotSynced || countOf(page) > 0)))
-            append({.destination = {page}});
-    }
+    if (m_hasAccount)
+        append({.destination = {Page::NotSynced}});
     std::optional<QString> group;
     for (qsizetype i = 0; i < trackers.size(); ++i) {
         const Tracker &tracker = trackers.at(i);
@@ -157,16 +160,6 @@ void SidebarModel::updateRows(const QList<Tracker> &trackers)
 
 void SidebarModel::notifyDataChanged() { Q_EMIT dataChanged(index(0), index(rowCount() - 1)); }
 
-qint64 SidebarModel::countOf(Destination::Page page) const
-{
-    switch (page) {
-    case Destination::Page::NotSynced: return m_counts.notSynced;
-    case Destination::Page::Errors: return m_counts.needAttention;
-    case Destination::Page::Conflicts: return m_counts.conflicts;
-    default: return 0;
-    }
-}
-
 QString SidebarModel::title(const QModelIndex &index) const
 {
     const Row row = rowAt(index);
@@ -180,8 +173,6 @@ QString SidebarModel::title(const QModelIndex &index) const
     case Destination::Page::Overview: return tr("Overview");
     case Destination::Page::AllEntries: return tr("All Entries");
     case Destination::Page::NotSynced: return tr("Not Synced");
-    case Destination::Page::Errors: return tr("Errors");
-    case Destination::Page::Conflicts: return tr("Conflicts");
     case Destination::Page::Tracker: break;
     }
     return trackerAt(index)->title();
@@ -191,8 +182,8 @@ QString SidebarModel::detail(const QModelIndex &index) const
 {
     const Tracker *tracker = trackerAt(index);
     if (!tracker) {
-        const qint64 count = countOf(rowAt(index).destination.page);
-        return count > 0 ? QLocale().toString(count) : QString();
+        const bool isSyncPage = rowAt(index).destination.page == Destination::Page::NotSynced;
+        return isSyncPage && m_counts.notSynced > 0 ? QLocale().toString(m_counts.notSynced) : QString();
     }
     if (const auto summary = m_summaries.constFind(tracker->id); summary != m_summaries.cend())
         return summaryText(*tracker, *summary).line;

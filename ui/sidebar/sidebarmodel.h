@@ -38,8 +38,6 @@ public:
     void setTrackers(const QList<Tracker> &trackers);
     void setSummaries(const TrackerSummaries &summaries);
     void setViewState(const ViewState &viewState);
-    /// Keeps the row of \p page even if its list becomes empty.
-    void setCurrentPage(Destination::Page page);
     bool isArchiveExpanded() const { return m_isArchiveExpanded; }
     void setArchiveExpanded(bool expanded);
 
@@ -50,6 +48,9 @@ public:
     Row rowAt(const QModelIndex &index) const { return m_rows.at(index.row()); }
     /// Returns null if the row is not a tracker. The pointer is valid until the model changes.
     const Tracker *trackerAt(const QModelIndex &index) const;
+    /// Returns SyncState::NeedsAttention or SyncState::Conflict for the row of Not Synced if a change has
+    /// that state.
+    std::optional<SyncState> problemAt(const QModelIndex &index) const;
     QList<double> sparkline(const Tracker &tracker) const { return m_summaries.value(tracker.id).sparkline; }
 
     int rowCount(const QModelIndex &parent = {}) const override;
@@ -59,7 +60,6 @@ public:
 private:
     void updateRows(const QList<Tracker> &trackers);
     void notifyDataChanged();
-    qint64 countOf(Destination::Page page) const;
     QString title(const QModelIndex &index) const;
     QString detail(const QModelIndex &index) const;
 
@@ -72,7 +72,6 @@ private:
     RecordCounts m_counts;
     SyncBlocker m_blocker;
     bool m_hasAccount = false;
-    Destination::Page m_currentPage = Destination::Page::Overview;
     bool m_isArchiveExpanded = false;
 };
 

@@ -293,7 +293,10 @@ void TrackerActions::askAboutChangedUnits(const Tracker &edited, QList<UnitCorre
     connect(m_unitQuestion.get(), &UnitCorrectionDialog::keepRequested, this,
             [=, this] { save(edited, {}, targetStart); });
     connect(m_unitQuestion.get(), &UnitCorrectionDialog::correctionRequested, this,
-            [=, this](const QList<UnitCorrection> &chosen) { correct(edited, chosen, {}, targetStart); });
+            [=, this](const QList<UnitCorrection> &chosen) {
+                m_unitQuestion.reset(); // The progress of a long correction would be a third dialog.
+                correct(edited, chosen, {}, targetStart);
+            });
     m_unitQuestion->open();
 }
 

@@ -173,13 +173,13 @@ void AccountController::showSignOutProgress(const QString &text, const std::func
 }
 
 /// Signs out first, so that the sync service cannot send the changes while they are being discarded.
-void AccountController::finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported)
+void AccountController::finishDiscard(AccountId id, const QList<Record> &unsynced)
 {
     if (account().id == id) // Another process may have switched accounts during the export.
         signOut();
     if (account().id == id) // Keep the changes if signing out failed.
         return;
-    m_transfer.discardUnsynced(id, unsynced, isExported);
+    m_transfer.discardUnsynced(id, unsynced);
     showSignOutProgress(tr("Discarding the unsynced changes…"), [this] { m_transfer.cancelDiscard(); });
 }
 

@@ -51,7 +51,7 @@ public:
     bool prepareAccountChange();
     /// Signs out, and keeps the unsynced changes on this device.
     void signOut();
-    /// Exports the unsynced changes to \p exportPath unless it is empty, signs out, and discards the changes.
+    /// Exports the unsynced changes to \p exportPath, signs out, and discards the changes.
     void discardAndSignOut(const QString &exportPath);
     /// See DataRemovalController::remove().
     void removeData(const Account &account) { m_removal.remove(account); }
@@ -81,7 +81,7 @@ private:
     void connectSignOut();
     void connectLocalEntries(const MainWindowActions &actions);
     void showSignOutProgress(const QString &text, const std::function<void()> &stop);
-    void finishDiscard(AccountId id, const QList<Record> &unsynced, bool isExported);
+    void finishDiscard(AccountId id, const QList<Record> &unsynced);
     void handleSignOutError(const Error &error);
     void askAboutLocalEntries(DefaultChoice defaultChoice);
     void offerToReplaceAccounts(AccountId previous);

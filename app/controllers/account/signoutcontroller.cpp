@@ -25,6 +25,7 @@ SignOutController::SignOutController(AccountSession &session, const MainWindowAc
     connect(actions.signOut, &QAction::triggered, this, [this] {
         m_leaveConfirmation.confirm(tr("Sign out now?"), tr("Sign &Out"), [this] { openDialog(); });
     });
+    connect(&session, &AccountSession::viewStateChanged, this, &SignOutController::updateDialog);
     connect(&accounts, &AccountController::signOutFailed, this, &SignOutController::showError);
 }
 
@@ -41,18 +42,9 @@ void SignOutController::openDialog()
     }
     auto *dialog = new SignOutDialog(state, &m_window);
     m_dialog.reset(dialog);
-    connect(dialog, &SignOutDialog::syncRequested, &m_session.database(), &Database::syncNow);
     connect(dialog, &SignOutDialog::signOutRequested, &m_accounts, &AccountController::signOut);
     connect(dialog, &SignOutDialog::discardRequested, &m_accounts, &AccountController::discardAndSignOut);
     connect(dialog, &SignOutDialog::removeDataRequested, &m_accounts, &AccountController::removeData);
-    // Queued, because the dialog can respond by signing out, which destroys the session and its callers.
-    connect(
-        &m_session, &AccountSession::viewStateChanged, dialog,
-        [controller = QPointer(this)](const ViewState &changed) {
-            if (controller)
-                controller->updateDialog(changed);
-        },
-        Qt::QueuedConnection);
     dialog->open();
     updateDialog(state);
     if (state.queue.unfinished() > 0)

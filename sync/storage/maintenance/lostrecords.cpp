@@ -72,7 +72,8 @@ Result<QList<LostRecords>> findLostRecords(const DatabaseHandle &database, const
         const auto inventory = RecordInventory::ofCopy(*connection, snapshot.path);
         if (!inventory) {
             qCInfo(lcStore) << "cannot read" << snapshot.path << inventory.error().detail;
-            isComplete = false; // The error may be temporary.
+            if (inventory.error().kind != ErrorKind::StoreCorrupt)
+                isComplete = false; // The error may be temporary.
             continue;
         }
         if (const auto ids = later.lostUnsyncedRecords(*inventory, account.serverAccountId); !ids.isEmpty())

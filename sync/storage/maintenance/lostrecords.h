@@ -11,8 +11,8 @@
 namespace daybook {
 
 // A recovered database may lack records and edits that a snapshot or an automatic backup contains. The offer
-// to restore them is stored in the database, and applies to each account until its user accepts or declines
-// it.
+// to restore them is stored in the database, and applies to each account until the account lacks no
+// record or the offer is closed.
 
 /// The lost records whose last state is in one snapshot.
 struct LostRecords

@@ -112,8 +112,10 @@ QSet<RecordId> RecordInventory::lostUnsyncedRecords(const RecordInventory &older
         const RecordId &id = it.key();
         if (it->isSynced || coversRecord(contents, account, id))
             continue;
+        // The server merges with a synced state, but nothing would protect a later unsynced state.
+        const bool hasUnsyncedState = current.contains(id) && !current.value(id).isSynced;
         const bool hasMergeBase =
-            it->hasServerState ||
+            (it->hasServerState && !hasUnsyncedState) ||
             (current.contains(id) && contents.revisions.contains(id, current.value(id).fieldsHash));
         if (hasMergeBase ||
             !anyHolder(account, [&id](const Contents &holder) { return holder.records.contains(id); }))

@@ -10,10 +10,13 @@
 #include "tests/support/abortedattempts.h"
 #include "tests/support/fulldisk.h"
 #include "tests/support/serverprocess.h"
+#include "tests/support/testentries.h"
 #include "tests/support/testing.h"
 #include "ui/diagnostics/databaseerrordialog.h"
 #include "ui/importexport/importdialog.h"
 #include "ui/presentation/errortext.h"
+
+#include <DaybookSync/SnapshotFolder>
 
 #include <QLineEdit>
 #include <QPushButton>
@@ -35,6 +38,8 @@ private Q_SLOTS:
     void r24_showsEntriesIfDiskIsFullAtStartup();
     void r26_recoversCorruptDatabaseAtStartup();
     void r26_offersRecoveryOnReadError();
+    void recoveryRestoresSnapshotInOneStep_data();
+    void recoveryRestoresSnapshotInOneStep();
     void explainsUnusableDatabase_data();
     void explainsUnusableDatabase();
     void explainsDatabaseOfEarlierMajorVersion();
@@ -156,6 +161,8 @@ void TestRobustnessApplication::r24_diskFullLosesNoData()
     add(QStringLiteral("on its way"));
     QTRY_COMPARE_WITH_TIMEOUT(store().queueSummary().value().sending, 1, syncTimeoutMs);
     const Entry entry = store().entry(store().entryIds().value().first()).value();
+    driver().showTracker();
+    WAIT_VERIFY(!m_application->session()->model().isLoading());
     auto *value = window().findChild<QLineEdit *>(QStringLiteral("quickEntryValue"));
     value->setText(QStringLiteral("72.4"));
     {
@@ -240,6 +247,33 @@ void TestRobustnessApplication::r26_offersRecoveryOnReadError()
     QVERIFY(runRecovery(paths()));
     start();
     QCOMPARE(notes(), QStringList{QStringLiteral("one")});
+}
+
+void TestRobustnessApplication::recoveryRestoresSnapshotInOneStep_data()
+{
+    QTest::addColumn<bool>("isMissing");
+    QTest::newRow("missing") << true;
+    QTest::newRow("truncated") << false;
+}
+
+void TestRobustnessApplication::recoveryRestoresSnapshotInOneStep()
+{
+    QFETCH(const bool, isMissing);
+    m_application->finishBackups();
+    QVERIFY(store().addEntries(QList<CheckedEntry>(87, testtrackers::checked(fieldsWith(1)))));
+    m_application->finishBackups();
+    m_application.reset();
+    const QString path = paths().databasePath();
+    const QString expected = restoredEntriesText(87, listSnapshots(path).value(0).createdAt);
+    QVERIFY(isMissing ? QFile::remove(path) : QFile::resize(path, 0));
+
+    const auto startResult = Application(paths()).start();
+    QVERIFY(!startResult);
+    const MessageBoxResponder messageBoxes({QMessageBox::AcceptRole, QMessageBox::AcceptRole});
+    QVERIFY(handleDatabaseError(startResult.error(), paths()));
+    QCOMPARE(messageBoxes.texts().last().section(u'\n', 0, 0), expected);
+    start();
+    QCOMPARE(notes().size(), 87);
 }
 
 void TestRobustnessApplication::explainsUnusableDatabase_data()

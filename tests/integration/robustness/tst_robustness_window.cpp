@@ -1,6 +1,7 @@
 #include "tests/app/applicationfixture.h"
 #include "tests/support/testing.h"
 #include "ui/entries/entrytableview.h"
+#include "ui/pages/periodselector.h"
 
 #include <QClipboard>
 #include <QDialog>
@@ -91,6 +92,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
     QFETCH(QString, inputMethod);
     QLocale::setDefault(locale);
     open();
+    m_fixture->driver().showTracker();
     QLineEdit &value = field("Value");
     if (inputMethod == QLatin1String("pasted")) {
         QGuiApplication::clipboard()->setText(QStringLiteral("93.5"));
@@ -106,6 +108,8 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
         QCOMPARE(value.text(), QStringLiteral("93,5"));
     }
     QTest::keyClick(&value, Qt::Key_Return);
+    m_fixture->driver().showAllEntries();
+    WAIT_VERIFY(!m_model->isLoading());
 
     for (const char *note : {"", "after a run"}) { // Save unchanged, then with an edited note.
         const Entry storedEntry = allEntries(*m_fixture->store).value(0);
@@ -135,6 +139,9 @@ void TestRobustnessWindow::r23_syncPreservesFocusAndSelection()
     for (int i = 0; i < 50; ++i)
         m_fixture->add(i);
     open();
+    m_fixture->driver().showTracker();
+    m_window->findChild<PeriodSelector *>()->setPeriod({});
+    WAIT_VERIFY(!m_model->isLoading());
     const QList<RecordId> before = order();
     QCOMPARE(before.size(), 50);
     // Sorting by a column of equal values must not change the order.

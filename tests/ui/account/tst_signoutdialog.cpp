@@ -9,8 +9,8 @@
 #include <QAbstractButton>
 #include <QFileDialog>
 #include <QLabel>
-#include <QLineEdit>
 #include <QProgressBar>
+#include <QRadioButton>
 #include <QSignalSpy>
 
 namespace daybook::tst_signoutdialog {
@@ -36,7 +36,6 @@ private Q_SLOTS:
         m_state = state;
         m_dialog = std::make_unique<SignOutDialog>(state);
         m_signOuts = std::make_unique<QSignalSpy>(m_dialog.get(), &SignOutDialog::signOutRequested);
-        m_syncs = std::make_unique<QSignalSpy>(m_dialog.get(), &SignOutDialog::syncRequested);
         m_discards = std::make_unique<QSignalSpy>(m_dialog.get(), &SignOutDialog::discardRequested);
         m_dialog->show();
     }
@@ -76,12 +75,8 @@ private Q_SLOTS:
         QTest::addColumn<QString>("variants");
         QTest::newRow("keep: all, none or some can be sent") << "keepRadioButton"
                                                              << "AABBCC";
-        QTest::newRow("sync: whether all can be sent") << "syncRadioButton"
-                                                       << "AABBBB";
         QTest::newRow("export: whether any are unacknowledged") << "exportRadioButton"
                                                                 << "ABAAAB";
-        QTest::newRow("discard: whether any are unacknowledged") << "discardRadioButton"
-                                                                 << "ABAAAB";
     }
 
     void hintsDependOnQueueState()
@@ -99,7 +94,6 @@ private Q_SLOTS:
         QStringList hints;
         QString variants;
         for (const Queue &queue : queues) {
-            init(); // A queue without pending operations ends the dialog's initial sync.
             m_state.queue = {};
             m_state.queue.pending = queue.pending;
             m_state.queue.permanentFailed = queue.rejected;
@@ -114,7 +108,7 @@ private Q_SLOTS:
             VERIFY_CONTAINS(button("keepRadioButton")->text(), "ana");
             VERIFY_CONTAINS(button("keepRadioButton")->accessibleDescription(), "ana");
             if (queue.unacknowledged > 0)
-                VERIFY_CONTAINS(button("discardRadioButton")->accessibleDescription(), "ana");
+                VERIFY_CONTAINS(button("exportRadioButton")->accessibleDescription(), "ana");
             QCOMPARE(visibleText(*m_dialog, "syncStatusLabel").isEmpty(), queue.pending == 0);
             QCOMPARE(progress()->isVisible(), queue.pending > 0);
         }
@@ -125,16 +119,16 @@ private Q_SLOTS:
     {
         submit();
         QCOMPARE(m_signOuts->size(), 1);
-        QCOMPARE(m_discards->size() + m_syncs->size(), 0);
+        QCOMPARE(m_discards->size(), 0);
     }
 
     void offersRemovalWhenQueueEmpties()
     {
         QSignalSpy removals(m_dialog.get(), &SignOutDialog::removeDataRequested);
-        choose("discardRadioButton");
+        choose("exportRadioButton");
         m_state.queue = {};
         m_dialog->setViewState(m_state);
-        QVERIFY(!button("discardRadioButton")->isVisible());
+        QVERIFY(!button("exportRadioButton")->isVisible());
         QVERIFY(button("keepRadioButton")->isChecked());
         QVERIFY(!visibleText(*m_dialog, "privacyLabel").isEmpty());
         choose("removeRadioButton");
@@ -143,33 +137,19 @@ private Q_SLOTS:
         QCOMPARE(m_signOuts->size() + m_discards->size(), 0);
     }
 
-    void syncsFirstWithProgress()
+    void offersAtMostThreeChoices() { QCOMPARE(m_dialog->findChildren<QRadioButton *>().size(), 3); }
+
+    void showsSyncProgressAndLeavesDecisionToUser()
     {
-        choose("syncRadioButton");
-        submit();
-        QCOMPARE(m_syncs->size(), 1);
         QVERIFY(progress()->isVisible());
         m_state.queue.pending = 1;
         m_dialog->setViewState(m_state);
         QCOMPARE(progress()->value(), 2);
         QCOMPARE(progress()->maximum(), 4);
-        m_dialog->reject(); // Cancels the wait, but not the dialog.
-        QVERIFY(m_dialog->isVisible());
-        QVERIFY(button("signOutButton")->isEnabled());
-        submit();
-        m_state.queue.pending = m_state.queue.retryWaiting = 0;
-        m_dialog->setViewState(m_state);
-        QVERIFY(!m_dialog->findChild<InlineMessage *>()->text().isEmpty());
-        QVERIFY(!button("syncRadioButton")->isEnabled());
-        QVERIFY(button("keepRadioButton")->isEnabled());
-        m_state.queue.pending = 1;
-        m_dialog->setViewState(m_state);
-        choose("syncRadioButton");
-        submit();
         m_state.queue = {};
         m_dialog->setViewState(m_state);
-        m_dialog->setViewState(m_state);
-        QCOMPARE(m_signOuts->size(), 1);
+        QVERIFY(!progress()->isVisible() && button("signOutButton")->isEnabled());
+        QCOMPARE(m_signOuts->size(), 0);
     }
 
     void signsOutWithoutConnection()
@@ -181,24 +161,8 @@ private Q_SLOTS:
         QVERIFY(button("signOutButton")->isEnabled());
         m_state.service.connection = ServiceStatus::Connection::WorkingOffline;
         m_dialog->setViewState(m_state);
-        QVERIFY(!button("syncRadioButton")->isEnabled());
         submit();
         QCOMPARE(m_signOuts->size(), 1);
-    }
-
-    void discardRequiresUsername()
-    {
-        auto *confirmation = m_dialog->findChild<QLineEdit *>();
-        QVERIFY(!confirmation->isVisible());
-        choose("discardRadioButton");
-        QVERIFY(confirmation->isVisible());
-        QVERIFY(!button("signOutButton")->isEnabled());
-        QTest::keyClicks(confirmation, QStringLiteral("an"));
-        QVERIFY(!button("signOutButton")->isEnabled());
-        QTest::keyClicks(confirmation, QStringLiteral("a"));
-        submit();
-        QCOMPARE(m_discards->size(), 1);
-        QCOMPARE(m_discards->first().first().toString(), QString());
     }
 
     void exportsToChosenFile()
@@ -220,7 +184,6 @@ private Q_SLOTS:
 
     void fitsSmallScreen()
     {
-        choose("discardRadioButton");
         QVERIFY2(m_dialog->height() <= 440, qPrintable(QString::number(m_dialog->height())));
         QVERIFY2(m_dialog->width() <= 620, qPrintable(QString::number(m_dialog->width())));
     }
@@ -241,7 +204,6 @@ private:
     ViewState m_state;
     std::unique_ptr<SignOutDialog> m_dialog;
     std::unique_ptr<QSignalSpy> m_signOuts;
-    std::unique_ptr<QSignalSpy> m_syncs;
     std::unique_ptr<QSignalSpy> m_discards;
 };
 

@@ -1,3 +1,4 @@
+#include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/testentries.h"
 #include "tests/support/testing.h"
@@ -28,7 +29,8 @@ private Q_SLOTS:
         Entry entry;
         entry.fields = m_initial;
         m_saved = {};
-        m_editor = std::make_unique<EntryEditDialog>(entry, TrackerList(), nullptr, m_clock);
+        m_editor = std::make_unique<EntryEditDialog>(
+            entry, testtrackers::listOf({testtrackers::simple("Weight")}), nullptr, m_clock);
         connect(m_editor.get(), &EntryEditDialog::saveRequested, this,
                 [this](const CheckedEntry &edited) { m_saved = edited.fields(); });
         QVERIFY(!m_editor->hasUnsavedChanges());
@@ -46,9 +48,19 @@ private Q_SLOTS:
         Q_EMIT chooser->completer()->activated(u"Weight"_s);
         QCOMPARE(chooser->text(), u"Weight"_s);
         save();
-        QCOMPARE(m_saved.trackerId, m_editor->inputs().trackerToSave()->id);
-        QCOMPARE(m_editor->inputs().trackerToSave()->name, u"Weight"_s);
+        QCOMPARE(m_saved.trackerId, testtrackers::idOf("Weight"));
         QVERIFY(m_editor->hasUnsavedChanges());
+    }
+
+    void unknownNameCreatesNoTracker()
+    {
+        auto *chooser = m_editor->findChild<SuggestionEdit *>(u"editorTracker"_s);
+        chooser->setText(u"120/80 64"_s);
+        save();
+        QVERIFY(m_saved.trackerId.isNull());
+        QVERIFY(!m_editor->findChild<InlineMessage *>()->text().isEmpty());
+        QVERIFY(m_editor->focusWidget() == chooser);
+        QCOMPARE(chooser->text(), u"120/80 64"_s);
     }
 
     void detectsChangeWithoutTyping_data()

@@ -13,7 +13,9 @@
 #include "ui/editor/timestampedit.h"
 #include "ui/editor/valueedit.h"
 
+#include <QAbstractItemView>
 #include <QComboBox>
+#include <QCompleter>
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
@@ -287,6 +289,30 @@ private Q_SLOTS:
         childNamed<QLineEdit>(*m_editor, "editorTracker")->setText(u"reversed"_s);
         save();
         QCOMPARE(savedFields(), entryOf(reversed, m_entry.fields.recordedAt, {"64", "80", "120"}));
+    }
+
+    void completesTrackerOnlyWhenSelected()
+    {
+        open({simple("Weight (kg)"), simple("Glucose")});
+        auto *chooser = childNamed<QLineEdit>(*m_editor, "editorTracker");
+        QWidget *popup = chooser->completer()->popup();
+        const auto typePrefix = [chooser, popup] {
+            chooser->setFocus();
+            chooser->clear();
+            QTest::keyClicks(chooser, u"gluc"_s);
+            WAIT_VERIFY(popup->isVisible());
+        };
+        typePrefix();
+        QTest::keyClick(popup, Qt::Key_Return); // No completion is selected, so the name is unknown.
+        WAIT_VERIFY(error()->isVisible());
+        QCOMPARE(chooser->text(), u"gluc"_s);
+
+        typePrefix();
+        QTest::keyClick(popup, Qt::Key_Down);
+        QTest::keyClick(popup, Qt::Key_Return); // Accepts the completion.
+        QCOMPARE(chooser->text(), u"Glucose"_s);
+        save();
+        QCOMPARE(savedFields().trackerId, idOf("Glucose"));
     }
 
     void removesMeterReplacement()

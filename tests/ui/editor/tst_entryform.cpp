@@ -61,7 +61,8 @@ private Q_SLOTS:
         m_form = std::make_unique<EntryForm>(m_clock);
         m_lookup = {};
         m_form->setLookup(&m_lookup);
-        m_form->setTrackers(listOf({simple("Weight (kg)"), simple("Glucose"), bloodPressure()}));
+        m_form->setTrackers(listOf({simple("Glucose"), bloodPressure()}));
+        m_form->setTracker(simple("Glucose"));
         connect(m_form.get(), &EntryForm::saveRequested, this,
                 [this](const CheckedEntry &entry) { m_saved += entry.fields(); });
         m_form->show();
@@ -77,15 +78,13 @@ private Q_SLOTS:
 
     void supportsKeyboard()
     {
-        press(Qt::Key_Backtab);
-        type("Mood \t72.5\t calm \t  after breakfast \t"); // Only the note keeps surrounding spaces.
+        type("72.5\t calm \t  after breakfast \t"); // Only the note keeps surrounding spaces.
         QVERIFY(timePresets()->hasFocus());
         press(Qt::Key_Return);
         QCOMPARE(m_saved.size(), 1);
         const EntryFields fields = saved();
         QCOMPARE(storedValue(fields).thousandths(), 72'500);
-        QCOMPARE(fields.trackerId, m_form->trackerToSave()->id);
-        QCOMPARE(m_form->trackerToSave()->name, u"Mood"_s);
+        QCOMPARE(fields.trackerId, idOf("Glucose"));
         QCOMPARE(fields.label, u"calm"_s);
         QCOMPARE(fields.note, QStringLiteral("  after breakfast "));
         QVERIFY(fields.recordedAt == withLocalOffset(m_clock.now()));
@@ -94,9 +93,8 @@ private Q_SLOTS:
     void enterSavesFromEveryField()
     {
         value()->setText(QStringLiteral("1"));
-        const QList<QWidget *> fields{
-            value(), chooser(), lineEdit("Label"), timePresets(), m_form->findChild<DateTimeEdit *>(),
-            note()};
+        const QList<QWidget *> fields{value(), lineEdit("Label"), timePresets(),
+                                      m_form->findChild<DateTimeEdit *>(), note()};
         for (QWidget *field : fields)
             QTest::keyClick(field, Qt::Key_Enter);
         QCOMPARE(m_saved.size(), fields.size());
@@ -105,57 +103,49 @@ private Q_SLOTS:
     void keepsInputUntilCleared()
     {
         value()->setText(QStringLiteral("5"));
-        chooser()->setText(QStringLiteral("Glucose"));
         note()->setText(QStringLiteral("fasting"));
         note()->setFocus();
         press(Qt::Key_Return);
         m_form->showError(QStringLiteral("The disk is full."));
         QVERIFY(error()->isVisible());
         QCOMPARE(error()->text(), QStringLiteral("The disk is full."));
-        QCOMPARE(value()->text() + chooser()->text() + note()->text(), QStringLiteral("5Glucosefasting"));
+        QCOMPARE(value()->text() + note()->text(), QStringLiteral("5fasting"));
         QVERIFY(note()->hasFocus());
 
         m_form->clear();
         QVERIFY(!error()->isVisible());
-        QCOMPARE(value()->text() + chooser()->text() + note()->text(), u"Glucose"_s);
+        QCOMPARE(value()->text() + note()->text(), QString());
         QVERIFY(value()->hasFocus());
     }
 
     void reportsInvalidInput_data()
     {
         QTest::addColumn<QString>("typedValue");
-        QTest::addColumn<QString>("typedTracker");
         QTest::addColumn<QString>("typedNote");
         QTest::addColumn<QString>("focusedField");
         QTest::addColumn<QStringList>("parts");
         const QString one = QStringLiteral("1");
-        QTest::newRow("empty") << QString() << QString() << QString() << QStringLiteral("quickEntryValue")
+        QTest::newRow("empty") << QString() << QString() << QStringLiteral("quickEntryValue")
                                << QStringList{};
         QTest::newRow("not a number")
-            << QStringLiteral("abc") << QString() << QString() << QStringLiteral("quickEntryValue")
+            << QStringLiteral("abc") << QString() << QStringLiteral("quickEntryValue")
             << QStringList{QStringLiteral("abc")};
         QTest::newRow("four decimals")
-            << QStringLiteral("1.2345") << QString() << QString() << QStringLiteral("quickEntryValue")
+            << QStringLiteral("1.2345") << QString() << QStringLiteral("quickEntryValue")
             << QStringList{QStringLiteral("1.2345"), QStringLiteral("3")};
-        QTest::newRow("too large") << QStringLiteral("1000000000000") << QString() << QString()
+        QTest::newRow("too large") << QStringLiteral("1000000000000") << QString()
                                    << QStringLiteral("quickEntryValue")
                                    << QStringList{QStringLiteral("999,999,999,999.999")};
-        QTest::newRow("long tracker name")
-            << one << QString(65, u'c') << QString() << QStringLiteral("quickEntryTracker")
-            << QStringList{QStringLiteral("65"), QStringLiteral("64")};
-        QTest::newRow("long note") << one << QString() << QString(2001, u'n')
-                                   << QStringLiteral("quickEntryNote")
+        QTest::newRow("long note") << one << QString(2001, u'n') << QStringLiteral("quickEntryNote")
                                    << QStringList{QStringLiteral("2001"), QStringLiteral("2000")};
     }
 
     void reportsInvalidInput()
     {
         QFETCH(QString, typedValue);
-        QFETCH(QString, typedTracker);
         QFETCH(QString, typedNote);
         QFETCH(QStringList, parts);
         value()->setText(typedValue);
-        chooser()->setText(typedTracker);
         note()->setText(typedNote);
         press(Qt::Key_Return);
         QCOMPARE(m_saved.size(), 0);
@@ -169,14 +159,13 @@ private Q_SLOTS:
         if (typedValue.isEmpty()) // No limit was exceeded.
             QCOMPARE(numbersIn(error()->text()), QString());
         QCOMPARE(value()->text(), typedValue);
-        QCOMPARE(chooser()->text(), typedTracker);
         QCOMPARE(note()->text(), typedNote);
     }
 
     void limitsAreInCodePoints()
     {
         value()->setText(QStringLiteral("1"));
-        chooser()->setText(QStringLiteral("😀").repeated(64)); // 128 UTF-16 units
+        lineEdit("Label")->setText(QStringLiteral("😀").repeated(64)); // 128 UTF-16 units
         press(Qt::Key_Return);
         QCOMPARE(m_saved.size(), 1);
     }
@@ -192,28 +181,6 @@ private Q_SLOTS:
         press(Qt::Key_Return);
         QCOMPARE(m_saved.size(), 1);
         QCOMPARE(saved().note, QStringLiteral("ab😀"));
-    }
-
-    void completesTrackerOnlyWhenSelected()
-    {
-        value()->setText(QStringLiteral("1"));
-        chooser()->setFocus();
-        QTest::keyClicks(chooser(), QStringLiteral("weig"));
-        QWidget *popup = chooser()->completer()->popup();
-        WAIT_VERIFY(popup->isVisible());
-        QTest::keyClick(popup, Qt::Key_Return); // No completion is selected.
-        WAIT_COMPARE(m_saved.size(), 1);
-        QCOMPARE(m_form->trackerToSave()->name, u"weig"_s);
-
-        chooser()->clear();
-        QTest::keyClicks(chooser(), QStringLiteral("weig"));
-        WAIT_VERIFY(popup->isVisible());
-        QTest::keyClick(popup, Qt::Key_Down);
-        QTest::keyClick(popup, Qt::Key_Return); // Accepts the completion.
-        QCOMPARE(chooser()->text(), QStringLiteral("Weight (kg)"));
-        QCOMPARE(m_saved.size(), 1);
-        QTest::keyClick(chooser(), Qt::Key_Return);
-        QCOMPARE(saved().trackerId, idOf("Weight (kg)"));
     }
 
     void timeFollowsClockUntilEdited()
@@ -267,7 +234,7 @@ private Q_SLOTS:
         QFETCH(QByteArray, text);
         QFETCH(bool, isPasted);
         QFETCH(bool, hasDiastolic);
-        chooser()->setText(u"blood pressure"_s);
+        m_form->setTracker(bloodPressure());
         if (isPasted)
             value()->insert(QString::fromLatin1(text));
         else
@@ -364,17 +331,6 @@ private Q_SLOTS:
         QVERIFY(!saved().occurrence);
     }
 
-    void usesDefaultTrackerWithoutCreatingIt()
-    {
-        value()->setText(u"120"_s);
-        for (const QString &name : {QString(), u"general"_s}) {
-            chooser()->setText(name);
-            press(Qt::Key_Return);
-            QCOMPARE(saved().trackerId, defaultTracker().id);
-            QVERIFY(!m_form->trackerToSave());
-        }
-    }
-
     void entersMeterReplacement()
     {
         m_lookup.values = {"5400"};
@@ -469,7 +425,7 @@ private Q_SLOTS:
     {
         type("1\t\t\t2/30/2026\t");
         m_form->setTracker(bloodPressure());
-        m_form->setTracker({});
+        m_form->setTracker(simple("Glucose"));
         QTest::keyClick(note(), Qt::Key_Return);
         QCOMPARE(m_saved.size(), 0);
         VERIFY_CONTAINS(error()->text(), "2/30/2026");
@@ -599,7 +555,6 @@ private:
     }
     QComboBox *timePresets() const { return childNamed<QComboBox>(*m_form, "timePresetComboBox"); }
     QLineEdit *value() const { return lineEdit("Value"); }
-    QLineEdit *chooser() const { return lineEdit("Tracker"); }
     QLineEdit *note() const { return lineEdit("Note"); }
     InlineMessage *error() const { return m_form->findChild<InlineMessage *>(); }
     QStringList suggestions() const

@@ -41,18 +41,44 @@ private Q_SLOTS:
         window().state().setStatus(viewState);
         QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
         QCOMPARE(loadedRowCount(), 3);
-        QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
-        QCOMPARE(loadedRowCount(), 1);
+        QCOMPARE(m_fixture->model.ids(),
+                 (QList{entry(2).id, entry(1).id, entry(0).id})); // Problems come first.
         QVERIFY(window().findChild<FailureSummary *>()->isVisible());
-        childNamed<QWidget>(window(), "exportButton")->setFocus();
+        childNamed<QWidget>(window(), "sidebar")->setFocus();
         QTest::keyClick(QApplication::focusWidget(),
                         Qt::Key_Tab); // The failure summary follows in the tab order.
         QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("showCauseButton"));
-        QTest::keyClick(&window(), Qt::Key_4, Qt::ControlModifier);
-        QCOMPARE(loadedRowCount(), 1);
-        QVERIFY(!window().findChild<FailureSummary *>()->isVisible());
         QTest::keyClick(&window(), Qt::Key_1, Qt::ControlModifier);
         QCOMPARE(loadedRowCount(), 20);
+        QCOMPARE(m_fixture->model.order(), EntryOrder());
+        QVERIFY(!window().findChild<FailureSummary *>()->isVisible());
+    }
+
+    void resolveButtonOpensConflict_data()
+    {
+        QTest::addColumn<QString>("search");
+        QTest::newRow("listed") << QString();
+        QTest::newRow("hidden by the search") << QStringLiteral("zzz");
+    }
+
+    void resolveButtonOpensConflict()
+    {
+        QFETCH(const QString, search);
+        Entry conflicting = entry(2);
+        conflicting.server = ServerState{4, entry(4).fields, false};
+        m_fixture->putEntry(entrySource(), conflicting);
+        ViewState viewState = WindowFixture::signedInState();
+        viewState.entryCounts = {3, 1, 1};
+        window().state().setStatus(viewState);
+        window().pages().activatePage({Destination::Page::NotSynced});
+        searchEdit()->setText(search);
+        WAIT_COMPARE(m_fixture->model.filter().search, search);
+        const QSignalSpy requests(&m_fixture->entryActions, &EntryActions::conflictDialogRequested);
+        auto *button = childNamed<QPushButton>(window(), "resolveConflictsButton");
+        QVERIFY(button->isVisible());
+        button->click();
+        WAIT_COMPARE(requests.size(), 1);
+        QCOMPARE(requests.first().first().value<RecordConflict>().id, conflicting.id);
     }
 
     void syncedEntryLeavesNotSyncedFilter()
@@ -97,24 +123,26 @@ private Q_SLOTS:
 
     void revealsAddedEntry()
     {
+        createWindow({1000, 640}, 60); // The even entries belong to the tracker.
+        m_fixture->showTracker();
         bool isRevealed = false;
         const auto save = [this, &isRevealed](const Entry &saved) {
             m_fixture->putEntry(entrySource(), saved);
             isRevealed = window().pages().entryPage().finishAdding(saved.id);
         };
         const EntryTableView &table = m_fixture->table();
-        save(entry(-1));
+        save(entry(-2));
         QCOMPARE(table.selectedCount(), 0); // The new row is already visible.
-        save(entry(30));
+        save(entry(90));
         WAIT_COMPARE(table.selectedCount(), 1);
-        QCOMPARE(table.selectedEntries().first().id, entry(30).id);
+        QCOMPARE(table.selectedEntries().first().id, entry(90).id);
         QVERIFY(table.viewport()->rect().contains(table.visualRect(table.currentIndex()).center()));
         QVERIFY(m_fixture->valueEdit().hasFocus());
 
-        searchEdit()->setText(QStringLiteral("note 17"));
+        searchEdit()->setText(QStringLiteral("note 16"));
         WAIT_COMPARE(rowCount(), 1);
         QVERIFY(isRevealed);
-        save(entry(31));
+        save(entry(92));
         QVERIFY(!isRevealed); // The search hides the new entry.
         QCOMPARE(loadedRowCount(), 1);
     }
@@ -181,10 +209,9 @@ private Q_SLOTS:
     {
         createWindow({1200, 640});
         QTest::keyClick(&window(), Qt::Key_F4);
-        QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
+        QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
         m_fixture->waitUntilLoaded();
-        // The filter lists rejected entries, for which the panel shows the most text and buttons.
-        m_fixture->select(0);
+        m_fixture->select(1); // The panel shows the most text and buttons for a rejected entry.
         const auto *panel = window().findChild<SyncDetailsPanel *>();
         const auto *operations = panel->findChild<QStackedWidget *>();
         WAIT_VERIFY(operations->isVisible());
@@ -194,7 +221,7 @@ private Q_SLOTS:
             return widget->mapTo(&window(), widget->rect().bottomRight());
         };
         QCOMPARE(corner(operations).y(), corner(&m_fixture->table()).y());
-        QCOMPARE(corner(operations).x(), corner(childNamed<QWidget>(window(), "exportButton")).x());
+        QCOMPARE(corner(operations).x(), corner(&window().browser()).x());
     }
 
     void narrowDetailsPanelDoesNotClipLabels()
@@ -244,8 +271,6 @@ private Q_SLOTS:
         using enum Destination::Page;
         row("first start", AllEntries, "", false);
         row("all synced", NotSynced, "", true);
-        row("needs attention", Errors, "", true);
-        row("no conflicts", Conflicts, "", true);
         row("search", AllEntries, "zzz", true);
         row("search in unsynced entries", NotSynced, "zzz", true);
     }
@@ -292,11 +317,11 @@ private Q_SLOTS:
             return m_fixture->table().viewport()->findChild<QLabel *>()->text();
         };
         QStringList texts;
-        for (const auto page : {AllEntries, NotSynced, Errors, Conflicts})
+        for (const auto page : {AllEntries, NotSynced})
             texts << textFor(page);
         searchEdit()->setText(QStringLiteral("zzz"));
         WAIT_COMPARE(m_fixture->model.filter().search, QStringLiteral("zzz"));
-        texts << textFor(Conflicts);
+        texts << textFor(NotSynced);
         QVERIFY(!texts.contains(QString()));
         QCOMPARE(texts.removeDuplicates(), 0);
     }
@@ -440,16 +465,16 @@ private Q_SLOTS:
         viewState.failureGroups = {{QStringLiteral("FORBIDDEN"), 1},
                                    {QStringLiteral("VALIDATION_FAILED"), 1}};
         window().state().setStatus(viewState);
-        QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
-        QCOMPARE(loadedRowCount(), 2);
+        QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
+        QCOMPARE(loadedRowCount(), 4);
         auto *summary = window().findChild<FailureSummary *>();
         summary->selectCause(QStringLiteral("FORBIDDEN"));
         QCOMPARE(loadedRowCount(), 1);
         summary->selectCause({});
-        QCOMPARE(loadedRowCount(), 2);
-        summary->selectCause(QStringLiteral("FORBIDDEN"));
-        QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier); // The cause applies only to Errors.
         QCOMPARE(loadedRowCount(), 4);
+        summary->selectCause(QStringLiteral("FORBIDDEN"));
+        QTest::keyClick(&window(), Qt::Key_1, Qt::ControlModifier); // The cause applies only to Not Synced.
+        QCOMPARE(loadedRowCount(), 20);
     }
 
     void badgeHidesCountdownWhileWorkingOffline()

@@ -205,6 +205,16 @@ private Q_SLOTS:
         QCOMPARE(m_table->columnWidth(Columns::Value), grownWidth);
     }
 
+    void badgeWithoutAccountHasNoLabel()
+    {
+        Entry local = entry(1);
+        local.sync.state = SyncState::LocalOnly;
+        putEntry(local);
+        const QModelIndex badge = m_proxyModel->index(1, Columns::Badge);
+        QCOMPARE(badge.data().toString(), QString());
+        QVERIFY(!badge.data(Qt::AccessibleTextRole).toString().isEmpty());
+    }
+
     void badgeLabelsAreNotElided()
     {
         m_table->resize(760, 400);

@@ -83,13 +83,13 @@ private Q_SLOTS:
 
     void showsConflictsRow()
     {
-        QSignalSpy conflictsSpy(m_view, &FailureSummary::conflictsRequested);
+        QSignalSpy conflictsSpy(m_view, &FailureSummary::resolveRequested);
         m_view->setCauses({{invalid, 3}});
         const int height = m_view->height();
         m_view->setConflictCount(2);
         QVERIFY(m_view->height() > height);
         VERIFY_CONTAINS(childNamed<QLabel>(*m_view, "conflictsLabel")->text(), "2");
-        QTest::mouseClick(buttons("showConflictsButton")[0], Qt::LeftButton);
+        QTest::mouseClick(buttons("resolveConflictsButton")[0], Qt::LeftButton);
         QCOMPARE(conflictsSpy.size(), 1);
         m_view->setConflictCount(0);
         QCOMPARE(m_view->height(), height);

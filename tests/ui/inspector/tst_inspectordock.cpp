@@ -27,6 +27,7 @@ private Q_SLOTS:
     {
         QFETCH(QSize, size);
         WindowFixture f(std::make_unique<ListEntrySource>(), size);
+        f.showTracker();
         f.window.setInspectorVisible(true);
         QVERIFY(!f.window.inspector().isFloating());
         for (const bool isDockedAgain : {false, true}) {

@@ -34,7 +34,7 @@ private Q_SLOTS:
     void init() { createWindow(1000); }
     void cleanup() { m_fixture.reset(); }
 
-    void deletesOnlyWhenConfirmed()
+    void deletesSeveralEntriesOnlyWhenConfirmed()
     {
         QSignalSpy deleteSpy(&m_fixture->entryActions, &EntryActions::deleteRequested);
         m_fixture->select(1);
@@ -60,7 +60,9 @@ private Q_SLOTS:
                 });
         m_fixture->select(1);
         QTest::keyClick(&table(), Qt::Key_Delete);
-        m_fixture->clickMessageBoxButton(QDialogButtonBox::AcceptRole);
+        QVERIFY(!m_fixture->messageBox());
+        QTest::simulateEvent(&table(), true, Qt::Key_Delete, {}, {},
+                             true); // A held key deletes nothing more.
         QCOMPARE(table().selectedCount(), 1);
         QCOMPARE(table().selectedEntries().first().id, SyntheticEntrySource::idAt(2));
         QCOMPARE(m_fixture->detailsEntryId, std::optional(SyntheticEntrySource::idAt(2)));
@@ -68,13 +70,15 @@ private Q_SLOTS:
 
     void deleteKeyInLineEditKeepsEntry()
     {
+        const QSignalSpy deleteSpy(&m_fixture->entryActions, &EntryActions::deleteRequested);
+        m_fixture->showTracker();
         m_fixture->select(1);
         valueEdit().setFocus();
         valueEdit().setText(QStringLiteral("12"));
         valueEdit().setCursorPosition(0);
         QTest::keyClick(&valueEdit(), Qt::Key_Delete);
         QCOMPARE(valueEdit().text(), QStringLiteral("2"));
-        QVERIFY(!m_fixture->messageBox());
+        QVERIFY(deleteSpy.isEmpty());
     }
 
     void rejectsDeletionAboveLimit()
@@ -136,13 +140,13 @@ private Q_SLOTS:
         ViewState viewState = WindowFixture::signedInState();
         viewState.undo = {MutationKind::Add, MutationKind::Delete};
         window().state().setStatus(viewState);
+        m_fixture->showTracker();
         QTest::keyClicks(&valueEdit(), QStringLiteral("45"));
         QTest::keyClick(&valueEdit(), Qt::Key_Z, Qt::ControlModifier);
         QCOMPARE(valueEdit().text(), QString());
 
-        m_fixture->setTrackers({QStringLiteral("Weight")});
-        for (const auto page : {Destination::Page::AllEntries, Destination::Page::Overview}) {
-            window().pages().activatePage({page});
+        for (const Destination &page : {window().pages().currentPage(), Destination()}) {
+            window().pages().activatePage(page);
             WAIT_VERIFY(!visibleChildren<QLineEdit>(window()).isEmpty());
             for (QLineEdit *edit : visibleChildren<QLineEdit>(window())) {
                 edit->setFocus();
@@ -158,6 +162,7 @@ private Q_SLOTS:
 
     void backgroundChangesKeepInputAndSelection()
     {
+        m_fixture->showTracker();
         WAIT_COMPARE(m_fixture->model.rowCount(), 1000);
         m_fixture->select(500);
         table().scrollTo(table().currentIndex(), QAbstractItemView::PositionAtTop);
@@ -180,7 +185,7 @@ private Q_SLOTS:
             viewState.entryCounts.notSynced = 200 - i;
             viewState.service.lastErrorCode = i % 3 == 0 ? QStringLiteral("NO_REPLY") : QString();
             window().state().setStatus(viewState);
-            m_fixture->setTrackers({QStringLiteral("c%1").arg(i)});
+            m_fixture->setTrackers({SyntheticEntrySource::tracker().name, QStringLiteral("c%1").arg(i)});
         }
         QVERIFY(valueEdit().hasFocus());
         QCOMPARE(valueEdit().text(), typed);
@@ -220,10 +225,12 @@ private Q_SLOTS:
     void accountSwitchResetsWindow()
     {
         m_fixture->select(4);
+        QTest::keyClick(&table(), Qt::Key_Down, Qt::ShiftModifier);
         QTest::keyClick(&table(), Qt::Key_Delete);
         QVERIFY(m_fixture->messageBox());
         window().message().showSyncError({ErrorKind::DiskFull, {}});
-        window().pages().activatePage({Destination::Page::Errors});
+        window().pages().activatePage({Destination::Page::NotSynced});
+        m_fixture->select(4);
         auto *search = childNamed<QLineEdit>(window(), "searchEdit");
         search->setText(QStringLiteral("note"));
 
@@ -247,11 +254,14 @@ private Q_SLOTS:
     void accountSwitchClearsInputUnlessLocalOnly()
     {
         window().state().setStatus({}); // No account.
+        m_fixture->showTracker();
         valueEdit().setText(QStringLiteral("72"));
         window().setEntryModel(&m_fixture->model);
+        m_fixture->showTracker();
         QCOMPARE(valueEdit().text(), QStringLiteral("72"));
         window().state().setStatus(WindowFixture::signedInState());
         window().setEntryModel(nullptr);
+        m_fixture->showTracker();
         QCOMPARE(valueEdit().text(), QString());
     }
 
@@ -272,6 +282,7 @@ private Q_SLOTS:
         window().state().setStatus(viewState);
         QCOMPARE(offlineSpy.size(), 1); // The setter does not emit the signal.
         QVERIFY(m_fixture->action("workOfflineAction").isChecked());
+        m_fixture->showTracker();
         table().setFocus();
         QTest::keyClick(&window(), Qt::Key_N, Qt::ControlModifier);
         QVERIFY(valueEdit().hasFocus());
@@ -295,7 +306,7 @@ private Q_SLOTS:
         QVERIFY(!message()->isVisible());
     }
 
-    /// The details are cleared, for example, when Retry Now removes the entry from the Errors page.
+    /// The details are cleared, for example, when Retry Now removes the entry from Not Synced.
     void focusReturnsToTableWhenDetailsAreCleared()
     {
         m_fixture->action("syncDetailsAction").trigger();

@@ -24,7 +24,7 @@ private Q_SLOTS:
     {
         m_fixture = std::make_unique<WindowFixture>(std::make_unique<SyntheticEntrySource>(30));
         window().state().setStatus(m_fixture->crowdedState());
-        QTest::keyClick(&window(), Qt::Key_3, Qt::ControlModifier);
+        QTest::keyClick(&window(), Qt::Key_2, Qt::ControlModifier);
         m_fixture->select(0);
         window().message().showError({ErrorKind::StoreBusy, {}});
     }
@@ -48,9 +48,33 @@ private Q_SLOTS:
         QVERIFY(m_fixture->table().hasFocus());
     }
 
+    void menuBarHasFewItems_data()
+    {
+        QTest::addColumn<bool>("hasAccount");
+        QTest::addColumn<int>("count");
+        QTest::newRow("with an account") << true << 46;
+        QTest::newRow("without an account") << false << 36;
+    }
+
+    /// Counts the visible items, enabled or not. A submenu is one item, and a separator is none.
+    void menuBarHasFewItems()
+    {
+        QFETCH(const bool, hasAccount);
+        window().state().setStatus(hasAccount ? WindowFixture::signedInState() : ViewState());
+        int count = 0;
+        for (const QMenu *menu : window().menuBar()->findChildren<QMenu *>(Qt::FindDirectChildrenOnly)) {
+            for (const QAction *action : menu->actions())
+                count +=
+                    int{menu->menuAction()->isVisible() && action->isVisible() && !action->isSeparator()};
+        }
+        QTEST(count, "count");
+    }
+
+    /// The actions of the entry page have buttons in its header.
     void buttonActionsAndShortcutsAreInMenus()
     {
-        QSet<QAction *> inMenus;
+        const QList<QAction *> onPage = m_fixture->table().actions() + window().pages().entryPage().actions();
+        QSet<QAction *> inMenus(onPage.begin(), onPage.end());
         for (const QMenu *menu : window().menuBar()->findChildren<QMenu *>()) {
             const QList<QAction *> actions = menu->actions();
             inMenus += QSet<QAction *>(actions.begin(), actions.end());
@@ -108,7 +132,9 @@ private Q_SLOTS:
     {
         const QList<QAction *> actions = m_fixture->table().actions();
         for (const char *name :
-             {"editAction", "removeAction", "retryAction", "discardAction", "copyDetailsAction"})
+             {"editAction", "moveToTrackerAction", "changeLabelAction", "correctUnitAction", "removeAction",
+              "undoDeletionAction", "resolveConflictAction", "sendAsNewAction", "retryAction",
+              "discardAction", "copyDetailsAction"})
             QVERIFY(actions.contains(&m_fixture->action(name)));
         QCOMPARE(m_fixture->table().contextMenuPolicy(), Qt::ActionsContextMenu);
     }
@@ -152,7 +178,7 @@ private Q_SLOTS:
         QVERIFY(!sidebar->isVisible() && m_fixture->table().hasFocus());
         QTest::keyClick(&window(), Qt::Key_F9);
         QTest::keyClick(sidebar, Qt::Key_Up);
-        QCOMPARE(window().pages().currentPage().page, Destination::Page::NotSynced);
+        QCOMPARE(window().pages().currentPage().page, Destination::Page::AllEntries);
         QVERIFY(sidebar->isVisible());
         QTest::keyClick(sidebar, Qt::Key_Return);
         QVERIFY(!sidebar->isVisible());
@@ -163,10 +189,7 @@ private:
     {
         window().state().setStatus(WindowFixture::signedInState());
         m_fixture->message().clear();
-        m_fixture->setTrackers({QStringLiteral("Weight (kg)")});
-        window().pages().activatePage(
-            Destination::forTracker(SyntheticEntrySource::entry(0).fields.trackerId));
-        m_fixture->waitUntilLoaded();
+        m_fixture->showTracker();
         QCoreApplication::processEvents();
     }
 

@@ -62,6 +62,7 @@ private Q_SLOTS:
     void confirmsQuitWithUnsavedInput()
     {
         const QSignalSpy closedSpy(&window(), &MainWindow::closed);
+        m_fixture->showTracker();
         auto *noteEdit = window().findChild<QLineEdit *>(QStringLiteral("quickEntryNote"));
         QTest::keyClicks(noteEdit, QStringLiteral("a long one"));
         QVERIFY(!window().close());

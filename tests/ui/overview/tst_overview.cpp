@@ -93,7 +93,7 @@ class TestOverview : public QObject
 private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
 
-    void sidebarListsSyncPagesOnlyWhenNeeded()
+    void sidebarListsNotSyncedWithAccountAndMarksProblems()
     {
         AccountState accountState;
         Sidebar sidebar(m_clock, accountState);
@@ -109,12 +109,15 @@ private Q_SLOTS:
         QCOMPARE(pages(), {});
         accountState.setStatus(signedInState());
         QCOMPARE(pages(), {Page::NotSynced});
-        accountState.setStatus(signedInState({3, 1, 2}));
-        QCOMPARE(pages(), (QList{Page::NotSynced, Page::Errors, Page::Conflicts}));
 
-        accountState.setStatus(signedInState());
-        QCOMPARE(sidebar.selectionModel()->selectedIndexes().size(), 1); // The open page keeps its row.
-        QCOMPARE(pages(), {Page::NotSynced});
+        QStringList texts;
+        for (const RecordCounts &counts :
+             {RecordCounts{3, 0, 0}, RecordCounts{3, 1, 2}, RecordCounts{3, 0, 2}}) {
+            accountState.setStatus(signedInState(counts));
+            QCOMPARE(pages(), {Page::NotSynced});
+            texts += sidebar.currentIndex().data(Qt::AccessibleTextRole).toString();
+        }
+        QCOMPARE(texts.removeDuplicates(), 0);
     }
 
     void sidebarWorksWithKeyboard()

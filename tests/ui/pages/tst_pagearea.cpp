@@ -141,18 +141,45 @@ private Q_SLOTS:
         QCOMPARE(window().pages().currentPage().page, Page::NotSynced);
     }
 
-    void problemBannerLeadsToErrorsThenConflicts()
+    void storedPageFallsBack_data()
+    {
+        QTest::addColumn<Page>("page");
+        QTest::newRow("errors") << Page::NotSynced;
+        QTest::newRow("conflicts") << Page::NotSynced;
+        QTest::newRow("unknown") << Page::Overview;
+    }
+
+    void storedPageFallsBack()
+    {
+        window().pages().activatePage({});
+        window().restoreUiState(
+            {{QStringLiteral("last-page-7"), QString::fromLatin1(QTest::currentDataTag())}});
+        switchAccount(7);
+        QTEST(window().pages().currentPage().page, "page");
+    }
+
+    void newEntryLeavesPagesWithoutForm()
+    {
+        for (const Page page : {Page::AllEntries, Page::NotSynced}) {
+            window().pages().activatePage({page});
+            QVERIFY(!m_fixture->valueEdit().isVisible() && m_fixture->table().hasFocus());
+            m_fixture->action("newEntryAction").trigger();
+            QCOMPARE(window().pages().currentPage(), Destination());
+        }
+    }
+
+    void problemBannerLeadsToNotSynced()
     {
         auto *button = childNamed<QAbstractButton>(window(), "problemButton");
         QVERIFY(!button->isVisible());
         ViewState viewState = WindowFixture::signedInState();
-        for (const auto page : {Page::Errors, Page::Conflicts}) {
+        for (const RecordCounts &counts : {RecordCounts{2, 1, 0}, RecordCounts{2, 0, 1}}) {
             window().pages().activatePage({Page::AllEntries});
-            viewState.entryCounts = {2, page == Page::Errors ? 1 : 0, 1};
+            viewState.entryCounts = counts;
             window().state().setStatus(viewState);
             QVERIFY(button->isVisible());
             button->click();
-            QCOMPARE(window().pages().currentPage().page, page);
+            QCOMPARE(window().pages().currentPage().page, Page::NotSynced);
             QVERIFY(!button->isVisible());
         }
     }
@@ -160,10 +187,9 @@ private Q_SLOTS:
     void trackerBadgeOpensItsUnsyncedChange_data()
     {
         QTest::addColumn<SyncState>("state");
-        QTest::addColumn<Page>("page");
-        QTest::newRow("pending") << SyncState::Pending << Page::NotSynced;
-        QTest::newRow("rejected") << SyncState::NeedsAttention << Page::Errors;
-        QTest::newRow("conflict") << SyncState::Conflict << Page::Conflicts;
+        QTest::newRow("pending") << SyncState::Pending;
+        QTest::newRow("rejected") << SyncState::NeedsAttention;
+        QTest::newRow("conflict") << SyncState::Conflict;
     }
 
     void trackerBadgeOpensItsUnsyncedChange()
@@ -190,7 +216,7 @@ private Q_SLOTS:
 
         const QSignalSpy conflictSpy(&m_fixture->entryActions, &EntryActions::conflictDialogRequested);
         badge->click();
-        QTEST(window().pages().currentPage().page, "page");
+        QCOMPARE(window().pages().currentPage().page, Page::NotSynced);
         const auto *list = childNamed<QListWidget>(window(), "unsyncedRecordList");
         QVERIFY(list->isVisible() && list->item(0)->text().contains(tracker.name));
         QVERIFY(!m_fixture->action("removeAction").isEnabled());

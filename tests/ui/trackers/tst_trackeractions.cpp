@@ -227,6 +227,8 @@ private Q_SLOTS:
         QVERIFY(visibleChildren<QCheckBox>(*f.dialog()).isEmpty());
         f.click("acceptButton");
         QTEST(outcome, "outcome");
+        if (outcome.startsWith(u"corrected")) // The progress dialog must not be a third dialog.
+            QVERIFY(!qobject_cast<UnitCorrectionDialog *>(f.dialog()));
     }
 
     void correctionAsksAboutTargetsAndSensors()

@@ -80,6 +80,19 @@ private Q_SLOTS:
         QVERIFY(unwrap(f.store->entry(edited)).fields == fieldsWith(20));
     }
 
+    void lostEditDoesNotReplaceLaterUnsyncedEdit()
+    {
+        StoreFixture &f = *m_fixture;
+        const RecordId id = f.addSynced(1);
+        unwrap(f.edit(id, fieldsWith(2)));
+        unwrap(createOnDay(0));
+        unwrap(f.edit(id, fieldsWith(3)));
+        unwrap(execute(*f.connection, u"DELETE FROM record_history"_s));
+        unwrap(offerLostRecords(*f.connection));
+        QCOMPARE(unwrap(restoreLostRecords(f.handle(), f.signIn(u"a-1"_s), {}, {})), 0);
+        QVERIFY(unwrap(f.store->entry(id)).fields == fieldsWith(3));
+    }
+
 #ifndef Q_OS_WIN // Windows has no file size limit for a process.
     void failureKeepsSnapshotsAndLeavesNoPartialFile()
     {
