@@ -32,9 +32,9 @@ add_library(daybook_application STATIC
   controllers/backupcontroller.cpp controllers/backupcontroller.h
   controllers/backupscheduler.cpp controllers/backupscheduler.h
   controllers/conversioncontroller.cpp controllers/conversioncontroller.h
-  controllers/correlationcontroller.cpp controllers/correlationcontroller.h
   controllers/daycontroller.cpp controllers/daycontroller.h
   controllers/entrycontroller.cpp controllers/entrycontroller.h
+  controllers/fieldcomparisoncontroller.cpp controllers/fieldcomparisoncontroller.h
   controllers/importexportcontroller.cpp controllers/importexportcontroller.h
   controllers/preferences.cpp controllers/preferences.h
   controllers/recurrencecontroller.cpp controllers/recurrencecontroller.h

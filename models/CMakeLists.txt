@@ -31,10 +31,11 @@ add_library(daybook_tracker STATIC
   query/entryorder.cpp query/entryorder.h
   query/exportscope.h
   statistics/calculatedreadings.cpp statistics/calculatedreadings.h
-  statistics/correlation.cpp statistics/correlation.h
+  statistics/cumulativespending.cpp statistics/cumulativespending.h
   statistics/dailyseries.cpp statistics/dailyseries.h
   statistics/dailytotals.cpp statistics/dailytotals.h
   statistics/downsampler.cpp statistics/downsampler.h
+  statistics/fieldcomparison.cpp statistics/fieldcomparison.h
   statistics/fieldscale.cpp statistics/fieldscale.h
   statistics/figuretext.cpp statistics/figuretext.h
   statistics/fillupreadings.cpp statistics/fillupreadings.h

@@ -23,7 +23,7 @@ add_library(daybook_ui STATIC
   chart/chartdata.cpp chart/chartdata.h
   chart/chartrenderer.cpp chart/chartrenderer.h
   chart/chartview.cpp chart/chartview.h
-  chart/correlationrenderer.cpp chart/correlationrenderer.h
+  chart/fieldcomparisonrenderer.cpp chart/fieldcomparisonrenderer.h
   chart/habitcalendar.cpp chart/habitcalendar.h
   chart/dosetable.cpp chart/dosetable.h
   chart/labelbreakdown.cpp chart/labelbreakdown.h
@@ -57,6 +57,7 @@ add_library(daybook_ui STATIC
   entries/entrytableview.cpp entries/entrytableview.h
   entries/failuresummary.cpp entries/failuresummary.h
   entries/recentlydeleteddialog.cpp entries/recentlydeleteddialog.h
+  entries/roweditor.cpp entries/roweditor.h
   entries/searchfield.cpp entries/searchfield.h
   entries/selectionsummary.cpp entries/selectionsummary.h
   entries/syncbadgeproxymodel.cpp entries/syncbadgeproxymodel.h
@@ -89,9 +90,9 @@ add_library(daybook_ui STATIC
   overview/tilelayout.cpp overview/tilelayout.h
   overview/trackercard.cpp overview/trackercard.h
   overview/welcomepage.cpp overview/welcomepage.h
-  pages/correlationdialog.cpp pages/correlationdialog.h
   pages/dueitemlist.cpp pages/dueitemlist.h
   pages/entrypage.cpp pages/entrypage.h
+  pages/fieldcomparisondialog.cpp pages/fieldcomparisondialog.h
   pages/omissionnotice.cpp pages/omissionnotice.h
   pages/pagearea.cpp pages/pagearea.h
   pages/periodselector.cpp pages/periodselector.h
@@ -141,6 +142,7 @@ add_library(daybook_ui STATIC
   widgets/dialogpointer.h
   widgets/dialogsize.cpp widgets/dialogsize.h
   widgets/painting.cpp widgets/painting.h
+  widgets/printabletext.cpp widgets/printabletext.h
   widgets/progressdialog.cpp widgets/progressdialog.h
   widgets/prompts.cpp widgets/prompts.h
   widgets/screenfitter.cpp widgets/screenfitter.h

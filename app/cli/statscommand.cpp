@@ -274,19 +274,28 @@ Result<ExitCode> runComparison(const CommandContext &context, const StatsArgumen
                                const ReadingQuery &query, const TrackerList &trackers, const DateRange &range)
 {
     const auto sideOf = [&trackers](const QString &name,
-                                    const QString &field) -> Result<CorrelationRequest::Side> {
+                                    const QString &field) -> Result<FieldComparisonRequest::Side> {
         TRY_ASSIGN(const Tracker tracker, findTracker(trackers, name));
         TRY_ASSIGN(const QString key, field.isEmpty() ? Result(field) : findFieldKey(tracker, field));
-        return CorrelationRequest::Side{tracker.id, key};
+        return FieldComparisonRequest::Side{tracker.id, key};
     };
     TRY_ASSIGN(const auto first, sideOf(arguments.tracker, arguments.field));
     TRY_ASSIGN(const auto second, sideOf(arguments.comparedTracker, arguments.comparedField));
-    TRY_ASSIGN(const Correlation correlation,
-               query.correlation({first, second, range, arguments.isNextDay}, context.clock.now()));
-    const auto coefficient = correlation.coefficient();
-    context.console.printResult(
-        {{"days"_L1, correlation.pairs().size()}, {"spearman"_L1, coefficient ? *coefficient : QJsonValue()}},
-        toSingleLine(correlation.sentence(QLocale::c())) + u'\n');
+    TRY_ASSIGN(const FieldComparison comparison,
+               query.comparison({first, second, range, arguments.isNextDay}, context.clock.now()));
+    QJsonArray pairs;
+    QList<QStringList> rows{
+        {u"day"_s, toSingleLine(comparison.first.title), toSingleLine(comparison.second.title)}};
+    for (const FieldComparison::Pair &pair : comparison.pairs()) {
+        const QString day = pair.day.toString(Qt::ISODate);
+        pairs.append(QJsonObject{
+            {"day"_L1, day}, {"first"_L1, statsNumber(pair.first)}, {"second"_L1, statsNumber(pair.second)}});
+        rows.append(QStringList{day, formatExact(comparison.first.field, pair.first, QLocale::c()),
+                                formatExact(comparison.second.field, pair.second, QLocale::c())});
+    }
+    const QString table = pairs.isEmpty() ? QString() : alignedTable(rows);
+    context.console.printResult({{"days"_L1, pairs.size()}, {"pairs"_L1, pairs}},
+                                table + toSingleLine(comparison.sentence()) + u'\n');
     return ExitCode::Success;
 }
 
@@ -299,10 +308,10 @@ Result<ExitCode> runStats(const CommandContext &context, const StatsArguments &a
     TRY_ASSIGN(const Tracker tracker, findTracker(trackers, arguments.tracker));
     TRY_ASSIGN(const auto reader, RecordReader::open(store->handle()));
     Period period{{arguments.filter.from, arguments.filter.to}};
-    if (arguments.lastDays && (period != Period() || *arguments.lastDays > Correlation::maxDays))
+    if (arguments.lastDays && (period != Period() || *arguments.lastDays > FieldComparison::maxDays))
         return Error{
             ErrorKind::InvalidArgument,
-            u"Use --last with at most %1 days, and without --from and --to."_s.arg(Correlation::maxDays)};
+            u"Use --last with at most %1 days, and without --from and --to."_s.arg(FieldComparison::maxDays)};
     if (arguments.lastDays)
         period = Period::lastDays(*arguments.lastDays, Calendar(settings).dayAt(context.clock.now()));
     if (!arguments.comparedTracker.isEmpty())
@@ -380,11 +389,10 @@ void addStatsCommand(Command parent)
                       parsePositive);
     const Option label =
         command.addOption("--label", "TEXT", "Only entries with this label", arguments.label);
-    const Option compare =
-        command
-            .addOption("--compare", "NAME", "Correlate the days with those of another tracker",
-                       arguments.comparedTracker, parseNonEmpty)
-            .excludes(label);
+    const Option compare = command
+                               .addOption("--compare", "NAME", "List the values by day with another tracker",
+                                          arguments.comparedTracker, parseNonEmpty)
+                               .excludes(label);
     command.addOption("--field", "NAME", "The field to compare (default: the first)", arguments.field)
         .needs(compare);
     command.addOption("--with-field", "NAME", "The field of the other tracker", arguments.comparedField)

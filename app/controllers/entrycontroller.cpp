@@ -10,10 +10,12 @@
 #include "ui/editor/entryeditdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/editor/entryinputs.h"
+#include "ui/editor/entryvalidation.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/failuresummary.h"
 #include "ui/entries/recentlydeleteddialog.h"
+#include "ui/entries/roweditor.h"
 #include "ui/mainwindow/resultmessage.h"
 #include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
@@ -140,7 +142,8 @@ EntryController::~EntryController()
 
 bool EntryController::hasUnsavedEdit() const
 {
-    return m_editor && m_editor->isVisible() && m_editor->hasUnsavedChanges();
+    return (m_editor && m_editor->isVisible() && m_editor->hasUnsavedChanges()) ||
+           m_browser.table().rowEditor().hasUnsavedText();
 }
 
 /// Returns true on success. Otherwise shows the error in \p view, which keeps the user's input.
@@ -183,6 +186,9 @@ void EntryController::connectForms()
                     m_message.clear();
             });
     connect(&m_browser, &EntryBrowser::keepRequested, this, &EntryController::confirmEntries);
+    const RowEditor *rowEditor = &m_browser.table().rowEditor();
+    connect(rowEditor, &RowEditor::saveRequested, this, &EntryController::saveRowEdit);
+    connect(rowEditor, &RowEditor::dialogRequested, this, &EntryController::moveRowEditToDialog);
     const FailureSummary *failures = &m_browser.failureSummary();
     connect(failures, &FailureSummary::retryCauseRequested, this, &EntryController::retryRejectedChanges);
     connect(failures, &FailureSummary::discardCauseRequested, this, &EntryController::discardRejectedChanges);
@@ -293,11 +299,45 @@ void EntryController::addFromOverview(const CheckedEntry &entry)
         tr("Added an entry to %1.").arg(m_state.trackers().forId(entry.fields().trackerId).title()));
 }
 
-void EntryController::openEditor(const Entry &entry)
+void EntryController::saveRowEdit(const EntryFields &draft)
+{
+    RowEditor &rowEditor = m_browser.table().rowEditor();
+    const Entry original = rowEditor.entry();
+    const Tracker tracker = rowEditor.trackers().forId(original.fields.trackerId);
+    const auto checked =
+        checkEntry(draft, tracker, adjacentEntries(tracker, draft.recordedAt, original.id), original.fields);
+    if (!checked) {
+        rowEditor.showError(entryErrorText(checked.error()));
+    } else if (checked->question()) {
+        if (moveRowEditToDialog())
+            m_editor->save(); // Shows the question.
+    } else if (reportIfFailed(store().editEntry(original, *checked), rowEditor)) {
+        rowEditor.close();
+        m_message.clear();
+        m_undoKeys.routeToWindow();
+    }
+}
+
+/// Opens the editor with the text of the row. Returns false if the editor is already open.
+bool EntryController::moveRowEditToDialog()
+{
+    if (m_editor)
+        return false;
+    RowEditor &rowEditor = m_browser.table().rowEditor();
+    // The text has the unit that the field had at the start of the edit.
+    openEditorWithTrackers(rowEditor.entry(), rowEditor.trackers());
+    m_editor->setValueText(rowEditor.fieldKey(), rowEditor.text());
+    rowEditor.close();
+    return true;
+}
+
+void EntryController::openEditor(const Entry &entry) { openEditorWithTrackers(entry, m_state.trackers()); }
+
+void EntryController::openEditorWithTrackers(const Entry &entry, const TrackerList &trackers)
 {
     if (m_editor)
         return;
-    auto *editor = new EntryEditDialog(entry, m_state.trackers(), this, *store().handle().clock, &m_window);
+    auto *editor = new EntryEditDialog(entry, trackers, this, *store().handle().clock, &m_window);
     m_editor.reset(editor);
     connect(editor, &EntryEditDialog::saveRequested, this, [this, editor, entry](const CheckedEntry &edited) {
         if (!reportIfFailed(store().editEntry(entry, edited, editor->inputs().trackerToSave()), *editor))

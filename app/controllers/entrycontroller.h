@@ -45,7 +45,7 @@ public:
                     QObject *parent = nullptr);
     ~EntryController() override;
 
-    /// Returns true if the editor is open and has unsaved input.
+    /// Returns true if the editor or a row of the table has unsaved input.
     bool hasUnsavedEdit() const;
     bool isBulkEditRunning() const { return m_bulkEdit.isBusy(); }
     /// Runs \p edit immediately, or in the background if \p entryCount exceeds
@@ -80,6 +80,9 @@ private:
     void addFromForm(const CheckedEntry &entry);
     void addFromOverview(const CheckedEntry &entry);
     void openEditor(const Entry &entry);
+    void openEditorWithTrackers(const Entry &entry, const TrackerList &trackers);
+    void saveRowEdit(const EntryFields &draft);
+    bool moveRowEditToDialog();
     void openEditorForMeterReplacement(const Entry &entry);
     void openConflictDialog(const RecordConflict &conflict);
     void resolveConflict(const ConflictResolution &resolution);

@@ -27,7 +27,7 @@ ReportController::ReportController(EntryStore &store, const MainWindowActions &a
 }
 
 void ReportController::openDialog(const std::optional<RecordId> &trackerId, const Period &period,
-                                  const std::optional<CorrelationRequest> &comparison)
+                                  const std::optional<FieldComparisonRequest> &comparison)
 {
     if (m_dialog)
         return;

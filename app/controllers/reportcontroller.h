@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/calendar/calendar.h"
-#include "models/statistics/correlation.h"
+#include "models/statistics/fieldcomparison.h"
 #include "sync/internal/widgets/jobqueue.h"
 #include "ui/widgets/dialogpointer.h"
 
@@ -33,7 +33,7 @@ public:
     /// Opens the dialog for \p period. It selects the tracker \p trackerId, or else all trackers that have
     /// entries and are not archived. With \p comparison, it selects the compared trackers instead.
     void openDialog(const std::optional<RecordId> &trackerId, const Period &period,
-                    const std::optional<CorrelationRequest> &comparison = {});
+                    const std::optional<FieldComparisonRequest> &comparison = {});
 
 Q_SIGNALS:
     /// Emitted after the user has been shown \p error, so that the application can offer recovery.

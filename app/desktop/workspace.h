@@ -5,11 +5,11 @@
 #include "app/controllers/accountsession.h"
 #include "app/controllers/backupcontroller.h"
 #include "app/controllers/conversioncontroller.h"
-#include "app/controllers/correlationcontroller.h"
 #include "app/controllers/daycontroller.h"
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 #include "app/controllers/diagnostics/inspectorcontroller.h"
 #include "app/controllers/entrycontroller.h"
+#include "app/controllers/fieldcomparisoncontroller.h"
 #include "app/controllers/importexportcontroller.h"
 #include "app/controllers/recurrencecontroller.h"
 #include "app/controllers/reportcontroller.h"
@@ -90,7 +90,7 @@ private:
     SettingsController m_settings;
     ImportExportController m_importExport;
     ReportController m_reports;
-    CorrelationController m_correlations;
+    FieldComparisonController m_fieldComparisons;
     BackupController m_backups;
     ConversionController m_conversion;
     ComparisonController m_comparison;

@@ -94,12 +94,12 @@ Result<std::shared_ptr<const ReportDocument>> loadReport(const DatabaseHandle &d
                          u"FILE_ERROR"_s};
         sections.append({statistics, entries});
     }
-    std::optional<Correlation> correlation;
-    if (auto comparison = request.comparison) {
-        comparison->range = request.range;
-        TRY_ASSIGN(correlation, query.correlation(*comparison, now));
+    std::optional<FieldComparison> comparison;
+    if (auto compared = request.comparison) {
+        compared->range = request.range;
+        TRY_ASSIGN(comparison, query.comparison(*compared, now));
     }
-    auto document = std::make_shared<const ReportDocument>(request, sections, progress, correlation);
+    auto document = std::make_shared<const ReportDocument>(request, sections, progress, comparison);
     TRY(progress.check());
     return document;
 }

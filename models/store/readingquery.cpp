@@ -207,23 +207,25 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
     return statistics;
 }
 
-Result<Correlation> ReadingQuery::correlation(const CorrelationRequest &request, Instant now) const
+Result<FieldComparison> ReadingQuery::comparison(const FieldComparisonRequest &request, Instant now) const
 {
     TRY_ASSIGN(const TrackerList trackers, readTrackerList(m_reader));
     // Tomorrow in UTC is today or later in every time zone.
     const QDate tomorrow = EntryTime(OffsetDateTime{now, {}}).date().addDays(1);
     const QDate last = request.range.to.isValid() ? request.range.to : tomorrow;
-    const DateRange range{std::max(request.range.from, last.addDays(1 - Correlation::maxDays)), last};
-    const auto valuesOf = [&](const CorrelationRequest::Side &side, int offset) -> Result<DayValues> {
-        const Period period{{range.from.addDays(offset), range.to.addDays(offset)}};
-        TRY_ASSIGN(const auto days,
+    const DateRange range{std::max(request.range.from, last.addDays(1 - FieldComparison::maxDays)), last};
+    const auto valuesOf = [&](const FieldComparisonRequest::Side &side, int offset) -> Result<DayValues> {
+        const DateRange days{range.from.addDays(offset), range.to.addDays(offset)};
+        constexpr int margin = DayValues::maxDaysWithoutEntry;
+        const Period period{{days.from.addDays(-margin), days.to.addDays(margin)}};
+        TRY_ASSIGN(const auto computed,
                    statistics({side.trackerId, period, PeriodUnit::Day, side.fieldKey}, now));
-        return DayValues::from(trackers.forId(side.trackerId), days);
+        return DayValues::from(trackers.forId(side.trackerId), computed, days);
     };
     TRY_ASSIGN(const DayValues first, valuesOf(request.first, 0));
     const int secondOffset = request.isNextDay ? 1 : 0;
     TRY_ASSIGN(const DayValues second, valuesOf(request.second, secondOffset));
-    return Correlation{first, second, request.isNextDay};
+    return FieldComparison{first, second, request.isNextDay};
 }
 
 Result<TrackerOverview> ReadingQuery::overview(Instant now) const

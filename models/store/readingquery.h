@@ -1,7 +1,7 @@
 #pragma once
 
 #include "models/calendar/dueitem.h"
-#include "models/statistics/correlation.h"
+#include "models/statistics/fieldcomparison.h"
 #include "models/statistics/statistics.h"
 #include "models/tracker/trackerlist.h"
 
@@ -42,7 +42,7 @@ public:
     /// Uses the stored tracker and account settings. See computeStatistics() for further errors.
     Result<TrackerStatistics> statistics(const StatisticsRequest &request, Instant now) const;
     Result<TrackerOverview> overview(Instant now) const;
-    Result<Correlation> correlation(const CorrelationRequest &request, Instant now) const;
+    Result<FieldComparison> comparison(const FieldComparisonRequest &request, Instant now) const;
 
     /// Applies findUnlikelyEntries() to the newest maxExaminedEntries of the tracker \p trackerId. If \p days
     /// starts before them, examines as many entries up to its end instead.

@@ -10,8 +10,10 @@
 #include "ui/editor/datetimeedit.h"
 #include "ui/report/reportdialog.h"
 #include "ui/report/reportpreview.h"
+#include "ui/widgets/printabletext.h"
 
 #include <QFileDialog>
+#include <QFontDatabase>
 #include <QListWidget>
 #include <QPaintEngine>
 #include <QPrinter>
@@ -121,15 +123,11 @@ private Q_SLOTS:
         QVERIFY(!pages.join(u' ').contains(u"170"));
 
         request.includesNotes = false;
-        request.comparison = CorrelationRequest{{request.trackerIds.first()}, {idOf("Pressure")}};
+        request.comparison = FieldComparisonRequest{{request.trackerIds.first()}, {idOf("Pressure")}};
         const QString text = pagesOf(request).join(u' ');
         VERIFY_CONTAINS(text, ReportDocument::tr("Comparison"),
-                        QCoreApplication::translate(
-                            "Correlation",
-                            "Both values are known for %Ln day(s). A comparison needs at least %1 days.",
-                            nullptr, 0)
-                            .arg(14)
-                            .section(u". "_s, 1));
+                        FieldComparison::tr("Both values are known for %Ln day(s). Other days are left out.",
+                                            nullptr, 3));
         QVERIFY(!text.contains(u"tablets"));
         QVERIFY(store().deleteTracker(store().trackers()->forId(request.trackerIds.first())));
     }
@@ -160,6 +158,38 @@ private Q_SLOTS:
         QCOMPARE(text.section(QCoreApplication::translate("ReportTables", "Entries"), 1)
                      .count(QRegularExpression(uR"(Reading\d+x)"_s)),
                  50);
+    }
+
+    void emojiIsNeverBlank_data()
+    {
+        QTest::addColumn<QString>("text");
+        QTest::newRow("emoji") << u"🥑"_s;
+        QTest::newRow("flag") << u"🇰🇷"_s;
+        QTest::newRow("in no font") << u"\U0010FFF0"_s;
+    }
+
+    void emojiIsNeverBlank()
+    {
+        QFETCH(QString, text);
+        QImage blank(60, 60, QImage::Format_RGB32);
+        blank.fill(Qt::white);
+        QImage image = blank.copy();
+        QPainter painter(&image);
+        painter.setFont(PageTextStyle().font());
+        drawPrintableText(painter, QPointF(10, 30), text);
+        painter.end();
+        QVERIFY(image != blank);
+    }
+
+    void pdfHasColorEmojiAsImage()
+    {
+        if (!QFontDatabase::hasFamily(u"Noto Color Emoji"_s))
+            QSKIP("This test needs the package fonts-noto-color-emoji.");
+        const auto hasImage = [this](const QString &name) {
+            return load({{idOf("Secret")}, m_march, name})->toPdf()->contains("/Subtype /Image");
+        };
+        QVERIFY(!hasImage(u"Kim Lee"_s));
+        QVERIFY(hasImage(u"Kim 🥑 Lee"_s));
     }
 
     void printsPageRangeAndCanBeCanceled()

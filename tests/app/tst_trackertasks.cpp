@@ -1,4 +1,5 @@
 #include "app/desktop/application.h"
+#include "models/statistics/fieldcomparison.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/app/keyboarddriver.h"
@@ -860,25 +861,14 @@ private Q_SLOTS:
         m_home->trigger("compareAction");
         const QDialog *dialog = m_home->driver().dialog<QDialog>();
         QVERIFY(dialog);
-        // The coefficient is that of scipy.stats.spearmanr().
-        const QStringList sentences{
-            QCoreApplication::translate("Correlation",
-                                        "When “%1” was higher, “%2” tended to be higher on the same day.")
-                .arg(u"Sleep", u"Mood"),
-            QCoreApplication::translate("Correlation", "The rank correlation is %1 over %Ln day(s).", nullptr,
-                                        14)
-                .arg(u"0.81"),
-            QCoreApplication::translate("Correlation", "This does not show that one causes the other.")};
-        WAIT_COMPARE(visibleText(*dialog, "correlationSentence"), sentences.join(u' '));
+        const auto sentenceFor = [](int dayCount) {
+            return FieldComparison::tr("Both values are known for %Ln day(s). Other days are left out.",
+                                       nullptr, dayCount);
+        };
+        WAIT_COMPARE(visibleText(*dialog, "comparisonSentence"), sentenceFor(14));
         m_home->tabTo("dayComboBox");
         m_home->press(Qt::Key_Down);
-        WAIT_VERIFY(
-            visibleText(*dialog, "correlationSentence")
-                .contains(QCoreApplication::translate(
-                              "Correlation",
-                              "Both values are known for %Ln day(s). A comparison needs at least %1 days.",
-                              nullptr, 13)
-                              .arg(14)));
+        WAIT_COMPARE(visibleText(*dialog, "comparisonSentence"), sentenceFor(13));
     }
 
     void glucoseIsFilteredByLabel()

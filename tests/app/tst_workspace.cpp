@@ -80,7 +80,6 @@ private Q_SLOTS:
     void editorKeepsInputUntilSaved_data()
     {
         QTest::addColumn<int>("key");
-        QTest::newRow("F2") << int(Qt::Key_F2);
         QTest::newRow("Enter") << int(Qt::Key_Return);
         QTest::newRow("double click") << 0;
     }
@@ -111,6 +110,42 @@ private Q_SLOTS:
         save->click();
         WAIT_VERIFY(!editor);
         QCOMPARE(storedValue(unwrap(m_fixture->store->entry(m_id)).fields).thousandths(), 1500);
+    }
+
+    void rowEditKeepsInputUntilSaved()
+    {
+        const RecordId id = showValues(u"kg"_s, {testtrackers::quantity("72", "kg")}).constFirst();
+        const auto storedThousandths = [&] {
+            return storedValue(unwrap(m_fixture->store->entry(id)).fields).thousandths();
+        };
+        QLineEdit *edit = editInRow(id, u"73.5"_s);
+        QVERIFY(edit);
+        withFullDisk([edit] { QTest::keyClick(edit, Qt::Key_Return); });
+        QCOMPARE(childNamed<InlineMessage>(window(), "rowEditorMessage")->text(), m_diskFullText);
+        driver().trigger("quitAction");
+        driver().clickMessageBoxButton(QMessageBox::RejectRole);
+        QCOMPARE(edit->text(), u"73.5"_s);
+        QTest::keyClick(edit, Qt::Key_Return);
+        QVERIFY(!edit->isVisible());
+        QCOMPARE(storedThousandths(), 73'500);
+        WAIT_VERIFY(childNamed<QAction>(window(), "undoAction")->isEnabled());
+        driver().trigger("undoAction");
+        QCOMPARE(storedThousandths(), 72'000);
+    }
+
+    void rowEditAsksAboutUnlikelyValue()
+    {
+        using testtrackers::quantity;
+        const RecordId id = showValues(u"kg"_s, {quantity("72", "kg"), quantity("73", "kg")}).constLast();
+        QLineEdit *edit = editInRow(id, u"728"_s);
+        QVERIFY(edit);
+        QTest::keyClick(edit, Qt::Key_Return);
+        const auto *editor = driver().dialog<EntryEditDialog>();
+        QVERIFY(editor);
+        QVERIFY(editor->findChild<InlineMessage *>()->text().contains(u"728"));
+        QCOMPARE(storedValue(unwrap(m_fixture->store->entry(id)).fields).thousandths(), 73'000);
+        QTest::keyClick(childNamed<QLineEdit>(*editor, "editorValue"), Qt::Key_Return);
+        QCOMPARE(storedValue(unwrap(m_fixture->store->entry(id)).fields).thousandths(), 728'000);
     }
 
     void offersKeepAndCorrectForUnlikelyValues()
@@ -377,6 +412,18 @@ private:
         [&] { WAIT_VERIFY(window().state().trackers().forId(tracker.id).stored.record); }();
         window().pages().activatePage(Destination::forTracker(tracker.id));
         return ids;
+    }
+
+    /// Presses F2 in the row of the entry \p id, and types \p text. Returns the line edit, or null.
+    QLineEdit *editInRow(const RecordId &id, const QString &text) const
+    {
+        driver().selectEntry(id);
+        m_fixture->table().setFocus();
+        QTest::keyClick(&m_fixture->table(), Qt::Key_F2);
+        auto *edit = window().findChild<QLineEdit *>(u"rowValueEdit"_s);
+        if (edit)
+            QTest::keyClicks(edit, text);
+        return edit;
     }
 
     MainWindow &window() const { return m_fixture->window(); }

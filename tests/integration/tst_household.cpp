@@ -1042,17 +1042,16 @@ private Q_SLOTS:
             A: tracker edit Car --formula Odd=Fuel/Speed => “Speed” is not a field
             A: tracker edit Car --formula Odd=Odd+1 => refers to itself
             A: tracker edit Car --formula Odd=(Fuel => parentheses)");
-        // The coefficients are those of scipy.stats.spearmanr().
         row("sleep and mood", R"(
             file sleep.csv: Date,Hours|2026-03-01,7|2026-03-02,6|2026-03-03,8|2026-03-04,7|2026-03-05,5|2026-03-06,9|2026-03-07,6|2026-03-08,7|2026-03-09,8|2026-03-10,5|2026-03-11,6|2026-03-12,8|2026-03-13,7|2026-03-14,9|2026-03-15,4|2026-03-16,7|2026-03-20,3
             file mood.csv: Date,Score|2026-03-01,3|2026-03-02,2|2026-03-03,4|2026-03-04,4|2026-03-05,2|2026-03-06,5|2026-03-07,3|2026-03-08,3|2026-03-09,3|2026-03-10,1|2026-03-11,3|2026-03-12,5|2026-03-13,2|2026-03-14,4|2026-03-15,2|2026-03-16,4
             A: import FOLDER/sleep.csv --tracker Sleep --accept
             A: import FOLDER/mood.csv --tracker Mood --accept
             today is 2026-04-01
-            A: stats Sleep --compare Mood --json => "days": 16, "spearman": 0\.802977260
-            A: stats Sleep --compare Mood --next-day --json => "days": 15, "spearman": -0\.574398979
-            A: stats Sleep --compare Mood --to 2026-03-14 => tended to be higher on the same day.* not show that one causes
-            A: stats Sleep --compare Mood --to 2026-03-13 => ^Both values are known for 13 days?\S*\. A comparison needs at least 14 days\.$)");
+            A: stats Sleep --compare Mood --json => "days": 16, "pairs": .*"day": "2026-03-01", "first": 7, "second": 3\b
+            A: stats Sleep --compare Mood --next-day --json => "days": 15, "pairs": .*"day": "2026-03-01", "first": 7, "second": 2\b
+            A: stats Sleep --compare Mood --to 2026-03-13 => 2026-03-13 7\S* 2\S* Both values are known for 13 days?\S*\. Other days are left out\.$
+            A: stats Sleep --compare Mood --from 2026-03-17 => Mood.* has no values to compare)");
         row("glucose by label", R"(
             sign in B
             A: tracker add Glucose --template glucose-mg

@@ -27,7 +27,7 @@
 #include "ui/inspector/diagnosticsview.h"
 #include "ui/inspector/inspectordock.h"
 #include "ui/inspector/scenariosview.h"
-#include "ui/pages/correlationdialog.h"
+#include "ui/pages/fieldcomparisondialog.h"
 #include "ui/pages/unlikelyentriesdialog.h"
 #include "ui/presentation/translations.h"
 #include "ui/recurring/dueitemdialog.h"
@@ -434,8 +434,8 @@ private Q_SLOTS:
             const UnusualValue value{UnusualValue::Reason::InFuture, pressure.fields[0], false, {}, {}};
             (new UnlikelyEntriesDialog(pressure, {{{{}, reading}, value}}, &f.window))->open();
         });
-        add("compare", CorrelationDialog::staticMetaObject, [](WindowFixture &f) {
-            (new CorrelationDialog(systemClock(), f.window.state(), {}, &f.window))->open();
+        add("compare", FieldComparisonDialog::staticMetaObject, [](WindowFixture &f) {
+            (new FieldComparisonDialog(systemClock(), f.window.state(), {}, &f.window))->open();
         });
         add("settings", SettingsDialog::staticMetaObject,
             [](WindowFixture &f) { (new SettingsDialog({}, {}, &f.window))->open(); });

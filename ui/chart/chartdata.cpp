@@ -13,14 +13,16 @@ using namespace Qt::StringLiterals;
 
 ChartData::ChartData(TrackerStatistics statistics, const QHash<QString, bool> &isShown)
     : m_statistics(std::move(statistics)),
-      m_definitions(m_statistics.tracker.visibleFields())
+      m_definitions(m_statistics.tracker.visibleFields()),
+      m_spending(cumulativeSpendingOf(m_statistics))
 {
     for (qsizetype i = 0; i < m_definitions.size(); ++i) {
         const TrackerField &field = m_definitions[i];
         const TrackerField &primary = m_definitions.first();
         // A salary would flatten the bars of the days.
         const bool isTooLarge = field.isIncome && i > 0 && m_statistics.bucketUnit < PeriodUnit::Month;
-        if (isShown.value(field.key, field.unit == primary.unit &&
+        if (isOffered(i) &&
+            isShown.value(field.key, field.unit == primary.unit &&
                                          field.isDuration() == primary.isDuration() && !isTooLarge))
             m_fields.append(i);
     }
@@ -46,6 +48,11 @@ std::optional<double> ChartData::pointValue(qsizetype point, qsizetype field) co
 
 std::optional<double> ChartData::barValue(qsizetype bar, qsizetype field) const
 {
+    if (isCumulative(field)) {
+        if (bar >= m_spending->days.size())
+            return {};
+        return m_spending->days.at(bar).total.toDouble();
+    }
     const Bucket &bucket = m_statistics.buckets.at(bar);
     const auto &total = bucket.fields[field].total;
     const bool isFuture = bucket.range.from > m_statistics.today && bucket.count == 0;
@@ -60,6 +67,18 @@ QColor ChartData::color(qsizetype field, const QPalette &palette) const
     colors.removeAll(m_statistics.tracker.color.toLower());
     colors.prepend(m_statistics.tracker.color);
     return trackerColor(colors[field % colors.size()], palette);
+}
+
+bool ChartData::isOffered(qsizetype field) const
+{
+    return field == 0 || !definition(field).isIncome || m_statistics.overall.fields.value(field).count > 0;
+}
+
+std::optional<double> ChartData::budget(qsizetype field) const
+{
+    if (!isCumulative(field) || !m_spending->budget)
+        return {};
+    return m_spending->budget->toDouble();
 }
 
 bool ChartData::hasTarget(qsizetype field) const
@@ -105,12 +124,14 @@ qsizetype ChartData::indexOf(const RecordId &id) const
 QStringList ChartData::itemText(qsizetype item, const QLocale &locale) const
 {
     const qsizetype source = m_items[item].source;
+    if (m_spending && source < m_spending->days.size())
+        return spendingText(source, locale);
     QStringList numbers;
     if (hasBars()) {
         const Bucket &bucket = m_statistics.buckets[source];
         for (qsizetype i = 0; i < m_definitions.size(); ++i) {
             const auto &total = bucket.fields[i].total;
-            numbers += total ? totalText(i, *total, locale) : QString();
+            numbers += total && isOffered(i) ? totalText(i, *total, locale) : QString();
         }
         const bool isWholePeriod = bucket.range == bucket.period.range;
         QString period = periodText(isWholePeriod ? bucket.period : Period{bucket.range}, locale);
@@ -131,6 +152,24 @@ QStringList ChartData::itemText(qsizetype item, const QLocale &locale) const
     remarks.removeAll(QString());
     if (!remarks.isEmpty())
         lines += remarks.join(u" · "_s);
+    return lines;
+}
+
+/// Returns the itemText() for the index \p day in the cumulative spending.
+QStringList ChartData::spendingText(qsizetype day, const QLocale &locale) const
+{
+    const auto amountText = [&](qsizetype field, const Rational &amount) {
+        return withUnit(totalText(field, amount, locale), definition(field).unit, locale);
+    };
+    const Bucket &bucket = m_statistics.buckets.at(day);
+    const CumulativeSpending::Day &spending = m_spending->days.at(day);
+    QStringList lines{periodText(bucket.period, locale),
+                      tr("%1 spent so far").arg(amountText(0, spending.total)),
+                      tr("%1 on this day").arg(amountText(0, spending.spent))};
+    for (qsizetype field = 1; field < m_definitions.size(); ++field) {
+        if (const FieldStatistics &values = bucket.fields.at(field); values.count > 0 && values.total)
+            lines += tr("%1: %2").arg(definition(field).name, amountText(field, *values.total));
+    }
     return lines;
 }
 
@@ -188,13 +227,17 @@ QString ChartData::caption() const
     QStringList parts;
     if (hasAverages())
         parts += tr("Line: 7-day average");
-    if (hasBars())
-        parts += barCaption();
+    for (const qsizetype field : m_fields) {
+        if (hasBars())
+            parts += isCumulative(field) ? tr("Line: spending so far") : barCaption();
+    }
     if (!m_statistics.irregularReadings.isEmpty())
         parts += tr("⚠ Suspect or falling reading");
     for (const qsizetype field : m_fields) {
         if (goal(field))
             parts += tr("Dashed: goal");
+        if (budget(field))
+            parts += tr("Dashed: budget");
         if (hasTarget(field))
             parts += targetCaption(definition(field));
     }
@@ -202,7 +245,7 @@ QString ChartData::caption() const
     const auto isPartialBar = [this](const ChartItem &item) {
         return m_statistics.buckets[item.source].isPartial && item.values.first().value_or(0) != 0;
     };
-    if (hasBars() && std::ranges::any_of(m_items, isPartialBar))
+    if (hasBars() && !isCumulative(m_fields.first()) && std::ranges::any_of(m_items, isPartialBar))
         parts += tr("Outlined bars: incomplete periods");
     return parts.join(u"  ·  "_s);
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "models/statistics/cumulativespending.h"
 #include "models/statistics/statistics.h"
 
 #include <QCoreApplication>
@@ -24,7 +25,7 @@ class ChartData
 public:
     ChartData() = default;
     /// Shows the fields for which \p isShown has true under their key. Any other field is shown if it has the
-    /// unit of the primary field.
+    /// unit of the primary field. A field is never shown unless isOffered() is true for it.
     explicit ChartData(TrackerStatistics statistics, const QHash<QString, bool> &isShown = {});
 
     const TrackerStatistics &statistics() const { return m_statistics; }
@@ -33,6 +34,13 @@ public:
     const TrackerField &definition(qsizetype field) const { return m_definitions[field]; }
     /// Returns the color of \p field, adjusted to the background of \p palette.
     QColor color(qsizetype field, const QPalette &palette) const;
+    /// Returns false if \p field is a further field for income, and the period has none.
+    bool isOffered(qsizetype field) const;
+    /// Returns true if \p field is drawn as a line of cumulative spending instead of bars.
+    bool isCumulative(qsizetype field) const { return field == 0 && m_spending.has_value(); }
+    /// Returns the budget to draw for \p field, if the field isCumulative().
+    std::optional<double> budget(qsizetype field) const;
+    /// Returns true if the items are buckets instead of entries.
     bool hasBars() const { return !isAveraged(m_statistics.tracker.kind); }
     bool hasAverages() const { return !hasBars() && m_items.size() > 1; }
     /// Returns true if \p field has a target that is comparable with the points or bars.
@@ -69,11 +77,13 @@ public:
 private:
     std::optional<double> pointValue(qsizetype point, qsizetype field) const;
     std::optional<double> barValue(qsizetype bar, qsizetype field) const;
+    QStringList spendingText(qsizetype day, const QLocale &locale) const;
     QString barCaption() const;
     QString targetCaption(const TrackerField &field) const;
 
     TrackerStatistics m_statistics;
     QList<TrackerField> m_definitions;
+    std::optional<CumulativeSpending> m_spending;
     QList<qsizetype> m_fields;
     QList<ChartItem> m_items;
 };

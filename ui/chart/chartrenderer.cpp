@@ -2,6 +2,7 @@
 
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/widgets/painting.h"
+#include "ui/widgets/printabletext.h"
 
 #include <QPainter>
 
@@ -99,6 +100,8 @@ QList<AxisTick> ChartRenderer::createValueTicks() const
         if (lowest > highest)
             continue;
         values << lowest << highest;
+        if (const auto budget = m_data.budget(field))
+            values += *budget * 1.05; // Keeps the line apart from the edge of the plot.
         // A distant target would flatten the values, so it stays outside the chart.
         const double reach = std::max((highest - lowest) * 4, std::abs(highest) / 4);
         const TrackerField &definition = m_data.definition(field);
@@ -240,7 +243,8 @@ void ChartRenderer::paint(QPainter &painter) const
         painter.setPen(m_palette.placeholderText().color());
         painter.drawText(m_plot, Qt::AlignCenter | Qt::TextWordWrap, m_data.summary(m_locale));
     } else {
-        const QList barLayers{&ChartRenderer::paintBars, &ChartRenderer::paintTarget};
+        const QList barLayers{&ChartRenderer::paintBars, &ChartRenderer::paintCumulative,
+                              &ChartRenderer::paintTarget};
         const QList pointLayers{&ChartRenderer::paintTarget, &ChartRenderer::paintGoal,
                                 &ChartRenderer::paintPoints, &ChartRenderer::paintAverage};
         const auto &layers = m_data.hasBars() ? barLayers : pointLayers;
@@ -326,9 +330,9 @@ void ChartRenderer::paintIrregularReadings(QPainter &painter) const
                 statistics.calendar.dayOf(irregular.reading.recordedAt));
         };
         if (std::ranges::any_of(statistics.irregularReadings, isInBucket))
-            painter.drawText(
-                QRectF(bucketX(bucket) - m_lineHeight, m_plot.top(), 2 * m_lineHeight, m_lineHeight),
-                Qt::AlignCenter | Qt::TextDontClip, QStringLiteral("⚠"));
+            drawPrintableText(
+                painter, QRectF(bucketX(bucket) - m_lineHeight, m_plot.top(), 2 * m_lineHeight, m_lineHeight),
+                Qt::AlignCenter, QStringLiteral("⚠"));
     }
 }
 
@@ -361,8 +365,7 @@ void ChartRenderer::paintNotes(QPainter &painter) const
             continue;
         painter.setPen(m_palette.text().color());
         const qreal left = isBefore ? x - 7 - width : x + 7;
-        painter.drawText(QRectF(left, m_rect.top(), width, m_lineHeight), Qt::AlignVCenter | Qt::TextDontClip,
-                         text);
+        drawPrintableText(painter, QRectF(left, m_rect.top(), width, m_lineHeight), Qt::AlignVCenter, text);
         if (!isBefore)
             freeFrom += width + 7;
     }
@@ -443,8 +446,37 @@ void ChartRenderer::paintAverage(QPainter &painter, qsizetype series) const
     }
 }
 
+void ChartRenderer::paintCumulative(QPainter &painter, qsizetype series) const
+{
+    const qsizetype field = m_data.fields()[series];
+    if (!m_data.isCumulative(field))
+        return;
+    const qreal baseline = valueY(0);
+    QPolygonF line;
+    line += QPointF(m_plot.left(), baseline);
+    for (const ChartItem &item : m_data.items()) {
+        if (const auto value = item.values[series])
+            line += QPointF(itemX(item), valueY(*value));
+    }
+    QPolygonF area = line;
+    area += QPointF(line.constLast().x(), baseline);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(seriesColor(series, 0.12F));
+    painter.drawPolygon(area);
+
+    painter.setPen(QPen(m_palette.placeholderText().color(), 1.5, Qt::DashLine, Qt::FlatCap));
+    if (const auto budget = m_data.budget(field))
+        paintLevel(painter, *budget, m_plot.left(), m_plot.right());
+    painter.setPen(QPen(seriesColor(series), 2, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
+    painter.setBrush(seriesColor(series));
+    painter.drawPolyline(line);
+    painter.drawEllipse(line.constLast(), 2.5, 2.5);
+}
+
 void ChartRenderer::paintBars(QPainter &painter, qsizetype series) const
 {
+    if (m_data.isCumulative(m_data.fields()[series]))
+        return;
     const auto seriesCount = static_cast<qreal>(m_data.fields().size());
     const qreal width = std::min(bucketWidth() * 0.72 / seriesCount, maxBarWidth);
     const qreal radius = std::min(width / 6, 2.5);

@@ -13,8 +13,8 @@ namespace daybook {
 /// Lays out and paints a chart on any paint device. The window and the report both use it.
 ///
 /// Measurements are drawn as points with their 7-day average and a band for a range. Amounts and meters
-/// are drawn as bars. Notes are marked above the plot. The renderer paints no background, and can be used in
-/// any thread.
+/// are drawn as bars, and cumulative spending as a line. Notes are marked above the plot. The renderer paints
+/// no background, and can be used in any thread.
 class ChartRenderer
 {
 public:
@@ -53,6 +53,7 @@ private:
     void paintLevel(QPainter &painter, double value, qreal left, qreal right) const;
     void paintPoints(QPainter &painter, qsizetype series) const;
     void paintAverage(QPainter &painter, qsizetype series) const;
+    void paintCumulative(QPainter &painter, qsizetype series) const;
     void paintBars(QPainter &painter, qsizetype series) const;
 
     qreal dayX(QDate day, qreal fraction) const;

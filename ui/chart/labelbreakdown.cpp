@@ -19,6 +19,7 @@ namespace {
 constexpr int labelTotalRole = Qt::UserRole;
 constexpr int labelShareRole = Qt::UserRole + 1; ///< in percent
 constexpr int labelColorRole = Qt::UserRole + 2;
+constexpr int labelFilterRole = Qt::UserRole + 3; ///< the label; empty if the row cannot be activated
 
 /// Paints the label, the total and the share in one line, and the bar below them.
 class LabelShareDelegate final : public QStyledItemDelegate
@@ -38,7 +39,13 @@ public:
         const int share = index.data(labelShareRole).toInt();
         painter->save();
         painter->setRenderHint(QPainter::Antialiasing);
+        if ((option.state & QStyle::State_MouseOver) && !index.data(labelFilterRole).toString().isEmpty()) {
+            painter->setPen(Qt::NoPen);
+            painter->setBrush(option.palette.alternateBase());
+            painter->drawRoundedRect(option.rect, 5, 5);
+        }
         if (option.state & QStyle::State_HasFocus) {
+            painter->setBrush(Qt::NoBrush);
             painter->setPen(accentColor(option.palette));
             painter->drawRoundedRect(QRectF(option.rect).adjusted(0.5, 0.5, -0.5, -0.5), 5, 5);
         }
@@ -77,11 +84,20 @@ LabelBreakdown::LabelBreakdown(QWidget *parent) : QListWidget(parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Expanding);
     viewport()->setAutoFillBackground(false);
+    viewport()->setAttribute(Qt::WA_Hover);
+
+    const auto activate = [this](const QModelIndex &index) {
+        if (const QString label = index.data(labelFilterRole).toString(); !label.isEmpty())
+            Q_EMIT labelActivated(label);
+    };
+    connect(this, &QListWidget::clicked, this, activate);
+    connect(this, &QListWidget::activated, this, activate);
 }
 
 bool LabelBreakdown::appliesTo(const TrackerStatistics &statistics)
 {
-    return std::ranges::any_of(statistics.labels,
+    return statistics.tracker.kind == TrackerKind::Amount &&
+           std::ranges::any_of(statistics.labels,
                                [](const LabelTotal &total) { return !total.label.isEmpty(); });
 }
 
@@ -93,7 +109,8 @@ QString LabelBreakdown::labelText(const LabelTotal &total)
 void LabelBreakdown::setStatistics(const TrackerStatistics &statistics, const QColor &color)
 {
     constexpr qsizetype maxRows = 100; // Imported data can have a different label for each entry.
-    const auto rowCount = static_cast<int>(std::min(statistics.labels.size(), maxRows));
+    const int rowCount =
+        appliesTo(statistics) ? static_cast<int>(std::min(statistics.labels.size(), maxRows)) : 0;
     while (count() > rowCount)
         delete item(count() - 1);
     for (int row = 0; row < rowCount; ++row) {
@@ -106,7 +123,10 @@ void LabelBreakdown::setStatistics(const TrackerStatistics &statistics, const QC
             addItem(QString());
         QListWidgetItem *shown = item(row);
         shown->setText(labelText(label));
-        shown->setToolTip(plainToolTip(text));
+        const QString filterLabel = statistics.label ? QString() : label.label;
+        const QString hint = filterLabel.isEmpty() ? QString() : tr("Click to show only this label.");
+        shown->setToolTip(plainToolTip((text + u'\n' + hint).trimmed()));
+        shown->setData(labelFilterRole, filterLabel);
         shown->setData(Qt::AccessibleTextRole, text);
         shown->setData(labelTotalRole, total);
         shown->setData(labelShareRole, label.percentage);

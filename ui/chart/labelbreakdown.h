@@ -14,7 +14,7 @@ class LabelBreakdown final : public QListWidget
 public:
     explicit LabelBreakdown(QWidget *parent = nullptr);
 
-    /// Returns true if any entry of \p statistics has a label.
+    /// Returns true if the tracker of \p statistics is an amount, and any entry has a label.
     static bool appliesTo(const TrackerStatistics &statistics);
     /// Returns the label of \p total, or a translated placeholder.
     static QString labelText(const LabelTotal &total);
@@ -24,6 +24,10 @@ public:
     void setStatistics(const TrackerStatistics &statistics, const QColor &color);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
+
+Q_SIGNALS:
+    /// Emitted when the user clicks the row of \p label, or presses Enter on it. \p label is never empty.
+    void labelActivated(const QString &label);
 };
 
 } // namespace daybook

@@ -121,6 +121,7 @@ TrackerChart::TrackerChart(QWidget *parent)
     setTabOrder(m_doses, m_labels);
 
     connect(m_view, &ChartView::entryActivated, this, &TrackerChart::entryActivated);
+    connect(m_labels, &LabelBreakdown::labelActivated, this, &TrackerChart::labelActivated);
     updateLegend();
 }
 
@@ -146,8 +147,12 @@ void TrackerChart::updateLegend()
     m_doses->setVisible(showsDoses);
     m_caption->setHidden(showsDoses);
     m_calendar->setVisible(chart.isCalendar());
+    bool offersOtherField = false;
+    for (qsizetype field = 1; field < fieldCount; ++field)
+        offersOtherField = offersOtherField || chart.isOffered(field);
+    const bool hasOneField = fieldCount > 0 && !offersOtherField;
     // A tracker can lose its other fields while the primary field is hidden, so keep that button.
-    const bool showsOnlyField = fieldCount == 1 && (chart.isCalendar() || !chart.fields().isEmpty());
+    const bool showsOnlyField = hasOneField && (chart.isCalendar() || !chart.fields().isEmpty());
     const qsizetype buttonCount = showsOnlyField ? 0 : fieldCount;
     while (m_legendButtons.size() > buttonCount) {
         m_legendButtons.last()->hide();
@@ -171,8 +176,9 @@ void TrackerChart::updateLegend()
     for (qsizetype field = 0; field < buttonCount; ++field) {
         m_legendButtons[field]->setField(chart.legendText(field), chart.color(field, palette()));
         m_legendButtons[field]->setChecked(chart.fields().contains(field));
+        m_legendButtons[field]->setVisible(chart.isOffered(field));
     }
-    m_fieldLabel->setText(fieldCount == 1 ? chart.legendText(0) : QString());
+    m_fieldLabel->setText(hasOneField ? chart.legendText(0) : QString());
     m_fieldLabel->setVisible(buttonCount == 0 && !showsDoses);
     if (chart.isCalendar() && chart.statistics().tracker.isHabitToAvoid())
         m_caption->setText(tr("Click a day on which you did not avoid it"));

@@ -21,7 +21,7 @@ class LegendButton;
 /// habit has a calendar instead, and a medication a table of its doses.
 ///
 /// The legend shows and hides fields. Initially, the chart shows the fields that have the unit of the primary
-/// field.
+/// field. Income is offered only if the period has some.
 class TrackerChart final : public QWidget
 {
     Q_OBJECT
@@ -40,6 +40,8 @@ public:
 Q_SIGNALS:
     /// Emitted when the user clicks a point or a bar, or presses Enter on it.
     void entryActivated(const daybook::RecordId &id);
+    /// Emitted when the user clicks \p label in the totals by label, or presses Enter on it.
+    void labelActivated(const QString &label);
 
 protected:
     void changeEvent(QEvent *event) override;

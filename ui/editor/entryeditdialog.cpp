@@ -80,6 +80,13 @@ void EntryEditDialog::addAdditionalEditors()
 
 void EntryEditDialog::showError(const QString &text) { m_inputs->message().showError(text); }
 
+void EntryEditDialog::setValueText(const QString &fieldKey, const QString &text)
+{
+    QMap<QString, QString> inputTexts = m_inputs->texts();
+    inputTexts[u"values."_s + fieldKey] = text;
+    m_inputs->setTexts(inputTexts);
+}
+
 /// A dismissed dialog can outlive its lookup, and still receives the events that were already queued.
 void EntryEditDialog::hideEvent(QHideEvent *event)
 {

@@ -31,6 +31,10 @@ public:
     EntryInputs &inputs() const { return *m_inputs; }
     /// Returns true if any input differs from its initial value.
     bool hasUnsavedChanges() const;
+    /// Replaces the text of the value \p fieldKey, as if the user had typed \p text.
+    void setValueText(const QString &fieldKey, const QString &text);
+    /// Emits saveRequested(), or shows an error or a question about the input.
+    void save();
 
 Q_SIGNALS:
     void saveRequested(const daybook::CheckedEntry &edited);
@@ -41,7 +45,6 @@ protected:
 
 private:
     void addAdditionalEditors();
-    void save();
     QMap<QString, QString> texts() const;
 
     Entry m_entry;

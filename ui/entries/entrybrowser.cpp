@@ -1,10 +1,12 @@
 #include "ui/entries/entrybrowser.h"
 
 #include "models/items/entrytablemodel.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/details/syncdetailspanel.h"
 #include "ui/entries/entrytableview.h"
 #include "ui/entries/failuresummary.h"
+#include "ui/entries/roweditor.h"
 #include "ui/entries/searchfield.h"
 #include "ui/entries/selectionsummary.h"
 #include "ui/entries/syncbadgeproxymodel.h"
@@ -113,6 +115,7 @@ void EntryBrowser::setupUi()
     listsLayout->addWidget(m_recordList);
     listsLayout->addLayout(headerRow);
     listsLayout->addWidget(m_table, 1);
+    listsLayout->addWidget(m_table->rowEditor().messageWidget());
     m_detailsSplitter->setObjectName(u"detailsSplitter"_s);
     m_detailsSplitter->addWidget(lists);
     m_detailsSplitter->addWidget(m_detailsPane);

@@ -2,6 +2,7 @@
 
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/entrydelegate.h"
+#include "ui/entries/roweditor.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 
 #include <QEvent>
@@ -11,6 +12,7 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QScrollBar>
+#include <QStyle>
 #include <QTimer>
 #include <QVBoxLayout>
 
@@ -96,7 +98,8 @@ EntryTableView::EntryTableView(QWidget *parent)
       m_placeholder(new QWidget),
       m_placeholderLabel(new QLabel),
       m_showAllButton(new QPushButton(tr("Show All Entries"))),
-      m_fitColumnsTimer(new QTimer(this))
+      m_fitColumnsTimer(new QTimer(this)),
+      m_rowEditor(new RowEditor(this))
 {
     horizontalHeader()->setSortIndicator(EntryTableModel::Day, Qt::DescendingOrder);
     setSortingEnabled(true);
@@ -115,10 +118,16 @@ EntryTableView::EntryTableView(QWidget *parent)
     setAccessibleName(tr("Entries"));
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
-    connect(this, &QTableView::doubleClicked, this, &EntryTableView::openRequested);
+    viewport()->setMouseTracking(true);
+    connect(this, &QTableView::doubleClicked, this, [this](const QModelIndex &index) {
+        if (!m_rowEditor->open(index))
+            Q_EMIT openRequested();
+    });
     connect(this, &QTableView::clicked, this, [this](const QModelIndex &index) {
         if (index.column() == EntryTableModel::Badge)
             Q_EMIT badgeClicked();
+        else if (!m_pressedLabel.isEmpty())
+            Q_EMIT labelClicked(std::exchange(m_pressedLabel, {}));
     });
     m_fitColumnsTimer->setSingleShot(true);
     m_fitColumnsTimer->setInterval(0);
@@ -323,6 +332,53 @@ void EntryTableView::keyPressEvent(QKeyEvent *event)
         Q_EMIT openRequested();
     else
         QTableView::keyPressEvent(event);
+}
+
+bool EntryTableView::editSelectedValue()
+{
+    if (selectedCount() != 1)
+        return false;
+    const auto openAt = [this](int column) {
+        return m_rowEditor->open(model()->index(firstSelectedRow(), column));
+    };
+    bool isOpen = openAt(currentIndex().column());
+    for (int column = 0; !isOpen && column < model()->columnCount(); ++column)
+        isOpen = openAt(column);
+    return isOpen;
+}
+
+/// Returns the label whose text is under the pointer, or an empty string. A click on the rest of the cell or
+/// with a modifier key only selects.
+QString EntryTableView::clickableLabelAt(const QMouseEvent &event) const
+{
+    const QPoint position = event.position().toPoint();
+    const QModelIndex index = indexAt(position);
+    if (!m_areLabelsClickable || event.modifiers() != Qt::NoModifier ||
+        index.column() != EntryTableModel::FirstExtraColumn)
+        return {};
+    const int padding = EntryDelegate::padding(fontMetrics());
+    const QRect textRect =
+        QStyle::alignedRect(layoutDirection(), Qt::AlignLeft | Qt::AlignVCenter,
+                            fontMetrics().size(Qt::TextSingleLine, index.data().toString()),
+                            visualRect(index).adjusted(padding, 0, -padding, 0));
+    if (!textRect.contains(position))
+        return {};
+    return index.data(EntryTableModel::EntryRole).value<Entry>().fields.label;
+}
+
+void EntryTableView::mousePressEvent(QMouseEvent *event)
+{
+    m_pressedLabel = event->button() == Qt::LeftButton ? clickableLabelAt(*event) : QString();
+    QTableView::mousePressEvent(event);
+}
+
+void EntryTableView::mouseMoveEvent(QMouseEvent *event)
+{
+    QTableView::mouseMoveEvent(event);
+    if (clickableLabelAt(*event).isEmpty())
+        viewport()->unsetCursor();
+    else
+        viewport()->setCursor(Qt::PointingHandCursor);
 }
 
 EntryTableView::ScrollAnchor EntryTableView::anchorAt(int row) const

@@ -11,6 +11,7 @@ class QTimer;
 namespace daybook {
 
 class ColumnLayout;
+class RowEditor;
 
 /// Shows entries in sortable columns.
 ///
@@ -33,6 +34,12 @@ public:
     void setPlaceholderText(const QString &text, bool isFiltered);
 
     ColumnLayout &columnLayout() { return *m_columnLayout; }
+    RowEditor &rowEditor() { return *m_rowEditor; }
+    /// Opens the rowEditor() for the selected entry, preferring the value in the current column. Returns
+    /// false unless one entry is selected, and has a value that can be edited in its row.
+    bool editSelectedValue();
+    /// Sets whether a click on the text of a label emits labelClicked(). The default is false.
+    void setLabelsClickable(bool clickable) { m_areLabelsClickable = clickable; }
     int selectedCount() const;
     void selectRowInPlace(int row);    ///< Selects \p row and keeps the scroll position.
     bool isSelectedRowVisible() const; ///< Returns true if the current row is selected and in the viewport.
@@ -53,13 +60,16 @@ public:
     void keyboardSearch(const QString &) override {}
 
 Q_SIGNALS:
-    void openRequested(); ///< Emitted on double-click or Enter.
+    void openRequested(); ///< Emitted on Enter, and on a double-click that does not open the rowEditor().
+    void labelClicked(const QString &label);
     void badgeClicked();
     void showAllRequested();
     void selectionChangedOrUpdated();
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
+    void mousePressEvent(QMouseEvent *event) override;
+    void mouseMoveEvent(QMouseEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
@@ -91,12 +101,16 @@ private:
     void fitColumns();
     void paintPinnedBadges();
     int rowAfterLastVisible() const;
+    QString clickableLabelAt(const QMouseEvent &event) const;
 
     ColumnLayout *m_columnLayout;
     QWidget *m_placeholder;
     QLabel *m_placeholderLabel;
     QPushButton *m_showAllButton;
     QTimer *m_fitColumnsTimer;
+    RowEditor *m_rowEditor;
+    bool m_areLabelsClickable = false;
+    QString m_pressedLabel;         ///< The result of clickableLabelAt() for the last mouse press.
     ScrollAnchor m_topAnchor;       ///< The top visible row while rows are changing.
     ScrollAnchor m_selectionAnchor; ///< The visible selected row during a layout change.
 };

@@ -209,11 +209,11 @@ void MainWindow::closeEvent(QCloseEvent *event)
 
 bool MainWindow::eventFilter(QObject *watched, QEvent *event)
 {
-    // Edit and Rename have the same shortcut. Edit takes precedence in the table.
+    // Edit and Rename have the same shortcut. In the table, it edits a value in its row if possible.
     const bool isKeyEvent = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     if (isKeyEvent && watched == &m_browser->table() &&
         m_actions.edit->shortcut() == static_cast<QKeyEvent *>(event)->keyCombination()) {
-        if (event->type() == QEvent::KeyPress)
+        if (event->type() == QEvent::KeyPress && !m_browser->table().editSelectedValue())
             m_actions.edit->trigger();
         event->accept();
         return true;

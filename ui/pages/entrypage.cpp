@@ -99,6 +99,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
       m_reportButton(createHeaderButton("reportButton", tr("Report…"), actions.report)),
       m_fieldBox(new QComboBox),
       m_labelBox(new QComboBox),
+      m_allLabelsButton(new QPushButton(tr("Show All"))),
       m_filters(new QWidget),
       m_notice(new TrackerNotice),
       m_omissionNotice(new OmissionNotice),
@@ -125,6 +126,12 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     });
     connect(m_fieldBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
     connect(m_labelBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
+    connect(m_chart, &TrackerChart::labelActivated, this, &EntryPage::setLabelFilter);
+    connect(&m_browser->table(), &EntryTableView::labelClicked, this, &EntryPage::setLabelFilter);
+    connect(m_allLabelsButton, &QPushButton::clicked, this, [this] {
+        m_labelBox->setFocus(); // The button disappears.
+        setLabelFilter(std::nullopt);
+    });
     connect(m_settingsButton, &QToolButton::clicked, m_setup, &SetupPanel::toggle);
     connect(m_setup, &SetupPanel::visibilityChanged, this, &EntryPage::updateSections);
     connect(m_setup, &SetupPanel::finished, this, &EntryPage::focusFirstInput);
@@ -178,11 +185,15 @@ void EntryPage::setupUi()
     m_labelBox->setToolTip(m_labelBox->accessibleName());
     m_labelBox->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_labelBox->setMinimumContentsLength(8);
+    m_allLabelsButton->setObjectName(u"allLabelsButton"_s);
+    m_allLabelsButton->setToolTip(tr("Show the entries of all labels"));
+    m_allLabelsButton->hide();
     auto *filterRow = new QHBoxLayout(m_filters);
     filterRow->setContentsMargins({});
     filterRow->addStretch();
     filterRow->addWidget(m_fieldBox);
     filterRow->addWidget(m_labelBox);
+    filterRow->addWidget(m_allLabelsButton);
     for (QWidget *widget : QWidgetList{m_title, m_settingsButton, m_moreButton, m_badgeButton})
         m_header->addWidget(widget);
     m_header->addStretch(1);
@@ -334,6 +345,18 @@ void EntryPage::updateLabelBox(const QStringList &labels)
 std::optional<QString> EntryPage::labelFilter() const
 {
     return m_labelBox->currentIndex() > 0 ? std::optional(m_labelBox->currentText()) : std::nullopt;
+}
+
+void EntryPage::setLabelFilter(const std::optional<QString> &label)
+{
+    int index = label ? m_labelBox->findText(*label, Qt::MatchFixedString) : 0;
+    if (label && index <= 0) { // The box offers only the labels of recent entries.
+        index = m_labelBox->count();
+        m_labelBox->addItem(*label);
+        m_labelBox->show();
+    }
+    m_labelBox->setCurrentIndex(index);
+    applyPeriod();
 }
 
 void EntryPage::applyCalendar()
@@ -501,6 +524,10 @@ void EntryPage::applyPeriod()
                          .from = period().range.from,
                          .to = period().range.to,
                          .label = labelFilter()});
+    const bool canFilterByLabel =
+        m_tracker && TrackerView(*m_tracker, m_fieldBox->currentData().toString()).kind != TrackerKind::Meter;
+    m_browser->table().setLabelsClickable(canFilterByLabel && !labelFilter());
+    m_allLabelsButton->setVisible(labelFilter().has_value());
     for (QAction *action : {m_actions.previousPeriod, m_actions.nextPeriod, m_actions.today})
         action->setEnabled(period().range.isBounded());
     m_actions.goToMonth->setEnabled(m_tracker || m_destination.page == Destination::Page::AllEntries);

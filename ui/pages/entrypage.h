@@ -93,6 +93,7 @@ private:
     std::optional<Record> unsyncedTrackerRecord() const;
     void updateFieldBox();
     void updateLabelBox(const QStringList &labels);
+    void setLabelFilter(const std::optional<QString> &label);
     void applyCalendar();
     void applyPeriod();
     void updateHeader();
@@ -112,7 +113,8 @@ private:
     QPushButton *m_reportButton;
     QComboBox *m_fieldBox; ///< selects the field of the figures if the fields differ in kind
     QComboBox *m_labelBox; ///< filters the whole page
-    QWidget *m_filters;    ///< holds both boxes, in the header or in a row of its own
+    QPushButton *m_allLabelsButton;
+    QWidget *m_filters; ///< holds both boxes, in the header or in a row of its own
     TrackerNotice *m_notice;
     OmissionNotice *m_omissionNotice;
     DueItemList *m_dueItems;

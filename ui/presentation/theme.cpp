@@ -1,10 +1,13 @@
 #include "ui/presentation/theme.h"
 
+#include "models/tracker/tracker.h"
 #include "sync/internal/filesystem.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/presentation/flatstyle.h"
 
 #include <QApplication>
+
+#include <algorithm>
 
 namespace daybook {
 
@@ -143,6 +146,23 @@ void applyTheme(Theme theme)
         QApplication::setPalette(isDark(desktop) ? darkPalette() : lightPalette());
 }
 
+QColor trackerColor(const QString &name, const QPalette &palette)
+{
+    const QColor color(name);
+    if (!color.isValid())
+        return accentColor(palette);
+    const bool isOnLightBackground = palette.color(QPalette::Base).lightness() >= 128;
+    if (isOnLightBackground)
+        return color;
+    return QColor::fromHslF(color.hslHueF(), std::min(color.hslSaturationF(), 0.65F),
+                            std::max(color.lightnessF(), 0.62F));
+}
+
 QIcon applicationIcon() { return themedIcon("daybook"_L1); }
+
+QIcon trackerIcon(const Tracker &tracker, const QPalette &palette)
+{
+    return coloredIcon(u"subject-"_s + subjectName(tracker.subject()), trackerColor(tracker.color, palette));
+}
 
 } // namespace daybook

@@ -1,6 +1,7 @@
 #include "ui/report/pagelayout.h"
 
 #include "ui/presentation/theme.h"
+#include "ui/widgets/printabletext.h"
 
 #include <QHash>
 #include <QPainter>
@@ -31,7 +32,8 @@ PageLayout::PaintFunction pageTextItem(const QRectF &rect, const QString &text, 
         qreal indent = 0;
         if (alignment == Qt::AlignRight)
             indent = rect.width() - QFontMetricsF(style.font()).horizontalAdvance(text);
-        painter.drawText(QPointF(rect.left() + indent, rect.center().y() + style.pixelSize * 0.36), text);
+        drawPrintableText(painter, QPointF(rect.left() + indent, rect.center().y() + style.pixelSize * 0.36),
+                          text);
     };
 }
 

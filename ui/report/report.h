@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/correlation.h"
+#include "models/statistics/fieldcomparison.h"
 #include "models/statistics/statistics.h"
 
 #include <QStringList>
@@ -34,8 +34,8 @@ struct ReportRequest
     std::optional<QString> name = {}; ///< for the first page of each tracker; replaces Tracker::person
     bool includesNotes = true;
     PaperSize paperSize = PaperSize::A4;
-    std::optional<QString> label = {};                 ///< see StatisticsRequest::label
-    std::optional<CorrelationRequest> comparison = {}; ///< adds a page; its range is ignored
+    std::optional<QString> label = {};                     ///< see StatisticsRequest::label
+    std::optional<FieldComparisonRequest> comparison = {}; ///< adds a page; its range is ignored
 
     bool operator==(const ReportRequest &) const = default;
 };

@@ -80,7 +80,7 @@ private:
     QPushButton *m_printButton;
     QList<DateRange> m_ranges; ///< by index in m_period, which ends with the custom range
     QTimer m_requestTimer;
-    std::optional<CorrelationRequest> m_comparison;
+    std::optional<FieldComparisonRequest> m_comparison;
     QHash<RecordId, QString> m_persons; ///< see Tracker::person
     Document m_document;  ///< null while the choices are invalid or their document is being loaded
     QString m_busyStatus; ///< empty unless the document is being saved or printed

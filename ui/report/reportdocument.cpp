@@ -1,13 +1,15 @@
 #include "ui/report/reportdocument.h"
 
 #include "models/items/datetimeformat.h"
+#include "models/statistics/cumulativespending.h"
 #include "models/statistics/figuretext.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "ui/chart/calendarrenderer.h"
 #include "ui/chart/chartrenderer.h"
-#include "ui/chart/correlationrenderer.h"
+#include "ui/chart/fieldcomparisonrenderer.h"
 #include "ui/presentation/theme.h"
 #include "ui/report/reporttables.h"
+#include "ui/widgets/printabletext.h"
 
 #include <QBuffer>
 #include <QPainter>
@@ -65,17 +67,17 @@ Error reportPrintError()
 } // namespace
 
 ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
-                               const Progress &progress, const std::optional<Correlation> &correlation)
+                               const Progress &progress, const std::optional<FieldComparison> &comparison)
     : m_pageSize(request.paperSize == PaperSize::Letter ? QPageSize::Letter : QPageSize::A4),
       m_layout(m_pageSize.sizePixels(96))
 {
     QStringList names;
-    if (correlation) {
+    if (comparison) {
         const TrackerStatistics &first = sections.first().statistics;
         m_layout.startPage();
         addHeader(tr("Comparison"), periodText({request.range}, m_locale),
                   request.name.value_or(first.tracker.person), first);
-        addCorrelation(*correlation);
+        addComparison(*comparison);
         m_footers += tr("Comparison");
     }
     for (const auto &section : sections) {
@@ -108,15 +110,16 @@ ReportDocument::ReportDocument(const ReportRequest &request, const QList<ReportS
     m_title = subject + u" – "_s + periodText(sections.first().statistics.period, m_locale);
 }
 
-void ReportDocument::addCorrelation(const Correlation &correlation)
+void ReportDocument::addComparison(const FieldComparison &comparison)
 {
-    m_layout.addItem([correlation, rect = m_layout.allocate(300), locale = m_locale](QPainter &painter) {
-        CorrelationRenderer(correlation, mutedReportText(10).font(), lightPalette(), locale)
-            .paint(painter, rect);
-    });
-    m_layout.addSpacing(16);
-    for (const QString &line :
-         reportText(12).wrap(correlation.sentence(m_locale), m_layout.contentRect().width() - 4))
+    if (!comparison.pairs().isEmpty()) {
+        m_layout.addItem([comparison, rect = m_layout.allocate(300), locale = m_locale](QPainter &painter) {
+            FieldComparisonRenderer(comparison, mutedReportText(10).font(), lightPalette(), locale)
+                .paint(painter, rect);
+        });
+        m_layout.addSpacing(16);
+    }
+    for (const QString &line : reportText(12).wrap(comparison.sentence(), m_layout.contentRect().width() - 4))
         m_layout.addText(m_layout.allocate(18), line, reportText(12));
 }
 
@@ -199,9 +202,12 @@ void ReportDocument::addCharts(const TrackerStatistics &statistics)
     for (const TrackerField &field : fields) {
         if (units.contains(field.displayUnit()))
             continue;
+        // A salary would flatten the cumulative spending.
+        const bool omitsIncome = units.isEmpty() && cumulativeSpendingOf(statistics).has_value();
         QHash<QString, bool> isShown;
         for (const TrackerField &other : fields)
-            isShown[other.key] = other.displayUnit() == field.displayUnit();
+            isShown[other.key] =
+                other.displayUnit() == field.displayUnit() && !(omitsIncome && other.isIncome);
         TrackerStatistics shown = statistics;
         if (!units.isEmpty())
             shown.habitDays.clear();
@@ -258,8 +264,8 @@ void ReportDocument::paintPage(QPainter &painter, int page) const
     const QRectF footer(content.left(), content.bottom() + 20, content.width(), 20);
     painter.setFont(style.font());
     painter.setPen(style.color);
-    painter.drawText(
-        footer, Qt::AlignLeft,
+    drawPrintableText(
+        painter, footer, Qt::AlignLeft,
         QFontMetricsF(style.font()).elidedText(m_footers[page], Qt::ElideMiddle, footer.width() * 0.8));
     painter.drawText(footer, Qt::AlignRight,
                      tr("Page %1 of %2").arg(m_locale.toString(page + 1), m_locale.toString(pageCount())));

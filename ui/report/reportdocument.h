@@ -26,9 +26,9 @@ class ReportDocument
 
 public:
     /// Lays out \p sections, which must not be empty. The document is incomplete if \p progress has
-    /// returned true. \p correlation gets the first page.
+    /// returned true. \p comparison gets the first page.
     ReportDocument(const ReportRequest &request, const QList<ReportSection> &sections,
-                   const Progress &progress = {}, const std::optional<Correlation> &correlation = {});
+                   const Progress &progress = {}, const std::optional<FieldComparison> &comparison = {});
 
     /// Returns the names of the trackers and the period.
     QString title() const { return m_title; }
@@ -48,7 +48,7 @@ private:
     Result<void> paintPages(QPainter &painter, QPagedPaintDevice &device, const Progress &progress) const;
     void addHeader(const QString &title, const QString &subtitle, const QString &name,
                    const TrackerStatistics &statistics);
-    void addCorrelation(const Correlation &correlation);
+    void addComparison(const FieldComparison &comparison);
     void addFigures(const TrackerStatistics &statistics);
     void addOmissions(const TrackerStatistics &statistics);
     void addCharts(const TrackerStatistics &statistics);

@@ -15,8 +15,9 @@ namespace {
 
 using SidebarRowType = SidebarModel::Row::Type;
 
-/// The width of the column for a tracker's dot or another symbol.
-constexpr int sidebarSymbolWidth = 18;
+constexpr int sidebarIconSize = 18;
+/// The width of the column for a tracker's icon or another symbol.
+constexpr int sidebarSymbolWidth = sidebarIconSize + 7;
 
 void drawSidebarText(QPainter &painter, const QRect &rect, const QString &text, const QFont &font,
                      const QColor &color, Qt::Alignment alignment = Qt::AlignVCenter)
@@ -96,11 +97,12 @@ void SidebarDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
                         scaledFont(option.font, 0.82, QFont::Bold), muted, Qt::AlignBottom);
         break;
     case SidebarRowType::NewTracker:
-        drawSidebarText(*painter, rect, u"+"_s, option.font, accentColor(option.palette));
+        drawSidebarText(*painter, QRect(rect.topLeft(), QSize(sidebarIconSize, rect.height())), u"+"_s,
+                        option.font, accentColor(option.palette), Qt::AlignCenter);
         drawSidebarText(*painter, afterSymbol, title, option.font, accentColor(option.palette));
         break;
     case SidebarRowType::ArchiveHeading:
-        drawDisclosureArrow(*painter, QPointF(rect.left() + 5, QRectF(rect).center().y()),
+        drawDisclosureArrow(*painter, QPointF(rect.left() + sidebarIconSize / 2.0, QRectF(rect).center().y()),
                             m_model.isArchiveExpanded(), muted);
         drawSidebarText(*painter, afterSymbol, title, option.font, muted);
         break;
@@ -144,7 +146,9 @@ void SidebarDelegate::paintTracker(QPainter &painter, const QStyleOptionViewItem
     const int lineHeight = option.fontMetrics.height();
     rect.setTop(rect.center().y() + 1 - lineHeight);
     rect.setHeight(lineHeight);
-    drawColorDot(painter, QRectF(rect.topLeft(), QSizeF(10, lineHeight)), color);
+    trackerIcon(tracker, option.palette)
+        .paint(&painter, rect.left(), rect.top() + (lineHeight - sidebarIconSize) / 2, sidebarIconSize,
+               sidebarIconSize);
     rect.setLeft(rect.left() + sidebarSymbolWidth);
     drawSidebarText(painter, rect.translated(0, lineHeight), index.data(SidebarModel::DetailRole).toString(),
                     scaledFont(option.font, 0.9), option.palette.color(QPalette::PlaceholderText));

@@ -1,7 +1,5 @@
 #include "ui/widgets/painting.h"
 
-#include "ui/presentation/theme.h"
-
 #include <QPainter>
 
 #include <algorithm>
@@ -22,18 +20,6 @@ QColor translucent(QColor color, float alpha)
 {
     color.setAlphaF(alpha);
     return color;
-}
-
-QColor trackerColor(const QString &name, const QPalette &palette)
-{
-    const QColor color(name);
-    if (!color.isValid())
-        return accentColor(palette);
-    const bool isOnLightBackground = palette.color(QPalette::Base).lightness() >= 128;
-    if (isOnLightBackground)
-        return color;
-    return QColor::fromHslF(color.hslHueF(), std::min(color.hslSaturationF(), 0.65F),
-                            std::max(color.lightnessF(), 0.62F));
 }
 
 void drawCard(QPainter &painter, const QRectF &rect, const QPalette &palette, bool isHighlighted)

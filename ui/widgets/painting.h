@@ -1,11 +1,12 @@
 #pragma once
 
+#include "ui/presentation/theme.h"
+
 #include <QColor>
 #include <QFont>
 #include <QList>
 
 class QPainter;
-class QPalette;
 class QRectF;
 
 namespace daybook {
@@ -15,9 +16,6 @@ QFont scaledFont(QFont font, qreal factor, QFont::Weight weight = QFont::Normal)
 
 /// Returns \p color with the opacity \p alpha, from 0 to 1.
 QColor translucent(QColor color, float alpha);
-
-/// Returns a variant of \p name, a Tracker::color, that is legible on the background of \p palette.
-QColor trackerColor(const QString &name, const QPalette &palette);
 
 /// Draws the rounded background of a card or tile. A highlighted card has an outline in the accent color.
 void drawCard(QPainter &painter, const QRectF &rect, const QPalette &palette, bool isHighlighted = false);

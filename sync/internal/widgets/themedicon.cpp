@@ -9,6 +9,8 @@
 #include <QPalette>
 #include <QPixmapCache>
 
+#include <variant>
+
 // The resources of a static library must be initialized explicitly. Q_INIT_RESOURCE does not work inside a
 // namespace.
 static void loadResources() { Q_INIT_RESOURCE(daybooksyncwidgets); }
@@ -19,11 +21,13 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Renders an SVG file, replacing `currentColor` with a color from the current application palette.
+/// Renders an SVG file, replacing `currentColor` with a fixed color or a color of the application palette.
 class ThemedIconEngine final : public QIconEngine
 {
 public:
-    ThemedIconEngine(const QString &path, Severity severity) : m_path(path), m_severity(severity) {}
+    using Tint = std::variant<Severity, QColor>;
+
+    ThemedIconEngine(const QString &path, const Tint &tint) : m_path(path), m_tint(tint) {}
 
     void paint(QPainter *painter, const QRect &rect, QIcon::Mode mode, QIcon::State) override
     {
@@ -36,7 +40,7 @@ public:
         return render(size, color(mode));
     }
 
-    QIconEngine *clone() const override { return new ThemedIconEngine(m_path, m_severity); }
+    QIconEngine *clone() const override { return new ThemedIconEngine(m_path, m_tint); }
 
 private:
     QColor color(QIcon::Mode mode) const
@@ -46,7 +50,9 @@ private:
             return palette.color(QPalette::Disabled, QPalette::WindowText);
         if (mode == QIcon::Selected)
             return palette.color(QPalette::HighlightedText);
-        return severityColor(m_severity, palette);
+        if (const auto *severity = std::get_if<Severity>(&m_tint))
+            return severityColor(*severity, palette);
+        return std::get<QColor>(m_tint);
     }
 
     QPixmap render(const QSize &size, const QColor &color) const
@@ -69,7 +75,7 @@ private:
     }
 
     QString m_path;
-    Severity m_severity;
+    Tint m_tint;
 };
 
 } // namespace
@@ -92,6 +98,12 @@ QIcon themedIcon(QLatin1StringView name, Severity severity)
 {
     loadResources();
     return QIcon(new ThemedIconEngine(u":/daybook/icons/%1.svg"_s.arg(name), severity));
+}
+
+QIcon coloredIcon(const QString &name, const QColor &color)
+{
+    loadResources();
+    return QIcon(new ThemedIconEngine(u":/daybook/icons/%1.svg"_s.arg(name), color));
 }
 
 } // namespace daybook

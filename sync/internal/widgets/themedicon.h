@@ -21,4 +21,7 @@ QColor severityColor(Severity severity, const QPalette &palette);
 /// `sync/widgets/icons` are always available.
 QIcon themedIcon(QLatin1StringView name, Severity severity = Severity::Normal);
 
+/// Returns the same icon as themedIcon(), but in \p color unless it is disabled or selected.
+QIcon coloredIcon(const QString &name, const QColor &color);
+
 } // namespace daybook

@@ -117,7 +117,7 @@ void TestRobustnessWindow::r13_acceptsDecimalComma()
         QCOMPARE(m_model->index(0, EntryTableModel::Value).data().toString(), QStringLiteral("93,5"));
         table().setFocus();
         select(0);
-        QTest::keyClick(&table(), Qt::Key_F2);
+        QTest::keyClick(&table(), Qt::Key_Return);
         auto *editor = m_window->findChild<QDialog *>();
         QVERIFY(editor);
         QCOMPARE(editor->findChild<QLineEdit *>(QStringLiteral("editorValue"))->text(),

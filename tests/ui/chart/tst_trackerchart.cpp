@@ -6,6 +6,7 @@
 #include "ui/chart/chartrenderer.h"
 #include "ui/chart/chartview.h"
 #include "ui/chart/labelbreakdown.h"
+#include "ui/entries/entrydelegate.h"
 #include "ui/entries/searchfield.h"
 
 #include <QAccessible>
@@ -167,6 +168,65 @@ private Q_SLOTS:
         const auto labels = visibleChildren<LabelBreakdown>(chart);
         QCOMPARE(labels.size(), 1);
         VERIFY_CONTAINS(labels[0]->item(1)->data(Qt::AccessibleTextRole).toString(), "Food", "12.50", "25");
+    }
+
+    void moneyShowsCumulativeSpending()
+    {
+        Tracker money = tracker(TrackerKind::Amount);
+        money.fields = {{.key = u"value"_s, .unit = u"USD"_s, .decimals = 2},
+                        {.key = u"income"_s, .unit = u"USD"_s, .isIncome = true}};
+        money.fields[0].maximum = testtrackers::quantity("800", "USD");
+        money.targetPeriod = PeriodUnit::Month;
+        QList<Entry> all = entries({12'500, 37'500, -10'000}, u"USD"_s);
+        TrackerChart chart;
+        auto *view = childNamed<ChartView>(chart, "chartView");
+        const ChartData &shown = view->chartData();
+        chart.setStatistics(statistics(money, all));
+        view->grab(); // Invalid coordinates would cause warnings.
+        QCOMPARE(shown.budget(0).value_or(0), 800.0);
+        QCOMPARE(shown.items().last().values.first().value_or(0), 40.0);
+        VERIFY_CONTAINS(shown.itemText(1, QLocale()).join(u' '), "37.50", "50.00");
+        QVERIFY(visibleChildren<QCheckBox>(chart).isEmpty());
+
+        all[0].fields.setValue(u"income"_s, testtrackers::quantity("2500", "USD"));
+        chart.setStatistics(statistics(money, all, Calendar().period(PeriodUnit::Year, {2026, 1, 1})));
+        QVERIFY(!shown.isCumulative(0));
+        QCOMPARE(visibleChildren<QCheckBox>(chart).size(), 2);
+    }
+
+    void clickOnLabelFiltersPage()
+    {
+        WindowFixture fixture(std::make_unique<SyntheticEntrySource>(3), {1200, 900});
+        Entry entry = SyntheticEntrySource::entry(1);
+        entry.fields.label = u"Food"_s;
+        fixture.putEntry(static_cast<ListEntrySource &>(*fixture.source), entry);
+        fixture.setTrackers({SyntheticEntrySource::tracker().name});
+        fixture.window.pages().activatePage(Destination::forTracker(entry.fields.trackerId));
+        EntryPage &page = fixture.window.pages().entryPage();
+        Tracker amount = SyntheticEntrySource::tracker();
+        amount.kind = TrackerKind::Amount;
+        page.setStatistics(statistics(amount, {entry}, page.period()));
+        fixture.waitUntilLoaded();
+
+        EntryTableView &table = fixture.table();
+        const QRect cell = table.visualRect(table.model()->index(1, EntryTableModel::FirstExtraColumn));
+        const QPoint text(cell.left() + EntryDelegate::padding(table.fontMetrics()) + 3, cell.center().y());
+        QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, {cell.right() - 2, text.y()});
+        QTest::mouseClick(table.viewport(), Qt::LeftButton, Qt::ControlModifier, text);
+        QVERIFY(!page.labelFilter());
+        QTest::mouseClick(table.viewport(), Qt::LeftButton, {}, text);
+        QCOMPARE(page.labelFilter().value_or(QString()), u"Food"_s);
+        WAIT_COMPARE(fixture.model.rowCount(), 1);
+
+        auto *showAll = childNamed<QAbstractButton>(page, "allLabelsButton");
+        QVERIFY(showAll->isVisible());
+        showAll->click();
+        QVERIFY(!page.labelFilter() && !showAll->isVisible());
+
+        auto *breakdown = childNamed<LabelBreakdown>(page, "labelBreakdown");
+        breakdown->setCurrentRow(0);
+        QTest::keyClick(breakdown, Qt::Key_Return);
+        QCOMPARE(page.labelFilter().value_or(QString()), u"Food"_s);
     }
 
     void chartAndTableShareSelection()

@@ -1,6 +1,7 @@
 #include "ui/entries/entrytableview.h"
 
 #include "models/items/entrytablemodel.h"
+#include "sync/internal/widgets/inlinemessage.h"
 #include "sync/widgets/syncbadgedelegate.h"
 #include "tests/support/fakeclock.h"
 #include "tests/support/listentrysource.h"
@@ -9,13 +10,16 @@
 #include "tests/support/testtrackers.h"
 #include "tests/ui/textchecks.h"
 #include "ui/entries/columnlayout.h"
+#include "ui/entries/roweditor.h"
 #include "ui/entries/selectionsummary.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 
 #include <QAccessible>
 #include <QHeaderView>
 #include <QHelpEvent>
+#include <QLineEdit>
 #include <QMenu>
+#include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
 #include <QTimer>
@@ -67,6 +71,75 @@ private Q_SLOTS:
         m_proxyModel->setSourceModel(nullptr);
         m_proxyModel->setSourceModel(m_model.get());
         QCOMPARE(header->visualIndex(Columns::Badge), 6);
+    }
+
+    void editsValueInRow_data()
+    {
+        QTest::addColumn<QString>("keys");
+        QTest::addColumn<QString>("saved"); // empty if nothing is saved
+        QTest::addColumn<bool>("hasError");
+        QTest::newRow("untouched") << "\r"
+                                   << "" << false;
+        QTest::newRow("same value") << "3.0\r"
+                                    << "" << false;
+        QTest::newRow("Esc") << "4\x1b"
+                             << "" << false;
+        QTest::newRow("sum") << "4+0.5\r"
+                             << "4.5" << false;
+        QTest::newRow("invalid") << "abc\r"
+                                 << "" << true;
+    }
+
+    void editsValueInRow()
+    {
+        QFETCH(QString, keys);
+        QFETCH(QString, saved);
+        QFETCH(bool, hasError);
+        const QSignalSpy opens(m_table.get(), &EntryTableView::openRequested);
+        const QSignalSpy saves(&m_table->rowEditor(), &RowEditor::saveRequested);
+        QLineEdit *edit = doubleClickValue(3);
+        QVERIFY(edit);
+        QTest::keyClicks(edit, keys);
+
+        QVERIFY(opens.isEmpty());
+        QCOMPARE(m_table->rowEditor().messageWidget()->isVisible(), hasError);
+        QCOMPARE(m_table->rowEditor().hasUnsavedText(), hasError || !saved.isEmpty());
+        QCOMPARE(saves.isEmpty(), saved.isEmpty());
+        if (!saved.isEmpty()) {
+            EntryFields expected = entry(3).fields;
+            expected.setValue(u"value"_s, quantity(qPrintable(saved)));
+            QVERIFY(saves.first().first().value<EntryFields>() == expected);
+        }
+    }
+
+    void rowEditStaysWithItsEntry()
+    {
+        RowEditor &editor = m_table->rowEditor();
+        QLineEdit *edit = doubleClickValue(3);
+        QVERIFY(edit);
+        QTest::keyClicks(edit, u"99"_s);
+        const auto rowOfEdit = [&] { return m_table->rowAt(edit->geometry().center().y()); };
+
+        Entry changed = entry(3);
+        changed.fields.setValue(u"value"_s, quantity("-1"));
+        putEntry(changed);
+        m_model->refresh();
+        m_table->sortByColumn(Columns::Value, Qt::AscendingOrder);
+        WAIT_COMPARE(m_model->rowOf(changed.id), 0);
+        WAIT_COMPARE(rowOfEdit(), 0);
+        QCOMPARE(editor.text(), u"99"_s);
+        QVERIFY(editor.entry().fields == entry(3).fields); // This is the merge base.
+
+        m_source->remove(changed.id);
+        m_model->recordsChanged({changed.id});
+        WAIT_VERIFY(editor.messageWidget()->text().contains(u"99"));
+        QVERIFY(!edit->isVisible());
+        const QSignalSpy dialogs(&editor, &RowEditor::dialogRequested);
+        editor.messageWidget()->findChild<QPushButton *>()->click();
+        QCOMPARE(dialogs.size(), 1);
+
+        m_proxyModel->setSourceModel(nullptr); // The account changes.
+        QVERIFY(editor.text().isEmpty() && editor.messageWidget()->text().isEmpty());
     }
 
     void showsColumnsOfTracker()
@@ -458,6 +531,17 @@ private:
     {
         m_source->put(changed);
         m_model->recordsChanged({changed.id});
+    }
+
+    /// Double-clicks the value in \p row of the tracker's table. Returns the line edit, or null.
+    QLineEdit *doubleClickValue(int row)
+    {
+        m_model->setTrackers(listOf({SyntheticEntrySource::tracker()}));
+        m_model->setFilter({.trackerId = SyntheticEntrySource::tracker().id});
+        [this] { WAIT_VERIFY(!m_model->isLoading()); }();
+        QTest::mouseClick(m_table->viewport(), Qt::LeftButton, {}, cell(row, Columns::Value).center());
+        QTest::mouseDClick(m_table->viewport(), Qt::LeftButton, {}, cell(row, Columns::Value).center());
+        return m_table->findChild<QLineEdit *>(u"rowValueEdit"_s);
     }
 
     QRect cell(int row, Columns column) const

@@ -117,7 +117,9 @@ private Q_SLOTS:
         m_fixture->activate();
         m_fixture->select(0);
         QTest::keyClick(&m_fixture->table(), Qt::Key_F2);
-        QCOMPARE(editSpy.size(), 1);
+        QVERIFY(childNamed<QLineEdit>(window(), "rowValueEdit")->hasFocus());
+        QTest::keyClick(window().focusWidget(), Qt::Key_F2);
+        QCOMPARE(editSpy.size(), 0);
         QCOMPARE(renameSpy.size(), 1);
     }
 

@@ -1,5 +1,6 @@
 #include "ui/presentation/theme.h"
 
+#include "models/tracker/tracker.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "tests/support/testing.h"
 
@@ -129,6 +130,17 @@ private Q_SLOTS:
                                  .toImage();
         const double best = maxContrast(image, palette.color(QPalette::Highlight));
         QVERIFY2(best >= minTextContrast, qPrintable(QString::number(best)));
+    }
+
+    void everySubjectHasIcon()
+    {
+        const QColor color(Qt::black);
+        for (int subject = 0; subject <= static_cast<int>(Subject::Car); ++subject) {
+            const QString name = subjectName(static_cast<Subject>(subject));
+            const QImage image = coloredIcon(QStringLiteral("subject-") + name, color).pixmap(48).toImage();
+            QVERIFY2(maxContrast(image, Qt::white) >= minTextContrast, qPrintable(name));
+        }
+        QVERIFY(!trackerIcon(defaultTracker(), darkPalette()).pixmap(18).isNull());
     }
 
     void uncheckedIndicatorsAreVisible()

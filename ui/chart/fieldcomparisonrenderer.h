@@ -1,6 +1,6 @@
 #pragma once
 
-#include "models/statistics/correlation.h"
+#include "models/statistics/fieldcomparison.h"
 #include "ui/chart/chartaxis.h"
 
 #include <QFont>
@@ -12,12 +12,12 @@ class QPainter;
 namespace daybook {
 
 /// Paints two fields over time, and their pairs as a scatter plot. The window and the report both use it.
-class CorrelationRenderer
+class FieldComparisonRenderer
 {
 public:
-    /// \p correlation must outlive the renderer.
-    CorrelationRenderer(const Correlation &correlation, const QFont &font, const QPalette &palette,
-                        const QLocale &locale);
+    /// Plots only the days of \p comparison that have both values.
+    FieldComparisonRenderer(const FieldComparison &comparison, const QFont &font, const QPalette &palette,
+                            const QLocale &locale);
 
     void paint(QPainter &painter, const QRectF &rect) const;
 
@@ -40,7 +40,7 @@ private:
     void paintTimeline(QPainter &painter, const QRectF &rect) const;
     void paintScatter(QPainter &painter, const QRectF &rect) const;
 
-    const Correlation &m_correlation;
+    FieldComparison m_comparison;
     QFont m_font;
     QPalette m_palette;
     QLocale m_locale;

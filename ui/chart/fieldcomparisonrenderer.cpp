@@ -1,20 +1,21 @@
-#include "ui/chart/correlationrenderer.h"
+#include "ui/chart/fieldcomparisonrenderer.h"
 
 #include "models/calendar/datepattern.h"
 #include "ui/widgets/painting.h"
+#include "ui/widgets/printabletext.h"
 
 #include <QPainter>
 
 namespace daybook {
 
-qreal CorrelationRenderer::Axis::fractionOf(double value) const
+qreal FieldComparisonRenderer::Axis::fractionOf(double value) const
 {
     return (value - ticks.first().position) / (ticks.last().position - ticks.first().position);
 }
 
-CorrelationRenderer::CorrelationRenderer(const Correlation &correlation, const QFont &font,
-                                         const QPalette &palette, const QLocale &locale)
-    : m_correlation(correlation),
+FieldComparisonRenderer::FieldComparisonRenderer(const FieldComparison &comparison, const QFont &font,
+                                                 const QPalette &palette, const QLocale &locale)
+    : m_comparison(comparison.withoutUnpairedDays()),
       m_font(font),
       m_palette(palette),
       m_locale(locale),
@@ -22,8 +23,8 @@ CorrelationRenderer::CorrelationRenderer(const Correlation &correlation, const Q
 {
 }
 
-CorrelationRenderer::Axis CorrelationRenderer::axisFor(const QList<const DayValues *> &sides,
-                                                       qreal length) const
+FieldComparisonRenderer::Axis FieldComparisonRenderer::axisFor(const QList<const DayValues *> &sides,
+                                                               qreal length) const
 {
     QList<double> values;
     for (const DayValues *side : sides) {
@@ -42,7 +43,7 @@ CorrelationRenderer::Axis CorrelationRenderer::axisFor(const QList<const DayValu
                            std::clamp(static_cast<int>(length / (m_line * 2.5)), 3, 7), m_locale)};
 }
 
-qreal CorrelationRenderer::labelWidth(const Axis &axis) const
+qreal FieldComparisonRenderer::labelWidth(const Axis &axis) const
 {
     qreal width = 0;
     for (const AxisTick &tick : axis.ticks)
@@ -50,27 +51,27 @@ qreal CorrelationRenderer::labelWidth(const Axis &axis) const
     return width + m_line / 2;
 }
 
-QColor CorrelationRenderer::colorOf(const DayValues &side) const
+QColor FieldComparisonRenderer::colorOf(const DayValues &side) const
 {
     // The colors of two trackers can be alike, whereas blue and orange suit color blindness too.
     constexpr int blue = 1;
     constexpr int orange = 2;
-    const bool isFirst = &side == &m_correlation.first;
+    const bool isFirst = &side == &m_comparison.first;
     return trackerColor(trackerColors().at(isFirst ? blue : orange), m_palette);
 }
 
-void CorrelationRenderer::paintTitle(QPainter &painter, const QRectF &rect, const DayValues &side,
-                                     Qt::Alignment alignment) const
+void FieldComparisonRenderer::paintTitle(QPainter &painter, const QRectF &rect, const DayValues &side,
+                                         Qt::Alignment alignment) const
 {
     const QString title = TrackerField{{}, side.title, side.field.unit}.title();
     painter.setPen(colorOf(side));
-    painter.drawText(rect, static_cast<int>(alignment),
-                     QFontMetricsF(m_font).elidedText(title, Qt::ElideMiddle, rect.width()));
+    drawPrintableText(painter, rect, alignment,
+                      QFontMetricsF(m_font).elidedText(title, Qt::ElideMiddle, rect.width()));
 }
 
 /// Paints the labels of \p axis outside \p edge of \p plot. The right axis has no grid lines.
-void CorrelationRenderer::paintAxis(QPainter &painter, const QRectF &plot, const Axis &axis, Qt::Edge edge,
-                                    const QColor &color) const
+void FieldComparisonRenderer::paintAxis(QPainter &painter, const QRectF &plot, const Axis &axis,
+                                        Qt::Edge edge, const QColor &color) const
 {
     const QColor gridColor = translucent(m_palette.text().color(), 0.08F);
     const qreal width = labelWidth(axis);
@@ -93,10 +94,10 @@ void CorrelationRenderer::paintAxis(QPainter &painter, const QRectF &plot, const
     }
 }
 
-void CorrelationRenderer::paintTimeline(QPainter &painter, const QRectF &rect) const
+void FieldComparisonRenderer::paintTimeline(QPainter &painter, const QRectF &rect) const
 {
-    const DayValues &first = m_correlation.first;
-    const DayValues &second = m_correlation.second;
+    const DayValues &first = m_comparison.first;
+    const DayValues &second = m_comparison.second;
     const bool sharesAxis =
         !first.field.displayUnit().isEmpty() && first.field.displayUnit() == second.field.displayUnit();
     const Axis left = axisFor(sharesAxis ? QList{&first, &second} : QList{&first}, rect.height());
@@ -147,24 +148,24 @@ void CorrelationRenderer::paintTimeline(QPainter &painter, const QRectF &rect) c
     }
 }
 
-void CorrelationRenderer::paintScatter(QPainter &painter, const QRectF &rect) const
+void FieldComparisonRenderer::paintScatter(QPainter &painter, const QRectF &rect) const
 {
-    const Axis x = axisFor({&m_correlation.first}, rect.width() * 0.7);
-    const Axis y = axisFor({&m_correlation.second}, rect.height());
+    const Axis x = axisFor({&m_comparison.first}, rect.width() * 0.7);
+    const Axis y = axisFor({&m_comparison.second}, rect.height());
     const QRectF plot = rect.adjusted(labelWidth(y), m_line * 2, -labelWidth(x) / 2, -m_line * 2.8);
-    paintTitle(painter, rect, m_correlation.second, Qt::AlignLeft | Qt::AlignTop);
-    paintTitle(painter, rect, m_correlation.first, Qt::AlignRight | Qt::AlignBottom);
-    paintAxis(painter, plot, x, Qt::BottomEdge, colorOf(m_correlation.first));
-    paintAxis(painter, plot, y, Qt::LeftEdge, colorOf(m_correlation.second));
+    paintTitle(painter, rect, m_comparison.second, Qt::AlignLeft | Qt::AlignTop);
+    paintTitle(painter, rect, m_comparison.first, Qt::AlignRight | Qt::AlignBottom);
+    paintAxis(painter, plot, x, Qt::BottomEdge, colorOf(m_comparison.first));
+    paintAxis(painter, plot, y, Qt::LeftEdge, colorOf(m_comparison.second));
     painter.setPen(Qt::NoPen);
     painter.setBrush(translucent(m_palette.text().color(), 0.35F));
-    for (const auto &[first, second] : m_correlation.pairs())
-        painter.drawEllipse(QPointF(plot.left() + plot.width() * x.fractionOf(first.toDouble()),
-                                    plot.bottom() - plot.height() * y.fractionOf(second.toDouble())),
+    for (const FieldComparison::Pair &pair : m_comparison.pairs())
+        painter.drawEllipse(QPointF(plot.left() + plot.width() * x.fractionOf(pair.first.toDouble()),
+                                    plot.bottom() - plot.height() * y.fractionOf(pair.second.toDouble())),
                             3, 3);
 }
 
-void CorrelationRenderer::paint(QPainter &painter, const QRectF &rect) const
+void FieldComparisonRenderer::paint(QPainter &painter, const QRectF &rect) const
 {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);

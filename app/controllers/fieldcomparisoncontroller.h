@@ -8,22 +8,22 @@
 namespace daybook {
 
 class AccountState;
-class CorrelationDialog;
+class FieldComparisonDialog;
 class PageArea;
 class ReportController;
 struct MainWindowActions;
 
 /// Opens the Compare dialog for one account, and loads its results in the background. Lives on the GUI
 /// thread.
-class CorrelationController final : public QObject
+class FieldComparisonController final : public QObject
 {
     Q_OBJECT
 
 public:
     /// The objects passed by reference must outlive the controller. \p window is the parent of the dialogs.
-    CorrelationController(DatabaseHandle database, const MainWindowActions &actions,
-                          const AccountState &state, const PageArea &pages, QWidget &window,
-                          ReportController &reports, QObject *parent = nullptr);
+    FieldComparisonController(DatabaseHandle database, const MainWindowActions &actions,
+                              const AccountState &state, const PageArea &pages, QWidget &window,
+                              ReportController &reports, QObject *parent = nullptr);
 
 private:
     void openDialog();
@@ -34,7 +34,7 @@ private:
     const PageArea &m_pages;
     QWidget &m_window;
     ReportController &m_reports;
-    DialogPointer<CorrelationDialog> m_dialog;
+    DialogPointer<FieldComparisonDialog> m_dialog;
     JobQueue m_jobs;
 };
 

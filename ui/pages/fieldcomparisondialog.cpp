@@ -1,8 +1,8 @@
-#include "ui/pages/correlationdialog.h"
+#include "ui/pages/fieldcomparisondialog.h"
 
 #include "sync/internal/widgets/accessibility.h"
 #include "sync/internal/widgets/widgetutils.h"
-#include "ui/chart/correlationrenderer.h"
+#include "ui/chart/fieldcomparisonrenderer.h"
 #include "ui/pages/periodselector.h"
 #include "ui/presentation/errortext.h"
 #include "ui/widgets/painting.h"
@@ -19,13 +19,13 @@ namespace daybook {
 
 using namespace Qt::StringLiterals;
 
-/// Shows the charts of a Correlation on a card.
-class CorrelationView final : public QWidget
+/// Shows the charts of a FieldComparison on a card.
+class FieldComparisonView final : public QWidget
 {
 public:
-    void setCorrelation(const std::optional<Correlation> &correlation)
+    void setComparison(const std::optional<FieldComparison> &comparison)
     {
-        m_correlation = correlation;
+        m_comparison = comparison;
         update();
     }
     QSize minimumSizeHint() const override { return QSize(24, 10) * fontMetrics().height(); }
@@ -35,24 +35,24 @@ protected:
     {
         QPainter painter(this);
         drawCard(painter, rect(), palette());
-        if (m_correlation)
-            CorrelationRenderer(*m_correlation, scaledFont(font(), 0.9), palette(), locale())
+        if (m_comparison)
+            FieldComparisonRenderer(*m_comparison, scaledFont(font(), 0.9), palette(), locale())
                 .paint(painter, rect().adjusted(12, 10, -12, -8));
     }
 
 private:
-    std::optional<Correlation> m_correlation;
+    std::optional<FieldComparison> m_comparison;
 };
 
-CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &state,
-                                     const std::optional<RecordId> &trackerId, QWidget *parent)
+FieldComparisonDialog::FieldComparisonDialog(const Clock &clock, const AccountState &state,
+                                             const std::optional<RecordId> &trackerId, QWidget *parent)
     : QDialog(parent),
       m_first(new QComboBox),
       m_second(new QComboBox),
       m_day(new QComboBox),
       m_period(new PeriodSelector(clock)),
       m_sentence(createWrappingLabel()),
-      m_view(new CorrelationView),
+      m_view(new FieldComparisonView),
       m_reportButton(new QPushButton(tr("&Report…")))
 {
     setWindowTitle(tr("Compare"));
@@ -73,7 +73,7 @@ CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &sta
     }
     const auto indexWhere = [this](const auto &predicate, qsizetype fallback) {
         const auto found =
-            std::ranges::find_if(std::as_const(m_sides), predicate, &CorrelationRequest::Side::trackerId);
+            std::ranges::find_if(std::as_const(m_sides), predicate, &FieldComparisonRequest::Side::trackerId);
         return static_cast<int>(found == m_sides.cend() ? fallback : found - m_sides.cbegin());
     };
     m_first->setCurrentIndex(indexWhere([&](const RecordId &id) { return id == trackerId; }, 0));
@@ -87,11 +87,9 @@ CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &sta
     m_first->setObjectName(u"firstFieldComboBox"_s);
     m_second->setObjectName(u"secondFieldComboBox"_s);
     m_day->setObjectName(u"dayComboBox"_s);
-    m_sentence->setObjectName(u"correlationSentence"_s);
-    if (!request())
-        m_sentence->setText(tr("A comparison needs two fields. Add another tracker first."));
+    m_sentence->setObjectName(u"comparisonSentence"_s);
     m_sentence->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_reportButton->setObjectName(u"correlationReportButton"_s);
+    m_reportButton->setObjectName(u"comparisonReportButton"_s);
     m_reportButton->setEnabled(false);
 
     auto *buttons = new QDialogButtonBox(QDialogButtonBox::Close);
@@ -111,35 +109,48 @@ CorrelationDialog::CorrelationDialog(const Clock &clock, const AccountState &sta
     column->addWidget(m_view, 1);
     column->addWidget(m_sentence);
     column->addWidget(buttons);
+    if (!request()) {
+        m_sentence->setText(tr("A comparison needs two fields. Add another tracker first."));
+        showCharts({});
+    }
     for (QPushButton *button : findChildren<QPushButton *>())
         button->setAutoDefault(false);
     resize((QSize(58, 33) * fontMetrics().height()).boundedTo(availableClientArea(*this).size()));
 
     for (const QComboBox *box : {m_first, m_second, m_day})
-        connect(box, &QComboBox::currentIndexChanged, this, &CorrelationDialog::requestChanged);
-    connect(m_period, &PeriodSelector::periodChanged, this, &CorrelationDialog::requestChanged);
+        connect(box, &QComboBox::currentIndexChanged, this, &FieldComparisonDialog::requestChanged);
+    connect(m_period, &PeriodSelector::periodChanged, this, &FieldComparisonDialog::requestChanged);
     connect(m_period, &PeriodSelector::inputErrorChanged, this, [this](const QString &text) {
         if (!text.isEmpty())
             m_sentence->setText(text);
     });
-    connect(m_reportButton, &QPushButton::clicked, this, &CorrelationDialog::reportRequested);
+    connect(m_reportButton, &QPushButton::clicked, this, &FieldComparisonDialog::reportRequested);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 
-std::optional<CorrelationRequest> CorrelationDialog::request() const
+std::optional<FieldComparisonRequest> FieldComparisonDialog::request() const
 {
     if (m_sides.size() < 2)
         return {};
-    return CorrelationRequest{m_sides.at(m_first->currentIndex()), m_sides.at(m_second->currentIndex()),
-                              m_period->period().range, m_day->currentIndex() == 1};
+    return FieldComparisonRequest{m_sides.at(m_first->currentIndex()), m_sides.at(m_second->currentIndex()),
+                                  m_period->period().range, m_day->currentIndex() == 1};
 }
 
-void CorrelationDialog::setResult(const Result<Correlation> &result)
+void FieldComparisonDialog::setResult(const Result<FieldComparison> &result)
 {
-    m_sentence->setText(result ? result->sentence(locale()) : readErrorText(result.error()));
-    m_view->setCorrelation(result ? std::optional(*result) : std::nullopt);
-    m_reportButton->setEnabled(bool(result));
+    m_sentence->setText(result ? result->sentence() : readErrorText(result.error()));
+    showCharts(result && !result->pairs().isEmpty() ? std::optional(*result) : std::nullopt);
     announce(this, m_sentence->text());
+}
+
+/// Without a \p comparison, the sentence takes the place of the charts.
+void FieldComparisonDialog::showCharts(const std::optional<FieldComparison> &comparison)
+{
+    m_view->setComparison(comparison);
+    m_view->setVisible(comparison.has_value());
+    m_reportButton->setEnabled(comparison.has_value());
+    m_sentence->setAlignment(comparison ? Qt::AlignLeft : Qt::AlignCenter);
+    static_cast<QVBoxLayout *>(layout())->setStretchFactor(m_sentence, comparison ? 0 : 1);
 }
 
 } // namespace daybook
