@@ -84,12 +84,12 @@ add_library(daybook_ui STATIC
   mainwindow/syncstatusbar.cpp mainwindow/syncstatusbar.h
   mainwindow/toast.cpp mainwindow/toast.h
   mainwindow/trayicon.cpp mainwindow/trayicon.h
-  overview/figuretiles.cpp overview/figuretiles.h
-  overview/habitstrip.cpp overview/habitstrip.h
-  overview/overviewpage.cpp overview/overviewpage.h
-  overview/tilelayout.cpp overview/tilelayout.h
-  overview/trackercard.cpp overview/trackercard.h
-  overview/welcomepage.cpp overview/welcomepage.h
+  today/figuretiles.cpp today/figuretiles.h
+  today/habitstrip.cpp today/habitstrip.h
+  today/todaypage.cpp today/todaypage.h
+  today/tilelayout.cpp today/tilelayout.h
+  today/trackercard.cpp today/trackercard.h
+  today/welcomepage.cpp today/welcomepage.h
   pages/dueitemlist.cpp pages/dueitemlist.h
   pages/entrypage.cpp pages/entrypage.h
   pages/fieldcomparisondialog.cpp pages/fieldcomparisondialog.h

@@ -2,6 +2,7 @@
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
 #include "app/profile/sampledata.h"
+#include "models/setup/trackersetup.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
@@ -68,6 +69,7 @@ struct TrackerOptions
     std::optional<int> monthStartDay;
     std::optional<QString> group;
     QStringList formulas;
+    QString height;
     QDate constantStart;
     bool correctsConstants = false;
 };
@@ -206,6 +208,8 @@ void addDefinitionOptions(Command command, TrackerOptions &options)
     command.addOption("--reminder", "TIMES", "Remind in the desktop application", options.reminder,
                       parseReminder);
     command.addOption("--color", "COLOR", "The color, such as '#2a78d6'", options.color, parseColor);
+    command.addOption("--height", "HEIGHT", "The height for the BMI, such as 175 or 1.75", options.height,
+                      parseText);
     command.addOption("--goal", "GOAL", "The value toward which a measurement should move", options.goal);
     command.addOption("--days", "DAYS", "The weekdays of a daily target, such as mon,fri", options.days,
                       parseWeekdays);
@@ -334,6 +338,24 @@ Result<void> applyFormulas(Tracker &tracker, const TrackerOptions &options)
     return {};
 }
 
+Result<void> applyHeight(Tracker &tracker, const TrackerOptions &options, QDate today)
+{
+    if (tracker.subject() != Subject::Weight)
+        return invalidDefinition(u"Only a tracker of weight has a height. Omit --height."_s);
+    SetupAnswers answers{{{SetupItem::Height, options.height}}, {SetupItem::Height}};
+    if (options.correctsConstants || options.constantStart.isValid())
+        answers.corrections[SetupItem::Height] = options.correctsConstants;
+    const QDate start = options.constantStart.isValid() ? options.constantStart : today;
+    const SetupResult result = applySetup(tracker, answers, Calendar(), start, QLocale::c());
+    if (result.problem && result.problem->kind == SetupProblem::ReplacesPast)
+        return invalidDefinition(
+            u"The tracker has a height already. Add --from DATE if it has changed, or --correct if it was wrong."_s);
+    if (result.problem)
+        return invalidDefinition(result.problem->text);
+    tracker = result.tracker;
+    return {};
+}
+
 Result<void> applyGoal(Tracker &tracker, const QString &text, QDate today)
 {
     TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, {}));
@@ -373,26 +395,10 @@ Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &option
     tracker.group = options.group.value_or(tracker.group);
     if (options.goal)
         TRY(applyGoal(tracker, *options.goal, today));
+    if (!options.height.isEmpty())
+        TRY(applyHeight(tracker, options, today));
     TRY(applyFormulas(tracker, options));
     return tracker;
-}
-
-/// Returns the first day of the targets that differ between \p original and \p changed, or null for all time.
-QDate defaultTargetStart(const Tracker &original, const Tracker &changed, const Calendar &calendar,
-                         QDate today)
-{
-    for (const TrackerField &field : changed.fields) {
-        const TrackerField *old = original.field(field.key);
-        const auto oldMaximum = old ? old->maximum : std::nullopt;
-        const bool isChanged =
-            field.maximum != oldMaximum || (field.maximum && changed.targetPeriod != original.targetPeriod);
-        if (isChanged && !isAveraged(changed.aggregationOf(field))) // A budget covers whole periods.
-            return calendar.withMonthStart(changed.monthStartDay)
-                .period(changed.targetPeriod, today)
-                .range.from;
-    }
-    const bool hasHadTarget = std::ranges::any_of(original.fields, &TrackerField::hasHadTarget);
-    return hasHadTarget && original.stored.latestEntryAt ? today : QDate();
 }
 
 /// Fails if \p changed cannot convert entries that \p original can.
@@ -498,9 +504,9 @@ void addTrackerAddCommand(Command parent)
     TrackerOptions &options = command.setHandler(runTrackerAdd);
     addTrackerName(command, options.name);
     command.addOption("--template", "ID",
-                      "weight, blood-pressure, glucose-mmol, glucose-mg,\n"
-                      "expenses, electricity, gas, water, sleep, habit,\n"
-                      "budget, bmi, fuel, mood, medication or journal",
+                      "weight, blood-pressure, glucose, sleep, medication,\n"
+                      "habit, count, avoid, mood, journal, money,\n"
+                      "electricity, gas, water or car",
                       options.templateDefinition, parseTemplate);
     addDefinitionOptions(command, options);
 }

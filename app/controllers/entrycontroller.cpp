@@ -17,13 +17,13 @@
 #include "ui/entries/recentlydeleteddialog.h"
 #include "ui/entries/roweditor.h"
 #include "ui/mainwindow/resultmessage.h"
-#include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 #include "ui/pages/trackernotice.h"
 #include "ui/presentation/accountstate.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
+#include "ui/today/todaypage.h"
 #include "ui/widgets/progressdialog.h"
 #include "ui/widgets/prompts.h"
 #include "ui/widgets/undokeyrouter.h"
@@ -179,7 +179,7 @@ void EntryController::connectForms()
                 else
                     openEditor(*entry);
             });
-    connect(&m_pages, &PageArea::quickAddRequested, this, &EntryController::addFromOverview);
+    connect(&m_pages, &PageArea::quickAddRequested, this, &EntryController::addFromToday);
     connect(&m_browser.detailsPanel(), &SyncDetailsPanel::restoreRequested, this,
             [this](const Record &current, const Revision &revision) {
                 if (reportIfFailed(store().restoreRevision(current, revision)))
@@ -289,9 +289,9 @@ void EntryController::addFromForm(const CheckedEntry &entry)
         m_message.showSuccess(tr("The entry was saved, but the current filter hides it."));
 }
 
-void EntryController::addFromOverview(const CheckedEntry &entry)
+void EntryController::addFromToday(const CheckedEntry &entry)
 {
-    OverviewPage &page = *m_pages.overviewPage();
+    TodayPage &page = *m_pages.todayPage();
     if (!reportIfFailed(store().addEntry(entry), page))
         return;
     page.entryAdded();

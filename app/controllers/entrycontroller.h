@@ -78,7 +78,7 @@ private:
     void connectBulkEdit();
 
     void addFromForm(const CheckedEntry &entry);
-    void addFromOverview(const CheckedEntry &entry);
+    void addFromToday(const CheckedEntry &entry);
     void openEditor(const Entry &entry);
     void openEditorWithTrackers(const Entry &entry, const TrackerList &trackers);
     void saveRowEdit(const EntryFields &draft);

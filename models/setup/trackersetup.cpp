@@ -4,6 +4,7 @@
 #include "models/items/typeddatetime.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "models/units/height.h"
 #include "sync/internal/text.h"
@@ -648,14 +649,9 @@ SetupResult applySetup(const Tracker &tracker, const SetupAnswers &answers, cons
 
     SetupResult result{editor.tracker()};
     result.tracker.isSetupPending = false;
-    const bool hasPastTarget = tracker.stored.latestEntryAt && !tracker.isSetupPending &&
-                               std::ranges::any_of(tracker.fields, &TrackerField::hasHadTarget);
-    if (tracker.subject() == Subject::Money)
-        result.targetStart = calendar.withMonthStart(result.tracker.monthStartDay)
-                                 .period(tracker.targetPeriod, today)
-                                 .range.from;
-    else if (hasPastTarget)
-        result.targetStart = today;
+    // The first answers replace the target of the template, and a budget never applies to earlier months.
+    if (!tracker.isSetupPending || tracker.subject() == Subject::Money)
+        result.targetStart = defaultTargetStart(tracker, result.tracker, calendar, today);
     return result;
 }
 

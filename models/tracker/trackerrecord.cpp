@@ -352,6 +352,23 @@ QList<RecordChange> trackerChanges(const Tracker &tracker, QDate targetStart)
     return changes;
 }
 
+QDate defaultTargetStart(const Tracker &original, const Tracker &changed, const Calendar &calendar,
+                         QDate today)
+{
+    for (const TrackerField &field : changed.fields) {
+        const TrackerField *old = original.field(field.key);
+        const auto oldMaximum = old ? old->maximum : std::nullopt;
+        const bool isChanged =
+            field.maximum != oldMaximum || (field.maximum && changed.targetPeriod != original.targetPeriod);
+        if (isChanged && !isAveraged(changed.aggregationOf(field))) // A budget covers whole periods.
+            return calendar.withMonthStart(changed.monthStartDay)
+                .period(changed.targetPeriod, today)
+                .range.from;
+    }
+    const bool hasHadTarget = std::ranges::any_of(original.fields, &TrackerField::hasHadTarget);
+    return hasHadTarget && original.stored.latestEntryAt ? today : QDate();
+}
+
 Tracker withStartTimes(Tracker edited, QDate today, Instant now)
 {
     if (std::optional<Reminder> &reminder = edited.reminder) {

@@ -37,6 +37,10 @@ Fields movableProperties(const Tracker &tracker);
 /// Returns the movableProperties() that no merge has copied. An offline device can set them after a merge.
 Fields uncopiedProperties(const Tracker &tracker);
 
+/// Returns the first day of the targets that differ between \p original and \p changed, or null for all time.
+QDate defaultTargetStart(const Tracker &original, const Tracker &changed, const Calendar &calendar,
+                         QDate today);
+
 /// Returns \p edited with the start of each new or changed reminder, goal and habit to avoid, so that they do
 /// not apply to the past.
 Tracker withStartTimes(Tracker edited, QDate today, Instant now);

@@ -173,7 +173,7 @@ private Q_SLOTS:
         driver().addEntry(u"1"_s);
         driver().showTracker();
         childNamed<QLineEdit>(window(), "quickEntryValue")->insert(u"4711"_s);
-        driver().trigger("overviewAction");
+        driver().trigger("todayPageAction");
         WAIT_VERIFY(window().findChild<QLineEdit *>(u"cardInput"_s));
         childNamed<QLineEdit>(window(), "cardInput")->insert(u"71"_s);
         m_fixture->signIn(accountId);

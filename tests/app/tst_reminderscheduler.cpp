@@ -4,7 +4,6 @@
 #include "app/profile/profilepaths.h"
 #include "models/tracker/trackerrecord.h"
 #include "tests/support/fakeclock.h"
-#include "tests/support/listentrysource.h"
 #include "tests/support/testing.h"
 #include "tests/support/testtrackers.h"
 
@@ -23,183 +22,146 @@ Instant january(int day, int hour, int minute = 0)
     return fromEpochMilliseconds(QDateTime({2026, 1, day}, {hour, minute}).toMSecsSinceEpoch());
 }
 
-Tracker remindedTracker(const QString &name, const Reminder &reminder = {{QTime(20, 0)}})
+Tracker remindedTracker(const char *name, Reminder reminder = {{QTime(20, 0)}})
 {
-    Tracker tracker = simple(qPrintable(name));
+    Tracker tracker = simple(name);
+    reminder.from = QDate(2026, 1, 12);
     tracker.reminder = reminder;
     return tracker;
 }
 
 struct Fixture
 {
-    explicit Fixture(const QList<Tracker> &trackers, int dayStartHour = 0)
+    explicit Fixture(const QList<Tracker> &trackers, int dayStartHour = 0) : list(listOf(trackers))
     {
-        restart(trackers, dayStartHour);
+        for (const Tracker &tracker : trackers)
+            summaries[tracker.id] = {};
+        restart(dayStartHour);
     }
 
-    void restart(const QList<Tracker> &trackers, int dayStartHour = 0, AccountId account = AccountId(1))
+    void restart(int dayStartHour = 0, AccountId account = AccountId(1))
     {
-        const TrackerList list = listOf(trackers);
-        scheduler.emplace(clock, preferences);
-        QObject::connect(&*scheduler, &ReminderScheduler::reminderChanged,
-                         [this, list](const QString &text, const RecordId &id) {
-                             change = text.isEmpty() ? u"none"_s : list.forId(id).name;
-                         });
-        scheduler->setAccount(account, &entries);
+        due.clear();
+        scheduler.emplace(clock, preferences, account);
+        QObject::connect(&*scheduler, &ReminderScheduler::remindersChanged,
+                         [this](const QList<DueReminder> &reminders) { due = reminders; });
         scheduler->setTrackers(list, dayStartHour);
     }
 
-    /// Returns the tracker of the new reminder, `none` if it was withdrawn, or an empty string if nothing
-    /// changed.
-    QString checkAt(Instant time)
+    /// Returns the names of the trackers that are due at \p time.
+    QString dueAt(Instant time)
     {
         clock.setNow(time);
+        scheduler->setSummaries(summaries);
         scheduler->check();
-        return std::exchange(change, {});
+        QString names;
+        for (const DueReminder &reminder : std::as_const(due))
+            names += list.forId(reminder.trackerId).name;
+        return names;
     }
 
-    void addEntry(const QString &name, Instant time)
+    void addEntry(const char *name, Instant time)
     {
-        Entry entry{};
-        entry.id = idOf(qPrintable(name));
-        entry.fields.trackerId = entry.id;
-        entry.fields.recordedAt = withLocalOffset(time);
-        entries.put(entry);
+        summaries[idOf(name)].recentEntries += EntryTime(withLocalOffset(time));
     }
 
     QTemporaryDir folder;
     Preferences preferences{ProfilePaths(folder.path())};
     FakeClock clock;
-    ListEntrySource entries;
+    TrackerList list;
+    TrackerSummaries summaries;
     std::optional<ReminderScheduler> scheduler;
-    QString change;
+    QList<DueReminder> due;
 };
 
 } // namespace
 
+/// The rules for each template are in tst_templates.cpp.
 class TestReminderScheduler : public QObject
 {
     Q_OBJECT
 
 private Q_SLOTS:
-    void staysUntilDoneOrDismissed()
+    void staysUntilDoneOrSkipped()
     {
-        const QList<Tracker> trackers{remindedTracker(u"Run"_s, {{QTime(20, 0)}, {0b1011}})};
-        Fixture fixture(trackers);
-        QCOMPARE(fixture.checkAt(january(12, 19, 59)), QString());
-        QCOMPARE(fixture.checkAt(january(12, 20)), u"Run"_s);
-        QCOMPARE(fixture.checkAt(january(12, 20, 1)), QString());
-        QCOMPARE(fixture.checkAt(january(13, 22)), u"Run"_s); // after a suspend
-        QCOMPARE(fixture.checkAt(january(14, 0)), QString());
-        fixture.restart(trackers);
-        QCOMPARE(fixture.checkAt(january(14, 8)), u"Run"_s);
-        fixture.scheduler->dismiss();
-        QCOMPARE(fixture.checkAt(january(14, 21)), QString()); // Wednesday is not chosen.
+        Fixture fixture({remindedTracker("Run", {{QTime(20, 0)}, {0b1011}})});
+        QCOMPARE(fixture.dueAt(january(12, 19, 59)), QString());
+        QCOMPARE(fixture.dueAt(january(12, 20)), u"Run"_s);
+        QCOMPARE(fixture.dueAt(january(13, 22)), u"Run"_s); // after a suspend
+        fixture.restart();
+        QCOMPARE(fixture.dueAt(january(14, 8)), u"Run"_s);
+        fixture.scheduler->skip(fixture.due.constFirst());
+        QCOMPARE(fixture.dueAt(january(14, 21)), QString()); // Wednesday is not chosen.
+        QCOMPARE(fixture.dueAt(january(15, 23)), u"Run"_s);
+        fixture.scheduler->skip(fixture.due.constFirst());
+        fixture.restart();
+        QCOMPARE(fixture.dueAt(january(15, 23, 30)), QString());
+        fixture.restart(0, AccountId(2));
+        QCOMPARE(fixture.dueAt(january(15, 23, 30)), u"Run"_s);
+    }
 
-        QCOMPARE(fixture.checkAt(january(15, 23)), u"Run"_s);
-        fixture.scheduler->dismiss();
-        fixture.restart(trackers);
-        QCOMPARE(fixture.checkAt(january(15, 23, 30)), QString());
-        fixture.restart(trackers, 0, AccountId(2));
-        QCOMPARE(fixture.checkAt(january(15, 23, 30)), u"Run"_s);
+    void postponedReminderReturnsAfterRestart()
+    {
+        Fixture fixture({remindedTracker("A"), remindedTracker("B")});
+        QCOMPARE(fixture.dueAt(january(12, 20, 5)), u"AB"_s);
+        fixture.scheduler->snooze(fixture.due.constFirst());
+        fixture.restart();
+        QCOMPARE(fixture.dueAt(january(12, 20, 34)), u"B"_s);
+        QCOMPARE(fixture.dueAt(january(12, 20, 35)), u"AB"_s);
+        QCOMPARE(fixture.dueAt(january(12, 20, 1)), u"AB"_s); // The clock was set back.
     }
 
     void morningEntryDoesNotSilenceEvening()
     {
-        Fixture fixture({remindedTracker(u"Pressure"_s, {{QTime(8, 0), QTime(20, 0)}})});
-        QCOMPARE(fixture.checkAt(january(12, 8)), u"Pressure"_s);
-        fixture.addEntry(u"Pressure"_s, january(12, 8, 10));
-        QCOMPARE(fixture.checkAt(january(12, 8, 10)), u"none"_s);
-        QCOMPARE(fixture.checkAt(january(12, 20)), u"Pressure"_s);
-        fixture.addEntry(u"Pressure"_s, january(13, 7));
-        QCOMPARE(fixture.checkAt(january(13, 8)), u"none"_s);
-        fixture.addEntry(u"Pressure"_s, january(13, 19, 30));
-        QCOMPARE(fixture.checkAt(january(13, 20)), QString());
+        Fixture fixture({remindedTracker("Pressure", {{QTime(8, 0), QTime(20, 0)}})});
+        QCOMPARE(fixture.dueAt(january(12, 8)), u"Pressure"_s);
+        fixture.addEntry("Pressure", january(12, 8, 10));
+        QCOMPARE(fixture.dueAt(january(12, 8, 10)), QString());
+        QCOMPARE(fixture.dueAt(january(12, 20)), u"Pressure"_s);
+        fixture.addEntry("Pressure", january(13, 7));
+        QCOMPARE(fixture.dueAt(january(13, 8)), QString());
+        fixture.addEntry("Pressure", january(13, 19, 30));
+        QCOMPARE(fixture.dueAt(january(13, 20)), QString());
     }
 
     void monthlyReminderUsesLastDayOfShortMonth()
     {
-        Fixture fixture({remindedTracker(u"Gas"_s, {{QTime(9, 0)}, {.dayOfMonth = 31}})});
+        Fixture fixture({remindedTracker("Gas", {{QTime(9, 0)}, {.dayOfMonth = 31}})});
         const auto february = [](int day) { return january(31, 9) + std::chrono::days(day); };
-        QCOMPARE(fixture.checkAt(february(1)), QString());
-        QCOMPARE(fixture.checkAt(february(27)), QString());
-        QCOMPARE(fixture.checkAt(february(28)), u"Gas"_s);
+        QCOMPARE(fixture.dueAt(february(3)), u"Gas"_s);
+        fixture.addEntry("Gas", february(3));
+        QCOMPARE(fixture.dueAt(february(27)), QString());
+        QCOMPARE(fixture.dueAt(february(28)), u"Gas"_s);
     }
 
-    void followsProgressTowardGoal_data()
+    void ignoresArchivedTrackersAndSkippedDays()
     {
-        QTest::addColumn<PeriodUnit>("period");
-        QTest::addColumn<double>("progress");
-        QTest::addColumn<int>("entryDay");
-        QTest::addColumn<bool>("isDue");
-        QTest::newRow("water at 1 of 8") << PeriodUnit::Day << 1.0 / 8 << 15 << true;
-        QTest::newRow("water at 8 of 8") << PeriodUnit::Day << 1.0 << 15 << false;
-        QTest::newRow("gym at 3 of 3") << PeriodUnit::Week << 1.0 << 14 << false;
-        QTest::newRow("gym at 2 of 3") << PeriodUnit::Week << 2.0 / 3 << 14 << true;
-        QTest::newRow("gym at 2 of 3, including today") << PeriodUnit::Week << 2.0 / 3 << 15 << false;
-    }
-
-    void followsProgressTowardGoal()
-    {
-        QFETCH(PeriodUnit, period);
-        QFETCH(double, progress);
-        QFETCH(int, entryDay);
-        Tracker tracker = remindedTracker(u"Goal"_s);
-        tracker.kind = TrackerKind::Amount;
-        tracker.targetPeriod = period;
-        tracker.fields[0].minimum = quantity(period == PeriodUnit::Day ? "8" : "3");
-        Fixture fixture({tracker});
-        fixture.addEntry(tracker.name, january(entryDay, 7));
-        TrackerSummaries summaries;
-        summaries[tracker.id].progress = progress;
-        fixture.scheduler->setSummaries(summaries);
-        QTEST(fixture.checkAt(january(15, 20)) == tracker.name, "isDue");
-    }
-
-    void ignoresArchivedTrackersAndDaysWithEntry()
-    {
-        Tracker archived = remindedTracker(u"Old"_s);
+        Tracker archived = remindedTracker("Old");
         archived.state = TrackerState::Archived;
-        Fixture fixture({archived, remindedTracker(u"Run"_s)});
-        fixture.addEntry(u"Run"_s, january(12, 7));
-        QCOMPARE(fixture.checkAt(january(12, 20)), QString());
-
-        fixture.entries.shouldFail = true;
-        QCOMPARE(fixture.checkAt(january(13, 20)), QString());
-        fixture.entries.shouldFail = false;
-        QCOMPARE(fixture.checkAt(january(13, 20, 1)), u"Run"_s);
-        fixture.addEntry(u"Run"_s, january(13, 20, 5));
-        QCOMPARE(fixture.checkAt(january(13, 20, 5)), u"none"_s);
+        Tracker paused = remindedTracker("Run");
+        paused.skippedDays = {QDate(2026, 1, 12)};
+        Fixture fixture({archived, paused});
+        QCOMPARE(fixture.dueAt(january(12, 20)), QString());
+        QCOMPARE(fixture.dueAt(january(13, 20)), u"Run"_s);
     }
 
     void deletedTrackerRemindsOnlyWhileItHasEntries()
     {
-        Tracker deleted = remindedTracker(u"Run"_s);
+        Tracker deleted = remindedTracker("Run");
         deleted.state = TrackerState::Deleted;
         Fixture fixture({deleted});
-        QCOMPARE(fixture.checkAt(january(12, 20)), QString());
+        QCOMPARE(fixture.dueAt(january(12, 20)), QString());
         fixture.scheduler->setTrackers(
             TrackerList(encodeTrackerRecords(deleted), {{deleted.id, QDate(2026, 1, 10)}}), 0);
-        QCOMPARE(fixture.checkAt(january(12, 21)), u"Run"_s);
-    }
-
-    void dismissedReminderDoesNotReturn()
-    {
-        Fixture fixture({remindedTracker(u"A"_s), remindedTracker(u"B"_s), remindedTracker(u"C"_s)});
-        QCOMPARE(fixture.checkAt(january(12, 20)), u"A"_s);
-        fixture.addEntry(u"A"_s, january(12, 20));
-        QCOMPARE(fixture.checkAt(january(12, 21)), u"B"_s);
-        fixture.scheduler->dismiss();
-        fixture.addEntry(u"B"_s, january(12, 21));
-        QCOMPARE(fixture.checkAt(january(12, 22)), QString());
+        QCOMPARE(fixture.dueAt(january(12, 21)), u"Run"_s);
     }
 
     void timeBeforeDayStartBelongsToPreviousDay()
     {
-        Fixture fixture({remindedTracker(u"Run"_s, {{QTime(1, 0)}, {0b1}})}, 4);
-        QCOMPARE(fixture.checkAt(january(12, 1)), QString());
-        QCOMPARE(fixture.checkAt(january(12, 23)), QString());
-        QCOMPARE(fixture.checkAt(january(13, 1)), u"Run"_s);
+        Fixture fixture({remindedTracker("Run", {{QTime(1, 0)}, {0b1}})}, 4);
+        QCOMPARE(fixture.dueAt(january(12, 1)), QString());
+        QCOMPARE(fixture.dueAt(january(12, 23)), QString());
+        QCOMPARE(fixture.dueAt(january(13, 1)), u"Run"_s);
     }
 };
 

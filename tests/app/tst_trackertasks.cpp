@@ -379,7 +379,7 @@ private Q_SLOTS:
         const auto *reminder = childNamed<QWidget>(m_home->window(), "reminderBanner");
         WAIT_VERIFY(reminder->isVisible());
 
-        m_home->trigger("overviewAction");
+        m_home->trigger("todayPageAction");
         m_home->press(Qt::Key_Return); // Habit has the first card.
         WAIT_VERIFY(!reminder->isVisible());
         WAIT_VERIFY(visibleText(*m_home->focusWidget()->parentWidget(), "cardStreak").contains(u'2'));
@@ -466,7 +466,7 @@ private Q_SLOTS:
     void undoKeyAppliesToEntryUnlessTextWasTyped_data()
     {
         QTest::addColumn<QString>("templateId");
-        // Z and Y are Undo and Redo, H repeats a held Ctrl+Z, F focuses the search, and O opens the Overview.
+        // Z and Y are Undo and Redo, H repeats a held Ctrl+Z, F focuses the search, and O opens Today.
         QTest::addColumn<QString>("keys");
         QTest::addColumn<int>("entryCount");
         QTest::addColumn<QString>("text");
@@ -508,7 +508,7 @@ private Q_SLOTS:
                 break;
             case u'F': m_home->trigger("findAction"); break;
             case u'O':
-                m_home->trigger("overviewAction");
+                m_home->trigger("todayPageAction");
                 WAIT_COMPARE(m_home->focusWidget()->objectName(), u"cardInput"_s);
                 break;
             default: m_home->type(key);
@@ -637,7 +637,7 @@ private Q_SLOTS:
     void dueItemsAreEditedSkippedAndAdded()
     {
         m_home->receive(rent({}, daysAgo(4)));
-        WAIT_COMPARE(m_home->dueCount(), 5); // on the Overview
+        WAIT_COMPARE(m_home->dueCount(), 5); // on Today
         m_home->activate("editDueButton");
         m_home->replaceText(u"950\n"_s);
         WAIT_COMPARE(m_home->dueCount(), 4);

@@ -124,7 +124,7 @@ public:
             showAllEntries();
     }
 
-    /// Waits until the table shows the stored state of the entry, then selects its row. Leaves the Overview.
+    /// Waits until the table shows the stored state of the entry, then selects its row. Leaves Today.
     void selectEntry(const RecordId &id) const
     {
         if (window().pages().currentPage() == Destination())

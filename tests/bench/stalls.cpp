@@ -241,7 +241,7 @@ int runPages(const QString &folder)
     const std::pair<const char *, Step> steps[] = {
         {"all entries", show(Page::AllEntries)},
         {"not synced", show(Page::NotSynced)},
-        {"overview", show(Page::Overview)},
+        {"today", show(Page::Today)},
         {"tracker", [&] { window.pages().activatePage(Destination::forTracker(entry.trackerId)); }},
         {"report", trigger(actions.report)},
         {"whole history", [&] { window.pages().entryPage().findChild<PeriodSelector *>()->setPeriod({}); }},

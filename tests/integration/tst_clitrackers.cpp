@@ -177,7 +177,7 @@ private Q_SLOTS:
         // Both devices give the field of Distance another unit.
         QCOMPARE(runAll(first,
                         {"tracker add Weight --field Mass:kg", "tracker add Mass --field Mass:kg",
-                         "tracker add Water --template habit", "tracker add Distance --field Run:m", "sync"}),
+                         "tracker add Water --template count", "tracker add Distance --field Run:m", "sync"}),
                  QByteArray());
         QCOMPARE(runAll(second, {"sync", "tracker edit Distance --field Run:mi"}), QByteArray());
         QCOMPARE(runAll(first, {"tracker edit Distance --field Run:km", "sync"}), QByteArray());

@@ -53,7 +53,7 @@ constexpr Feature features[] = {
      R"x(
         AB: stats NAME --from 2026-01-01 --to 2026-01-31 --json => "lacksPrice": false, "total": 121\s)x"},
     // 45 / 1.5² = 20, and 64 / 1.6² = 25.
-    {"Formulas", "--template bmi --formula Height:m=1.5 --field Weight:UNIT", "kg", "lb", R"x(
+    {"Formulas", "--template weight --height 1.5 --field Weight:UNIT", "kg", "lb", R"x(
         A: tracker edit NAME --formula Height=1.6 --from 2026-03-01
         A: tracker edit NAME --formula Half::1=BMI/2
         A: add 45 --tracker NAME --at 2026-01-01
@@ -61,7 +61,7 @@ constexpr Feature features[] = {
      R"x(
         AB: stats NAME => BMI .* 2 22.5 20.0 25.0 .* Half .* 2 11.3 10.0 12.5)x"},
     // January is added, and February is skipped.
-    {"Rules", "--template expenses --field Amount:UNIT", "EUR", "USD", R"x(
+    {"Rules", "--template money --field Amount:UNIT", "EUR", "USD", R"x(
         A: recurring add NAME 900 --on 1 --note Rent --from 2026-01-01
         A: due add Rent --period 2026-01
         A: due skip Rent --period 2026-02
@@ -75,7 +75,7 @@ constexpr Feature features[] = {
      R"x(
         AB: tracker list => NAME measurement \S+ reminder=07:30,20:00,monday,thursday Weight)x"},
     // The skipped day neither counts nor ends the streak.
-    {"Skips", "--template habit --field Count:UNIT", "glasses", "cups", R"x(
+    {"Skips", "--template count --field Count:UNIT", "glasses", "cups", R"x(
         A: add --tracker NAME --at 2026-03-02
         A: tracker skip NAME 2026-03-03
         A: add --tracker NAME --at 2026-03-04)x",
@@ -89,7 +89,7 @@ constexpr Feature features[] = {
      R"x(
         AB: stats NAME --json => "exactTotal": "70")x"},
     // The first row is paired with a typed entry. 45 + 12 + 3 = 60
-    {"Imports", "--template expenses --field Amount:UNIT", "EUR", "USD", R"x(
+    {"Imports", "--template money --field Amount:UNIT", "EUR", "USD", R"x(
         file bank.csv: Date,Payee,Amount|2026-01-12,Shop,-45|2026-01-20,Cinema,-12|2026-01-25,Bakery,-3
         A: add 45 --tracker NAME --at 2026-01-10 --note Shop
         A: import FOLDER/bank.csv --tracker NAME --accept --invert --pairs confirm)x",

@@ -363,7 +363,7 @@ private Q_SLOTS:
         row("signs", R"(
             file bank.csv: Date,Amount|2026-02-14,-5
             file card.csv: Day,Cost|2026-02-15,7
-            A: tracker add Expenses --template expenses
+            A: tracker add Expenses --template money
             A: import FOLDER/bank.csv --tracker Expenses --accept
             A: list => 2026-02-14 5.00
             B: import FOLDER/bank.csv --tracker Bank --accept
@@ -413,7 +413,7 @@ private Q_SLOTS:
             B: list => ^\S+ 2026-03-02 7 \S+ General \S+ 2026-03-01T09:00:00\+09:00 25 )");
         row("a tracker is named like a direction or a unit", R"(
             file 1.csv: Date,Tracker,Count|2026-01-01,Steps,8000|2026-01-02,Steps,9000
-            A: tracker add Expenses --template expenses
+            A: tracker add Expenses --template money
             A: add 11 --tracker Expenses --at 2026-01-01T09:00:01.250Z
             A: add 22 --tracker Expenses --at 2026-01-02T09:00:02.500Z
             A: export FOLDER/sheet.csv --spreadsheet
@@ -430,7 +430,7 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --tracker Other --accept => already has nearly all)");
         row("each tracker in a file keeps its signs", R"(
             file 1.csv: Date,Tracker,Amount,Income|2026-01-01,Bank,-1,|2026-01-02,Bank,-2,|2026-01-03,Cash,3,|2026-01-04,Cash,,900
-            A: tracker add Cash --template budget
+            A: tracker add Cash --template money
             A: add 3 --tracker Cash --at 2026-01-03
             A: import FOLDER/1.csv --accept => added: 3, changed: 0, duplicates: 1,.*900,00 € in total
             A: list --tracker Bank => 2026-01-02 -2 .* 2026-01-01 -1 )");
@@ -516,7 +516,7 @@ private Q_SLOTS:
             today is 2026-02-20
             file rent.csv: Date,Payee,Amount|2026-02-03,Landlord,-900
             file cafe.csv: Date,Payee,Amount|2026-02-04,CAFE ROMA,-3|2026-02-04,CAFE ROMA,-3
-            A: tracker add Home --template budget)"_s +
+            A: tracker add Home --template money)"_s +
                                        script;
         };
         for (const char *edit : {"--label Flat", "--note Flat", "--value 500", "--at 2026-02-18"}) {
@@ -565,7 +565,7 @@ private Q_SLOTS:
             A: add 3 --tracker Home --at 2026-02-02 --note Coffee
             A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm => added: 1, changed: 1,
             A: list => ^\S+ 2026-02-04 3.00 \S+ Home CAFE ROMA \S+ 2026-02-02 3.00 \S+ Home Coffee$
-            A: tracker add Flat --template budget
+            A: tracker add Flat --template money
             sync
             AB: import FOLDER/cafe.csv --tracker Home => added: 0, changed: 0, duplicates: 2,
             B: tracker merge Home Flat
@@ -656,7 +656,7 @@ private Q_SLOTS:
             AB: stats Weight --last 29 => overall( \(partial\))? 2 80\.9)");
         row("a salary does not reduce spending, but a refund does", R"(
             sign in B
-            A: tracker add Home --template budget --month-start 25
+            A: tracker add Home --template money --month-start 25
             A: add /2000 --tracker Home --at 2026-01-25
             A: add 100 --tracker Home --at 2026-02-24
             A: add -30 --tracker Home --at 2026-02-24
@@ -666,7 +666,7 @@ private Q_SLOTS:
         row("two offline devices add the rent once", R"(
             sign in B
             today is 2026-01-30
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 31 --note Rent
             sync
             today is 2026-03-01
@@ -679,7 +679,7 @@ private Q_SLOTS:
         row("a skipped or edited item stays settled", R"(
             sign in B
             today is 2026-01-30
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             sync
             today is 2026-03-01
@@ -693,7 +693,7 @@ private Q_SLOTS:
         row("a newer rule changes no entry", R"(
             sign in B
             today is 2026-01-30
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             sync
             A: recurring edit Rent 950 --on 3
@@ -706,7 +706,7 @@ private Q_SLOTS:
         row("a wrong clock creates no entries", R"(
             sign in B
             today is 2026-01-30
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             sync
             today is 2036-01-30
@@ -721,7 +721,7 @@ private Q_SLOTS:
             A: list => ^\S+ 2026-07-01 900.00 \S+ Home Rent \S+ 2026-02-01 900.00 \S+ Home Rent$)");
         row("a short statement raises the question of its signs", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Shop,10|2026-01-24,Work,3000
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: import FOLDER/bank.csv --tracker Home --accept => Payments seem to be negative
             A: import FOLDER/bank.csv --tracker Home --accept --invert --received income
             A: list => 2026-01-02 900.00 \S+ Home Landlord$)");
@@ -729,7 +729,7 @@ private Q_SLOTS:
             sign in B
             today is 2026-01-01
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-15,Shop,-12|2026-01-30,Landlord,-900
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             today is 2026-01-31
             A: import FOLDER/bank.csv --tracker Home --accept => pair 1: .* due item .* pair 3: .* Add --pairs confirm
@@ -747,7 +747,7 @@ private Q_SLOTS:
             sign in B
             file 1.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-09,Shop,-20|2026-01-10,Shop,-25|2026-01-12,Workwear,10|2026-01-24,Work 01/26,3000
             file 2.csv: Date,Payee,Amount|2026-02-02,Landlord,-900|2026-02-10,Shop,-50|2026-02-24,Work 02/26,3100
-            A: tracker add Home --template expenses
+            A: tracker add Home --template money
             sync
             AB: import FOLDER/1.csv --tracker Home --accept => Nothing was imported. Add --income work\b
             AB: import FOLDER/1.csv --tracker Home --accept --income work => --refund workwear
@@ -770,7 +770,7 @@ private Q_SLOTS:
             A: stats Bank => Rent 2 -1500 75% Food 1 -500 25%)");
         row("a statement does not double typed income", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-24,Work,3000
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: add /3000 --tracker Home --at 2026-01-24
             A: import FOLDER/bank.csv --tracker Home --accept --invert --pairs confirm => added: 2, changed: 1,
             A: list => ^\S+ 2026-01-24 /3000.00 \S+ Home Work \S+ 2026-01-10 )");
@@ -784,7 +784,7 @@ private Q_SLOTS:
         row("a bank import settles the first period of an empty tracker", R"(
             today is 2026-01-31
             file bank.csv: Date,Payee,Amount|2026-01-30,Landlord,-900
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             A: import FOLDER/bank.csv --tracker Home --accept --pairs confirm
             today is 2026-02-01
@@ -793,7 +793,7 @@ private Q_SLOTS:
         row("undoing an import reopens the period of each removed row", R"(
             today is 2026-02-05
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-15,Shop,-12|2026-02-02,Landlord,-900
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
             A: import FOLDER/bank.csv --tracker Home --accept --pairs confirm
             A: edit NEWEST --note Late
@@ -802,7 +802,7 @@ private Q_SLOTS:
             A: list => ^\S+ 2026-02-01 900.00 \S+ Home Late \S+ 2026-01-01 900.00 \S+ Home Rent$)");
         row("another day leaves one entry in each month", R"(
             today is 2026-01-26
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 25 --note Rent --from 2026-01-01
             A: recurring edit Rent --on 15 => next=2026-02-15
             today is 2026-03-10
@@ -813,7 +813,7 @@ private Q_SLOTS:
             A: list => ^\S+ 2026-04-20 900.00 \S+ Home Rent \S+ 2026-03-05 900.00 \S+ Home Rent \S+ 2026-02-15 900.00 \S+ Home Rent \S+ 2026-01-25 900.00 \S+ Home Rent$)");
         row("correcting the day of a new rule creates no past entry", R"(
             today is 2026-01-20
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 31 --note Rent
             A: recurring edit Rent --on 1
             today is 2026-02-01
@@ -822,7 +822,7 @@ private Q_SLOTS:
         row("a later change keeps the entries until then", R"(
             sign in B
             today is 2026-01-20
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             A: recurring edit Rent 950 --from 2026-03-01
             A: recurring edit Rent --from 2026-04-01 => 900.00 € on=1 next=2026-02-01 Rent then 950.00 € on=1 from=2026-04-01 Rent$
@@ -833,14 +833,14 @@ private Q_SLOTS:
             AB: list => ^synced 2026-04-01 950.00 \S+ Home Rent synced 2026-03-01 900.00 \S+ Home Rent synced 2026-02-01 900.00 \S+ Home Rent$)");
         row("a change keeps the months of a quarterly entry", R"(
             today is 2026-01-15
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 60 --on 15/3 --note Fee
             A: recurring edit Fee 70 --from 2026-02-01 => 70.00 € on=15/3 next=2026-04-15
             A: recurring edit Fee --on 1/3 => 70.00 € on=1/3 next=2026-04-01)");
         row("two offline devices add the rent with different amounts", R"(
             sign in B
             today is 2026-01-30
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             sync
             today is 2026-02-01
@@ -855,7 +855,7 @@ private Q_SLOTS:
             QTest::addRow("due items follow the kept rule: %s", side) << uR"(
             sign in B
             today is 2026-01-30
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent
             sync
             A: recurring edit Rent 950
@@ -874,7 +874,7 @@ private Q_SLOTS:
         row("another schedule keeps an offline edit", R"(
             sign in B
             today is 2026-02-05
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
             A: due add --all
             sync
@@ -888,7 +888,7 @@ private Q_SLOTS:
         row("the period of a deleted entry is due again", R"(
             sign in B
             today is 2026-02-05
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
             A: due add --all
             sync
@@ -901,7 +901,7 @@ private Q_SLOTS:
         row("an occurrence can be restored after its period has left the schedule", R"(
             sign in B
             today is 2026-02-05
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
             A: due add --all
             A: delete NEWEST
@@ -921,7 +921,7 @@ private Q_SLOTS:
             sign in B
             today is 2026-02-05
             file bank.csv: Date,Payee,Amount|2026-02-01,Landlord,-900
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
             A: due add --all
             sync
@@ -936,7 +936,7 @@ private Q_SLOTS:
         }
         row("a second weekday reopens no past week", R"(
             today is 2026-02-10
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 20 --on mon --note Lesson --from 2026-02-02
             A: due add --all
             A: edit NEWEST --value 25
@@ -947,7 +947,7 @@ private Q_SLOTS:
             A: list => ^\S+ 2026-02-09 25.00 \S+ Home Lesson \S+ 2026-02-02 20.00 \S+ Home Lesson$)");
         row("a typed rent settles its period", R"(
             today is 2026-02-05
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: add 900 --tracker Home --at 2026-02-02 --label Housing
             A: recurring add Home 900 --on 1 --note Rent --from 2026-01-01
             A: due add --all => due use.* Added 1 entry. Left out: \S+ 2026-02 .* similar entry: 2026-02-02 900.00
@@ -957,7 +957,7 @@ private Q_SLOTS:
             A: stats Home --from 2026-02-01 --json => "spending": 900,)");
         row("nothing is due while a tracker is archived", R"(
             today is 2026-03-01
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 3 --on daily --note Bus
             A: due add Bus
             A: tracker archive Home
@@ -968,7 +968,7 @@ private Q_SLOTS:
             A: list => ^\S+ 2026-03-01 3.00 \S+ Home Bus$)");
         row("a restored tracker lacks the entries that were deleted before it", R"(
             sign in B
-            A: tracker add Home --template expenses
+            A: tracker add Home --template money
             A: add 5 --tracker Home
             A: add 7 --tracker Home
             sync
@@ -979,7 +979,7 @@ private Q_SLOTS:
             AB: tracker restore Home --with-entries => Restored Home and 1 entry)");
         row("nothing is due while a tracker is deleted", R"(
             today is 2026-03-01
-            A: tracker add Home --template budget
+            A: tracker add Home --template money
             A: recurring add Home 3 --on daily --note Bus
             A: due add Bus
             A: tracker delete Home --yes
@@ -994,7 +994,7 @@ private Q_SLOTS:
             A: add 70 --tracker Weight --at 2024-01-01
             A: add 85 --tracker Weight
             A: tracker edit Weight --goal 78
-            A: tracker add Home --template expenses --month-start 25
+            A: tracker add Home --template money --month-start 25
             A: tracker edit Home --target ..800
             A: list --show unsynced --tracker Home => target Home field="amount" from="2026-02-25"
             today is 2026-03-20
@@ -1007,7 +1007,7 @@ private Q_SLOTS:
             A: tracker price Power 0.40 --from 2026-02-01
             A: tracker price Power 0.41 --correct
             A: tracker price Power 0.31 --correct --from 2026-01-10 => \) price=0.31 [^.]* beginning price=0.41 [^.]* 2026-02-01$
-            A: tracker add Body --template bmi --formula Height=1.4
+            A: tracker add Body --template weight --height 1.4
             A: tracker edit Body --formula Height=1.5 => --from DATE.* --correct
             A: tracker edit Body --formula Height=1.5 --correct
             A: tracker edit Body --formula Height=1.6 --from 2026-03-01 => = 1.6 1.5 m from the beginning 1.6 m from 2026-03-01)");
@@ -1022,13 +1022,13 @@ private Q_SLOTS:
             sync
             B: tracker price Power 0.40 --from 2026-01-16
             sync
-            AB: stats Power --from 2026-01-01 --to 2026-01-31 => Cost \D*121\.00.* Estimate for 2026 ≈ \D*1,?589\b)");
+            AB: stats Power --from 2026-01-01 --to 2026-01-31 => Cost \D*121\.00 \(for this period\)$)");
         row("calculated fields", R"(
             sign in B
-            A: tracker add Body --template bmi => Height
-            A: tracker add Body --template bmi --formula Height=1.80
+            A: tracker add Body --template weight --height 17 => not a height
+            A: tracker add Body --template weight --height 1.80
             A: add 72 --tracker Body
-            A: tracker add Car --template fuel
+            A: tracker add Car --kind amount --field Fuel:L --field Distance:km --formula Economy=Fuel/Distance*100
             A: add 30/500 --tracker Car --at 2026-01-01
             A: add 10/100 --tracker Car --at 2026-01-02
             A: add 20/0 --tracker Car --at 2026-02-01
@@ -1054,7 +1054,7 @@ private Q_SLOTS:
             A: stats Sleep --compare Mood --from 2026-03-17 => Mood.* has no values to compare)");
         row("glucose by label", R"(
             sign in B
-            A: tracker add Glucose --template glucose-mg
+            A: tracker add Glucose --template glucose --field Glucose:mg/dL
             A: add 95 --tracker Glucose --label fasting
             A: add 99 --tracker Glucose --label Fasting
             A: add 170 --tracker Glucose --label "after meal"

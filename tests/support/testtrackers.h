@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/tracker/checkedentry.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerlist.h"
 #include "models/tracker/trackerrecord.h"
 
@@ -41,6 +42,25 @@ inline Tracker bloodPressure()
                       {.key = u"diastolic"_s, .name = u"Diastolic"_s, .unit = u"mmHg"_s},
                       {.key = u"old"_s, .name = u"Oxygen"_s, .isHidden = true},
                       {.key = u"pulse"_s, .name = u"Pulse"_s, .unit = u"bpm"_s}};
+    return tracker;
+}
+
+/// Returns the tracker of a template, or one of these shapes that version 2.0 had: `expenses` without income,
+/// and `bmi` without a height.
+inline Tracker predefined(const QString &id, const QLocale &locale)
+{
+    using namespace Qt::StringLiterals;
+    if (id == u"expenses") {
+        Tracker tracker = templateTracker(u"money"_s, locale).value();
+        tracker.name = u"Expenses"_s;
+        tracker.fields.removeLast();
+        return tracker;
+    }
+    if (id != u"bmi")
+        return templateTracker(id, locale).value();
+    Tracker tracker = templateTracker(u"weight"_s, locale).value();
+    tracker.calculatedFields = {{u"height"_s, u"Height"_s, u"m"_s},
+                                {u"bmi"_s, u"BMI"_s, {}, 1, u"{weight@kg} / {height@m}^2"_s}};
     return tracker;
 }
 

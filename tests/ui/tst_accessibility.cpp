@@ -256,7 +256,7 @@ private Q_SLOTS:
             f.window.pages().activatePage(
                 Destination::forTracker(SyntheticEntrySource::entry(0).fields.trackerId));
         });
-        add("overview", MainWindow::staticMetaObject, [](WindowFixture &f) {
+        add("today", MainWindow::staticMetaObject, [](WindowFixture &f) {
             f.setTrackers({QStringLiteral("A"), QStringLiteral("B"), QStringLiteral("C")});
             f.window.pages().activatePage({});
         });

@@ -56,7 +56,7 @@ private Q_SLOTS:
         window.state().setTrackers(testtrackers::listOf({tracker}));
         window.state().setStatus(m_state);
         window.pages().activatePage(Destination::forTracker(tracker.id));
-        window.setReminder(m_markup, tracker.id);
+        window.state().setDueReminders({{tracker.id, {QDate(2026, 1, 1), QTime(8, 0)}}});
         verifyLiteral(window);
     }
 

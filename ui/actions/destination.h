@@ -9,9 +9,9 @@ namespace daybook {
 /// Identifies a page of the main window.
 struct Destination
 {
-    enum class Page { Overview, AllEntries, NotSynced, Tracker };
+    enum class Page { Today, AllEntries, NotSynced, Tracker };
 
-    Page page = Page::Overview;
+    Page page = Page::Today;
     RecordId trackerId = {}; ///< only for Page::Tracker
 
     static Destination forTracker(const RecordId &id) { return {Page::Tracker, id}; }

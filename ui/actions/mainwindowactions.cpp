@@ -156,7 +156,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       previousPeriod(
           createAction(window, "previous", Menus::tr("P&revious Period"), {}, Qt::ALT | Qt::Key_Left)),
       nextPeriod(createAction(window, "next", Menus::tr("Ne&xt Period"), {}, Qt::ALT | Qt::Key_Right)),
-      today(createAction(window, "", Menus::tr("&Today"), {}, Qt::ALT | Qt::Key_Home)),
+      today(createAction(window, "", Menus::tr("Current Period"), {}, Qt::ALT | Qt::Key_Home)),
       goToMonth(createAction(window, "", Menus::tr("&Go to Month…"), {}, Qt::CTRL | Qt::Key_G)),
       syncNow(createAction(window, "sync-now", Menus::tr("&Sync Now"),
                            Menus::tr("Send and receive changes immediately"), Qt::Key_F5)),
@@ -192,7 +192,7 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
                                Menus::tr("Review the untrusted server certificate"))),
       userGuide(createAction(window, "", Menus::tr("&User Guide"), {}, Qt::Key_F1)),
       about(createAction(window, "", Menus::tr("&About Daybook"), Menus::tr("Show the version of Daybook"))),
-      pages{createAction(window, "", Menus::tr("O&verview"), {}, Qt::CTRL | Qt::Key_0),
+      pages{createAction(window, "", Menus::tr("&Today"), {}, Qt::CTRL | Qt::Key_0),
             createAction(window, "", Menus::tr("&All Entries"), {}, Qt::CTRL | Qt::Key_1),
             createAction(window, "", Menus::tr("&Not Synced"), {}, Qt::CTRL | Qt::Key_2)},
       columnsMenu(new QMenu(Menus::tr("C&olumns"), window))
@@ -289,7 +289,7 @@ void MainWindowActions::setObjectNames() const
     about->setObjectName(u"aboutAction"_s);
     columnsMenu->setObjectName(u"columnsMenu"_s);
     using enum Destination::Page;
-    pageAction(Overview)->setObjectName(u"overviewAction"_s);
+    pageAction(Today)->setObjectName(u"todayPageAction"_s);
     pageAction(AllEntries)->setObjectName(u"allEntriesAction"_s);
     pageAction(NotSynced)->setObjectName(u"notSyncedAction"_s);
 }

@@ -88,7 +88,7 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
     column->addWidget(m_faultBanner);
     column->addWidget(m_invalidRecordsBanner);
     m_backupBanners = new BackupBanners(actions.settings, this);
-    QAction *today = actions.pageAction(Destination::Page::Overview);
+    QAction *today = actions.pageAction(Destination::Page::Today);
     m_reminderBanner = addBanner(
         "reminder", "waiting", m_reminderLabel,
         createButtonRow({{"openReminderButton", tr("Go to Today"), [today] { today->trigger(); }}}));
@@ -166,7 +166,7 @@ void BannerArea::setReminderOfferVisible(bool visible) { m_reminderOffer->setVis
 void BannerArea::updateReminderBanner()
 {
     const auto isListed = [this](const DueReminder &reminder) {
-        return m_destination.page == Destination::Page::Overview ||
+        return m_destination.page == Destination::Page::Today ||
                m_destination == Destination::forTracker(reminder.trackerId);
     };
     m_reminderBanner->setHidden(std::ranges::all_of(m_state.dueReminders(), isListed));

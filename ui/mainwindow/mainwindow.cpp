@@ -186,10 +186,10 @@ InspectorDock &MainWindow::inspector()
 
 void MainWindow::setInspectorVisible(bool visible) { inspector().setVisible(visible); }
 
-/// Selects the listed entries among the records \p ids. Leaves the Overview, which lists none.
+/// Selects the listed entries among the records \p ids. Leaves Today, which lists none.
 void MainWindow::selectEntries(const QList<RecordId> &ids)
 {
-    if (!ids.isEmpty() && m_pages->currentPage().page == Destination::Page::Overview)
+    if (!ids.isEmpty() && m_pages->currentPage().page == Destination::Page::Today)
         m_pages->showPage({Destination::Page::AllEntries});
     m_browser->table().selectEntries(ids);
 }

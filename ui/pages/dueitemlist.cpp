@@ -59,7 +59,7 @@ QString DueItemList::reminderText(const DueReminder &reminder, const Tracker &tr
 
 bool DueItemList::shows(const RecordId &trackerId) const
 {
-    return m_destination.page == Destination::Page::Overview ||
+    return m_destination.page == Destination::Page::Today ||
            m_destination == Destination::forTracker(trackerId);
 }
 
@@ -167,7 +167,7 @@ QWidget *DueItemList::createRow(const Row &row)
     auto *texts = new QVBoxLayout;
     texts->setSpacing(0);
     const QString title = row.tracker ? row.tracker->title() : QString();
-    const bool hasTitle = row.tracker && m_destination.page == Destination::Page::Overview;
+    const bool hasTitle = row.tracker && m_destination.page == Destination::Page::Today;
     if (hasTitle) {
         line->addWidget(new IconLabel(trackerIcon(*row.tracker, palette())));
         QLabel *name = createElidedLabel(u"dueTitle"_s);

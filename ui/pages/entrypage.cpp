@@ -12,11 +12,11 @@
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"
 #include "ui/entries/entrytableview.h"
-#include "ui/overview/figuretiles.h"
 #include "ui/pages/dueitemlist.h"
 #include "ui/pages/omissionnotice.h"
 #include "ui/pages/setuppanel.h"
 #include "ui/pages/trackernotice.h"
+#include "ui/today/figuretiles.h"
 #include "ui/widgets/painting.h"
 
 #include <DaybookSync/SyncBadgeDelegate>

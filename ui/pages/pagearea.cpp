@@ -4,10 +4,10 @@
 #include "ui/actions/mainwindowactions.h"
 #include "ui/editor/entryform.h"
 #include "ui/entries/entrybrowser.h"
-#include "ui/overview/overviewpage.h"
 #include "ui/pages/entrypage.h"
 #include "ui/pages/sidebardrawer.h"
 #include "ui/sidebar/sidebar.h"
+#include "ui/today/todaypage.h"
 
 #include <QAction>
 #include <QApplication>
@@ -25,7 +25,7 @@ namespace {
 // These texts are stored in the settings file.
 constexpr QLatin1StringView lastPageKeyPrefix("last-page-");
 /// Indexed by Destination::Page. The page of a tracker is stored as the tracker's id.
-constexpr std::array storedPageNames = {"overview", "all-entries", "not-synced"};
+constexpr std::array storedPageNames = {"today", "all-entries", "not-synced"};
 
 } // namespace
 
@@ -67,7 +67,7 @@ PageArea::PageArea(const Clock &clock, const AccountState &state, const MainWind
     connect(actions.newEntry, &QAction::triggered, this,
             [this] { activatePage(currentTrackerId() ? m_destination : Destination()); });
     connect(actions.find, &QAction::triggered, this, [this] {
-        if (m_destination.page == Destination::Page::Overview)
+        if (m_destination.page == Destination::Page::Today)
             showPage({Destination::Page::AllEntries});
         m_entryPage->focusSearch();
     });
@@ -107,8 +107,8 @@ void PageArea::activatePage(const Destination &destination)
 void PageArea::reset()
 {
     openPage(m_destination.page == Destination::Page::AllEntries ? m_destination : Destination());
-    if (m_overviewPage)
-        m_overviewPage->reset();
+    if (m_todayPage)
+        m_todayPage->reset();
 }
 
 void PageArea::followStatus(const ViewState &status)
@@ -120,7 +120,7 @@ void PageArea::followStatus(const ViewState &status)
         showPage({});
 }
 
-/// Opens the Overview if the current tracker is no longer listed, unless the user is typing an entry for it.
+/// Opens Today if the current tracker is no longer listed, unless the user is typing an entry for it.
 void PageArea::followTrackers(const TrackerList &trackers)
 {
     const auto id = currentTrackerId();
@@ -136,14 +136,14 @@ void PageArea::setLookup(const EntryLookup *lookup)
 {
     m_lookup = lookup;
     m_entryPage->form().setLookup(lookup);
-    if (m_overviewPage)
-        m_overviewPage->setLookup(lookup);
+    if (m_todayPage)
+        m_todayPage->setLookup(lookup);
 }
 
 int PageArea::unsavedInputCount() const
 {
     return int{m_entryPage->form().hasUnsavedChanges()} +
-           int{m_overviewPage && m_overviewPage->hasUnsavedChanges()};
+           int{m_todayPage && m_todayPage->hasUnsavedChanges()};
 }
 
 void PageArea::saveState(QVariantMap &state) const
@@ -190,7 +190,7 @@ void PageArea::openPage(const Destination &destination)
 {
     m_destination = destination;
     m_sidebar->setDestination(destination);
-    m_actions.syncDetails->setEnabled(destination.page != Destination::Page::Overview);
+    m_actions.syncDetails->setEnabled(destination.page != Destination::Page::Today);
     m_entryPage->setDestination(destination);
     updateStack();
     Q_EMIT currentPageChanged(m_destination);
@@ -214,33 +214,33 @@ void PageArea::restoreLastPage()
 
 void PageArea::updateStack()
 {
-    const bool isOverview = m_destination.page == Destination::Page::Overview;
-    if (isOverview && !m_overviewPage && isVisible())
-        createOverviewPage();
-    if (isOverview && m_overviewPage)
-        m_stack->setCurrentWidget(m_overviewPage);
+    const bool isToday = m_destination.page == Destination::Page::Today;
+    if (isToday && !m_todayPage && isVisible())
+        createTodayPage();
+    if (isToday && m_todayPage)
+        m_stack->setCurrentWidget(m_todayPage);
     else
         m_stack->setCurrentIndex(0);
 }
 
-void PageArea::createOverviewPage()
+void PageArea::createTodayPage()
 {
-    m_overviewPage = new OverviewPage(m_clock, m_state);
-    m_overviewPage->setLookup(m_lookup);
-    m_stack->addWidget(m_overviewPage);
+    m_todayPage = new TodayPage(m_clock, m_state);
+    m_todayPage->setLookup(m_lookup);
+    m_stack->addWidget(m_todayPage);
     auto *dueItems = new DueItemList(m_clock, m_state);
-    m_overviewPage->addTopWidget(dueItems);
-    dueItems->setDestination({Destination::Page::Overview});
+    m_todayPage->addTopWidget(dueItems);
+    dueItems->setDestination({Destination::Page::Today});
     connectDueItems(*dueItems);
-    connect(m_overviewPage, &OverviewPage::dayCheckRequested, this, &PageArea::dayCheckRequested);
-    connect(m_overviewPage, &OverviewPage::sampleDataRequested, this, &PageArea::sampleDataRequested);
-    connect(m_overviewPage, &OverviewPage::addEntryRequested, this, &PageArea::quickAddRequested);
-    connect(m_overviewPage, &OverviewPage::templateChosen, this, &PageArea::templateChosen);
-    connect(m_overviewPage, &OverviewPage::importRequested, m_actions.importEntries, &QAction::trigger);
-    connect(m_overviewPage, &OverviewPage::signInRequested, m_actions.signIn, &QAction::trigger);
-    connect(m_overviewPage, &OverviewPage::trackerRequested, this,
+    connect(m_todayPage, &TodayPage::dayCheckRequested, this, &PageArea::dayCheckRequested);
+    connect(m_todayPage, &TodayPage::sampleDataRequested, this, &PageArea::sampleDataRequested);
+    connect(m_todayPage, &TodayPage::addEntryRequested, this, &PageArea::quickAddRequested);
+    connect(m_todayPage, &TodayPage::templateChosen, this, &PageArea::templateChosen);
+    connect(m_todayPage, &TodayPage::importRequested, m_actions.importEntries, &QAction::trigger);
+    connect(m_todayPage, &TodayPage::signInRequested, m_actions.signIn, &QAction::trigger);
+    connect(m_todayPage, &TodayPage::trackerRequested, this,
             [this](const RecordId &id) { activatePage(Destination::forTracker(id)); });
-    connect(m_overviewPage, &OverviewPage::entryFormRequested, this,
+    connect(m_todayPage, &TodayPage::entryFormRequested, this,
             [this](const RecordId &id, const QString &values, const QString &label) {
                 activatePage(Destination::forTracker(id));
                 m_entryPage->form().submit(values, label);
@@ -264,17 +264,17 @@ void PageArea::finishReminder(const DueReminder &reminder)
         Q_EMIT reminderSkipped(reminder);
     else if (tracker.isHabit() || (tracker.subject() == Subject::Medication && tracker.defaultValue))
         Q_EMIT reminderEntryRequested(tracker.id);
-    else if (m_destination.page != Destination::Page::Overview || !m_overviewPage->focusCard(tracker.id))
+    else if (m_destination.page != Destination::Page::Today || !m_todayPage->focusCard(tracker.id))
         activatePage(Destination::forTracker(tracker.id));
 }
 
 void PageArea::focusFirstInput()
 {
     m_drawer->closeOverlay();
-    if (m_destination.page != Destination::Page::Overview)
+    if (m_destination.page != Destination::Page::Today)
         m_entryPage->focusFirstInput();
-    else if (m_overviewPage)
-        m_overviewPage->focusFirstInput();
+    else if (m_todayPage)
+        m_todayPage->focusFirstInput();
 }
 
 } // namespace daybook

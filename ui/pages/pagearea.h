@@ -13,7 +13,7 @@ namespace daybook {
 
 class EntryLookup;
 class EntryPage;
-class OverviewPage;
+class TodayPage;
 class Sidebar;
 class SidebarDrawer;
 struct MainWindowActions;
@@ -46,7 +46,7 @@ public:
 
     Sidebar &sidebar() { return *m_sidebar; }
     EntryPage &entryPage() { return *m_entryPage; }
-    OverviewPage *overviewPage() { return m_overviewPage; } ///< Null until the page is first shown.
+    TodayPage *todayPage() { return m_todayPage; } ///< Null until the page is first shown.
 
     /// Adds the last pages and the layout to \p state. Trackers are stored by id, not by name.
     void saveState(QVariantMap &state) const;
@@ -57,7 +57,7 @@ public:
 Q_SIGNALS:
     void currentPageChanged(const daybook::Destination &destination);
     void sidebarCollapsedChanged(bool collapsed);
-    /// Forwards OverviewPage::addEntryRequested().
+    /// Forwards TodayPage::addEntryRequested().
     void quickAddRequested(const daybook::CheckedEntry &entry);
     /// Forwards DueItemList::commandChosen() of all pages.
     void dueCommandChosen(daybook::DueItemList::Command command, const QList<daybook::DueItem> &items);
@@ -80,7 +80,7 @@ private:
     void openPage(const Destination &destination);
     void restoreLastPage();
     void updateStack();
-    void createOverviewPage();
+    void createTodayPage();
     void connectDueItems(const DueItemList &list);
     void finishReminder(const DueReminder &reminder);
     void focusFirstInput();
@@ -92,7 +92,7 @@ private:
     SidebarDrawer *m_drawer;
     QStackedWidget *m_stack;
     EntryPage *m_entryPage;
-    OverviewPage *m_overviewPage = nullptr;
+    TodayPage *m_todayPage = nullptr;
 
     Destination m_destination;
     const EntryLookup *m_lookup = nullptr;

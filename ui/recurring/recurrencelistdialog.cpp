@@ -28,7 +28,7 @@ RecurrenceListDialog::RecurrenceListDialog(QWidget *parent)
     setWindowTitle(tr("Recurring Entries"));
     QLabel *explanation = createWrappingLabel();
     explanation->setText(
-        tr("When one of these entries is due, the tracker and the Overview offer to add it."));
+        tr("When one of these entries is due, the tracker and the Today page offer to add it."));
     QPushButton *addButton = createIconButton("add"_L1, tr("&Add…"), tr("Add a recurring entry"));
     addButton->setObjectName(u"addRuleButton"_s);
     m_editButton->setObjectName(u"editRuleButton"_s);

@@ -11,7 +11,7 @@ namespace daybook {
 
 class SidebarModel;
 
-/// Lists the pages of the main window: Overview, the entry lists and the trackers.
+/// Lists the pages of the main window: Today, the entry lists and the trackers.
 ///
 /// The context menu of a tracker consists of QWidget::actions(). Updates keep the selection and the scroll
 /// position. The object name is `sidebar`.

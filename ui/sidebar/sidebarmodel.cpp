@@ -122,7 +122,7 @@ void SidebarModel::updateRows(const QList<Tracker> &trackers)
     const auto appendTracker = [&](qsizetype i) {
         append({.destination = Destination::forTracker(trackers.at(i).id)}, i);
     };
-    append({.destination = {Page::Overview}});
+    append({.destination = {Page::Today}});
     append({.destination = {Page::AllEntries}});
     if (m_hasAccount)
         append({.destination = {Page::NotSynced}});
@@ -170,7 +170,7 @@ QString SidebarModel::title(const QModelIndex &index) const
     case Row::Type::Page: break;
     }
     switch (row.destination.page) {
-    case Destination::Page::Overview: return tr("Overview");
+    case Destination::Page::Today: return tr("Today");
     case Destination::Page::AllEntries: return tr("All Entries");
     case Destination::Page::NotSynced: return tr("Not Synced");
     case Destination::Page::Tracker: break;

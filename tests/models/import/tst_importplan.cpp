@@ -121,7 +121,7 @@ TrackerList trackersWith(const QList<std::pair<QString, QList<TrackerField>>> &d
     }
     for (const TrackerTemplate &predefined : trackerTemplates(QLocale::c())) {
         const Tracker tracker = newTracker(predefined.tracker);
-        if (QStringList{u"gas"_s, u"sleep"_s, u"expenses"_s}.contains(predefined.id))
+        if (QStringList{u"gas"_s, u"sleep"_s, u"money"_s}.contains(predefined.id))
             records += encodeTrackerRecords(tracker);
     }
     return TrackerList(records);

@@ -41,11 +41,8 @@ QString text(const std::optional<Rational> &number) { return number ? number->to
 struct Scenario
 {
     explicit Scenario(const QString &templateId, const QString &entryList = {})
+        : tracker(testtrackers::predefined(templateId, english))
     {
-        for (const TrackerTemplate &candidate : trackerTemplates(english)) {
-            if (candidate.id == templateId)
-                tracker = candidate.tracker;
-        }
         for (const QString &entry : entryList.split(u", "_s, Qt::SkipEmptyParts))
             add(entry);
     }
@@ -157,8 +154,7 @@ private Q_SLOTS:
 
     void targetIncludesBothLimits()
     {
-        Scenario glucose(u"glucose-mmol"_s,
-                         u"03-01 3.8, 03-02 3.9, 03-03 5.5, 03-04 7.2, 03-05 10, 03-06 10.1"_s);
+        Scenario glucose(u"glucose"_s, u"03-01 3.8, 03-02 3.9, 03-03 5.5, 03-04 7.2, 03-05 10, 03-06 10.1"_s);
         glucose.tracker.fields[0].minimum = glucose.shown("3.9");
         glucose.tracker.fields[0].maximum = glucose.shown("10");
         const TargetCounts counts = glucose.month(3).overall.fields[0].target;
@@ -410,12 +406,12 @@ private Q_SLOTS:
 
     void reportsBudgetAndIncomeInAnotherCurrency()
     {
-        Scenario money(u"budget"_s);
+        Scenario money(u"money"_s);
         money.tracker.fields[0].maximum = quantity("5", "GBP");
         money.tracker.fields[1].unit = u"EUR"_s;
         money.add(u"03-01 10/900"_s);
         const TrackerStatistics march = money.month(3);
-        QVERIFY(figures(march).startsWith(u"total=$10.00, income=$0.00, balance=−$10.00"));
+        QVERIFY(figures(march).startsWith(u"total=$10.00, dailyAverage="));
         QCOMPARE(march.omissions, (QList<Omission>{{Omission::Kind::Target, u"amount"_s, u"GBP"_s},
                                                    {Omission::Kind::Income, u"income"_s, u"EUR"_s}}));
     }
@@ -471,7 +467,7 @@ private Q_SLOTS:
         Scenario sleep(u"sleep"_s, u"03-01 7:30, 03-02 8:00, 03-04T07:00 6:30, 03-04T15:00 1:30"_s);
         sleep.tracker.fields[0].minimum = sleep.shown("7.75");
         const TrackerStatistics march = sleep.month(3);
-        QCOMPARE(summaryFigures(march, english).first().value, u"7:50");
+        QVERIFY(figures(march).contains(u"average=7:50"));
         QCOMPARE(march.readingsInTarget, (TargetCounts{1, 2, 0}));
         QCOMPARE(summaryText(sleep.tracker, sleep.summary(), english).value, u"8:00");
     }
@@ -494,7 +490,7 @@ private Q_SLOTS:
 
     void pastPeriodsKeepTheirTarget()
     {
-        Scenario habit(u"habit"_s);
+        Scenario habit(u"count"_s);
         for (int date = 10; date < 20; ++date)
             habit.add(u"03-%1 5"_s.arg(date));
         TrackerField &field = habit.tracker.fields[0];
@@ -508,7 +504,7 @@ private Q_SLOTS:
 
     void exceededMaximumEndsStreakAtOnce()
     {
-        Scenario habit(u"habit"_s, u"03-01 1, 03-02 2, 03-03 3"_s);
+        Scenario habit(u"count"_s, u"03-01 1, 03-02 2, 03-03 3"_s);
         habit.tracker.fields[0].maximum = habit.shown("2");
         habit.now = u"03-03T12:00"_s;
         QCOMPARE(habit.month(3).streak, (Streak{0, 2}));
@@ -517,14 +513,14 @@ private Q_SLOTS:
 
     void checkMarkCountsOncePerDay()
     {
-        Scenario habit(u"habit"_s, u"03-01 1, 03-01 1, 03-02 0, 03-03 1, 03-03 0"_s);
+        Scenario habit(u"count"_s, u"03-01 1, 03-01 1, 03-02 0, 03-03 1, 03-03 0"_s);
         habit.tracker.fields[0].type = FieldType::CheckMark;
         QCOMPARE(text(habit.month(3).overall.fields[0].total), u"2");
     }
 
     void displayUnitChangesNoResult()
     {
-        Scenario water(u"habit"_s);
+        Scenario water(u"count"_s);
         water.tracker.fields[0].unit = u"mL"_s;
         for (int glass = 0; glass < 8; ++glass)
             water.add(u"03-01 250"_s);
@@ -594,7 +590,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, now);
         QFETCH(int, current);
-        Scenario habit(u"habit"_s, u"03-22 1, 03-23 1, 03-24 1, 03-25 1, 03-28 1, 03-29 1, 03-30 1"_s);
+        Scenario habit(u"count"_s, u"03-22 1, 03-23 1, 03-24 1, 03-25 1, 03-28 1, 03-29 1, 03-30 1"_s);
         habit.now = now;
         QCOMPARE(habit.month(3).streak, (Streak{current, 4}));
         QCOMPARE(habit.month(4).streak, (Streak{current, 4}));
@@ -616,7 +612,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, entry);
         QFETCH(QString, now);
-        Scenario habit(u"habit"_s, entry);
+        Scenario habit(u"count"_s, entry);
         habit.now = now;
         QTEST(habit.summary().targetComparison == 0, "isDone");
         QCOMPARE(habit.summary().streak, 1);
@@ -625,7 +621,7 @@ private Q_SLOTS:
 
     void summaryFindsLongStreak()
     {
-        Scenario habit(u"habit"_s, u"2025-01-01 1"_s);
+        Scenario habit(u"count"_s, u"2025-01-01 1"_s);
         for (int age = 0; age < 200; ++age)
             habit.add(day("2027-06-01").addDays(-age).toString(Qt::ISODate) + u" 1"_s);
         QCOMPARE(habit.summary().streak, 200);
@@ -643,7 +639,7 @@ private Q_SLOTS:
 
     void extremeRangeHasBoundedSize()
     {
-        for (const QString &templateId : {u"weight"_s, u"habit"_s, u"gas"_s}) {
+        for (const QString &templateId : {u"weight"_s, u"count"_s, u"gas"_s}) {
             Scenario scenario(templateId, u"0001-01-01T12:00Z 1, 9999-12-31T12:00Z 2"_s);
             scenario.calendar = Calendar({Qt::Monday, 0, "UTC"});
             const TrackerStatistics all = *scenario.compute({{day("0001-01-01"), day("9999-12-31")}});
@@ -691,25 +687,24 @@ private Q_SLOTS:
                 << QString::fromUtf8(expectedFigures) << QString::fromUtf8(expectedLine);
         };
         add("blood-pressure", "02-10 130/84, 03-09T07:00 130/85/70, 03-10T21:00 124/79/64", "125",
-            "average=127/82, morning=130/85, evening=124/79, inTarget=50%, change=−3/−2",
+            "latest=124/79 mmHg, trend=127/82, average=127/82, morning=130/85, evening=124/79, inTarget=50%, "
+            "change=−3/−2",
             "124/79 mmHg · today");
         add("weight", "02-10 70, 03-01T07:00 73, 03-09T21:00 72", "70",
-            "average=72.5 lb, trend=72.0 lb, range=72.0 lb, inTarget=0%, change=+2.5 lb",
+            "latest=72.0 lb, trend=72.0 lb, average=72.5 lb, inTarget=0%, range=72.0 lb, change=+2.5 lb",
             "72.0 lb · yesterday");
         add("weight", "03-03T07:00 74, 03-09T21:00 72", "",
-            "average=73.0 lb, trend=73.0 lb, range=72.0 lb, change=–", "72.0 lb · yesterday");
-        add("sleep", "03-08 6:55, 03-09 7:20", "", "average=7:08, trend=7:08, range=6:55, change=–",
+            "latest=72.0 lb, trend=73.0 lb, average=73.0 lb, range=72.0 lb", "72.0 lb · yesterday");
+        add("sleep", "03-08 6:55, 03-09 7:20", "", "latest=7:20, trend=7:08, average=7:08, range=6:55",
             "7:20 · yesterday");
         add("expenses", "02-10 20, 02-11 1000, 03-01 12.5", "10",
-            "total=$12.50, target=125%!, dailyAverage=$1.25, previous=$1,020.00, change=−$7.50",
-            "$12.50 this month");
+            "target=$2.50!, total=$12.50, change=−$7.50, dailyAverage=$1.25, previous=$1,020.00",
+            "$2.50 over this month");
         add("electricity", "02-01 0, 03-01 280, 03-05 328", "",
-            "total=48 kWh, dailyAverage=12 kWh, previous=280 kWh, change=+2 kWh", "248 kWh last 30 day(s)");
-        add("gas", "03-01 50, 03-09 4", "",
-            "total=–, fallingReading=Mar 9!, dailyAverage=–, previous=–, change=–", "4 m³ · yesterday");
-        add("habit", "03-06 1, 03-08 1, 03-09 1", "",
-            "total=3, inTarget=75%, streak=2 day, previous=–, change=–", "0 of 1 today");
-        add("custom", "", "", "average=–, trend=–, range=–, change=–", "No entries yet");
+            "total=48 kWh, change=+2 kWh, dailyAverage=12 kWh, previous=280 kWh", "48 kWh · this month");
+        add("gas", "03-01 50, 03-09 4", "", "fallingReading=Mar 9!", "4 m³ · yesterday");
+        add("count", "03-06 1, 03-08 1, 03-09 1", "", "streak=2 day, total=3, inTarget=75%", "0 of 1 today");
+        add("custom", "", "", "", "No entries yet");
     }
 
     void figuresSuitTheTracker()
@@ -730,16 +725,15 @@ private Q_SLOTS:
         Scenario expenses(u"expenses"_s, u"01-01 500, 01-02 10, 01-31 20, 02-01 40, 03-02 50"_s);
         expenses.now = u"03-02T22:00"_s;
         QCOMPARE(figures(*expenses.compute(Period::lastDays(30, day("03-02")))),
-                 u"total=$90.00, dailyAverage=$3.00, previous=$30.00, change=+$60.00"_s);
+                 u"total=$90.00, change=+$60.00, dailyAverage=$3.00, previous=$30.00"_s);
         QCOMPARE(summaryText(expenses.tracker, expenses.summary(), english).value, u"$90.00"_s);
     }
 
     void meterChangeNamesPartlyCoveredPeriod()
     {
         const Scenario meter(u"gas"_s, u"01-29 0, 04-01 620"_s);
-        QCOMPARE(summaryFigures(meter.month(2), english).last().detail,
-                 u"compared with part of January 2026"_s);
-        QCOMPARE(summaryFigures(meter.month(3), english).last().detail, u"compared with February 2026"_s);
+        QCOMPARE(summaryFigures(meter.month(2), english).at(1).detail, u"vs. part of January 2026"_s);
+        QCOMPARE(summaryFigures(meter.month(3), english).at(1).detail, u"vs. February 2026"_s);
     }
 
     void formatsNumbersAndPeriods()

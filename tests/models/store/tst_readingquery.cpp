@@ -87,7 +87,11 @@ private Q_SLOTS:
         m_fixture->add(entryOf(child, QDate(2026, 1, 31), {"16"}));
         m_fixture->add(entryOf(child, QDate(2026, 2, 1), {"80"}));
         m_fixture->add(fieldsWith(500, {}, child.id));
-        QCOMPARE(unwrap(query().statistics({child.id}, now())).calculated, Rational(18));
+        QCOMPARE(unwrap(query().statistics({child.id}, now())).calculated, Rational(20));
+        QCOMPARE(unwrap(query().statistics({.trackerId = child.id, .fieldKey = u"bmi"_s}, now()))
+                     .overall.fields[0]
+                     .mean,
+                 Rational(18));
         for (const QString &key : {u"value"_s, u"bmi"_s})
             QCOMPARE(unwrap(query().statistics({.trackerId = child.id, .fieldKey = key}, now())).omissions,
                      (QList<Omission>{{Omission::Kind::Values, u"value"_s}}));

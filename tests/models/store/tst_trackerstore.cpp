@@ -16,8 +16,7 @@ namespace {
 
 Tracker definition(const QString &templateId, const QString &name)
 {
-    const auto templates = trackerTemplates(QLocale::c());
-    Tracker tracker = std::ranges::find(templates, templateId, &TrackerTemplate::id)->tracker;
+    Tracker tracker = testtrackers::predefined(templateId, QLocale::c());
     tracker.name = name;
     return tracker;
 }
@@ -315,7 +314,7 @@ private Q_SLOTS:
     void keepsTargetsOfThePast()
     {
         Fixture f;
-        f.create(definition(u"habit"_s, u"Habit"_s));
+        f.create(definition(u"count"_s, u"Habit"_s));
         const auto change = [&f](int minimum, QDate start) {
             Tracker habit = f.tracker(u"Habit"_s);
             habit.fields[0].minimum = Quantity(*Decimal::fromThousandths(minimum * 1000), {});

@@ -19,8 +19,7 @@ namespace {
 
 Tracker fromTemplate(const QString &id)
 {
-    const auto templates = trackerTemplates(QLocale(u"en_IE"_s));
-    return newTracker(std::ranges::find(templates, id, &TrackerTemplate::id)->tracker);
+    return newTracker(testtrackers::predefined(id, QLocale(u"en_IE"_s)));
 }
 
 } // namespace
@@ -88,7 +87,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<Tracker>("tracker");
         const auto row = [](const char *name, void (*change)(Tracker &)) {
-            Tracker tracker = fromTemplate(u"habit"_s);
+            Tracker tracker = fromTemplate(u"count"_s);
             change(tracker);
             QTest::newRow(name) << tracker;
         };
@@ -118,7 +117,7 @@ private Q_SLOTS:
 
     void editNeedsOneToSixteenVisibleFields()
     {
-        Tracker tracker = fromTemplate(u"habit"_s);
+        Tracker tracker = fromTemplate(u"count"_s);
         tracker.fields[0].isHidden = true;
         for (int count = 0; count <= maximumTrackerFields + 1; ++count) {
             QCOMPARE(bool(checkTracker(tracker)), count >= 1 && count <= maximumTrackerFields);
@@ -505,8 +504,8 @@ private Q_SLOTS:
         row("expenses", "en", "12.50+3.20", "€15.70");
         row("expenses", "de", "12,50 € + 3,20", "15,70 €");
         row("expenses", "en", "12.50+", "");
-        row("budget", "en", "1 200", ""); // A space never makes a number income.
-        row("budget", "en", "/1200", "Income €1200.00");
+        row("money", "en", "1 200", ""); // A space never makes a number income.
+        row("money", "en", "/1200", "Income €1200.00");
     }
 
     void parsesAndFormatsValues()

@@ -59,10 +59,10 @@ private Q_SLOTS:
         row("blood-pressure", true, m_last30Days);
         row("habit", false, m_last30Days);
         row("medication", true, m_last30Days);
-        row("expenses", false, m_last30Days);
-        row("expenses", true, {{2026, 1, 1}, {2026, 1, 31}});
+        row("money", false, m_last30Days);
+        row("money", true, {{2026, 1, 1}, {2026, 1, 31}});
         row("electricity", false, {{2025, 1, 14}, {2026, 1, 13}});
-        row("fuel", false, {{2025, 1, 14}, {2026, 1, 13}});
+        row("car", false, {{2025, 1, 14}, {2026, 1, 13}});
     }
 
     void periodIsRollingExceptForBudgets()
@@ -113,13 +113,13 @@ private Q_SLOTS:
         QCOMPARE(window().pages().currentPage(), Destination::forTracker(m_id));
         m_fixture->valueEdit().clear();
         m_fixture->setTrackers({});
-        QCOMPARE(window().pages().currentPage().page, Page::Overview);
+        QCOMPARE(window().pages().currentPage().page, Page::Today);
     }
 
-    void overviewDisablesEntryActions()
+    void todayDisablesEntryActions()
     {
         m_fixture->select(0);
-        window().pages().activatePage({Page::Overview});
+        window().pages().activatePage({Page::Today});
         QVERIFY(!m_fixture->action("removeAction").isEnabled());
         m_fixture->action("findAction").trigger();
         QCOMPARE(window().pages().currentPage().page, Page::AllEntries);
@@ -130,7 +130,7 @@ private Q_SLOTS:
         switchAccount(1);
         window().pages().activatePage(Destination::forTracker(m_id));
         switchAccount(2);
-        QCOMPARE(window().pages().currentPage().page, Page::Overview);
+        QCOMPARE(window().pages().currentPage().page, Page::Today);
         window().pages().activatePage({Page::NotSynced});
         const QVariantMap state = window().saveUiState();
         init();
@@ -146,7 +146,7 @@ private Q_SLOTS:
         QTest::addColumn<Page>("page");
         QTest::newRow("errors") << Page::NotSynced;
         QTest::newRow("conflicts") << Page::NotSynced;
-        QTest::newRow("unknown") << Page::Overview;
+        QTest::newRow("unknown") << Page::Today;
     }
 
     void storedPageFallsBack()

@@ -448,7 +448,7 @@ class PhoneTest(unittest.TestCase):
 
     def test_stores_german_input(self):
         self.phone.set_language('de-DE')
-        self.add_trackers(Pressure='--template blood-pressure', Sleep='--template sleep', Walk='--template habit',
+        self.add_trackers(Pressure='--template blood-pressure', Sleep='--template sleep', Walk='--template count',
                           Bank='--kind amount --field Amount:EUR --spending negative')
         self.phone.evaluate('[1, 2].forEach(() => document.querySelector("#trackers .primary").click())')
         for text in ['1.234', '1.234,5', '1,2345', '7 2', '1e3', ',', '']:

@@ -1,12 +1,12 @@
-#include "ui/overview/welcomepage.h"
+#include "ui/today/welcomepage.h"
 
 #include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/flowlayout.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/widgetutils.h"
-#include "ui/overview/tilelayout.h"
 #include "ui/presentation/syncblocker.h"
 #include "ui/presentation/theme.h"
+#include "ui/today/tilelayout.h"
 #include "ui/widgets/painting.h"
 
 #include <QAbstractButton>

@@ -1,4 +1,4 @@
-#include "ui/overview/tilelayout.h"
+#include "ui/today/tilelayout.h"
 
 #include <QStyle>
 #include <QWidget>

@@ -1,4 +1,4 @@
-#include "ui/overview/trackercard.h"
+#include "ui/today/trackercard.h"
 
 #include "models/statistics/figuretext.h"
 #include "models/tracker/editing/trackertemplates.h"
@@ -12,8 +12,8 @@
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
-#include "ui/overview/habitstrip.h"
 #include "ui/presentation/theme.h"
+#include "ui/today/habitstrip.h"
 #include "ui/widgets/choicebuttons.h"
 #include "ui/widgets/painting.h"
 

@@ -1,4 +1,4 @@
-#include "ui/overview/habitstrip.h"
+#include "ui/today/habitstrip.h"
 
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/chart/calendarrenderer.h"

@@ -1,10 +1,10 @@
-#include "ui/overview/figuretiles.h"
+#include "ui/today/figuretiles.h"
 
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/internal/widgets/iconlabel.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
-#include "ui/overview/tilelayout.h"
+#include "ui/today/tilelayout.h"
 #include "ui/widgets/painting.h"
 
 #include <QBoxLayout>

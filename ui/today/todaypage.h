@@ -19,7 +19,7 @@ class WelcomePage;
 ///
 /// The page scrolls, and has its own title and margins. Cards are sorted when the page is shown. While it is
 /// visible, they keep their positions and their input.
-class OverviewPage final : public QScrollArea
+class TodayPage final : public QScrollArea
 {
     Q_OBJECT
 
@@ -27,7 +27,7 @@ public:
     static constexpr int maxCards = 24;
 
     /// \p clock and \p state must outlive the page.
-    OverviewPage(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
+    TodayPage(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
 
     /// Sets the source of earlier values for the plausibility check. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup);

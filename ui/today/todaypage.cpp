@@ -1,11 +1,11 @@
-#include "ui/overview/overviewpage.h"
+#include "ui/today/todaypage.h"
 
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/editor/entrylookup.h"
-#include "ui/overview/tilelayout.h"
-#include "ui/overview/trackercard.h"
-#include "ui/overview/welcomepage.h"
 #include "ui/presentation/errortext.h"
+#include "ui/today/tilelayout.h"
+#include "ui/today/trackercard.h"
+#include "ui/today/welcomepage.h"
 #include "ui/widgets/painting.h"
 
 #include <QBoxLayout>
@@ -33,14 +33,14 @@ QList<const Tracker *> recentTrackers(const QList<Tracker> &listed)
         return tracker->stored.latestEntryAt ? tracker->stored.latestEntryAt->sortKey()
                                              : std::numeric_limits<qint64>::max();
     });
-    recent.resize(std::min<qsizetype>(recent.size(), OverviewPage::maxCards));
+    recent.resize(std::min<qsizetype>(recent.size(), TodayPage::maxCards));
     std::ranges::sort(recent);
     return recent;
 }
 
 } // namespace
 
-OverviewPage::OverviewPage(const Clock &clock, const AccountState &state, QWidget *parent)
+TodayPage::TodayPage(const Clock &clock, const AccountState &state, QWidget *parent)
     : QScrollArea(parent),
       m_clock(clock),
       m_state(state),
@@ -51,7 +51,7 @@ OverviewPage::OverviewPage(const Clock &clock, const AccountState &state, QWidge
       m_dateLabel(new QLabel),
       m_moreLabel(createWrappingLabel())
 {
-    setObjectName(u"overviewPage"_s);
+    setObjectName(u"todayPage"_s);
     m_tabAnchor->setFocusPolicy(Qt::TabFocus);
     m_tabAnchor->hide();
     setFrameShape(NoFrame);
@@ -85,29 +85,29 @@ OverviewPage::OverviewPage(const Clock &clock, const AccountState &state, QWidge
     m_welcomePage->setViewState(state.status());
     updateCards(CardPositions::Reset);
 
-    connect(m_welcomePage, &WelcomePage::templateChosen, this, &OverviewPage::templateChosen);
-    connect(m_welcomePage, &WelcomePage::importRequested, this, &OverviewPage::importRequested);
-    connect(m_welcomePage, &WelcomePage::sampleDataRequested, this, &OverviewPage::sampleDataRequested);
-    connect(m_welcomePage, &WelcomePage::signInRequested, this, &OverviewPage::signInRequested);
+    connect(m_welcomePage, &WelcomePage::templateChosen, this, &TodayPage::templateChosen);
+    connect(m_welcomePage, &WelcomePage::importRequested, this, &TodayPage::importRequested);
+    connect(m_welcomePage, &WelcomePage::sampleDataRequested, this, &TodayPage::sampleDataRequested);
+    connect(m_welcomePage, &WelcomePage::signInRequested, this, &TodayPage::signInRequested);
     connect(&state, &AccountState::statusChanged, m_welcomePage, &WelcomePage::setViewState);
-    connect(&state, &AccountState::trackersChanged, this, &OverviewPage::updateVisibleCards);
-    connect(&state, &AccountState::summariesChanged, this, &OverviewPage::updateVisibleCards);
+    connect(&state, &AccountState::trackersChanged, this, &TodayPage::updateVisibleCards);
+    connect(&state, &AccountState::summariesChanged, this, &TodayPage::updateVisibleCards);
 }
 
-void OverviewPage::setLookup(const EntryLookup *lookup)
+void TodayPage::setLookup(const EntryLookup *lookup)
 {
     m_lookup = lookup;
     for (TrackerCard *card : std::as_const(m_cards))
         card->setLookup(lookup);
 }
 
-void OverviewPage::updateVisibleCards()
+void TodayPage::updateVisibleCards()
 {
     if (isVisible())
         updateCards(CardPositions::Keep);
 }
 
-void OverviewPage::addTopWidget(QWidget *widget)
+void TodayPage::addTopWidget(QWidget *widget)
 {
     static_cast<QBoxLayout *>(m_cardPage->layout())->insertWidget(1, widget);
     // The widget is now the last in the tab order, so move the cards behind it.
@@ -115,31 +115,31 @@ void OverviewPage::addTopWidget(QWidget *widget)
     updateTabOrder();
 }
 
-void OverviewPage::reset()
+void TodayPage::reset()
 {
     qDeleteAll(std::exchange(m_cards, {}));
     updateCards(CardPositions::Reset);
 }
 
-void OverviewPage::entryAdded()
+void TodayPage::entryAdded()
 {
     if (!m_pendingCard)
         return;
     m_pendingCard->clear();
 }
 
-void OverviewPage::showError(const QString &text)
+void TodayPage::showError(const QString &text)
 {
     if (m_pendingCard)
         m_pendingCard->showError(text);
 }
 
-bool OverviewPage::hasUnsavedChanges() const
+bool TodayPage::hasUnsavedChanges() const
 {
     return std::ranges::any_of(m_cards, [](const TrackerCard *card) { return !card->text().isEmpty(); });
 }
 
-void OverviewPage::focusFirstInput()
+void TodayPage::focusFirstInput()
 {
     if (!m_cards.isEmpty())
         m_cards.first()->focusInput();
@@ -147,7 +147,7 @@ void OverviewPage::focusFirstInput()
         m_welcomePage->setFocus();
 }
 
-bool OverviewPage::focusCard(const RecordId &trackerId)
+bool TodayPage::focusCard(const RecordId &trackerId)
 {
     const auto card = std::ranges::find(std::as_const(m_cards), trackerId,
                                         [](const TrackerCard *other) { return other->tracker().id; });
@@ -158,7 +158,7 @@ bool OverviewPage::focusCard(const RecordId &trackerId)
     return true;
 }
 
-void OverviewPage::showEvent(QShowEvent *event)
+void TodayPage::showEvent(QShowEvent *event)
 {
     updateCards(event->spontaneous() ? CardPositions::Keep : CardPositions::Reset);
     QScrollArea::showEvent(event);
@@ -166,7 +166,7 @@ void OverviewPage::showEvent(QShowEvent *event)
 
 /// Shows a card for each recent tracker. With CardPositions::Keep, new cards are appended, and a card is
 /// removed only if its tracker is gone or archived. A card with input is never removed.
-void OverviewPage::updateCards(CardPositions positions)
+void TodayPage::updateCards(CardPositions positions)
 {
     m_dateLabel->setText(locale().toString(m_state.calendar().dayAt(m_clock.now()), QLocale::LongFormat));
     const bool keepsPositions = positions == CardPositions::Keep;
@@ -221,14 +221,14 @@ void OverviewPage::updateCards(CardPositions positions)
     m_moreLabel->setVisible(otherCount > 0 && (cards.isEmpty() || cards.size() >= maxCards));
 }
 
-void OverviewPage::updateTabOrder()
+void TodayPage::updateTabOrder()
 {
     QWidget *previous = m_tabAnchor;
     for (TrackerCard *card : std::as_const(m_cards))
         previous = card->appendToTabOrder(previous);
 }
 
-TrackerCard *OverviewPage::createCard()
+TrackerCard *TodayPage::createCard()
 {
     auto *card = new TrackerCard(m_cardPage);
     card->setLookup(m_lookup);
@@ -241,7 +241,7 @@ TrackerCard *OverviewPage::createCard()
     return card;
 }
 
-void OverviewPage::addEntry(TrackerCard *card, EntryFields fields)
+void TodayPage::addEntry(TrackerCard *card, EntryFields fields)
 {
     fields.recordedAt = withLocalOffset(m_clock.now());
     const QString values = card->text();

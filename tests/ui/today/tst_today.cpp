@@ -1,5 +1,5 @@
 #include "models/tracker/trackerrecord.h"
-#include "ui/overview/overviewpage.h"
+#include "ui/today/todaypage.h"
 
 #include "sync/internal/widgets/inlinemessage.h"
 #include "tests/support/fakeclock.h"
@@ -7,9 +7,9 @@
 #include "tests/support/testtrackers.h"
 #include "tests/ui/widgetlookup.h"
 #include "ui/editor/entrylookup.h"
-#include "ui/overview/figuretiles.h"
-#include "ui/overview/trackercard.h"
 #include "ui/sidebar/sidebar.h"
+#include "ui/today/figuretiles.h"
+#include "ui/today/trackercard.h"
 
 #include <QAbstractButton>
 #include <QLineEdit>
@@ -17,7 +17,7 @@
 #include <QScrollBar>
 #include <QSignalSpy>
 
-namespace daybook::tst_overview {
+namespace daybook::tst_today {
 
 using namespace Qt::StringLiterals;
 using namespace testtrackers;
@@ -62,7 +62,7 @@ ViewState signedInState(const RecordCounts &counts = {})
 }
 
 /// Returns the names of the cards in reading order.
-QStringList cardNames(const OverviewPage &page)
+QStringList cardNames(const TodayPage &page)
 {
     QCoreApplication::processEvents();
     QMap<std::pair<int, int>, QString> keys;
@@ -85,8 +85,8 @@ public:
 
 } // namespace
 
-/// Tests Sidebar, OverviewPage and FigureTiles without a main window.
-class TestOverview : public QObject
+/// Tests Sidebar, TodayPage and FigureTiles without a main window.
+class TestToday : public QObject
 {
     Q_OBJECT
 
@@ -193,9 +193,9 @@ private Q_SLOTS:
 
     void reloadKeepsCardsAndInput()
     {
-        QMap<QString, Instant> lastUses = numberedNames(OverviewPage::maxCards + 1);
+        QMap<QString, Instant> lastUses = numberedNames(TodayPage::maxCards + 1);
         AccountState accountState;
-        OverviewPage page(m_clock, accountState);
+        TodayPage page(m_clock, accountState);
         accountState.setTrackers(usedTrackers(lastUses));
         page.show();
         const QStringList keys = cardNames(page);
@@ -246,12 +246,12 @@ private Q_SLOTS:
         FixedLookup lookup;
         lookup.entries.fill(previous, 5);
         AccountState accountState;
-        OverviewPage page(m_clock, accountState);
+        TodayPage page(m_clock, accountState);
         page.setLookup(&lookup);
         accountState.setTrackers(listOf({tracker}));
         page.show();
         QStringList outcome;
-        connect(&page, &OverviewPage::addEntryRequested, this, [&](const CheckedEntry &entry) {
+        connect(&page, &TodayPage::addEntryRequested, this, [&](const CheckedEntry &entry) {
             QCOMPARE(entry.fields().trackerId, tracker.id);
             QCOMPARE(entry.fields().recordedAt.time().value().instant, m_clock.now());
             outcome = {u"add"_s};
@@ -261,7 +261,7 @@ private Q_SLOTS:
             }
             page.entryAdded();
         });
-        connect(&page, &OverviewPage::entryFormRequested, this, [&](const RecordId &, const QString &values) {
+        connect(&page, &TodayPage::entryFormRequested, this, [&](const RecordId &, const QString &values) {
             outcome = {u"form"_s, values};
         });
 
@@ -277,7 +277,7 @@ private Q_SLOTS:
     void templatesWaitForFirstDownload()
     {
         AccountState accountState;
-        OverviewPage page(m_clock, accountState);
+        TodayPage page(m_clock, accountState);
         const auto offers = [&page](const char *name) {
             return !visibleChildren<QAbstractButton>(page, name).isEmpty();
         };
@@ -315,8 +315,8 @@ private:
     FakeClock m_clock;
 };
 
-DAYBOOK_TEST(TestOverview)
+DAYBOOK_TEST(TestToday)
 
-} // namespace daybook::tst_overview
+} // namespace daybook::tst_today
 
-#include "tst_overview.moc"
+#include "tst_today.moc"

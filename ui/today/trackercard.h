@@ -17,7 +17,7 @@ class IconLabel;
 class InlineMessage;
 class SuggestionEdit;
 
-/// Shows the state of one tracker on the OverviewPage, with the inputs that suit its subject: the days of a
+/// Shows the state of one tracker on the TodayPage, with the inputs that suit its subject: the days of a
 /// habit, the points of a rating, or a text field.
 ///
 /// The height depends only on the definition of the tracker and on an error message, not on the summary.
