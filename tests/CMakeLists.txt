@@ -30,7 +30,7 @@ daybook_test_group(store
   LINK daybook_importexport daybook_protocol rapidcheck
   LABELS asan)
 # QAbstractItemModelTester needs Qt GUI types.
-daybook_test_group(items WIDGETS FOLDERS models/items LINK daybook_items LABELS asan)
+daybook_test_group(items WIDGETS FOLDERS models/items models/setup LINK daybook_items daybook_entrystore LABELS asan)
 daybook_test_group(client FOLDERS sync/network sync/account sync/worker
   LINK daybook_client daybook_entrystore daybook_protocol ${CMAKE_DL_LIBS} LABELS asan)
 
