@@ -10,6 +10,7 @@ add_library(daybook_profile STATIC
   profile/accountselector.cpp profile/accountselector.h
   profile/automaticbackup.cpp profile/automaticbackup.h
   profile/conversion.cpp profile/conversion.h
+  profile/journaldrafts.cpp profile/journaldrafts.h
   profile/profilepaths.cpp profile/profilepaths.h
   profile/restore.cpp profile/restore.h
   profile/sampledata.cpp profile/sampledata.h
@@ -33,6 +34,7 @@ add_library(daybook_application STATIC
   controllers/backupscheduler.cpp controllers/backupscheduler.h
   controllers/conversioncontroller.cpp controllers/conversioncontroller.h
   controllers/daycontroller.cpp controllers/daycontroller.h
+  controllers/draftcontroller.cpp controllers/draftcontroller.h
   controllers/entrycontroller.cpp controllers/entrycontroller.h
   controllers/fieldcomparisoncontroller.cpp controllers/fieldcomparisoncontroller.h
   controllers/importexportcontroller.cpp controllers/importexportcontroller.h

@@ -45,9 +45,11 @@ add_library(daybook_ui STATIC
   editor/entryinputs.cpp editor/entryinputs.h
   editor/entrylookup.h
   editor/entryvalidation.cpp editor/entryvalidation.h
+  editor/journaledit.cpp editor/journaledit.h
   editor/suggestionedit.cpp editor/suggestionedit.h
   editor/timestampedit.cpp editor/timestampedit.h
   editor/valueedit.cpp editor/valueedit.h
+  editor/valueinput.cpp editor/valueinput.h
   entries/columnlayout.cpp entries/columnlayout.h
   entries/daygriddialog.cpp entries/daygriddialog.h
   entries/deletedentrymodel.cpp entries/deletedentrymodel.h
@@ -56,6 +58,7 @@ add_library(daybook_ui STATIC
   entries/entrydelegate.cpp entries/entrydelegate.h
   entries/entrytableview.cpp entries/entrytableview.h
   entries/failuresummary.cpp entries/failuresummary.h
+  entries/journaldelegate.cpp entries/journaldelegate.h
   entries/recentlydeleteddialog.cpp entries/recentlydeleteddialog.h
   entries/roweditor.cpp entries/roweditor.h
   entries/searchfield.cpp entries/searchfield.h
@@ -139,6 +142,7 @@ add_library(daybook_ui STATIC
   trackers/unitinput.cpp trackers/unitinput.h
   widgets/activationguard.cpp widgets/activationguard.h
   widgets/banner.cpp widgets/banner.h
+  widgets/choicebuttons.cpp widgets/choicebuttons.h
   widgets/dialogpointer.h
   widgets/dialogsize.cpp widgets/dialogsize.h
   widgets/painting.cpp widgets/painting.h

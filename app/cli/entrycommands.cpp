@@ -30,7 +30,8 @@ constexpr const char *valueHelp =
     R"(VALUE is a number with up to 3 decimals, or a duration such as 7:30. Separate the
 values of several fields with slashes or spaces, as in 120/80/64. A number is in
 the unit of its field, unless it names another unit, as in 176.4lb. If the field
-has had another unit, a script must name the unit.
+has had another unit, a script must name the unit. Money can be a calculation,
+as in 84/2, and /1200 is income.
 )";
 
 /// The arguments of `add` and `edit`.
@@ -38,8 +39,8 @@ struct EntryArguments
 {
     QString entryId;
     std::optional<QString> tracker; ///< a name for resolveTracker()
-    QStringList values;             ///< by field position; empty text keeps a value, and "-" removes it
-    QStringList oldMeterReadings;   ///< has the same form as `values`
+    QString values;                 ///< see assignValues()
+    QString oldMeterReadings;       ///< has the same form as `values`
     QStringList units;              ///< see withInputUnits()
     bool isConfirmed = false;
     std::optional<EntryTime> recordedAt;
@@ -48,17 +49,17 @@ struct EntryArguments
     QMap<QString, FieldValue> additionalFields; ///< by field name; an absent value clears the field
 };
 
-/// Splits \p text into the values of consecutive fields. Checks only their syntax, because the tracker is not
-/// known yet.
-Result<QStringList> parseValueList(const QString &text)
+/// Returns \p text, which has the values of consecutive fields. Checks only their syntax, because the tracker
+/// is not known yet.
+Result<QString> parseValueList(const QString &text)
 {
-    const QStringList values = splitValues(text);
+    const QStringList values = splitValues(text, {});
     for (const QString &value : values) {
         const FieldType type = value.contains(u':') ? FieldType::Duration : FieldType::Number;
         if (value != "-"_L1 && isBareNumber(value) && (!value.isEmpty() || values.size() == 1))
             TRY(parseValueArgument({.key = {}, .type = type}, value));
     }
-    return values;
+    return text;
 }
 
 Result<EntryTime> parseTime(const QString &text)
@@ -302,12 +303,14 @@ Result<ExitCode> runAdd(const CommandContext &context, const EntryArguments &arg
     if (!existing)
         return unknownTrackerError(trackers, name);
     const Tracker &tracker = *existing;
-    const bool hasValues = !arguments.values.join(QString()).isEmpty();
+    const QStringList texts = splitValues(arguments.values, tracker.visibleFields());
+    const bool hasValues = !texts.join(QString()).isEmpty();
     if (!hasValues && !tracker.defaultValue && arguments.note.value_or(QString()).isEmpty())
         return Error{ErrorKind::InvalidArgument,
                      u"VALUE is required. Run 'daybook-cli add --help' for usage."_s};
     EntryFields entry{tracker.id, withLocalOffset(context.clock.now())};
-    if (arguments.values.value(0).isEmpty())
+    const bool isNoteAlone = !hasValues && arguments.note && tracker.subject() == Subject::Medication;
+    if (texts.first().isEmpty() && !isNoteAlone)
         entry.setValue(tracker.fields.first().key, tracker.defaultValue);
     TRY_ASSIGN(entry, withFieldOptions(tracker, entry, arguments));
     entry = trackers.followMerges(entry);

@@ -125,7 +125,7 @@ Result<ExitCode> runRecurringSave(const CommandContext &context, const Recurring
     }
     TRY_ASSIGN(const Tracker input, withInputUnits(edited.tracker, arguments.units));
     if (arguments.values)
-        TRY(assignValues(input, splitValues(*arguments.values), term.entry.values));
+        TRY(assignValues(input, *arguments.values, term.entry.values));
     term.entry.label = arguments.label.value_or(term.entry.label);
     term.entry.note = arguments.note.value_or(term.entry.note);
     if (arguments.from.isValid())
@@ -244,7 +244,7 @@ Result<ExitCode> runDueAdd(const CommandContext &context, const DueArguments &ar
         }
         const Tracker tracker = trackers.forId(item.entry.trackerId);
         EntryFields draft = item.entry;
-        TRY(assignValues(tracker, splitValues(arguments.values), draft.values));
+        TRY(assignValues(tracker, arguments.values, draft.values));
         const auto entry = checkEntry(draft, tracker);
         if (!entry)
             return Error{

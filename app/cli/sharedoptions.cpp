@@ -18,8 +18,8 @@ Result<QDate> parseDate(const QString &text)
 
 bool isBareNumber(const QString &text)
 {
-    return std::ranges::all_of(text,
-                               [](QChar c) { return c.isDigit() || c.isSpace() || u".,:+-−"_s.contains(c); });
+    return std::ranges::all_of(
+        text, [](QChar c) { return c.isDigit() || c.isSpace() || u".,:+-−*×/"_s.contains(c); });
 }
 
 bool needsExplicitUnit(const TrackerField &field)
@@ -61,7 +61,7 @@ Result<Quantity> parseValueArgument(const TrackerField &field, const QString &te
         !units.isEmpty() && !field.isDuration() && !text.isEmpty() && text.back().isLetter())
         return expectedError(u"a number, optionally with one of the units "_s + units.join(", "_L1), text);
     if (field.isDuration())
-        return expectedError(u"a duration such as 7:30"_s, text);
+        return expectedError(u"a duration such as 7:30 or 7.25h"_s, text);
     // Decimal's own message writes the limit with commas.
     return Error{
         ErrorKind::InvalidArgument,
@@ -69,9 +69,10 @@ Result<Quantity> parseValueArgument(const TrackerField &field, const QString &te
             text)};
 }
 
-Result<void> assignValues(const Tracker &tracker, const QStringList &texts, EntryValues &values)
+Result<void> assignValues(const Tracker &tracker, const QString &text, EntryValues &values)
 {
     const QList<TrackerField> fields = tracker.visibleFields();
+    const QStringList texts = splitValues(text, fields);
     if (texts.size() > fields.size())
         return Error{
             ErrorKind::InvalidArgument,

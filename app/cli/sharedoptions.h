@@ -24,8 +24,8 @@ Result<Tracker> withInputUnits(Tracker tracker, const QStringList &units);
 /// Ignores the locale and rejects commas, so that a script has the same effect on every system.
 /// A bare number is in the display unit. It is rejected if the field needsExplicitUnit().
 Result<Quantity> parseValueArgument(const TrackerField &field, const QString &text);
-/// Assigns \p texts to the visible fields by position. Empty text keeps a value, and `-` removes it.
-Result<void> assignValues(const Tracker &tracker, const QStringList &texts, EntryValues &values);
+/// Assigns the splitValues() of \p text to the visible fields. An omitted value is kept, and `-` removes it.
+Result<void> assignValues(const Tracker &tracker, const QString &text, EntryValues &values);
 
 /// Returns the canonicalUnit() of \p text. Fails and lists the codes if several currencies share that symbol.
 Result<QString> parseUnit(const QString &text);

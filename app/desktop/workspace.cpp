@@ -5,6 +5,7 @@
 #include "ui/mainwindow/bannerarea.h"
 #include "ui/mainwindow/leaveconfirmation.h"
 #include "ui/mainwindow/mainwindow.h"
+#include "ui/pages/entrypage.h"
 #include "ui/pages/pagearea.h"
 
 #include <QFileInfo>
@@ -23,6 +24,8 @@ Workspace::Workspace(const Services &services, QObject *parent)
       m_session(services.database, services.clock),
       m_window(services.window),
       m_shownEntries(m_window, m_session.model()),
+      m_drafts(JournalDrafts(services.paths, m_session.account().id), m_window.pages().entryPage().form(),
+               m_window.message()),
       m_entries(m_session, m_window.windowActions(), m_window.state(), m_window.pages(), m_window.undoKeys(),
                 m_window.message(), m_window),
       m_trackers(m_session, m_window.state(), m_window.pages(), m_window.trackerActions(), m_window.message(),
@@ -123,8 +126,8 @@ PendingWork Workspace::pendingWork() const
         if (const auto count = static_cast<int>(m_session.viewState().queue.unfinished()); count > 0)
             warnings << tr("%Ln unsynced change(s) in a temporary profile will be lost.", nullptr, count);
     }
-    return {warnings,
-            m_entries.hasUnsavedEdit() || m_days.hasUnsavedEdit() || m_recurrences.hasUnsavedEdit()};
+    return {warnings, m_entries.hasUnsavedEdit() || m_days.hasUnsavedEdit() ||
+                          m_recurrences.hasUnsavedEdit() || m_drafts.hasUnsavedDraft()};
 }
 
 void Workspace::openSecondDevice()

@@ -8,6 +8,7 @@
 #include "app/controllers/daycontroller.h"
 #include "app/controllers/diagnostics/comparisoncontroller.h"
 #include "app/controllers/diagnostics/inspectorcontroller.h"
+#include "app/controllers/draftcontroller.h"
 #include "app/controllers/entrycontroller.h"
 #include "app/controllers/fieldcomparisoncontroller.h"
 #include "app/controllers/importexportcontroller.h"
@@ -83,6 +84,7 @@ private:
     AccountSession m_session;
     MainWindow &m_window;
     ShownEntries m_shownEntries; ///< Before the controllers, because it resets the window.
+    DraftController m_drafts;
     EntryController m_entries;
     TrackerController m_trackers;
     DayController m_days;

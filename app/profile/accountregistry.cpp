@@ -3,6 +3,7 @@
 #include "app/profile/accountselector.h"
 #include "app/profile/automaticbackup.h"
 #include "app/profile/conversion.h"
+#include "app/profile/journaldrafts.h"
 #include "app/profile/profilepaths.h"
 #include "models/export/exporter.h"
 #include "models/import/importhistory.h"
@@ -20,14 +21,16 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// Moves the import history of the \p sources that have no records left to \p target.
-Result<void> moveImportHistory(const ProfilePaths &paths, AccountId target, const QList<AccountId> &sources)
+/// Moves the import history and the drafts of the \p sources that have no records left to \p target.
+Result<void> moveAccountFiles(const ProfilePaths &paths, AccountId target, const QList<AccountId> &sources)
 {
     const AccountManager accounts(paths.database());
     for (const AccountId source : sources) {
         TRY_ASSIGN(const qint64 count, accounts.recordCount(source));
-        if (count == 0)
-            TRY(ImportHistory(paths.database(source)).moveTo(ImportHistory(paths.database(target))));
+        if (count > 0)
+            continue;
+        TRY(ImportHistory(paths.database(source)).moveTo(ImportHistory(paths.database(target))));
+        TRY(JournalDrafts(paths, source).moveTo(JournalDrafts(paths, target)));
     }
     return {};
 }
@@ -36,8 +39,9 @@ Result<void> moveImportHistory(const ProfilePaths &paths, AccountId target, cons
 Result<void> removeAccountFiles(const ProfilePaths &paths, const Account &account)
 {
     TRY_ASSIGN(const auto sources, AccountManager(paths.database()).transferSources(account.id));
-    TRY(moveImportHistory(paths, account.id, sources)); // A crash may have left them behind.
+    TRY(moveAccountFiles(paths, account.id, sources)); // A crash may have left them behind.
     TRY(ImportHistory(paths.database(account.id)).removeAll());
+    TRY(JournalDrafts(paths, account.id).removeAll());
     if (QDir folder(paths.secondDevicePath(account.id)); !folder.removeRecursively())
         return Error{ErrorKind::StoreReadOnly, u"cannot remove %1"_s.arg(folder.path())};
     TRY(AutomaticBackup(paths, account).removeSetting());
@@ -140,7 +144,7 @@ Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const Q
                    AccountManager::transferRecords(paths.database(id), source, totalProgress));
         count += moved;
     }
-    TRY(moveImportHistory(paths, id, sources));
+    TRY(moveAccountFiles(paths, id, sources));
     // If the database is lost, only a snapshot identifies the owner of the records in earlier snapshots.
     if (count > 0) {
         if (const auto renewed = renewDailySnapshot(paths.database(), systemClock().now()); !renewed)

@@ -39,8 +39,8 @@ Result<ProfileSummary> summarizeAccounts(const ProfilePaths &paths);
 /// writes them to that file.
 Result<QList<Record>> exportUnsynced(const ProfilePaths &paths, AccountId id, const QString &exportPath,
                                      ExistingFile existing, const Progress &progress = {});
-/// Moves the records and the import history of \p sources into account \p id, and renews the daily snapshot.
-/// See AccountManager::transferRecords().
+/// Moves the records, the import history and the drafts of \p sources into account \p id, and renews the
+/// daily snapshot. See AccountManager::transferRecords().
 /// \returns the number of moved records, including trackers and settings.
 Result<qint64> moveLocalEntries(const ProfilePaths &paths, AccountId id, const QList<AccountId> &sources,
                                 const Progress &progress = {});

@@ -40,6 +40,11 @@ QString ProfilePaths::settingsPath() const { return m_path + u"/settings.ini"_s;
 
 QString ProfilePaths::certificatesPath() const { return m_path + u"/certificates.ini"_s; }
 
+QString ProfilePaths::draftsPath(AccountId account) const
+{
+    return m_path + u"/drafts-%1"_s.arg(account.key());
+}
+
 QString ProfilePaths::secondDevicePath(AccountId account) const
 {
     return m_path + u"/second-profile-%1"_s.arg(account.key());

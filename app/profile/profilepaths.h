@@ -23,6 +23,7 @@ public:
     DatabaseHandle database(AccountId account = {}) const; ///< has the schema daybookSchema()
     QString settingsPath() const;                          ///< the file used by Preferences
     QString certificatesPath() const;                      ///< the file used by TrustedCertificates
+    QString draftsPath(AccountId account) const;           ///< the folder used by JournalDrafts
     /// Returns the folder with the temporary profile of the second device of \p account.
     QString secondDevicePath(AccountId account) const;
     /// Returns the name of the single-instance socket. The name is a short hash, because the length of a

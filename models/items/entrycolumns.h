@@ -32,6 +32,7 @@ public:
     const TrackerList &trackers() const { return m_trackers; }
     const std::optional<Tracker> &tracker() const { return m_tracker; } ///< empty for all trackers
     const Calendar &calendar() const { return m_calendar; }
+    bool isJournal() const { return m_tracker && m_tracker->isJournal(); }
 
     /// Returns false if \p entry belongs to another tracker than tracker().
     bool appliesTo(const EntryFields &entry) const;

@@ -67,6 +67,22 @@ EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKi
     return entry;
 }
 
+std::optional<QString> pairedIncomeKey(const Tracker &tracker)
+{
+    if (tracker.subject() != Subject::Money)
+        return {};
+    const QStringList keys = incomeKeys(tracker);
+    return keys.isEmpty() ? std::nullopt : std::optional(keys.first());
+}
+
+Quantity withTypedSign(const Tracker &tracker, const QString &fieldKey, Quantity value)
+{
+    const TrackerField *spending = tracker.spendingField();
+    if (spending && spending->key == fieldKey && spending->spendingSign < 0 && pairedIncomeKey(tracker))
+        value.number = *Decimal::fromThousandths(-value.number.thousandths());
+    return value;
+}
+
 Tracker withIncomeField(Tracker tracker)
 {
     if (!incomeKeys(tracker).isEmpty())

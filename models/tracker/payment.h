@@ -29,6 +29,16 @@ std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entr
 /// or if \p tracker has no field for \p kind.
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind);
 
+/// Returns the key of the income field that shares one input with the spending of a Subject::Money. Returns
+/// no value for other subjects, and if \p tracker has no income in the currency of its spending.
+std::optional<QString> pairedIncomeKey(const Tracker &tracker);
+
+/// Converts \p value of the field \p fieldKey from its stored sign to the sign that a user types, or back.
+///
+/// If \p tracker has a pairedIncomeKey(), typed spending is positive and a refund is negative, even if the
+/// tracker stores the signs of a bank statement. All other values are returned unchanged.
+Quantity withTypedSign(const Tracker &tracker, const QString &fieldKey, Quantity value);
+
 /// Returns \p tracker with a field for income in the currency of its Tracker::spendingField(), which must
 /// exist. Devices that add this field to the same definition choose the same key.
 Tracker withIncomeField(Tracker tracker);

@@ -63,6 +63,14 @@ bool isImplausibleWeight(const TrackerField &field, const Quantity &value)
     return conversion && (*conversion)(Rational(value.number)) > Rational(maxKilograms);
 }
 
+/// Returns true if \p value is a sleep of more than a day, such as 730 typed for 7:30.
+bool isImplausibleSleep(const Tracker &tracker, const Quantity &value)
+{
+    constexpr qint64 maxSeconds = 86'400;
+    return value.unit == u"s" && value.number.thousandths() > maxSeconds * 1000 &&
+           tracker.subject() == Subject::Sleep;
+}
+
 /// Returns true if the measurement \p value is probably a typing error. \p earlier is not empty.
 bool isFarFrom(const TrackerField &field, double value, const QList<Sample> &earlier)
 {
@@ -166,7 +174,8 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
                             earlier.first().typed};
     };
     const bool hasEarlier = value && !earlier.isEmpty();
-    if (value && !hasEarlier && isImplausibleWeight(field, value->typed))
+    if (value && !hasEarlier &&
+        (isImplausibleWeight(field, value->typed) || isImplausibleSleep(tracker, value->typed)))
         return UnusualValue{.reason = Implausible, .field = field, .value = value->typed};
     if (!isMeter) { // A nap is much shorter than a night.
         const bool isPart =

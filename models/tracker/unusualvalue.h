@@ -22,7 +22,7 @@ struct UnusualValue
         FarFromPreviousValues,
         HighConsumption,
         Swapped,
-        Implausible, ///< no person has this weight
+        Implausible, ///< no person has this weight, or sleeps this long
         InFuture,
         SamePayment ///< a bank row or a recurring entry has this payment already
     };

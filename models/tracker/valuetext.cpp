@@ -1,7 +1,9 @@
 #include "models/tracker/valuetext.h"
 
 #include "models/tracker/checkedentry.h"
+#include "models/tracker/payment.h"
 
+#include <QCoreApplication>
 #include <QRegularExpression>
 
 using namespace Qt::StringLiterals;
@@ -9,6 +11,12 @@ using namespace Qt::StringLiterals;
 namespace daybook {
 
 namespace {
+
+/// Provides the translation context.
+struct ValueText
+{
+    Q_DECLARE_TR_FUNCTIONS(ValueText)
+};
 
 constexpr QStringView checkMark = u"✓";
 constexpr int poundsPerStone = 14;
@@ -57,6 +65,23 @@ QString formatDuration(const Rational &magnitude, const QLocale &locale)
     QString text = localizedNumber(takeMultiples(seconds, 3600).toString(0), locale);
     text += twoDigits(takeMultiples(seconds, 60));
     return seconds.sign() == 0 ? text : text + twoDigits(seconds);
+}
+
+/// Formats \p duration, which is in seconds, with the names of its units, such as `7 h 30 min`.
+QString spellDuration(const Rational &duration, const QLocale &locale)
+{
+    Rational seconds = duration.abs();
+    const Rational hours = takeMultiples(seconds, 3600);
+    const Rational minutes = takeMultiples(seconds, 60);
+    QStringList parts;
+    if (hours.sign() > 0)
+        parts += ValueText::tr("%1 h").arg(localizedNumber(hours.toString(), locale));
+    if (minutes.sign() > 0 || duration.sign() == 0)
+        parts += ValueText::tr("%1 min").arg(localizedNumber(minutes.toString(), locale));
+    if (seconds.sign() > 0)
+        parts += ValueText::tr("%1 s").arg(localizedNumber(seconds.toString(), locale));
+    const QString text = parts.join(u' ');
+    return duration.sign() < 0 ? locale.negativeSign() + text : text;
 }
 
 QString formatStones(const Rational &magnitude, int maxDecimals, const QLocale &locale)
@@ -117,26 +142,50 @@ std::optional<qint64> parseTimeSpan(const QString &text, const QLocale &locale)
     return minutes % (clockHours * 60) * 60;
 }
 
-/// Parses a sum of numbers, each of which can have the currency of \p field.
-std::optional<Decimal> parseSum(const TrackerField &field, const QString &text, const QLocale &locale)
+const QRegularExpression &arithmeticOperators()
 {
-    constexpr int maxTerms = 1000; // The sum of that many decimals cannot overflow.
-    const QStringList terms = text.split(u'+');
-    if (terms.size() > maxTerms)
+    static const QRegularExpression operators(u"[+*×/]"_s);
+    return operators;
+}
+
+/// Parses a number that can have the currency of \p field.
+Result<Decimal> parseOperand(const TrackerField &field, const QString &text, const QLocale &locale)
+{
+    static const QRegularExpression money(uR"(\A\s*([-−]?)\s*([^\d\s.,\-−]*)\s*(.*[\d])\s*(\D*?)\s*\z)"_s);
+    const QRegularExpressionMatch match = money.match(text);
+    if (isCurrency(field.unit) && isSpellingOf(match.captured(2) + match.captured(4), field.unit))
+        return Decimal::fromUserText(match.captured(1) + match.captured(3), locale);
+    return Decimal::fromUserText(text, locale);
+}
+
+/// Parses a sum of products and quotients. Only the result is rounded; see parseValue().
+std::optional<Decimal> parseCalculation(const TrackerField &field, const QString &text, const QLocale &locale)
+{
+    constexpr int maxOperands = 1000; // Limits the size of the exact fractions.
+    const QStringList operands = text.split(arithmeticOperators());
+    if (operands.size() > maxOperands || (text.contains(u'/') && !holdsMoney(field)))
         return {};
-    qint64 sum = 0;
-    for (QString term : terms) {
-        static const QRegularExpression money(
-            uR"(\A\s*([-−]?)\s*([^\d\s.,\-−]*)\s*(.*[\d])\s*(\D*?)\s*\z)"_s);
-        const QRegularExpressionMatch match = money.match(term);
-        if (isCurrency(field.unit) && isSpellingOf(match.captured(2) + match.captured(4), field.unit))
-            term = match.captured(1) + match.captured(3);
-        const auto number = Decimal::fromUserText(term, locale);
-        if (!number)
+    Rational sum;
+    Rational term;
+    qsizetype position = 0;
+    for (const QString &operand : operands) {
+        const QChar operation = position == 0 ? QChar(u'+') : text.at(position - 1);
+        position += operand.size() + 1;
+        const auto number = parseOperand(field, operand, locale);
+        if (!number || (operation == u'/' && number->thousandths() == 0))
             return {};
-        sum += number->thousandths();
+        if (operation == u'+') {
+            sum = sum + term;
+            term = Rational(*number);
+        } else {
+            term = operation == u'/' ? term / Rational(*number) : term * Rational(*number);
+        }
     }
-    const auto total = Decimal::fromThousandths(sum);
+    const bool isSum = operands.size() == text.count(u'+') + 1;
+    int decimals = 3;
+    if (!isSum && holdsMoney(field))
+        decimals = std::max(currencyDecimals(field.unit), field.decimals.value_or(0));
+    const auto total = Decimal::fromJsonNumber((sum + term).toString(decimals).toStdString());
     return total ? std::optional(*total) : std::nullopt;
 }
 
@@ -237,8 +286,8 @@ Result<Quantity> parseNumberOrDuration(const TrackerField &field, const QString 
         if (text.contains(u':'))
             return parseDuration(field, trimmed, locale);
     } else if (!number) {
-        if (const auto sum = parseSum(field, trimmed, locale))
-            return field.displayed(*sum);
+        if (const auto result = parseCalculation(field, trimmed, locale))
+            return field.displayed(*result);
     }
     if (!number)
         return number.error();
@@ -360,30 +409,84 @@ QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLo
     return joinValues(fields, numbers, locale);
 }
 
-bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale)
+QStringList durationMeanings(const TrackerField &field, const QString &text, const QLocale &locale)
 {
-    static const QRegularExpression pattern(uR"(^\s*\d+\.(?!00)[0-5]\d\s*$)"_s);
-    return locale.decimalPoint() != u'.' && text.contains(pattern);
+    static const QRegularExpression pattern(uR"(\A\s*(\d{1,6})[.,](?!00)([0-5]\d)\s*([hH]?)\s*\z)"_s);
+    if (!field.isDuration() || field.displayUnit() == u"s")
+        return {};
+    const QRegularExpressionMatch match = pattern.match(text);
+    const QString whole = match.captured(1);
+    const QString fraction = match.captured(2);
+    // With a unit, only a needless zero suggests minutes: "7.25 h" is a decimal number, but "7.30 h" may not
+    // be.
+    const bool isDecimal =
+        match.capturedLength(3) > 0 && (!fraction.endsWith(u'0') || field.displayUnit() != u"h");
+    if (!match.hasMatch() || isDecimal)
+        return {};
+    const Rational decimal(whole.toLongLong() * 100 + fraction.toLongLong(), 100);
+    return {whole + u':' + fraction, formatValue(field, decimal, locale)};
+}
+
+bool holdsMoney(const TrackerField &field)
+{
+    return field.type == FieldType::Number &&
+           (field.isIncome || field.spendingSign != 0 || isCurrency(field.unit));
 }
 
 Result<Quantity> parseValue(const TrackerField &field, const QString &text, const QLocale &locale)
 {
     if (field.type == FieldType::CheckMark || field.type == FieldType::Rating)
         return parseSymbol(field, text.trimmed(), locale);
-    if (field.isDuration() && mayBeHoursAndMinutes(text, locale))
-        return valueError(u"write a duration with a colon or a decimal separator"_s);
+    if (!durationMeanings(field, text, locale).isEmpty())
+        return valueError(u"the duration is ambiguous; write it with a colon"_s);
     TRY_ASSIGN(const Quantity value, parseNumberOrDuration(field, text, locale));
     return field.normalized(value);
 }
 
-QStringList splitValues(const QString &text)
+QString describeInput(const TrackerField &field, const QString &text, const QLocale &locale)
+{
+    const auto value = parseValue(field, text, locale);
+    if (!value)
+        return {};
+    if (field.isDuration())
+        return spellDuration(Rational(value->number), locale);
+    if (field.spendingSign > 0 && !field.isIncome && value->number.thousandths() < 0) {
+        const Quantity refund(*Decimal::fromThousandths(-value->number.thousandths()), value->unit);
+        return ValueText::tr("Refund of %1").arg(formatQuantity(field, refund, locale));
+    }
+    if (field.type == FieldType::Number && text.contains(arithmeticOperators()))
+        return u"= "_s + formatQuantity(field, *value, locale);
+    return {};
+}
+
+bool slashDivides(const QList<TrackerField> &fields)
+{
+    return !fields.isEmpty() && holdsMoney(fields[0]) &&
+           (fields.size() == 1 || fields[1].isIncome || fields[1].type == FieldType::CheckMark);
+}
+
+QStringList splitValues(const QString &text, const QList<TrackerField> &fields)
 {
     static const QRegularExpression separator(
         uR"(\s*;\s*|\s*(?:(?<!\p{L})/|/(?![dD]?[lL]\b))\s*|(?<!st)\s+(?![\s\p{L}°℃℉%]))"_s);
-    // The spaces within a sum, a time span or "7h 30m", and after a currency symbol, separate nothing.
+    // The spaces within a calculation, a time span or "7h 30m", and after a currency symbol, separate
+    // nothing.
     static const QRegularExpression innerSpace(
-        uR"((?<=\S) +(?=\+ )|(?<=[+\p{Sc}]) +(?=\p{Sc}?\d)(?<!\d\p{Sc} )|(?<=:\d\d) +(?=[-–] )|(?<=:\d\d[-–]|:\d\d [-–]) +|(?<=[hm]) +(?=\d+ ?(?:m|min|s)\b)(?<![ck]m )| +(?=\p{Sc}(?!\d)))"_s);
-    return text.trimmed().remove(innerSpace).split(separator);
+        uR"((?<=\S) +(?=[+*×] )|(?<=[+*×\p{Sc}]) +(?=\p{Sc}?\d)(?<!\d\p{Sc} )|(?<=:\d\d) +(?=[-–] )|(?<=:\d\d[-–]|:\d\d [-–]) +|(?<=[hm]) +(?=\d+ ?(?:m|min|s)\b)(?<![ck]m )| +(?=\p{Sc}(?!\d)))"_s);
+    // A slash that lacks a number on one side cannot divide. On the command line, a hyphen removes a value.
+    static const QRegularExpression amountSeparator(uR"(\s*;\s*|(?<=\A|\A-|/)/|/(?=/|-?\z))"_s);
+    QStringList parts = text.trimmed().remove(innerSpace).split(separator);
+    const bool hasCheckMark = parts.size() > 1 && fields.size() > 1 &&
+                              fields[1].type == FieldType::CheckMark &&
+                              parseValue(fields[1], parts[1], QLocale::c());
+    if (slashDivides(fields) && !hasCheckMark)
+        return text.trimmed().split(amountSeparator);
+    // With one field, a space can be a group separator in any locale.
+    // Income needs a slash, because it must be explicit.
+    const bool expectsOneValue = fields.size() == 1 || (fields.size() > 1 && fields[1].isIncome);
+    if (expectsOneValue && (parts.size() == 1 || !text.contains(u'/')))
+        return {text};
+    return parts;
 }
 
 bool mayGroupDigits(const QString &text, const QLocale &locale)
@@ -391,14 +494,14 @@ bool mayGroupDigits(const QString &text, const QLocale &locale)
     return text.contains(u' ') && locale.groupSeparator().trimmed().isEmpty();
 }
 
-QStringList possibleMeanings(const QString &text, qsizetype fieldCount, const QLocale &locale)
+QStringList possibleMeanings(const QString &text, const QList<TrackerField> &fields, const QLocale &locale)
 {
     static const QRegularExpression groupSpace(uR"((?<![\d.,:])(\d{1,3}) (?=\d{3}(?![\d:])))"_s);
-    if (!mayGroupDigits(text, locale) || !text.contains(groupSpace))
+    if (!mayGroupDigits(text, locale) || !text.contains(groupSpace) || slashDivides(fields))
         return {text};
     const QString grouped = QString(text).replace(groupSpace, u"\\1"_s);
     const QString separate = QString(text).replace(groupSpace, u"\\1/"_s);
-    if (splitValues(separate).size() > fieldCount)
+    if (splitValues(separate, fields).size() > fields.size())
         return {grouped};
     return {grouped, separate};
 }
@@ -407,14 +510,10 @@ Result<void> parseValues(const Tracker &tracker, const QString &text, EntryField
                          const QLocale &locale)
 {
     const QList<TrackerField> fields = tracker.visibleFields();
-    const QStringList meanings = possibleMeanings(text, fields.size(), locale);
+    const QStringList meanings = possibleMeanings(text, fields, locale);
     if (meanings.size() > 1)
         return Error{ErrorKind::InvalidValue, u"write either %1"_s.arg(meanings.join(" or "_L1))};
-    // With one field, a space can be a group separator in any locale.
-    // Income needs a slash, because it must be explicit.
-    const bool expectsOneValue = fields.size() == 1 || fields.at(1).isIncome;
-    const bool isOneValue = expectsOneValue && (!text.contains(u'/') || splitValues(text).size() == 1);
-    const QStringList texts = isOneValue ? QStringList{text} : splitValues(meanings.first());
+    const QStringList texts = splitValues(meanings.first(), fields);
     if (texts.size() > fields.size())
         return Error{
             ErrorKind::InvalidValue,
@@ -423,7 +522,8 @@ Result<void> parseValues(const Tracker &tracker, const QString &text, EntryField
     for (qsizetype i = 0; i < fields.size(); ++i) {
         std::optional<Quantity> value;
         if (!texts.value(i).isEmpty() || (i == 0 && texts.join(QString()).isEmpty())) {
-            TRY_ASSIGN(value, parseValue(fields.at(i), texts.at(i), locale));
+            TRY_ASSIGN(const Quantity typed, parseValue(fields.at(i), texts.at(i), locale));
+            value = withTypedSign(tracker, fields.at(i).key, typed);
         }
         parsed.setValue(fields.at(i).key, value);
     }

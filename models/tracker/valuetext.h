@@ -33,31 +33,52 @@ QString joinValues(const QList<TrackerField> &fields, const QStringList &numbers
 /// Formats the visible and the Tracker::undefinedValues() of \p entry with joinValues().
 QString formatValues(const Tracker &tracker, const EntryFields &entry, const QLocale &locale = {});
 
-/// Returns true for a text such as `7.30`, which can mean 7:30 or 7.3 hours if \p locale has a decimal comma.
-bool mayBeHoursAndMinutes(const QString &text, const QLocale &locale);
+/// Returns both meanings of a duration such as `7.30` or `7,30`, which are `7:30` and `7:18`. Returns an
+/// empty list if \p text cannot be mistaken for hours and minutes, such as `7.5`, `7.75` or `7.25 h`.
+QStringList durationMeanings(const TrackerField &field, const QString &text, const QLocale &locale);
+
+/// Returns true if the values of \p field are amounts of money.
+bool holdsMoney(const TrackerField &field);
 
 /// Parses user input. A number is in the display unit, unless a compatible unit follows it, as in `176.4 lb`
 /// and `12 st 8`. A duration can be `1:30`, `0:32:15`, `7h 30m` or `23:15-6:45`. A rating can be one of its
-/// words. Money can have the currency of the field, as in `$8`. A number can be a sum, such as `12.50+3.20`.
+/// words. Money can have the currency of the field, as in `$8`.
 ///
-/// The result is TrackerField::normalized(). Fails with InvalidValue, also if a duration is ambiguous.
+/// A number can be a calculation, such as `12.50+3*4.50`. Only money can be divided, as in `84/2`. After a
+/// multiplication or a division, money is rounded half away from zero to the fraction digits of its currency,
+/// or to those of \p field if it has more. Other numbers are rounded to three fraction digits.
+///
+/// The result is TrackerField::normalized(). Fails with InvalidValue, also if there are durationMeanings().
 Result<Quantity> parseValue(const TrackerField &field, const QString &text, const QLocale &locale = {});
 
-/// Splits \p text, such as `120/80 64`, into the texts of consecutive fields. The separators are slashes,
-/// semicolons and spaces. Two adjacent slashes skip a field. A unit stays with its number.
-QStringList splitValues(const QString &text);
+/// Describes how parseValue() reads a duration, a refund or a calculation, such as `7 h 30 min` or `=
+/// €42.00`. Returns an empty string for any other \p text, and for invalid text.
+QString describeInput(const TrackerField &field, const QString &text, const QLocale &locale = {});
+
+/// Returns true if a slash between two numbers is a division in a text for the consecutive \p fields. That is
+/// the case if the first field holdsMoney(), unless the next field is a number other than income.
+bool slashDivides(const QList<TrackerField> &fields);
+
+/// Splits \p text, such as `120/80 64`, into the texts of the consecutive \p fields, which are empty if they
+/// are not known yet. The result can have more elements than \p fields.
+///
+/// The separators are slashes, semicolons and spaces. Two adjacent slashes skip a field. A unit stays with
+/// its number. If slashDivides(), `84/2` is one value, `/1200` is the second value, and `10;900` are two
+/// values.
+QStringList splitValues(const QString &text, const QList<TrackerField> &fields);
 
 /// Returns true if \p text contains a space and \p locale groups digits with spaces.
 bool mayGroupDigits(const QString &text, const QLocale &locale);
 
-/// Returns the possible meanings of \p text as at most \p fieldCount values, in a form for splitValues().
+/// Returns the possible meanings of \p text as values of \p fields, in a form for splitValues().
 ///
 /// If \p locale groups digits with spaces, `1 234` has two meanings: `1234` and `1/234`. The second one is
 /// omitted if it has too many values. A text without such a space is its only meaning.
-QStringList possibleMeanings(const QString &text, qsizetype fieldCount, const QLocale &locale);
+QStringList possibleMeanings(const QString &text, const QList<TrackerField> &fields, const QLocale &locale);
 
 /// Replaces the visible values of \p entry with those in \p text. Fails with InvalidValue if a value is
-/// invalid or ambiguous, if there is no value, or if there are more values than fields.
+/// invalid or ambiguous, if there is no value, or if there are more values than fields. Applies
+/// withTypedSign().
 Result<void> parseValues(const Tracker &tracker, const QString &text, EntryFields &entry,
                          const QLocale &locale = {});
 

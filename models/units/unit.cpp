@@ -204,4 +204,10 @@ bool isCurrency(QStringView text)
     return codes.contains(canonicalUnit(text.toString()));
 }
 
+int currencyDecimals(const QString &currency)
+{
+    static const QStringList withoutFraction{u"CLP"_s, u"ISK"_s, u"JPY"_s, u"KRW"_s, u"VND"_s};
+    return withoutFraction.contains(currency) ? 0 : 2;
+}
+
 } // namespace daybook

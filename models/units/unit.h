@@ -45,5 +45,7 @@ std::optional<UnitConversion> conversionBetween(const QString &from, const QStri
 
 /// Returns true for a currency symbol or a code of ISO 4217.
 bool isCurrency(QStringView text);
+/// Returns the usual fraction digits of the ISO 4217 code \p currency.
+int currencyDecimals(const QString &currency);
 
 } // namespace daybook

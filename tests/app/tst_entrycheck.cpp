@@ -5,6 +5,7 @@
 #include "tests/app/server/twouserservice.h"
 #include "tests/support/installation.h"
 #include "ui/editor/datetimeedit.h"
+#include "ui/editor/valueinput.h"
 #include "ui/entries/daygriddialog.h"
 #include "ui/pages/pagearea.h"
 
@@ -190,7 +191,7 @@ private:
     {
         showTracker(client);
         const auto *form = client.window().findChild<EntryForm *>();
-        childNamed<QLineEdit>(*form, "quickEntryValue")->setText(m_input.text());
+        form->findChild<ValueInput *>()->setText(m_input.text());
         childNamed<QLineEdit>(*form, "quickEntryNote")->setText(m_input.note());
         form->findChild<DateTimeEdit *>()->setValue({m_day});
         saveAndAnswer(client, *form, "quickEntrySaveButton");

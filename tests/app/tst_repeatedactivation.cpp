@@ -36,7 +36,7 @@ private Q_SLOTS:
         QTest::addColumn<Qt::Key>("key");
         for (const char *name : {"cardAddButton", "quickEntrySaveButton"})
             addButtonRows(name);
-        for (const char *name : {"cardInput", "quickEntryValue", "quickEntryNote"})
+        for (const char *name : {"cardInput", "quickEntryValueCheckBox", "quickEntryNote"})
             QTest::newRow(name) << QByteArray(name) << Qt::Key_Enter;
     }
 

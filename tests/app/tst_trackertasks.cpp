@@ -12,6 +12,7 @@
 #include "ui/conflict/conflictdialog.h"
 #include "ui/editor/entryform.h"
 #include "ui/editor/timestampedit.h"
+#include "ui/editor/valueinput.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
 #include "ui/pages/omissionnotice.h"
@@ -91,7 +92,8 @@ public:
             type(maximum);
         }
         press(Qt::Key_Return);
-        QCOMPARE(focusWidget()->objectName(), u"quickEntryValue"_s);
+        const QWidget *focused = focusWidget();
+        QVERIFY(window().findChild<EntryForm *>()->findChild<ValueInput *>()->isAncestorOf(focused));
     }
 
     void openTracker(const QString &name) const
@@ -466,6 +468,7 @@ private Q_SLOTS:
     void undoKeyAppliesToEntryUnlessTextWasTyped_data()
     {
         QTest::addColumn<QString>("templateId");
+        // S is Ctrl+Enter.
         // Z and Y are Undo and Redo, H repeats a held Ctrl+Z, F focuses the search, and O opens Today.
         QTest::addColumn<QString>("keys");
         QTest::addColumn<int>("entryCount");
@@ -486,7 +489,7 @@ private Q_SLOTS:
         row("default value", "habit", "\nZ", 0);
         row("several fields", "blood-pressure", "120/80 64\nZ", 0);
         row("text in previous field", "blood-pressure", "120/80 64\n130/ZZ", 1);
-        row("note", "journal", "rain\nZ", 0);
+        row("note", "journal", "rainSZ", 0);
         row("empty search", "weight", "72\nFZ", 0);
         row("search text", "weight", "72\nF7ZZ", 1);
         row("card", "weight", "O72\nZ", 0);
@@ -503,6 +506,7 @@ private Q_SLOTS:
             switch (key.unicode()) {
             case u'Z': m_home->press(Qt::CTRL | Qt::Key_Z); break;
             case u'Y': m_home->press(Qt::CTRL | Qt::SHIFT | Qt::Key_Z); break;
+            case u'S': m_home->press(Qt::CTRL | Qt::Key_Return); break;
             case u'H':
                 QTest::simulateEvent(m_home->focusWidget(), true, Qt::Key_Z, Qt::ControlModifier, {}, true);
                 break;
@@ -516,9 +520,13 @@ private Q_SLOTS:
         }
         QTEST(int(m_home->store().entryIds()->size()), "entryCount");
         QVERIFY(m_home->store().trackers()->listed().size() == 1); // Undo has not removed the tracker.
-        const auto *edit = qobject_cast<QLineEdit *>(m_home->focusWidget());
-        QVERIFY(edit);
-        QTEST(edit->text(), "text");
+        const QWidget *focused = m_home->focusWidget();
+        if (const auto *edit = qobject_cast<const QLineEdit *>(focused)) {
+            QTEST(edit->text(), "text");
+        } else { // The check box of a habit, or the text area of a journal.
+            const auto *form = m_home->window().findChild<EntryForm *>();
+            QVERIFY(form->isAncestorOf(focused) && !form->hasUnsavedChanges() && !form->hasJournalText());
+        }
     }
 
     void formKeepsItsDate()
@@ -874,7 +882,7 @@ private Q_SLOTS:
     void glucoseIsFilteredByLabel()
     {
         m_home->createTracker(u"glucose-mg"_s);
-        m_home->type(u"95\tfasting\t\n170\tmeal\t\n99\tfasting\t\n160\tmeal\t\n"_s);
+        m_home->type(u"95\t\tfasting\t\n170\t\tmeal\t\n99\t\tfasting\t\n160\t\tmeal\t\n"_s);
         WAIT_COMPARE(m_home->figures({u"average"_s}), u"131 mg/dL"_s);
 
         m_home->tabTo("labelComboBox");

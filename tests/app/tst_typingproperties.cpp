@@ -116,7 +116,7 @@ private Q_SLOTS:
             const QDate day = pickDate();
             choosePreset(3);
             type(displayed(day));
-            RC_ASSERT(submitEntry().fields.recordedAt.date() == day);
+            RC_ASSERT((submitEntry().fields.recordedAt == EntryTime(day)));
         }));
     }
 

@@ -1,3 +1,4 @@
+#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/elidedlabel.h"
 #include "sync/widgets/faultsview.h"
 #include "tests/support/testing.h"
@@ -301,6 +302,15 @@ private Q_SLOTS:
             dialog->requestPreview();
             dialog->setReport(report);
         });
+        for (const char *id : {"money", "glucose", "car", "journal"}) {
+            add(QByteArray("entry form, ") + id, MainWindow::staticMetaObject, [id](WindowFixture &f) {
+                Tracker tracker = *templateTracker(QString::fromLatin1(id));
+                tracker.id = testtrackers::idOf(id);
+                f.window.state().setStatus(WindowFixture::signedInState());
+                f.window.state().setTrackers(testtrackers::listOf({tracker}));
+                f.window.pages().activatePage(Destination::forTracker(tracker.id));
+            });
+        }
         add("editor", EntryEditDialog::staticMetaObject, [](WindowFixture &f) {
             (new EntryEditDialog(SyntheticEntrySource::entry(1), {}, nullptr, f.clock, &f.window))->open();
         });

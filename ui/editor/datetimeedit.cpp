@@ -51,7 +51,7 @@ std::optional<TypedDateTime> DateTimeEdit::value() const
         (m_parts != Parts::DateAndTime && typed->utcOffset))
         return {};
     const QDate day = typed->date.isValid() ? typed->date : m_previous.date;
-    const QTime time = typed->time.isValid() ? typed->time : m_previous.time;
+    const QTime time = typed->time.isValid() ? typed->time : keptTime();
     return TypedDateTime{day, time, typed->utcOffset};
 }
 
@@ -151,8 +151,7 @@ void DateTimeEdit::paintEvent(QPaintEvent *event)
     if (!typed)
         return;
     const QDate keptDate = typed->date.isValid() ? QDate() : m_previous.date;
-    const QTime keptTime = typed->time.isValid() ? QTime() : m_previous.time;
-    const QString kept = format({keptDate, keptTime});
+    const QString kept = format({keptDate, typed->time.isValid() ? QTime() : keptTime()});
     const QRect area = rect().adjusted(fontMetrics().height() / 2, 0, -calendarButtonWidth, 0);
     if (fontMetrics().horizontalAdvance(text() + kept) >= area.width())
         return;

@@ -31,6 +31,8 @@ public:
     /// Returns the date, or a null date if the text is invalid.
     QDate date() const { return value().value_or(TypedDateTime()).date; }
     void setDate(QDate date) { setValue({date, m_previous.time, m_previous.utcOffset}); }
+    /// Sets whether a date that is typed alone keeps the previous time, which is the default, or has no time.
+    void setTimeKept(bool isKept) { m_isTimeKept = isKept; }
     /// Returns a message that quotes the text and gives an example of the expected format.
     QString errorText() const;
 
@@ -42,6 +44,7 @@ protected:
 
 private:
     std::optional<TypedDateTime> parseText() const;
+    QTime keptTime() const { return m_isTimeKept ? m_previous.time : QTime(); }
     QString format(const TypedDateTime &value) const;
     QString exampleText() const;
     void completeText();
@@ -50,6 +53,7 @@ private:
     Parts m_parts;
     std::function<QDate()> m_today;
     TypedDateTime m_previous;
+    bool m_isTimeKept = true;
 };
 
 } // namespace daybook

@@ -55,6 +55,11 @@ EntryEditDialog::EntryEditDialog(const Entry &entry, const TrackerList &trackers
     assignMissingMnemonics(*this);
     resize(fontMetrics().averageCharWidth() * 90, fontMetrics().height() * 17);
     m_inputs->focusFirstValue();
+    if (trackers.forId(entry.fields.trackerId).isJournal()) {
+        resize(width(), fontMetrics().height() * 26);
+        m_note->moveCursor(QTextCursor::End);
+        m_note->setFocus();
+    }
 
     connect(buttonBox, &QDialogButtonBox::accepted, this, &EntryEditDialog::save);
     connect(buttonBox, &QDialogButtonBox::rejected, this, &QDialog::reject);

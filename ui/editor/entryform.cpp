@@ -3,10 +3,12 @@
 #include "models/entry/fieldtext.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "ui/editor/entryinputs.h"
+#include "ui/editor/journaledit.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSignalBlocker>
 #include <QVBoxLayout>
 
 namespace daybook {
@@ -17,7 +19,8 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
     : QWidget(parent),
       m_inputs(new EntryInputs(u"quickEntry"_s)),
       m_note(new QLineEdit),
-      m_time(new TimestampEdit(clock))
+      m_time(new TimestampEdit(clock)),
+      m_journalEdit(new JournalEdit)
 {
     m_inputs->setTracker(defaultTracker());
     m_note->setObjectName(u"quickEntryNote"_s);
@@ -32,12 +35,21 @@ EntryForm::EntryForm(const Clock &clock, QWidget *parent)
     addButton->setDefault(true);
     m_inputs->addInput({}, {}, addButton);
 
+    m_journalEdit->setObjectName(u"quickEntryJournal"_s);
+
     auto *mainLayout = new QVBoxLayout(this);
     mainLayout->setContentsMargins(0, 0, 0, 0);
+    mainLayout->addWidget(m_journalEdit);
     mainLayout->addWidget(m_inputs);
+    m_journalEdit->hide();
     setFocusProxy(m_inputs);
     connect(addButton, &QPushButton::clicked, this, &EntryForm::save);
     connect(m_inputs, &EntryInputs::submitRequested, this, &EntryForm::save);
+    connect(m_journalEdit, &QPlainTextEdit::textChanged, this, [this] {
+        m_inputs->message().clear();
+        if (m_journalId)
+            Q_EMIT journalTextChanged(*m_journalId, m_journalEdit->toPlainText());
+    });
 }
 
 void EntryForm::setLookup(const EntryLookup *lookup) { m_inputs->setLookup(lookup); }
@@ -49,37 +61,74 @@ void EntryForm::setTracker(const std::optional<Tracker> &tracker)
     const auto id = tracker ? std::optional(tracker->id) : std::nullopt;
     const Draft previous = draft();
     m_inputs->setTracker(tracker.value_or(defaultTracker()));
-    if (tracker && tracker->isJournal())
-        setFocusProxy(m_note);
-    else
-        setFocusProxy(m_inputs);
-    if (id == m_trackerId)
+    if (id != m_trackerId) {
+        if (const auto previousId = std::exchange(m_trackerId, id))
+            m_drafts[*previousId] = previous;
+        m_defaultLabel.clear();
+        showDraft(id ? m_drafts.take(*id) : Draft());
+    }
+    setJournal(tracker && tracker->isJournal() ? id : std::nullopt);
+}
+
+/// Shows the text area for the journal \p trackerId, or the note if \p trackerId is empty.
+void EntryForm::setJournal(const std::optional<RecordId> &trackerId)
+{
+    if (std::exchange(m_journalId, trackerId) == trackerId)
         return;
-    if (const auto previousId = std::exchange(m_trackerId, id))
-        m_drafts[*previousId] = previous;
-    showDraft(id ? m_drafts.take(*id) : Draft());
+    const bool isJournal = trackerId.has_value();
+    QWidget *noteInput = isJournal ? static_cast<QWidget *>(m_journalEdit) : m_note;
+    m_inputs->setExternalInput(u"note"_s, noteInput);
+    m_inputs->setInputHidden(m_note, isJournal);
+    m_journalEdit->setVisible(isJournal);
+    setFocusProxy(isJournal ? noteInput : m_inputs);
+    // The definition of a tracker can arrive while the user is typing a note.
+    if (isJournal && !m_note->text().isEmpty()) {
+        m_journalEdit->appendPlainText(m_note->text());
+        m_note->setText({});
+    }
+    if (isJournal && !hasJournalText())
+        Q_EMIT journalOpened(*trackerId);
+}
+
+void EntryForm::setDefaultLabel(const QString &label)
+{
+    const QString previous = std::exchange(m_defaultLabel, label);
+    if (label != previous && (m_inputs->label().isEmpty() || m_inputs->label() == previous))
+        m_inputs->setLabel(label);
+}
+
+void EntryForm::setJournalText(const QString &text)
+{
+    const QSignalBlocker blocker(m_journalEdit);
+    m_journalEdit->setPlainText(text);
+    m_journalEdit->moveCursor(QTextCursor::End);
 }
 
 EntryForm::Draft EntryForm::draft() const
 {
     const auto time = m_time->isFollowingClock() ? std::nullopt : std::optional(m_time->draft());
-    return {m_inputs->texts(), m_note->text(), time};
+    QMap<QString, QString> texts = m_inputs->texts();
+    if (m_inputs->label() == m_defaultLabel)
+        texts.remove(u"label"_s);
+    return {texts, m_note->text(), time, m_journalEdit->toPlainText()};
 }
 
 void EntryForm::showDraft(const Draft &draft)
 {
     m_inputs->setTexts(draft.texts);
+    m_inputs->setLabel(draft.texts.value(u"label"_s, m_defaultLabel));
     m_note->setText(draft.note);
+    setJournalText(draft.journalText);
     if (draft.time)
         m_time->setDraft(*draft.time);
     else
         m_time->followClock();
 }
 
-void EntryForm::submit(const QString &values)
+void EntryForm::submit(const QString &values, const QString &label)
 {
-    showDraft({});
-    m_inputs->setTexts({{m_inputs->firstValueName(), values}});
+    showDraft({.journalText = m_journalEdit->toPlainText()}); // Or clear() would lose the text.
+    m_inputs->setTexts({{m_inputs->firstValueName(), values}, {u"label"_s, label}});
     save();
 }
 
@@ -87,15 +136,18 @@ void EntryForm::clear()
 {
     const auto keptTime = m_time->isKept() ? draft().time : std::nullopt;
     showDraft({.time = keptTime});
-    if (focusProxy() == m_note)
-        m_note->setFocus();
-    else
+    if (m_journalId) {
+        m_journalEdit->setFocus();
+        Q_EMIT journalTextChanged(*m_journalId, {});
+    } else {
         m_inputs->focusFirstValue();
+    }
 }
 
 void EntryForm::reset()
 {
     m_drafts.clear();
+    m_defaultLabel.clear();
     showDraft({});
 }
 
@@ -114,9 +166,12 @@ bool EntryForm::hasUnsavedChanges() const
     return hasInput(draft());
 }
 
+bool EntryForm::hasJournalText() const { return !m_journalEdit->document()->isEmpty(); }
+
 void EntryForm::save()
 {
-    if (const auto entry = m_inputs->validate(m_time->recordedAt(), {{u"note"_s, m_note->text()}}))
+    const QString note = m_journalId ? m_journalEdit->toPlainText() : m_note->text();
+    if (const auto entry = m_inputs->validate(m_time->recordedAt(), {{u"note"_s, note}}))
         Q_EMIT saveRequested(*entry);
 }
 

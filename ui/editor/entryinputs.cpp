@@ -1,6 +1,8 @@
 #include "ui/editor/entryinputs.h"
 
 #include "models/entry/fieldtext.h"
+#include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/payment.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
@@ -11,7 +13,9 @@
 #include "ui/editor/entryvalidation.h"
 #include "ui/editor/suggestionedit.h"
 #include "ui/editor/valueedit.h"
+#include "ui/editor/valueinput.h"
 #include "ui/presentation/entrytext.h"
+#include "ui/widgets/choicebuttons.h"
 
 #include <QCheckBox>
 #include <QKeyEvent>
@@ -27,6 +31,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+/// The indexes of the buttons that switch an amount.
+constexpr int spendingButton = 0;
+constexpr int incomeButton = 1;
+
 QString valueInputName(const QString &fieldKey) { return "values."_L1 + fieldKey; }
 
 QString oldMeterInputName(const QString &fieldKey) { return "replacedReadings."_L1 + fieldKey; }
@@ -38,6 +46,20 @@ void addHorizontalStretch(QWidget &widget, int stretch)
     widget.setSizePolicy(policy);
 }
 
+/// Explains the check marks of a car. Returns an empty string for other fields.
+QString valueToolTip(const Tracker &tracker, const TrackerField &field)
+{
+    if (tracker.subject() != Subject::Car)
+        return {};
+    if (field.key == carfield::partial)
+        return EntryInputs::tr("You did not fill the tank completely. This fuel counts toward the economy at "
+                               "the next full tank.");
+    if (field.key == carfield::missed)
+        return EntryInputs::tr("The previous fill-up has no entry, so no economy is calculated for the "
+                               "distance up to this one.");
+    return {};
+}
+
 } // namespace
 
 EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
@@ -46,7 +68,9 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
       m_layout(new FlowLayout),
       m_trailingRow(new QHBoxLayout(new QWidget(this))),
       m_chooser(new SuggestionEdit),
+      m_amountSwitch(new ChoiceButtons),
       m_replacedCheckBox(new QCheckBox(tr("Meter re&placed"))),
+      m_labelButtons(new ChoiceButtons),
       m_label(new SuggestionEdit),
       m_message(new InlineMessage)
 {
@@ -60,9 +84,18 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     m_chooser->setAccessibleName(tr("Tracker"));
     m_chooser->setPlaceholderText(defaultTracker().title());
     m_layout->addWidget(createCell(m_chooser, tr("Trac&ker"), 1));
+    m_amountSwitch->setObjectName(m_namePrefix + "AmountSwitch"_L1);
+    m_amountSwitch->setAccessibleName(tr("Spending or income"));
+    m_layout->addWidget(createCell(m_amountSwitch));
+    m_amountSwitch->setChoices({tr("Spending"), tr("Income")});
+    m_amountSwitch->setCurrentIndex(spendingButton);
     m_replacedCheckBox->setObjectName(m_namePrefix + "Replaced"_L1);
     m_replacedCheckBox->setMinimumHeight(m_chooser->sizeHint().height());
     m_layout->addWidget(createCell(m_replacedCheckBox));
+    m_labelButtons->setObjectName(m_namePrefix + "LabelButtons"_L1);
+    m_labelButtons->setAccessibleName(fieldTitle(u"label"_s));
+    m_layout->addWidget(createCell(m_labelButtons));
+    m_label->setInlineCompletionEnabled(true);
     m_label->setObjectName(m_namePrefix + "Label"_L1);
     m_label->setAccessibleName(fieldTitle(u"label"_s));
     m_layout->addWidget(createCell(m_label, tr("&Label"), 1));
@@ -75,6 +108,9 @@ EntryInputs::EntryInputs(QString namePrefix, QWidget *parent)
     connect(m_chooser, &QLineEdit::textChanged, this, &EntryInputs::updateTracker);
     connect(m_replacedCheckBox, &QCheckBox::toggled, this, &EntryInputs::updateInputs);
     connect(m_replacedCheckBox, &QCheckBox::toggled, m_message, &InlineMessage::clear);
+    connect(m_amountSwitch, &ChoiceButtons::chosen, this, &EntryInputs::switchAmount);
+    connect(m_labelButtons, &ChoiceButtons::chosen, this, &EntryInputs::toggleLabel);
+    connect(m_label, &QLineEdit::textChanged, this, &EntryInputs::updateLabelButtons);
     connect(m_message, &InlineMessage::suggestionChosen, this,
             [this](const QString &choice) { std::exchange(m_handleChoice, {})(choice); });
 }
@@ -86,6 +122,16 @@ void EntryInputs::addInput(const QString &field, const QString &caption, QWidget
     m_inputs[field] = input;
     if (const auto *innerEdit = input->findChild<QLineEdit *>())
         connect(innerEdit, &QLineEdit::textChanged, m_message, &InlineMessage::clear);
+}
+
+void EntryInputs::setInputHidden(QWidget *input, bool hidden)
+{
+    QWidget *cell = input->parentWidget();
+    if (hidden == cell->isHidden())
+        return;
+    cell->setHidden(hidden);
+    const int stretch = cell->sizePolicy().horizontalStretch();
+    addHorizontalStretch(*m_trailingRow->parentWidget(), hidden ? -stretch : stretch);
 }
 
 /// Returns a widget that holds the caption \p text above \p input.
@@ -112,20 +158,21 @@ QWidget *EntryInputs::createCell(QWidget *input, const QString &text, int stretc
 }
 
 /// Extends \p inputs to one input per field. The first input follows \p predecessor.
-void EntryInputs::createValueInputs(QList<ValueInput> &inputs, QWidget *predecessor,
+void EntryInputs::createValueInputs(QList<ValueInput *> &inputs, QWidget *predecessor,
                                     const QString &objectName)
 {
     while (inputs.size() < m_fields.size()) {
-        QWidget *previous = inputs.isEmpty() ? predecessor : inputs.last().edit;
-        auto *edit = new ValueEdit;
+        QWidget *previous = inputs.isEmpty() ? predecessor : inputs.last()->lastInTabOrder();
         const QString number = inputs.isEmpty() ? QString() : QString::number(inputs.size() + 1);
-        edit->setObjectName(m_namePrefix + objectName + number);
-        QWidget *cell = createCell(edit);
-        m_layout->insertWidget(m_layout->indexOf(previous->parentWidget()) + 1, cell);
-        inputs += {cell->findChild<QLabel *>(), edit};
-        setTabOrder(previous, edit);
-        connect(edit, &QLineEdit::textEdited, this, [this, edit](const QString &text) {
-            if (const qsizetype position = positionOf(edit); position >= 0 && !mayGroupDigits(text, locale()))
+        auto *input = new ValueInput(m_namePrefix + objectName + number, this);
+        m_layout->insertWidget(m_layout->indexOf(previous->parentWidget()) + 1, input);
+        inputs += input;
+        input->setTabOrderAfter(previous);
+        input->lineEdit().installEventFilter(this);
+        connect(input, &ValueInput::edited, m_message, &InlineMessage::clear);
+        connect(&input->lineEdit(), &QLineEdit::textEdited, this, [this, input](const QString &text) {
+            const qsizetype position = m_valueInputs.indexOf(input);
+            if (position >= 0 && !mayGroupDigits(text, locale()) && !slashDivides(m_fields.mid(position)))
                 distributeText(position, text, m_fields.size() - position);
         });
     }
@@ -165,7 +212,7 @@ Tracker EntryInputs::shownTracker() const
     return tracker;
 }
 
-/// Returns the value that is saved if the input \p bound is empty.
+/// Returns the default value for the input \p bound; see applyDefaultValue().
 std::optional<Quantity> EntryInputs::defaultValue(const BoundInput &bound) const
 {
     const bool isFirstField = !bound.isOldMeter && bound.field.key == m_tracker.fields.first().key;
@@ -178,9 +225,7 @@ QString EntryInputs::placeholderText(const BoundInput &bound) const
 {
     const TrackerField &field = bound.field;
     if (const auto value = defaultValue(bound))
-        return formatValue(field, *value, locale());
-    if (field.type == FieldType::Rating)
-        return u"1–%L1"_s.arg(field.ratingWords.size());
+        return formatValue(field, withTypedSign(m_tracker, field.key, *value), locale());
     if (field.isDuration())
         return tr("h:mm");
     return field.unit == stonesAndPounds ? u"12st8"_s : QString();
@@ -236,7 +281,7 @@ void EntryInputs::setEntry(const Entry &entry)
     m_chooser->setMinimumWidth(std::min(nameWidth, fontMetrics().averageCharWidth() * 32) +
                                fontMetrics().height() * 3 + 4);
     m_chooser->setCursorPosition(0);
-    m_valueInputs.first().edit->selectAll();
+    firstShownInput()->lineEdit().selectAll();
 }
 
 /// Shows m_shownValues in the inputs.
@@ -246,16 +291,16 @@ void EntryInputs::showEntryValues()
         return isMeter(field) && m_shownValues.replacedReading(field.key);
     };
     m_replacedCheckBox->setChecked(std::ranges::any_of(m_fields, hasOldReading));
+    const Tracker tracker = shownTracker();
     QMap<QString, QString> texts;
     for (const BoundInput &bound : boundInputs()) {
         if (const auto value = bound.valueIn(m_shownValues))
-            texts[bound.name()] = formatValue(bound.field, *value, locale());
+            texts[bound.name()] =
+                formatValue(bound.field, withTypedSign(tracker, bound.field.key, *value), locale());
     }
     setValueTexts(texts);
-    for (QList<ValueInput> *inputs : {&m_valueInputs, &m_oldMeterInputs}) {
-        for (ValueInput &input : *inputs)
-            input.initialText = input.edit->text();
-    }
+    for (ValueInput *input : m_valueInputs + m_oldMeterInputs)
+        input->markUnmodified();
 }
 
 /// Returns no value if the chooser has a name that no tracker has.
@@ -289,14 +334,16 @@ void EntryInputs::moveEntry(const Tracker &target)
     const TrackerMapping back =
         m_mapping ? m_mapping->reversed() : TrackerMapping::identity(shownTracker(), shownTracker());
     for (const BoundInput &bound : boundInputs()) { // Keep the values that the user has typed so far.
-        const QString text = bound.input.edit->text();
+        const QString text = bound.input->text();
         const auto value = parseValue(bound.field, text, locale());
         const TrackerField *own = back.target.field(back.keys.value(bound.field.key));
-        if (!own || text == bound.input.initialText)
+        if (!own || !bound.input->isModified())
             continue;
         const BoundInput original{bound.input, *own, bound.isOldMeter};
         if (value)
-            original.setValueIn(m_sourceValues, back.convert(bound.field, *value));
+            original.setValueIn(
+                m_sourceValues,
+                back.convert(bound.field, withTypedSign(shownTracker(), bound.field.key, *value)));
         else if (text.isEmpty())
             original.setValueIn(m_sourceValues, std::nullopt);
     }
@@ -362,29 +409,94 @@ void EntryInputs::updateInputs()
 {
     const bool hasMeter =
         std::ranges::any_of(m_fields, [this](const TrackerField &field) { return isMeter(field); });
-    createValueInputs(m_valueInputs, m_chooser, u"Value"_s);
+    createValueInputs(m_valueInputs, m_amountSwitch, u"Value"_s);
     if (hasMeter)
         createValueInputs(m_oldMeterInputs, m_replacedCheckBox, u"ReplacedValue"_s);
-    m_replacedCheckBox->parentWidget()->setVisible(hasMeter);
+    // An odometer is replaced so rarely that only the question about a lower reading offers it.
+    const bool offersReplacement = m_tracker.subject() != Subject::Car || m_replacedCheckBox->isChecked();
+    m_replacedCheckBox->parentWidget()->setVisible(hasMeter && offersReplacement);
 
-    QList<QWidget *> boundEdits;
+    const std::optional<QString> incomeKey = pairedIncomeKey(shownTracker());
+    m_incomeInput = nullptr;
     for (const BoundInput &bound : boundInputs()) {
-        const ValueInput &input = bound.input;
-        const TrackerField &field = bound.field;
-        input.caption->setText(
-            fontMetrics().elidedText(field.name, Qt::ElideMiddle, fontMetrics().averageCharWidth() * 30));
-        input.edit->setAccessibleName(field.title());
-        input.edit->setUnit(unitSymbol(field.unit, locale()));
-        QStringList choices;
-        const qsizetype choiceCount = field.type == FieldType::CheckMark ? 1 : field.ratingWords.size();
-        for (int point = 1; point <= choiceCount; ++point)
-            choices += formatValue(field, Rational(point), locale());
-        input.edit->setChoices(choices);
-        input.edit->setPlaceholderText(placeholderText(bound));
-        boundEdits += input.edit;
+        TrackerField field = bound.field;
+        if (incomeKey && field.key == *incomeKey)
+            m_incomeInput = bound.input;
+        if (incomeKey && bound.input == m_valueInputs.constFirst())
+            field.spendingSign = 1; // See withTypedSign().
+        bound.input->setField(field);
+        bound.input->setToolTip(valueToolTip(m_tracker, field));
+        bound.input->lineEdit().setPlaceholderText(placeholderText(bound));
     }
-    for (const ValueInput &input : m_valueInputs + m_oldMeterInputs)
-        input.edit->parentWidget()->setVisible(boundEdits.contains(input.edit));
+    updateVisibleValues();
+    updateLabelButtons();
+}
+
+/// Shows the inputs that have a field. Of spending and income, shows those with text, or else the chosen one.
+void EntryInputs::updateVisibleValues()
+{
+    QList<ValueInput *> shown;
+    for (const BoundInput &bound : boundInputs())
+        shown.append(bound.input);
+    bool showsSwitch = false;
+    if (m_incomeInput) {
+        ValueInput *spending = m_valueInputs.constFirst();
+        const bool hasSpending = !spending->text().isEmpty();
+        const bool hasIncome = !m_incomeInput->text().isEmpty();
+        if (hasSpending != hasIncome)
+            m_amountSwitch->setCurrentIndex(hasIncome ? incomeButton : spendingButton);
+        showsSwitch = !hasSpending || !hasIncome;
+        if (showsSwitch)
+            shown.removeOne(m_amountSwitch->currentIndex() == incomeButton ? spending : m_incomeInput);
+    }
+    m_amountSwitch->parentWidget()->setVisible(showsSwitch);
+    for (ValueInput *input : m_valueInputs + m_oldMeterInputs)
+        input->setVisible(shown.contains(input));
+}
+
+/// Moves the amount to the input that the button \p choice of the switch selects.
+void EntryInputs::switchAmount(int choice)
+{
+    ValueInput *source = m_valueInputs.constFirst();
+    ValueInput *target = m_incomeInput;
+    if (choice == spendingButton)
+        std::swap(source, target);
+    if (!source->text().isEmpty()) {
+        target->setText(source->text());
+        source->setText({});
+    }
+    m_message->clear();
+    updateVisibleValues();
+    focusFirstValue();
+}
+
+/// Returns the first input, or the input for income while that replaces it.
+ValueInput *EntryInputs::firstShownInput() const
+{
+    return m_incomeInput && m_valueInputs.first()->isHidden() ? m_incomeInput : m_valueInputs.first();
+}
+
+void EntryInputs::updateLabelButtons()
+{
+    const QStringList labels = suggestedLabels(m_tracker);
+    m_labelButtons->setChoices(labels);
+    m_labelButtons->parentWidget()->setHidden(labels.isEmpty());
+    int current = -1;
+    for (int index = 0; index < labels.size(); ++index) {
+        if (foldCase(labels[index]) == foldCase(m_label->text().trimmed()))
+            current = index;
+    }
+    m_labelButtons->setCurrentIndex(current);
+}
+
+/// Sets the label to that of the button at \p index, or clears it if it is that label already.
+void EntryInputs::toggleLabel(int index)
+{
+    const QString chosen = suggestedLabels(m_tracker).value(index);
+    m_label->setText(foldCase(chosen) == foldCase(m_label->text().trimmed()) ? QString() : chosen);
+    m_message->clear();
+    if (firstShownInput()->text().isEmpty())
+        focusFirstValue();
 }
 
 void EntryInputs::startMeterReplacement(const QString &fieldKey)
@@ -395,7 +507,7 @@ void EntryInputs::startMeterReplacement(const QString &fieldKey)
     if (field == m_fields.cend())
         return;
     m_replacedCheckBox->setChecked(true);
-    m_oldMeterInputs[field - m_fields.cbegin()].edit->setFocus();
+    m_oldMeterInputs[field - m_fields.cbegin()]->editor()->setFocus();
 }
 
 QMap<QString, QString> EntryInputs::texts() const
@@ -403,7 +515,7 @@ QMap<QString, QString> EntryInputs::texts() const
     const QString trackerName = m_fixedTracker ? QString() : m_chooser->text();
     QMap<QString, QString> texts{{u"tracker"_s, trackerName}, {u"label"_s, m_label->text()}};
     for (const BoundInput &bound : boundInputs())
-        texts[bound.name()] = bound.input.edit->text();
+        texts[bound.name()] = bound.input->text();
     texts.removeIf([](const QMap<QString, QString>::iterator &text) { return text.value().isEmpty(); });
     return texts;
 }
@@ -420,28 +532,36 @@ void EntryInputs::setTexts(const QMap<QString, QString> &texts)
     }));
     setValueTexts(texts);
     m_answered.reset();
+    m_isDefaultValueDeclined = false;
     m_message->clear();
 }
 
+QString EntryInputs::label() const { return m_label->text(); }
+
+void EntryInputs::setLabel(const QString &label) { m_label->setText(label); }
+
 void EntryInputs::setValueTexts(const QMap<QString, QString> &texts)
 {
-    for (const ValueInput &input : m_valueInputs + m_oldMeterInputs)
-        input.edit->setText({});
+    for (ValueInput *input : m_valueInputs + m_oldMeterInputs)
+        input->setText({});
     for (const BoundInput &bound : boundInputs())
-        bound.input.edit->setText(texts.value(bound.name()));
+        bound.input->setText(texts.value(bound.name()));
+    m_amountSwitch->setCurrentIndex(spendingButton);
+    updateVisibleValues();
 }
 
-/// Returns the position of \p edit in m_valueInputs, or -1.
+/// Returns the position of the input in m_valueInputs that has the line edit \p edit, or -1.
 qsizetype EntryInputs::positionOf(const QObject *edit) const
 {
-    const auto input = std::ranges::find(m_valueInputs, edit, &ValueInput::edit);
+    const auto input = std::ranges::find_if(
+        m_valueInputs, [edit](const ValueInput *other) { return &other->lineEdit() == edit; });
     return input == m_valueInputs.end() ? -1 : input - m_valueInputs.begin();
 }
 
-void EntryInputs::focusFirstValue() { m_valueInputs.first().edit->setFocus(); }
+void EntryInputs::focusFirstValue() { firstShownInput()->editor()->setFocus(); }
 
 // With a focus proxy instead, Tab would stop at this widget and skip the chooser.
-void EntryInputs::focusInEvent(QFocusEvent *event) { m_valueInputs.first().edit->setFocus(event->reason()); }
+void EntryInputs::focusInEvent(QFocusEvent *event) { firstShownInput()->editor()->setFocus(event->reason()); }
 
 bool EntryInputs::eventFilter(QObject *watched, QEvent *event)
 {
@@ -455,25 +575,27 @@ bool EntryInputs::eventFilter(QObject *watched, QEvent *event)
 /// Moves the focus to the next value if \p typed is a separator. Returns true if the key was handled.
 bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
 {
-    if (typed.isEmpty() || (typed == u" " && m_fields.value(position).type == FieldType::CheckMark))
+    if (typed.isEmpty())
         return false;
     const bool isSecondSlash = std::exchange(m_lastTyped, typed) == u"/" && typed == u"/";
-    if (position < 0 || m_fields.size() < 2 || (typed != u"/" && typed != u";" && typed != u" "))
+    if (position < 0 || m_fields.size() < 2 || (typed != u"/" && typed != u";" && typed != u" ") ||
+        slashDivides(m_fields.mid(position)))
         return false;
     // Further separators, as in "120 / 80", have no effect. Only a second slash skips a value.
-    const QLineEdit *edit = m_valueInputs[position].edit;
+    const QLineEdit *edit = &m_valueInputs[position]->lineEdit();
     if ((edit->text().isEmpty() || edit->selectedText() == edit->text()) && !isSecondSlash)
         return true;
     // A space can also precede the pounds in "12 st 8", and a slash can belong to a unit.
-    // Sums and durations can contain spaces too.
+    // Calculations and durations can contain spaces too.
     const bool mayContinue =
-        isCurrency(m_fields[position].unit) || edit->text().endsWith(u'+') ||
+        isCurrency(m_fields[position].unit) || edit->text().endsWith(u'+') || edit->text().endsWith(u'*') ||
         (m_fields[position].isDuration() && edit->text().contains(QRegularExpression(u"[hm-]$"_s)));
-    if (position + 1 == m_fields.size() || edit->text().endsWith("st"_L1) || (typed == u" " && mayContinue) ||
+    if (position + 1 == m_fields.size() || m_valueInputs[position + 1]->isHidden() ||
+        edit->text().endsWith("st"_L1) || (typed == u" " && mayContinue) ||
         (typed == u"/" && edit->text().contains(QRegularExpression(u"(mg|mmol)$"_s))) ||
         mayGroupDigits(edit->text() + typed, locale()))
         return false;
-    m_valueInputs[position + 1].edit->setFocus(Qt::TabFocusReason);
+    m_valueInputs[position + 1]->editor()->setFocus(Qt::TabFocusReason);
     return true;
 }
 
@@ -481,29 +603,31 @@ bool EntryInputs::handleSeparator(qsizetype position, const QString &typed)
 /// if the text has more than \p inputCount values.
 void EntryInputs::distributeText(qsizetype position, const QString &text, qsizetype inputCount)
 {
-    const QStringList parts = splitValues(text);
-    if (parts.size() < 2 || parts.size() > inputCount ||
-        (m_fields.value(position + 1).isIncome && !text.contains(u'/')))
+    const QStringList parts = splitValues(text, m_fields.mid(position));
+    if (parts.size() < 2 || parts.size() > inputCount)
         return;
     for (qsizetype i = 0; i < parts.size(); ++i)
-        m_valueInputs[position + i].edit->setText(parts[i]);
-    m_valueInputs[position + parts.size() - 1].edit->setFocus();
+        m_valueInputs[position + i]->setText(parts[i]);
+    updateVisibleValues();
+    if (const ValueInput *last = m_valueInputs[position + parts.size() - 1]; !last->isHidden())
+        last->editor()->setFocus();
 }
 
 /// Splits the texts that still contain several values, without overwriting a typed value. Returns false after
 /// asking which of two meanings a text has.
 bool EntryInputs::distributeTexts()
 {
-    const auto isEdited = [](const ValueInput &input) { return input.edit->text() != input.initialText; };
+    const auto isEdited = [](const ValueInput *input) { return input->isModified(); };
     for (qsizetype position = 0; position < m_fields.size(); ++position) {
         const auto input = m_valueInputs.cbegin() + position;
-        if (!isEdited(*input))
+        if (!isEdited(*input) || !(*input)->isTyped())
             continue;
         const auto inputCount =
             std::find_if(input + 1, m_valueInputs.cbegin() + m_fields.size(), isEdited) - input;
-        const QStringList meanings = possibleMeanings(input->edit->text(), inputCount, locale());
+        const QString text = (*input)->text();
+        const QStringList meanings = possibleMeanings(text, m_fields.mid(position, inputCount), locale());
         if (meanings.size() > 1) {
-            showValueError(input->edit, ambiguousValueError(input->edit->text(), meanings));
+            showValueError(*input, ambiguousValueError(text, meanings));
             return false;
         }
         distributeText(position, meanings.first(), inputCount);
@@ -511,15 +635,15 @@ bool EntryInputs::distributeTexts()
     return true;
 }
 
-void EntryInputs::showValueError(ValueEdit *edit, const FieldError &error)
+void EntryInputs::showValueError(ValueInput *input, const FieldError &error)
 {
-    m_handleChoice = [this, edit](const QString &suggestion) {
-        edit->setText(suggestion);
-        edit->setFocus();
+    m_handleChoice = [this, input](const QString &suggestion) {
+        input->setText(suggestion);
+        input->editor()->setFocus();
         Q_EMIT submitRequested();
     };
-    m_message->showSuggestions(error.text, error.suggestions, edit);
-    edit->setFocus();
+    m_message->showSuggestions(error.text, error.suggestions, input->editor());
+    input->editor()->setFocus();
 }
 
 std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recordedAt,
@@ -542,6 +666,8 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
     if (!recordedAt)
         return showError(u"time"_s, recordedAt.error().detail);
     entry.recordedAt = *recordedAt;
+    if (!applyDefaultValue(entry, otherTexts.value(u"note"_s)))
+        return {};
     const auto result = validateTexts(entry, otherTexts, locale());
     if (const auto *error = std::get_if<FieldError>(&result))
         return showError(error->field, error->text);
@@ -553,6 +679,8 @@ std::optional<CheckedEntry> EntryInputs::validate(const Result<EntryTime> &recor
         adjacent = m_lookup->adjacentEntries(tracker, entry.recordedAt, editedId);
     const auto original = m_entry ? std::optional(m_entry->fields) : std::nullopt;
     const auto checked = checkEntry(std::get<EntryFields>(result), tracker, adjacent, original);
+    if (!checked && tracker.isJournal() && checked.error().kind == ErrorKind::InvalidArgument)
+        return showError(u"note"_s, tr("The entry is empty. Write something first."));
     if (!checked)
         return showError(u"values"_s, entryErrorText(checked.error()));
     if (const auto &question = checked->question(); question && m_answered != std::pair(*question, texts())) {
@@ -571,22 +699,66 @@ bool EntryInputs::readValues(EntryFields &entry)
             entry.setReplacedReading(field.key, {});
     }
     for (const BoundInput &bound : boundInputs()) {
-        const ValueInput &input = bound.input;
-        const QString text = input.edit->text();
-        if (m_entry && text == input.initialText) // The text of a duration or a converted value is rounded.
+        const QString text = bound.input->text();
+        if (m_entry && !bound.input->isModified()) // The text of a duration or a converted value is rounded.
             continue;
         if (text.trimmed().isEmpty()) {
-            bound.setValueIn(entry, defaultValue(bound));
+            bound.setValueIn(entry, std::nullopt);
             continue;
         }
-        const auto result = validateValue(bound.field, text, locale());
+        const auto following =
+            bound.isOldMeter ? QList<TrackerField>() : m_fields.mid(m_valueInputs.indexOf(bound.input) + 1);
+        const auto result = validateValue(bound.field, text, locale(), following);
         if (const auto *error = std::get_if<FieldError>(&result)) {
-            showValueError(input.edit, *error);
+            showValueError(bound.input, *error);
             return false;
         }
-        bound.setValueIn(entry, std::get<Quantity>(result));
+        bound.setValueIn(entry, withTypedSign(shownTracker(), bound.field.key, std::get<Quantity>(result)));
     }
     return true;
+}
+
+/// Gives \p entry the default value if the first input is empty. Asks first and returns false if the user has
+/// typed a \p note, which may be all that the user wants to record.
+bool EntryInputs::applyDefaultValue(EntryFields &entry, const QString &note)
+{
+    const BoundInput first = boundInputs().constFirst();
+    const std::optional<Quantity> value = defaultValue(first);
+    if (!value || first.valueIn(entry) || first.input->isHidden())
+        return true;
+    // Only a line edit shows the default value. If another input has a value, an unchecked box means "no".
+    if (!first.input->isTyped() && !entry.values.isEmpty())
+        return true;
+    if (note.trimmed().isEmpty()) {
+        first.setValueIn(entry, value);
+        return true;
+    }
+    if (!m_isDefaultValueDeclined)
+        askAboutDefaultValue(first);
+    return m_isDefaultValueDeclined;
+}
+
+void EntryInputs::askAboutDefaultValue(const BoundInput &first)
+{
+    const bool isDose = m_tracker.subject() == Subject::Medication;
+    const QString question = isDose ? tr("Did you take the dose of %1, or is this only a note?")
+                                    : tr("Do you want to save the default value, %1, with this note?");
+    const QString acceptText = isDose ? tr("Save With Dose") : tr("Save With Value");
+    const QString declineText = isDose ? tr("Save Note Only") : tr("Save Without Value");
+    QWidget *note = m_inputs.value(u"note"_s, this);
+    m_handleChoice = [this, input = first.input, defaultText = placeholderText(first), acceptText,
+                      note](const QString &choice) {
+        if (choice == acceptText)
+            input->setText(defaultText);
+        else
+            m_isDefaultValueDeclined = true;
+        note->setFocus();
+        Q_EMIT submitRequested();
+    };
+    const Quantity value = withTypedSign(m_tracker, first.field.key, *defaultValue(first));
+    m_message->showQuestion(question.arg(formatQuantity(first.field, value, locale())),
+                            {acceptText, declineText}, note);
+    note->setFocus();
 }
 
 /// Shows an error and returns false if the user has filled in only a part of a meter replacement.
@@ -605,7 +777,7 @@ bool EntryInputs::hasBothMeterReadings(const EntryFields &entry)
     for (qsizetype position = 0; position < m_fields.size(); ++position) {
         if (isReplaced(m_fields[position]) && !entry.value(m_fields[position].key)) {
             m_message->showError(tr("Enter the first reading of the new meter."));
-            m_valueInputs[position].edit->setFocus();
+            m_valueInputs[position]->editor()->setFocus();
             return false;
         }
     }
@@ -620,12 +792,13 @@ void EntryInputs::ask(const UnusualValue &question)
     const auto bound = std::ranges::find_if(inputs, [&question](const BoundInput &input) {
         return input.field.key == question.field.key && input.isOldMeter == question.isOldMeter;
     });
-    ValueEdit *edit = bound->input.edit;
+    // A question about a payment names the spending field, even if the amount is income.
+    QWidget *edit = (bound->input->isHidden() ? firstShownInput() : bound->input)->editor();
     const QString saveText = tr("Save Anyway");
     const std::pair answered(question, texts());
     if (!mayBeReplacement) // Submitting the same input again confirms it.
         m_answered = answered;
-    m_handleChoice = [this, edit, saveText, answered](const QString &choice) {
+    m_handleChoice = [this, edit, saveText, answered, key = question.field.key](const QString &choice) {
         edit->setFocus();
         if (choice == saveText) {
             m_answered = answered;
@@ -633,7 +806,7 @@ void EntryInputs::ask(const UnusualValue &question)
             return;
         }
         m_message->clear();
-        startMeterReplacement(m_fields.at(positionOf(edit)).key);
+        startMeterReplacement(key);
     };
     QStringList choices{saveText};
     if (mayBeReplacement)

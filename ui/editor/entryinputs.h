@@ -10,15 +10,15 @@
 
 class QCheckBox;
 class QHBoxLayout;
-class QLabel;
 
 namespace daybook {
 
+class ChoiceButtons;
 class EntryLookup;
 class FlowLayout;
 class InlineMessage;
 class SuggestionEdit;
-class ValueEdit;
+class ValueInput;
 struct FieldError;
 
 /// The inputs that EntryForm and EntryEditDialog share: a tracker chooser, the tracker's values and the
@@ -26,7 +26,10 @@ struct FieldError;
 ///
 /// The inputs wrap into rows, and errors and questions appear below them. A slash, semicolon or space in a
 /// value moves on to the next value, so `120/80 64` fills three inputs. In a locale that groups digits with
-/// spaces, a text with a space is split only when it is validated.
+/// spaces, a text with a space is split only when it is validated. The same applies if slashDivides().
+///
+/// If the tracker has a pairedIncomeKey(), a switch shows either the spending or the income, and moves the
+/// text between them. Both inputs appear instead if both have a value.
 class EntryInputs final : public QWidget
 {
     Q_OBJECT
@@ -41,6 +44,8 @@ public:
     /// Makes \p input, which is outside this widget, receive the focus if the entry field \p field is
     /// invalid.
     void setExternalInput(const QString &field, QWidget *input) { m_inputs[field] = input; }
+    /// Hides or shows \p input, which addInput() has added, and its caption.
+    void setInputHidden(QWidget *input, bool hidden);
 
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; } ///< \p lookup may be null.
     void setTrackers(const TrackerList &trackers);
@@ -59,12 +64,15 @@ public:
     QMap<QString, QString> texts() const;
     /// Replaces the contents of all inputs with \p texts, and hides the message.
     void setTexts(const QMap<QString, QString> &texts);
+    QString label() const;
+    void setLabel(const QString &label);
 
     /// Returns the entry with the time \p recordedAt and the optional fields \p otherTexts. Inputs that are
     /// unchanged since setEntry() keep their stored values.
     ///
     /// Shows the error or the question of checkEntry() and returns no value if there is one. Calling the
-    /// function again with the same input confirms the entry.
+    /// function again with the same input confirms the entry. Also asks before it adds the default value to a
+    /// note.
     std::optional<CheckedEntry> validate(const Result<EntryTime> &recordedAt,
                                          QMap<QString, QString> otherTexts);
     /// Returns the tracker that must be saved together with the result of validate(), because it may need
@@ -87,17 +95,10 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    /// The input for the value at one position. Surplus inputs are hidden and keep their text.
-    struct ValueInput
-    {
-        QLabel *caption = nullptr;
-        ValueEdit *edit = nullptr;
-        QString initialText = {};
-    };
-    /// A visible ValueInput with its meaning.
+    /// A ValueInput with its meaning.
     struct BoundInput
     {
-        ValueInput input;
+        ValueInput *input = nullptr;
         TrackerField field;
         bool isOldMeter = false; ///< the input is for EntryFields::replacedReadings
 
@@ -107,7 +108,7 @@ private:
     };
 
     QWidget *createCell(QWidget *input, const QString &text = {}, int stretch = 0);
-    void createValueInputs(QList<ValueInput> &inputs, QWidget *predecessor, const QString &objectName);
+    void createValueInputs(QList<ValueInput *> &inputs, QWidget *predecessor, const QString &objectName);
     QList<BoundInput> boundInputs() const;
     std::optional<Tracker> chosenTracker() const;
     void updateTracker();
@@ -121,15 +122,22 @@ private:
         return m_tracker.aggregationOf(field) == TrackerKind::Meter;
     }
     void updateInputs();
+    void updateVisibleValues();
+    void switchAmount(int choice);
+    ValueInput *firstShownInput() const;
+    void updateLabelButtons();
+    void toggleLabel(int index);
     void setValueTexts(const QMap<QString, QString> &texts);
 
     qsizetype positionOf(const QObject *edit) const;
     bool handleSeparator(qsizetype position, const QString &typed);
     void distributeText(qsizetype position, const QString &text, qsizetype inputCount);
     bool distributeTexts();
-    void showValueError(ValueEdit *edit, const FieldError &error);
+    void showValueError(ValueInput *input, const FieldError &error);
 
     bool readValues(EntryFields &entry);
+    bool applyDefaultValue(EntryFields &entry, const QString &note);
+    void askAboutDefaultValue(const BoundInput &first);
     bool hasBothMeterReadings(const EntryFields &entry);
     void ask(const UnusualValue &question);
 
@@ -137,12 +145,16 @@ private:
     FlowLayout *m_layout;
     QHBoxLayout *m_trailingRow; ///< holds the inputs of addInput(), which wrap together
     SuggestionEdit *m_chooser;
+    ChoiceButtons *m_amountSwitch;
     QCheckBox *m_replacedCheckBox;
+    ChoiceButtons *m_labelButtons;
     SuggestionEdit *m_label;
     InlineMessage *m_message;
-    QList<ValueInput> m_valueInputs;
-    QList<ValueInput> m_oldMeterInputs;
-    QMap<QString, QWidget *> m_inputs; ///< by the name of the entry field
+    /// By position in m_fields. Surplus inputs are hidden and keep their text.
+    QList<ValueInput *> m_valueInputs;
+    QList<ValueInput *> m_oldMeterInputs;
+    ValueInput *m_incomeInput = nullptr; ///< alternates with the first input; null without m_amountSwitch
+    QMap<QString, QWidget *> m_inputs;   ///< by the name of the entry field
 
     const EntryLookup *m_lookup = nullptr;
     TrackerList m_trackers;
@@ -159,6 +171,7 @@ private:
     std::optional<std::pair<UnusualValue, QMap<QString, QString>>> m_answered;
     std::function<void(const QString &)> m_handleChoice; ///< handles the buttons of the current message
     QString m_lastTyped;                                 ///< the text of the last key press in a value
+    bool m_isDefaultValueDeclined = false;
 };
 
 } // namespace daybook

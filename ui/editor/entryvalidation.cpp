@@ -58,6 +58,14 @@ QString excessLengthText(const QString &fieldName, const QString &text, int maxC
         .arg(maxCodePoints);
 }
 
+FieldError excessValuesError(const QString &text)
+{
+    return {u"values"_s,
+            EntryValidation::tr(
+                "“%1” has more values than the tracker has fields. Enter one number in each field.")
+                .arg(text.trimmed().left(maxQuotedInputLength))};
+}
+
 /// Explains why parseValue() has rejected \p text.
 FieldError invalidValueError(const TrackerField &field, const QString &text, const QLocale &locale)
 {
@@ -69,9 +77,8 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
     if (field.type == FieldType::Rating)
         return {u"values"_s, EntryValidation::tr("Enter a whole number from 1 to %1 for “%2”.")
                                  .arg(locale.toString(field.ratingWords.size()), field.name)};
-    if (field.isDuration() && mayBeHoursAndMinutes(text, locale))
-        return ambiguousValueError(
-            text, {text.trimmed().replace(u'.', u':'), text.trimmed().replace(u'.', locale.decimalPoint())});
+    if (const QStringList meanings = durationMeanings(field, text, locale); !meanings.isEmpty())
+        return ambiguousValueError(text, meanings);
     if (candidates.size() == 2)
         return ambiguousValueError(text,
                                    {candidates[0].toUserText(locale), candidates[1].toUserText(locale)});
@@ -96,11 +103,13 @@ FieldError invalidValueError(const TrackerField &field, const QString &text, con
                 EntryValidation::tr("Enter the value without a unit. Did you mean %1?").arg(suggestion),
                 {suggestion}};
     }
-    if (text.contains(u'/'))
+    if (holdsMoney(field) && (text.contains(u'/') || text.contains(u'*')))
         return {u"values"_s,
                 EntryValidation::tr(
-                    "“%1” has more values than the tracker has fields. Enter one number in each field.")
+                    "“%1” cannot be calculated. Combine numbers with +, * and /, for example 84/2.")
                     .arg(text.trimmed().left(maxQuotedInputLength))};
+    if (text.contains(u'/'))
+        return excessValuesError(text);
     if (field.isDuration())
         return {
             u"values"_s,
@@ -121,8 +130,10 @@ FieldError ambiguousValueError(const QString &text, const QStringList &meanings)
 }
 
 std::variant<Quantity, FieldError> validateValue(const TrackerField &field, const QString &text,
-                                                 const QLocale &locale)
+                                                 const QLocale &locale, const QList<TrackerField> &following)
 {
+    if (holdsMoney(field) && text.contains(u'/') && !slashDivides(QList<TrackerField>{field} + following))
+        return excessValuesError(text);
     if (const auto value = parseValue(field, text, locale))
         return *value;
     return invalidValueError(field, text, locale);

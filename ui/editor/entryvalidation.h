@@ -20,9 +20,11 @@ struct FieldError
 /// Returns an error that suggests the two \p meanings of \p text.
 FieldError ambiguousValueError(const QString &text, const QStringList &meanings);
 
-/// Converts \p text to a value of \p field.
+/// Converts \p text to a value of \p field. The \p following fields of the tracker determine whether
+/// slashDivides().
 std::variant<Quantity, FieldError> validateValue(const TrackerField &field, const QString &text,
-                                                 const QLocale &locale);
+                                                 const QLocale &locale,
+                                                 const QList<TrackerField> &following = {});
 
 /// Returns \p entry with the optional fields in \p texts replaced, or the first error. The keys of \p texts
 /// are names in entryCollection().

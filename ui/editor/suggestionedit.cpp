@@ -9,6 +9,8 @@
 #include <QKeyEvent>
 #include <QStringListModel>
 
+#include <algorithm>
+
 namespace daybook {
 
 using namespace Qt::StringLiterals;
@@ -42,8 +44,51 @@ void SuggestionEdit::keyPressEvent(QKeyEvent *event)
 {
     if ((event->key() == Qt::Key_Down || event->key() == Qt::Key_F4) && !completer()->popup()->isVisible())
         showAllSuggestions();
+    else if (m_isInlineCompletionEnabled)
+        editWithInlineCompletion(event);
     else
         QLineEdit::keyPressEvent(event);
+}
+
+// QCompleter::InlineCompletion has no list, and would leave the case of a suggestion in a new text.
+void SuggestionEdit::editWithInlineCompletion(QKeyEvent *event)
+{
+    const QString typed = event->text();
+    const bool isTyping =
+        !typed.isEmpty() && typed.front().isPrint() && event->modifiers() != Qt::ControlModifier;
+    const bool isErasing = event->key() == Qt::Key_Backspace || event->key() == Qt::Key_Delete;
+    const bool showsCompletion = !m_completion.isEmpty() && text() == m_completion &&
+                                 cursorPosition() == m_completion.size() &&
+                                 selectionLength() == m_completion.size() - m_typedText.size();
+    if (showsCompletion && (isTyping || isErasing)) {
+        const bool hasAddedPart = hasSelectedText();
+        setText(m_typedText);
+        m_completion.clear();
+        if (isErasing && hasAddedPart) {
+            event->accept();
+            return;
+        }
+    }
+    QLineEdit::keyPressEvent(event);
+    if (isTyping && event->isAccepted() && !hasSelectedText() && cursorPosition() == text().size())
+        completeInline();
+}
+
+/// Shows the suggestion that equals the text, or else the first one that starts with it. Ignores case.
+void SuggestionEdit::completeInline()
+{
+    const QString typed = text();
+    QStringList matches = m_suggestions->stringList();
+    matches.removeIf(
+        [&typed](const QString &other) { return !other.startsWith(typed, Qt::CaseInsensitive); });
+    if (typed.isEmpty() || matches.isEmpty() || matches.contains(typed))
+        return;
+    const auto equal = std::find_if(matches.cbegin(), matches.cend(),
+                                    [&typed](const QString &other) { return other.size() == typed.size(); });
+    m_typedText = typed;
+    m_completion = equal == matches.cend() ? matches.constFirst() : *equal;
+    setText(m_completion);
+    setSelection(static_cast<int>(typed.size()), static_cast<int>(m_completion.size() - typed.size()));
 }
 
 void SuggestionEdit::setSuggestions(const QStringList &suggestions)

@@ -18,6 +18,9 @@ public:
     explicit SuggestionEdit(QWidget *parent = nullptr);
     /// Sets the completions. The call has no effect while the popup is open, unless \p suggestions is empty.
     void setSuggestions(const QStringList &suggestions);
+    /// Makes typing also complete the text with a suggestion that starts with it. The added part is selected,
+    /// and Delete or Backspace restores the typed text. Text from an input method is not completed.
+    void setInlineCompletionEnabled(bool enabled) { m_isInlineCompletionEnabled = enabled; }
     QSize sizeHint() const override;
 
 protected:
@@ -26,8 +29,13 @@ protected:
 
 private:
     void showAllSuggestions();
+    void editWithInlineCompletion(QKeyEvent *event);
+    void completeInline();
 
     QStringListModel *m_suggestions;
+    bool m_isInlineCompletionEnabled = false;
+    QString m_typedText;  ///< the text before the last inline completion
+    QString m_completion; ///< the text after it
 };
 
 } // namespace daybook

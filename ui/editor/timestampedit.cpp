@@ -147,6 +147,7 @@ void TimestampEdit::setDraft(const Draft &draft)
 void TimestampEdit::followClock()
 {
     m_canFollowClock = true;
+    m_edit->setTimeKept(false); // The current time does not apply to another day.
     m_keepButton->setChecked(false);
     m_presets->setCurrentIndex(0);
     display(withLocalOffset(m_clock.now()));

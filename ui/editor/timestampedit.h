@@ -19,6 +19,9 @@ class DateTimeEdit;
 /// The widget either follows the clock or shows a given time. An unedited time keeps
 /// its milliseconds and UTC offset. If a time occurs twice at the end of daylight saving time, the user can
 /// select the occurrence. The time of day is optional.
+///
+/// After followClock(), a date that is typed alone has no time. Otherwise it keeps the recorded time, which
+/// appears in gray until the user selects "No time".
 class TimestampEdit final : public QWidget
 {
     Q_OBJECT

@@ -15,9 +15,6 @@ public:
     using QLineEdit::QLineEdit;
 
     void setUnit(const QString &unit);
-    /// Adds a button that offers the texts \p choices, or removes it if there are none. A single choice is a
-    /// check mark, which the button and the space bar toggle.
-    void setChoices(const QStringList &choices);
     QSize sizeHint() const override;
 
 protected:
@@ -25,12 +22,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    bool isCheckMark() const { return m_choices.size() == 1; }
-    void choose();
-
     QString m_unit;
-    QStringList m_choices;
-    QAction *m_chooseAction = nullptr;
 };
 
 } // namespace daybook

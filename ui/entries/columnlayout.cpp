@@ -239,7 +239,8 @@ void ColumnLayout::updateWidths()
     QMap<int, int> widths;
     int spare = m_table->viewport()->width();
     for (const int column : visualOrder()) {
-        if (!isColumnShown(column))
+        const bool isInFeed = column == Column::Note || column == Column::Badge;
+        if (m_columns.isJournal() ? !isInFeed : !isColumnShown(column))
             continue;
         const int userWidth = m_userWidths.value(column);
         widths[column] = userWidth > 0 ? userWidth : preferredWidth(column);

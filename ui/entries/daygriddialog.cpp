@@ -3,6 +3,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/items/datetimeformat.h"
 #include "models/items/entrycolumns.h"
+#include "models/tracker/payment.h"
 #include "models/tracker/valuetext.h"
 #include "ui/editor/datetimeedit.h"
 #include "ui/editor/entryvalidation.h"
@@ -197,11 +198,10 @@ void DayGridDialog::storeCell(int row, int column)
     texts.resize(m_fields.size() + 1);
     texts[column] = m_table->item(row, column)->text().trimmed();
     // Several values fill the following cells if they are empty.
-    const QStringList meanings = possibleMeanings(texts[column], m_fields.size() - column, locale());
-    const QStringList parts = splitValues(meanings.first());
+    const QStringList meanings = possibleMeanings(texts[column], m_fields.mid(column), locale());
+    const QStringList parts = splitValues(meanings.first(), m_fields.mid(column));
     if (meanings.size() == 1 && parts.size() > 1 && column + parts.size() <= m_fields.size() &&
-        texts.mid(column + 1, parts.size() - 1).join(QString()).isEmpty() &&
-        (!m_fields[column + 1].isIncome || texts[column].contains(u'/'))) {
+        texts.mid(column + 1, parts.size() - 1).join(QString()).isEmpty()) {
         const QSignalBlocker blocker(m_table);
         for (int i = 0; i < parts.size(); ++i)
             m_table->item(row, column + i)->setText(texts[column + i] = parts[i]);
@@ -262,17 +262,18 @@ std::optional<EntryFields> DayGridDialog::readDay(QDate day)
     for (int column = 0; column < m_fields.size(); ++column) {
         if (texts[column].isEmpty())
             continue;
-        const QStringList meanings = possibleMeanings(texts[column], m_fields.size() - column, locale());
+        const QStringList meanings = possibleMeanings(texts[column], m_fields.mid(column), locale());
         if (meanings.size() > 1) {
             showCellError(day, column, ambiguousValueError(texts[column], meanings).text);
             return {};
         }
-        const auto value = validateValue(m_fields[column], texts[column], locale());
+        const auto value = validateValue(m_fields[column], texts[column], locale(), m_fields.mid(column + 1));
         if (const auto *error = std::get_if<FieldError>(&value)) {
             showCellError(day, column, error->text);
             return {};
         }
-        entry.setValue(m_fields[column].key, std::get<Quantity>(value));
+        const QString key = m_fields.at(column).key;
+        entry.setValue(key, withTypedSign(m_tracker, key, std::get<Quantity>(value)));
     }
     const auto result =
         validateTexts(entry, {{u"note"_s, texts.last()}, {u"label"_s, m_label->text().trimmed()}}, locale());

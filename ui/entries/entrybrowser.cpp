@@ -354,8 +354,8 @@ bool EntryBrowser::revealAddedEntry(const RecordId &id)
     if (!m_model || !m_model->matchesFilter(id))
         return filter() == EntryFilter();
     const int row = m_model->rowOf(id);
-    const QRect rowRect = m_table->visualRect(m_proxyModel->index(row, EntryTableModel::Value));
-    if (row < 0 || !m_table->viewport()->rect().contains(QPoint(0, rowRect.center().y())))
+    const int rowCenter = m_table->rowViewportPosition(row) + m_table->rowHeight(row) / 2;
+    if (row < 0 || !m_table->viewport()->rect().contains(QPoint(0, rowCenter)))
         revealEntry(id);
     return true;
 }
@@ -575,6 +575,8 @@ QString EntryBrowser::placeholderText() const
     const bool hasAccount = !status.account.isLocalOnly();
     QString text = m_scope.trackerId ? tr("No entries yet.\nType a value above and press Enter.")
                                      : tr("No entries yet.\nOpen a tracker to add an entry.");
+    if (m_model && m_model->columns().isJournal())
+        text = tr("No entries yet.\nWrite above and press Ctrl+Enter.");
     if (hasAccount && !status.hasPulled)
         text = (tr("The entries of this account have not been downloaded yet.") + u'\n' + m_blocker.advice)
                    .trimmed();

@@ -122,14 +122,28 @@ void EntryDelegate::paintText(QPainter &painter, const QStyleOptionViewItem &opt
     line.draw(&painter, QPoint(area.left(), area.top() + (area.height() - qRound(line.height())) / 2));
 }
 
-void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
-                          const QModelIndex &index) const
+void EntryDelegate::paintBackground(QPainter *painter, const QStyleOptionViewItem &option,
+                                    const QModelIndex &index)
 {
     // Only tint a selected row, so that target marks and sync badges keep their colors.
     painter->fillRect(option.rect, option.palette.base());
     QColor tint = option.palette.color(QPalette::Active, QPalette::Highlight);
     tint.setAlpha(option.state.testFlag(QStyle::State_Selected) ? 48 : 0);
     painter->fillRect(option.rect, tint);
+    QColor lineColor = option.palette.color(QPalette::Text);
+    lineColor.setAlpha(18);
+    painter->fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1, lineColor);
+    if (isFocusedRow(option, index)) {
+        painter->setPen(option.palette.color(QPalette::Highlight));
+        painter->drawLine(option.rect.topLeft(), option.rect.topRight());
+        painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
+    }
+}
+
+void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
+                          const QModelIndex &index) const
+{
+    paintBackground(painter, option, index);
     QStyleOptionViewItem contentOption = option;
     contentOption.state &= ~(QStyle::State_Selected | QStyle::State_MouseOver);
     const int margin = cellMargin(option.fontMetrics);
@@ -144,14 +158,6 @@ void EntryDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     } else {
         initStyleOption(&contentOption, index);
         paintText(*painter, contentOption);
-    }
-    QColor lineColor = option.palette.color(QPalette::Text);
-    lineColor.setAlpha(18);
-    painter->fillRect(option.rect.left(), option.rect.bottom(), option.rect.width(), 1, lineColor);
-    if (isFocusedRow(option, index)) {
-        painter->setPen(option.palette.color(QPalette::Highlight));
-        painter->drawLine(option.rect.topLeft(), option.rect.topRight());
-        painter->drawLine(option.rect.bottomLeft(), option.rect.bottomRight());
     }
 }
 

@@ -26,6 +26,9 @@ public:
     static QString cellText(const QModelIndex &index);
     /// Returns the width in pixels of the decimal point and the fraction digits of \p number.
     static int fractionWidth(const QString &number, const QFontMetrics &metrics);
+    /// Paints the selection, the separator and the focus indicator of a cell.
+    static void paintBackground(QPainter *painter, const QStyleOptionViewItem &option,
+                                const QModelIndex &index);
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option,
                const QModelIndex &index) const override;

@@ -2,6 +2,7 @@
 
 #include "ui/entries/columnlayout.h"
 #include "ui/entries/entrydelegate.h"
+#include "ui/entries/journaldelegate.h"
 #include "ui/entries/roweditor.h"
 #include "ui/entries/syncbadgeproxymodel.h"
 
@@ -99,7 +100,8 @@ EntryTableView::EntryTableView(QWidget *parent)
       m_placeholderLabel(new QLabel),
       m_showAllButton(new QPushButton(tr("Show All Entries"))),
       m_fitColumnsTimer(new QTimer(this)),
-      m_rowEditor(new RowEditor(this))
+      m_rowEditor(new RowEditor(this)),
+      m_journalDelegate(new JournalDelegate(this))
 {
     horizontalHeader()->setSortIndicator(EntryTableModel::Day, Qt::DescendingOrder);
     setSortingEnabled(true);
@@ -187,6 +189,7 @@ void EntryTableView::setPlaceholderText(const QString &text, bool isFiltered)
 
 void EntryTableView::handleModelReset()
 {
+    updateFeedMode();
     m_columnLayout->updateColumns();
     updatePlaceholder();
     m_fitColumnsTimer->start();
@@ -195,6 +198,7 @@ void EntryTableView::handleModelReset()
 
 void EntryTableView::handleColumnsChanged()
 {
+    updateFeedMode();
     m_columnLayout->updateColumns();
     const int sortColumn = horizontalHeader()->sortIndicatorSection();
     if (entryModel()->order().isByTime() && sortColumn != EntryTableModel::Day &&
@@ -225,8 +229,10 @@ int EntryTableView::selectedCount() const
 void EntryTableView::selectRowInPlace(int row)
 {
     const int scrollValue = verticalScrollBar()->value();
-    selectionModel()->setCurrentIndex(model()->index(row, EntryTableModel::Time),
-                                      QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
+    // The arrow keys do not work in a hidden column.
+    selectionModel()->setCurrentIndex(
+        model()->index(row, isFeed() ? EntryTableModel::Note : EntryTableModel::Time),
+        QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
     updateGeometries(); // The scroll range may be out of date.
     verticalScrollBar()->setValue(scrollValue);
 }
@@ -441,6 +447,8 @@ QModelIndex EntryTableView::indexAt(const QPoint &position) const
 
 void EntryTableView::scrollTo(const QModelIndex &index, ScrollHint hint)
 {
+    if (isFeed())
+        fitFeedRows(index.row());
     const int offset = horizontalScrollBar()->value();
     QTableView::scrollTo(index, hint);
     if (index.column() == EntryTableModel::Badge) // The badge is visible at any offset.
@@ -511,12 +519,69 @@ void EntryTableView::updateFontMetrics()
     verticalHeader()->setDefaultSectionSize(std::max(fontMetrics().height(), iconExtent) +
                                             fontMetrics().height() * 2 / 3);
     m_columnLayout->updateFontMetrics();
+    if (isFeed())
+        m_fitColumnsTimer->start();
 }
 
 void EntryTableView::fitColumns()
 {
-    if (model())
+    if (isFeed())
+        fitVisibleFeedRows();
+    else if (model())
         m_columnLayout->fitToRows(std::max(rowAt(0), 0), rowAfterLastVisible());
+}
+
+bool EntryTableView::isFeed() const
+{
+    return itemDelegateForColumn(EntryTableModel::Note) == m_journalDelegate;
+}
+
+void EntryTableView::updateFeedMode()
+{
+    const bool isJournal = entryModel() && entryModel()->columns().isJournal();
+    if (isJournal == isFeed())
+        return;
+    setItemDelegateForColumn(EntryTableModel::Note, isJournal ? m_journalDelegate : nullptr);
+    horizontalHeader()->setHidden(isJournal);
+    // The automatic step, which -1 restores, is the height of a row.
+    verticalScrollBar()->setSingleStep(isJournal ? fontMetrics().height() * 3 / 2 : -1);
+    verticalHeader()->setDefaultSectionSize(verticalHeader()->defaultSectionSize()); // Resets all heights.
+    updateGeometries();
+    m_fitColumnsTimer->start();
+}
+
+/// Sets the heights of the rows from one page above \p centerRow to two pages below it. The top row stays in
+/// place.
+void EntryTableView::fitFeedRows(int centerRow)
+{
+    if (centerRow < 0)
+        return;
+    const ScrollAnchor top = anchorAt(rowAt(0));
+    QStyleOptionViewItem option;
+    initViewItemOption(&option);
+    option.rect = QRect(0, 0, columnWidth(EntryTableModel::Note), 0);
+    const auto fit = [&](int row) {
+        const int needed =
+            m_journalDelegate->sizeHint(option, model()->index(row, EntryTableModel::Note)).height();
+        setRowHeight(row, needed);
+        return needed;
+    };
+    fit(centerRow);
+    for (int row = centerRow - 1, rest = viewport()->height(); row >= 0 && rest > 0; --row)
+        rest -= fit(row);
+    for (int row = centerRow + 1, rest = 2 * viewport()->height(); row < model()->rowCount() && rest > 0;
+         ++row)
+        rest -= fit(row);
+    scrollToAnchor(top);
+}
+
+void EntryTableView::fitVisibleFeedRows()
+{
+    QScrollBar *bar = verticalScrollBar();
+    const bool isAtEnd = bar->value() > 0 && bar->value() == bar->maximum();
+    fitFeedRows(isAtEnd ? model()->rowCount() - 1 : rowAt(0));
+    if (isAtEnd)
+        bar->setValue(bar->maximum());
 }
 
 } // namespace daybook

@@ -11,6 +11,7 @@ class QTimer;
 namespace daybook {
 
 class ColumnLayout;
+class JournalDelegate;
 class RowEditor;
 
 /// Shows entries in sortable columns.
@@ -18,6 +19,9 @@ class RowEditor;
 /// The visible rows keep their position when rows are inserted or removed above them, unless the view is
 /// scrolled to the top. Badges with a countdown are repainted every second while they are visible. If the
 /// columns do not fit, the badge column is pinned to the edge of the viewport and covers the other columns.
+///
+/// The entries of a journal form a feed, which has no header and is painted by JournalDelegate. Only the rows
+/// near the viewport are measured, so the number of entries does not matter.
 class EntryTableView final : public QTableView
 {
     Q_OBJECT
@@ -99,6 +103,10 @@ private:
     void updatePlaceholder();
     void updateFontMetrics();
     void fitColumns();
+    bool isFeed() const;
+    void updateFeedMode();
+    void fitFeedRows(int centerRow);
+    void fitVisibleFeedRows();
     void paintPinnedBadges();
     int rowAfterLastVisible() const;
     QString clickableLabelAt(const QMouseEvent &event) const;
@@ -110,7 +118,8 @@ private:
     QTimer *m_fitColumnsTimer;
     RowEditor *m_rowEditor;
     bool m_areLabelsClickable = false;
-    QString m_pressedLabel;         ///< The result of clickableLabelAt() for the last mouse press.
+    QString m_pressedLabel; ///< The result of clickableLabelAt() for the last mouse press.
+    JournalDelegate *m_journalDelegate;
     ScrollAnchor m_topAnchor;       ///< The top visible row while rows are changing.
     ScrollAnchor m_selectionAnchor; ///< The visible selected row during a layout change.
 };

@@ -44,6 +44,8 @@ constexpr QLatin1StringView lengthKeyPrefix("period-");
 /// Returns a rolling length, unless \p tracker has a budget for a calendar period.
 PeriodSelector::Length defaultLengthOf(const Tracker &tracker)
 {
+    if (tracker.isJournal())
+        return PeriodSelector::AllTime;
     const TrackerView view(tracker);
     const QList<TrackerField> fields = view.visibleFields();
     if (isAveraged(view.kind)) // Reaching a goal takes months.
@@ -519,6 +521,7 @@ std::optional<Record> EntryPage::unsyncedTrackerRecord() const
 
 void EntryPage::applyPeriod()
 {
+    m_form->setDefaultLabel(labelFilter().value_or(QString()));
     m_browser->setScope({.sync = isSyncPage() ? EntryFilter::Sync::NotSynced : EntryFilter::Sync::All,
                          .trackerId = m_tracker ? std::optional(m_tracker->id) : std::nullopt,
                          .from = period().range.from,
@@ -610,15 +613,16 @@ void EntryPage::updateSections()
     }
     m_hasRoomForBoth = spareHeight >= minChartHeight * line;
     const bool wantsChart = m_hasRoomForBoth ? m_prefersChart : m_isChartReplacingTable;
-    const bool showsChart = m_tracker && wantsChart;
+    const bool hasFigures = m_tracker && !m_tracker->isJournal();
+    const bool showsChart = hasFigures && wantsChart;
     const bool showsBoth = m_hasRoomForBoth && showsChart;
-    m_tiles->setVisible(m_tracker && (showsChart || spareHeight >= 0));
+    m_tiles->setVisible(hasFigures && (showsChart || spareHeight >= 0));
     m_chart->setVisible(showsChart);
     m_browser->setMinimumHeight(showsBoth ? browserHeight : 0);
     m_browser->setVisible(m_hasRoomForBoth || !showsChart);
-    m_chartButton->setVisible(m_tracker && !showsBoth);
+    m_chartButton->setVisible(hasFigures && !showsBoth);
     m_chartButton->setChecked(showsChart);
-    m_actions.chart->setEnabled(m_tracker.has_value());
+    m_actions.chart->setEnabled(hasFigures);
     m_actions.chart->setChecked(showsChart);
 }
 

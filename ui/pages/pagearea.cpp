@@ -128,7 +128,8 @@ void PageArea::followTrackers(const TrackerList &trackers)
     if (!id || std::ranges::find(listed, *id, &Tracker::id) != listed.end())
         return;
     const EntryForm &form = m_entryPage->form();
-    if (!form.hasUnsavedChanges() || !form.isAncestorOf(QApplication::focusWidget()))
+    if ((!form.hasUnsavedChanges() && !form.hasJournalText()) ||
+        !form.isAncestorOf(QApplication::focusWidget()))
         activatePage({});
 }
 

@@ -56,6 +56,7 @@ TrackerCard::TrackerCard(QWidget *parent)
       m_value(createElidedLabel(u"cardValue"_s)),
       m_age(createElidedLabel(u"cardAge"_s, QPalette::PlaceholderText)),
       m_target(createElidedLabel(u"cardTarget"_s, QPalette::PlaceholderText)),
+      m_reading(createElidedLabel(u"cardReading"_s, QPalette::PlaceholderText)),
       m_days(new HabitStrip),
       m_choices(new ChoiceButtons),
       m_input(new ValueEdit),
@@ -69,9 +70,10 @@ TrackerCard::TrackerCard(QWidget *parent)
     connect(m_days, &HabitStrip::checkRequested, this, &TrackerCard::dayCheckRequested);
     connect(m_choices, &ChoiceButtons::chosen, this, [this](int index) {
         if (isRating())
-            submitRating(index);
-        else
-            m_input->setFocus();
+            return submitRating(index);
+        m_chosenIndex = index == m_chosenIndex ? -1 : index;
+        m_choices->setCurrentIndex(m_chosenIndex);
+        m_input->setFocus();
     });
     connect(m_message, &InlineMessage::suggestionChosen, this, [this](const QString &suggestion) {
         m_input->setText(suggestion);
@@ -132,6 +134,7 @@ void TrackerCard::setupUi()
     inputs->addWidget(m_days);
     inputs->addWidget(m_choices);
     inputs->addLayout(inputRow);
+    inputs->addWidget(m_reading);
     column->addLayout(inputs);
     column->addWidget(m_message);
 }
@@ -176,6 +179,12 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
             choices[i] = locale().toString(i + 1);
     }
     m_choices->setChoices(choices);
+    if (isRating()) {
+        const bool isRatedToday = m_summary.latest && m_summary.latestDay == m_summary.today;
+        const qint64 steps = isRatedToday ? m_summary.latest->values.value(0).value_or(0) : 0;
+        m_chosenIndex = int(fromSteps(first, steps).toDouble()) - 1;
+        m_choices->setCurrentIndex(m_chosenIndex);
+    }
     m_choices->setAccessibleName(tracker.title());
     m_choices->setVisible(!choices.isEmpty());
     m_days->setVisible(isHabit);
@@ -218,6 +227,8 @@ void TrackerCard::updateInput()
     else
         m_addButton->setText(tr("Add"));
     m_addButton->setAccessibleDescription(m_tracker.title());
+    m_reading->setText(describeInput(primary, text(), locale()));
+    m_reading->setHidden(m_reading->text().isEmpty());
 }
 
 QString TrackerCard::text() const { return m_input->text().trimmed(); }
@@ -228,13 +239,16 @@ void TrackerCard::clear()
     if (m_label->hasFocus())
         m_input->setFocus();
     m_label->setText({});
-    m_choices->setCurrentIndex(-1);
+    if (!isRating())
+        m_choices->setCurrentIndex(m_chosenIndex = -1);
     m_message->clear();
 }
 
 void TrackerCard::showError(const QString &text)
 {
     m_message->showError(text);
+    if (isRating())
+        m_choices->setCurrentIndex(m_chosenIndex = -1);
     focusInput();
 }
 
@@ -279,7 +293,7 @@ void TrackerCard::submit()
 
 void TrackerCard::submitRating(int index)
 {
-    if (index < 0)
+    if (std::exchange(m_chosenIndex, index) == index) // A double click records one rating.
         return;
     const TrackerField field = m_tracker.visibleFields().constFirst();
     EntryFields fields{m_tracker.id};
@@ -293,7 +307,7 @@ void TrackerCard::explainInvalidInput()
     FieldError problem{{},
                        tr("“%1” is not valid. Enter numbers in this order: %2.")
                            .arg(text().left(maxQuotedInputLength), fieldNamesOf(m_tracker))};
-    if (const QStringList meanings = possibleMeanings(text(), fields.size(), locale()); meanings.size() > 1) {
+    if (const QStringList meanings = possibleMeanings(text(), fields, locale()); meanings.size() > 1) {
         problem = ambiguousValueError(text(), meanings);
     } else if (fields.size() == 1 || text().isEmpty() || m_tracker.subject() == Subject::Money) {
         const auto value = validateValue(fields.first(), text(), locale());

@@ -74,8 +74,10 @@ private:
     QLabel *m_value;
     QLabel *m_age;
     QLabel *m_target;
+    QLabel *m_reading; ///< shows how a duration or a calculation is read
     HabitStrip *m_days;
     ChoiceButtons *m_choices; ///< the points of a rating, or the suggested labels
+    int m_chosenIndex = -1;   ///< in `m_choices`; for a rating, the last one of today
     QLineEdit *m_input;
     SuggestionEdit *m_label;
     QPushButton *m_addButton;

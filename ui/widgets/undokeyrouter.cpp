@@ -4,6 +4,7 @@
 #include <QApplication>
 #include <QKeyEvent>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 
 namespace daybook {
 
@@ -35,6 +36,11 @@ bool UndoKeyRouter::eventFilter(QObject *watched, QEvent *event)
     // Accepting the event suppresses the window's shortcut.
     if (const auto *edit = qobject_cast<QLineEdit *>(watched)) {
         event->setAccepted(!m_isRoutedToWindow || edit->isUndoAvailable() || edit->isRedoAvailable());
+        return true;
+    }
+    if (const auto *area = qobject_cast<QPlainTextEdit *>(watched)) {
+        const QTextDocument *text = area->document();
+        event->setAccepted(!m_isRoutedToWindow || text->isUndoAvailable() || text->isRedoAvailable());
         return true;
     }
     const bool hasDraft = m_lastEdited && m_lastEdited->isVisible() && !m_lastEdited->text().isEmpty();

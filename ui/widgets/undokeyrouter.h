@@ -6,7 +6,7 @@
 
 namespace daybook {
 
-/// Decides whether the Undo and Redo keys in a line edit apply to its text or trigger the window's actions.
+/// Decides whether the Undo and Redo keys in a text input apply to its text or trigger the window's actions.
 ///
 /// The keys apply to the text, even if it has no steps left, so that undoing text never continues into saved
 /// data. The exception lasts from routeToWindow() until the user edits any line edit of the window. While
@@ -20,7 +20,7 @@ public:
     /// Routes \p keys for the line edits of \p window, which becomes the parent.
     UndoKeyRouter(QList<QKeySequence> keys, QWidget *window);
 
-    /// Passes the keys to the window's actions, except in a line edit that has an undo history. Call this
+    /// Passes the keys to the window's actions, except in a text input that has an undo history. Call this
     /// after saving a change of the user.
     void routeToWindow() { m_isRoutedToWindow = true; }
 

@@ -152,10 +152,11 @@ std::optional<Tracker> templateTracker(const QString &id, const QLocale &locale)
     return found == templates.end() ? std::nullopt : std::optional(found->tracker);
 }
 
-int currencyDecimals(const QString &currency)
+QStringList suggestedLabels(const Tracker &tracker)
 {
-    static const QStringList withoutFraction{u"CLP"_s, u"ISK"_s, u"JPY"_s, u"KRW"_s, u"VND"_s};
-    return withoutFraction.contains(currency) ? 0 : 2;
+    if (tracker.subject() != Subject::Glucose)
+        return {};
+    return {TrackerTemplates::tr("Fasting"), TrackerTemplates::tr("After Meal")};
 }
 
 const QList<FuelEconomyUnits> &fuelEconomyUnits()

@@ -19,8 +19,8 @@ QList<TrackerTemplate> trackerTemplates(const QLocale &locale = {});
 /// Returns the tracker of the template \p id, or no value if there is no such template.
 std::optional<Tracker> templateTracker(const QString &id, const QLocale &locale = {});
 
-/// Returns the usual fraction digits of the ISO 4217 code \p currency.
-int currencyDecimals(const QString &currency);
+/// Returns the translated labels that the entry form offers as buttons, such as Fasting for glucose.
+QStringList suggestedLabels(const Tracker &tracker);
 
 /// The units of a car.
 struct FuelEconomyUnits

@@ -409,7 +409,7 @@ private Q_SLOTS:
         Scenario money(u"money"_s);
         money.tracker.fields[0].maximum = quantity("5", "GBP");
         money.tracker.fields[1].unit = u"EUR"_s;
-        money.add(u"03-01 10/900"_s);
+        money.add(u"03-01 10;900"_s);
         const TrackerStatistics march = money.month(3);
         QVERIFY(figures(march).startsWith(u"total=$10.00, dailyAverage="));
         QCOMPARE(march.omissions, (QList<Omission>{{Omission::Kind::Target, u"amount"_s, u"GBP"_s},

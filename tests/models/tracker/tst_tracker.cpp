@@ -424,6 +424,8 @@ private Q_SLOTS:
         row("electricity", "18000 18010 18020 18520", HighConsumption);
         row("electricity", "18000 18010 18020 18070", {});
         row("sleep", "12 1:30", {});
+        row("sleep", "730", Implausible);
+        row("sleep", "7:30 730", FarFromPreviousValues);
         row("expenses", "3 900", {});
     }
 
@@ -487,7 +489,7 @@ private Q_SLOTS:
         row("sleep", "de", "7,5", "7:30");
         row("sleep", "de", "7.5", "7:30");
         row("sleep", "de", "7.30", ""); // 7:30 or 7:18.
-        row("sleep", "en", "7.30", "7:18");
+        row("sleep", "en", "7.30", "");
         row("sleep", "en", "7:60", "");
         row("sleep", "en", "7:5", "");
         row("sleep", "en", "7h 30m", "7:30");

@@ -1,4 +1,5 @@
 #include "models/entry/fieldtext.h"
+#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
 #include "ui/editor/entryeditdialog.h"
 
@@ -14,6 +15,7 @@
 #include "ui/editor/valueedit.h"
 
 #include <QAbstractItemView>
+#include <QCheckBox>
 #include <QComboBox>
 #include <QCompleter>
 #include <QDialogButtonBox>
@@ -270,6 +272,43 @@ private Q_SLOTS:
         m_editor->findChild<DateTimeEdit *>()->setText(u"6/20/2026"_s);
         save();
         QCOMPARE(savedFields().recordedAt.toString(), u"2026-06-20"_s);
+    }
+
+    void editedDateKeepsRecordedTime()
+    {
+        m_editor->findChild<DateTimeEdit *>()->setText(u"6/20/2026"_s);
+        save();
+        QCOMPARE(savedFields().recordedAt.toString(), u"2026-06-20T09:00:00+01:00"_s);
+        childNamed<QCheckBox>(*m_editor, "noTimeCheckBox")->click();
+        save();
+        QCOMPARE(savedFields().recordedAt.toString(), u"2026-06-20"_s);
+    }
+
+    void switchesBetweenSpendingAndIncome()
+    {
+        Tracker money = *templateTracker(u"money"_s);
+        money.id = idOf("money");
+        m_entry.fields = entryOf(money, m_entry.fields.recordedAt, {nullptr, "900"});
+        open({money});
+        QCOMPARE(visibleChildren<ValueEdit>(*m_editor).size(), 1);
+        QVERIFY(childNamed<QLineEdit>(*m_editor, "editorValue2")->hasFocus());
+        childNamed<QWidget>(*m_editor, "editorAmountSwitch")->findChild<QPushButton *>()->click();
+        QVERIFY(m_editor->hasUnsavedChanges());
+        save();
+        QCOMPARE(savedFields(), entryOf(money, m_entry.fields.recordedAt, {"900"}));
+    }
+
+    void keepsSpendingAndIncomeOfOneEntry()
+    {
+        Tracker money = *templateTracker(u"money"_s);
+        money.id = idOf("money");
+        m_entry.fields = entryOf(money, m_entry.fields.recordedAt, {"10", "900"});
+        open({money});
+        QCOMPARE(visibleChildren<ValueEdit>(*m_editor).size(), 2);
+        QVERIFY(!childNamed<QWidget>(*m_editor, "editorAmountSwitch")->isVisible());
+        childNamed<QLineEdit>(*m_editor, "editorValue")->setText(u"84/2"_s);
+        save();
+        QCOMPARE(savedFields(), entryOf(money, m_entry.fields.recordedAt, {"42", "900"}));
     }
 
     void movesValuesToAnotherTracker()

@@ -142,6 +142,40 @@ private Q_SLOTS:
         QVERIFY(editor.text().isEmpty() && editor.messageWidget()->text().isEmpty());
     }
 
+    void showsJournalAsFeed()
+    {
+        Tracker journal = simple("Journal");
+        journal.declaredSubject = Subject::Journal;
+        const QString paragraph = u"A long sentence about the day. "_s.repeated(10);
+        for (int number = 0; number < 60; ++number) {
+            Entry written = entry(number);
+            written.fields.trackerId = journal.id;
+            written.fields.note = number == 2 ? paragraph + u'\n' + paragraph : paragraph;
+            putEntry(written);
+        }
+        const int tableRowHeight = m_table->rowHeight(0);
+        m_model->setTrackers(listOf({journal}));
+        m_model->setFilter({.trackerId = journal.id});
+        WAIT_VERIFY(!m_model->isLoading() && m_table->rowHeight(1) > 2 * tableRowHeight);
+        QVERIFY(m_table->horizontalHeader()->isHidden() && m_table->isColumnHidden(Columns::Value));
+        QVERIFY(!m_table->isColumnHidden(Columns::Badge) && !isBlank(cell(0, Columns::Note)));
+        QVERIFY(m_table->rowHeight(0) >
+                m_table->rowHeight(1)); // Only the first entry of a day has a heading.
+        QVERIFY(m_table->rowHeight(2) > m_table->rowHeight(1));
+        QCOMPARE(m_table->rowHeight(40), tableRowHeight); // Distant rows are not measured.
+
+        m_table->selectRowInPlace(0);
+        QTest::keyClick(m_table.get(), Qt::Key_Down);
+        QCOMPARE(m_table->firstSelectedRow(), 1);
+        QTest::keyClick(m_table.get(), Qt::Key_End);
+        QCOMPARE(m_table->rowHeight(59), m_table->rowHeight(1));
+        WAIT_VERIFY(m_table->viewport()->rect().contains(cell(59, Columns::Note).center()));
+
+        m_model->setFilter({});
+        QCOMPARE(m_table->rowHeight(0), tableRowHeight);
+        QVERIFY(!m_table->horizontalHeader()->isHidden());
+    }
+
     void showsColumnsOfTracker()
     {
         m_table->sortByColumn(Columns::TrackerName, Qt::AscendingOrder);
