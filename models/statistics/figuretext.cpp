@@ -881,7 +881,7 @@ SummaryText habitSummary(const Tracker &tracker, const TrackerSummary &summary, 
 {
     const QString streak = periodCountText(tracker.targetPeriod, summary.streak);
     if (tracker.isHabitToAvoid())
-        return summaryOf(streak, FigureText::tr("without it"));
+        return {streak, FigureText::tr("without it"), FigureText::tr("%1 without it").arg(streak)};
     SummaryText text = totalSummary(tracker, summary, locale);
     if (!targetFieldIndex(tracker))
         return text;
@@ -1002,17 +1002,17 @@ bool hasMorningAndEvening(const TrackerStatistics &statistics)
 SummaryText summaryText(const Tracker &definition, const TrackerSummary &summary, const QLocale &locale)
 {
     const TrackerView tracker(definition, TrackerView::leadingKeyOf(definition));
-    const auto withoutValue = [](const QString &text) { return SummaryText{unknownFigure(), text, text}; };
+
     if (summary.doses)
         return doseSummary(summary, *summary.doses, locale);
     if (tracker.isHabit())
         return habitSummary(tracker, summary, locale);
     if (!summary.latest)
-        return withoutValue(FigureText::tr("No entries yet"));
+        return {unknownFigure(), FigureText::tr("No entries yet"), FigureText::tr("No entries yet")};
     // A note is private, so it never appears outside its page.
     if (const QString age = ageText(summary.latestDay, summary.today, locale);
         tracker.isJournal() || (!summary.latest->hasValues() && !summary.total))
-        return withoutValue(FigureText::tr("last entry %1").arg(age));
+        return {age, FigureText::tr("last entry"), FigureText::tr("last entry %1").arg(age)};
     if (summary.latestMonth && !(summary.total && targetFieldIndex(tracker)))
         return meterSummary(tracker, summary, *summary.latestMonth, locale);
     if (summary.total)

@@ -22,30 +22,6 @@
     </message>
 </context>
 <context>
-    <name>Correlation</name>
-    <message numerus="yes">
-        <source>Both values are known for %Ln day(s). A comparison needs at least %1 days.</source>
-        <translation>
-            <numerusform>Both values are known for %Ln day. A comparison needs at least %1 days.</numerusform>
-            <numerusform>Both values are known for %Ln days. A comparison needs at least %1 days.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>One of the values was the same on all %Ln day(s), so there is nothing to compare.</source>
-        <translation>
-            <numerusform>One of the values was the same on %Ln day, so there is nothing to compare.</numerusform>
-            <numerusform>One of the values was the same on all %Ln days, so there is nothing to compare.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>The rank correlation is %1 over %Ln day(s).</source>
-        <translation>
-            <numerusform>The rank correlation is %1 over %Ln day.</numerusform>
-            <numerusform>The rank correlation is %1 over %Ln days.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>EntryValidation</name>
     <message numerus="yes">
         <source>The field “%1” has %n character(s). Shorten it to %2 or fewer.</source>
@@ -62,6 +38,16 @@
         <translation>
             <numerusform>%Ln more time</numerusform>
             <numerusform>%Ln more times</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>FieldComparison</name>
+    <message numerus="yes">
+        <source>Both values are known for %Ln day(s). Other days are left out.</source>
+        <translation>
+            <numerusform>Both values are known for %Ln day. Other days are left out.</numerusform>
+            <numerusform>Both values are known for %Ln days. Other days are left out.</numerusform>
         </translation>
     </message>
 </context>
@@ -152,6 +138,35 @@
             <numerusform>%1, without %Ln values</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln dose(s)</source>
+        <translation>
+            <numerusform>%Ln dose</numerusform>
+            <numerusform>%Ln doses</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln extra</source>
+        <extracomment>%1 is a text such as &quot;1 of 2&quot;.</extracomment>
+        <translation>
+            <numerusform>%1, %Ln extra</numerusform>
+            <numerusform>%1, %Ln extra</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>mean of %Ln reading(s)</source>
+        <translation>
+            <numerusform>mean of %Ln reading</numerusform>
+            <numerusform>mean of %Ln readings</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The total of “%1” leaves out %Ln entry(s) for which the formula has no result.</source>
+        <translation>
+            <numerusform>The total of “%1” leaves out %Ln entry for which the formula has no result.</numerusform>
+            <numerusform>The total of “%1” leaves out %Ln entries for which the formula has no result.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>ScheduleText</name>
@@ -204,16 +219,6 @@
         <translation>
             <numerusform>Open the link on the phone. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minute.</numerusform>
             <numerusform>Open the link on the phone. If you add the page to the home screen, open it from there and type the code. The code works once, within %n minutes.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>daybook::BackupBanners</name>
-    <message numerus="yes">
-        <source>%Ln lost change(s) can be restored from the copy of %1. No entry will be deleted.</source>
-        <translation>
-            <numerusform>%Ln lost change can be restored from the copy of %1. No entry will be deleted.</numerusform>
-            <numerusform>%Ln lost changes can be restored from the copy of %1. No entry will be deleted.</numerusform>
         </translation>
     </message>
 </context>
@@ -323,6 +328,13 @@
         <translation>
             <numerusform>%Ln record could not be recovered.</numerusform>
             <numerusform>%Ln records could not be recovered.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln entry(s) from %1.</source>
+        <translation>
+            <numerusform>Restored %Ln entry from %1.</numerusform>
+            <numerusform>Restored %Ln entries from %1.</numerusform>
         </translation>
     </message>
 </context>
@@ -653,16 +665,6 @@
     </message>
 </context>
 <context>
-    <name>daybook::OverviewPage</name>
-    <message numerus="yes">
-        <source>The sidebar lists %Ln more tracker(s).</source>
-        <translation>
-            <numerusform>The sidebar lists %Ln more tracker.</numerusform>
-            <numerusform>The sidebar lists %Ln more trackers.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>daybook::PeriodSelector</name>
     <message numerus="yes">
         <source>%Ln Day(s)</source>
@@ -770,6 +772,16 @@
         <translation>
             <numerusform>%Ln value in other units left out</numerusform>
             <numerusform>%Ln values in other units left out</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SetupPanel</name>
+    <message numerus="yes">
+        <source>%n time(s) a week</source>
+        <translation>
+            <numerusform>%n time a week</numerusform>
+            <numerusform>%n times a week</numerusform>
         </translation>
     </message>
 </context>
@@ -927,6 +939,16 @@ Select a single entry to see its sync details.</numerusform>
         <translation>
             <numerusform>The server lost %Ln deletion.</numerusform>
             <numerusform>The server lost %Ln deletions.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TodayPage</name>
+    <message numerus="yes">
+        <source>The sidebar lists %Ln more tracker(s).</source>
+        <translation>
+            <numerusform>The sidebar lists %Ln more tracker.</numerusform>
+            <numerusform>The sidebar lists %Ln more trackers.</numerusform>
         </translation>
     </message>
 </context>

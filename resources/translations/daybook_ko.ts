@@ -309,6 +309,10 @@
         <extracomment>A field and a unit, such as &quot;Weight in kg&quot;</extracomment>
         <translation>%1(%2)</translation>
     </message>
+    <message>
+        <source>“%1” is not a height. Enter it like 175 cm or 5&apos;9&quot;.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>CalendarRenderer</name>
@@ -335,6 +339,14 @@
     <message>
         <source>no entry</source>
         <translation>기록 없음</translation>
+    </message>
+    <message>
+        <source>avoided</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not avoided</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -449,50 +461,17 @@
         <source>Dashed: budget</source>
         <translation>파선: 예산</translation>
     </message>
-</context>
-<context>
-    <name>Correlation</name>
-    <message numerus="yes">
-        <source>Both values are known for %Ln day(s). A comparison needs at least %1 days.</source>
-        <translation>
-            <numerusform>두 값이 모두 있는 날은 %Ln일입니다. 비교하려면 %1일 이상이 필요합니다.</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>One of the values was the same on all %Ln day(s), so there is nothing to compare.</source>
-        <translation>
-            <numerusform>한쪽 값이 %Ln일 내내 같아서 비교할 수 없습니다.</numerusform>
-        </translation>
+    <message>
+        <source>%1 spent so far</source>
+        <translation>누적 지출 %1</translation>
     </message>
     <message>
-        <source>There is no clear relation between “%1” and “%2”.</source>
-        <translation>“%1”과(와) “%2” 사이에 뚜렷한 관계가 없습니다.</translation>
+        <source>%1 on this day</source>
+        <translation>이날 지출 %1</translation>
     </message>
     <message>
-        <source>When “%1” was higher, “%2” tended to be higher on the next day.</source>
-        <translation>“%1” 값이 높을수록 다음 날 “%2” 값도 높은 경향이 있었습니다.</translation>
-    </message>
-    <message>
-        <source>When “%1” was higher, “%2” tended to be lower on the next day.</source>
-        <translation>“%1” 값이 높을수록 다음 날 “%2” 값은 낮은 경향이 있었습니다.</translation>
-    </message>
-    <message>
-        <source>When “%1” was higher, “%2” tended to be higher on the same day.</source>
-        <translation>“%1” 값이 높을수록 같은 날 “%2” 값도 높은 경향이 있었습니다.</translation>
-    </message>
-    <message>
-        <source>When “%1” was higher, “%2” tended to be lower on the same day.</source>
-        <translation>“%1” 값이 높을수록 같은 날 “%2” 값은 낮은 경향이 있었습니다.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The rank correlation is %1 over %Ln day(s).</source>
-        <translation>
-            <numerusform>%Ln일 동안의 순위 상관계수는 %1입니다.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This does not show that one causes the other.</source>
-        <translation>이 결과가 인과 관계를 뜻하지는 않습니다.</translation>
+        <source>Line: spending so far</source>
+        <translation>선: 누적 지출</translation>
     </message>
 </context>
 <context>
@@ -781,6 +760,10 @@
     <message>
         <source>The entry does not fit its tracker: %1. Correct the entry.</source>
         <translation>기록이 트래커에 맞지 않습니다: %1. 기록을 수정하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be calculated. Combine numbers with +, * and /, for example 84/2.</source>
+        <translation>“%1”을(를) 계산할 수 없습니다. 숫자를 +, *, /로 연결하세요(예: 84/2).</translation>
     </message>
 </context>
 <context>
@@ -1365,6 +1348,27 @@
     </message>
 </context>
 <context>
+    <name>FieldComparison</name>
+    <message>
+        <source>“%1” is a meter. Its consumption per day is only an estimate, so it cannot be compared. Choose another field.</source>
+        <translation>“%1”은(는) 계량기입니다. 일별 사용량은 추정값이라서 비교할 수 없습니다. 다른 필드를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” has no values to compare in this period. Choose another period.</source>
+        <translation>이 기간에는 “%1”에 비교할 값이 없습니다. 다른 기간을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” and “%2” have no values on matching days in this period. Choose another period.</source>
+        <translation>이 기간에는 “%1”과(와) “%2”에 모두 값이 있는 날이 없습니다. 다른 기간을 선택하세요.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Both values are known for %Ln day(s). Other days are left out.</source>
+        <translation>
+            <numerusform>두 값이 모두 있는 날은 %Ln일입니다. 다른 날은 제외됩니다.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FieldTitle</name>
     <message>
         <source>Value</source>
@@ -1492,23 +1496,11 @@
         <extracomment>A part of a whole, such as &quot;36 of 47&quot; or &quot;9 of 12 months&quot;.</extracomment>
         <translation>%2 중 %1</translation>
     </message>
-    <message>
-        <source>no entries in %1</source>
-        <translation>%1 기록 없음</translation>
-    </message>
-    <message>
-        <source>compared with %1</source>
-        <translation>%1 대비</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln entry(s)</source>
         <translation>
             <numerusform>기록 %Ln개</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>not enough readings</source>
-        <translation>검침값 부족</translation>
     </message>
     <message>
         <source>partly covered by readings</source>
@@ -1563,10 +1555,6 @@
     <message>
         <source>at most %1</source>
         <translation>%1 이하</translation>
-    </message>
-    <message>
-        <source>compared with part of %1</source>
-        <translation>%1 일부 기간 대비</translation>
     </message>
     <message>
         <source>Suspect reading</source>
@@ -1625,17 +1613,8 @@
         <translation>주당 변화</translation>
     </message>
     <message>
-        <source>after the first week</source>
-        <translation>첫 주가 지나면 표시</translation>
-    </message>
-    <message>
         <source>since %1</source>
         <translation>%1부터</translation>
-    </message>
-    <message>
-        <source>from %1 to %2</source>
-        <extracomment>The first and the latest reading</extracomment>
-        <translation>%1 → %2</translation>
     </message>
     <message>
         <source>Goal: %1</source>
@@ -1664,10 +1643,6 @@
     <message>
         <source>Cost</source>
         <translation>비용</translation>
-    </message>
-    <message>
-        <source>with standing charge</source>
-        <translation>기본요금 포함</translation>
     </message>
     <message>
         <source>Estimate for %1</source>
@@ -1769,6 +1744,156 @@
         <translation>
             <numerusform>%1, 값 %Ln개 제외</numerusform>
         </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln dose(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%1, %Ln extra</source>
+        <extracomment>%1 is a text such as &quot;1 of 2&quot;.</extracomment>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Distance</source>
+        <translation>주행 거리</translation>
+    </message>
+    <message>
+        <source>Days checked</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Today</source>
+        <translation>오늘</translation>
+    </message>
+    <message>
+        <source>Last dose</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Doses</source>
+        <translation>복용 횟수</translation>
+    </message>
+    <message>
+        <source>Latest</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Last night</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>mean of %Ln reading(s)</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>This month</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>at the latest reading</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 in a week</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Days without</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>vs. part of %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>vs. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>budget: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>of %1, after due items</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Over budget</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Left</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 over</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 left</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 spent</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 spent, %2 due</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>without it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 without it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not done yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>done today</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · last reading %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>last dose %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>The total of “%1” leaves out %Ln entry(s) for which the formula has no result.</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>last entry</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>last entry %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <extracomment>A day and a time, such as &quot;yesterday, 08:44&quot;</extracomment>
+        <translation type="unfinished">%1: %2 {1,?}</translation>
     </message>
 </context>
 <context>
@@ -1967,10 +2092,6 @@
         <translation>“%3”에서 수입으로 계산되는 행: %L1개. 환불로 계산되는 행: %L2개.</translation>
     </message>
     <message>
-        <source>The total of “%1” includes the money received. To show income separately, select its entries in the window and choose Edit &gt; Mark As &gt; Income.</source>
-        <translation>“%1”의 합계에는 받은 돈이 포함됩니다. 수입을 따로 표시하려면 창에서 해당 기록을 선택하고 편집 &gt; 다음으로 표시 &gt; 수입을 선택하세요.</translation>
-    </message>
-    <message>
         <source>Is “%1” income, or a refund that reduces your spending?</source>
         <translation>“%1” 항목은 수입입니까, 아니면 지출을 줄이는 환불입니까?</translation>
     </message>
@@ -1994,6 +2115,10 @@
         <source>All %L1 Are Refunds</source>
         <translation>%L1개 모두 환불</translation>
     </message>
+    <message>
+        <source>The total of “%1” includes the money received. To show income separately, right-click its entries in the window and choose Mark As &gt; Income.</source>
+        <translation>“%1”의 합계에는 받은 돈이 포함됩니다. 수입을 따로 표시하려면 창에서 해당 기록을 마우스 오른쪽 버튼으로 클릭하고 다음으로 표시 &gt; 수입을 선택하세요.</translation>
+    </message>
 </context>
 <context>
     <name>Language</name>
@@ -2004,10 +2129,6 @@
 </context>
 <context>
     <name>Menus</name>
-    <message>
-        <source>&amp;Conflicts</source>
-        <translation>충돌(&amp;C)</translation>
-    </message>
     <message>
         <source>&amp;Undo</source>
         <translation>실행 취소(&amp;U)</translation>
@@ -2413,14 +2534,6 @@
         <translation>사용 설명서(&amp;U)</translation>
     </message>
     <message>
-        <source>O&amp;verview</source>
-        <translation>개요(&amp;V)</translation>
-    </message>
-    <message>
-        <source>&amp;Errors</source>
-        <translation>오류(&amp;E)</translation>
-    </message>
-    <message>
         <source>Sidebar</source>
         <translation>사이드바</translation>
     </message>
@@ -2467,10 +2580,6 @@
     <message>
         <source>Restore entries that were deleted in the last 30 days</source>
         <translation>최근 30일 동안 삭제된 기록 복원</translation>
-    </message>
-    <message>
-        <source>Correct the Un&amp;it…</source>
-        <translation>단위 정정(&amp;I)…</translation>
     </message>
     <message>
         <source>Keep the numbers of the selected entries, but give them another unit</source>
@@ -2559,6 +2668,14 @@
     <message>
         <source>List entries as due on a schedule, such as the rent</source>
         <translation>월세처럼 일정에 따라 추가할 기록을 표시합니다</translation>
+    </message>
+    <message>
+        <source>Correct the &amp;Unit…</source>
+        <translation>단위 정정(&amp;U)…</translation>
+    </message>
+    <message>
+        <source>Current Period</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -3707,6 +3824,184 @@
     </message>
 </context>
 <context>
+    <name>SetupEditor</name>
+    <message>
+        <source>%1 is unusual. Is it correct?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Has this changed today, or was the previous value wrong?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a duration. Enter hours and minutes, such as 7:30.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a positive number. Enter a number, such as %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name is too long. Shorten it to %1 characters.</source>
+        <translation>이름이 너무 깁니다. %1자 이하로 줄이세요.</translation>
+    </message>
+    <message>
+        <source>“%1” does not name one currency. Enter its three-letter code, such as EUR or USD.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a height. Enter it like 175 cm or 5&apos;9&quot;.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Height</source>
+        <translation>키</translation>
+    </message>
+    <message>
+        <source>BMI</source>
+        <translation>BMI</translation>
+    </message>
+    <message>
+        <source>A habit needs a goal. Enter a number, such as 1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A night has at most 24 hours. Enter hours and minutes, such as 7:30.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a range. Enter the lowest and the highest value, with a dash between them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a pair of limits. Enter the systolic limit, a slash and the lower diastolic limit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select at least one day.</source>
+        <translation>요일을 하나 이상 선택하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a date up to today. Enter a date, such as %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a dose. Enter a number and its unit, such as 50 mg or 2 drops.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a time. Enter times such as %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter at most %1 times.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“%1” is not a day of the month. Enter a number from 1 to 31.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This meter does not count a volume. Leave this answer empty.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the price as a number, such as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>SetupQuestions</name>
+    <message>
+        <source>Name of the drug</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>단위</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>통화</translation>
+    </message>
+    <message>
+        <source>Height, for the BMI</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Goal</source>
+        <translation>목표</translation>
+    </message>
+    <message>
+        <source>Goal per night</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Goal per day</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your upper limits</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Systolic/diastolic</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Your range</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Lowest-highest</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Days</source>
+        <translation>날짜별 기록</translation>
+    </message>
+    <message>
+        <source>Without it since</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dose</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Budget per month</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Day on which your month starts</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>kWh per %1, if billed in kWh</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Units</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Remind me at</source>
+        <translation>알림 시각</translation>
+    </message>
+    <message>
+        <source>Price per %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
     <name>SyncBadge</name>
     <message>
         <source>Sending</source>
@@ -4203,10 +4498,6 @@
         <translation>보고서에 표시할 이름</translation>
     </message>
     <message>
-        <source>Journal</source>
-        <translation>일기</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>상태</translation>
     </message>
@@ -4302,6 +4593,18 @@
         <source>copied by a merge</source>
         <translation>병합으로 복사됨</translation>
     </message>
+    <message>
+        <source>Template</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Setup is pending</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>TrackerTemplates</name>
@@ -4314,16 +4617,8 @@
         <translation>혈당</translation>
     </message>
     <message>
-        <source>Trend and goal</source>
-        <translation>추세와 목표</translation>
-    </message>
-    <message>
         <source>Weight</source>
         <translation>체중</translation>
-    </message>
-    <message>
-        <source>Systolic, diastolic and pulse</source>
-        <translation>수축기, 이완기 혈압과 맥박</translation>
     </message>
     <message>
         <source>Blood Pressure</source>
@@ -4342,36 +4637,12 @@
         <translation>맥박</translation>
     </message>
     <message>
-        <source>Blood sugar in mmol/L</source>
-        <translation>mmol/L 단위의 혈당</translation>
-    </message>
-    <message>
-        <source>Blood sugar in mg/dL</source>
-        <translation>mg/dL 단위의 혈당</translation>
-    </message>
-    <message>
-        <source>Monthly total and budget</source>
-        <translation>월별 합계와 예산</translation>
-    </message>
-    <message>
-        <source>Expenses</source>
-        <translation>지출</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>금액</translation>
     </message>
     <message>
-        <source>Meter readings in kWh</source>
-        <translation>kWh 단위의 계량기 지침</translation>
-    </message>
-    <message>
         <source>Electricity</source>
         <translation>전기</translation>
-    </message>
-    <message>
-        <source>Meter readings in m³</source>
-        <translation>m³ 단위의 계량기 지침</translation>
     </message>
     <message>
         <source>Gas</source>
@@ -4382,20 +4653,12 @@
         <translation>수도</translation>
     </message>
     <message>
-        <source>Hours and minutes per night</source>
-        <translation>하룻밤 수면 시간</translation>
-    </message>
-    <message>
         <source>Sleep</source>
         <translation>수면</translation>
     </message>
     <message>
         <source>Duration</source>
         <translation>시간</translation>
-    </message>
-    <message>
-        <source>One-click entries and streaks</source>
-        <translation>클릭 한 번으로 기록, 연속 달성</translation>
     </message>
     <message>
         <source>Habit</source>
@@ -4418,28 +4681,12 @@
         <translation>값</translation>
     </message>
     <message>
-        <source>Weight and BMI</source>
-        <translation>체중과 BMI</translation>
-    </message>
-    <message>
-        <source>Height</source>
-        <translation>키</translation>
-    </message>
-    <message>
-        <source>BMI</source>
-        <translation>BMI</translation>
-    </message>
-    <message>
         <source>Car</source>
         <translation>자동차</translation>
     </message>
     <message>
         <source>Fuel</source>
         <translation>주유량</translation>
-    </message>
-    <message>
-        <source>Distance</source>
-        <translation>주행 거리</translation>
     </message>
     <message>
         <source>Cost</source>
@@ -4478,44 +4725,143 @@
         <translation>일기</translation>
     </message>
     <message>
-        <source>Spending, income and balance</source>
-        <translation>지출, 수입과 수지</translation>
-    </message>
-    <message>
-        <source>Budget</source>
-        <translation>가계부</translation>
-    </message>
-    <message>
         <source>Income</source>
         <translation>수입</translation>
-    </message>
-    <message>
-        <source>Calculated from your height</source>
-        <translation>키를 바탕으로 계산</translation>
-    </message>
-    <message>
-        <source>Fuel economy per trip</source>
-        <translation>주행별 연비</translation>
     </message>
     <message>
         <source>A rating and a note</source>
         <translation>평점과 메모</translation>
     </message>
     <message>
-        <source>Doses, with the drug as label</source>
-        <translation>복용 횟수, 약 이름은 라벨로 기록</translation>
-    </message>
-    <message>
         <source>Medication</source>
         <translation>복약</translation>
     </message>
     <message>
-        <source>Doses</source>
-        <translation>복용 횟수</translation>
-    </message>
-    <message>
         <source>Notes by day</source>
         <translation>날짜별 메모</translation>
+    </message>
+    <message>
+        <source>Anything Else</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Trend, goal and BMI</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Readings and averages</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fasting and after meals</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Hours per night</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The doses of one drug</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dose</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Daily Life</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check off each day</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Daily Count</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Such as glasses of water</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Habit to Avoid</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Count the days without it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Times</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Money and Home</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Money</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Spending and budget</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Meter readings and cost</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fill-ups and fuel economy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Odometer</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Not full</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Missed one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Fasting</source>
+        <translation>공복</translation>
+    </message>
+    <message>
+        <source>After Meal</source>
+        <translation>식후</translation>
+    </message>
+</context>
+<context>
+    <name>ValueText</name>
+    <message>
+        <source>%1 h</source>
+        <translation>%1시간</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1분</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1초</translation>
+    </message>
+    <message>
+        <source>Refund of %1</source>
+        <translation>%1 환불</translation>
     </message>
 </context>
 <context>
@@ -4862,10 +5208,6 @@ Last error: %2</source>
 <context>
     <name>daybook::BackupBanners</name>
     <message>
-        <source>Restore</source>
-        <translation>복원</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>닫기</translation>
     </message>
@@ -4876,12 +5218,6 @@ Last error: %2</source>
     <message>
         <source>Settings…</source>
         <translation>설정…</translation>
-    </message>
-    <message numerus="yes">
-        <source>%Ln lost change(s) can be restored from the copy of %1. No entry will be deleted.</source>
-        <translation>
-            <numerusform>%1 사본에서 손실된 변경 사항 %Ln개를 복원할 수 있습니다. 삭제되는 기록은 없습니다.</numerusform>
-        </translation>
     </message>
     <message>
         <source>The automatic backup to %1 is failing. Check that the drive is connected, is writable and has free space, or choose the folder again.</source>
@@ -4911,10 +5247,6 @@ Last error: %2</source>
         <translation>
             <numerusform>레코드 %Ln개를 %1 파일에 백업했습니다.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Restoring entries…</source>
-        <translation>기록 복원 중…</translation>
     </message>
 </context>
 <context>
@@ -4973,14 +5305,6 @@ Last error: %2</source>
         <source>Review Certificate…</source>
         <translation>인증서 검토…</translation>
     </message>
-    <message>
-        <source>Add Entry</source>
-        <translation>기록 추가</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>닫기</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln change(s) could not be synced.</source>
         <translation>
@@ -4992,14 +5316,6 @@ Last error: %2</source>
         <translation>
             <numerusform>변경 사항 %Ln개가 다른 기기와 충돌합니다.</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>Show Errors</source>
-        <translation>오류 표시</translation>
-    </message>
-    <message>
-        <source>Show Conflicts</source>
-        <translation>충돌 표시</translation>
     </message>
     <message>
         <source>Your session has ended. Changes are saved on this device and will be synced after you sign in.</source>
@@ -5024,6 +5340,30 @@ Last error: %2</source>
     <message>
         <source>Your storage on the server is full. Changes are kept on this device and will be sent when there is space. Delete entries that you no longer need, or ask the server administrator for more space.</source>
         <translation>서버의 저장 공간이 가득 찼습니다. 변경 사항은 이 기기에 보관되며 공간이 생기면 전송됩니다. 필요 없는 기록을 삭제하거나 서버 관리자에게 추가 공간을 요청하세요.</translation>
+    </message>
+    <message>
+        <source>Review Changes</source>
+        <translation>변경 사항 검토</translation>
+    </message>
+    <message>
+        <source>Go to Today</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reminders appear only while Daybook is running. It can start at login, and keep running after you close the window.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Reminders appear only while Daybook is running. It can start at login. Minimize its window instead of closing it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Keep Running</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No, Thanks</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -5439,41 +5779,6 @@ Last error: %2</source>
     <message>
         <source>The files of Daybook 2.0 were erased.</source>
         <translation>Daybook 2.0의 파일을 지웠습니다.</translation>
-    </message>
-</context>
-<context>
-    <name>daybook::CorrelationDialog</name>
-    <message>
-        <source>&amp;Report…</source>
-        <translation>보고서(&amp;R)…</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>비교</translation>
-    </message>
-    <message>
-        <source>on the same day</source>
-        <translation>같은 날</translation>
-    </message>
-    <message>
-        <source>on the next day</source>
-        <translation>다음 날</translation>
-    </message>
-    <message>
-        <source>Day of the second field</source>
-        <translation>두 번째 필드의 기준일</translation>
-    </message>
-    <message>
-        <source>A comparison needs two fields. Add another tracker first.</source>
-        <translation>비교하려면 필드가 두 개 필요합니다. 먼저 트래커를 하나 더 추가하세요.</translation>
-    </message>
-    <message>
-        <source>C&amp;ompare:</source>
-        <translation>기준(&amp;O):</translation>
-    </message>
-    <message>
-        <source>&amp;With:</source>
-        <translation>비교 대상(&amp;W):</translation>
     </message>
 </context>
 <context>
@@ -5896,10 +6201,6 @@ Last error: %2</source>
         <source>Quit</source>
         <translation>종료</translation>
     </message>
-    <message>
-        <source>No entries could be recovered from the damaged database.</source>
-        <translation>손상된 데이터베이스에서 기록을 복구하지 못했습니다.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln record(s) recovered (%1 not synced yet). Records are entries, trackers and settings.</source>
         <translation>
@@ -5927,10 +6228,6 @@ Last error: %2</source>
 %1</translation>
     </message>
     <message>
-        <source>If an automatic snapshot contains entries that are missing after the recovery, Daybook offers to restore them. To use a backup, choose File &gt; Restore.</source>
-        <translation>복구 후 빠진 기록이 자동 스냅샷에 있으면 Daybook이 복원을 제안합니다. 백업을 사용하려면 파일 &gt; 복원을 선택하세요.</translation>
-    </message>
-    <message>
         <source>The database is missing.</source>
         <translation>데이터베이스가 없습니다.</translation>
     </message>
@@ -5943,6 +6240,33 @@ If you have moved the database, quit and put it back in this folder:
 
 데이터베이스를 옮겼다면 종료한 뒤 다음 폴더에 되돌려 놓으세요:
 %1</translation>
+    </message>
+    <message>
+        <source>Entries that are still missing are restored from the automatic snapshots and backups.</source>
+        <translation>그래도 빠진 기록은 자동 스냅샷과 자동 백업에서 복원됩니다.</translation>
+    </message>
+    <message>
+        <source>MMMM d</source>
+        <extracomment>The format of a day without a year, such as January 2. See QDate::toString().</extracomment>
+        <translation>M월 d일</translation>
+    </message>
+    <message>
+        <source>Restored trackers and settings from %1.</source>
+        <translation>%1 사본에서 트래커와 설정을 복원했습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Restored %Ln entry(s) from %1.</source>
+        <translation>
+            <numerusform>%1 사본에서 기록 %Ln개를 복원했습니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No entries could be recovered. To use a backup, choose File &gt; Restore.</source>
+        <translation>기록을 복구하지 못했습니다. 백업을 사용하려면 파일 &gt; 복원을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Later entries and changes may be missing.</source>
+        <translation>그 이후의 기록과 변경 사항은 빠져 있을 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -5965,8 +6289,12 @@ If you have moved the database, quit and put it back in this folder:
         </translation>
     </message>
     <message>
-        <source>The entry of %1 was deleted.</source>
-        <translation>%1의 기록을 삭제했습니다.</translation>
+        <source>Added an entry to %1.</source>
+        <translation>%1에 기록을 추가했습니다.</translation>
+    </message>
+    <message>
+        <source>%1 was unchecked.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -6189,6 +6517,36 @@ If you have moved the database, quit and put it back in this folder:
     </message>
 </context>
 <context>
+    <name>daybook::DoseTable</name>
+    <message>
+        <source>Doses by day</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Day</source>
+        <translation>일</translation>
+    </message>
+    <message>
+        <source>Doses</source>
+        <translation>복용 횟수</translation>
+    </message>
+    <message>
+        <source>Other doses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No entry</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>daybook::DraftController</name>
+    <message>
+        <source>The draft of your journal entry cannot be saved. Check that the disk has free space.</source>
+        <translation>일기 초안을 저장할 수 없습니다. 디스크에 여유 공간이 있는지 확인하세요.</translation>
+    </message>
+</context>
+<context>
     <name>daybook::DueItemDialog</name>
     <message>
         <source>Add Due Entry</source>
@@ -6214,64 +6572,16 @@ If you have moved the database, quit and put it back in this folder:
 <context>
     <name>daybook::DueItemList</name>
     <message>
-        <source>Due entries</source>
-        <translation>추가할 때가 된 기록</translation>
-    </message>
-    <message>
-        <source>Tracker</source>
-        <translation>트래커</translation>
-    </message>
-    <message>
-        <source>Date</source>
-        <translation>날짜</translation>
-    </message>
-    <message>
-        <source>Value</source>
-        <translation>값</translation>
-    </message>
-    <message>
-        <source>Description</source>
-        <translation>설명</translation>
-    </message>
-    <message>
-        <source>Use Existing Entry</source>
-        <translation>기존 기록 사용</translation>
-    </message>
-    <message>
-        <source>Count the similar entry instead of adding another one</source>
-        <translation>새로 추가하지 않고 비슷한 기록을 사용합니다</translation>
-    </message>
-    <message>
         <source>Add</source>
         <translation>추가</translation>
-    </message>
-    <message>
-        <source>Add the selected entries</source>
-        <translation>선택한 기록을 추가합니다</translation>
-    </message>
-    <message>
-        <source>Edit and Add…</source>
-        <translation>편집 후 추가…</translation>
-    </message>
-    <message>
-        <source>Add the entry with another value or date</source>
-        <translation>값이나 날짜를 바꿔서 기록을 추가합니다</translation>
     </message>
     <message>
         <source>Skip</source>
         <translation>건너뛰기</translation>
     </message>
     <message>
-        <source>Do not add the selected entries. To select several, hold Shift or Ctrl.</source>
-        <translation>선택한 기록을 추가하지 않습니다. 여러 개를 선택하려면 Shift 또는 Ctrl 키를 누르세요.</translation>
-    </message>
-    <message>
         <source>Add All</source>
         <translation>모두 추가</translation>
-    </message>
-    <message>
-        <source>Add all due entries that have no similar entry</source>
-        <translation>비슷한 기록이 없는 항목을 모두 추가합니다</translation>
     </message>
     <message numerus="yes">
         <source>%Ln recurring entry(s) due</source>
@@ -6287,6 +6597,47 @@ If you have moved the database, quit and put it back in this folder:
     <message>
         <source>Add Anyway</source>
         <translation>그래도 추가</translation>
+    </message>
+    <message>
+        <source>Due at %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Due since %1, %2</source>
+        <extracomment>A day and a time</extracomment>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · no entry yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · last dose %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 · last entry %2</source>
+        <translation>%1 · 마지막 기록 %2</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Later</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use Existing</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skip All</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -6399,34 +6750,12 @@ Type a value above and press Enter.</source>
 위에 값을 입력하고 Enter 키를 누르세요.</translation>
     </message>
     <message>
-        <source>No conflicts.</source>
-        <translation>충돌이 없습니다.</translation>
-    </message>
-    <message>
         <source>The entries of this account have not been downloaded yet.</source>
         <translation>이 계정의 기록을 아직 내려받지 않았습니다.</translation>
     </message>
     <message>
-        <source>No entries yet.
-Type a value above and press Enter.
-
-Sign in to sync your entries with other devices.</source>
-        <translation>아직 기록이 없습니다.
-위에 값을 입력하고 Enter 키를 누르세요.
-
-기록을 다른 기기와 동기화하려면 로그인하세요.</translation>
-    </message>
-    <message>
         <source>All entries are synced.</source>
         <translation>모든 기록이 동기화되었습니다.</translation>
-    </message>
-    <message>
-        <source>No rejected entries.</source>
-        <translation>거부된 기록이 없습니다.</translation>
-    </message>
-    <message>
-        <source>No sync errors.</source>
-        <translation>동기화 오류가 없습니다.</translation>
     </message>
     <message>
         <source>No matching entries.</source>
@@ -6453,10 +6782,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Sync Details</source>
         <translation>동기화 정보</translation>
-    </message>
-    <message>
-        <source>No conflicting entries.</source>
-        <translation>충돌하는 기록이 없습니다.</translation>
     </message>
     <message>
         <source>No entries in this period.</source>
@@ -6493,6 +6818,22 @@ Sign in to sync your entries with other devices.</source>
         <translation>
             <numerusform>값 %Ln개 유지</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No entries yet.
+Open a tracker to add an entry.</source>
+        <translation>아직 기록이 없습니다.
+기록을 추가하려면 트래커를 여세요.</translation>
+    </message>
+    <message>
+        <source>No entries yet.
+Write above and press Ctrl+Enter.</source>
+        <translation>아직 기록이 없습니다.
+위에 내용을 적고 Ctrl+Enter를 누르세요.</translation>
+    </message>
+    <message>
+        <source>Sign in to sync your entries with other devices.</source>
+        <translation>기록을 다른 기기와 동기화하려면 로그인하세요.</translation>
     </message>
 </context>
 <context>
@@ -6603,6 +6944,10 @@ Sign in to sync your entries with other devices.</source>
         <source>The recurring entry was changed back.</source>
         <translation>반복 기록을 되돌렸습니다.</translation>
     </message>
+    <message>
+        <source>Added an entry to %1.</source>
+        <translation>%1에 기록을 추가했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryEditDialog</name>
@@ -6681,12 +7026,64 @@ Sign in to sync your entries with other devices.</source>
         <translation>예, 교체했습니다</translation>
     </message>
     <message>
-        <source>The fields or units of “%1” differ. Use Edit &gt; Move to Tracker to choose where each value goes.</source>
-        <translation>“%1”은(는) 필드나 단위가 다릅니다. 편집 &gt; 트래커로 이동에서 각 값을 옮길 위치를 선택하세요.</translation>
-    </message>
-    <message>
         <source>Enter the first reading of the new meter.</source>
         <translation>새 계량기의 첫 지침을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>You did not fill the tank completely. This fuel counts toward the economy at the next full tank.</source>
+        <translation>연료를 가득 채우지 않았습니다. 이번 주유량은 다음에 가득 채울 때 연비에 반영됩니다.</translation>
+    </message>
+    <message>
+        <source>The previous fill-up has no entry, so no economy is calculated for the distance up to this one.</source>
+        <translation>직전 주유의 기록이 없으므로 이번 주유까지의 거리는 연비 계산에서 제외됩니다.</translation>
+    </message>
+    <message>
+        <source>Spending or income</source>
+        <translation>지출 또는 수입</translation>
+    </message>
+    <message>
+        <source>Spending</source>
+        <translation>지출</translation>
+    </message>
+    <message>
+        <source>Income</source>
+        <translation>수입</translation>
+    </message>
+    <message>
+        <source>The fields or units of “%1” differ. To choose where each value goes, right-click the entry in the list and choose Move to Tracker.</source>
+        <translation>“%1”은(는) 필드나 단위가 다릅니다. 각 값을 옮길 위치를 정하려면 목록에서 기록을 마우스 오른쪽 버튼으로 클릭하고 트래커로 이동을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>No tracker has this name. Choose a tracker from the list.</source>
+        <translation>이 이름의 트래커가 없습니다. 목록에서 트래커를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>The entry is empty. Write something first.</source>
+        <translation>기록이 비어 있습니다. 먼저 내용을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Did you take the dose of %1, or is this only a note?</source>
+        <translation>%1만큼 복용했습니까, 아니면 메모만 남기시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Do you want to save the default value, %1, with this note?</source>
+        <translation>이 메모와 함께 기본값 %1을(를) 저장하시겠습니까?</translation>
+    </message>
+    <message>
+        <source>Save With Dose</source>
+        <translation>복용과 함께 저장</translation>
+    </message>
+    <message>
+        <source>Save With Value</source>
+        <translation>값과 함께 저장</translation>
+    </message>
+    <message>
+        <source>Save Note Only</source>
+        <translation>메모만 저장</translation>
+    </message>
+    <message>
+        <source>Save Without Value</source>
+        <translation>값 없이 저장</translation>
     </message>
 </context>
 <context>
@@ -6696,24 +7093,12 @@ Sign in to sync your entries with other devices.</source>
         <translation>보고서…</translation>
     </message>
     <message>
-        <source>Export…</source>
-        <translation>내보내기…</translation>
-    </message>
-    <message>
         <source>Chart</source>
         <translation>차트</translation>
     </message>
     <message>
         <source>Not Synced</source>
         <translation>동기화 안 됨</translation>
-    </message>
-    <message>
-        <source>Errors</source>
-        <translation>오류</translation>
-    </message>
-    <message>
-        <source>Conflicts</source>
-        <translation>충돌</translation>
     </message>
     <message>
         <source>All Entries</source>
@@ -6742,6 +7127,14 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>All Labels</source>
         <translation>모든 라벨</translation>
+    </message>
+    <message>
+        <source>Show All</source>
+        <translation>모두 표시</translation>
+    </message>
+    <message>
+        <source>Show the entries of all labels</source>
+        <translation>모든 라벨의 기록 표시</translation>
     </message>
 </context>
 <context>
@@ -6841,14 +7234,6 @@ Sign in to sync your entries with other devices.</source>
         <source>Needs attention</source>
         <translation>조치 필요</translation>
     </message>
-    <message>
-        <source>Show Conflicts</source>
-        <translation>충돌 표시</translation>
-    </message>
-    <message>
-        <source>Show only the entries that have a conflict</source>
-        <translation>충돌이 있는 기록만 표시합니다</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln entry(s) could not be synced: %1.</source>
         <translation>
@@ -6890,6 +7275,14 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Keep Entries</source>
         <translation>기록 유지</translation>
+    </message>
+    <message>
+        <source>Resolve…</source>
+        <translation>해결…</translation>
+    </message>
+    <message>
+        <source>Compare both versions and choose which to keep</source>
+        <translation>두 버전을 비교하고 유지할 버전을 선택합니다</translation>
     </message>
 </context>
 <context>
@@ -7008,6 +7401,41 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>The fault as text. You can edit it.</source>
         <translation>텍스트로 나타낸 장애입니다. 직접 편집할 수 있습니다.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::FieldComparisonDialog</name>
+    <message>
+        <source>&amp;Report…</source>
+        <translation>보고서(&amp;R)…</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>on the same day</source>
+        <translation>같은 날</translation>
+    </message>
+    <message>
+        <source>on the next day</source>
+        <translation>다음 날</translation>
+    </message>
+    <message>
+        <source>Day of the second field</source>
+        <translation>두 번째 필드의 기준일</translation>
+    </message>
+    <message>
+        <source>C&amp;ompare:</source>
+        <translation>기준(&amp;O):</translation>
+    </message>
+    <message>
+        <source>&amp;With:</source>
+        <translation>비교 대상(&amp;W):</translation>
+    </message>
+    <message>
+        <source>A comparison needs two fields. Add another tracker first.</source>
+        <translation>비교하려면 필드가 두 개 필요합니다. 먼저 트래커를 하나 더 추가하세요.</translation>
     </message>
 </context>
 <context>
@@ -7633,6 +8061,17 @@ Sign in to sync your entries with other devices.</source>
     </message>
 </context>
 <context>
+    <name>daybook::JournalEdit</name>
+    <message>
+        <source>Write about your day. Ctrl+Enter saves the entry.</source>
+        <translation>오늘 하루를 적어 보세요. Ctrl+Enter를 누르면 저장됩니다.</translation>
+    </message>
+    <message>
+        <source>%L1 of at most %L2 characters</source>
+        <translation>최대 %L2자 중 %L1자</translation>
+    </message>
+</context>
+<context>
     <name>daybook::LabelBreakdown</name>
     <message>
         <source>Totals by label</source>
@@ -7645,6 +8084,10 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>%1: %2 (%3)</source>
         <translation>%1: %2 (%3)</translation>
+    </message>
+    <message>
+        <source>Click to show only this label.</source>
+        <translation>이 라벨만 표시하려면 클릭하세요.</translation>
     </message>
 </context>
 <context>
@@ -7671,6 +8114,16 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>&amp;Quit</source>
         <translation>종료(&amp;Q)</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <extracomment>A tracker, and the time at which it is due</extracomment>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Reminder: an entry is due for %1.</source>
+        <extracomment>%1 is a list of trackers.</extracomment>
+        <translation>미리 알림: %1 기록을 입력할 시간입니다.</translation>
     </message>
 </context>
 <context>
@@ -7807,23 +8260,6 @@ Sign in to sync your entries with other devices.</source>
     <message>
         <source>Correct the Unit…</source>
         <translation>단위 정정…</translation>
-    </message>
-</context>
-<context>
-    <name>daybook::OverviewPage</name>
-    <message>
-        <source>Overview</source>
-        <translation>개요</translation>
-    </message>
-    <message>
-        <source>Added an entry to %1.</source>
-        <translation>%1에 기록을 추가했습니다.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The sidebar lists %Ln more tracker(s).</source>
-        <translation>
-            <numerusform>사이드바에 트래커가 %Ln개 더 있습니다.</numerusform>
-        </translation>
     </message>
 </context>
 <context>
@@ -8110,10 +8546,6 @@ Last error: %2 %3</source>
             <numerusform>기록 %Ln개를 건너뛰었습니다.</numerusform>
         </translation>
     </message>
-    <message>
-        <source>A due entry no longer fits “%1” (%2). Choose Edit and Add, or skip it.</source>
-        <translation>예정된 기록이 더 이상 “%1”에 맞지 않습니다(%2). 편집 후 추가를 선택하거나 건너뛰세요.</translation>
-    </message>
     <message numerus="yes">
         <source>%Ln entry(s) added.</source>
         <translation>
@@ -8123,6 +8555,10 @@ Last error: %2 %3</source>
     <message>
         <source>This entry is no longer due. Cancel, and check the list of entries.</source>
         <translation>이 기록은 더 이상 추가할 대상이 아닙니다. 취소하고 기록 목록을 확인하세요.</translation>
+    </message>
+    <message>
+        <source>A due entry no longer fits “%1” (%2). Choose Edit, or skip it.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8227,16 +8663,8 @@ Last error: %2 %3</source>
         <translation>반복을 끝내고 기존 기록은 유지합니다</translation>
     </message>
     <message>
-        <source>When one of these entries is due, the tracker and the Overview offer to add it.</source>
-        <translation>예정일이 되면 트래커와 개요에서 기록 추가를 제안합니다.</translation>
-    </message>
-</context>
-<context>
-    <name>daybook::ReminderScheduler</name>
-    <message>
-        <source>Reminder: an entry is due for %1.</source>
-        <extracomment>%1 is a list of trackers.</extracomment>
-        <translation>미리 알림: %1 기록을 입력할 시간입니다.</translation>
+        <source>When one of these entries is due, the tracker and the Today page offer to add it.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8639,10 +9067,6 @@ Last error: %2 %3</source>
         <translation>서버가 백업에서 복원되었습니다. 모든 기록을 서버와 비교했습니다.</translation>
     </message>
     <message>
-        <source>Choose View &gt; Errors to review the remaining entries.</source>
-        <translation>보기 &gt; 오류를 선택하여 나머지 기록을 검토하세요.</translation>
-    </message>
-    <message>
         <source>Undo</source>
         <translation>실행 취소</translation>
     </message>
@@ -8653,6 +9077,40 @@ Last error: %2 %3</source>
     <message>
         <source>No program could open %1. Open it from your file manager.</source>
         <translation>%1을(를) 열 수 있는 프로그램이 없습니다. 파일 관리자에서 여세요.</translation>
+    </message>
+    <message>
+        <source>Choose View &gt; Not Synced to review the remaining entries.</source>
+        <translation>보기 &gt; 동기화 안 됨을 선택하여 나머지 기록을 검토하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::RowEditor</name>
+    <message>
+        <source>Press Enter to save this value, or Esc to discard it.</source>
+        <translation>이 값을 저장하려면 Enter를, 폐기하려면 Esc를 누르세요.</translation>
+    </message>
+    <message>
+        <source>The entry that you were editing is no longer in the list. “%1” has not been saved.</source>
+        <translation>편집 중이던 기록이 더 이상 목록에 없습니다. “%1”은(는) 저장되지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>Continue Editing…</source>
+        <translation>계속 편집…</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>폐기</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SampleWindow</name>
+    <message>
+        <source>Sample Data</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>This window has sample data. It is deleted with all of your changes when you close the window.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8966,6 +9424,63 @@ Last error: %2 %3</source>
         <source>&amp;Start at login, for reminders</source>
         <translation>미리 알림을 위해 컴퓨터 로그인 시 자동 시작(&amp;S)</translation>
     </message>
+    <message>
+        <source>Reminders appear only while Daybook is running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>daybook::SetupPanel</name>
+    <message>
+        <source>All Settings…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These questions are optional.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>건너뛰기</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>취소</translation>
+    </message>
+    <message>
+        <source>Every day</source>
+        <translation>매일</translation>
+    </message>
+    <message>
+        <source>On certain days</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message numerus="yes">
+        <source>%n time(s) a week</source>
+        <translation type="unfinished">
+            <numerusform></numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Save Anyway</source>
+        <translation>그대로 저장</translation>
+    </message>
+    <message>
+        <source>It Was Wrong</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It Has Changed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Another tracker has this name. Choose a different name.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>daybook::Sidebar</name>
@@ -8997,10 +9512,6 @@ Last error: %2 %3</source>
         <translation>보관됨 (%L1)</translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>개요</translation>
-    </message>
-    <message>
         <source>All Entries</source>
         <translation>모든 기록</translation>
     </message>
@@ -9009,12 +9520,8 @@ Last error: %2 %3</source>
         <translation>동기화 안 됨</translation>
     </message>
     <message>
-        <source>Errors</source>
-        <translation>오류</translation>
-    </message>
-    <message>
-        <source>Conflicts</source>
-        <translation>충돌</translation>
+        <source>Today</source>
+        <translation>오늘</translation>
     </message>
 </context>
 <context>
@@ -9270,10 +9777,6 @@ Last error: %2 %3</source>
 <context>
     <name>daybook::SignOutDialog</name>
     <message>
-        <source>&amp;Type %1 to confirm:</source>
-        <translation>확인을 위해 %1 입력(&amp;T):</translation>
-    </message>
-    <message>
         <source>Not syncing: %1.</source>
         <translation>동기화가 중지되었습니다. %1.</translation>
     </message>
@@ -9290,20 +9793,8 @@ Last error: %2 %3</source>
         <translation>동기화 진행률</translation>
     </message>
     <message>
-        <source>&amp;Sync before signing out</source>
-        <translation>동기화 후 로그아웃(&amp;S)</translation>
-    </message>
-    <message>
         <source>&amp;Export and discard changes</source>
         <translation>변경 사항을 내보낸 후 폐기(&amp;E)</translation>
-    </message>
-    <message>
-        <source>&amp;Discard changes</source>
-        <translation>변경 사항 폐기(&amp;D)</translation>
-    </message>
-    <message>
-        <source>Type %1 to confirm:</source>
-        <translation>확인을 위해 %1 입력:</translation>
     </message>
     <message>
         <source>The changes are synced when %1 signs in again.</source>
@@ -9316,22 +9807,6 @@ Last error: %2 %3</source>
     <message>
         <source>The changes are synced after %1 signs in again and resolves them.</source>
         <translation>%1 계정으로 다시 로그인하여 문제를 해결하면 변경 사항이 동기화됩니다.</translation>
-    </message>
-    <message>
-        <source>Sync pending changes, then choose how to handle the rest.</source>
-        <translation>대기 중인 변경 사항을 동기화한 후 나머지의 처리 방법을 선택합니다.</translation>
-    </message>
-    <message>
-        <source>Sign out as soon as all changes are synced.</source>
-        <translation>모든 변경 사항이 동기화되면 로그아웃합니다.</translation>
-    </message>
-    <message>
-        <source>Permanently discard unsynced changes. Unconfirmed changes may remain on the server until %1 signs in again on this device.</source>
-        <translation>동기화되지 않은 변경 사항을 영구적으로 폐기합니다. 응답 대기 중인 변경 사항은 이 기기에서 %1 계정으로 다시 로그인할 때까지 서버에 남을 수 있습니다.</translation>
-    </message>
-    <message>
-        <source>Permanently discard unsynced changes. Synced entries are not affected.</source>
-        <translation>동기화되지 않은 변경 사항을 영구적으로 폐기합니다. 동기화된 기록은 영향을 받지 않습니다.</translation>
     </message>
     <message>
         <source>Some changes are still pending.</source>
@@ -9366,10 +9841,6 @@ Last error: %2 %3</source>
         <translation>
             <numerusform>다른 기기와 충돌 %Ln개</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The remaining changes must be resolved before they can be synced.</source>
-        <translation>나머지 변경 사항은 문제를 해결해야 동기화할 수 있습니다.</translation>
     </message>
     <message>
         <source>Export Unsynced Entries</source>
@@ -9866,6 +10337,14 @@ Select a single entry to see its sync details.</source>
         <source>The start</source>
         <translation>처음부터</translation>
     </message>
+    <message>
+        <source>Energy content</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the energy content as a positive number, such as %1.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>daybook::TimestampEdit</name>
@@ -9924,6 +10403,19 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Keep this date for the next entries</source>
         <translation>다음 기록에도 이 날짜 유지</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::TodayPage</name>
+    <message>
+        <source>Today</source>
+        <translation>오늘</translation>
+    </message>
+    <message numerus="yes">
+        <source>The sidebar lists %Ln more tracker(s).</source>
+        <translation>
+            <numerusform>사이드바에 트래커가 %Ln개 더 있습니다.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -10002,14 +10494,6 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>New Tracker</source>
         <translation>새 트래커</translation>
-    </message>
-    <message>
-        <source>&amp;Next</source>
-        <translation>다음(&amp;N)</translation>
-    </message>
-    <message>
-        <source>Choose a template. You can adjust it in the next step.</source>
-        <translation>템플릿을 선택하세요. 다음 단계에서 조정할 수 있습니다.</translation>
     </message>
     <message>
         <source>Rename Tracker</source>
@@ -10109,6 +10593,14 @@ Select a single entry to see its sync details.</source>
         <source>“%1” was restored.</source>
         <translation>“%1” 트래커를 복원했습니다.</translation>
     </message>
+    <message>
+        <source>C&amp;reate</source>
+        <translation>만들기(&amp;R)</translation>
+    </message>
+    <message>
+        <source>Choose a template. You can adjust it afterward.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>daybook::TrackerCard</name>
@@ -10119,11 +10611,6 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>The changes to this tracker are not synced.</source>
         <translation>이 트래커의 변경 사항이 동기화되지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1 · last entry %2</source>
-        <extracomment>%1 is a period such as &quot;this month&quot;, and %2 is a day such as &quot;yesterday&quot;.</extracomment>
-        <translation>%1 · 마지막 기록 %2</translation>
     </message>
     <message>
         <source>New entry for %1</source>
@@ -10145,6 +10632,14 @@ Select a single entry to see its sync details.</source>
         <source>Note</source>
         <translation>메모</translation>
     </message>
+    <message>
+        <source>Label</source>
+        <translation>라벨</translation>
+    </message>
+    <message>
+        <source>Add Dose</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>daybook::TrackerChart</name>
@@ -10155,6 +10650,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Click a day to check it, or right-click to skip it</source>
         <translation>날짜를 클릭하여 체크하거나 오른쪽 클릭하여 건너뜁니다</translation>
+    </message>
+    <message>
+        <source>Click a day on which you did not avoid it</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10300,10 +10799,6 @@ Select a single entry to see its sync details.</source>
         <translation>수면처럼 하루의 값을 더한 뒤 날짜별 평균을 냅니다.</translation>
     </message>
     <message>
-        <source>First reading</source>
-        <translation>첫 측정일</translation>
-    </message>
-    <message>
         <source>Count &amp;from:</source>
         <translation>시작일(&amp;F):</translation>
     </message>
@@ -10370,6 +10865,10 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Select at least one day.</source>
         <translation>요일을 하나 이상 선택하세요.</translation>
+    </message>
+    <message>
+        <source>A year ago</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -10912,25 +11411,10 @@ Select a single entry to see its sync details.</source>
     </message>
 </context>
 <context>
-    <name>daybook::ValueEdit</name>
-    <message>
-        <source>Check or uncheck</source>
-        <translation>체크 또는 해제</translation>
-    </message>
-    <message>
-        <source>Show ratings</source>
-        <translation>평점 표시</translation>
-    </message>
-</context>
-<context>
     <name>daybook::WelcomePage</name>
     <message>
         <source>Welcome to Daybook</source>
         <translation>Daybook에 오신 것을 환영합니다</translation>
-    </message>
-    <message>
-        <source>Already have data?</source>
-        <translation>이미 데이터가 있나요?</translation>
     </message>
     <message>
         <source>&amp;Import…</source>
@@ -10961,6 +11445,10 @@ Select a single entry to see its sync details.</source>
         <translation>
             <numerusform>이 계정에 속하지 않은 로컬 기록이 이 기기에 %Ln개 있습니다. 동기화하려면 계정 &gt; 로컬 기록을 계정으로 이동을 선택하세요.</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Try the Sample &amp;Data</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

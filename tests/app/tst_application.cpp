@@ -575,7 +575,7 @@ void TestApplication::trackerPageUpdatesAndSurvivesRestart()
     driver().addEntry(QStringLiteral("7.5"), key);
     WAIT_VERIFY(allVisibleText().count(key) >= 2); // In the table and the sidebar.
     window().pages().activatePage(Destination::forTracker(driver().trackerId(key)));
-    WAIT_COMPARE(average(), QStringLiteral("7.5"));
+    WAIT_VERIFY(window().findChild<QWidget *>(QStringLiteral("latestTile")));
     childNamed<QLineEdit>(window(), "quickEntryValue")->setText(QStringLiteral("9.5"));
     WindowDriver::click(window(), "quickEntrySaveButton");
     WAIT_COMPARE(average(), QStringLiteral("8.5"));

@@ -67,7 +67,6 @@ private Q_SLOTS:
         QFETCH(QByteArray, name);
         QFETCH(Qt::Key, key);
         activate(childNamed<QWidget>(window(), name), key, 2);
-        acceptEditor();
         QCOMPARE(store().trackers()->listed().size(), 1);
         QCOMPARE(entryCount(), 0);
     }
@@ -126,7 +125,6 @@ private Q_SLOTS:
     void secondEnterDoesNotConfirmUnusualValue()
     {
         WindowDriver::click(window(), "weightTemplate");
-        acceptEditor();
         type("72\r724\r\r");
         QCOMPARE(entryCount(), 1);
     }
@@ -164,17 +162,7 @@ private:
     EntryStore &store() { return m_application->session()->store(); }
     qsizetype entryCount() { return store().entryIds()->size(); }
     QWidget *activeWindow() { return KeyboardDriver(window()).focusWidget()->window(); }
-    void createHabit()
-    {
-        WindowDriver::click(*activeWindow(), "habitTemplate");
-        acceptEditor();
-    }
-
-    void acceptEditor()
-    {
-        WindowDriver::click(*window().findChild<QDialog *>(), "acceptButton");
-        WAIT_VERIFY(!window().findChild<QDialog *>());
-    }
+    void createHabit() { WindowDriver::click(*activeWindow(), "countTemplate"); }
 
     void type(QByteArrayView text)
     {

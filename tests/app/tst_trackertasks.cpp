@@ -71,7 +71,7 @@ public:
     Sidebar &sidebar() const { return *window().findChild<Sidebar *>(); }
     EntryTableView &table() const { return *window().findChild<EntryTableView *>(); }
 
-    /// Opens the editor for a new tracker from the template \p id.
+    /// Creates a tracker from the template \p id, and leaves its questions open.
     void chooseTemplate(const QString &id) const
     {
         trigger("newTrackerAction");
@@ -87,6 +87,7 @@ public:
     void createTracker(const QString &id, const QStringList &maximums = {}) const
     {
         chooseTemplate(id);
+        trigger("editTrackerAction");
         for (const QString &maximum : maximums) {
             tabTo("maximumEdit");
             type(maximum);
@@ -94,6 +95,13 @@ public:
         press(Qt::Key_Return);
         const QWidget *focused = focusWidget();
         QVERIFY(window().findChild<EntryForm *>()->findChild<ValueInput *>()->isAncestorOf(focused));
+    }
+
+    /// Replaces the answer to the question \p number, from 1 to 3, with \p keys.
+    void answerQuestion(int number, const QString &keys) const
+    {
+        tabTo(qPrintable(u"setupAnswer%1"_s.arg(number)));
+        replaceText(keys);
     }
 
     void openTracker(const QString &name) const
@@ -235,8 +243,11 @@ public:
 
     int dueCount() const
     {
-        const QTreeWidget *list = visibleChildren<QTreeWidget>(window(), "dueItemList").value(0);
-        return list ? list->topLevelItemCount() : 0;
+        // A last row has the number of items if there are several.
+        const auto *list = visibleChildren<QWidget>(window(), "dueItemList").value(0);
+        if (!list || visibleChildren<QPushButton>(*list, "skipAllDueButton").isEmpty())
+            return list ? int(visibleChildren<QPushButton>(*list, "skipDueButton").size()) : 0;
+        return visibleChildren<QLabel>(*list, "dueText").last()->text().section(u' ', 0, 0).toInt();
     }
 
     /// Stores \p tracker without checking its name, as a sync would.
@@ -290,10 +301,9 @@ private Q_SLOTS:
     void firstReadingNeedsNoAccount()
     {
         QCOMPARE(m_home->focusWidget()->objectName(), u"weightTemplate"_s);
-        m_home->type(u"\n\n72.4\n"_s);
-
+        m_home->type(u"\n72.4\n"_s);
         QCOMPARE(m_home->trackers(), u"Weight 1"_s);
-        WAIT_COMPARE(m_home->figures({u"average"_s}), u"72.4 lb"_s);
+        WAIT_COMPARE(m_home->figures({u"latest"_s}), u"72.4 lb"_s);
         WAIT_VERIFY(
             m_home->sidebar().currentIndex().data(Qt::AccessibleTextRole).toString().contains(u"72.4 lb"));
     }
@@ -367,24 +377,82 @@ private Q_SLOTS:
         m_home->createTracker(u"sleep"_s);
         m_home->addEntry(u"7:30"_s, daysAgo(0));
         m_home->addEntry(u"0:20"_s, daysAgo(0)); // A nap adds to the day.
-        WAIT_COMPARE(m_home->figures({u"average"_s}), u"7:50"_s);
+        WAIT_COMPARE(m_home->figures({u"latest"_s}), u"7:50"_s);
 
         m_home->chooseTemplate(u"habit"_s);
-        m_home->tabTo("reminderCheckBox");
-        m_home->type(u" \t"_s);
-        m_home->type(u"6:60 AM\n"_s);
-        QCOMPARE(m_home->focusWidget()->objectName(), u"reminderTimeEdit"_s);
-        m_home->press(Qt::CTRL | Qt::Key_A);
-        m_home->type(u"6:00 AM"_s);
-        m_home->press(Qt::Key_Return);
         m_home->addEntry({}, daysAgo(1));
+        m_home->answerQuestion(3, u"6:60 AM\n"_s);
+        QCOMPARE(childNamed<QLineEdit>(m_home->window(), "setupAnswer3")->text(), u"6:60 AM"_s);
+        QVERIFY(childNamed<InlineMessage>(m_home->window(), "setupMessage")->text().contains(u"6:60"));
+        m_home->replaceText(u"6:00 AM\n"_s);
+        m_home->openTracker(u"Sleep"_s);
         const auto *reminder = childNamed<QWidget>(m_home->window(), "reminderBanner");
         WAIT_VERIFY(reminder->isVisible());
 
         m_home->trigger("todayPageAction");
-        m_home->press(Qt::Key_Return); // Habit has the first card.
-        WAIT_VERIFY(!reminder->isVisible());
-        WAIT_VERIFY(visibleText(*m_home->focusWidget()->parentWidget(), "cardStreak").contains(u'2'));
+        QVERIFY(!reminder->isVisible());
+        m_home->activate("reminderDoneButton");
+        WAIT_VERIFY(m_home->window().state().dueReminders().isEmpty());
+        WAIT_VERIFY(visibleChildren<QLabel>(m_home->window(), "cardValue").first()->text().contains(u'2'));
+    }
+
+    void wholeDayIsRecordedOnToday()
+    {
+        for (const QString &id :
+             {u"glucose"_s, u"habit"_s, u"medication"_s, u"money"_s, u"mood"_s, u"weight"_s})
+            m_home->chooseTemplate(id);
+        m_home->trigger("todayPageAction");
+        WAIT_COMPARE(m_home->window().state().summaries().size(), 6);
+        m_home->press(Qt::SHIFT | Qt::Key_Backtab);
+        m_home->type(u" 95\n\t\t"_s); // Fasting
+        m_home->press(Qt::Key_Left);
+        m_home->type(u" "_s); // The habit, yesterday
+        m_home->press(Qt::Key_Right);
+        m_home->type(u" \t\n\t\t84/2\tFood\n\t\t\t"_s);
+        m_home->press(Qt::Key_Right);
+        m_home->type(u"  \t172\n"_s);
+
+        QStringList stored;
+        const TrackerList trackers = *m_home->store().trackers();
+        for (const Entry &entry : *m_home->store().entries())
+            stored += u"%1 %2 %3"_s
+                          .arg(trackers.forId(entry.fields.trackerId).name,
+                               entry.fields.values.first().toString(), entry.fields.label)
+                          .trimmed();
+        stored.sort();
+        QCOMPARE(
+            stored.join(u", "),
+            u"Glucose 95 mg/dL Fasting, Habit 1, Habit 1, Medication 1, Money 42 USD Food, Mood 2, Weight 172 lb"_s);
+        QCOMPARE(m_home->store().entries()->last().fields.recordedAt, EntryTime(daysAgo(1).date()));
+    }
+
+    void uncheckingRemovesChecksOfBothDevicesAndKeepsNote()
+    {
+        m_home->chooseTemplate(u"habit"_s);
+        m_home->type(u"\n"_s);
+        EntryFields second = m_home->store().entries()->first().fields;
+        second.note = u"In the rain"_s;
+        QVERIFY(m_home->store().addEntry(checked(second)));
+        m_home->trigger("todayPageAction");
+        WAIT_VERIFY(m_home->focusWidget()->accessibleName().contains(u"done"));
+        m_home->type(u" "_s);
+        const QList<Entry> entries = *m_home->store().entries();
+        QCOMPARE(entries.size(), 1);
+        QVERIFY(entries.first().fields.values.isEmpty() && entries.first().fields.note == second.note);
+    }
+
+    void unitAnswerAfterFirstEntryAsksAboutThatEntry()
+    {
+        m_home->chooseTemplate(u"weight"_s);
+        m_home->type(u"84\n"_s);
+        m_home->tabTo("setupAnswer1");
+        m_home->press(Qt::Key_Home);
+        m_home->answerQuestion(2, u"1.75\n"_s);
+        WAIT_VERIFY(m_home->driver().dialog<QDialog>());
+        childNamed<QAbstractButton>(m_home->window(), "correctButton")->click();
+        m_home->activate("acceptButton");
+        WAIT_COMPARE(m_home->figures({u"latest"_s, u"calculated"_s}), u"84.0 kg | 27.4"_s);
+        QVERIFY(childNamed<QWidget>(m_home->window(), "setupPanel")->isHidden());
     }
 
     void dayGridShowsDaysBeforeDenseReadings()
@@ -501,7 +569,6 @@ private Q_SLOTS:
         QFETCH(QString, templateId);
         QFETCH(const QString, keys);
         m_home->chooseTemplate(templateId);
-        m_home->press(Qt::Key_Return);
         for (const QChar key : keys) {
             switch (key.unicode()) {
             case u'Z': m_home->press(Qt::CTRL | Qt::Key_Z); break;
@@ -531,7 +598,7 @@ private Q_SLOTS:
 
     void formKeepsItsDate()
     {
-        m_home->createTracker(u"expenses"_s);
+        m_home->createTracker(u"money"_s);
         m_home->type(u"$8"_s);
         m_home->tabTo("timePresetComboBox");
         m_home->press(Qt::Key_End);
@@ -549,7 +616,9 @@ private Q_SLOTS:
     void habitIsCheckedAndSkippedInCalendar()
     {
         m_home->chooseTemplate(u"habit"_s);
-        m_home->tabTo(qPrintable(u"targetWeekday%1"_s.arg(daysAgo(1).date().dayOfWeek())));
+        m_home->tabTo("setupAnswer2");
+        m_home->press(Qt::Key_Down);
+        m_home->tabTo(qPrintable(u"setupWeekday%1"_s.arg(daysAgo(1).date().dayOfWeek())));
         m_home->type(u" \n"_s);
         const auto *calendar = m_home->window().findChild<HabitCalendar *>();
         WAIT_VERIFY(calendar->isVisible() && !m_home->figures({u"streak"_s}).isEmpty());
@@ -573,6 +642,7 @@ private Q_SLOTS:
     void weightLossShowsWayToGoal()
     {
         m_home->chooseTemplate(u"weight"_s);
+        m_home->trigger("editTrackerAction");
         m_home->tabTo("goalEdit");
         m_home->type(u"75\t"_s + daysAgo(14).toString(u"M/d/yyyy") + u'\n');
         m_home->addEntry(u"82.0"_s, daysAgo(14));
@@ -585,22 +655,23 @@ private Q_SLOTS:
         QVERIFY(!value.data(Qt::AccessibleTextRole).toString().contains(u"above"));
     }
 
-    void secondReminderOfDayStaysUntilDismissed()
+    void secondReminderOfDayStaysUntilSkipped()
     {
-        m_home->chooseTemplate(u"weight"_s);
-        m_home->tabTo("reminderCheckBox");
-        m_home->type(u" \t5:00 AM"_s);
-        m_home->tabTo("addTimeButton");
-        m_home->type(u" 11:00 AM\n"_s);
-        m_home->addEntry(u"80"_s, {QDate::currentDate(), {5, 10}});
+        m_home->chooseTemplate(u"blood-pressure"_s);
+        m_home->answerQuestion(2, u"5:00 AM, 11:00 AM\n"_s);
+        m_home->addEntry(u"120/80"_s, {QDate::currentDate(), {5, 10}});
         m_home.emplace(m_folder->filePath(u"home"_s));
-        const auto *reminder = childNamed<QWidget>(m_home->window(), "reminderBanner");
-        WAIT_VERIFY(reminder->isVisible());
-        m_home->tabTo("dismissReminderButton");
-        m_home->press(Qt::Key_Space);
-        QVERIFY(!reminder->isVisible());
+        WAIT_VERIFY(visibleText(m_home->window(), "dueText").contains(u"5:10"));
+        m_home->activate("reminderDoneButton"); // A reading needs its values.
+        QCOMPARE(m_home->trackers(), u"Blood Pressure 1"_s);
+        QVERIFY(qobject_cast<QLineEdit *>(m_home->focusWidget()));
+        m_home->activate("reminderSkipButton");
+        QVERIFY(m_home->window().state().dueReminders().isEmpty());
 
-        for (const bool starts : {true, false}) {
+        m_home->activate("acceptReminderOfferButton");
+        QVERIFY(childNamed<QWidget>(m_home->window(), "reminderOfferBanner")->isHidden());
+        QVERIFY(m_home->window().desktop().options().keepsRunning);
+        for (const bool starts : {false, true}) {
             m_home->trigger("settingsAction");
             m_home->tabTo("startAtLoginCheckBox");
             m_home->type(u" \n"_s);
@@ -612,7 +683,7 @@ private Q_SLOTS:
 
     void budgetHasIncomeAndRecurringRent()
     {
-        m_home->createTracker(u"expenses"_s);
+        m_home->createTracker(u"money"_s);
         m_home->type(u"2000\n"_s);
         WAIT_COMPARE(m_home->tableValues(), u"2,000.00"_s);
         m_home->trigger("findAction");
@@ -624,7 +695,7 @@ private Q_SLOTS:
         m_home->press(Qt::Key_Escape);
 
         WAIT_COMPARE(m_home->dueCount(), 1);
-        QCOMPARE(m_home->trackers(), u"Expenses 1"_s);
+        QCOMPARE(m_home->trackers(), u"Money 1"_s);
         m_home->activate("addDueButton");
 
         const QStringList ids{u"total"_s, u"income"_s, u"balance"_s};
@@ -639,7 +710,7 @@ private Q_SLOTS:
         m_home->trigger("markAsRefundAction");
         WAIT_COMPARE(m_home->store().entries()->first().fields.value(u"amount"_s), quantity("-2000", "USD"));
         m_home->trigger("markAsSpendingAction");
-        WAIT_COMPARE(m_home->figures(ids.first(2)), u"$2,000.00 | $0.00"_s);
+        WAIT_COMPARE(m_home->figures(ids.first(2)), u"$2,000.00 | "_s);
     }
 
     void dueItemsAreEditedSkippedAndAdded()
@@ -654,14 +725,14 @@ private Q_SLOTS:
         m_home->openTracker(u"Other"_s);
         QCOMPARE(m_home->dueCount(), 0);
         m_home->openTracker(u"Rent"_s);
-        m_home->tabTo("dueItemList");
-        m_home->press(Qt::SHIFT | Qt::Key_Down);
-        m_home->activate("skipDueButton");
-        WAIT_COMPARE(m_home->dueCount(), 2);
+        for (const int count : {3, 2}) {
+            m_home->activate("skipDueButton");
+            WAIT_COMPARE(m_home->dueCount(), count);
+        }
         m_home->activate("addAllDueButton");
         WAIT_COMPARE(m_home->dueCount(), 0);
         WAIT_COMPARE(m_home->tableValues(), u"900 900 950"_s);
-        for (const int count : {2, 4}) {
+        for (const int count : {2, 3, 4}) {
             m_home->driver().trigger("undoAction");
             WAIT_COMPARE(m_home->dueCount(), count);
         }
@@ -817,7 +888,7 @@ private Q_SLOTS:
         m_home->press(Qt::Key_Up);
         m_home->trigger("markAsIncomeAction"); // The other entry shows the sign of spending.
 
-        WAIT_COMPARE(m_home->figures({u"target"_s, u"balance"_s}), u"125% | +$2,000.00"_s);
+        WAIT_COMPARE(m_home->figures({u"target"_s, u"balance"_s}), u"$200.00 | +$2,000.00"_s);
     }
 
     void electricityHasCost()
@@ -835,17 +906,14 @@ private Q_SLOTS:
 
     void bmiAndFuelEconomyAreCalculated()
     {
-        m_home->chooseTemplate(u"bmi"_s);
-        m_home->press(Qt::Key_Return);
-        QCOMPARE(m_home->focusWidget()->objectName(), u"formulaEdit"_s); // The height is required.
-        m_home->type(u"1.80\t"_s);
-        m_home->replaceText(u"m\n"_s);
+        m_home->chooseTemplate(u"weight"_s);
+        m_home->answerQuestion(2, u"1.80\n"_s);
         m_home->type(u"72kg\n"_s);
         WAIT_COMPARE(m_home->figures({u"calculated"_s}), u"22.2"_s);
 
-        m_home->createTracker(u"fuel"_s);
-        m_home->type(u"10/500\n5/100\n3/\n"_s);
-        WAIT_COMPARE(m_home->figures({u"calculated"_s}), u"40.0 mpg"_s); // The mean of the trips is 35.
+        m_home->createTracker(u"car"_s);
+        m_home->type(u"1000/9\n1500/10\n1600/5\n"_s);
+        WAIT_COMPARE(m_home->figures({u"average"_s}), u"40.00 mpg (US)"_s); // The mean of the tanks is 35.
     }
 
     void noteIsMarkedInChart()
@@ -881,7 +949,7 @@ private Q_SLOTS:
 
     void glucoseIsFilteredByLabel()
     {
-        m_home->createTracker(u"glucose-mg"_s);
+        m_home->createTracker(u"glucose"_s);
         m_home->type(u"95\t\tfasting\t\n170\t\tmeal\t\n99\t\tfasting\t\n160\t\tmeal\t\n"_s);
         WAIT_COMPARE(m_home->figures({u"average"_s}), u"131 mg/dL"_s);
 
@@ -897,7 +965,7 @@ private Q_SLOTS:
 
     void searchFindsValuesInOtherPeriods()
     {
-        m_home->createTracker(u"expenses"_s);
+        m_home->createTracker(u"money"_s);
         m_home->addEntry(u"42.50"_s, monthsAgo(2));
         m_home->type(u"142\n"_s);
         m_home->trigger("findAction");
@@ -923,8 +991,8 @@ private Q_SLOTS:
         m_home->trigger("moveTrackerUpAction");
         WAIT_VERIFY(rows().contains(heading + u"|Mood|Weight|Sleep|"_s));
 
-        m_home->tabTo("trackerSettingsButton");
-        m_home->press(Qt::Key_Space);
+        m_home->activate("trackerSettingsButton");
+        m_home->activate("setupEditorButton");
         m_home->press(Qt::ALT | Qt::Key_M);
         WAIT_VERIFY(childNamed<QLineEdit>(m_home->window(), "groupEdit")->isVisible());
         m_home->tabTo("groupEdit");
@@ -1066,7 +1134,7 @@ private Q_SLOTS:
 
         m_home->driver().setWorkingOffline(false);
         work.driver().setWorkingOffline(false);
-        WAIT_COMPARE(work.trackers(), u"Blood Pressure 3, Electricity 3, Expenses 3, Habit 0"_s);
+        WAIT_COMPARE(work.trackers(), u"Blood Pressure 3, Electricity 3, Habit 0, Money 3"_s);
         WAIT_VERIFY(work.isSynced() && m_home->isSynced());
         // A page opens at the latest entry that the window knows, so wait for the last summary.
         const QAbstractItemModel &pages = *work.sidebar().model();
@@ -1077,13 +1145,13 @@ private Q_SLOTS:
         WAIT_COMPARE(work.figures(m_pressureIds), m_pressureFigures);
         work.openTracker(u"Electricity"_s);
         WAIT_COMPARE(work.figures({u"total"_s}), u"640 kWh"_s);
-        work.openTracker(u"Expenses"_s);
+        work.openTracker(u"Money"_s);
         WAIT_COMPARE(work.figures(m_expenseIds), m_expenseFigures);
         WAIT_VERIFY(m_home->sidebar().currentIndex().data(Qt::DecorationRole).isNull());
 
         work.driver().setWorkingOffline(true);
         work.renameTracker(u"Costs"_s);
-        m_home->openTracker(u"Expenses"_s);
+        m_home->openTracker(u"Money"_s);
         m_home->renameTracker(u"Spending"_s);
         WAIT_VERIFY(m_home->isSynced());
         work.driver().setWorkingOffline(false);
@@ -1119,7 +1187,7 @@ private:
 
     void enterExpenses()
     {
-        m_home->createTracker(u"expenses"_s, {u"200"_s});
+        m_home->createTracker(u"money"_s, {u"200"_s});
         m_home->addEntry(u"30"_s, monthsAgo(1));
         m_home->addEntry(u"37.5\tfood"_s, monthsAgo(0));
         m_home->type(u"12.50\tbus\t\n"_s);
@@ -1138,7 +1206,7 @@ private:
     const QStringList m_pressureIds{u"morning"_s, u"evening"_s, u"inTarget"_s};
     const QString m_pressureFigures = u"130/85 | 124/78 | 67%"_s;
     const QStringList m_expenseIds{u"total"_s, u"target"_s, u"previous"_s, u"change"_s};
-    const QString m_expenseFigures = u"$50.00 | 25% | $30.00 | +$20.00"_s;
+    const QString m_expenseFigures = u"$50.00 | $150.00 | $30.00 | +$20.00"_s;
     std::optional<QTemporaryDir> m_folder;
     std::optional<Device> m_home;
 };
@@ -1148,3 +1216,4 @@ DAYBOOK_TEST(TestTrackerTasks)
 } // namespace daybook::tst_trackertasks
 
 #include "tst_trackertasks.moc"
+#include "ui/mainwindow/desktopintegration.h"

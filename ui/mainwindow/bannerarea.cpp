@@ -102,7 +102,7 @@ BannerArea::BannerArea(const AccountState &state, const MainWindowActions &actio
     m_reminderOffer = addBanner("reminderOffer", "waiting", offer,
                                 createButtonRow({{"acceptReminderOfferButton", tr("Keep Running"),
                                                   [this] { Q_EMIT reminderOfferAnswered(true); }},
-                                                 {"declineReminderOfferButton", tr("Not Now"),
+                                                 {"declineReminderOfferButton", tr("No, Thanks"),
                                                   [this] { Q_EMIT reminderOfferAnswered(false); }}}));
 
     connect(m_faultBanner, &FaultBanner::resetRequested, this, &BannerArea::inspectorResetRequested);

@@ -222,7 +222,10 @@ void TrackerCard::updateInput()
     m_input->setAccessibleName(tr("New entry for %1").arg(m_tracker.title()));
     m_input->setAccessibleDescription(
         QStringList{m_value->text(), m_age->text(), m_target->text()}.join(u'\n').trimmed());
-    if (m_tracker.defaultValue && text().isEmpty())
+    if (m_tracker.defaultValue && text().isEmpty() && primary.unit.isEmpty() &&
+        m_tracker.subject() == Subject::Medication)
+        m_addButton->setText(tr("Add Dose"));
+    else if (m_tracker.defaultValue && text().isEmpty())
         m_addButton->setText(tr("Add %1").arg(formatQuantity(primary, *m_tracker.defaultValue, locale())));
     else
         m_addButton->setText(tr("Add"));

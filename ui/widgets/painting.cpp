@@ -30,14 +30,6 @@ void drawCard(QPainter &painter, const QRectF &rect, const QPalette &palette, bo
     painter.drawRoundedRect(rect.adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
 }
 
-void drawColorDot(QPainter &painter, const QRectF &rect, const QColor &color)
-{
-    painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(Qt::NoPen);
-    painter.setBrush(color);
-    painter.drawEllipse(rect.center(), 5, 5);
-}
-
 void drawSparkline(QPainter &painter, const QRectF &rect, const QList<double> &values, const QColor &color)
 {
     if (values.size() < 2)

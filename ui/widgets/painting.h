@@ -20,9 +20,6 @@ QColor translucent(QColor color, float alpha);
 /// Draws the rounded background of a card or tile. A highlighted card has an outline in the accent color.
 void drawCard(QPainter &painter, const QRectF &rect, const QPalette &palette, bool isHighlighted = false);
 
-/// Draws the dot that identifies a tracker in the center of \p rect.
-void drawColorDot(QPainter &painter, const QRectF &rect, const QColor &color);
-
 /// Draws \p values as a line that fills \p rect. Draws nothing for fewer than two values.
 void drawSparkline(QPainter &painter, const QRectF &rect, const QList<double> &values, const QColor &color);
 

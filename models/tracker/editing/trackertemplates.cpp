@@ -110,7 +110,7 @@ private:
         m_group = tr("Money and Home");
         TrackerField income = moneyField(u"income"_s, tr("Income"));
         income.isIncome = true;
-        add(u"money"_s, tr("Money"), tr("Spending, income and budget"), Subject::Money, 2, Amount,
+        add(u"money"_s, tr("Money"), tr("Spending and budget"), Subject::Money, 2, Amount,
             {moneyField(u"amount"_s, tr("Amount")), income});
 
         const auto addMeter = [this](Subject subject, const QString &name, int colorIndex,
@@ -125,7 +125,7 @@ private:
         Tracker &car =
             add(u"car"_s, tr("Car"), tr("Fill-ups and fuel economy"), Subject::Car, 9, Amount,
                 {{.key = carfield::odometer, .name = tr("Odometer"), .aggregation = Meter},
-                 {carfield::fuel, tr("Fuel")},
+                 {carfield::fuel, tr("Fuel"), {}, 2},
                  moneyField(u"cost"_s, tr("Cost")),
                  {.key = carfield::partial, .name = tr("Not full"), .type = FieldType::CheckMark},
                  {.key = carfield::missed, .name = tr("Missed one"), .type = FieldType::CheckMark}});

@@ -279,7 +279,7 @@ private Q_SLOTS:
             answer _;17.5 => impossible
             answer _;_;-3 => impossible
             answer _;_;780 => unlikely
-            answer lb;5'9";170
+            answer lb;5 ft 9;170
             add 03-01T05:00 180
             recent first calculated goal => Latest: 180.0 lb, BMI: 26.6, Goal: 170.0 lb: 0%)");
         row("mood", "an early entry settles the reminder", R"(
@@ -416,7 +416,7 @@ private Q_SLOTS:
             due => 03-01 21:00
             add 03-01T20:30 note
             due =>
-            card => – | last entry today |)");
+            card => today | last entry |)");
         row("money", "what is left since payday", R"(
             answer $ => impossible
             answer _;_;32 => impossible
@@ -457,7 +457,7 @@ private Q_SLOTS:
             recent forecast => Estimate for 2026: ≈ €1,205)");
         row("car", "economy is known between full tanks", R"(
             add 02-01 10000/40
-            card => – | last entry 28 day ago |
+            card => 28 day ago | last entry |
             add 02-05 10300/19.67//x
             add 02-10 /12.71
             add 02-20 11371/53.80/90

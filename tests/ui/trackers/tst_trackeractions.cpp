@@ -30,11 +30,10 @@ struct Fixture
 {
     explicit Fixture(const char *name = "Blood Pressure") : currentId(idOf(name))
     {
-        for (TrackerTemplate &item : trackerTemplates(QLocale(QLocale::English, QLocale::Ireland))) {
-            item.tracker.id = idOf(qUtf8Printable(item.tracker.name));
-            if (QStringList{u"blood-pressure"_s, u"weight"_s, u"glucose-mg"_s, u"expenses"_s}.contains(
-                    item.id))
-                store(item.tracker);
+        for (const QString &id : {u"blood-pressure"_s, u"weight"_s, u"glucose"_s, u"expenses"_s}) {
+            Tracker tracker = predefined(id, QLocale(QLocale::English, QLocale::Germany));
+            tracker.id = idOf(qUtf8Printable(tracker.name));
+            store(tracker);
         }
         store(simple("Scale"));
         actions->setCurrentTracker(currentId);
@@ -142,13 +141,20 @@ private Q_SLOTS:
         QCOMPARE(shown.first().first().value<RecordId>(), f.saved.last().id);
     }
 
-    void templateShowsNameForEditing()
+    void templateIsCreatedWithoutDialogUnderFreeName()
     {
         Fixture f;
         f.actions->createFromTemplate(u"weight"_s);
-        QCOMPARE(f.control<QLineEdit>("nameEdit")->selectedText(),
-                 QCoreApplication::translate("TrackerTemplates", "Weight"));
-        QVERIFY(f.saved.isEmpty());
+        QVERIFY(!f.dialog());
+        QCOMPARE(f.saved.value(0).name, u"Weight 2"_s);
+        QVERIFY(f.saved[0].isSetupPending);
+    }
+
+    void editorExplainsDuplicateName()
+    {
+        Fixture f;
+        f.actions->createFromTemplate(u"custom"_s);
+        f.type("nameEdit", u"Weight"_s);
         f.click("acceptButton");
         f.actions->requestFailed({ErrorKind::InvalidArgument, {}, duplicateTrackerName});
         QCOMPARE(f.errorNames(), {u"nameMessage"_s});
@@ -268,14 +274,20 @@ private Q_SLOTS:
         QCOMPARE(trackerChanges(f.saved[0], f.targetStart).size(), 1);
     }
 
-    void templateNumbersTakeTypedUnit()
+    void gasPriceCanBePerKilowattHour()
     {
-        Fixture f;
-        f.actions->createFromTemplate(u"habit"_s);
-        f.type("unitEdit", u"glasses"_s);
+        Fixture f("Gas");
+        Tracker gas = predefined(u"gas"_s, QLocale(QLocale::English, QLocale::Ireland));
+        gas.id = f.currentId;
+        f.store(gas);
+        f.actions->editPrices();
+        f.type("priceEdit", u"0.06"_s);
+        f.type("energyContentEdit", u"-1"_s);
         f.click("acceptButton");
-        QCOMPARE(f.saved.value(0).defaultValue, quantity("1", "glasses"));
-        QCOMPARE(f.saved[0].fields[0].minimum, quantity("1", "glasses"));
+        QCOMPARE(f.errorNames(), {u"priceMessage"_s});
+        f.type("energyContentEdit", u"11.2"_s);
+        f.click("acceptButton");
+        QCOMPARE(f.saved.value(0).fields.value(0).tariffs.value(0).kilowattHours, Rational(112, 10));
     }
 
     void asksOnceAboutAmbiguousCurrency()
