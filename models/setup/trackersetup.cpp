@@ -209,7 +209,7 @@ private:
         QList<QTime> example{QTime(20, 0)};
         if (subject == Subject::Medication || subject == Subject::BloodPressure)
             example.prepend(QTime(8, 0));
-        return {SetupItem::Reminder, subject == Subject::Medication ? tr("Times") : tr("Remind me at"),
+        return {SetupItem::Reminder, subject == Subject::Medication ? tr("Dose times") : tr("Remind me at"),
                 join(m_tracker.reminder.value_or(Reminder()).times), join(example)};
     }
 

@@ -311,7 +311,7 @@
     </message>
     <message>
         <source>“%1” is not a height. Enter it like 175 cm or 5&apos;9&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 키로 읽을 수 없습니다. 175 cm 또는 5&apos;9&quot;처럼 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -342,11 +342,11 @@
     </message>
     <message>
         <source>avoided</source>
-        <translation type="unfinished"></translation>
+        <translation>참음</translation>
     </message>
     <message>
         <source>not avoided</source>
-        <translation type="unfinished"></translation>
+        <translation>참지 못함</translation>
     </message>
 </context>
 <context>
@@ -1747,15 +1747,15 @@
     </message>
     <message numerus="yes">
         <source>%Ln dose(s)</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln회 복용</numerusform>
         </translation>
     </message>
     <message numerus="yes">
         <source>%1, %Ln extra</source>
         <extracomment>%1 is a text such as &quot;1 of 2&quot;.</extracomment>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%1, 추가 %Ln회</numerusform>
         </translation>
     </message>
     <message>
@@ -1764,7 +1764,7 @@
     </message>
     <message>
         <source>Days checked</source>
-        <translation type="unfinished"></translation>
+        <translation>체크한 날</translation>
     </message>
     <message>
         <source>Today</source>
@@ -1772,7 +1772,7 @@
     </message>
     <message>
         <source>Last dose</source>
-        <translation type="unfinished"></translation>
+        <translation>마지막 복용</translation>
     </message>
     <message>
         <source>Doses</source>
@@ -1780,120 +1780,120 @@
     </message>
     <message>
         <source>Latest</source>
-        <translation type="unfinished"></translation>
+        <translation>최근</translation>
     </message>
     <message>
         <source>Last night</source>
-        <translation type="unfinished"></translation>
+        <translation>지난밤</translation>
     </message>
     <message numerus="yes">
         <source>mean of %Ln reading(s)</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>%Ln회 측정의 평균</numerusform>
         </translation>
     </message>
     <message>
         <source>This month</source>
-        <translation type="unfinished"></translation>
+        <translation>이번 달</translation>
     </message>
     <message>
         <source>until %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1까지</translation>
     </message>
     <message>
         <source>at the latest reading</source>
-        <translation type="unfinished"></translation>
+        <translation>최근 측정 기준</translation>
     </message>
     <message>
         <source>%1 in a week</source>
-        <translation type="unfinished"></translation>
+        <translation>일주일 동안 %1</translation>
     </message>
     <message>
         <source>Days without</source>
-        <translation type="unfinished"></translation>
+        <translation>참은 날</translation>
     </message>
     <message>
         <source>vs. part of %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 일부 대비</translation>
     </message>
     <message>
         <source>vs. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 대비</translation>
     </message>
     <message>
         <source>budget: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>예산: %1</translation>
     </message>
     <message>
         <source>of %1, after due items</source>
-        <translation type="unfinished"></translation>
+        <translation>예산 %1, 예정 항목 반영</translation>
     </message>
     <message>
         <source>Over budget</source>
-        <translation type="unfinished"></translation>
+        <translation>예산 초과</translation>
     </message>
     <message>
         <source>Left</source>
-        <translation type="unfinished"></translation>
+        <translation>남은 금액</translation>
     </message>
     <message>
         <source>%1 over</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 초과</translation>
     </message>
     <message>
         <source>%1 left</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 남음</translation>
     </message>
     <message>
         <source>%1 spent</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 지출</translation>
     </message>
     <message>
         <source>%1 spent, %2 due</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 지출, %2 예정</translation>
     </message>
     <message>
         <source>without it</source>
-        <translation type="unfinished"></translation>
+        <translation>참는 중</translation>
     </message>
     <message>
         <source>%1 without it</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 참는 중</translation>
     </message>
     <message>
         <source>not done yet</source>
-        <translation type="unfinished"></translation>
+        <translation>아직 안 함</translation>
     </message>
     <message>
         <source>done today</source>
-        <translation type="unfinished"></translation>
+        <translation>오늘 완료</translation>
     </message>
     <message>
         <source>%1 · last reading %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 · 마지막 검침 %2</translation>
     </message>
     <message>
         <source>last dose %1</source>
-        <translation type="unfinished"></translation>
+        <translation>마지막 복용 %1</translation>
     </message>
     <message numerus="yes">
         <source>The total of “%1” leaves out %Ln entry(s) for which the formula has no result.</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>“%1”의 합계에서 수식의 결과가 없는 기록 %Ln개가 제외되었습니다.</numerusform>
         </translation>
     </message>
     <message>
         <source>last entry</source>
-        <translation type="unfinished"></translation>
+        <translation>마지막 기록</translation>
     </message>
     <message>
         <source>last entry %1</source>
-        <translation type="unfinished"></translation>
+        <translation>마지막 기록 %1</translation>
     </message>
     <message>
         <source>%1, %2</source>
         <extracomment>A day and a time, such as &quot;yesterday, 08:44&quot;</extracomment>
-        <translation type="unfinished">%1: %2 {1,?}</translation>
+        <translation>%1 %2</translation>
     </message>
 </context>
 <context>
@@ -2675,7 +2675,7 @@
     </message>
     <message>
         <source>Current Period</source>
-        <translation type="unfinished"></translation>
+        <translation>현재 기간</translation>
     </message>
 </context>
 <context>
@@ -3827,19 +3827,19 @@
     <name>SetupEditor</name>
     <message>
         <source>%1 is unusual. Is it correct?</source>
-        <translation type="unfinished"></translation>
+        <translation>%1은(는) 흔치 않은 값입니다. 맞습니까?</translation>
     </message>
     <message>
         <source>Has this changed today, or was the previous value wrong?</source>
-        <translation type="unfinished"></translation>
+        <translation>오늘부터 바뀐 값입니까, 아니면 이전 값이 잘못되었습니까?</translation>
     </message>
     <message>
         <source>“%1” is not a duration. Enter hours and minutes, such as 7:30.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 시간으로 읽을 수 없습니다. 7:30처럼 시간과 분을 입력하세요.</translation>
     </message>
     <message>
         <source>“%1” is not a positive number. Enter a number, such as %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 양수가 아닙니다. %2처럼 숫자를 입력하세요.</translation>
     </message>
     <message>
         <source>The name is too long. Shorten it to %1 characters.</source>
@@ -3847,11 +3847,11 @@
     </message>
     <message>
         <source>“%1” does not name one currency. Enter its three-letter code, such as EUR or USD.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”만으로는 통화를 알 수 없습니다. EUR, USD처럼 세 글자 코드를 입력하세요.</translation>
     </message>
     <message>
         <source>“%1” is not a height. Enter it like 175 cm or 5&apos;9&quot;.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 키로 읽을 수 없습니다. 175 cm 또는 5&apos;9&quot;처럼 입력하세요.</translation>
     </message>
     <message>
         <source>Height</source>
@@ -3863,19 +3863,19 @@
     </message>
     <message>
         <source>A habit needs a goal. Enter a number, such as 1.</source>
-        <translation type="unfinished"></translation>
+        <translation>습관에는 목표가 필요합니다. 1처럼 숫자를 입력하세요.</translation>
     </message>
     <message>
         <source>A night has at most 24 hours. Enter hours and minutes, such as 7:30.</source>
-        <translation type="unfinished"></translation>
+        <translation>하루 수면은 24시간을 넘을 수 없습니다. 7:30처럼 시간과 분을 입력하세요.</translation>
     </message>
     <message>
         <source>“%1” is not a range. Enter the lowest and the highest value, with a dash between them.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 범위가 아닙니다. 최솟값과 최댓값을 대시로 이어서 입력하세요.</translation>
     </message>
     <message>
         <source>“%1” is not a pair of limits. Enter the systolic limit, a slash and the lower diastolic limit.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 상한값 쌍이 아닙니다. 수축기 상한, 슬래시, 그보다 낮은 이완기 상한을 차례로 입력하세요.</translation>
     </message>
     <message>
         <source>Select at least one day.</source>
@@ -3883,38 +3883,38 @@
     </message>
     <message>
         <source>“%1” is not a date up to today. Enter a date, such as %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 오늘까지의 날짜가 아닙니다. %2처럼 날짜를 입력하세요.</translation>
     </message>
     <message>
         <source>“%1” is not a dose. Enter a number and its unit, such as 50 mg or 2 drops.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 복용량이 아닙니다. 50 mg, 2 방울처럼 숫자와 단위를 입력하세요.</translation>
     </message>
     <message>
         <source>“%1” is not a time. Enter times such as %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 시각이 아닙니다. %2처럼 입력하세요.</translation>
     </message>
     <message>
         <source>Enter at most %1 times.</source>
-        <translation type="unfinished"></translation>
+        <translation>시각은 %1개까지 입력할 수 있습니다.</translation>
     </message>
     <message>
         <source>“%1” is not a day of the month. Enter a number from 1 to 31.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 올바른 날이 아닙니다. 1부터 31까지의 숫자를 입력하세요.</translation>
     </message>
     <message>
         <source>This meter does not count a volume. Leave this answer empty.</source>
-        <translation type="unfinished"></translation>
+        <translation>이 계량기는 부피를 재지 않습니다. 이 칸은 비워 두세요.</translation>
     </message>
     <message>
         <source>Enter the price as a number, such as %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>요금을 %1처럼 숫자로 입력하세요.</translation>
     </message>
 </context>
 <context>
     <name>SetupQuestions</name>
     <message>
         <source>Name of the drug</source>
-        <translation type="unfinished"></translation>
+        <translation>약 이름</translation>
     </message>
     <message>
         <source>Name</source>
@@ -3930,7 +3930,7 @@
     </message>
     <message>
         <source>Height, for the BMI</source>
-        <translation type="unfinished"></translation>
+        <translation>키(BMI 계산용)</translation>
     </message>
     <message>
         <source>Goal</source>
@@ -3938,27 +3938,27 @@
     </message>
     <message>
         <source>Goal per night</source>
-        <translation type="unfinished"></translation>
+        <translation>하룻밤 목표</translation>
     </message>
     <message>
         <source>Goal per day</source>
-        <translation type="unfinished"></translation>
+        <translation>하루 목표</translation>
     </message>
     <message>
         <source>Your upper limits</source>
-        <translation type="unfinished"></translation>
+        <translation>나의 상한값</translation>
     </message>
     <message>
         <source>Systolic/diastolic</source>
-        <translation type="unfinished"></translation>
+        <translation>수축기/이완기</translation>
     </message>
     <message>
         <source>Your range</source>
-        <translation type="unfinished"></translation>
+        <translation>나의 범위</translation>
     </message>
     <message>
         <source>Lowest-highest</source>
-        <translation type="unfinished"></translation>
+        <translation>최솟값-최댓값</translation>
     </message>
     <message>
         <source>Days</source>
@@ -3966,31 +3966,27 @@
     </message>
     <message>
         <source>Without it since</source>
-        <translation type="unfinished"></translation>
+        <translation>참기 시작한 날</translation>
     </message>
     <message>
         <source>Dose</source>
-        <translation type="unfinished"></translation>
+        <translation>복용량</translation>
     </message>
     <message>
         <source>Budget per month</source>
-        <translation type="unfinished"></translation>
+        <translation>월 예산</translation>
     </message>
     <message>
         <source>Day on which your month starts</source>
-        <translation type="unfinished"></translation>
+        <translation>한 달이 시작되는 날</translation>
     </message>
     <message>
         <source>kWh per %1, if billed in kWh</source>
-        <translation type="unfinished"></translation>
+        <translation>%1당 kWh(kWh로 청구되는 경우)</translation>
     </message>
     <message>
         <source>Units</source>
-        <translation type="unfinished"></translation>
-    </message>
-    <message>
-        <source>Times</source>
-        <translation type="unfinished"></translation>
+        <translation>단위</translation>
     </message>
     <message>
         <source>Remind me at</source>
@@ -3998,7 +3994,11 @@
     </message>
     <message>
         <source>Price per %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1당 요금</translation>
+    </message>
+    <message>
+        <source>Dose times</source>
+        <translation>복용 시각</translation>
     </message>
 </context>
 <context>
@@ -4595,15 +4595,15 @@
     </message>
     <message>
         <source>Template</source>
-        <translation type="unfinished"></translation>
+        <translation>템플릿</translation>
     </message>
     <message>
         <source>Setup is pending</source>
-        <translation type="unfinished"></translation>
+        <translation>설정 대기 중</translation>
     </message>
     <message>
         <source>Start</source>
-        <translation type="unfinished"></translation>
+        <translation>시작일</translation>
     </message>
 </context>
 <context>
@@ -4742,99 +4742,99 @@
     </message>
     <message>
         <source>Anything Else</source>
-        <translation type="unfinished"></translation>
+        <translation>그 밖의 것</translation>
     </message>
     <message>
         <source>Health</source>
-        <translation type="unfinished"></translation>
+        <translation>건강</translation>
     </message>
     <message>
         <source>Trend, goal and BMI</source>
-        <translation type="unfinished"></translation>
+        <translation>추세, 목표, BMI</translation>
     </message>
     <message>
         <source>Readings and averages</source>
-        <translation type="unfinished"></translation>
+        <translation>측정값과 평균</translation>
     </message>
     <message>
         <source>Fasting and after meals</source>
-        <translation type="unfinished"></translation>
+        <translation>공복과 식후</translation>
     </message>
     <message>
         <source>Hours per night</source>
-        <translation type="unfinished"></translation>
+        <translation>하룻밤 수면 시간</translation>
     </message>
     <message>
         <source>The doses of one drug</source>
-        <translation type="unfinished"></translation>
+        <translation>한 가지 약의 복용</translation>
     </message>
     <message>
         <source>Dose</source>
-        <translation type="unfinished"></translation>
+        <translation>복용량</translation>
     </message>
     <message>
         <source>Daily Life</source>
-        <translation type="unfinished"></translation>
+        <translation>일상</translation>
     </message>
     <message>
         <source>Check off each day</source>
-        <translation type="unfinished"></translation>
+        <translation>매일 체크</translation>
     </message>
     <message>
         <source>Done</source>
-        <translation type="unfinished"></translation>
+        <translation>완료</translation>
     </message>
     <message>
         <source>Daily Count</source>
-        <translation type="unfinished"></translation>
+        <translation>하루 횟수</translation>
     </message>
     <message>
         <source>Such as glasses of water</source>
-        <translation type="unfinished"></translation>
+        <translation>예: 물 마신 잔 수</translation>
     </message>
     <message>
         <source>Habit to Avoid</source>
-        <translation type="unfinished"></translation>
+        <translation>끊을 습관</translation>
     </message>
     <message>
         <source>Count the days without it</source>
-        <translation type="unfinished"></translation>
+        <translation>참은 날 세기</translation>
     </message>
     <message>
         <source>Times</source>
-        <translation type="unfinished"></translation>
+        <translation>횟수</translation>
     </message>
     <message>
         <source>Money and Home</source>
-        <translation type="unfinished"></translation>
+        <translation>돈과 살림</translation>
     </message>
     <message>
         <source>Money</source>
-        <translation type="unfinished"></translation>
+        <translation>가계부</translation>
     </message>
     <message>
         <source>Spending and budget</source>
-        <translation type="unfinished"></translation>
+        <translation>지출과 예산</translation>
     </message>
     <message>
         <source>Meter readings and cost</source>
-        <translation type="unfinished"></translation>
+        <translation>검침값과 요금</translation>
     </message>
     <message>
         <source>Fill-ups and fuel economy</source>
-        <translation type="unfinished"></translation>
+        <translation>주유와 연비</translation>
     </message>
     <message>
         <source>Odometer</source>
-        <translation type="unfinished"></translation>
+        <translation>주행 거리계</translation>
     </message>
     <message>
         <source>Not full</source>
-        <translation type="unfinished"></translation>
+        <translation>부분 주유</translation>
     </message>
     <message>
         <source>Missed one</source>
-        <translation type="unfinished"></translation>
+        <translation>이전 주유 누락</translation>
     </message>
     <message>
         <source>Fasting</source>
@@ -5347,23 +5347,23 @@ Last error: %2</source>
     </message>
     <message>
         <source>Go to Today</source>
-        <translation type="unfinished"></translation>
+        <translation>오늘로 이동</translation>
     </message>
     <message>
         <source>Reminders appear only while Daybook is running. It can start at login, and keep running after you close the window.</source>
-        <translation type="unfinished"></translation>
+        <translation>알림은 Daybook이 실행 중일 때만 표시됩니다. 로그인할 때 시작하고, 창을 닫은 뒤에도 계속 실행할 수 있습니다.</translation>
     </message>
     <message>
         <source>Reminders appear only while Daybook is running. It can start at login. Minimize its window instead of closing it.</source>
-        <translation type="unfinished"></translation>
+        <translation>알림은 Daybook이 실행 중일 때만 표시됩니다. 로그인할 때 시작할 수 있습니다. 창은 닫지 말고 최소화하세요.</translation>
     </message>
     <message>
         <source>Keep Running</source>
-        <translation type="unfinished"></translation>
+        <translation>계속 실행</translation>
     </message>
     <message>
         <source>No, Thanks</source>
-        <translation type="unfinished"></translation>
+        <translation>사용 안 함</translation>
     </message>
 </context>
 <context>
@@ -6294,7 +6294,7 @@ If you have moved the database, quit and put it back in this folder:
     </message>
     <message>
         <source>%1 was unchecked.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1의 체크를 해제했습니다.</translation>
     </message>
 </context>
 <context>
@@ -6520,7 +6520,7 @@ If you have moved the database, quit and put it back in this folder:
     <name>daybook::DoseTable</name>
     <message>
         <source>Doses by day</source>
-        <translation type="unfinished"></translation>
+        <translation>날짜별 복용</translation>
     </message>
     <message>
         <source>Day</source>
@@ -6532,11 +6532,11 @@ If you have moved the database, quit and put it back in this folder:
     </message>
     <message>
         <source>Other doses</source>
-        <translation type="unfinished"></translation>
+        <translation>그 밖의 복용</translation>
     </message>
     <message>
         <source>No entry</source>
-        <translation type="unfinished"></translation>
+        <translation>기록 없음</translation>
     </message>
 </context>
 <context>
@@ -6600,20 +6600,20 @@ If you have moved the database, quit and put it back in this folder:
     </message>
     <message>
         <source>Due at %1</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 예정</translation>
     </message>
     <message>
         <source>Due since %1, %2</source>
         <extracomment>A day and a time</extracomment>
-        <translation type="unfinished"></translation>
+        <translation>%1 %2 예정</translation>
     </message>
     <message>
         <source>%1 · no entry yet</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 · 아직 기록 없음</translation>
     </message>
     <message>
         <source>%1 · last dose %2</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 · 마지막 복용 %2</translation>
     </message>
     <message>
         <source>%1 · last entry %2</source>
@@ -6621,23 +6621,23 @@ If you have moved the database, quit and put it back in this folder:
     </message>
     <message>
         <source>Done</source>
-        <translation type="unfinished"></translation>
+        <translation>완료</translation>
     </message>
     <message>
         <source>Later</source>
-        <translation type="unfinished"></translation>
+        <translation>나중에</translation>
     </message>
     <message>
         <source>Edit…</source>
-        <translation type="unfinished"></translation>
+        <translation>편집…</translation>
     </message>
     <message>
         <source>Use Existing</source>
-        <translation type="unfinished"></translation>
+        <translation>기존 기록 사용</translation>
     </message>
     <message>
         <source>Skip All</source>
-        <translation type="unfinished"></translation>
+        <translation>모두 건너뛰기</translation>
     </message>
 </context>
 <context>
@@ -8558,7 +8558,7 @@ Last error: %2 %3</source>
     </message>
     <message>
         <source>A due entry no longer fits “%1” (%2). Choose Edit, or skip it.</source>
-        <translation type="unfinished"></translation>
+        <translation>예정된 기록이 더 이상 “%1”에 맞지 않습니다(%2). 편집을 선택하거나 건너뛰세요.</translation>
     </message>
 </context>
 <context>
@@ -8664,7 +8664,7 @@ Last error: %2 %3</source>
     </message>
     <message>
         <source>When one of these entries is due, the tracker and the Today page offer to add it.</source>
-        <translation type="unfinished"></translation>
+        <translation>이 기록의 예정일이 되면 트래커와 오늘 페이지에서 추가할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -9106,11 +9106,11 @@ Last error: %2 %3</source>
     <name>daybook::SampleWindow</name>
     <message>
         <source>Sample Data</source>
-        <translation type="unfinished"></translation>
+        <translation>예제 데이터</translation>
     </message>
     <message>
         <source>This window has sample data. It is deleted with all of your changes when you close the window.</source>
-        <translation type="unfinished"></translation>
+        <translation>이 창에는 예제 데이터가 있습니다. 창을 닫으면 변경한 내용과 함께 삭제됩니다.</translation>
     </message>
 </context>
 <context>
@@ -9426,22 +9426,22 @@ Last error: %2 %3</source>
     </message>
     <message>
         <source>Reminders appear only while Daybook is running.</source>
-        <translation type="unfinished"></translation>
+        <translation>알림은 Daybook이 실행 중일 때만 표시됩니다.</translation>
     </message>
 </context>
 <context>
     <name>daybook::SetupPanel</name>
     <message>
         <source>All Settings…</source>
-        <translation type="unfinished"></translation>
+        <translation>모든 설정…</translation>
     </message>
     <message>
         <source>Save</source>
-        <translation type="unfinished"></translation>
+        <translation>저장</translation>
     </message>
     <message>
         <source>These questions are optional.</source>
-        <translation type="unfinished"></translation>
+        <translation>이 질문에는 답하지 않아도 됩니다.</translation>
     </message>
     <message>
         <source>Skip</source>
@@ -9457,12 +9457,12 @@ Last error: %2 %3</source>
     </message>
     <message>
         <source>On certain days</source>
-        <translation type="unfinished"></translation>
+        <translation>특정 요일</translation>
     </message>
     <message numerus="yes">
         <source>%n time(s) a week</source>
-        <translation type="unfinished">
-            <numerusform></numerusform>
+        <translation>
+            <numerusform>일주일에 %n번</numerusform>
         </translation>
     </message>
     <message>
@@ -9471,15 +9471,15 @@ Last error: %2 %3</source>
     </message>
     <message>
         <source>It Was Wrong</source>
-        <translation type="unfinished"></translation>
+        <translation>잘못된 값이었음</translation>
     </message>
     <message>
         <source>It Has Changed</source>
-        <translation type="unfinished"></translation>
+        <translation>값이 바뀌었음</translation>
     </message>
     <message>
         <source>Another tracker has this name. Choose a different name.</source>
-        <translation type="unfinished"></translation>
+        <translation>같은 이름의 트래커가 있습니다. 다른 이름을 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -10339,11 +10339,11 @@ Select a single entry to see its sync details.</source>
     </message>
     <message>
         <source>Energy content</source>
-        <translation type="unfinished"></translation>
+        <translation>열량</translation>
     </message>
     <message>
         <source>Enter the energy content as a positive number, such as %1.</source>
-        <translation type="unfinished"></translation>
+        <translation>열량을 %1처럼 양수로 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -10599,7 +10599,7 @@ Select a single entry to see its sync details.</source>
     </message>
     <message>
         <source>Choose a template. You can adjust it afterward.</source>
-        <translation type="unfinished"></translation>
+        <translation>템플릿을 선택하세요. 나중에 조정할 수 있습니다.</translation>
     </message>
 </context>
 <context>
@@ -10638,7 +10638,7 @@ Select a single entry to see its sync details.</source>
     </message>
     <message>
         <source>Add Dose</source>
-        <translation type="unfinished"></translation>
+        <translation>복용 추가</translation>
     </message>
 </context>
 <context>
@@ -10653,7 +10653,7 @@ Select a single entry to see its sync details.</source>
     </message>
     <message>
         <source>Click a day on which you did not avoid it</source>
-        <translation type="unfinished"></translation>
+        <translation>참지 못한 날을 클릭하세요</translation>
     </message>
 </context>
 <context>
@@ -10868,7 +10868,7 @@ Select a single entry to see its sync details.</source>
     </message>
     <message>
         <source>A year ago</source>
-        <translation type="unfinished"></translation>
+        <translation>1년 전</translation>
     </message>
 </context>
 <context>
@@ -11448,7 +11448,7 @@ Select a single entry to see its sync details.</source>
     </message>
     <message>
         <source>Try the Sample &amp;Data</source>
-        <translation type="unfinished"></translation>
+        <translation>예제 데이터 둘러보기(&amp;D)</translation>
     </message>
 </context>
 <context>
