@@ -275,6 +275,13 @@ Result<void> applyFieldOptions(Tracker &tracker, const TrackerOptions &options)
         // The settings follow the new unit. If entries have the old one, checkEntryUnits() rejects the edit.
         if (!field->accepts(oldUnit) && !options.keepsEntries)
             TRY((UnitCorrection{field->key, oldUnit, field->displayUnit()}.applyTo(tracker)));
+        // The income of a new tracker has the currency of its spending.
+        const TrackerField changed = *findField(tracker, option.name);
+        for (TrackerField &income : tracker.fields) {
+            if (!tracker.stored.exists() && income.isIncome && income.unit == oldUnit &&
+                changed.spendingSign != 0)
+                income.unit = changed.unit;
+        }
     }
     for (const auto &[name, kind] : options.fieldKinds) {
         TRY_ASSIGN(TrackerField *const field, findVisibleField(tracker, name));

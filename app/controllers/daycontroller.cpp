@@ -38,7 +38,7 @@ DayController::DayController(EntryStore &store, const MainWindowActions &actions
             [this](const RecordId &id, QDate day, bool isChecked) {
                 setChecked(m_state.trackers().forId(id), day, isChecked);
             });
-    connect(&pages, &PageArea::reminderEntryRequested, this,
+    connect(&pages, &PageArea::doseRequested, this,
             [this](const RecordId &id) { check(m_state.trackers().forId(id), today(), {}); });
     connect(calendar, &HabitCalendar::skipRequested, this, &DayController::skip);
 }

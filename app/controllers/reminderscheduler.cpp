@@ -37,11 +37,16 @@ void ReminderScheduler::check()
         Q_EMIT remindersChanged(due);
 }
 
-void ReminderScheduler::skip(const DueReminder &reminder) { hide(reminder, markOf(reminder)); }
+void ReminderScheduler::skip(const DueReminder &reminder)
+{
+    setMarks(reminder.trackerId, {markOf(reminder)});
+}
+
+void ReminderScheduler::restore(const DueReminder &reminder) { setMarks(reminder.trackerId, {}); }
 
 void ReminderScheduler::snooze(const DueReminder &reminder)
 {
-    hide(reminder, markOf(reminder) + QString::number(toEpochMilliseconds(m_clock.now())));
+    setMarks(reminder.trackerId, {markOf(reminder) + QString::number(toEpochMilliseconds(m_clock.now()))});
 }
 
 QString ReminderScheduler::markPrefix(const RecordId &trackerId) const
@@ -65,12 +70,12 @@ bool ReminderScheduler::isHidden(const DueReminder &reminder) const
     return postponedAt <= m_clock.now() && m_clock.now() < postponedAt + snoozeDuration;
 }
 
-void ReminderScheduler::hide(const DueReminder &reminder, const QString &mark)
+void ReminderScheduler::setMarks(const RecordId &trackerId, const QStringList &own)
 {
     QStringList marks = m_preferences.shownReminders();
     marks.removeIf(
-        [prefix = markPrefix(reminder.trackerId)](const QString &other) { return other.startsWith(prefix); });
-    m_preferences.setShownReminders(marks << mark);
+        [prefix = markPrefix(trackerId)](const QString &other) { return other.startsWith(prefix); });
+    m_preferences.setShownReminders(marks + own);
     check();
 }
 

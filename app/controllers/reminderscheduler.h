@@ -30,8 +30,9 @@ public:
 
     /// Emits remindersChanged() if a reminder has become due, or is no longer due.
     void check();
-    void skip(const DueReminder &reminder);   ///< hides \p reminder; the next time reminds again
-    void snooze(const DueReminder &reminder); ///< hides \p reminder for snoozeDuration
+    void skip(const DueReminder &reminder);    ///< hides \p reminder; the next time reminds again
+    void snooze(const DueReminder &reminder);  ///< hides \p reminder for snoozeDuration
+    void restore(const DueReminder &reminder); ///< reverts skip() and snooze()
 
 Q_SIGNALS:
     void remindersChanged(const QList<daybook::DueReminder> &reminders); ///< oldest first
@@ -40,7 +41,7 @@ private:
     QString markPrefix(const RecordId &trackerId) const;
     QString markOf(const DueReminder &reminder) const;
     bool isHidden(const DueReminder &reminder) const;
-    void hide(const DueReminder &reminder, const QString &mark);
+    void setMarks(const RecordId &trackerId, const QStringList &own);
 
     const Clock &m_clock;
     Preferences &m_preferences;

@@ -52,8 +52,15 @@ TrackerController::TrackerController(AccountSession &session, AccountState &stat
     connectCommands();
 
     connect(&m_reminders, &ReminderScheduler::remindersChanged, &state, &AccountState::setDueReminders);
-    connect(&pages, &PageArea::reminderSkipped, &m_reminders, &ReminderScheduler::skip);
-    connect(&pages, &PageArea::reminderPostponed, &m_reminders, &ReminderScheduler::snooze);
+    connect(&pages, &PageArea::reminderSkipped, this, [this](const DueReminder &reminder) {
+        m_reminders.skip(reminder);
+        offerToRestore(reminder, tr("The reminder was skipped."));
+    });
+    connect(&pages, &PageArea::reminderPostponed, this, [this](const DueReminder &reminder) {
+        m_reminders.snooze(reminder);
+        offerToRestore(reminder, tr("The reminder returns in %n minute(s).", nullptr,
+                                    int(ReminderScheduler::snoozeDuration.count())));
+    });
     readTrackers();
     m_today = state.calendar().dayAt(m_clock.now());
     m_minuteTimer.setSingleShot(true);
@@ -225,6 +232,11 @@ void TrackerController::showOverview(const TrackerOverview &overview)
     if (store.lacksSystemSettings(overview.trackers, overview.settings) &&
         !std::exchange(m_hasSharedSettings, true))
         std::ignore = store.shareSystemSettings(); // Without the record, the system's settings still apply.
+}
+
+void TrackerController::offerToRestore(const DueReminder &reminder, const QString &text)
+{
+    m_message.showWithButton(text, tr("Undo"), [this, reminder] { m_reminders.restore(reminder); });
 }
 
 void TrackerController::showReadError(const Error &error)

@@ -51,6 +51,7 @@ private:
 
     void showTrackers(const TrackerList &trackers, const AccountSettings &settings);
     void showOverview(const TrackerOverview &overview);
+    void offerToRestore(const DueReminder &reminder, const QString &text);
     void showReadError(const Error &error);
     void checkTime();
 

@@ -35,6 +35,11 @@ QList<ReminderTime> timesIn(const Reminder &reminder, const DateRange &range, in
 
 } // namespace
 
+qsizetype Settlement::settledCount() const
+{
+    return std::ranges::count_if(times, [](const ReminderTime &time) { return time.settledBy.has_value(); });
+}
+
 Settlement Settlement::onDay(QDate day, int dayStartHour) const
 {
     Settlement part = *this;

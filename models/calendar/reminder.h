@@ -31,6 +31,7 @@ struct Settlement
     QList<ReminderTime> times = {}; ///< oldest first
     QList<EntryTime> others = {};   ///< the entries that settle no time, oldest first
 
+    qsizetype settledCount() const;                      ///< of `times`
     Settlement onDay(QDate day, int dayStartHour) const; ///< the part that belongs to \p day
 
     bool operator==(const Settlement &) const = default;
@@ -52,6 +53,7 @@ struct Reminder
     Settlement settle(const DateRange &range, const QList<EntryTime> &entries, int dayStartHour,
                       const QSet<QDate> &skippedDays = {}) const;
 
+    bool hasTimesOf(const Reminder &other) const { return times == other.times && days == other.days; }
     bool operator==(const Reminder &) const = default;
 };
 

@@ -282,7 +282,8 @@ private:
 
     TrackerField &field(qsizetype index = 0)
     {
-        return *m_tracker.field(m_tracker.visibleFields().at(index).key);
+        const QString key = m_original.visibleFields().at(index).key;
+        return *m_tracker.field(key);
     }
     QString quoted() const { return m_text.left(40); }
     Problem impossible(const QString &text) const
@@ -326,6 +327,10 @@ private:
             value = *parsed;
             return {};
         }
+        if (const QList<Decimal> meanings = Decimal::parseCandidates(m_text, m_locale); meanings.size() == 2)
+            return impossible(
+                tr("“%1” can mean %2 or %3. Enter one of them.")
+                    .arg(quoted(), meanings[0].toUserText(m_locale), meanings[1].toUserText(m_locale)));
         if (field().isDuration())
             return impossible(
                 tr("“%1” is not a duration. Enter hours and minutes, such as 7:30.").arg(quoted()));

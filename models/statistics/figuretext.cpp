@@ -318,8 +318,7 @@ QString meterMonthName(const Bucket &month, QDate today, const QLocale &locale)
 QString doseCountText(const Settlement &doses, const QLocale &locale)
 {
     const qint64 planned = doses.times.size();
-    const qint64 settled = std::ranges::count_if(
-        doses.times, [](const ReminderTime &time) { return time.settledBy.has_value(); });
+    const qint64 settled = doses.settledCount();
     const qint64 others = doses.others.size();
     if (planned == 0)
         return FigureText::tr("%Ln dose(s)", nullptr, pluralCount(others));
@@ -441,23 +440,18 @@ private:
     QList<Figure> doseFigures(const Settlement &doses) const
     {
         const QDate today = m_statistics.today;
-        QList<EntryTime> taken = doses.others;
-        for (const ReminderTime &time : doses.times) {
-            if (time.settledBy)
-                taken += *time.settledBy;
-        }
         QList<Figure> figures;
         if (m_statistics.doseDays.contains(today)) {
             const Settlement own = doses.onDay(today, m_statistics.calendar.dayStartHour());
             figures.append({u"dosesToday"_s, FigureText::tr("Today"), doseCountText(own, m_locale),
                             doseTimesText(own, m_locale)});
         }
-        if (taken.isEmpty())
-            return figures;
-        const EntryTime last = *std::max_element(taken.cbegin(), taken.cend());
-        figures.append({u"lastDose"_s, FigureText::tr("Last dose"), entryAgeText(last, today, m_locale)});
-        figures.append({u"doses"_s, FigureText::tr("Doses"), m_locale.toString(taken.size()),
-                        shortDayRange(m_statistics.doseDays, m_locale)});
+        if (m_statistics.lastDose)
+            figures.append({u"lastDose"_s, FigureText::tr("Last dose"),
+                            entryAgeText(*m_statistics.lastDose, today, m_locale)});
+        if (const qsizetype count = doses.settledCount() + doses.others.size(); count > 0)
+            figures.append({u"doses"_s, FigureText::tr("Doses"), m_locale.toString(count),
+                            shortDayRange(m_statistics.doseDays, m_locale)});
         return figures;
     }
 
@@ -900,7 +894,7 @@ SummaryText meterSummary(const Tracker &tracker, const TrackerSummary &summary, 
     SummaryText text =
         summaryOf(quantityText(field, use, locale), meterMonthName(month, summary.today, locale));
     if (month.cost && !month.cost->lacksPrice)
-        text.target = formatCost(*month.cost, locale);
+        text.target = FigureText::tr("Cost: %1").arg(formatCost(*month.cost, locale));
     text.when = FigureText::tr("%1 · last reading %2")
                     .arg(text.when, ageText(summary.latestDay, summary.today, locale));
     return text;

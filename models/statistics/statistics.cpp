@@ -474,6 +474,9 @@ Result<void> addDoses(TrackerStatistics &statistics, ReadingSource &entries)
                                                              {days.from.addDays(-Reminder::maxGapDays),
                                                               days.to.addDays(Reminder::maxGapDays)},
                                                              maxDoses));
+    TRY_ASSIGN(const QList<EntryTime> last, settlingEntries(entries, statistics.tracker, {{}, lastDay}, 1));
+    if (!last.isEmpty())
+        statistics.lastDose = last.first();
     statistics.doseDays = days;
     statistics.doses = tracker.reminder.value_or(Reminder())
                            .settle(days, doses, statistics.calendar.dayStartHour(), tracker.skippedDays);
@@ -582,8 +585,9 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
     for (int offset = 1 - sparklinePeriods; offset <= 0; ++offset) {
         const Bucket bucket = series->bucket(lastPoint.shifted(offset).range);
         const std::optional<Rational> &total = bucket.fields.at(index).total;
-        // A partly covered period would look like a drop in consumption.
-        if (total && !(tracker.kind == TrackerKind::Meter && bucket.isPartial))
+        // A partly covered period would look like a drop in consumption, and one without readings says
+        // nothing.
+        if (total && !(tracker.kind == TrackerKind::Meter && (bucket.isPartial || bucket.count == 0)))
             summary.sparkline.append(total->toDouble());
     }
 

@@ -262,6 +262,7 @@ struct TrackerStatistics
     /// The doses of a medication on the last maxDoseDays of `overall.range` up to today.
     std::optional<Settlement> doses = {};
     DateRange doseDays = {};
+    std::optional<EntryTime> lastDose = {}; ///< up to the end of `doseDays`, however long ago
 
     // Amounts and meters that have a targetFieldIndex():
     TargetCounts periodsInTarget = {}; ///< the target periods that lie in `period`, since the first entry

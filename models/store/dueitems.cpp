@@ -74,10 +74,16 @@ Result<QList<Entry>> entriesAround(const RecordReader &reader, const Tracker &tr
 bool isOnTrack(const Tracker &tracker, const TrackerSummary &summary, const ReminderTime &due,
                const QList<ReminderTime> &times, int dayStartHour)
 {
-    const double progress = summary.progress.value_or(0);
-    if (progress >= 1 || due.day < summary.period.range.from) // A new entry cannot help a past period.
-        return true;
     const bool isDaily = tracker.targetPeriod == PeriodUnit::Day;
+    if (due.day < summary.period.range.from) {
+        // A day of a habit can still be checked, as after midnight, until the user has moved on to today.
+        const bool isOpen =
+            isDaily && summary.habitDays.contains(due.day) && !summary.habitDays.value(due.day).isChecked;
+        return !isOpen || summary.total > Rational();
+    }
+    const double progress = summary.progress.value_or(0);
+    if (progress >= 1)
+        return true;
     const auto isAnswer = [&](const EntryTime &entry) {
         return isDaily ? entry.time() && clockOf(entry) >= due.at : entry.day(dayStartHour) >= due.day;
     };

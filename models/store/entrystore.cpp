@@ -439,8 +439,9 @@ Result<void> EntryStore::correctUnits(Tracker edited, const QList<UnitCorrection
         TRY(correction.applyTo(edited));
     TRY(checkName(edited));
     TRY_ASSIGN(auto lastChanges, changesToSave(edited));
+    TRY_ASSIGN(const QDate day, today());
     if (!lastChanges.isEmpty())
-        lastChanges = trackerChanges(edited, targetStart);
+        lastChanges = trackerChanges(withStartTimes(edited, day, handle().clock->now()), targetStart);
     QList<RecordId> listed;
     if (ids) {
         listed = *ids;

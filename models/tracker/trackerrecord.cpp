@@ -373,8 +373,7 @@ Tracker withStartTimes(Tracker edited, QDate today, Instant now)
 {
     if (std::optional<Reminder> &reminder = edited.reminder) {
         const std::optional<Reminder> stored = storedDefinition(edited).reminder;
-        const bool isUnchanged = stored && stored->times == reminder->times && stored->days == reminder->days;
-        reminder->from = isUnchanged ? stored->from : today;
+        reminder->from = stored && stored->hasTimesOf(*reminder) ? stored->from : today;
     }
     if (edited.isHabitToAvoid() && edited.startDay.isNull() && !edited.stored.latestEntryAt)
         edited.startDay = today;

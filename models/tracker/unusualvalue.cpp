@@ -71,6 +71,16 @@ bool isImplausibleSleep(const Tracker &tracker, const Quantity &value)
            tracker.subject() == Subject::Sleep;
 }
 
+/// Returns true if \p value is probably in the other unit of glucose.
+bool isImplausibleGlucose(const TrackerField &field, const Quantity &value)
+{
+    const auto conversion = conversionBetween(value.unit, QStringLiteral("mg/dL"));
+    if (field.key != u"glucose" || !conversion)
+        return false;
+    const Rational number = (*conversion)(Rational(value.number));
+    return number < Rational(20) || number > Rational(1000);
+}
+
 /// Returns true if the measurement \p value is probably a typing error. \p earlier is not empty.
 bool isFarFrom(const TrackerField &field, double value, const QList<Sample> &earlier)
 {
@@ -175,7 +185,8 @@ std::optional<UnusualValue> findUnusualFieldValue(const Tracker &tracker, const 
     };
     const bool hasEarlier = value && !earlier.isEmpty();
     if (value && !hasEarlier &&
-        (isImplausibleWeight(field, value->typed) || isImplausibleSleep(tracker, value->typed)))
+        (isImplausibleWeight(field, value->typed) || isImplausibleSleep(tracker, value->typed) ||
+         isImplausibleGlucose(field, value->typed)))
         return UnusualValue{.reason = Implausible, .field = field, .value = value->typed};
     if (!isMeter) { // A nap is much shorter than a night.
         const bool isPart =

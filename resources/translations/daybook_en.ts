@@ -971,6 +971,13 @@ Select a single entry to see its sync details.</numerusform>
             <numerusform>Both trackers have the same %Ln imported or recurring entries. Are they duplicates?</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>The reminder returns in %n minute(s).</source>
+        <translation>
+            <numerusform>The reminder returns in %n minute.</numerusform>
+            <numerusform>The reminder returns in %n minutes.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::TrackerFieldsEditor</name>

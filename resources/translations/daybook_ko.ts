@@ -1895,6 +1895,10 @@
         <extracomment>A day and a time, such as &quot;yesterday, 08:44&quot;</extracomment>
         <translation>%1 %2</translation>
     </message>
+    <message>
+        <source>Cost: %1</source>
+        <translation>요금: %1</translation>
+    </message>
 </context>
 <context>
     <name>ImportPlan</name>
@@ -3908,6 +3912,10 @@
     <message>
         <source>Enter the price as a number, such as %1.</source>
         <translation>요금을 %1처럼 숫자로 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” can mean %2 or %3. Enter one of them.</source>
+        <translation>“%1”은(는) %2 또는 %3일 수 있습니다. 둘 중 하나를 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -9369,14 +9377,6 @@ Last error: %2 %3</source>
         <translation>시스템 트레이에서 계속 실행(&amp;K)</translation>
     </message>
     <message>
-        <source>Syncing and reminders continue after you close the window.</source>
-        <translation>창을 닫아도 동기화와 미리 알림이 계속됩니다.</translation>
-    </message>
-    <message>
-        <source>Has no effect now, because this desktop has no system tray.</source>
-        <translation>이 데스크톱에는 시스템 트레이가 없어 지금은 적용되지 않습니다.</translation>
-    </message>
-    <message>
         <source>All Devices of This Account</source>
         <translation>이 계정의 모든 기기</translation>
     </message>
@@ -9425,8 +9425,12 @@ Last error: %2 %3</source>
         <translation>미리 알림을 위해 컴퓨터 로그인 시 자동 시작(&amp;S)</translation>
     </message>
     <message>
-        <source>Reminders appear only while Daybook is running.</source>
-        <translation>알림은 Daybook이 실행 중일 때만 표시됩니다.</translation>
+        <source>Syncing and reminders need the running app.</source>
+        <translation>동기화와 알림은 앱이 실행 중이어야 동작합니다.</translation>
+    </message>
+    <message>
+        <source>Reminders need the running app. There is no tray now.</source>
+        <translation>알림은 앱이 실행 중이어야 합니다. 지금은 트레이가 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -10675,6 +10679,20 @@ Select a single entry to see its sync details.</source>
         <translation>
             <numerusform>두 트래커에 같은 가져온 기록 또는 반복 기록이 %Ln개 있습니다. 중복입니까?</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The reminder was skipped.</source>
+        <translation>알림을 건너뛰었습니다.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The reminder returns in %n minute(s).</source>
+        <translation>
+            <numerusform>%n분 뒤에 다시 알립니다.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>실행 취소</translation>
     </message>
 </context>
 <context>

@@ -109,6 +109,10 @@ private Q_SLOTS:
         QCOMPARE(fixture.dueAt(january(12, 20, 34)), u"B"_s);
         QCOMPARE(fixture.dueAt(january(12, 20, 35)), u"AB"_s);
         QCOMPARE(fixture.dueAt(january(12, 20, 1)), u"AB"_s); // The clock was set back.
+        const DueReminder first = fixture.due.constFirst();
+        fixture.scheduler->skip(first);
+        fixture.scheduler->restore(first);
+        QCOMPARE(fixture.due.size(), 2);
     }
 
     void morningEntryDoesNotSilenceEvening()

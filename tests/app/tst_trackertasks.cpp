@@ -15,6 +15,7 @@
 #include "ui/editor/valueinput.h"
 #include "ui/help/aboutdialog.h"
 #include "ui/help/userguidewindow.h"
+#include "ui/mainwindow/desktopintegration.h"
 #include "ui/pages/omissionnotice.h"
 #include "ui/pages/pagearea.h"
 #include "ui/pages/periodselector.h"
@@ -441,6 +442,21 @@ private Q_SLOTS:
         QVERIFY(entries.first().fields.values.isEmpty() && entries.first().fields.note == second.note);
     }
 
+    void chosenUnitAppliesToFirstEntryAndAnswersAreKept()
+    {
+        m_home->chooseTemplate(u"glucose"_s);
+        m_home->tabTo("setupAnswer1");
+        m_home->press(Qt::Key_Down);
+        WAIT_COMPARE(m_home->window().state().trackers().listed().first().fields[0].unit, u"mmol/L"_s);
+        m_home->answerQuestion(2, u"4-10"_s);
+        m_home->trigger("todayPageAction");
+        m_home->openTracker(u"Glucose"_s);
+        m_home->type(u"5.6\n"_s);
+        QCOMPARE(m_home->store().entries()->first().fields.values.first(), quantity("5.6", "mmol/L"));
+        m_home->activate("setupSaveButton");
+        WAIT_COMPARE(m_home->figures({u"inTarget"_s}), u"100%"_s);
+    }
+
     void unitAnswerAfterFirstEntryAsksAboutThatEntry()
     {
         m_home->chooseTemplate(u"weight"_s);
@@ -661,7 +677,8 @@ private Q_SLOTS:
         m_home->answerQuestion(2, u"5:00 AM, 11:00 AM\n"_s);
         m_home->addEntry(u"120/80"_s, {QDate::currentDate(), {5, 10}});
         m_home.emplace(m_folder->filePath(u"home"_s));
-        WAIT_VERIFY(visibleText(m_home->window(), "dueText").contains(u"5:10"));
+        WAIT_COMPARE(m_home->window().state().dueReminders().size(), 1);
+        QVERIFY(visibleChildren<QLabel>(m_home->window(), "dueText").first()->text().contains(u"5:10"));
         m_home->activate("reminderDoneButton"); // A reading needs its values.
         QCOMPARE(m_home->trackers(), u"Blood Pressure 1"_s);
         QVERIFY(qobject_cast<QLineEdit *>(m_home->focusWidget()));
@@ -1138,7 +1155,7 @@ private Q_SLOTS:
         WAIT_VERIFY(work.isSynced() && m_home->isSynced());
         // A page opens at the latest entry that the window knows, so wait for the last summary.
         const QAbstractItemModel &pages = *work.sidebar().model();
-        WAIT_VERIFY(!pages.match(pages.index(0, 0), Qt::AccessibleTextRole, u"493"_s, 1, Qt::MatchContains)
+        WAIT_VERIFY(!pages.match(pages.index(0, 0), Qt::AccessibleTextRole, u"March"_s, 1, Qt::MatchContains)
                          .isEmpty());
         work.openTracker(u"Blood Pressure"_s);
         work.showMonth(monthsAgo(1));
@@ -1216,4 +1233,3 @@ DAYBOOK_TEST(TestTrackerTasks)
 } // namespace daybook::tst_trackertasks
 
 #include "tst_trackertasks.moc"
-#include "ui/mainwindow/desktopintegration.h"

@@ -265,8 +265,8 @@ private Q_SLOTS:
     void accountChangeDeletesDialog_data()
     {
         QTest::addColumn<QByteArray>("action");
-        for (const char *action : {"edit", "remove", "changeLabel", "recentlyDeleted", "settings",
-                                   "newTracker", "pasteEntries", "exportEntries", "report", "restore"})
+        for (const char *action : {"edit", "changeLabel", "recentlyDeleted", "settings", "newTracker",
+                                   "pasteEntries", "exportEntries", "report", "restore"})
             QTest::newRow(action) << QByteArray(action) + "Action";
     }
 

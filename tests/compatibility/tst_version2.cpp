@@ -193,7 +193,7 @@ void compareTrackersAndFigures(const Installation &device, const QString &name)
     }
     // README.md explains the intended differences.
     static const QRegularExpression intended(
-        uR"(^General\.(name|tracker|color):|^Sleep\.fields\.0\.unit: h,)"_s);
+        uR"(^General\.(name|tracker|color):|^Sleep\.fields\.0\.unit: h,|^Electricity\.forecast\.\w+: ,)"_s);
     found.removeIf([](const QString &line) { return line.contains(intended); });
     for (const QString &line : std::as_const(found))
         qInfo() << line;

@@ -270,7 +270,7 @@ private Q_SLOTS:
             A: add 1000/40/1.5 --tracker Fuel --at 2026-01-01
             A: add 1500/30/1.7 --tracker Fuel --at 2026-01-11
             A: add --note Tires --tracker Fuel --at 2026-01-12
-            A: stats Fuel => Odometer.* overall \(partial\) 2 500 .*Volume.* overall 2 35 30 40 70 .*Price.* overall 2 1.6 1.5 1.7$)");
+            A: stats Fuel => Odometer.* overall \(partial\) 2 500 .*Volume.* overall 2 35 30 40 70 .*Price.* overall 2 1.6 1.5 1.7 Latest 1.7 \S+ \([^)]*\)$)");
     }
 
     void keepsMeaningOfValues() { runScript(); }
@@ -650,7 +650,7 @@ private Q_SLOTS:
             A: add 82.0 --tracker Weight --at 2026-03-01
             A: add 79.8 --tracker Weight --at 2026-03-29
             sync
-            AB: stats Weight => Lost 2\.2 kg .* 31% \(4\.8 kg to go\)
+            AB: stats Weight => 31% \(4\.8 kg to go\) Lost 2\.2 kg
             AB: stats Weight --json => "changePerWeek": -0\.55,
             AB: stats Weight --last 28 => overall( \(partial\))? 1 79\.8
             AB: stats Weight --last 29 => overall( \(partial\))? 2 80\.9)");
@@ -1010,7 +1010,7 @@ private Q_SLOTS:
             A: tracker add Body --template weight --height 1.4
             A: tracker edit Body --formula Height=1.5 => --from DATE.* --correct
             A: tracker edit Body --formula Height=1.5 --correct
-            A: tracker edit Body --formula Height=1.6 --from 2026-03-01 => = 1.6 1.5 m from the beginning 1.6 m from 2026-03-01)");
+            A: tracker edit Body --formula Height=1.6 --from 2026-03-01 => = 160 150 cm from the beginning 160 cm from 2026-03-01)");
         row("the cost of electricity", R"(
             sign in B
             today is 2026-02-01
@@ -1022,7 +1022,7 @@ private Q_SLOTS:
             sync
             B: tracker price Power 0.40 --from 2026-01-16
             sync
-            AB: stats Power --from 2026-01-01 --to 2026-01-31 => Cost \D*121\.00 \(for this period\)$)");
+            AB: stats Power --from 2026-01-01 --to 2026-01-31 => Cost \D*121\.00\D* \(for this period\)$)");
         row("calculated fields", R"(
             sign in B
             A: tracker add Body --template weight --height 17 => not a height

@@ -44,6 +44,7 @@
 #include "ui/widgets/activationguard.h"
 #include "ui/widgets/progressdialog.h"
 
+#include <QAbstractScrollArea>
 #include <QAccessible>
 #include <QButtonGroup>
 #include <QCheckBox>
@@ -124,8 +125,11 @@ void checkTabOrder(const QWidget &window, QStringList &problems)
         reachedWidgets.insert(QApplication::focusWidget());
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
         QCoreApplication::processEvents();
-        if (const QWidget *focused = QApplication::focusWidget();
-            focused && focused->visibleRegion().isEmpty())
+        // The visible region of a view excludes its viewport.
+        const QWidget *focused = QApplication::focusWidget();
+        const auto *view = qobject_cast<const QAbstractScrollArea *>(focused);
+        if (focused && focused->visibleRegion().isEmpty() &&
+            (!view || view->viewport()->visibleRegion().isEmpty()))
             problems << QStringLiteral("focused out of view: ") + describeObject(focused);
     }
     for (const QWidget *widget : widgets) {
@@ -311,6 +315,25 @@ private Q_SLOTS:
                 f.window.pages().activatePage(Destination::forTracker(tracker.id));
             });
         }
+        for (const char *id : {"gas", "habit"}) {
+            add(QByteArray("questions, ") + id, MainWindow::staticMetaObject, [id](WindowFixture &f) {
+                Tracker tracker = *templateTracker(QString::fromLatin1(id));
+                tracker.id = testtrackers::idOf(id);
+                tracker.isSetupPending = true;
+                f.window.state().setStatus(WindowFixture::signedInState());
+                f.window.state().setTrackers(testtrackers::listOf({tracker}));
+                f.window.pages().activatePage(Destination::forTracker(tracker.id));
+            });
+        }
+        add("today with all templates", MainWindow::staticMetaObject, [](WindowFixture &f) {
+            QList<Tracker> trackers;
+            for (const TrackerTemplate &item : trackerTemplates())
+                trackers += newTracker(item.tracker);
+            f.window.state().setStatus(WindowFixture::signedInState());
+            f.window.state().setTrackers(testtrackers::listOf(trackers));
+            f.window.state().setDueReminders({{trackers.first().id, {QDate(2026, 1, 1), QTime(8, 0)}}});
+            f.window.pages().activatePage({});
+        });
         add("editor", EntryEditDialog::staticMetaObject, [](WindowFixture &f) {
             (new EntryEditDialog(SyntheticEntrySource::entry(1), {}, nullptr, f.clock, &f.window))->open();
         });

@@ -49,8 +49,9 @@ void DoseTable::setStatistics(const TrackerStatistics &statistics)
         QStringList texts(headings.size());
         texts.first() = dayText(day, statistics.today, locale());
         for (const ReminderTime &time : doses.times) {
-            const QString open = day < statistics.today ? tr("No entry") : QString();
-            texts[1 + times.indexOf(time.time)] = time.settledBy ? doseText(*time.settledBy, day) : open;
+
+            texts[1 + times.indexOf(time.time)] =
+                time.settledBy ? doseText(*time.settledBy, day) : tr("No entry");
         }
         QStringList others;
         for (const EntryTime &dose : doses.others)

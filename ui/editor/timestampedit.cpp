@@ -126,6 +126,7 @@ void TimestampEdit::setHasTime(bool hasTime)
     const EntryTime source = m_initial.time() ? m_initial : withLocalOffset(m_clock.now());
     const QTime time = hasTime ? toEditorDateTime(source).time : QTime();
     m_edit->setValue({day, time});
+    updateCandidates(); // The text stays the same if the user has typed only a date.
 }
 
 TimestampEdit::Draft TimestampEdit::draft() const

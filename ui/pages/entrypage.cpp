@@ -616,9 +616,10 @@ void EntryPage::updateSections()
     const bool hasFigures = m_tracker && !m_tracker->isJournal();
     const bool showsChart = hasFigures && wantsChart;
     const bool showsBoth = m_hasRoomForBoth && showsChart;
-    m_tiles->setVisible(hasFigures && (showsChart || spareHeight >= 0));
+    m_tiles->setVisible(hasFigures);
     m_chart->setVisible(showsChart);
-    m_browser->setMinimumHeight(showsBoth ? browserHeight : 0);
+    m_browser->setMinimumHeight(showsBoth ? browserHeight
+                                          : browserHeight * 2 / 3); // Below that, the page scrolls.
     m_browser->setVisible(m_hasRoomForBoth || !showsChart);
     m_chartButton->setVisible(hasFigures && !showsBoth);
     m_chartButton->setChecked(showsChart);

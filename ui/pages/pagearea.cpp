@@ -263,8 +263,10 @@ void PageArea::finishReminder(const DueReminder &reminder)
     const Tracker tracker = m_state.trackers().forId(reminder.trackerId);
     if (tracker.isHabitToAvoid()) // An entry would record a lapse.
         Q_EMIT reminderSkipped(reminder);
-    else if (tracker.isHabit() || (tracker.subject() == Subject::Medication && tracker.defaultValue))
-        Q_EMIT reminderEntryRequested(tracker.id);
+    else if (tracker.isHabit())
+        Q_EMIT dayCheckRequested(tracker.id, reminder.time.day, true);
+    else if (tracker.subject() == Subject::Medication && tracker.defaultValue)
+        Q_EMIT doseRequested(tracker.id);
     else if (m_destination.page != Destination::Page::Today || !m_todayPage->focusCard(tracker.id))
         activatePage(Destination::forTracker(tracker.id));
 }

@@ -49,6 +49,10 @@ SetupPanel::SetupPanel(const Clock &clock, const AccountState &state, QWidget *p
     column->addLayout(footer);
     hide();
 
+    connect(&state, &AccountState::aboutToReset, this, [this] {
+        m_drafts.clear();
+        setOpen(false);
+    });
     connect(m_saveButton, &QPushButton::clicked, this, &SetupPanel::save);
     connect(m_closeButton, &QPushButton::clicked, this, &SetupPanel::dismiss);
     connect(m_editorButton, &QPushButton::clicked, this, &SetupPanel::editorRequested);
@@ -64,7 +68,9 @@ void SetupPanel::setTracker(const std::optional<Tracker> &tracker)
     if (!tracker || !previous || tracker->id != previous->id ||
         tracker->isSetupPending != previous->isSetupPending) {
         const bool wasSaving = m_isSaving && tracker && previous && tracker->id == previous->id;
-        setOpen(tracker && tracker->isSetupPending);
+        if (previous && (!tracker || tracker->id != previous->id) && !editedTexts().isEmpty())
+            m_drafts.insert(previous->id, editedTexts());
+        setOpen(tracker && (tracker->isSetupPending || m_drafts.contains(tracker->id)));
         m_isSaving = wasSaving;
         return;
     }
@@ -115,8 +121,9 @@ void SetupPanel::createInputs()
     const Tracker tracker = m_tracker.value_or(Tracker());
     m_heading->setText(tracker.isSetupPending ? tr("These questions are optional.") : QString());
     m_closeButton->setText(tracker.isSetupPending ? tr("Skip") : tr("Cancel"));
+    const SetupTexts draft = m_drafts.take(tracker.id);
     QWidget *previous = m_editorButton;
-    for (const SetupQuestion &question : setupQuestions(tracker, locale())) {
+    for (const SetupQuestion &question : setupQuestions(tracker, locale(), draft)) {
         auto *cell = new QWidget;
         auto *column = new QVBoxLayout(cell);
         column->setContentsMargins({});
@@ -124,7 +131,7 @@ void SetupPanel::createInputs()
         Input &input = m_inputs.emplaceBack(Input{question, createWrappingLabel()});
         input.title->setText(question.title);
         column->addWidget(input.title);
-        createControl(input, *cell);
+        createControl(input, draft.value(question.item, question.answer), *cell);
         column->addStretch();
         input.control->setObjectName(u"setupAnswer%1"_s.arg(m_inputs.size()));
         input.control->setAccessibleName(question.title);
@@ -138,14 +145,14 @@ void SetupPanel::createInputs()
         setTabOrder(std::exchange(previous, button), button);
 }
 
-void SetupPanel::createControl(Input &input, QWidget &cell)
+void SetupPanel::createControl(Input &input, const QString &text, QWidget &cell)
 {
     const SetupQuestion &question = input.question;
     const auto onEdited = [this, item = question.item] { handleEdit(item); };
     if (question.item == SetupItem::Days)
-        return createDaysControl(input, cell);
+        return createDaysControl(input, text, cell);
     if (question.choices.isEmpty()) {
-        auto *edit = new QLineEdit(question.answer);
+        auto *edit = new QLineEdit(text);
         edit->setPlaceholderText(question.example);
         input.control = edit;
         input.text = [edit] { return edit->text(); };
@@ -153,20 +160,21 @@ void SetupPanel::createControl(Input &input, QWidget &cell)
     } else {
         auto *box = new QComboBox;
         box->addItems(question.choices);
-        box->setCurrentText(question.answer);
+        box->setCurrentText(text);
         input.control = box;
         input.text = [box] { return box->currentText(); };
         connect(box, &QComboBox::currentIndexChanged, this, onEdited);
+        connect(box, &QComboBox::activated, this, [this, item = question.item] { applyChoice(item); });
     }
     input.control->setMaximumWidth(fontMetrics().averageCharWidth() * 50);
     cell.layout()->addWidget(input.control);
 }
 
-void SetupPanel::createDaysControl(Input &input, QWidget &cell)
+void SetupPanel::createDaysControl(Input &input, const QString &text, QWidget &cell)
 {
     enum { EveryDay, CertainDays };
-    const int times = timesPerWeekIn(input.question.answer);
-    const Schedule schedule = Schedule::fromString(input.question.answer).value_or(Schedule());
+    const int times = timesPerWeekIn(text);
+    const Schedule schedule = Schedule::fromString(text).value_or(Schedule());
     auto *days = new ScheduleEdit(u"setup"_s, ScheduleEdit::Choices::Weekdays, schedule);
     auto *box = new QComboBox;
     box->addItems({tr("Every day"), tr("On certain days")});
@@ -219,6 +227,20 @@ void SetupPanel::handleEdit(SetupItem item)
             input.control->setAccessibleName(question.title);
         }
     }
+}
+
+/// Saves a unit at once if the tracker has no entries, so that the first entry gets that unit.
+void SetupPanel::applyChoice(SetupItem item)
+{
+    if (!m_tracker || m_tracker->stored.latestEntryAt)
+        return;
+    Input &input = *std::ranges::find(m_inputs, item, [](const Input &other) { return other.question.item; });
+    input.question.answer = input.text();
+    Tracker edited =
+        applySetup(*m_tracker, {{{item, input.text()}}}, m_state.calendar(), {}, locale()).tracker;
+    edited.isSetupPending = m_tracker->isSetupPending;
+    m_isSaving = false;
+    Q_EMIT saveRequested(edited, {});
 }
 
 void SetupPanel::showProblem(const SetupProblem &problem)

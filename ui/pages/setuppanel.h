@@ -27,7 +27,7 @@ public:
     /// \p clock and \p state must outlive the panel.
     SetupPanel(const Clock &clock, const AccountState &state, QWidget *parent = nullptr);
 
-    /// Follows \p tracker, and keeps the typed answers if only its definition has changed.
+    /// Follows \p tracker, and keeps the typed answers of each tracker until the account changes.
     void setTracker(const std::optional<Tracker> &tracker);
     /// Shows or hides the questions. Emits editorRequested() instead if the tracker has none.
     void toggle();
@@ -55,8 +55,9 @@ private:
 
     void setOpen(bool isOpen);
     void createInputs();
-    void createControl(Input &input, QWidget &cell);
-    void createDaysControl(Input &input, QWidget &cell);
+    void createControl(Input &input, const QString &text, QWidget &cell);
+    void createDaysControl(Input &input, const QString &text, QWidget &cell);
+    void applyChoice(SetupItem item);
     SetupTexts editedTexts() const;
     void handleEdit(SetupItem item);
     void showProblem(const SetupProblem &problem);
@@ -67,6 +68,7 @@ private:
     const AccountState &m_state;
     std::optional<Tracker> m_tracker;
     QList<Input> m_inputs;
+    QHash<RecordId, SetupTexts> m_drafts; ///< the unsaved answers for other trackers
     SetupAnswers m_answers;
     std::function<void(const QString &)> m_handleChoice; ///< handles the buttons of the current message
     bool m_isSaving = false;

@@ -114,15 +114,15 @@ void SettingsDialog::addDeviceRows(QFormLayout &form)
     m_keepRunning->setChecked(m_device.keepsRunning);
     form.addRow(QString(), m_keepRunning);
     if (QSystemTrayIcon::isSystemTrayAvailable())
-        addSettingsNote(form, tr("Syncing and reminders continue after you close the window."));
+        addSettingsNote(form, tr("Syncing and reminders need the running app."));
     else
-        addSettingsNote(form, tr("Has no effect now, because this desktop has no system tray."));
+        addSettingsNote(form, tr("Reminders need the running app. There is no tray now."));
 
     m_startAtLogin = new QCheckBox(tr("&Start at login, for reminders"));
     m_startAtLogin->setObjectName(u"startAtLoginCheckBox"_s);
     m_startAtLogin->setChecked(m_device.startsAtLogin);
     form.addRow(QString(), m_startAtLogin);
-    addSettingsNote(form, tr("Reminders appear only while Daybook is running."));
+
     m_backupFolder = new BackupFolderEdit;
     form.addRow(tr("Automatic backup:"), m_backupFolder);
 }

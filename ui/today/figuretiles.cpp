@@ -122,11 +122,8 @@ void FigureTiles::setFigures(const QList<Figure> &figures)
     m_figures = figures;
     while (m_tiles.size() > figures.size())
         delete m_tiles.takeLast();
-    while (m_tiles.size() < figures.size()) {
-        m_tiles.append(new FigureTile);
-        m_layout->addWidget(m_tiles.last());
-        m_tiles.last()->show();
-    }
+    while (m_tiles.size() < figures.size())
+        m_tiles.append(new FigureTile(this));
     updateTiles();
 }
 
@@ -135,6 +132,8 @@ void FigureTiles::setCompact(bool compact)
     m_isCompact = compact;
     updateTiles();
 }
+
+void FigureTiles::resizeEvent(QResizeEvent *) { updateTiles(); }
 
 void FigureTiles::updateTiles()
 {
@@ -148,6 +147,17 @@ void FigureTiles::updateTiles()
         m_tiles.at(i)->setFigure(m_figures.at(i), size);
         int &widest = size == Size::Large ? leadWidth : otherWidth;
         widest = std::max(widest, FigureTile::widthFor(m_figures.at(i), size, font()));
+    }
+    // A low window has room for only one row.
+    const qsizetype fittingCount =
+        std::max(1, (width() + m_layout->spacing()) / (otherWidth + m_layout->spacing()));
+    for (qsizetype i = 0; i < m_tiles.size(); ++i) {
+        const bool isShown = !m_isCompact || i < fittingCount;
+        if (!isShown)
+            m_layout->removeWidget(m_tiles.at(i));
+        else if (m_layout->indexOf(m_tiles.at(i)) < 0)
+            m_layout->addWidget(m_tiles.at(i));
+        m_tiles.at(i)->setVisible(isShown);
     }
     m_layout->setMinTileWidth(otherWidth);
     m_layout->setLeadExtraWidth(std::max(leadWidth - otherWidth, 0));

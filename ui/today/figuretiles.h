@@ -21,9 +21,12 @@ public:
     explicit FigureTiles(QWidget *parent = nullptr);
 
     void setFigures(const QList<Figure> &figures);
-    /// Uses the smaller font at any width, and shows Figure::detail only in the tooltip. Use it in a low
-    /// window.
+    /// Shows only the tiles that fit into one row, in the smaller font and with Figure::detail in the
+    /// tooltip. Use it in a low window.
     void setCompact(bool compact);
+
+protected:
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void updateTiles();

@@ -244,7 +244,7 @@ TrackerCard *TodayPage::createCard()
 void TodayPage::addEntry(TrackerCard *card, EntryFields fields)
 {
     fields.recordedAt = withLocalOffset(m_clock.now());
-    const QString values = card->text();
+    const QString values = card->valuesText();
     const Tracker &tracker = card->tracker();
     const bool isTyped = !values.isEmpty();
     AdjacentEntries adjacent;

@@ -173,6 +173,9 @@ void TrackerCard::setTracker(const Tracker &tracker, const std::optional<Tracker
     const bool needsNoValue =
         isRating() || (isHabit && (first.type == FieldType::CheckMark || tracker.isHabitToAvoid()));
     QStringList choices = isRating() ? first.ratingWords : suggestedLabels(tracker);
+    if (const TrackerField *partial = tracker.field(carfield::partial);
+        subject == Subject::Car && partial && !partial->isHidden)
+        choices = QStringList{partial->name};
     constexpr qsizetype maxWords = 5; // More words do not fit into a card.
     for (qsizetype i = 0; isRating() && i < choices.size(); ++i) {
         if (choices[i].isEmpty() || choices.size() > maxWords)
@@ -236,6 +239,19 @@ void TrackerCard::updateInput()
 
 QString TrackerCard::text() const { return m_input->text().trimmed(); }
 
+QString TrackerCard::valuesText() const
+{
+    if (m_tracker.subject() != Subject::Car || m_chosenIndex < 0 || text().isEmpty())
+        return text();
+    const QList<TrackerField> fields = m_tracker.visibleFields();
+    const qsizetype partial =
+        std::ranges::find(fields, QString(carfield::partial), &TrackerField::key) - fields.begin();
+    QStringList parts = splitValues(text(), fields);
+    parts.resize(std::max(parts.size(), partial + 1));
+    parts[partial] = u"x"_s;
+    return parts.join(u'/');
+}
+
 void TrackerCard::clear()
 {
     m_input->setText({}); // Unlike clear(), this erases the undo history, which holds the saved input.
@@ -285,7 +301,7 @@ void TrackerCard::submit()
         fields = std::get<EntryFields>(entry);
     } else if (addsDefault) {
         fields.setValue(m_tracker.visibleFields().constFirst().key, m_tracker.defaultValue);
-    } else if (!parseValues(m_typedFor, text(), fields, locale())) {
+    } else if (!parseValues(m_typedFor, valuesText(), fields, locale())) {
         return explainInvalidInput();
     }
     const auto labeled = validateTexts(fields, {{u"label"_s, label()}}, locale());

@@ -35,7 +35,8 @@ public:
     /// Sets the source of the suggested labels. \p lookup may be null and is not owned.
     void setLookup(const EntryLookup *lookup) { m_lookup = lookup; }
 
-    QString text() const; ///< the input, without surrounding spaces
+    QString text() const;       ///< the input, without surrounding spaces
+    QString valuesText() const; ///< text() with the check mark of a partial fill-up
     void clear();
     void showError(const QString &text);
     /// Puts the controls of this card after \p previous in the tab order, and returns the last of them.
@@ -76,7 +77,7 @@ private:
     QLabel *m_target;
     QLabel *m_reading; ///< shows how a duration or a calculation is read
     HabitStrip *m_days;
-    ChoiceButtons *m_choices; ///< the points of a rating, or the suggested labels
+    ChoiceButtons *m_choices; ///< the points of a rating, the suggested labels, or a partial fill-up
     int m_chosenIndex = -1;   ///< in `m_choices`; for a rating, the last one of today
     QLineEdit *m_input;
     SuggestionEdit *m_label;

@@ -62,9 +62,8 @@ QList<UnitCorrection> changedUnits(const Tracker &original, const Tracker &edite
         const bool isSameUnit =
             old->displayUnit() == field.displayUnit() || (conversion && conversion->isIdentity());
         const bool staysTime = old->isDuration() && conversion;
-        const bool namesDose =
-            original.subject() == Subject::Medication && from.isEmpty(); // 1 dose is not 1 mg.
-        if (!isSameUnit && !staysTime && !namesDose)
+        // A new dose, such as 1 g instead of 500 mg, says nothing about the earlier doses.
+        if (!isSameUnit && !staysTime && original.subject() != Subject::Medication)
             changes.append({field.key, from, field.displayUnit()});
     }
     return changes;

@@ -225,7 +225,10 @@ void SettingMerger::mergeProperties()
     const Tracker source = decodeTracker({trackerCollection(), {}, uncopiedProperties(m_mapping.source)});
     Tracker &target = m_result.target;
     target.skippedDays += m_mapping.source.skippedDays;
-    mergeValue(u"reminder"_s, tr("Reminder"), target.reminder, source.reminder,
+    std::optional<Reminder> sourceReminder = source.reminder;
+    if (sourceReminder && target.reminder && sourceReminder->hasTimesOf(*target.reminder))
+        sourceReminder = target.reminder;
+    mergeValue(u"reminder"_s, tr("Reminder"), target.reminder, sourceReminder,
                [&](const std::optional<Reminder> &reminder) {
                    if (!reminder)
                        return QString();

@@ -2,11 +2,11 @@
 
 #include "models/import/profilestore.h"
 #include "models/import/rowidentity.h"
-#include "models/tracker/editing/trackertemplates.h"
 #include "models/tracker/trackerrecord.h"
 #include "tests/support/files.h"
 #include "tests/support/storefixture.h"
 #include "tests/support/testing.h"
+#include "tests/support/testtrackers.h"
 #include "tests/support/timezone.h"
 
 #include <QBuffer>
@@ -119,11 +119,8 @@ TrackerList trackersWith(const QList<std::pair<QString, QList<TrackerField>>> &d
         Tracker tracker = newTracker({.name = name, .fields = fields});
         records += encodeTrackerRecords(tracker);
     }
-    for (const TrackerTemplate &predefined : trackerTemplates(QLocale::c())) {
-        const Tracker tracker = newTracker(predefined.tracker);
-        if (QStringList{u"gas"_s, u"sleep"_s, u"money"_s}.contains(predefined.id))
-            records += encodeTrackerRecords(tracker);
-    }
+    for (const QString &id : {u"gas"_s, u"sleep"_s, u"expenses"_s})
+        records += encodeTrackerRecords(newTracker(testtrackers::predefined(id, QLocale::c())));
     return TrackerList(records);
 }
 

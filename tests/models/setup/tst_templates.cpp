@@ -201,7 +201,7 @@ private Q_SLOTS:
                 row(text, locale, "1.75");
             for (const char *text : {"5'9\"", "5' 9", "5’9”", "5 ft 9 in", "69 in"})
                 row(text, locale, "1.7526");
-            for (const char *text : {"5.9", "17.5", "1750", "0", "5'13", "tall", "-175"})
+            for (const char *text : {"5.9", "10", "1750", "0", "5'13", "tall", "-175"})
                 row(text, locale, "");
         }
         row("69", "en_US", "1.7526");
@@ -355,7 +355,9 @@ private Q_SLOTS:
             due => 03-03 07:00
             add 03-03 1
             due =>
-            doses => 03/07=03 01T12:00 02T12:00)");
+            doses => 03/07=03 01T12:00 02T12:00
+            now 09-01T12:00
+            month lastDose => Last dose: 3 Mar)");
         row("habit", "two checks of a day count once", R"(
             answer Walk;_;20:00
             now 03-02T20:00
@@ -364,9 +366,13 @@ private Q_SLOTS:
             add 03-02T08:45 x
             due =>
             recent first total => Streak: 1 day, Days checked: 1
-            now 03-04T08:00
+            now 03-04T00:15
+            due => 03-03 20:00
+            recent first => Streak: 0 day
+            add 03-03 x
             due =>
-            recent first => Streak: 0 day)");
+            now 03-04T20:00
+            due => 03-04 20:00)");
         row("habit", "three times a week", R"(
             answer Gym;3/week;18:00
             add 03-02T19:00 x
@@ -428,6 +434,11 @@ private Q_SLOTS:
             month first total income => Left: €750.00, Spending: €250.00
             add 03-01 800
             card => €50.00 over | this month | €1,050.00 spent)");
+        row("money", "spending and income have one currency", R"(
+            answer gbp;500
+            add 03-01 20
+            add 03-01 /100
+            month first balance => Left: £480.00, Balance: +£80.00)");
         row("gas", "the bill is in kWh", R"(
             answer _;112;0.06 => unlikely
             answer _;11.2;6 => unlikely

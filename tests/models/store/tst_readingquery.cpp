@@ -130,11 +130,10 @@ private Q_SLOTS:
             const TrackerOverview overview = unwrap(query().overview(now()));
             QCOMPARE(overview.dueItems.size(), 2);
             const QLocale english(QLocale::English);
-            QCOMPARE(summaryText(money, overview.summaries[money.id], english).target,
-                     u"€20 left after due items"_s);
+            QCOMPARE(summaryText(money, overview.summaries[money.id], english).value, u"€20 left"_s);
             QCOMPARE(
-                summaryFigures(unwrap(query().statistics({money.id, april}, now())), english).at(1).detail,
-                u"€20 left after due items"_s);
+                summaryFigures(unwrap(query().statistics({money.id, april}, now())), english).first().value,
+                u"€20"_s);
         }
     }
 

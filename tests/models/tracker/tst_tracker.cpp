@@ -19,7 +19,7 @@ namespace {
 
 Tracker fromTemplate(const QString &id)
 {
-    return newTracker(testtrackers::predefined(id, QLocale(u"en_IE"_s)));
+    return newTracker(testtrackers::predefined(id, QLocale(u"en_DE"_s)));
 }
 
 } // namespace
@@ -420,7 +420,7 @@ private Q_SLOTS:
         row("blood-pressure", "120/80 180/110", {});
         row("weight", "79.8 175.5", FarFromPreviousValues);
         row("weight", "79.8 85", {});
-        row("glucose-mg", "95 210", {});
+        row("glucose", "95 210", {});
         row("electricity", "18000 18010 18020 18520", HighConsumption);
         row("electricity", "18000 18010 18020 18070", {});
         row("sleep", "12 1:30", {});

@@ -62,10 +62,9 @@ private Q_SLOTS:
         QFETCH(const bool, hasAccount);
         window().state().setStatus(hasAccount ? WindowFixture::signedInState() : ViewState());
         int count = 0;
-        for (const QMenu *menu : window().menuBar()->findChildren<QMenu *>(Qt::FindDirectChildrenOnly)) {
-            for (const QAction *action : menu->actions())
-                count +=
-                    int{menu->menuAction()->isVisible() && action->isVisible() && !action->isSeparator()};
+        for (const QAction *menu : window().menuBar()->actions()) {
+            for (const QAction *action : menu->menu()->actions())
+                count += int{menu->isVisible() && action->isVisible() && !action->isSeparator()};
         }
         QTEST(count, "count");
     }

@@ -115,7 +115,7 @@ private Q_SLOTS:
              {RecordCounts{3, 0, 0}, RecordCounts{3, 1, 2}, RecordCounts{3, 0, 2}}) {
             accountState.setStatus(signedInState(counts));
             QCOMPARE(pages(), {Page::NotSynced});
-            texts += sidebar.currentIndex().data(Qt::AccessibleTextRole).toString();
+            texts += sidebar.model()->index(2, 0).data(Qt::AccessibleTextRole).toString();
         }
         QCOMPARE(texts.removeDuplicates(), 0);
     }
@@ -189,6 +189,20 @@ private Q_SLOTS:
         card.setTracker(tracker, {});
         QTest::keyClick(input, Qt::Key_Return);
         QCOMPARE(stored, quantity("6", "km"));
+    }
+
+    void cardRecordsPartialFillUp()
+    {
+        TrackerCard card;
+        card.setTracker(predefined(u"car"_s, QLocale(QLocale::German)), {});
+        EntryValues stored;
+        connect(&card, &TrackerCard::addRequested, this,
+                [&stored](const EntryFields &fields) { stored = fields.values; });
+        childNamed<QWidget>(card, "cardChoices")->findChild<QAbstractButton *>()->click();
+        QTest::keyClicks(childNamed<QLineEdit>(card, "cardInput"), u"12000 5\r"_s);
+        QCOMPARE(stored, (EntryValues{{u"odometer"_s, quantity("12000", "km")},
+                                      {u"fuel"_s, quantity("5", "L")},
+                                      {u"partial"_s, quantity("1")}}));
     }
 
     void reloadKeepsCardsAndInput()
@@ -293,7 +307,7 @@ private Q_SLOTS:
         QVERIFY(offers("weightTemplate") && !offers("welcomeSignInButton"));
     }
 
-    void tilesShrinkBeforeTheyWrap()
+    void tilesWrapInsteadOfCuttingValues()
     {
         FigureTiles tiles;
         tiles.setFigures(QList<Figure>(5, {u"total"_s, u"Total"_s, u"1,204.50"_s}));
@@ -307,8 +321,8 @@ private Q_SLOTS:
             return tops.contains(-1) ? 0 : tops.size();
         };
         QCOMPARE(rowCountAt(60), 1);
-        QCOMPARE(rowCountAt(38), 1);
-        QCOMPARE(rowCountAt(24), 2);
+        QCOMPARE(rowCountAt(46), 1);
+        QCOMPARE(rowCountAt(28), 2);
     }
 
 private:

@@ -114,16 +114,16 @@ class TestTrackerActions : public QObject
 private Q_SLOTS:
     void initTestCase() { QLocale::setDefault(QLocale(QLocale::English, QLocale::UnitedStates)); }
 
-    void createsAdjustedTemplate()
+    void createsCustomTracker()
     {
         Fixture f;
         const QSignalSpy shown(f.actions, &TrackerActions::showTrackerRequested);
         f.actions->newAction()->trigger();
         auto *list = f.control<QTreeWidget>("choiceList");
-        list->setCurrentIndex(list->model()->match(list->currentIndex(), Qt::UserRole, u"sleep"_s).first());
+        list->setCurrentIndex(list->model()->match(list->currentIndex(), Qt::UserRole, u"custom"_s).first());
         f.click("acceptButton");
         f.type("nameEdit", u" Nights "_s);
-        f.type("minimumEdit", u"7:30"_s);
+        f.type("minimumEdit", u"7.5"_s);
         f.click("reminderCheckBox");
         f.control<QCheckBox>("reminderWeekday7")->setChecked(false);
         QVERIFY(f.actions->hasUnsavedChanges());
@@ -131,7 +131,7 @@ private Q_SLOTS:
 
         QCOMPARE(f.saved.size(), 1);
         QCOMPARE(f.saved[0].name, u"Nights"_s);
-        QCOMPARE(f.saved[0].fields[0].minimum, quantity("27000", "s"));
+        QCOMPARE(f.saved[0].fields[0].minimum, quantity("7.5"));
         QCOMPARE(f.saved[0].reminder->days.weekdays, 0x3f);
         f.actions->requestFailed({ErrorKind::DiskFull, {}});
         QCOMPARE(f.errorNames(), {u"errorMessage"_s});
