@@ -203,14 +203,17 @@ QString targetDistanceText(const TrackerField &field, const Rational &value, con
 {
     const int comparison = field.compareAsShown(
         value, [&](const Rational &number) { return formatRounded(field, number, locale); });
+    const bool isGoal = field.isDuration() && !field.maximum; // Such as hours of sleep.
     if (comparison == 0)
-        return FigureText::tr("in range");
+        return isGoal ? FigureText::tr("goal reached") : FigureText::tr("in range");
     const std::optional<Rational> limit = comparison < 0 ? field.lowerLimit() : field.upperLimit();
     Rational distance = value - limit.value_or(Rational());
     if (field.isDuration() && distance.abs() >= Rational(1, 60) && value.abs() >= Rational(1))
         distance = roundedToSixtieths(distance);
     const QString text =
         quantityText(field, formatMagnitude(field, distance, roundedDecimals(field, value), locale), locale);
+    if (isGoal)
+        return FigureText::tr("%1 below goal").arg(text);
     if (comparison < 0)
         return FigureText::tr("%1 below range").arg(text);
     return FigureText::tr("%1 above range").arg(text);

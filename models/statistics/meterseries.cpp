@@ -300,7 +300,7 @@ std::optional<Bucket> MeterSeries::latestMonth(QDate today) const
     const auto end = firstPointFrom(curve, m_calendar.startOf(today.addDays(1)));
     if (end == curve.begin())
         return {};
-    // A reading on the first day completes the previous month, and says little about the new one.
+    // A reading on the first day completes the previous month, and covers only hours of the new one.
     const QDate lastDay = m_calendar.dayAt(std::prev(end)->at);
     Period month = m_calendar.period(PeriodUnit::Month, lastDay.addDays(-1));
     if (!bucket(month.range).fields.constFirst().total)

@@ -585,8 +585,8 @@ Result<void> summarizeTotals(TrackerSummary &summary, ReadingSource &source, con
     for (int offset = 1 - sparklinePeriods; offset <= 0; ++offset) {
         const Bucket bucket = series->bucket(lastPoint.shifted(offset).range);
         const std::optional<Rational> &total = bucket.fields.at(index).total;
-        // A partly covered period would look like a drop in consumption, and one without readings says
-        // nothing.
+        // A partly covered period would look like a drop in consumption, and a period without readings is
+        // only interpolated.
         if (total && !(tracker.kind == TrackerKind::Meter && (bucket.isPartial || bucket.count == 0)))
             summary.sparkline.append(total->toDouble());
     }

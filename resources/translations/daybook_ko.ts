@@ -1899,6 +1899,10 @@
         <source>Cost: %1</source>
         <translation>요금: %1</translation>
     </message>
+    <message>
+        <source>%1 below goal</source>
+        <translation>목표보다 %1 부족</translation>
+    </message>
 </context>
 <context>
     <name>ImportPlan</name>

@@ -409,7 +409,7 @@ private Q_SLOTS:
         m_home->press(Qt::Key_Left);
         m_home->type(u" "_s); // The habit, yesterday
         m_home->press(Qt::Key_Right);
-        m_home->type(u" \t\n\t\t84/2\tFood\n\t\t\t"_s);
+        m_home->type(u" \t\n\t\t84/2\tFood\n1\tfo\n\t\t\t"_s);
         m_home->press(Qt::Key_Right);
         m_home->type(u"  \t172\n"_s);
 
@@ -423,7 +423,7 @@ private Q_SLOTS:
         stored.sort();
         QCOMPARE(
             stored.join(u", "),
-            u"Glucose 95 mg/dL Fasting, Habit 1, Habit 1, Medication 1, Money 42 USD Food, Mood 2, Weight 172 lb"_s);
+            u"Glucose 95 mg/dL Fasting, Habit 1, Habit 1, Medication 1, Money 1 USD Food, Money 42 USD Food, Mood 2, Weight 172 lb"_s);
         QCOMPARE(m_home->store().entries()->last().fields.recordedAt, EntryTime(daysAgo(1).date()));
     }
 

@@ -37,7 +37,7 @@ void DoseTable::setStatistics(const TrackerStatistics &statistics)
     setColumnCount(int(headings.size()));
     setHorizontalHeaderLabels(headings);
 
-    // The days before the first dose or time say nothing.
+    // Omit the days before the first dose or time.
     QDate firstDay = statistics.doseDays.to;
     if (!statistics.doses->times.isEmpty())
         firstDay = statistics.doses->times.first().day;

@@ -141,6 +141,7 @@ bool TodayPage::hasUnsavedChanges() const
 
 void TodayPage::focusFirstInput()
 {
+    ensureVisible(0, 0);
     if (!m_cards.isEmpty())
         m_cards.first()->focusInput();
     else if (m_welcomePage->focusProxy()->isVisibleTo(this))

@@ -84,8 +84,6 @@ TrackerCard::TrackerCard(QWidget *parent)
     connect(m_input, &QLineEdit::textChanged, this, [this] {
         m_message->clear();
         updateInput();
-        if (m_lookup && m_label->isVisible() && m_input->text().size() == 1)
-            m_label->setSuggestions(m_lookup->labels(m_tracker.id));
     });
 }
 
@@ -101,6 +99,8 @@ void TrackerCard::setupUi()
     m_input->setObjectName(u"cardInput"_s);
     m_choices->setObjectName(u"cardChoices"_s);
     m_label->setObjectName(u"cardLabel"_s);
+    m_label->setInlineCompletionEnabled(true);
+    m_label->installEventFilter(this);
     m_label->setPlaceholderText(tr("Label"));
     m_label->setAccessibleName(m_label->placeholderText());
     m_addButton->setObjectName(u"cardAddButton"_s);
@@ -335,6 +335,13 @@ void TrackerCard::explainInvalidInput()
     }
     m_message->showSuggestions(problem.text, problem.suggestions, m_input);
     m_input->setFocus();
+}
+
+bool TrackerCard::eventFilter(QObject *watched, QEvent *event)
+{
+    if (watched == m_label && event->type() == QEvent::FocusIn)
+        m_label->setSuggestions(m_lookup ? m_lookup->labels(m_tracker.id) : QStringList());
+    return false;
 }
 
 void TrackerCard::paintEvent(QPaintEvent *)

@@ -50,6 +50,7 @@ Q_SIGNALS:
     void clicked(); ///< Emitted for a click outside the controls.
 
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseReleaseEvent(QMouseEvent *event) override;

@@ -62,7 +62,7 @@ QList<UnitCorrection> changedUnits(const Tracker &original, const Tracker &edite
         const bool isSameUnit =
             old->displayUnit() == field.displayUnit() || (conversion && conversion->isIdentity());
         const bool staysTime = old->isDuration() && conversion;
-        // A new dose, such as 1 g instead of 500 mg, says nothing about the earlier doses.
+        // A new dose, such as 1 g instead of 500 mg, must not change the earlier doses.
         if (!isSameUnit && !staysTime && original.subject() != Subject::Medication)
             changes.append({field.key, from, field.displayUnit()});
     }

@@ -322,6 +322,7 @@ private Q_SLOTS:
             answer 8
             add 03-01T05:30 7:30
             recent first => Last night: 7:30
+            card => 7:30 | today | 0:30 below goal
             now 03-03T12:00
             recent latest+ => Latest: 7:30 (2 day ago))");
         row("medication", "a dose after midnight", R"(
