@@ -404,6 +404,7 @@ private Q_SLOTS:
             m_home->chooseTemplate(id);
         m_home->trigger("todayPageAction");
         WAIT_COMPARE(m_home->window().state().summaries().size(), 6);
+        WAIT_COMPARE(visibleChildren<QLabel>(m_home->window(), "cardName").size(), 6);
         m_home->press(Qt::SHIFT | Qt::Key_Backtab);
         m_home->type(u" 95\n\t\t"_s); // Fasting
         m_home->press(Qt::Key_Left);
@@ -435,7 +436,8 @@ private Q_SLOTS:
         second.note = u"In the rain"_s;
         QVERIFY(m_home->store().addEntry(checked(second)));
         m_home->trigger("todayPageAction");
-        WAIT_VERIFY(m_home->focusWidget()->accessibleName().contains(u"done"));
+        WAIT_VERIFY(m_home->focusWidget()->accessibleName().contains(
+            QCoreApplication::translate("CalendarRenderer", "done")));
         m_home->type(u" "_s);
         const QList<Entry> entries = *m_home->store().entries();
         QCOMPARE(entries.size(), 1);

@@ -333,6 +333,7 @@ private Q_SLOTS:
             f.window.state().setTrackers(testtrackers::listOf(trackers));
             f.window.state().setDueReminders({{trackers.first().id, {QDate(2026, 1, 1), QTime(8, 0)}}});
             f.window.pages().activatePage({});
+            WAIT_COMPARE(f.window.findChildren<QLabel *>(QStringLiteral("cardName")).size(), trackers.size());
         });
         add("editor", EntryEditDialog::staticMetaObject, [](WindowFixture &f) {
             (new EntryEditDialog(SyntheticEntrySource::entry(1), {}, nullptr, f.clock, &f.window))->open();

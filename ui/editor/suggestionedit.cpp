@@ -20,8 +20,7 @@ SuggestionEdit::SuggestionEdit(QWidget *parent) : QLineEdit(parent), m_suggestio
     auto *completer = new QCompleter(m_suggestions, this);
     completer->setCaseSensitivity(Qt::CaseInsensitive);
     completer->setFilterMode(Qt::MatchContains);
-    completer->popup()->installEventFilter(this);
-    completer->popup()->setAccessibleName(tr("Suggestions"));
+
     setCompleter(completer);
     QAction *action = addAction(themedIcon("drop-down"_L1, Severity::Muted), TrailingPosition);
     action->setText(tr("Show suggestions"));
@@ -93,6 +92,9 @@ void SuggestionEdit::completeInline()
 
 void SuggestionEdit::setSuggestions(const QStringList &suggestions)
 {
+    // Creating the popup takes half a millisecond, and each card on Today has a SuggestionEdit.
+    completer()->popup()->installEventFilter(this);
+    completer()->popup()->setAccessibleName(tr("Suggestions"));
     if (suggestions.isEmpty()) // The account changed; hide the previous account's suggestions.
         completer()->popup()->hide();
     // Resetting the model would lose the selection.

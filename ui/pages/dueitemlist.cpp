@@ -90,6 +90,7 @@ void DueItemList::updateRows()
     m_texts = texts;
 
     const QList<QWidget *> previousRows = std::exchange(m_rows, {});
+    layout()->setEnabled(false); // Otherwise showing a row measures all earlier rows again.
     QWidget *previous = m_tabAnchor;
     for (const Row &row : std::as_const(rows)) {
         m_rows += createRow(row);
@@ -107,6 +108,8 @@ void DueItemList::updateRows()
         row->hide();
         row->deleteLater(); // One of its buttons may have caused this update.
     }
+    layout()->setEnabled(true);
+    layout()->invalidate();
     setHidden(m_rows.isEmpty());
 }
 

@@ -263,7 +263,7 @@ void EntryPage::setDestination(const Destination &destination)
     m_setup->setTracker(m_tracker);
     m_notice->setTracker(m_tracker, m_state.trackers());
     m_omissionNotice->clear();
-    m_dueItems->setDestination(destination);
+    m_dueItems->setDestination(m_tracker ? destination : Destination{Destination::Page::AllEntries});
     m_fieldBox->clear();
     updateFieldBox();
     m_labelBox->clear();

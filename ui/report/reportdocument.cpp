@@ -150,17 +150,26 @@ void ReportDocument::addFigures(const TrackerStatistics &statistics)
     const QList<Figure> figures = summaryFigures(statistics, m_locale).mid(0, maxShownFigures);
     if (figures.isEmpty())
         return;
-    const qreal width = (m_layout.contentRect().width() + gap) / static_cast<qreal>(figures.size()) - gap;
+    // A longer value gets a wider tile.
+    const auto weightOf = [](const Figure &figure) {
+        return qreal(std::clamp<qsizetype>(figure.value.size(), 7, 20) + 3);
+    };
+    qreal totalWeight = 0;
+    for (const Figure &figure : figures)
+        totalWeight += weightOf(figure);
+    const auto widthOf = [&](const Figure &figure) {
+        return (m_layout.contentRect().width() + gap) * weightOf(figure) / totalWeight - gap;
+    };
     const PageTextStyle detailStyle = mutedReportText(9);
     const auto detailLines = [&](const Figure &figure) {
-        return detailStyle.wrap(figure.detail, width - 16);
+        return detailStyle.wrap(figure.detail, widthOf(figure) - 16);
     };
     qsizetype lineCount = 1;
     for (const Figure &figure : figures)
         lineCount = std::max(lineCount, detailLines(figure).size());
     QRectF tile = m_layout.allocate(58 + 12 * static_cast<qreal>(lineCount));
-    tile.setWidth(width);
     for (const Figure &figure : figures) {
+        tile.setWidth(widthOf(figure));
         m_layout.addItem([tile](QPainter &painter) {
             painter.setPen(QPen(QColor(0xdde3e3), 0.7));
             painter.setBrush(QColor(0xf6f8f8));

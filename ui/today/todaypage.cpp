@@ -12,6 +12,7 @@
 #include <QLabel>
 #include <QShowEvent>
 
+#include <QTimer>
 #include <algorithm>
 
 namespace daybook {
@@ -19,6 +20,9 @@ namespace daybook {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+/// Creating all cards at once would stall the window for more than 50 ms.
+constexpr int maxNewCardsPerUpdate = 3;
 
 /// Returns the most recently used of the \p listed trackers that are not archived, in their original order.
 QList<const Tracker *> recentTrackers(const QList<Tracker> &listed)
@@ -174,6 +178,7 @@ void TodayPage::updateCards(CardPositions positions)
     const QList<Tracker> listed = m_state.trackers().ordered();
     QList<TrackerCard *> unused = m_cards;
     QList<TrackerCard *> cards;
+    int newCount = 0;
     const auto place = [&](const Tracker &tracker) {
         const auto hasTracker = [id = tracker.id](const TrackerCard *card) {
             return card->tracker().id == id;
@@ -181,6 +186,8 @@ void TodayPage::updateCards(CardPositions positions)
         if (std::ranges::any_of(cards, hasTracker))
             return;
         const auto found = std::ranges::find_if(unused, hasTracker);
+        if (found == unused.end() && ++newCount > maxNewCardsPerUpdate)
+            return;
         cards.append(found == unused.end() ? createCard() : unused.takeAt(found - unused.begin()));
         const auto summary = m_state.summaries().constFind(tracker.id);
         const bool hasSummary = summary != m_state.summaries().cend();
@@ -204,6 +211,8 @@ void TodayPage::updateCards(CardPositions positions)
     if (!keepsPositions)
         placeExistingCards();
     qDeleteAll(unused);
+    if (newCount > maxNewCardsPerUpdate && isVisible())
+        QTimer::singleShot(1, this, [this, positions] { updateCards(positions); });
 
     if (std::exchange(m_cards, cards) != cards) {
         for (TrackerCard *card : std::as_const(cards)) {

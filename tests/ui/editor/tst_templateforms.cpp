@@ -119,7 +119,8 @@ private Q_SLOTS:
         bank.fields[0].spendingSign = -1;
         m_form->setTracker(bank);
         type("12\r-5");
-        QCOMPARE(visibleText(*m_form, "quickEntryValueDescription"), u"Refund of $5.00"_s);
+        QCOMPARE(visibleText(*m_form, "quickEntryValueDescription"),
+                 QCoreApplication::translate("ValueText", "Refund of %1").arg(u"$5.00"));
         type("\r");
         QCOMPARE(describe(m_saved.value(0)) + u' ' + describe(m_saved.value(1)), u"amount=-12 amount=5"_s);
     }

@@ -212,8 +212,8 @@ private Q_SLOTS:
         TodayPage page(m_clock, accountState);
         accountState.setTrackers(usedTrackers(lastUses));
         page.show();
-        const QStringList keys = cardNames(page);
-        QCOMPARE(keys, lastUses.keys().mid(1));
+        const QStringList keys = lastUses.keys().mid(1);
+        WAIT_COMPARE(cardNames(page), keys);
         auto *input = childNamed<QLineEdit>(page, "cardInput");
         QTest::keyClicks(input, u"12"_s);
 
