@@ -32,6 +32,14 @@ QSize SuggestionEdit::sizeHint() const
     return {fontMetrics().averageCharWidth() * 18, QLineEdit::sizeHint().height()};
 }
 
+/// Creating the popup takes half a millisecond, and most cards on Today never show their SuggestionEdit.
+void SuggestionEdit::showEvent(QShowEvent *event)
+{
+    completer()->popup()->installEventFilter(this);
+    completer()->popup()->setAccessibleName(tr("Suggestions"));
+    QLineEdit::showEvent(event);
+}
+
 void SuggestionEdit::showAllSuggestions()
 {
     setFocus();
@@ -92,9 +100,6 @@ void SuggestionEdit::completeInline()
 
 void SuggestionEdit::setSuggestions(const QStringList &suggestions)
 {
-    // Creating the popup takes half a millisecond, and each card on Today has a SuggestionEdit.
-    completer()->popup()->installEventFilter(this);
-    completer()->popup()->setAccessibleName(tr("Suggestions"));
     if (suggestions.isEmpty()) // The account changed; hide the previous account's suggestions.
         completer()->popup()->hide();
     // Resetting the model would lose the selection.
