@@ -3,6 +3,7 @@
 #include "app/cli/commands.h"
 #include "app/cli/formatting.h"
 #include "app/cli/sharedoptions.h"
+#include "models/tracker/payment.h"
 #include "sync/internal/text.h"
 
 namespace daybook {
@@ -31,27 +32,56 @@ struct CorrectedEntries
 
 Error unitQuestion(const QString &detail) { return {ErrorKind::InvalidArgument, detail, u"UNIT_QUESTION"_s}; }
 
+/// Returns the keys of the stored fields to correct. If \p name is empty, these are the only field, or
+/// spending and income, which share a currency.
+Result<QStringList> selectCorrectedFields(const Tracker &tracker, const QString &name)
+{
+    if (name.isEmpty()) {
+        const QList<TrackerField> visible = tracker.visibleFields();
+        if (visible.size() == 1)
+            return QStringList{visible.first().key};
+        if (const auto incomeKey = pairedIncomeKey(tracker); incomeKey && visible.size() == 2)
+            return QStringList{tracker.spendingField()->key, *incomeKey};
+        return unitQuestion(u"The tracker has several fields. Name one with --field."_s);
+    }
+    TRY_ASSIGN(const QString key, findFieldKey(tracker, name));
+    if (!tracker.field(key))
+        return Error{
+            ErrorKind::InvalidArgument,
+            u"A calculated field has no stored values. Use 'daybook-cli tracker edit' with --formula."_s};
+    return QStringList{key};
+}
+
 Result<CorrectedEntries> selectCorrectedEntries(const EntryStore &store, const Tracker &tracker,
-                                                const QString &fieldKey, const QStringList &idTexts)
+                                                const QStringList &fieldKeys, const QStringList &idTexts)
 {
     QMap<QString, qint64> counts;
     if (idTexts.isEmpty()) {
-        TRY_ASSIGN(counts, store.unitCounts(tracker.id, fieldKey));
+        for (const QString &key : fieldKeys) {
+            TRY_ASSIGN(const auto fieldCounts, store.unitCounts(tracker.id, key));
+            for (const auto &[unit, count] : fieldCounts.asKeyValueRange())
+                counts[unit] += count;
+        }
         return CorrectedEntries{{}, counts};
     }
     QList<RecordId> ids;
     for (const QString &text : idTexts) {
         TRY_ASSIGN(const RecordId id, resolveEntryId(store, text));
         TRY_ASSIGN(const Entry entry, store.entry(id));
-        const auto value = entry.fields.value(fieldKey);
-        if (entry.deleted || entry.fields.trackerId != tracker.id || !value)
+        QSet<QString> units;
+        for (const QString &key : fieldKeys) {
+            if (const auto value = entry.fields.value(key))
+                units += value->unit;
+        }
+        if (entry.deleted || entry.fields.trackerId != tracker.id || units.isEmpty())
             return Error{ErrorKind::InvalidArgument,
                          u"The entry %1 has no value in this field of '%2'. Check --entry and --field."_s.arg(
                              text, tracker.title())};
-        if (!ids.contains(id)) {
-            ids += id;
-            ++counts[value->unit];
-        }
+        if (ids.contains(id))
+            continue;
+        ids += id;
+        for (const QString &unit : std::as_const(units))
+            ++counts[unit];
     }
     return CorrectedEntries{ids, counts};
 }
@@ -76,13 +106,16 @@ QStringList settingUnits(const Tracker &tracker, const TrackerField &field)
 
 /// Returns the only unit in use other than \p newUnit, or \p newUnit if there is none.
 ///
-/// The field and its settings count too, because an interrupted correction can have changed only the entries.
-Result<QString> deriveOldUnit(const Tracker &tracker, const TrackerField &field,
+/// The fields and their settings count too, because an interrupted correction can have changed only the
+/// entries.
+Result<QString> deriveOldUnit(const Tracker &tracker, const QStringList &fieldKeys,
                               const CorrectedEntries &entries, const QString &newUnit)
 {
     QStringList units = entries.countsByUnit.keys();
-    if (!entries.ids)
-        units << field.displayUnit() << settingUnits(tracker, field);
+    for (const TrackerField &field : tracker.fields) {
+        if (!entries.ids && fieldKeys.contains(field.key))
+            units << field.displayUnit() << settingUnits(tracker, field);
+    }
     units.removeAll(newUnit);
     units.removeDuplicates();
     if (units.size() <= 1)
@@ -98,38 +131,30 @@ Result<ExitCode> runCorrectUnit(const CommandContext &context, const CorrectionA
     TRY_ASSIGN(const auto store, context.openStore());
     TRY_ASSIGN(const TrackerList trackers, store->trackers());
     TRY_ASSIGN(Tracker tracker, findTracker(trackers, arguments.tracker));
-    const QList<TrackerField> visible = tracker.visibleFields();
-    if (arguments.field.isEmpty() && visible.size() != 1)
-        return unitQuestion(u"The tracker has several fields. Name one with --field."_s);
-    QString key;
-    if (arguments.field.isEmpty()) {
-        key = visible.first().key;
-    } else {
-        TRY_ASSIGN(key, findFieldKey(tracker, arguments.field));
-    }
-    TrackerField *field = tracker.field(key);
-    if (!field)
-        return Error{
-            ErrorKind::InvalidArgument,
-            u"A calculated field has no stored values. Use 'daybook-cli tracker edit' with --formula."_s};
-    TRY_ASSIGN(const auto entries, selectCorrectedEntries(*store, tracker, key, arguments.entryIds));
+    TRY_ASSIGN(const QStringList keys, selectCorrectedFields(tracker, arguments.field));
+    TRY_ASSIGN(const auto entries, selectCorrectedEntries(*store, tracker, keys, arguments.entryIds));
     QString oldUnit;
     if (arguments.oldUnit) {
         oldUnit = canonicalUnit(*arguments.oldUnit);
     } else {
-        TRY_ASSIGN(oldUnit, deriveOldUnit(tracker, *field, entries, arguments.unit));
+        TRY_ASSIGN(oldUnit, deriveOldUnit(tracker, keys, entries, arguments.unit));
     }
     if (oldUnit == arguments.unit) {
         context.console.printResult({{u"corrected"_s, 0}, {u"targets"_s, false}, {u"sensors"_s, 0}},
                                     u"The values have this unit already.\n"_s);
         return ExitCode::Success;
     }
-    if (!entries.ids && field->displayUnit() == oldUnit)
-        field->unit = arguments.unit;
 
-    UnitCorrection correction{key, oldUnit, arguments.unit};
-    const bool hasTargets = correction.affectsTargets(tracker);
-    const QStringList sensors = correction.affectedSensors(tracker);
+    QList<UnitCorrection> corrections;
+    bool hasTargets = false;
+    QStringList sensors;
+    for (const QString &key : keys) {
+        if (TrackerField *field = tracker.field(key); !entries.ids && field->displayUnit() == oldUnit)
+            field->unit = arguments.unit;
+        corrections += {key, oldUnit, arguments.unit};
+        hasTargets = hasTargets || corrections.last().affectsTargets(tracker);
+        sensors += corrections.last().affectedSensors(tracker);
+    }
     QStringList questions;
     if (hasTargets && !arguments.correctsTargets.has_value())
         questions += u"Targets, goals or rules have the old unit. Add --targets correct or --targets keep."_s;
@@ -139,25 +164,28 @@ Result<ExitCode> runCorrectUnit(const CommandContext &context, const CorrectionA
                 .arg(sensors.join(", "_L1));
     if (!questions.isEmpty())
         return unitQuestion("Nothing was corrected. "_L1 + questions.join(u' '));
-    correction.includesTargets = hasTargets && arguments.correctsTargets.value_or(false);
-    correction.includesSensors = arguments.correctsSensors.value_or(false);
+    const bool includesTargets = hasTargets && arguments.correctsTargets.value_or(false);
+    const bool includesSensors = arguments.correctsSensors.value_or(false);
+    for (UnitCorrection &correction : corrections) {
+        correction.includesTargets = includesTargets;
+        correction.includesSensors = includesSensors;
+    }
 
-    const auto corrected = store->correctUnits(tracker, {correction}, entries.ids);
+    const auto corrected = store->correctUnits(tracker, corrections, entries.ids);
     context.notifyDataChanged(); // A failed correction may have changed some entries.
     TRY(corrected);
     const qint64 count = entries.countsByUnit.value(oldUnit);
-    const qint64 sensorCount = correction.includesSensors ? sensors.size() : 0;
+    const qint64 sensorCount = includesSensors ? sensors.size() : 0;
     QString text = toSingleLine(u"Corrected %1 from '%2' to '%3'."_s.arg(formatEntryCount(count), oldUnit,
                                                                          arguments.unit)) +
                    u'\n';
-    if (correction.includesTargets)
+    if (includesTargets)
         text += "Corrected the targets, goals and rules.\n"_L1;
     if (sensorCount > 0)
         text +=
             u"Corrected sensors: %1. Run 'daybook-cli sync' before their next reading.\n"_s.arg(sensorCount);
     context.console.printResult(
-        {{u"corrected"_s, count}, {u"targets"_s, correction.includesTargets}, {u"sensors"_s, sensorCount}},
-        text);
+        {{u"corrected"_s, count}, {u"targets"_s, includesTargets}, {u"sensors"_s, sensorCount}}, text);
     return ExitCode::Success;
 }
 

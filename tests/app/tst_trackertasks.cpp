@@ -463,6 +463,7 @@ private Q_SLOTS:
     {
         m_home->chooseTemplate(u"weight"_s);
         m_home->type(u"84\n"_s);
+        WAIT_COMPARE(m_home->figures({u"latest"_s}), u"84.0 lb"_s);
         m_home->tabTo("setupAnswer1");
         m_home->press(Qt::Key_Home);
         m_home->answerQuestion(2, u"1.75\n"_s);

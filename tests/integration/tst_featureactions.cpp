@@ -61,7 +61,7 @@ constexpr Feature features[] = {
      R"x(
         AB: stats NAME => BMI .* 2 22.5 20.0 25.0 .* Half .* 2 11.3 10.0 12.5)x"},
     // January is added, and February is skipped.
-    {"Rules", "--template money --remove-field Income --field Amount:UNIT", "EUR", "USD", R"x(
+    {"Rules", "--template money --field Amount:UNIT", "EUR", "USD", R"x(
         A: recurring add NAME 900 --on 1 --note Rent --from 2026-01-01
         A: due add Rent --period 2026-01
         A: due skip Rent --period 2026-02
@@ -89,7 +89,7 @@ constexpr Feature features[] = {
      R"x(
         AB: stats NAME --json => "exactTotal": "70")x"},
     // The first row is paired with a typed entry. 45 + 12 + 3 = 60
-    {"Imports", "--template money --remove-field Income --field Amount:UNIT", "EUR", "USD", R"x(
+    {"Imports", "--template money --field Amount:UNIT", "EUR", "USD", R"x(
         file bank.csv: Date,Payee,Amount|2026-01-12,Shop,-45|2026-01-20,Cinema,-12|2026-01-25,Bakery,-3
         A: add 45 --tracker NAME --at 2026-01-10 --note Shop
         A: import FOLDER/bank.csv --tracker NAME --accept --invert --pairs confirm)x",

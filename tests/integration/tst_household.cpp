@@ -148,6 +148,13 @@ private Q_SLOTS:
             A: tracker correct-unit Water glasses --targets keep
             A: stats Water --json => "exactTotal": "5"
             A: tracker list => target=8 cups)");
+        row("a corrected currency applies to spending and income", R"(
+            A: tracker add Money --template money --field Amount:USD
+            A: add 45 --tracker Money --at 2026-01-01
+            A: add /1200 --tracker Money --at 2026-01-02
+            A: tracker correct-unit Money EUR => ^Corrected 2 entries from 'USD' to 'EUR'
+            A: tracker list --json => ^(?!.*USD)
+            A: stats Money --from 2026-01-01 --to 2026-01-31 --json => "balance": 1155)");
         row("a correction of listed entries asks about the sensor", R"(
             A: tracker add Weight --template weight
             A: add 80 --tracker Weight --at 2020-01-01
