@@ -40,6 +40,8 @@ Result<void> DailySeries::read(ReadingSource &source, const DateRange &days, con
 Bucket DailySeries::bucket(const DateRange &days) const
 {
     Bucket bucket{.range = days, .isPartial = days.to >= m_history.to};
+    if (days.isBounded() && days.dayCount() > 0 && days.from < m_history.from)
+        bucket.coverage = Rational(std::max<qint64>(m_history.from.daysTo(days.to) + 1, 0), days.dayCount());
     const qint64 elapsedDays =
         std::max(days.from, m_history.from).daysTo(std::min(days.to, m_history.to)) + 1;
     for (size_t field = 0; field < m_scales.size(); ++field) {

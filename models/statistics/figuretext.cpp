@@ -717,10 +717,18 @@ private:
     /// A running or partly covered period is not comparable with the total of a whole period.
     Figure changeOfTotal(const Bucket &previous) const
     {
-        if (m_tracker.kind == TrackerKind::Meter)
-            return change(previous, &FieldStatistics::dailyMean, FigureText::tr("Change per day"));
-        return change(m_statistics.previousToDate.value_or(previous), &FieldStatistics::total,
-                      FigureText::tr("Change"));
+        const auto isKnown = [](const Bucket &bucket) { return bucket.coverage >= Rational(3, 4); };
+        const Figure unknown{u"change"_s, FigureText::tr("Change"), unknownFigure()};
+        if (m_tracker.kind != TrackerKind::Meter) {
+            const Bucket compared = m_statistics.previousToDate.value_or(previous);
+            return isKnown(compared) ? change(compared, &FieldStatistics::total, unknown.title) : unknown;
+        }
+        // Some days can stand for their month, but a season cannot stand for its year.
+        constexpr int maxMonthDays = 31;
+        const Bucket &current = m_statistics.overall;
+        if (!isKnown(previous) || (!isKnown(current) && current.range.dayCount() > maxMonthDays))
+            return unknown;
+        return change(previous, &FieldStatistics::dailyMean, FigureText::tr("Change per day"));
     }
 
     Figure total(const QString &id, const QString &title, const Bucket &bucket) const

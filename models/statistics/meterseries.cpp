@@ -183,6 +183,8 @@ Bucket MeterSeries::bucket(const DateRange &days) const
             statistics.total = total;
         if (coverage.sign() > 0)
             statistics.dailyMean = total / (coverage * length);
+        if (field == 0)
+            bucket.coverage = coverage;
         // An optional field that is not in use does not make the range partial.
         if (coverage < Rational(1) && (field == 0 || statistics.total))
             bucket.isPartial = true;

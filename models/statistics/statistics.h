@@ -72,6 +72,9 @@ struct Bucket
     /// True if `range` is only a part of `period`. Also true if the range has not ended yet or, for a meter,
     /// if the readings do not cover all of it.
     bool isPartial = false;
+    /// The share of `range`, from 0 to 1, that is not before the first entry or, for a meter, that lies
+    /// between readings of the first field.
+    Rational coverage = Rational(1);
     qint64 count = 0;                   ///< the number of readings of the field that has the most
     QList<FieldStatistics> fields = {}; ///< by field
     std::optional<Cost> cost = {};      ///< of a meter, for the time that the readings cover

@@ -473,6 +473,10 @@
         <source>Line: spending so far</source>
         <translation>선: 누적 지출</translation>
     </message>
+    <message>
+        <source>Fuel economy is shown between two full tanks.</source>
+        <translation>연비는 연료를 두 번 가득 채운 뒤에 표시됩니다.</translation>
+    </message>
 </context>
 <context>
     <name>DateTimeFormat</name>
@@ -6549,6 +6553,10 @@ If you have moved the database, quit and put it back in this folder:
     <message>
         <source>No entry</source>
         <translation>기록 없음</translation>
+    </message>
+    <message>
+        <source>Not yet</source>
+        <translation>아직 없음</translation>
     </message>
 </context>
 <context>

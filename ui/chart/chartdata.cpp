@@ -256,6 +256,8 @@ QString ChartData::summary(const QLocale &locale) const
         return {};
     if (m_fields.isEmpty())
         return tr("Select a field in the legend.");
+    if (m_items.isEmpty() && !m_statistics.relatedTotals.isEmpty())
+        return tr("Fuel economy is shown between two full tanks.");
     if (m_items.isEmpty() && m_statistics.overall.count == 0)
         return tr("No entries in this period");
     if (m_items.isEmpty() && m_statistics.tracker.kind == TrackerKind::Meter)

@@ -48,11 +48,9 @@ void DoseTable::setStatistics(const TrackerStatistics &statistics)
         const Settlement doses = statistics.doses->onDay(day, dayStartHour);
         QStringList texts(headings.size());
         texts.first() = dayText(day, statistics.today, locale());
-        for (const ReminderTime &time : doses.times) {
-
-            texts[1 + times.indexOf(time.time)] =
-                time.settledBy ? doseText(*time.settledBy, day) : tr("No entry");
-        }
+        const QString openText = day == statistics.today ? tr("Not yet") : tr("No entry");
+        for (const ReminderTime &time : doses.times)
+            texts[1 + times.indexOf(time.time)] = time.settledBy ? doseText(*time.settledBy, day) : openText;
         QStringList others;
         for (const EntryTime &dose : doses.others)
             others += doseText(dose, day);

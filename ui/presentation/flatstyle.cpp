@@ -154,6 +154,9 @@ void FlatStyle::drawPrimitive(PrimitiveElement element, const QStyleOption *opti
         drawButtonPanel(*option, painter);
     } else if (element == PE_PanelLineEdit && frame && frame->lineWidth > 0) {
         drawRoundedPanel(painter, option->rect, option->palette.base(), controlOutline(*option));
+    } else if (element == PE_Frame && widget && widget->inherits("QPlainTextEdit")) {
+        // Fusion's frame is invisible on dark palettes.
+        painter->fillRect(option->rect, controlOutline(*option).color());
     } else if (element == PE_FrameFocusRect && widget && widget->inherits("QAbstractButton")) {
         if (widget->inherits("QPushButton") && !widget->property("flat").toBool())
             return; // The panel shows the focus.

@@ -307,6 +307,10 @@ private Q_SLOTS:
             recent first trend inTarget => Latest: 120/80 mmHg, 7-day average: 130/85, In range: 50%
             now 04-02T09:00
             recent trend+ => 7-day average: 130/85 (until 2 Mar))");
+        row("blood-pressure", "a reading without a pulse", R"(
+            add 02-28T07:00 130/90/70
+            add 03-01T05:00 120/80
+            recent first trend => Latest: 120/80 mmHg, 7-day average: 125/85)");
         row("glucose", "each label has a mean", R"(
             answer _;70-180 => unlikely
             answer mg/dL;180-70 => impossible
@@ -325,6 +329,11 @@ private Q_SLOTS:
             card => 7:30 | today | 0:30 below goal
             now 03-03T12:00
             recent latest+ => Latest: 7:30 (2 day ago))");
+        row("sleep", "the parts of an interrupted night add up", R"(
+            add 02-28T05:30 8:00
+            add 03-01T02:00 3:00
+            add 03-01T05:30 4:00
+            recent first trend => Last night: 7:00, 7-day average: 7:30)");
         row("medication", "a dose after midnight", R"(
             answer Melatonin;3 mg;23:00
             now 03-02T00:10
@@ -440,6 +449,25 @@ private Q_SLOTS:
             add 03-01 20
             add 03-01 /100
             month first balance => Left: £480.00, Balance: +£80.00)");
+        row("money", "a payday that February lacks", R"(
+            answer _;1000;30
+            add 02-27 100
+            add 02-28 200
+            month first => Left: €800.00
+            now 03-30T09:00
+            month first => Left: €1,000.00)");
+        row("money", "the month in which recording began is not compared", R"(
+            add 01-28 50
+            daily 02-01 02-28 10
+            02-01..02-28 total change => Spending: €280.00
+            now 03-10T20:00
+            daily 03-01 03-10 12
+            month change => Change: +€20.00)");
+        row("gas", "a winter is not compared with a year", R"(
+            add 2025-02-20 0
+            add 2025-03-02 60
+            add 03-01 1100
+            recent change =>)");
         row("gas", "the bill is in kWh", R"(
             answer _;112;0.06 => unlikely
             answer _;11.2;6 => unlikely
@@ -457,6 +485,11 @@ private Q_SLOTS:
             add 03-21 1120
             now 03-21T09:00
             recent monthCost => Cost: €17.92)");
+        row("gas", "a running year is not compared with a whole year", R"(
+            add 2025-01-01 0
+            add 01-01 1000
+            add 03-01 1400
+            01-01..12-31 change =>)");
         row("electricity", "a forecast needs the seasons of the previous year", R"(
             answer _;0.50
             add 2025-01-01 0

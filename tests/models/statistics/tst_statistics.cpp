@@ -697,7 +697,7 @@ private Q_SLOTS:
             "latest=72.0 lb, trend=73.0 lb, average=73.0 lb, range=72.0 lb", "72.0 lb · yesterday");
         add("sleep", "03-08 6:55, 03-09 7:20", "", "latest=7:20, trend=7:08, average=7:08, range=6:55",
             "7:20 · yesterday");
-        add("expenses", "02-10 20, 02-11 1000, 03-01 12.5", "10",
+        add("expenses", "01-20 5, 02-10 20, 02-11 1000, 03-01 12.5", "10",
             "target=$2.50!, total=$12.50, change=−$7.50, dailyAverage=$1.25, previous=$1,020.00",
             "$2.50 over this month");
         add("electricity", "02-01 0, 03-01 280, 03-05 328", "",
@@ -731,7 +731,7 @@ private Q_SLOTS:
 
     void meterChangeNamesPartlyCoveredPeriod()
     {
-        const Scenario meter(u"gas"_s, u"01-29 0, 04-01 620"_s);
+        const Scenario meter(u"gas"_s, u"01-05 0, 04-01 860"_s);
         QCOMPARE(summaryFigures(meter.month(2), english).at(1).detail, u"vs. part of January 2026"_s);
         QCOMPARE(summaryFigures(meter.month(3), english).at(1).detail, u"vs. February 2026"_s);
     }
