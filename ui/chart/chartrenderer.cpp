@@ -100,11 +100,13 @@ QList<AxisTick> ChartRenderer::createValueTicks() const
         if (lowest > highest)
             continue;
         values << lowest << highest;
+        const TrackerField &definition = m_data.definition(field);
+        if (definition.type == FieldType::Rating) // Otherwise, 4 of 5 could look like the worst rating.
+            values << 1 << static_cast<double>(definition.ratingWords.size());
         if (const auto budget = m_data.budget(field))
             values += *budget * 1.05; // Keeps the line apart from the edge of the plot.
         // A distant target would flatten the values, so it stays outside the chart.
         const double reach = std::max((highest - lowest) * 4, std::abs(highest) / 4);
-        const TrackerField &definition = m_data.definition(field);
         QList<double> levels = m_data.hasTarget(field) ? targetLimitsOf(definition) : QList<double>();
         if (const auto goal = m_data.goal(field))
             levels += *goal;

@@ -93,6 +93,18 @@ private Q_SLOTS:
         }
     }
 
+    void ratingAxisSpansWholeScale()
+    {
+        Tracker mood = tracker(TrackerKind::Measurement);
+        mood.fields[0].type = FieldType::Rating;
+        mood.fields[0].ratingWords.resize(5);
+        const auto heightOfFirst = [&](const QList<qint64> &values) {
+            const ChartData data(statistics(mood, entries(values)));
+            return ChartRenderer(data, {0, 0, 400, 200}, {}, {}, {}).positionOf(0).y();
+        };
+        QCOMPARE(heightOfFirst({4000, 5000}), heightOfFirst({4000, 1000}));
+    }
+
     void keysAndClicksActivateEntries()
     {
         TrackerChart chart;
