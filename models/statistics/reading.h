@@ -21,7 +21,17 @@ struct InconvertibleValue
 /// An entry with its values in the order of Tracker::visibleFields().
 struct Reading
 {
-    using Values = QVarLengthArray<std::optional<qint64>, 4>; ///< in the steps of each FieldScale
+    /// Values in the steps of each FieldScale.
+    ///
+    /// They are copied instead of moved, because in Qt 6.4, the move assignment of QVarLengthArray leaks the
+    /// heap buffer of its target.
+    struct Values : QVarLengthArray<std::optional<qint64>, 4>
+    {
+        using QVarLengthArray::QVarLengthArray;
+        Values() = default;
+        Values(const Values &) = default;
+        Values &operator=(const Values &) = default;
+    };
 
     qint64 key = 0; ///< identifies the reading in its ReadingSource
     RecordId id = {};
@@ -33,8 +43,8 @@ struct Reading
     QString note = {};
     QList<double> inputs = {}; ///< of a calculated value, in steps; see Calculator::inputs()
     QList<InconvertibleValue> inconvertible = {}; ///< these values are empty in `values`
-    bool isIncomplete =
-        false; ///< a calculated value has no result, although the entry has some of its inputs
+    /// True if a calculated value has no result, although the entry has some of its inputs.
+    bool isIncomplete = false;
 
     bool hasValues() const { return std::ranges::any_of(values, &std::optional<qint64>::has_value); }
 
