@@ -183,7 +183,8 @@ private:
     QString rangeText(qsizetype fieldCount) const
     {
         QStringList parts;
-        for (const TrackerField &field : m_tracker.visibleFields().first(fieldCount)) {
+        const QList<TrackerField> fields = m_tracker.visibleFields();
+        for (const TrackerField &field : fields.first(fieldCount)) {
             const QString upper = field.maximum ? formatValue(field, *field.maximum, m_locale) : QString();
             parts += field.minimum ? formatValue(field, *field.minimum, m_locale) + u'-' + upper : upper;
         }

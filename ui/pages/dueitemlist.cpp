@@ -31,8 +31,8 @@ DueItemList::DueItemList(const Clock &clock, const AccountState &state, QWidget 
     column->setContentsMargins(14, 8, 10, 8);
     column->setSpacing(6);
 
-    for (const auto signal : {&AccountState::dueItemsChanged, &AccountState::dueRemindersChanged})
-        connect(&state, signal, this, &DueItemList::updateRows);
+    connect(&state, &AccountState::dueItemsChanged, this, &DueItemList::updateRows);
+    connect(&state, &AccountState::dueRemindersChanged, this, &DueItemList::updateRows);
     hide();
 }
 

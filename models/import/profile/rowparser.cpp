@@ -61,7 +61,7 @@ RowParser::RowParser(const Table &table, const ImportProfile &profile)
             return other.series == rule.series && other.group == rule.group;
         });
         if (layout == m_layouts.end())
-            layout = m_layouts.insert(layout, EntryLayout{rule.series, rule.group});
+            layout = m_layouts.insert(m_layouts.cend(), EntryLayout{rule.series, rule.group});
         layout->fields.resize(rules.size());
         layout->fields[field] += i;
     }
