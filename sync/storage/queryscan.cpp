@@ -102,6 +102,14 @@ QString operatorSql(Query::Operator op)
     return u"%1 IN (%2)"_s;
 }
 
+/// Returns true if one index serves both \p condition and the order of \p query.
+bool hasOrderedIndex(const QueryData::CheckedCondition &condition, const QueryData &query,
+                     const Collection &collection)
+{
+    return condition.op == Query::Equal && query.isLastOrderInSql(collection) &&
+           collection.indexes.contains(QStringList{condition.field.name, query.orders.last().fields.first()});
+}
+
 Result<SqlFragment> whereClause(const QueryData &query, const StoreContext &context,
                                 const CollectionTable &table)
 {
@@ -111,9 +119,12 @@ Result<SqlFragment> whereClause(const QueryData &query, const StoreContext &cont
         TRY_ASSIGN(const QList<FieldValue> values, condition.op == Query::EqualIgnoringCase
                                                        ? spellingsFor(condition, query, context, table)
                                                        : condition.values);
-        where.sql += " AND "_L1 +
-                     operatorSql(condition.op)
-                         .arg(quotedColumnOf(condition.field), QStringList(values.size(), u"?"_s).join(u','));
+        const QString term =
+            operatorSql(condition.op)
+                .arg(quotedColumnOf(condition.field), QStringList(values.size(), u"?"_s).join(u','));
+        // Without the hint, SQLite 3.53 reads a bounded range through an index of the order alone.
+        const bool isHinted = hasOrderedIndex(condition, query, table.collection());
+        where.sql += (isHinted ? u" AND unlikely(%1)"_s : u" AND %1"_s).arg(term);
         for (const FieldValue &value : values)
             where.values += CollectionTable::columnValue(
                 condition.op == Query::Contains ? Field() : condition.field, value);

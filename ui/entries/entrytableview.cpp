@@ -545,7 +545,10 @@ void EntryTableView::updateFeedMode()
     horizontalHeader()->setHidden(isJournal);
     // The automatic step, which -1 restores, is the height of a row.
     verticalScrollBar()->setSingleStep(isJournal ? fontMetrics().height() * 3 / 2 : -1);
-    verticalHeader()->setDefaultSectionSize(verticalHeader()->defaultSectionSize()); // Resets all heights.
+    // A change of the default height resets all heights. Newer versions of Qt ignore an unchanged value.
+    const int defaultHeight = verticalHeader()->defaultSectionSize();
+    verticalHeader()->setDefaultSectionSize(defaultHeight + 1);
+    verticalHeader()->setDefaultSectionSize(defaultHeight);
     updateGeometries();
     m_fitColumnsTimer->start();
 }
