@@ -255,7 +255,7 @@ void TestApplication::lateResponseAffectsOnlyItsAccount()
 
 void TestApplication::movesLocalEntriesInBackground()
 {
-    constexpr int count = 400;
+    const int count = testSize(400, 1200);
     for (int i = 0; i < count; ++i)
         add(QString::number(i));
     signIn(QStringLiteral("ana"));

@@ -89,8 +89,11 @@ public:
     ConflictDialog *openConflictDialog(int count = 1)
     {
         const auto showsConflicts = [&] { return window().state().status().entryCounts.conflicts == count; };
-        if (!QTest::qWaitFor(showsConflicts, longTimeoutMs))
+        if (!QTest::qWaitFor(showsConflicts, longTimeoutMs)) {
+            qWarning() << "The window shows" << window().state().status().entryCounts.conflicts
+                       << "conflicts.";
             return nullptr;
+        }
         driver().trigger("notSyncedAction");
         WindowDriver::click(window(), "resolveConflictsButton");
         const auto isOpen = [this] { return driver().dialog<ConflictDialog>() != nullptr; };

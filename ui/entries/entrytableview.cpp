@@ -545,10 +545,13 @@ void EntryTableView::updateFeedMode()
     horizontalHeader()->setHidden(isJournal);
     // The automatic step, which -1 restores, is the height of a row.
     verticalScrollBar()->setSingleStep(isJournal ? fontMetrics().height() * 3 / 2 : -1);
-    // A change of the default height resets all heights. Newer versions of Qt ignore an unchanged value.
-    const int defaultHeight = verticalHeader()->defaultSectionSize();
-    verticalHeader()->setDefaultSectionSize(defaultHeight + 1);
-    verticalHeader()->setDefaultSectionSize(defaultHeight);
+    if (!isJournal) { // Only some versions of Qt reset the heights in setDefaultSectionSize().
+        const int defaultHeight = verticalHeader()->defaultSectionSize();
+        for (int row = 0; row < verticalHeader()->count(); ++row) {
+            if (rowHeight(row) != defaultHeight)
+                setRowHeight(row, defaultHeight);
+        }
+    }
     updateGeometries();
     m_fitColumnsTimer->start();
 }
