@@ -185,6 +185,7 @@ void EntryBrowser::setEntryModel(EntryTableModel *model)
     if (m_model)
         m_model->disconnect(this);
     m_model.clear();
+    cancelPendingSelection();
     setUnlikelyEntries({});
     countOtherMatches();
     resetSearch();
@@ -421,6 +422,13 @@ void EntryBrowser::finishReveal()
     m_table->scrollTo(m_table->currentIndex(), QAbstractItemView::PositionAtCenter);
 }
 
+/// Drops the requests that wait for the model to load, because they refer to the previous list.
+void EntryBrowser::cancelPendingSelection()
+{
+    m_entryToReveal.reset();
+    m_isOpeningConflict = false;
+}
+
 void EntryBrowser::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
@@ -484,11 +492,10 @@ void EntryBrowser::applyFilter()
 {
     updateFailureSummary();
     updateRecordList();
-    m_entryToReveal.reset();
-    m_isOpeningConflict = false;
     if (!m_table->isSelectedRowVisible())
         m_table->scrollToTop();
     if (m_model && m_model->filter() != filter()) {
+        cancelPendingSelection();
         // Each page starts with the newest entry, but conflicts and errors come first.
         const bool isNewPage =
             m_model->filter().trackerId != filter().trackerId || m_model->filter().sync != filter().sync;

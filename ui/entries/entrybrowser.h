@@ -117,6 +117,7 @@ private:
     void finishReveal();
     void openConflict();
     void finishOpeningConflict();
+    void cancelPendingSelection();
     void updateRecordList();
     void countOtherMatches();
     void startBusyState();

@@ -57,13 +57,16 @@ private Q_SLOTS:
     void resolveButtonOpensConflict_data()
     {
         QTest::addColumn<QString>("search");
-        QTest::newRow("listed") << QString();
-        QTest::newRow("hidden by the search") << QStringLiteral("zzz");
+        QTest::addColumn<bool>("areSettingsSynced");
+        QTest::newRow("listed") << QString() << false;
+        QTest::newRow("hidden by the search") << QStringLiteral("zzz") << false;
+        QTest::newRow("settings arrive while the list loads") << QStringLiteral("zzz") << true;
     }
 
     void resolveButtonOpensConflict()
     {
         QFETCH(const QString, search);
+        QFETCH(const bool, areSettingsSynced);
         Entry conflicting = entry(2);
         conflicting.server = ServerState{4, entry(4).fields, false};
         m_fixture->putEntry(entrySource(), conflicting);
@@ -77,6 +80,11 @@ private Q_SLOTS:
         auto *button = childNamed<QPushButton>(window(), "resolveConflictsButton");
         QVERIFY(button->isVisible());
         button->click();
+        if (areSettingsSynced) {
+            AccountSettings settings = window().state().calendar().settings();
+            ++settings.dayStartHour;
+            window().state().setCalendar(Calendar(settings));
+        }
         WAIT_COMPARE(requests.size(), 1);
         QCOMPARE(requests.first().first().value<RecordConflict>().id, conflicting.id);
     }
