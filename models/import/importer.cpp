@@ -229,7 +229,7 @@ private:
             if (before == 0 && m_report.importedCount() > 0)
                 saveProfiles(plan);
         }
-        // A sync or another import can have added some entries meanwhile.
+        // A sync or another import may have added some entries in the meantime.
         m_report.duplicates += expectedCount - m_report.importedCount();
         if (expectedCount == 0 && m_request.isAccepted)
             saveProfiles(plan);

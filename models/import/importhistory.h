@@ -7,7 +7,7 @@
 
 namespace daybook {
 
-/// Records the imports of one account on this device, in a file beside the database. Usable in any thread.
+/// Stores the imports of one account on this device, in a file next to the database. Usable in any thread.
 /// Functions that write fail with StoreReadOnly.
 class ImportHistory
 {

@@ -389,7 +389,7 @@ Result<void> RowMatcher::matchSourceId(qsizetype index, const RecordId &id)
     };
     if (record.deleted || isSame(record.fields) || std::ranges::any_of(revisions, isSame, &Revision::fields))
         return {};
-    // A row that is kept beside the entry is identified by its content.
+    // A row that is kept in addition to the entry is identified by its content.
     m_ids[index] = IdScope(entry.trackerId).apply(rowContentId(*row.part->reader, *row.entry, row.content()));
     TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {m_ids[index]}));
     if (states.first() == IdState::Unused)

@@ -146,7 +146,7 @@ std::optional<NumberCell> parseQuantity(QStringView text, QChar decimalPoint)
     QStringView suffix(end, text.end());
     NumberCell quantity{.value = {}, .fractionDigits = digits->values.size() - digits->integerCount};
     digits->integerCount += takeExponent(suffix);
-    // A dash after the decimal point, as in "12.-", stands for zero cents.
+    // A dash after the decimal point, as in "12.-", means zero cents.
     if (suffix.startsWith(decimalPoint) && quantity.fractionDigits == 0)
         suffix = {std::find_if_not(suffix.begin() + 1, suffix.end(), isMinusSign), suffix.end()};
     if (prefix.startsWith(u'\'')) // Protects the sign from spreadsheets.

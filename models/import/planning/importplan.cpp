@@ -400,7 +400,7 @@ void ImportPlan::planTable(Part &part, const Choice &choice)
         if (!result.trackerIds.contains(tracker.id))
             result.trackerIds += tracker.id;
         isCertain &= !destination.isGuessed && (choice.origin == Origin::Shipped || isConfirmed);
-        // The saved profile records what the destination has contributed.
+        // Copy the settings that came from the destination into the saved profile.
         for (qsizetype i = 0; i < series.fields.size(); ++i) {
             const TrackerField *field =
                 destination.fields[i].isReplacedReading ? nullptr : tracker.field(destination.fields[i].key);

@@ -268,7 +268,7 @@ void ProfileSuggester::addValueRules(int index, const QString &series)
     if (column.durations > 0) {
         static const QRegularExpression minutesFirst(uR"(\bpace\b|(?<![h:])\b(mm?|min):(ss?|se[ck])\b)"_s,
                                                      QRegularExpression::CaseInsensitiveOption);
-        // Beside 1:55:00, 25:30 is less than an hour.
+        // In a column that also contains 1:55:00, 25:30 means minutes and seconds.
         const bool isInMinutes = m_table.header[index].contains(minutesFirst) ||
                                  isSameUnit(column.name.unit.section(u'/', 0, 0), u"min"_s) ||
                                  (column.secondDurations > 0 && column.secondDurations < column.durations);

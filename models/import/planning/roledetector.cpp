@@ -194,7 +194,7 @@ void RoleDetector::detectTimeOfDay()
             !(column.name.unit.isEmpty() || column.name.unit == u"h") ||
             (column.group.isEmpty() && m_roles.contains(TimeOfDay)))
             continue;
-        // "Time" beside a distance can be the duration of a run.
+        // In a table with a distance, "Time" can be the duration of a run.
         const bool canBeDuration = column.durations == column.filled && m_table.hasHeader() &&
                                    (!isNamedTime || (hasSum && i > date + 1));
         if (!canBeDuration)

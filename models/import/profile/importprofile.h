@@ -11,7 +11,7 @@ inline constexpr QLatin1StringView tablePlaceholder("{table}");
 /// Describes the meaning of one column, or of one of the numbers in its cells. See "Profiles" in import.md.
 struct ColumnRule
 {
-    /// The names that the column can have. `*` stands for each column without another rule.
+    /// The names that the column can have. `*` matches every column without another rule.
     QStringList headers = {};
     int column = -1; ///< from 0; set by bindProfile() unless the header is empty or repeated
     ColumnRole role = ColumnRole::Ignored;

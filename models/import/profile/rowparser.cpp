@@ -131,7 +131,7 @@ bool RowParser::readValue(const CsvRow &row, const ColumnRule &rule, std::option
     const auto quantity = parseQuantity(text, m_decimalPoint);
     if (!quantity)
         return false;
-    if (!rule.words.isEmpty() && lookUp(quantity->value.toString())) // "-1" also stands for "-1.0".
+    if (!rule.words.isEmpty() && lookUp(quantity->value.toString())) // "-1" also matches "-1.0".
         return true;
     QString unit = quantity->unit.toString();
     if (!unit.isEmpty() && meansUnit(unit, rule.unit.value_or(QString())))

@@ -113,7 +113,7 @@ qsizetype findHeader(TypedRows candidates, qsizetype width)
     return best;
 }
 
-/// Returns the valid text that \p rows state for \p term: in a cell such as `Units: kg`, or beside or below a
+/// Returns the valid text that \p rows give for \p term: in a cell such as `Units: kg`, or next to or below a
 /// cell such as `Unit`.
 QString findStated(const QList<CsvRow> &rows, Term term, bool (*isValid)(QStringView))
 {

@@ -250,7 +250,7 @@ private:
     SheetWriter m_writer;
 };
 
-/// Reads the cell at which \p xml stands, up to its end tag.
+/// Reads the current cell of \p xml, up to its end tag.
 QString readOdsCell(XmlReader &xml)
 {
     static const QRegularExpression duration(uR"(\APT(\d{1,6})H(\d\d?)M(\d\d?)[.\d]*S\z)"_s);

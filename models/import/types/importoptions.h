@@ -35,7 +35,7 @@ const QList<ColumnRole> &allColumnRoles();
 QString columnRoleName(ColumnRole role);
 QString columnRoleTitle(ColumnRole role); ///< translated
 std::optional<ColumnRole> columnRoleFromName(const QString &name);
-/// Returns the member of additionalEntryFields() that \p role stands for, or null.
+/// Returns the member of additionalEntryFields() that corresponds to \p role, or null.
 const Field *additionalFieldOf(ColumnRole role);
 /// Returns true if several columns of one entry can have \p role.
 bool isRepeatableRole(ColumnRole role);

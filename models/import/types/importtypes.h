@@ -169,7 +169,7 @@ struct ImportReport
     QStringList notices;              ///< translated sentences about everything that was changed or left out
     std::optional<bool> invertsSigns; ///< as chosen or saved
     bool isCanceled = false;
-    bool isWritten = false; ///< if false, the counts describe what an import would do
+    bool isWritten = false; ///< if false, this is a preview and the counts are predictions
 
     qint64 added = 0;
     qint64 changed = 0;    ///< existing entries that a row updates or is paired with
