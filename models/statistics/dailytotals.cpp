@@ -26,6 +26,9 @@ Result<void> DailyTotals::scan(const DateRange &dates, Qt::SortOrder order, cons
     TRY(m_source.scan(datesFor(dates), order, [&](const Reading &reading) {
         finishDays(reading.recordedAt.date());
         const QDate day = reading.recordedAt.day(m_dayStartHour);
+        const auto time = reading.recordedAt.time();
+        if (reading.hasValues() && time && time->wallClock().time().hour() >= 12)
+            m_daysWithValueAfterNoon += day;
         const auto [position, isNew] = open.try_emplace(day, reading);
         Reading &total = position->second;
         total.recordedAt = day;

@@ -3,6 +3,7 @@
 #include "models/statistics/reading.h"
 
 #include <QHash>
+#include <QSet>
 
 namespace daybook {
 
@@ -19,10 +20,14 @@ public:
     /// \p keys must come from an earlier scan().
     Result<QList<Reading>> readings(const QList<qint64> &keys) override;
 
+    /// Returns true if a scan() has included a value of \p day that was recorded at noon or later.
+    bool hasValueAfterNoon(QDate day) const { return m_daysWithValueAfterNoon.contains(day); }
+
 private:
     ReadingSource &m_source;
     int m_dayStartHour;
     QHash<qint64, Reading> m_visited; ///< by key
+    QSet<QDate> m_daysWithValueAfterNoon;
 };
 
 } // namespace daybook

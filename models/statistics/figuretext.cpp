@@ -472,7 +472,8 @@ private:
             return {u"latest"_s, {}, unknownFigure()};
         QString title = FigureText::tr("Latest");
         if (dayOf(*reading) == today && m_tracker.subject() == Subject::Sleep)
-            title = FigureText::tr("Last night");
+            title =
+                m_statistics.hasValueAfterNoonToday ? FigureText::tr("Today") : FigureText::tr("Last night");
         else if (dayOf(*reading) == today && m_tracker.subject() == Subject::Mood)
             title = FigureText::tr("Today");
         return {u"latest"_s, title, readingText(m_tracker, *reading, m_locale),

@@ -815,6 +815,7 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
         breakdown.add(reading);
     }));
     TRY_ASSIGN(statistics.points, source.readings(downsampler.finish()));
+    statistics.hasValueAfterNoonToday = totals.hasValueAfterNoon(today);
     breakdown.writeTo(statistics);
 
     statistics.overall = bucketOf(*series, period, days);

@@ -231,6 +231,8 @@ struct TrackerStatistics
     std::optional<Bucket> previous = {}; ///< the preceding period; empty if `period` is unbounded
     /// The readings to draw, oldest first. More than about 1,000 readings are downsampled.
     QList<Reading> points = {};
+    /// Only for a daily total: today's total includes a value from noon or later, such as a nap.
+    bool hasValueAfterNoonToday = false;
     QList<Omission> omissions = {};
     /// Set by StatisticsLoader, and independent of the period; see ReadingQuery::unlikelyEntries().
     QList<UnlikelyEntry> unlikelyEntries = {};

@@ -334,6 +334,13 @@ private Q_SLOTS:
             add 03-01T02:00 3:00
             add 03-01T05:30 4:00
             recent first trend => Last night: 7:00, 7-day average: 7:30)");
+        row("sleep", "a nap is not a part of last night", R"(
+            add 02-28T15:00 1:00
+            add 03-01T05:30 7:30
+            recent first => Last night: 7:30
+            now 03-01T16:00
+            add 03-01T15:00 0:45
+            recent first => Today: 8:15)");
         row("medication", "a dose after midnight", R"(
             answer Melatonin;3 mg;23:00
             now 03-02T00:10
