@@ -92,10 +92,15 @@ add_library(daybook_formats STATIC
   import/parsers/vocabulary.cpp import/parsers/vocabulary.h
   import/planning/columnsummary.cpp import/planning/columnsummary.h
   import/planning/destinationplanner.cpp import/planning/destinationplanner.h
+  import/planning/fieldmapper.cpp import/planning/fieldmapper.h
+  import/planning/importcontext.h
   import/planning/importplan.cpp import/planning/importplan.h
+  import/planning/notation.cpp import/planning/notation.h
   import/planning/profilebinding.cpp import/planning/profilebinding.h
+  import/planning/profileeditor.cpp import/planning/profileeditor.h
   import/planning/profilesuggester.cpp import/planning/profilesuggester.h
   import/planning/roledetector.cpp import/planning/roledetector.h
+  import/planning/tablemapper.cpp import/planning/tablemapper.h
   import/profile/importprofile.cpp import/profile/importprofile.h
   import/profile/profilereader.cpp import/profile/profilereader.h
   import/profile/rowparser.cpp import/profile/rowparser.h
@@ -134,6 +139,7 @@ add_library(daybook_importexport STATIC
   import/importhistory.cpp import/importhistory.h
   import/incomeclassifier.cpp import/incomeclassifier.h
   import/pairfinder.cpp import/pairfinder.h
+  import/payeelabels.cpp import/payeelabels.h
   import/profilestore.cpp import/profilestore.h
   import/rowidentity.cpp import/rowidentity.h
   import/rowmatcher.cpp import/rowmatcher.h)

@@ -70,8 +70,8 @@ add_library(daybook_ui STATIC
   importexport/columnroleheader.cpp importexport/columnroleheader.h
   importexport/csvmappingview.cpp importexport/csvmappingview.h
   importexport/exportscopedialog.cpp importexport/exportscopedialog.h
+  importexport/fieldmappingview.cpp importexport/fieldmappingview.h
   importexport/importdialog.cpp importexport/importdialog.h
-  importexport/importeffectview.cpp importexport/importeffectview.h
   importexport/importresultview.cpp importexport/importresultview.h
   inspector/diagnosticsview.cpp inspector/diagnosticsview.h inspector/diagnosticsview.ui
   inspector/faultbanner.cpp inspector/faultbanner.h

@@ -29,31 +29,50 @@ struct ImportArguments
     QString savedProfilePath;
 };
 
-/// Returns the option \p name as it is typed in a shell. A null \p value is omitted.
-QString typedOption(const QString &name, QString value)
+/// The name, the placeholder and the help of the settings that have an option of their own.
+constexpr std::array<const char *, 3> settingOptions[] = {
+    {"template", "ID", "Create the tracker from this template"},
+    {"field", "NAME=N", "Fill this field from column N, or from none"},
+    {"role", "N=ROLE", "Change the role of column N"},
+    {"unit", "N=UNIT", "The unit or the currency of column N"},
+    {"map", "SERIES=NAME", "Assign a series or column N to a tracker"},
+    {"table", "NAME", "Import only the named tables"},
+    {"dates", "ORDER", "day-first, month-first or year-first"},
+    {"similar", "ACTION", "For changed rows: update, keep-both or skip"},
+    {"pairs", "ACTION", "For known payments: confirm or keep-both"}};
+
+/// Returns the option and its value for the arguments of ImportOptions::set().
+std::pair<QString, QString> optionFor(const QString &name, const QString &value)
 {
-    static const QRegularExpression plain(uR"(\A\w[\w=.:/+-]*\z)"_s);
-    if (value.isNull())
-        return u"--"_s + name;
+    const auto isNamed = [&name](const auto &option) { return name == QLatin1StringView(option[0]); };
+    if (name == u"tracker" || std::ranges::any_of(settingOptions, isNamed))
+        return {u"--"_s + name, value};
+    return {u"--set"_s, name + u'=' + value};
+}
+
+/// Returns the option for the setting \p name as it is typed in a shell.
+QString typedOption(const QString &name, const QString &setting)
+{
+    static const QRegularExpression plain(uR"(\A\w[\w=.,:/+-]*\z)"_s);
+    auto [option, value] = optionFor(name, setting);
     const QChar joint = value.startsWith(u'-') ? u'=' : u' ';
     if (!value.contains(plain))
         value = u'\'' + value.replace(u'\'', "'\\''"_L1) + u'\'';
-    return u"--"_s + name + joint + value;
+    return option + joint + value;
 }
 
-/// Returns the `import` options that select the format and the roles in \p report.
-QString formatAsOptions(const ImportReport &report)
+/// Applies a text such as `zone=UTC`.
+Result<void> applySetting(ImportRequest &request, const QString &text)
 {
-    QStringList options;
-    for (const auto &[name, value] : report.format.toOptions())
-        options += typedOption(name, value);
-    for (int table = 0; table < report.tables.size(); ++table) {
-        const QList<ColumnRole> &roles = report.tables[table].roles;
-        for (int column = 0; column < roles.size() && report.tables[table].isSelected; ++column)
-            options +=
-                u"--column %1=%2"_s.arg(columnRoleName(roles[column]), ColumnIndex{table, column}.toString());
-    }
-    return options.join(u' ');
+    const QString name = text.section(u'=', 0, 0);
+    const QString value = text.section(u'=', 1);
+    if (name != u"again")
+        return request.options.set(name, value);
+    if (value != u"deleted" && value != u"all")
+        return expectedError(u"again=deleted or again=all"_s, text);
+    request.restoresDeleted = true;
+    request.skipDuplicates = value == u"deleted";
+    return {};
 }
 
 QString describeReason(SkippedRow::Reason reason)
@@ -132,8 +151,19 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
             fields += QJsonObject{{u"name"_s, field.name}, {u"unit"_s, field.unit}};
         QJsonArray values;
         for (const ImportField &field : series.fields) {
+            QStringList numbers;
+            QStringList sources;
+            for (const ColumnIndex &column : field.columns) {
+                numbers += column.toString();
+                sources += u"column %1 '%2'"_s.arg(numbers.last(),
+                                                   report.tables[column.table].header[column.column]);
+            }
+            if (numbers.isEmpty()) {
+                text += toSingleLine(u"  %1: no column"_s.arg(field.name)) + u'\n';
+                continue;
+            }
             const QString kind = trackerKindName(field.kind);
-            values += QJsonObject{{u"column"_s, field.column.toString()},
+            values += QJsonObject{{u"column"_s, numbers.join(u',')},
                                   {u"field"_s, field.name},
                                   {u"unit"_s, field.unit},
                                   {u"kind"_s, kind},
@@ -141,8 +171,8 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
             const bool addsField = field.isNew && !series.isNewTracker;
             const QString fieldText = addsField ? "new field "_L1 + field.name : field.name;
             const QString unit = field.unit.isEmpty() ? u"no unit"_s : field.unit;
-            text += toSingleLine(u"  column %1 '%2': %3 (%4, %5): %6"_s.arg(
-                        field.column.toString(), field.header, fieldText, kind, unit, field.effect)) +
+            text += toSingleLine(u"  %1 (%2, %3) comes from %4: %5"_s.arg(
+                        fieldText, kind, unit, sources.join(" and "_L1), field.effect)) +
                     u'\n';
         }
         list += QJsonObject{{u"name"_s, series.name},
@@ -212,11 +242,14 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
     else if (!report.profileName.isEmpty())
         notices += u"The profile for %1 applies."_s.arg(report.profileName);
     if (report.duplicates > 0 && !report.isExport)
-        notices += u"To import the existing entries as new entries, add --add-known."_s;
+        notices += u"To import the existing entries as new entries, add --set again=all."_s;
     if (report.deleted > 0)
         notices +=
-            u"Skipped %1 that you have deleted. To import deleted entries again, add --restore-deleted."_s
+            u"Skipped %1 that you have deleted. To import deleted entries again, add --set again=deleted."_s
                 .arg(formatEntryCount(report.deleted));
+
+    if (report.labeled > 0)
+        notices += u"Entries that get the label that their payee had last time: %1."_s.arg(report.labeled);
 
     const bool isSuggestion = request.writeEntries && report.needsConfirmation;
     QString text = isSuggestion ? u"to add: %1, to change: %2"_s : u"added: %1, changed: %2"_s;
@@ -231,7 +264,10 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
         text += u"notice: %1\n"_s.arg(toSingleLine(notice));
     QString columnText;
     const QJsonArray columns = describeColumns(report, columnText);
-    const QString options = formatAsOptions(report);
+    QStringList format;
+    for (const auto &[name, value] : report.format.toOptions())
+        format += typedOption(name, value);
+    const QString options = format.join(u' ');
     if (!request.writeEntries || isSuggestion) {
         text += columnText;
         if (!options.isEmpty())
@@ -251,7 +287,7 @@ void printImportReport(Console &console, const ImportRequest &request, const Imp
                          {u"pairs"_s, pairs},
                          {u"columns"_s, columns},
                          {u"notices"_s, QJsonArray::fromStringList(notices)},
-                         {u"rules"_s, options}},
+                         {u"format"_s, options}},
                         text);
 }
 
@@ -262,9 +298,8 @@ Error askQuestion(Console &console, const ImportReport &report)
     QJsonArray answers;
     QStringList options;
     for (const ImportAnswer &answer : question.answers) {
-        answers += QJsonObject{{u"text"_s, answer.text},
-                               {u"option"_s, u"--"_s + answer.option},
-                               {u"value"_s, answer.value.isNull() ? QJsonValue() : answer.value}};
+        const auto [option, value] = optionFor(answer.option, answer.value);
+        answers += QJsonObject{{u"text"_s, answer.text}, {u"option"_s, option}, {u"value"_s, value}};
         options += u"%1 (%2)"_s.arg(typedOption(answer.option, answer.value), answer.text);
     }
     const QString column = ColumnIndex{question.table, 0}.toString().chopped(1) + u'N';
@@ -275,7 +310,9 @@ Error askQuestion(Console &console, const ImportReport &report)
     else if (question.topic == ImportQuestion::Topic::Encoding)
         options += u"name another encoding"_s;
     else if (question.topic == ImportQuestion::Topic::Pairs)
-        options += u"--pairs confirm with --unpair N for each wrong pair"_s;
+        options += u"--pairs confirm with --set unpair=N for each wrong pair"_s;
+    else if (question.topic == ImportQuestion::Topic::Field)
+        options += u"--field NAME=%1 for another field or column"_s.arg(column);
     QString text = u"Columns:\n"_s;
     const QJsonArray columns = describeColumns(report, text);
     const QJsonArray pairs = describePairs(report.pairs, text);
@@ -335,11 +372,11 @@ Result<ExitCode> runUndo(const CommandContext &context, const DatabaseHandle &da
     TRY(undone);
     const bool isDryRun = !request.writeEntries;
     const QString deletion = isDryRun ? u"This was a dry run. %1 would be deleted.\n"_s : u"Deleted %1.\n"_s;
-    const QString unpairing = isDryRun ? u"%1 would be unpaired.\n"_s : u"Unpaired %1.\n"_s;
+    const QString reversion = isDryRun ? u"%1 would be reverted.\n"_s : u"Reverted %1.\n"_s;
     QString text = deletion.arg(formatEntryCount(undone->removed));
-    if (undone->unpaired > 0)
-        text += unpairing.arg(formatEntryCount(undone->unpaired));
-    context.console.printResult({{u"removed"_s, undone->removed}, {u"unpaired"_s, undone->unpaired}}, text);
+    if (undone->reverted > 0)
+        text += reversion.arg(formatEntryCount(undone->reverted));
+    context.console.printResult({{u"removed"_s, undone->removed}, {u"reverted"_s, undone->reverted}}, text);
     return ExitCode::Success;
 }
 
@@ -374,7 +411,7 @@ Result<ExitCode> runImport(const CommandContext &context, const ImportArguments 
         return Error{
             ErrorKind::InvalidArgument,
             u"This is a suggestion, and nothing was imported. If the tracker, the units and the results are "
-            u"correct, add --accept. Otherwise, correct them with --tracker, --name, --unit, --kind, --role or --invert."_s,
+            u"correct, add --accept. Otherwise, correct them with --tracker, --field, --unit or --role."_s,
             u"IMPORT_UNCONFIRMED"_s};
     return report.invalid > 0 ? ExitCode::NeedsAttention : ExitCode::Success;
 }
@@ -383,67 +420,37 @@ Result<ExitCode> runImport(const CommandContext &context, const ImportArguments 
 
 void addImportCommand(Command parent)
 {
-    const Command command =
-        parent.addCommand("import", "Import entries from a file",
-                          {"scale.csv --tracker Weight", "scale.csv --tracker Weight --unit 2=lb --accept",
-                           "export.zip --table HeartRate --dry-run"},
-                          "Reads CSV, XLSX, ODS, JSON, OFX, CAMT.053, Apple Health and ZIP. For a new\n"
-                          "layout, prints a suggestion, which the options correct and --accept confirms.\n"
-                          "N is a column or TABLE.COLUMN. ROLE is time, time-of-day, year, month, day,\n"
-                          "minute, am-pm, zone, value, debit, credit, direction, balance, unit, tracker,\n"
-                          "id, account, label, note or ignore. CHECK is mismatches, far-values, copies,\n"
-                          "off-scale or no-unit.");
+    const Command command = parent.addCommand(
+        "import", "Import entries from a file",
+        {"scale.csv --tracker Weight", "band.csv --template sleep --field Duration=3 --accept",
+         "export.zip --table HeartRate --dry-run"},
+        "Reads CSV, XLSX, ODS, JSON, OFX, CAMT.053, Apple Health and ZIP. For a new\n"
+        "layout, prints a suggestion, which the options correct and --accept confirms.\n"
+        "A question names the options that answer it. N is a column or TABLE.COLUMN.\n"
+        "ROLE is time, time-of-day, year, month, day, minute, am-pm, zone, value, debit,\n"
+        "credit, direction, balance, unit, tracker, id, account, payee, label, note or\n"
+        "ignore. --set changes zone, decimal, encoding, separator, signs, kind or scale.");
     ImportArguments &arguments = command.setHandler(runImport, CommandKind::ChangesEntries);
     ImportRequest &request = arguments.request;
     ImportOptions &options = request.options;
     command.addOption("FILE", "", "The file, or - for standard input", request.path, parseNonEmpty)
         .required();
     addTrackerOption(command, "Assign all entries to this tracker", options.tracker);
+    for (const auto &[name, valueName, help] : settingOptions)
+        command.addHandledOption("--" + std::string(name), valueName, help,
+                                 [&options, name = QString::fromLatin1(name)](const QString &text) {
+                                     return options.set(name, text);
+                                 });
+    command.addHandledOption("--set", "NAME=VALUE", "Change a rarely needed setting, such as zone=UTC",
+                             [&request](const QString &text) { return applySetting(request, text); });
     command.addFlag("--accept", "Confirm the suggestion for later files too", request.isAccepted);
     command.addFlag("--dry-run", "Report the result without importing", request.writeEntries, false);
-    command.addFlag("--add-known", "Also add existing and deleted entries", request.skipDuplicates, false);
-    command.addFlag("--restore-deleted", "Also add entries that you have deleted", request.restoresDeleted);
-    command.addFlag("--undo", "Delete the file's entries, unless edited", arguments.undoes);
+    command.addFlag("--undo", "Revert the file's changes, except to edited entries", arguments.undoes);
     command.addFlag("--detect", "Ignore the confirmed profiles", request.usesSavedProfiles, false);
     command.addOption("--profile", "FILE", "Use the profile in this JSON file", arguments.profilePath,
                       parseNonEmpty);
     command.addOption("--save-profile", "FILE", "Write the profile to a new file", arguments.savedProfilePath,
                       parseNonEmpty);
-    command.addFlag("--invert", "Reverse the sign of all values", options.invertsSigns);
-    command.addFlag("--keep-signs", "Keep the sign of all values", options.invertsSigns, false);
-    static constexpr std::array<const char *, 3> sharedOptions[] = {
-        {"map", "SERIES=NAME", "Assign a series or column N to a tracker"},
-        {"name", "N=NAME", "The field that receives column N"},
-        {"unit", "N=UNIT", "The unit of the numbers in column N"},
-        {"kind", "SERIES=KIND", "The kind of a new tracker or of column N"},
-        {"scale", "N=FACTOR", "Multiply the numbers in column N"},
-        {"word", "N:TEXT=NUMBER", "The number for a text, or none"},
-        {"role", "N=ROLE", "Change the role of column N"},
-        {"column", "ROLE=N", "Give only the named columns this role"},
-        {"table", "NAME", "Import only the named tables"},
-        {"skip-table", "NAME", "Do not import this table"},
-        {"outgoing", "TEXT", "A direction that means outgoing money"},
-        {"incoming", "TEXT", "A direction that means incoming money"},
-        {"neutral", "TEXT", "A direction whose rows are skipped"},
-        {"income", "WORDS", "Money received with these words is income"},
-        {"refund", "WORDS", "Money received with these words is a refund"},
-        {"received", "KIND", "Other money received: income or refund"},
-        {"similar", "ACTION", "For changed rows: update, keep-both or skip"},
-        {"pairs", "ACTION", "For known payments: confirm or keep-both"},
-        {"unpair", "N", "Keep both payments of the listed pair N"},
-        {"currency", "CODE", "The currency that a symbol such as $ means"},
-        {"allow", "CHECK", "Overrule a check"},
-        {"dates", "ORDER", "day-first, month-first or year-first"},
-        {"year", "YEAR", "The year of the first row, if dates have none"},
-        {"decimal", "NAME", "Decimal separator: point or comma"},
-        {"zone", "ZONE", "Time zone of times without an offset"},
-        {"encoding", "NAME", "Encoding, such as utf-8 or windows-1250"},
-        {"separator", "NAME", "comma, semicolon, tab or bar"}};
-    for (const auto &[name, valueName, help] : sharedOptions)
-        command.addHandledOption("--" + std::string(name), valueName, help,
-                                 [&options, name = QString::fromLatin1(name)](const QString &text) {
-                                     return options.set(name, text);
-                                 });
 }
 
 } // namespace daybook

@@ -15,6 +15,7 @@ EntryFields repeatedPart(EntryFields entry)
 {
     entry.trackerId = entry.importedRow = {};
     entry.bookingDate = {};
+    entry.payee.clear();
     entry.recordedAt = {};
     entry.replacedReadings.clear();
     entry.occurrence.reset();

@@ -100,7 +100,9 @@ const Collection &entryCollection()
                    {.name = u"rule"_s, .mergeGroup = OccurrenceGroup},
                    {.name = u"period"_s, .mergeGroup = OccurrenceGroup},
                    {.name = u"importedRow"_s, .type = Field::Json},
+                   {.name = u"payee"_s, .maximumCodePoints = maximumPayeeCodePoints},
                    {.name = u"confirmed"_s, .type = Field::Boolean},
+
                    {.name = u"note"_s, .maximumCodePoints = maximumNoteCodePoints},
                    {.name = u"label"_s, .maximumCodePoints = maximumLabelCodePoints}},
         .indexes = {{sortKeyField}, {u"tracker"_s, sortKeyField}, {u"rule"_s}},
@@ -145,6 +147,7 @@ EntryFields EntryFields::from(const Fields &fields)
             .occurrence = occurrence.ruleId.isNull() ? std::nullopt : std::optional(occurrence),
             .importedRow = idIn(row, u"id"_s),
             .bookingDate = QDate::fromString(row.get<QString>(u"date"_s), Qt::ISODate),
+            .payee = fields.get<QString>(u"payee"_s),
             .isConfirmed = fields.get<bool>(u"confirmed"_s)};
 }
 
@@ -163,8 +166,11 @@ EntryFields::operator Fields() const
     if (!importedRow.isNull())
         fields.set(u"importedRow"_s,
                    objectOf({{u"id"_s, encodeId(importedRow)}, {u"date"_s, encodeDate(bookingDate)}}));
+    if (!payee.isEmpty())
+        fields.set(u"payee"_s, payee);
     if (isConfirmed)
         fields.set(u"confirmed"_s, true);
+
     return fields;
 }
 

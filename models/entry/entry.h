@@ -16,6 +16,7 @@ class RecordSource;
 /// Length limits in Unicode code points.
 constexpr int maximumNoteCodePoints = 2000;
 constexpr int maximumLabelCodePoints = 64;
+constexpr int maximumPayeeCodePoints = 200;
 
 /// Returns the descriptor of the collection `entries`. See trackers.md.
 const Collection &entryCollection();
@@ -45,6 +46,7 @@ struct EntryFields
     std::optional<Occurrence> occurrence = {}; ///< the period of a rule that this entry settles
     RecordId importedRow = {}; ///< the imported row that a user has paired with this entry, or null
     QDate bookingDate = {};    ///< the date of `importedRow`, by which another kind of file finds the entry
+    QString payee = {};        ///< from an imported row, unless it equals the note; see payeeOf()
     bool isConfirmed = false;  ///< a user has kept the values although they are unlikely
 
     std::optional<Quantity> value(const QString &fieldKey) const;

@@ -25,9 +25,17 @@ struct Exporter
     Q_DECLARE_TR_FUNCTIONS(Exporter)
 };
 
-ExportFormat exportFormatOf(const QString &path)
+/// Fails with InvalidArgument if \p path has the suffix of a format that Daybook does not write.
+Result<ExportFormat> exportFormatOf(const QString &path)
 {
-    return path.endsWith(".json"_L1, Qt::CaseInsensitive) ? ExportFormat::Json : ExportFormat::Csv;
+    const QString suffix = QFileInfo(path).suffix().toLower();
+    if (u"xlsx xlsm xlsb xls ods numbers pdf xml zip html docx"_s.split(u' ').contains(suffix))
+        return Error{ErrorKind::InvalidArgument,
+                     Exporter::tr("Daybook cannot export a file of the type .%1. Choose a name that ends in "
+                                  ".csv or .json. Spreadsheets open CSV files.")
+                         .arg(suffix),
+                     u"FILE_ERROR"_s};
+    return suffix == "json"_L1 ? ExportFormat::Json : ExportFormat::Csv;
 }
 
 /// Returns the separator that spreadsheets expect between cells. Excel uses a regional setting of Windows.
@@ -149,7 +157,8 @@ Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &e
                           ExistingFile existing, const Progress &progress)
 {
     TRY_ASSIGN(const TrackerList trackers, loadTrackers(database));
-    ExportFormatter formatter(exportFormatOf(path), ExportFormatter::UnsyncedChanges, trackers);
+    TRY_ASSIGN(const ExportFormat format, exportFormatOf(path));
+    ExportFormatter formatter(format, ExportFormatter::UnsyncedChanges, trackers);
     formatter.addColumnsFor(entries);
     QByteArray text = formatter.header();
     for (const Record &entry : entries) {
@@ -163,7 +172,8 @@ Result<void> writeEntries(const DatabaseHandle &database, const QList<Record> &e
 Result<qint64> exportEntries(const DatabaseHandle &database, const ExportScope &scope, const QString &path,
                              ExistingFile existing, const Progress &progress, ExportLayout layout)
 {
-    TRY_ASSIGN(auto source, prepareExport(database, scope, exportFormatOf(path), layout, progress));
+    TRY_ASSIGN(const ExportFormat format, exportFormatOf(path));
+    TRY_ASSIGN(auto source, prepareExport(database, scope, format, layout, progress));
     TRY_ASSIGN(const qint64 total, source.cursor->count());
     QByteArray header = source.header();
     bool isComplete = false;

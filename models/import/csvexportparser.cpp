@@ -3,6 +3,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/export/formats/csvformat.h"
 #include "models/import/parsers/numberparser.h"
+#include "models/import/planning/notation.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
 
@@ -26,19 +27,17 @@ QMap<int, int> findUnitColumns(const QStringList &header)
     return columns;
 }
 
-ProfileSuggester::Suggestion detectNotation(const Table &table, const CsvFormat &format,
-                                            const QList<int> &valueColumns)
+ImportProfile profileOfExport(const Table &table, const QList<int> &valueColumns)
 {
-    ImportOptions options{.format = format, .undetectedRoles = {ColumnRole::Value}};
-    const QMap<QString, ColumnRole> roles{{u"date"_s, ColumnRole::Time}, {u"time"_s, ColumnRole::TimeOfDay}};
-    for (int i = 0; i < table.header.size(); ++i)
-        options.roles[{0, i}] = roles.value(table.header[i], ColumnRole::Ignored);
+    ImportProfile profile{.format = {.decimalPoint = u'.'}};
+    for (const auto &[name, role] :
+         {std::pair(u"date"_s, ColumnRole::Time), {u"time"_s, ColumnRole::TimeOfDay}}) {
+        if (table.header.contains(name))
+            profile.columns.append({.column = int(table.header.indexOf(name)), .role = role});
+    }
     for (const int column : valueColumns)
-        options.roles[{0, column}] = ColumnRole::Value;
-    auto suggestion = ProfileSuggester(table, 0, options, TrackerList())
-                          .suggest({.format = {.decimalPoint = u'.'}}, false, QDate::currentDate());
-    suggestion.profile.inheritsDate = suggestion.profile.passesMidnight = false;
-    return suggestion;
+        profile.columns.append({.column = column, .role = ColumnRole::Value});
+    return profile;
 }
 
 /// Returns the id of the only one of \p trackers that has \p name, or null.
@@ -59,19 +58,10 @@ RecordId idOfTrackerNamed(const QList<Tracker> &trackers, const QString &name)
 CsvExportParser::CsvExportParser(const Table &table, const CsvFormat &format)
     : m_table(table),
       m_unitColumns(findUnitColumns(table.header)),
-      m_suggestion(detectNotation(table, format, m_unitColumns.keys())),
-      m_times(m_suggestion.profile, {})
+      m_profile(profileOfExport(table, m_unitColumns.keys())),
+      m_question(detectNotation(table, summarizeColumns(table), format, QDate::currentDate(), m_profile)),
+      m_times(m_profile, {})
 {
-}
-
-std::optional<ImportQuestion> CsvExportParser::question() const
-{
-    using Topic = ImportQuestion::Topic;
-    const auto &open = m_suggestion.question;
-    // The roles of the columns are known, and entries with only a note need no column of values.
-    if (open && QList{Topic::DecimalPoint, Topic::DateOrder, Topic::Year}.contains(open->topic))
-        return open;
-    return {};
 }
 
 QString CsvExportParser::text(const CsvRow &row, const QString &name) const

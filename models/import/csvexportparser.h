@@ -1,7 +1,6 @@
 #pragma once
 
 #include "models/import/parsers/table.h"
-#include "models/import/planning/profilesuggester.h"
 #include "models/import/profile/timereader.h"
 #include "models/import/types/importedentry.h"
 #include "models/tracker/trackerlist.h"
@@ -21,9 +20,9 @@ public:
     CsvExportParser(const Table &table, const CsvFormat &format);
     Q_DISABLE_COPY_MOVE(CsvExportParser)
 
-    const CsvFormat &format() const { return m_suggestion.profile.format; }
+    const CsvFormat &format() const { return m_profile.format; }
     /// Returns the question about the notation of numbers or dates, if it is ambiguous.
-    std::optional<ImportQuestion> question() const;
+    const std::optional<ImportQuestion> &question() const { return m_question; }
     /// Parses \p row. If it has no id of a tracker, it must name one of \p trackers.
     ExportedRow parse(const CsvRow &row, const QList<Tracker> &trackers);
 
@@ -36,7 +35,8 @@ private:
     const Table &m_table;
     const QMap<int, int>
         m_unitColumns; ///< by the column of their numbers; -1 if the user has removed the column
-    const ProfileSuggester::Suggestion m_suggestion;
+    ImportProfile m_profile;
+    const std::optional<ImportQuestion> m_question;
     TimeReader m_times;
 };
 

@@ -185,6 +185,7 @@ private:
     {
         TRY_ASSIGN(m_context.shippedProfiles, shippedProfiles());
         m_context.fingerprint = m_input.fingerprint;
+        m_context.currency = QLocale().currencySymbol(QLocale::CurrencyIsoCode);
         m_context.usualSign = [this](const Tracker &tracker) {
             const auto sign = m_store->usualSign(tracker);
             return sign ? *sign : 0;
@@ -226,8 +227,10 @@ private:
             countWrittenEntries(changes);
             record(changes);
             // An interrupted import continues with the same profile.
-            if (before == 0 && m_report.importedCount() > 0)
+            if (before == 0 && m_report.importedCount() > 0) {
                 saveProfiles(plan);
+                recordAddedFields(matcher.destinations());
+            }
         }
         // A sync or another import may have added some entries in the meantime.
         m_report.duplicates += expectedCount - m_report.importedCount();
@@ -267,6 +270,19 @@ private:
                 m_report.notices += Importer::tr("The profile cannot be saved for the next file (%1).")
                                         .arg(saved.error().detail);
         }
+    }
+
+    void recordAddedFields(const QHash<RecordId, Tracker> &destinations)
+    {
+        QList<RecordId> ids;
+        for (const Tracker &tracker : destinations) {
+            const Tracker before = m_context.trackers.forId(tracker.id);
+            for (const TrackerField &field : tracker.fields) {
+                if (before.stored.record && !before.field(field.key))
+                    ids += ImportHistory::idOfField(tracker.id, field.key);
+            }
+        }
+        std::ignore = m_history.recordFields(m_input.fingerprint, ids); // record() reports a failure.
     }
 
     /// Adds \p changes to the report, for the undo history of the window.
@@ -322,6 +338,24 @@ Result<RecordChange> pairingOf(const EntryStore &store, const Record &record)
     return RecordChange{record.id, Fields(paired).set(member, {}), paired, entryCollection().name};
 }
 
+/// Hides the fields that the import with \p digests has added to a tracker, unless an entry uses them.
+Result<void> hideUnusedFields(EntryStore &store, const QHash<RecordId, QByteArray> &digests)
+{
+    TRY_ASSIGN(const TrackerList trackers, store.trackers());
+    for (const QList<Tracker> listed = trackers.listed(); const Tracker &original : listed) {
+        Tracker tracker = original;
+        for (TrackerField &field : tracker.fields) {
+            if (field.isHidden || !digests.contains(ImportHistory::idOfField(tracker.id, field.key)))
+                continue;
+            TRY_ASSIGN(const auto counts, store.unitCounts(tracker.id, field.key));
+            field.isHidden = counts.isEmpty();
+        }
+        if (tracker != original)
+            TRY(store.saveTracker(tracker));
+    }
+    return {};
+}
+
 } // namespace
 
 ImportReport importFile(const DatabaseHandle &database, const ImportRequest &request,
@@ -370,6 +404,11 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
                 changes.append({record.id, std::nullopt, record.fields, entryCollection().name});
             } else if (ImportHistory::digestOf(entry.importedRow) == digests[record.id]) {
                 TRY_ASSIGN(changes.emplaceBack(), pairingOf(*store, record));
+            } else if (ImportHistory::updateDigestOf(record.fields) == digests[record.id]) {
+                TRY_ASSIGN(const auto revisions, store->revisions(record.id));
+                if (!revisions.isEmpty())
+                    changes.append(
+                        {record.id, revisions.first().fields, record.fields, entryCollection().name});
             }
         }
         return changes;
@@ -389,13 +428,15 @@ Result<UndoneImport> undoImport(const DatabaseHandle &database, const ImportRequ
         }
         for (const RecordChange &change : std::as_const(changes)) {
             if (change.before && change.after)
-                ++result.unpaired;
+                ++result.reverted;
             else
                 ++result.removed;
         }
     }
-    if (request.writeEntries)
+    if (request.writeEntries) {
+        TRY(hideUnusedFields(*store, digests));
         TRY(store->flush());
+    }
     return result;
 }
 

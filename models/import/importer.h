@@ -20,11 +20,12 @@ ImportReport importFile(const DatabaseHandle &database, const ImportRequest &req
 struct UndoneImport
 {
     qint64 removed = 0;
-    qint64 unpaired = 0;
+    qint64 reverted = 0; ///< entries that a row has updated or was paired with
 };
 
 /// Deletes the entries that this device has added from the file of \p request, and reverts the entries that
-/// it has paired with rows. Only counts them unless ImportRequest::writeEntries is true.
+/// it has updated or paired with rows. Hides the fields that only these entries have used.
+/// Only counts them unless ImportRequest::writeEntries is true.
 /// ImportOptions::tracker restricts them to a tracker.
 ///
 /// Keeps an entry that has been edited, or that another device has uploaded first. Fails with an

@@ -66,7 +66,17 @@ Result<void> ImportHistory::record(const QByteArray &fingerprint, const QList<Re
         else if (const RecordId row = EntryFields::from(*change.after).importedRow;
                  !row.isNull() && EntryFields::from(*change.before).importedRow.isNull())
             records += prefix + digestOf(row);
+        else
+            records += prefix + updateDigestOf(*change.after);
     }
+    return records.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, records);
+}
+
+Result<void> ImportHistory::recordFields(const QByteArray &fingerprint, const QList<RecordId> &ids) const
+{
+    QByteArray records;
+    for (const RecordId &id : ids)
+        records += fingerprint.first(hashSize) + id.uuid().toRfc4122() + digestOf(id);
     return records.isEmpty() ? Result<void>() : appendToJournal(m_journalPath, records);
 }
 
@@ -76,9 +86,10 @@ Result<QHash<RecordId, QByteArray>> ImportHistory::addedBy(const QByteArray &fin
     QHash<RecordId, QByteArray> digests;
     for (QByteArrayView rest = records; !rest.isEmpty(); rest = rest.sliced(journalRecordSize)) {
         const RecordId id(QUuid::fromRfc4122(rest.sliced(hashSize, idSize)));
+        const QByteArray digest = rest.sliced(hashSize + idSize, hashSize).toByteArray();
         if (fingerprint.startsWith(rest.first(hashSize)))
-            digests.insert(id, rest.sliced(hashSize + idSize, hashSize).toByteArray());
-        else
+            digests.insert(id, digest);
+        else if (digests.value(id) == digest) // Another file has repeated the change after an undo.
             digests.remove(id);
     }
     return digests;
@@ -92,6 +103,16 @@ QByteArray ImportHistory::digestOf(const Fields &fields)
 QByteArray ImportHistory::digestOf(const RecordId &id)
 {
     return QCryptographicHash::hash(id.uuid().toRfc4122(), QCryptographicHash::Md5).first(hashSize);
+}
+
+QByteArray ImportHistory::updateDigestOf(const Fields &fields)
+{
+    return QCryptographicHash::hash("update" + encodeFields(fields), QCryptographicHash::Md5).first(hashSize);
+}
+
+RecordId ImportHistory::idOfField(const RecordId &trackerId, const QString &key)
+{
+    return RecordId(QUuid::createUuidV5(trackerId.uuid(), u"field "_s + key));
 }
 
 Result<void> ImportHistory::moveTo(const ImportHistory &target) const

@@ -14,13 +14,18 @@ class ImportHistory
 public:
     explicit ImportHistory(const DatabaseHandle &database);
 
-    /// Records the entries that the file with \p fingerprint has added or paired with a row in \p changes.
+    /// Records the entries that the file with \p fingerprint has added, updated or paired in \p changes.
     Result<void> record(const QByteArray &fingerprint, const QList<RecordChange> &changes) const;
-    /// Returns the digest of each entry that was last added or paired by the file with \p fingerprint. A
-    /// paired entry has the digest of its EntryFields::importedRow.
+    /// Records the fields that the file has added to existing trackers. \p ids come from idOfField().
+    Result<void> recordFields(const QByteArray &fingerprint, const QList<RecordId> &ids) const;
+    /// Returns a digest for each entry and field that the file with \p fingerprint has written. An added
+    /// entry has the digestOf() its fields, an updated entry has their updateDigestOf(), and a paired entry
+    /// has the digestOf() its EntryFields::importedRow.
     Result<QHash<RecordId, QByteArray>> addedBy(const QByteArray &fingerprint) const;
     static QByteArray digestOf(const Fields &fields);
     static QByteArray digestOf(const RecordId &id);
+    static QByteArray updateDigestOf(const Fields &fields);
+    static RecordId idOfField(const RecordId &trackerId, const QString &key);
 
     Result<void> moveTo(const ImportHistory &target) const;
     Result<void> removeAll() const;

@@ -2,23 +2,11 @@
 
 #include "models/tracker/valuetext.h"
 
-#include <QRegularExpression>
-
 using namespace Qt::StringLiterals;
 
 namespace daybook {
 
 namespace {
-
-/// Returns the folded words of \p text. Omits words with digits, because dates and references vary.
-QString descriptionWords(const QString &text)
-{
-    static const QRegularExpression separators(uR"([^\p{L}\p{M}\p{N}]+)"_s);
-    QStringList words = text.toCaseFolded().split(separators, Qt::SkipEmptyParts);
-    words.removeIf(
-        [](const QString &word) { return std::ranges::any_of(word, [](QChar c) { return c.isDigit(); }); });
-    return words.isEmpty() ? text.simplified() : words.join(u' ');
-}
 
 QString noteOrLabel(const EntryFields &entry) { return entry.note.isEmpty() ? entry.label : entry.note; }
 

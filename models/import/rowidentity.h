@@ -11,7 +11,8 @@ namespace daybook {
 /// Do not change the result. Otherwise, earlier imports are not recognized, and deleted entries return.
 RecordId rowId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content);
 
-/// Works like rowId(), but derives the id from the content even if the source has given the row an id.
+/// Works like rowId(), but derives the id from the selected cells, even if the source has given the row an
+/// id.
 RecordId rowContentId(const ProfileReader &reader, const RowEntry &entry, const RowContent &content);
 
 } // namespace daybook

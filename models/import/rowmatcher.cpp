@@ -218,8 +218,10 @@ Result<void> RowMatcher::match(const Progress &progress)
                           .arg(m_report.pairs.size()),
                       {{tr("Confirm Pairs"), u"pairs"_s, u"confirm"_s},
                        {tr("Keep Both"), u"pairs"_s, u"keep-both"_s}}});
-    for (const RecordId &id : std::as_const(trackerIds))
+    for (const RecordId &id : std::as_const(trackerIds)) {
         TRY(classifyIncome(id));
+        TRY(learnLabels(id));
+    }
     count();
     return {};
 }
@@ -232,10 +234,11 @@ Result<QList<CheckedRow>> RowMatcher::checkedRows(qsizetype first, qsizetype las
             continue;
         const Tracker &tracker = *m_destinations.constFind(rowAt(i).destination().trackerId);
         if (const auto updated = m_updated.constFind(i); updated != m_updated.cend()) {
-            TRY_ASSIGN(const CheckedEntry checked, checkEntry(draftAt(i), tracker, {}, updated->entry));
+            TRY_ASSIGN(const CheckedEntry checked,
+                       checkEntry(labeledDraftAt(i), tracker, {}, updated->entry));
             rows.emplaceBack(updated->id, checked, updated->stored);
         } else {
-            TRY_ASSIGN(const CheckedEntry checked, checkEntry(draftAt(i), tracker));
+            TRY_ASSIGN(const CheckedEntry checked, checkEntry(labeledDraftAt(i), tracker));
             rows.emplaceBack(m_ids[i], checked);
         }
     }
@@ -255,6 +258,16 @@ EntryFields RowMatcher::draftAt(qsizetype index) const
         return *changed;
     const Row row = rowAt(index);
     return m_plan.draftOf(*row.part, *row.entry, row.content());
+}
+
+/// Returns draftAt() with the label of its payee, unless it has a label.
+EntryFields RowMatcher::labeledDraftAt(qsizetype index) const
+{
+    EntryFields draft = draftAt(index);
+    const auto labels = m_labels.constFind(draft.trackerId);
+    if (labels != m_labels.cend() && draft.label.isEmpty())
+        draft.label = labels->labelFor(draft);
+    return draft;
 }
 
 QList<qsizetype> RowMatcher::newRowsOf(const RecordId &trackerId) const
@@ -361,7 +374,7 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
             } else if (!entryId.isNull()) {
                 m_outcomes[i] = Outcome::Existing;
                 m_matchedIds += entryId;
-                TRY(matchSourceId(i, entryId));
+                TRY(compareKnownRow(i, entryId));
             } else if (isDeleted && m_outcomes[i] == Outcome::New && !m_request.restoresDeleted) {
                 m_outcomes[i] = Outcome::Deleted;
             }
@@ -370,11 +383,13 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
     return {};
 }
 
-/// Finds out whether the source has corrected the row \p index since it became the entry \p id.
-Result<void> RowMatcher::matchSourceId(qsizetype index, const RecordId &id)
+/// Finds out whether the row \p index has other values than when it became the entry \p id, because the
+/// source has corrected it or the user has selected other columns.
+Result<void> RowMatcher::compareKnownRow(qsizetype index, const RecordId &id)
 {
     const Row row = rowAt(index);
-    if (!row.part->reader->profile().find(ColumnRole::Id))
+    const bool hasNewSelection = row.part->mapping.isChanged && row.part->mapping.isCorrected;
+    if (!row.part->reader->profile().find(ColumnRole::Id) && !hasNewSelection)
         return {};
     const EntryFields entry = m_plan.draftOf(*row.part, *row.entry, row.content());
     TRY_ASSIGN(const Record record, m_store.record(id));
@@ -390,7 +405,10 @@ Result<void> RowMatcher::matchSourceId(qsizetype index, const RecordId &id)
     if (record.deleted || isSame(record.fields) || std::ranges::any_of(revisions, isSame, &Revision::fields))
         return {};
     // A row that is kept in addition to the entry is identified by its content.
+    const RecordId rowId = m_ids[index];
     m_ids[index] = IdScope(entry.trackerId).apply(rowContentId(*row.part->reader, *row.entry, row.content()));
+    if (!row.part->reader->profile().find(ColumnRole::Id))
+        m_ids[index] = IdScope(rowId.toString()).apply(m_ids[index]);
     TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, {m_ids[index]}));
     if (states.first() == IdState::Unused)
         resolveSimilar(index, entry, {id, record.fields});
@@ -552,8 +570,9 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                 const EntryFields &stored = other->entry;
                 const ValueComparison values(tracker, entry, stored);
                 const bool isImported = other->id.isDerived() || !stored.importedRow.isNull();
-                const bool hasSameText =
-                    stored.note.simplified() == entry.note.simplified() && stored.label == entry.label;
+                const bool hasSameText = stored.note.simplified() == entry.note.simplified() &&
+                                         (stored.label == entry.label ||
+                                          (isAmount && entry.label.isEmpty() && !entry.note.isEmpty()));
                 // A typed payment is left to matchPairs(), unless the row is its copy from a spreadsheet
                 // export.
                 if (!isImported && paymentOf(tracker, stored))
@@ -630,8 +649,17 @@ void RowMatcher::rejectInvalidValues()
         const Row row = rowAt(index);
         const Tracker &tracker = m_plan.tracker(row.destination().trackerId);
         const TrackerField &field = *tracker.field(key);
-        if (field.type != FieldType::Rating || m_report.question ||
-            (m_plan.options().overruledChecks & ImportOptions::Scale) != 0)
+        if (m_report.question || (m_plan.options().overruledChecks & ImportOptions::Scale) != 0)
+            continue;
+        if (field.type == FieldType::CheckMark)
+            m_report.ask(
+                {ImportQuestion::Topic::Scale,
+                 tr("Line %1 has the number %2, but “%3” is either checked or not.")
+                     .arg(QString::number(row.content().row.line),
+                          draftAt(index).values.value(key).number.toUserText(QLocale()), tracker.title()),
+                 {otherTrackerAnswer(row.destination()),
+                  {tr("Skip Other Numbers Than 0 and 1"), u"allow"_s, u"off-scale"_s}}});
+        if (field.type != FieldType::Rating)
             continue;
         m_report.ask({ImportQuestion::Topic::Scale,
                       tr("Line %1 has the rating %2, but the scale of “%3” has whole numbers from 1 to %4. "
@@ -647,10 +675,29 @@ void RowMatcher::rejectInvalidValues()
 /// Returns the answer that selects a new tracker instead of that of \p destination.
 ImportAnswer RowMatcher::otherTrackerAnswer(const SeriesDestination &destination) const
 {
-    QString name;
-    for (int number = 2; name.isEmpty() || m_trackers.findByTitle(name); ++number)
-        name = fitTrackerName(m_plan.tracker(destination.trackerId).name, u" %1"_s.arg(number));
-    return {tr("Import Into “%1”").arg(name), u"map"_s, destination.name + u'=' + name};
+    return newTrackerAnswer(m_trackers, destination.name, m_plan.tracker(destination.trackerId));
+}
+
+/// Collects the labels of the payees, including those of the entries that this import pairs with a row.
+Result<void> RowMatcher::learnLabels(const RecordId &trackerId)
+{
+    const Tracker &tracker = m_plan.tracker(trackerId);
+    if (!tracker.spendingField() || !tracker.stored.record)
+        return {};
+    TRY_ASSIGN(PayeeLabels labels, PayeeLabels::load(m_store, tracker));
+    for (const EntryFields &draft : std::as_const(m_drafts)) {
+        if (draft.trackerId == trackerId && !draft.importedRow.isNull())
+            labels.add(draft);
+    }
+    m_labels.insert(trackerId, labels);
+
+    qint64 count = 0;
+    for (const qsizetype i : labels.isEmpty() ? QList<qsizetype>() : newRowsOf(trackerId)) {
+        if (const EntryFields draft = draftAt(i); draft.label.isEmpty() && !labels.labelFor(draft).isEmpty())
+            ++count;
+    }
+    m_report.labeled += count;
+    return {};
 }
 
 /// Finds the income among the new rows, which would otherwise reduce the spending.
@@ -727,7 +774,7 @@ Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
 {
     const Row firstRow = rowAt(rows.first());
     const Tracker &tracker = m_plan.tracker(firstRow.destination().trackerId);
-    if ((m_plan.options().overruledChecks & ImportOptions::FarValues) != 0 || !tracker.stored.latestEntryAt)
+    if ((m_plan.options().overruledChecks & ImportOptions::FarValues) != 0)
         return {};
     constexpr qsizetype sampleSize = 9;
     const QList<qsizetype> sample = spreadSample(rows, sampleSize);
@@ -743,7 +790,10 @@ Result<void> RowMatcher::checkFarValues(const QList<qsizetype> &rows)
                                        maxEarlierEntries));
         }
         const auto unusual = findUnusualValue(tracker, entry, adjacent);
-        if (!unusual || farCount++ > 0)
+        // Without entries to compare, only the definition can show that the unit is wrong.
+        const bool isFar =
+            unusual && (tracker.stored.latestEntryAt || unusual->reason == UnusualValue::Reason::Implausible);
+        if (!isFar || farCount++ > 0)
             continue;
         question.text = tr("The values do not fit the tracker “%1”. %2")
                             .arg(tracker.title(), unusual->question(QLocale()));
@@ -800,7 +850,7 @@ void RowMatcher::count()
         // Only the listed entries are converted.
         if (isAccepted) {
             const bool isListed = m_report.preview.size() < ImportReport::maxPreviewEntries;
-            m_report.accept(isListed ? draftAt(i) : EntryFields(), outcome == Outcome::Updated);
+            m_report.accept(isListed ? labeledDraftAt(i) : EntryFields(), outcome == Outcome::Updated);
             continue;
         }
         const SkippedRow::Reason reason = outcome == Outcome::Deleted ? Deleted : Existing;

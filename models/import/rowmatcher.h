@@ -1,6 +1,7 @@
 #pragma once
 
 #include "models/import/importwriter.h"
+#include "models/import/payeelabels.h"
 #include "models/import/planning/importplan.h"
 
 #include <DaybookSync/Progress>
@@ -58,16 +59,18 @@ private:
     void numberOccurrences();
     Result<void> matchIds(const Progress &progress);
     void rejectInvalidValues();
-    Result<void> matchSourceId(qsizetype index, const RecordId &id);
+    Result<void> compareKnownRow(qsizetype index, const RecordId &id);
     Result<void> matchPairs(const RecordId &trackerId);
     Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
     Result<QList<Candidate>> loadCandidates(const RecordId &trackerId, const QSet<QDate> &days) const;
     void resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate);
+    Result<void> learnLabels(const RecordId &trackerId);
     Result<void> classifyIncome(const RecordId &trackerId);
     Result<void> checkOtherTrackers(const QList<qsizetype> &rows);
     Result<void> checkFarValues(const QList<qsizetype> &rows);
     void addPlausibilityNotices(const QList<qsizetype> &rows);
     ImportAnswer otherTrackerAnswer(const SeriesDestination &destination) const;
+    EntryFields labeledDraftAt(qsizetype index) const;
     void count();
 
     const EntryStore &m_store;
@@ -85,6 +88,7 @@ private:
         m_drafts; ///< the drafts that differ from the plan, by the index of the entry
     QHash<qsizetype, Candidate> m_updated; ///< the entries that are updated, by the index of the entry
     QHash<RecordId, Tracker> m_destinations;
+    QHash<RecordId, PayeeLabels> m_labels; ///< by tracker
     qint64 m_similarCount = 0;
     QString m_similarExample;
     int m_noticeCount = 0;

@@ -1,6 +1,7 @@
 #include "models/tracker/payment.h"
 
 #include <QCoreApplication>
+#include <QRegularExpression>
 
 namespace daybook {
 
@@ -45,6 +46,27 @@ std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entr
     if (spent > 0)
         return Payment{PaymentKind::Spending, *amount, currency};
     return Payment{PaymentKind::Refund, *amount, currency};
+}
+
+QString payeeOf(const EntryFields &entry) { return entry.payee.isEmpty() ? entry.note : entry.payee; }
+
+EntryFields withPayee(EntryFields entry, const QString &text)
+{
+    const QList<uint> codePoints = text.simplified().toUcs4().mid(0, maximumPayeeCodePoints);
+    const std::u32string payee(codePoints.cbegin(), codePoints.cend());
+    entry.payee = text == entry.note ? QString() : QString::fromStdU32String(payee).trimmed();
+    return entry;
+}
+
+QString payeeKey(const EntryFields &entry) { return descriptionWords(payeeOf(entry)); }
+
+QString descriptionWords(const QString &text)
+{
+    static const QRegularExpression separators(QStringLiteral(R"([^\p{L}\p{M}\p{N}]+)"));
+    QStringList words = text.toCaseFolded().split(separators, Qt::SkipEmptyParts);
+    words.removeIf(
+        [](const QString &word) { return std::ranges::any_of(word, [](QChar c) { return c.isDigit(); }); });
+    return words.isEmpty() ? text.simplified() : words.join(u' ');
 }
 
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind)

@@ -25,6 +25,16 @@ struct Payment
 /// positive income. An unknown sign of spending counts as positive.
 std::optional<Payment> paymentOf(const Tracker &tracker, const EntryFields &entry);
 
+/// Returns the other party of the payment \p entry: its EntryFields::payee, or else its note.
+QString payeeOf(const EntryFields &entry);
+/// Returns \p entry with the payee \p text, which is shortened as necessary.
+EntryFields withPayee(EntryFields entry, const QString &text);
+/// Returns a text that is equal for payments with the same payeeOf(). It is empty if there is no payee.
+QString payeeKey(const EntryFields &entry);
+/// Returns the words of \p text without case and punctuation. Omits words with digits, because dates and
+/// references vary, unless \p text has no other words.
+QString descriptionWords(const QString &text);
+
 /// Returns \p entry with its amount as a payment of \p kind. Returns it unchanged if it has no paymentOf(),
 /// or if \p tracker has no field for \p kind.
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind);

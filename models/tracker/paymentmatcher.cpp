@@ -164,7 +164,7 @@ EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry
         typed.note = row.fields.note;
     if (typed.label.isEmpty())
         typed.label = row.fields.label;
-    return typed;
+    return withPayee(typed, payeeOf(row.fields));
 }
 
 } // namespace daybook

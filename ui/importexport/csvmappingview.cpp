@@ -41,7 +41,7 @@ CsvMappingView::CsvMappingView(QWidget *parent)
     addComboBox(tr("N&umbers:"), u"decimal"_s, {{tr("1,234.5"), u"point"_s}, {tr("1.234,5"), u"comma"_s}});
     addComboBox(tr("Time &zone:"), u"zone"_s, zones);
     addComboBox(tr("Si&gns:"), u"signs"_s,
-                {{tr("As in the file"), u"keep-signs"_s}, {tr("Reversed"), u"invert"_s}});
+                {{tr("As in the file"), u"keep"_s}, {tr("Reversed"), u"reverse"_s}});
     addComboBox(tr("&Table:"), u"table"_s, {});
     auto *advanced = new QCheckBox(tr("&Advanced"));
     advanced->setObjectName(u"advancedCheckBox"_s);
@@ -101,8 +101,7 @@ QComboBox *CsvMappingView::addComboBox(const QString &label, const QString &opti
         const QString value = comboBox->currentData().toString();
         if (option == u"table")
             showTable();
-        else if (option == u"signs")
-            Q_EMIT optionChosen(value, value);
+
         else
             Q_EMIT optionChosen(option, value);
     });
@@ -123,7 +122,7 @@ void CsvMappingView::setReport(const ImportReport &report)
         comboBox->setCurrentIndex(-1);
     auto options = report.format.toOptions();
     if (report.invertsSigns)
-        options.emplaceBack(u"signs"_s, *report.invertsSigns ? u"invert"_s : u"keep-signs"_s);
+        options.emplaceBack(u"signs"_s, *report.invertsSigns ? u"reverse"_s : u"keep"_s);
     for (const auto &[option, value] : std::as_const(options)) {
         QComboBox *comboBox = m_comboBoxes[option];
         if (comboBox->findData(value) < 0)

@@ -1,21 +1,23 @@
 #include "ui/importexport/importdialog.h"
 
+#include "models/tracker/editing/trackertemplates.h"
 #include "sync/internal/widgets/inlinemessage.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
-#include "ui/editor/suggestionedit.h"
 #include "ui/importexport/csvmappingview.h"
-#include "ui/importexport/importeffectview.h"
+#include "ui/importexport/fieldmappingview.h"
 #include "ui/importexport/importresultview.h"
 #include "ui/presentation/entrytext.h"
 #include "ui/presentation/errortext.h"
 
 #include <QCheckBox>
 #include <QClipboard>
+#include <QComboBox>
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QLabel>
+#include <QLineEdit>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScreen>
@@ -29,6 +31,8 @@ namespace {
 
 constexpr int progressSteps = 1000;
 constexpr qsizetype maxNamedTrackers = 5;
+constexpr int maxVisibleDestinations = 25;
+constexpr qsizetype maxAnswerButtons = 4; ///< for the columns that can fill a field
 
 /// Returns the size and modification time, which reveal changes to the file.
 std::pair<qint64, QDateTime> fileStamp(const QString &path)
@@ -43,9 +47,9 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
     : QDialog(parent),
       m_path(path),
       m_trackers(trackers),
-      m_destination(new SuggestionEdit),
+      m_destinations(new QComboBox),
       m_destinationHint(createWrappingLabel()),
-      m_effects(new ImportEffectView(activeTrackerNames(trackers))),
+      m_fields(new FieldMappingView(activeTrackerNames(trackers))),
       m_mapping(new CsvMappingView),
       m_result(new ImportResultView(trackers)),
       m_skipDuplicates(new QCheckBox(tr("&Skip existing entries"))),
@@ -62,13 +66,8 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
     setupUi();
     resize(QSize(fontMetrics().averageCharWidth() * 150, fontMetrics().lineSpacing() * 44)
                .boundedTo(screen()->availableSize() * 9 / 10));
-    connect(m_destination, &QLineEdit::textChanged, this, [this](const QString &text) {
-        m_options.preferredTrackerId = {};
-        for (FieldChoice &choice : m_options.fields)
-            choice.tracker.clear();
-        chooseOption(u"tracker"_s, text.trimmed());
-    });
-    connect(m_effects, &ImportEffectView::optionChosen, this, &ImportDialog::chooseOption);
+    connect(m_destination, &QLineEdit::textChanged, this, &ImportDialog::chooseDestination);
+    connect(m_fields, &FieldMappingView::optionChosen, this, &ImportDialog::chooseOption);
     connect(m_mapping, &CsvMappingView::optionChosen, this, &ImportDialog::chooseOption);
     connect(m_result, &ImportResultView::tablesChosen, this, [this](const QStringList &numbers) {
         m_options.tables = numbers;
@@ -101,14 +100,58 @@ ImportDialog::ImportDialog(const QString &path, const TrackerList &trackers, QWi
     connect(m_importButton, &QPushButton::clicked, this, &ImportDialog::startImport);
     connect(m_closeButton, &QPushButton::clicked, this, &ImportDialog::reject);
     setState(State::Scanning);
-    m_destination->setFocus();
+    m_destinations->setFocus();
+}
+
+/// Lists the trackers, and then the templates whose names are not in use.
+void ImportDialog::setupDestinations()
+{
+    m_destinations->setObjectName(u"destinationCombo"_s);
+    m_destinations->setEditable(true);
+    m_destinations->setInsertPolicy(QComboBox::NoInsert);
+    m_destinations->setCompleter(nullptr); // A new name can be the beginning of an existing one.
+    m_destinations->setMaxVisibleItems(maxVisibleDestinations);
+    m_destinations->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    m_destinations->addItems(activeTrackerNames(m_trackers));
+    if (m_destinations->count() > 0)
+        m_destinations->insertSeparator(m_destinations->count());
+    for (const QList<TrackerTemplate> templates = trackerTemplates();
+         const TrackerTemplate &offered : templates) {
+        if (offered.tracker.declaredSubject != Subject::Other &&
+            !m_trackers.findByTitle(offered.tracker.name))
+            m_destinations->addItem(themedIcon("add"_L1), offered.tracker.name, offered.id);
+    }
+    m_destinations->setCurrentIndex(-1);
+    m_destination = m_destinations->lineEdit();
+    m_destination->setObjectName(u"destinationEdit"_s);
+    m_destination->setMaxLength(maximumTrackerNameCodePoints);
+    // The text does not change if the user selects the template whose name is suggested.
+    connect(m_destinations, &QComboBox::textActivated, this, [this](const QString &text) {
+        if (text != m_options.tracker && m_destinations->currentData().isValid() &&
+            !m_destination->hasSelectedText())
+            chooseDestination(text);
+    });
+}
+
+/// The name of a template selects that template.
+void ImportDialog::chooseDestination(const QString &text)
+{
+    const QString name = text.trimmed();
+    m_options.preferredTrackerId = {};
+    m_options.templateId =
+        m_destinations->itemData(m_destinations->findText(name, Qt::MatchFixedString)).toString();
+    m_options.fields.clear(); // They name the fields of the previous destination.
+    for (ColumnChoice &choice : m_options.columns) {
+        choice.tracker.clear();
+        choice.kind.reset();
+    }
+    m_options.invertsSigns.reset();
+    chooseOption(u"tracker"_s, name);
 }
 
 void ImportDialog::setupUi()
 {
-    m_destination->setSuggestions(activeTrackerNames(m_trackers));
-    m_destination->setObjectName(u"destinationEdit"_s);
-    m_destination->setMaxLength(maximumTrackerNameCodePoints);
+    setupDestinations();
     m_destinationHint->setObjectName(u"destinationLabel"_s);
     m_result->insertTab(1, m_mapping, tr("Columns"));
     m_skipDuplicates->setChecked(true);
@@ -132,10 +175,10 @@ void ImportDialog::setupUi()
     m_copyButton->setAutoDefault(false);
 
     auto *caption = new QLabel(tr("Import i&nto:"));
-    caption->setBuddy(m_destination);
+    caption->setBuddy(m_destinations);
     auto *destination = new QHBoxLayout;
     destination->addWidget(caption);
-    destination->addWidget(m_destination, 2);
+    destination->addWidget(m_destinations, 2);
     destination->addWidget(m_destinationHint, 3);
     auto *checkBoxes = new QHBoxLayout;
     for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedProfile})
@@ -148,7 +191,7 @@ void ImportDialog::setupUi()
     buttons->addWidget(m_closeButton);
     auto *column = new QVBoxLayout(this);
     column->addLayout(destination);
-    column->addWidget(m_effects);
+    column->addWidget(m_fields);
     column->addWidget(m_result, 1);
     column->addLayout(checkBoxes);
     column->addWidget(m_summary);
@@ -180,11 +223,11 @@ void ImportDialog::chooseOption(const QString &name, const QString &value)
     if (m_state != State::Scanning && m_state != State::Ready)
         return;
     if (name == u"separator") { // The file has other columns now.
-        m_options.roles.clear();
+        m_options.columns.clear();
         m_options.fields.clear();
     }
     // The series may have other names now.
-    if (QStringList{u"separator"_s, u"encoding"_s, u"role"_s, u"tracker"_s, u"skip-table"_s}.contains(name))
+    if (QStringList{u"separator"_s, u"encoding"_s, u"tracker"_s, u"skip-table"_s}.contains(name))
         m_options.trackers.clear();
     // An answer belongs to the values and the destination that it was given for.
     if (name == u"tracker" || name == u"map") {
@@ -256,8 +299,8 @@ void ImportDialog::setReport(const ImportReport &report)
     const bool isFinished = wasImporting && !report.question;
     if (!isFinished) // An import uses the mapping of its preview.
         m_mapping->setReport(report);
-    m_effects->setSeries(report.series);
-    m_effects->setVisible(!report.series.isEmpty());
+    m_fields->setReport(report);
+    m_fields->setVisible(m_fields->topLevelItemCount() > 0);
     m_result->setReport(report);
     m_result->setTabVisible(m_result->indexOf(m_mapping), !report.tables.isEmpty());
     if (report.question && report.series.isEmpty())
@@ -270,8 +313,8 @@ void ImportDialog::setState(State state)
 {
     m_state = state;
     const bool isEditable = state == State::Scanning || state == State::Ready;
-    m_destination->setEnabled(isEditable);
-    m_effects->setEditable(isEditable);
+    m_destinations->setEnabled(isEditable);
+    m_fields->setEditable(isEditable);
     m_mapping->setEditable(isEditable);
     m_result->setEditable(isEditable);
     for (QCheckBox *checkBox : {m_skipDuplicates, m_restoreDeleted, m_useSavedProfile})
@@ -378,6 +421,9 @@ QString ImportDialog::summaryText() const
         else
             sentences << tr("%Ln entry(s) can be updated.", nullptr, changed);
     }
+    if (report.labeled > 0)
+        sentences << tr("%Ln entry(s) get the label that their payee had last time.", nullptr,
+                        static_cast<int>(report.labeled));
     if (report.needsConfirmation)
         sentences << tr("Check the tracker, the units and the results above.");
     if (const auto trackers = static_cast<int>(report.restoredTrackers); trackers > 0) {
@@ -425,11 +471,15 @@ void ImportDialog::showQuestion(const ImportQuestion &question)
         sentences += tr("Confirm it, or choose another one under Advanced.");
     else if (question.topic == Topic::TimeColumn || question.topic == Topic::ValueColumn)
         sentences += tr("Choose the role of each column above its name.");
+    else if (question.topic == Topic::Field && question.answers.size() > maxAnswerButtons)
+        sentences += tr("Choose it in the list of fields.");
     else if (question.topic == Topic::Pairs)
         sentences += tr("Uncheck the pairs that are different payments.");
     QStringList answers;
     for (const ImportAnswer &answer : question.answers)
         answers += answer.text;
+    if (question.topic == Topic::Field && answers.size() > maxAnswerButtons)
+        answers = answers.last(1);
     m_message->showQuestion(sentences.join(u' '), answers, m_skipDuplicates);
 }
 

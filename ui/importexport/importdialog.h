@@ -7,19 +7,20 @@
 #include <QDialog>
 
 class QCheckBox;
+class QComboBox;
 class QLabel;
+class QLineEdit;
 class QProgressBar;
 class QPushButton;
 
 namespace daybook {
 
 class CsvMappingView;
-class ImportEffectView;
+class FieldMappingView;
 class ImportResultView;
 class InlineMessage;
-class SuggestionEdit;
 
-/// The import wizard. Shows the tracker, field and unit of each value in a file, lets the user correct and
+/// The import wizard. Shows the column for each field of the destination, lets the user correct and
 /// confirm them, and shows the progress and the result of the import.
 ///
 /// The dialog is modeless, so the main window remains usable during the import.
@@ -54,6 +55,8 @@ private:
 
     void setupUi();
     ImportRequest previewRequest() const;
+    void setupDestinations();
+    void chooseDestination(const QString &text);
     void chooseOption(const QString &name, const QString &value);
     void resetPairs();
     void startImport();
@@ -72,9 +75,10 @@ private:
     ImportOptions m_options;
     ImportReport m_report;
     TrackerList m_trackers;
-    SuggestionEdit *m_destination;
+    QComboBox *m_destinations;          ///< the data of a template is its id
+    QLineEdit *m_destination = nullptr; ///< belongs to m_destinations
     QLabel *m_destinationHint;
-    ImportEffectView *m_effects;
+    FieldMappingView *m_fields;
     CsvMappingView *m_mapping;
     ImportResultView *m_result;
     QCheckBox *m_skipDuplicates;

@@ -103,6 +103,7 @@ QString recordFieldTitle(const Collection &collection, const QString &name)
     const QMap<QString, QString> titles{{u"value"_s, fieldTitle(u"values"_s)},
                                         {u"period"_s, EntryText::tr("Recurring entry for")},
                                         {u"importedRow"_s, EntryText::tr("Paired with an imported row")},
+                                        {u"payee"_s, EntryText::tr("Payee")},
                                         {u"confirmed"_s, EntryText::tr("Confirmed as correct")},
                                         {u"terms"_s, EntryText::tr("Entry and schedule")},
                                         {u"until"_s, EntryText::tr("Until")},

@@ -71,13 +71,6 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
                   u"*합계* *총계* *소계* *合計* *合计*"},
     {Term::Statistic,
      u"average avg mean durchschnitt mittelwert moyenne promedio min max minimum maximum *평균*"},
-    {Term::Identifier,
-     u"id uuid no nr num number *nummer numéro número numer číslo номер account acct konto compte "
-     u"cuenta conto rekening *rekening iban bic blz bankleitzahl *code código serial ref reference "
-     u"*referenz kenmerk check cheque card mcc zip plz symbol =vs =ks =ss type typ =status =index =row "
-     u"=line =zeile =n =pos =week =weekday =kw flag color colour version ver lat "
-     u"latitude lon lng longitude prm pdl cups mpan mprn ean *번호* *番号* *编号* *순번* *코드*"},
-    {Term::Count, u"number_of no_of nr_of número_de count anzahl"},
     {Term::Status, u"=status =state =statut =estado =stato =статус *상태* *状态*"},
     {Term::Failed, u"pending vorgemerkt ausstehend failed declined reverted cancelled canceled denied "
                    u"rejected fehlgeschlagen abgelehnt storniert "
@@ -99,6 +92,7 @@ constexpr std::pair<Term, QStringView> termPatterns[] = {
      u"descrip* descriz* descrição *omschrijving* mededeling* libellé concepto verwendungszweck *text "
      u"payee merchant details narrative particulars opis tytuł zpráva poznámka описание комментарий "
      u"*메모* *비고* *적요* *내용* *摘要* *備考* *备注* *メモ*"},
+    {Term::Payee, u"payee merchant"},
     {Term::Systolic,
      u"=upper sys systol* sistol* sist sbp skurczowe bovendruk систол* верхнее *수축기* *최고혈압* "
      u"*최고_혈압* *最高血圧* "

@@ -32,8 +32,6 @@ enum class Term {
     CarriedBalance, ///< describes a row with the opening or closing balance
     Total,
     Statistic, ///< an average, a minimum or a maximum
-    Identifier,
-    Count, ///< overrides Identifier, as in "Number of steps"
     Status,
     Failed, ///< the status of a payment that was not made, or not yet
     Unit,
@@ -42,6 +40,7 @@ enum class Term {
     Source,     ///< the sensor or user that a row belongs to
     SeriesName, ///< describes a column named Value
     Note,
+    Payee, ///< also a Note
     Systolic,
     Diastolic,
     Pulse,

@@ -99,7 +99,10 @@ public:
             m_summary.zeros = 0;
         } else if (const auto duration = parseDuration(cell)) {
             ++m_summary.durations;
-            m_summary.secondDurations += cell.count(u':') == 2 ? 1 : 0;
+            const bool showsSeconds = cell.count(u':') == 2;
+            m_summary.secondDurations += showsSeconds ? 1 : 0;
+            double &hours = showsSeconds ? m_summary.secondDurationHours : m_summary.otherDurationHours;
+            hours += std::chrono::duration<double, std::chrono::hours::period>(*duration).count();
             m_summary.hasSeconds |= duration->count() % 60'000 != 0;
         } else if (containsDecimalNumber(cell)) {
             ++m_summary.unreadableNumbers;

@@ -82,9 +82,11 @@ struct ColumnSummary
     qint64 epochs = 0;
     qint64 timesOfDay = 0;
     qint64 durations = 0;
-    qint64 secondDurations = 0; ///< with hours, minutes and seconds
-    bool hasSeconds = false;    ///< one of them is not a whole number of minutes
-    qint64 numbers = 0;         ///< including cells with several numbers
+    qint64 secondDurations = 0;     ///< with hours, minutes and seconds
+    double secondDurationHours = 0; ///< their sum
+    double otherDurationHours = 0;  ///< the sum of the other durations, with `7:30` as 7.5 hours
+    bool hasSeconds = false;        ///< a duration is not a whole number of minutes
+    qint64 numbers = 0;             ///< including cells with several numbers
     qint64 zeros = 0;
     qint64 negatives = 0;
     qint64 fractions = 0;
@@ -110,6 +112,8 @@ struct ColumnSummary
         return filled > 0 && !isMostly(numbers) && !isMostly(dates) && !isMostly(timesOfDay) &&
                !isMostly(durations);
     }
+    bool hasValues() const { return isMostly(numbers + durations) && !isMostly(dates); }
+    bool isUnused() const { return zeros == filled; } ///< true if all cells are empty or 0
     /// Returns true if the name or the unit indicates money.
     bool isMoney() const;
     /// Returns false if the column has the name or the unit of something else than money.

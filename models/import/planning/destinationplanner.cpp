@@ -2,9 +2,10 @@
 
 #include "models/entry/fieldtext.h"
 #include "models/export/formats/csvformat.h"
+#include "models/import/parsers/unitspelling.h"
+#include "models/import/planning/fieldmapper.h"
 #include "models/import/planning/profilesuggester.h"
 #include "models/tracker/trackerrecord.h"
-#include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
 
 #include <QCryptographicHash>
@@ -21,96 +22,83 @@ quint64 seedOf(const QByteArray &content)
     return qFromBigEndian<quint64>(QCryptographicHash::hash(content, QCryptographicHash::Sha256).constData());
 }
 
-/// Returns the Quantity::unit that the values of \p source have in \p field, or no value if it cannot convert
-/// them. Values without a unit are in its display unit.
-std::optional<QString> unitIn(const TrackerField &source, const TrackerField &field)
+/// Returns true if \p values are clearly the readings of a meter, and not the consumption of periods.
+bool areReadings(const SeriesField &values, const QString &header)
 {
-    const QString own = source.displayUnit();
-    const qsizetype points = source.type == FieldType::Rating ? source.ratingWords.size() : scoreMaximum(own);
-    if (field.type == FieldType::Rating && points > 0 && points != field.ratingWords.size())
-        return {};
-    if (own.isEmpty() || field.displayUnit().isEmpty() || meansUnit(own, field.displayUnit()))
-        return field.displayUnit();
-    return field.accepts(own) ? std::optional(own) : std::nullopt;
+    constexpr qint64 minUnnamedReading = 1'000'000; // in thousandths
+    constexpr qint64 minConclusiveRises = 8;
+    constexpr qint64 minRisesPerFall = 10;
+    const bool isLarge = values.minimum >= minUnnamedReading;
+    const Phrase name(header);
+    if (name.has(Term::Meter) && !name.has(Term::Sum) &&
+        (values.canBeMeter() || (values.falls == 0 && isLarge)))
+        return true;
+    return values.rises >= values.falls * minRisesPerFall && (isLarge || values.rises >= minConclusiveRises);
 }
 
-bool hasNameOf(const Tracker &tracker, const SourceSeries &series, const TrackerField &primary)
+/// Devices that add the same field must choose the same key.
+void addField(Tracker &tracker, TrackerField field)
 {
-    const QString name = foldCase(tracker.name);
-    return name == foldCase(series.name) ||
-           name == foldCase(fitTrackerName(series.name, u" (%1)"_s.arg(primary.unit)));
-}
-
-/// A duration is displayed in hours, even if the file counts seconds.
-TrackerField newField(TrackerField source)
-{
-    source.unit = source.isDuration() ? QString() : canonicalUnit(source.unit);
-    return source;
+    if (field.aggregation == tracker.aggregationOf(TrackerField{.key = {}, .type = field.type}))
+        field.aggregation.reset();
+    SeededRandom random(seedOf((tracker.id.toString() + field.name + field.unit).toUtf8()));
+    const bool keepsKey =
+        !tracker.isInUse() && !field.key.isEmpty() && field.key == standardFieldKey(field.name);
+    if (keepsKey && !tracker.field(field.key))
+        tracker.fields += field;
+    else
+        tracker.addField(field, random);
 }
 
 } // namespace
 
-DestinationPlanner::DestinationPlanner(const TrackerList &trackers, const ImportOptions &options,
-                                       QByteArray seed, ImportReport &report)
-    : m_trackers(trackers),
+DestinationPlanner::DestinationPlanner(const ImportContext &context, const ImportOptions &options,
+                                       ImportReport &report)
+    : m_context(context),
+      m_trackers(context.trackers),
       m_options(options),
-      m_seed(std::move(seed)),
       m_report(report)
 {
 }
 
-SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const ImportProfile &profile,
-                                           const QString &columnTracker, const QList<RecordId> &earlierIds)
+SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const TableMapping &mapping, int index)
 {
-    const auto filled = std::ranges::find_if(series.fields, &SeriesField::count);
-    const SeriesField &primary =
-        series.isNamedByFile && filled != series.fields.end() ? *filled : series.fields.first();
-    SeriesDestination destination{series.name.isEmpty() ? profile.columns[primary.rule].field : series.name};
+    const ImportProfile &profile = mapping.profile;
+    const SourceFields fields = describe(series, mapping, index);
+    const SourceField &primary = fields.first();
+    SeriesDestination destination{series.name.isEmpty() ? primary.rule->field : series.name};
     destination.fields.resize(series.fields.size());
     // Amounts in different currencies need different trackers.
-    const QString firstUnit = m_firstUnits.value(destination.name, primary.unit);
-    m_firstUnits.insert(destination.name, firstUnit);
-    if (!conversionBetween(primary.unit, firstUnit) && !isSameUnit(primary.unit, firstUnit))
-        destination.name = fitTrackerName(destination.name, u" (%1)"_s.arg(primary.unit));
-    SourceFields fields = describe(series, profile, destination.name);
+    const QString &unit = primary.values->unit;
+    const QString firstUnit =
+        *m_firstUnits.insert(destination.name, m_firstUnits.value(destination.name, unit));
+    if (!conversionBetween(unit, firstUnit) && !isSameUnit(unit, firstUnit))
+        destination.name = fitTrackerName(destination.name, u" (%1)"_s.arg(unit));
 
-    QString chosen = fitTrackerName(
-        m_options.trackers
-            .value(destination.name, columnTracker.isEmpty() ? m_options.tracker : columnTracker)
-            .trimmed());
-    const auto askForOther = [&](const QString &text, const QString &other) {
-        m_report.ask({ImportQuestion::Topic::Tracker,
-                      text,
-                      {{tr("Import Into “%1”").arg(other), u"map"_s, destination.name + u'=' + other}}});
-    };
-    if (series.isNamedByFile && !chosen.isEmpty() && !m_options.trackers.contains(destination.name) &&
-        std::exchange(m_soleName, m_soleName.isEmpty() ? series.name : m_soleName) != QString() &&
-        m_soleName != series.name)
-        askForOther(tr("“%1” and “%2” are different series, which cannot share one tracker.")
-                        .arg(m_soleName, series.name),
-                    destination.name);
-    std::optional<Tracker> tracker =
-        chosen.isEmpty() ? suggest(series, fields, earlierIds, destination) : resolve(chosen);
-    if (!tracker) {
-        chosen = unusedName(series.name.isEmpty() ? destination.name : series.name, fields);
-        tracker = resolve(chosen);
-        destination.isGuessed = tracker->isInUse() && !hasNameOf(*tracker, series, fields.first().definition);
-    }
-    if (fields.first().values == series.fields.data() && isCurrency(fields.first().definition.unit))
-        fields.first().definition.spendingSign =
-            profile.spendingSign * (profile.invertsSigns == true ? -1 : 1);
-    if (!assign(fields, isDefined(*tracker) ? *tracker : define(fields, chosen, series.latestIdentityTime),
-                destination)) {
+    const MappedTracker mapped = mapping.trackers.value(primary.rule->series);
+    Tracker tracker = chooseTracker(series, fields, mapped, destination.name);
+    destination.isGuessed = mapped.isGuessed && tracker.id == mapped.tracker.id;
+    if (!isDefined(tracker))
+        tracker = define(fields, tracker, series.latestIdentityTime);
+    if (!assign(fields, tracker, destination)) {
         if (fields.size() > maximumTrackerFields)
             m_report.ask(
                 {ImportQuestion::Topic::ValueColumn,
                  tr("“%1” has more than %2 values.").arg(destination.name).arg(maximumTrackerFields)});
-        askForOther(tr("The fields or units of “%1” do not match the tracker “%2”.")
-                        .arg(destination.name, tracker->title()),
-                    unusedName(tracker->name, fields));
-        destination.trackerId = tracker->id;
+        const QString other = trackerNamed(tracker.name, fields).name;
+        m_report.ask({ImportQuestion::Topic::Tracker,
+                      tr("The fields or units of “%1” do not match the tracker “%2”.")
+                          .arg(destination.name, tracker.title()),
+                      {{tr("Import Into “%1”").arg(other), u"map"_s, destination.name + u'=' + other}}});
+        destination.trackerId = tracker.id;
     }
-    checkUnits(fields, destination, earlierIds.contains(destination.trackerId));
+    for (const SourceField &source : fields) {
+        if (!this->tracker(destination.trackerId).field(destination.fields[source.index].key))
+            continue;
+        checkUnit(source, destination, mapping.origin == TableMapping::Origin::Confirmed);
+        checkKind(source, destination);
+    }
+
     // The last reading of a replaced meter has no field of its own.
     for (qsizetype i = 0; i < series.fields.size(); ++i) {
         const QString &name = profile.columns[series.fields[i].rule].field;
@@ -132,6 +120,96 @@ Tracker DestinationPlanner::tracker(const RecordId &id) const
     return m_planned.value(id, m_trackers.forId(id));
 }
 
+DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries &series,
+                                                              const TableMapping &mapping, int index)
+{
+    const ImportProfile &profile = mapping.profile;
+    const auto hasValues = [&](const QString &name) {
+        return std::ranges::any_of(series.fields, [&](const SeriesField &other) {
+            return other.count > 0 && profile.columns[other.rule].field == name;
+        });
+    };
+    const ColumnRule &firstRule = *std::ranges::find_if(profile.columns, isValueRole, &ColumnRule::role);
+    SourceFields fields;
+    for (qsizetype i = 0; i < series.fields.size(); ++i) {
+        const SeriesField &values = series.fields[i];
+        const ColumnRule &rule = profile.columns[values.rule];
+        // A file without the first value must not give the tracker another primary field.
+        if ((values.count == 0 && (i > 0 || series.isNamedByFile)) ||
+            (!fields.isEmpty() && rule.field.endsWith(replacedMeterSuffix)))
+            continue;
+        TrackerField definition = fieldFor(rule, values.isDuration ? QString() : values.unit);
+        // The suffix of makeFieldUnique() is needed only if both fields have values.
+        if (const QString suffix = u" (%1)"_s.arg(rule.unit.value_or(QString()));
+            rule.field.endsWith(suffix) && !hasValues(rule.field.chopped(suffix.size())))
+            definition.name = fitTrackerName(rule.field.chopped(suffix.size()));
+        if (hasValues(rule.field + replacedMeterSuffix))
+            definition.aggregation = TrackerKind::Meter;
+        else if (!rule.kind)
+            definition.aggregation =
+                suggestKind(isGenericFieldName(rule.field) ? series.name : rule.field, values);
+        const bool isBooked = &rule == &firstRule && profile.spendingSign != 0;
+        const bool isMoney = definition.aggregation == TrackerKind::Amount &&
+                             (isBooked || isCurrency(values.unit) || Phrase(rule.field).has(Term::Money));
+        if (isBooked && isMoney)
+            definition.spendingSign = profile.spendingSign * (profile.invertsSigns == true ? -1 : 1);
+        fields.append({i,
+                       definition,
+                       &values,
+                       &rule,
+                       {index, rule.column},
+                       mapping.choices.value(rule.column),
+                       isMoney});
+    }
+    if (fields.isEmpty()) { // The entries have only notes.
+        const ColumnRule &rule = profile.columns[series.fields.first().rule];
+        const TrackerField definition{
+            .key = {}, .name = fieldTitle(u"values"_s), .aggregation = TrackerKind::Measurement};
+        fields.append({0, definition, series.fields.data(), &rule, {index, rule.column}, {}});
+    }
+    return fields;
+}
+
+/// Returns the destination of the series with the unique \p name. It has no id if it must be created.
+Tracker DestinationPlanner::chooseTracker(const SourceSeries &series, const SourceFields &fields,
+                                          const MappedTracker &mapped, const QString &name)
+{
+    const QString chosen = fitTrackerName(m_options.trackers.value(name).trimmed());
+    if (!chosen.isEmpty() && foldCase(chosen) != foldCase(mapped.tracker.name))
+        return resolve(chosen);
+    if (mapped.isChosen && chosen.isEmpty() && series.isNamedByFile) {
+        m_soleName = m_soleName.isEmpty() ? series.name : m_soleName;
+        if (m_soleName != series.name)
+            m_report.ask({ImportQuestion::Topic::Tracker,
+                          tr("“%1” and “%2” are different series, which cannot share one tracker.")
+                              .arg(m_soleName, series.name),
+                          {{tr("Import Into “%1”").arg(name), u"map"_s, name + u'=' + name}}});
+    }
+    if (mapped.isChosen) {
+        const Tracker existing =
+            mapped.tracker.id.isNull() ? resolve(mapped.tracker.name) : tracker(mapped.tracker.id);
+        return isDefined(existing) || !mapped.tracker.id.isNull() ? existing : mapped.tracker;
+    }
+    if (!mapped.tracker.id.isNull() && fits(fields, tracker(mapped.tracker.id)))
+        return tracker(mapped.tracker.id);
+    if (series.name.isEmpty() && fields.size() == 1 && fields.first().definition.unit.isEmpty()) {
+        const Tracker general =
+            tracker(m_trackers.followMerges({.trackerId = defaultTracker().id}).trackerId);
+        if (isDefined(general) && fits(fields, general))
+            return general;
+    }
+    return trackerNamed(series.name.isEmpty() ? name : series.name, fields);
+}
+
+/// Returns the tracker that has the title or the id \p name, or else a tracker without an id.
+Tracker DestinationPlanner::resolve(const QString &name) const
+{
+    if (const auto planned = m_plannedIds.constFind(foldCase(name)); planned != m_plannedIds.cend())
+        return tracker(*planned);
+    const auto found = findDestination(m_trackers, name);
+    return found ? tracker(found->id) : Tracker{.name = name};
+}
+
 /// Returns true if \p candidate can receive entries. A placeholder cannot, because its record may still
 /// arrive.
 bool DestinationPlanner::isDefined(const Tracker &candidate) const
@@ -141,197 +219,42 @@ bool DestinationPlanner::isDefined(const Tracker &candidate) const
     return candidate.stored.record ? candidate.isInUse() : candidate.id == defaultTracker().id;
 }
 
-/// Asks if a new field would get an ambiguous currency, or if values would lose their unit. \p isEarlier is
-/// true if the destination has received a file with this header.
-void DestinationPlanner::checkUnits(const SourceFields &fields, const SeriesDestination &destination,
-                                    bool isEarlier)
-{
-    const Tracker planned = tracker(destination.trackerId);
-    for (const SourceField &source : fields) {
-        const SeriesDestination::Target &target = destination.fields[source.index];
-        const TrackerField *field = planned.field(target.key);
-        const QString unit = source.definition.displayUnit();
-        if (!field || unit.isEmpty())
-            continue;
-        const QStringList codes = currencyCandidates(target.unit);
-        if (target.isNew && !codes.isEmpty() && !m_options.currencies.contains(unit)) {
-            ImportQuestion question{ImportQuestion::Topic::Unit,
-                                    tr("Which currency does “%1” stand for?").arg(unit)};
-            for (const QString &code : codes)
-                question.answers.append({code, u"currency"_s, code});
-            if (codes.size() == 1) // The symbol is also the abbreviation of another unit.
-                question.answers.append({tr("Keep “%1”").arg(unit), u"currency"_s, unit});
-            m_report.ask(question);
-        }
-        // Files with one header can have different currencies, whose amounts must not be added.
-        const bool isAllowed = (m_options.overruledChecks & ImportOptions::NoUnit) != 0 ||
-                               ((isEarlier || target.isNew) && !isCurrency(unit));
-        if (!target.unit.isEmpty() || scoreMaximum(unit) > 0 || isAllowed)
-            continue;
-        const QString other = fitTrackerName(planned.name, u" (%1)"_s.arg(unit));
-        m_report.ask({ImportQuestion::Topic::Unit,
-                      tr("The file has values in %1, but the field “%2” of the tracker “%3” has no unit.")
-                          .arg(unit, field->name, planned.title()),
-                      {{tr("Import Into “%1”").arg(other), u"map"_s, destination.name + u'=' + other},
-                       {tr("Import Without Unit"), u"allow"_s, u"no-unit"_s}}});
-    }
-}
-
-DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries &series,
-                                                              const ImportProfile &profile,
-                                                              const QString &name) const
-{
-    SourceFields fields;
-    for (qsizetype i = 0; i < series.fields.size(); ++i) {
-        const SeriesField &values = series.fields[i];
-        const ColumnRule &rule = profile.columns[values.rule];
-        // A file without the first value must not give the tracker another primary field.
-        if ((values.count == 0 && (i > 0 || series.isNamedByFile)) ||
-            (!fields.isEmpty() && rule.field.endsWith(replacedMeterSuffix)))
-            continue;
-        TrackerField definition{rule.key, fitTrackerName(removeUnstorableCharacters(rule.field)),
-                                removeUnstorableCharacters(values.unit)};
-        definition.setFormat(values.isDuration ? u"duration"_s : rule.format);
-        definition.unit = values.isDuration ? QString() : definition.unit;
-        for (const QString &code : m_options.currencies)
-            definition.unit = isSpellingOf(definition.unit, code) ? code : definition.unit;
-        const bool isGeneric = isGenericFieldName(rule.field);
-        definition.aggregation = fields.isEmpty() && m_options.kinds.contains(name) ? m_options.kinds[name]
-                                 : rule.kind                                        ? *rule.kind
-                                             : suggestKind(isGeneric ? series.name : rule.field, values);
-        if (std::ranges::any_of(series.fields, [&](const SeriesField &other) {
-                return other.count > 0 &&
-                       profile.columns[other.rule].field == rule.field + replacedMeterSuffix;
-            }))
-            definition.aggregation = TrackerKind::Meter;
-        fields.append({i, definition, &values, isGeneric});
-    }
-    if (fields.isEmpty()) { // The entries have only notes.
-        TrackerField definition{{}, fieldTitle(u"values"_s)};
-        definition.aggregation = TrackerKind::Measurement;
-        fields.append({0, definition, series.fields.data(), true});
-    }
-    return fields;
-}
-
-/// Returns the tracker that has the title or the id \p name, or else a tracker without an id.
-Tracker DestinationPlanner::resolve(const QString &name) const
-{
-    if (const auto planned = m_plannedIds.constFind(foldCase(name)); planned != m_plannedIds.cend())
-        return tracker(*planned);
-    const QList<Tracker> candidates = m_trackers.candidatesFor(name);
-    if (const auto titled = m_trackers.findByTitle(name))
-        return successorOf(*titled);
-    if (candidates.size() == 1)
-        return successorOf(candidates.first());
-    const Tracker general = tracker(defaultTracker().id);
-    return foldCase(name) == foldCase(general.name) ? general : Tracker{.name = name};
-}
-
-/// Returns the tracker into which \p merged was merged. After opposite merges, that is the tracker itself.
-Tracker DestinationPlanner::successorOf(const Tracker &merged) const
-{
-    return tracker(m_trackers.followMerges({.trackerId = merged.id}).trackerId);
-}
-
-/// Returns true if \p candidate can take the first of \p fields as its primary field, or as any field.
-bool DestinationPlanner::fits(const SourceFields &fields, const Tracker &candidate,
-                              bool acceptsAnyField) const
+/// Returns true if \p candidate has a field for the first of \p fields, and can take all of them.
+bool DestinationPlanner::fits(const SourceFields &fields, const Tracker &candidate) const
 {
     const QList<qsizetype> positions = matchFields(fields, candidate);
-    if (positions.first() < 0 || (positions.first() > 0 && !acceptsAnyField))
-        return false;
     for (qsizetype i = 0; i < fields.size(); ++i) {
-        if (positions[i] >= 0 && !unitIn(fields[i].definition, candidate.fields[positions[i]]))
+        if (positions[i] < 0)
+            continue;
+        const TrackerField &field = candidate.fields[positions[i]];
+        if (!unitIn(fields[i].definition, field) &&
+            (m_planned.contains(candidate.id) || !canGetUnit(candidate, field)))
             return false;
     }
-    // The name alone does not show whether the numbers are meter readings or hours.
-    const TrackerField &field = candidate.fields[positions.first()];
-    const SourceField &source = fields.first();
-    const bool isMeter = candidate.aggregationOf(field) == TrackerKind::Meter;
-    return (!isMeter || source.definition.aggregation == TrackerKind::Meter ||
-            (source.values->falls == 0 && source.values->minimum >= 100'000)) &&
-           (!field.isDuration() || !source.definition.displayUnit().isEmpty() ||
-            source.values->maximum <= 24'000);
+    return positions.first() >= 0 &&
+           candidate.visibleFields().size() + positions.count(-1) <= maximumTrackerFields;
 }
 
-/// Returns the existing tracker that suits \p series, if there is one.
-std::optional<Tracker> DestinationPlanner::suggest(const SourceSeries &series, const SourceFields &fields,
-                                                   const QList<RecordId> &earlierIds,
-                                                   SeriesDestination &destination)
-{
-    const SourceField &primary = fields.first();
-    const auto hasField = [&](const Tracker &candidate) {
-        return std::ranges::any_of(candidate.visibleFields(), [&](const TrackerField &field) {
-            return foldCase(field.name) == foldCase(primary.definition.name) ||
-                   (!standardFieldKey(primary.definition.name).isEmpty() &&
-                    standardFieldKey(primary.definition.name) == standardFieldKey(field.name)) ||
-                   (!primary.isGeneric && field.key == primary.definition.key);
-        });
-    };
-    const Tracker preferred = tracker(m_options.preferredTrackerId);
-    const bool isSameKind =
-        preferred.aggregationOf(preferred.fields.first()) == primary.definition.aggregation;
-    if (isDefined(preferred) && !series.isNamedByFile && !series.name.endsWith(u')') &&
-        fits(fields, preferred, true) &&
-        (hasField(preferred) || (!m_planned.contains(preferred.id) && (isSameKind || series.name.isEmpty()))))
-        return preferred;
-    std::optional<Tracker> general = successorOf(defaultTracker());
-    if (fields.size() > 1 || !primary.definition.unit.isEmpty() || !isDefined(*general) ||
-        !fits(fields, *general, false))
-        general.reset();
-    if (series.name.isEmpty() && (earlierIds.isEmpty() || series.isNamedByFile))
-        return general;
-    if (m_plannedIds.contains(foldCase(destination.name)))
-        return {};
-    QList<Tracker> candidates =
-        series.isNamedByFile ? m_trackers.named(destination.name) : m_trackers.listed();
-    candidates.removeIf([&](const Tracker &candidate) {
-        // A name such as "Weight (Sample)" restricts the tracker to certain entries.
-        const bool isSimilar = hasField(candidate) && !primary.isGeneric && !candidate.name.endsWith(u')') &&
-                               !series.name.endsWith(u')');
-        const bool isEarlier = earlierIds.contains(candidate.id) &&
-                               (hasField(candidate) || primary.isGeneric) &&
-                               !m_planned.contains(candidate.id);
-        const bool isNamed = hasNameOf(candidate, series, primary.definition);
-        return !isDefined(candidate) || successorOf(candidate).id != candidate.id ||
-               !(isNamed || ((isSimilar || isEarlier) && !candidate.isArchived())) ||
-               !fits(fields, candidate, isNamed || isEarlier);
-    });
-    if (candidates.size() > 1) {
-        ImportQuestion question{ImportQuestion::Topic::Tracker,
-                                tr("Several trackers fit “%1”.").arg(destination.name)};
-        for (const Tracker &candidate : candidates.mid(0, 6))
-            question.answers.append(
-                {candidate.title(), u"map"_s, destination.name + u'=' + m_trackers.uniqueNameOf(candidate)});
-        m_report.ask(question);
-    }
-    if (candidates.isEmpty())
-        return series.name.isEmpty() ? general : std::nullopt;
-    destination.isGuessed = !hasNameOf(candidates.first(), series, primary.definition);
-    return tracker(candidates.first().id);
-}
-
-/// Returns \p name, with a suffix if it belongs to a tracker that does not suit \p fields.
-QString DestinationPlanner::unusedName(const QString &name, const SourceFields &fields) const
+/// Returns the tracker with \p name, or with a suffix if that one does not suit \p fields. It may be new.
+Tracker DestinationPlanner::trackerNamed(const QString &name, const SourceFields &fields) const
 {
     const QString &unit = fields.first().definition.unit;
-    for (int counter = 0;; ++counter) {
-        const QString suffix =
-            counter == 0 ? QString() : u" (%1)"_s.arg(counter == 1 ? unit : QString::number(counter));
+    QStringList suffixes(1);
+    if (!unit.isEmpty())
+        suffixes += u" (%1)"_s.arg(unit);
+    for (int number = 2;;) {
+        const QString suffix = suffixes.isEmpty() ? u" (%1)"_s.arg(number++) : suffixes.takeFirst();
         const QString candidate = fitTrackerName(name, suffix);
         const Tracker current = resolve(candidate);
-        if ((counter != 1 || !unit.isEmpty()) &&
-            (!isDefined(current) ||
-             (fits(fields, current, true) &&
-              current.visibleFields().size() + matchFields(fields, current).count(-1) <=
-                  maximumTrackerFields)))
-            return candidate;
+        if (!isDefined(current))
+            return {.name = candidate};
+        if (fits(fields, current))
+            return current;
     }
 }
 
 /// Returns for each of \p fields its position in \p tracker, or -1 if it must be added.
-QList<qsizetype> DestinationPlanner::matchFields(const SourceFields &fields, const Tracker &tracker) const
+QList<qsizetype> DestinationPlanner::matchFields(const SourceFields &fields, const Tracker &tracker)
 {
     QList<qsizetype> positions(fields.size(), -1);
     const auto match = [&](const auto &isSame) {
@@ -343,85 +266,215 @@ QList<qsizetype> DestinationPlanner::matchFields(const SourceFields &fields, con
             }
         }
     };
+    match([](const TrackerField &a, const TrackerField &b) { return a.key == b.key; });
     match([](const TrackerField &a, const TrackerField &b) { return foldCase(a.name) == foldCase(b.name); });
-    match([](const TrackerField &a, const TrackerField &b) {
-        return !a.key.isEmpty() && (a.key == b.key || a.key == standardFieldKey(b.name));
-    });
-    // The first value can fill the primary field, unless their names show different measurements.
-    const TrackerField &own = fields.first().definition;
-    const TrackerField &primary = tracker.fields.first();
-    const bool isVague =
-        fields.first().isGeneric || isGenericFieldName(primary.name) ||
-        foldCase(own.name) == foldCase(tracker.name) ||
-        QStringList{u"reading"_s, u"count"_s, u"duration"_s}.contains(primary.key) ||
-        (fields.size() == 1 && tracker.visibleFields().size() == (tracker.hasIncome() ? 2 : 1) &&
-         (standardFieldKey(own.name).isEmpty() || standardFieldKey(primary.name).isEmpty()));
-    if (!positions.contains(0) && positions.first() < 0 && isVague && !primary.isHidden &&
-        m_primaryNames.value(tracker.id, own.name) == own.name)
+    // A column named Value describes no field, so a table of such values names only trackers.
+    const QString &name = fields.first().definition.name;
+    const bool isUnnamed =
+        Phrase(name).has(Term::Value) || name == fieldTitle(u"values"_s) || fields.first().values->count == 0;
+    if (positions.first() < 0 && !positions.contains(0) && isUnnamed && !tracker.fields.first().isHidden)
         positions.first() = 0;
     return positions;
+}
+
+/// Completes the template or the name \p tracker to a new tracker. Its id starts with \p time, which must
+/// come from the file, so that all devices derive the same id.
+Tracker DestinationPlanner::define(const SourceFields &fields, Tracker tracker, Instant time)
+{
+    if (tracker.fields.isEmpty() || !tracker.id.isNull()) {
+        TrackerField primary = newField(fields.first());
+        tracker = {.name = tracker.name, .kind = *primary.aggregation};
+        primary.aggregation.reset();
+        if (tracker.kind == TrackerKind::Meter || (tracker.kind == TrackerKind::Amount && primary.decimals))
+            tracker.targetPeriod = PeriodUnit::Month;
+        if (!primary.key.isEmpty() && !primary.key.contains(randomKeySeparator) &&
+            Phrase(primary.key).isKnown())
+            tracker.fields += primary;
+        else
+            tracker.addField(primary);
+        if (Phrase(primary.name).has(Term::Value))
+            tracker.fields.first().key = defaultTracker().fields.first().key;
+    }
+    SeededRandom random(
+        seedOf(m_context.fingerprint + tracker.name.toUtf8() + encodeFields(encodeTracker(tracker))));
+    while (tracker.id.isNull() || m_trackers.forId(tracker.id).stored.record)
+        tracker = newTracker(tracker, time, random);
+    return tracker;
+}
+
+/// A duration is displayed in hours, even if the file counts seconds. Money gets a currency.
+TrackerField DestinationPlanner::newField(const SourceField &source)
+{
+    TrackerField field = source.definition;
+    field.unit = field.isDuration() ? QString() : canonicalUnit(field.unit);
+    if (source.isMoney && field.unit.isEmpty() && !source.choice.unit)
+        field.unit = assumedCurrency();
+    return field;
+}
+
+QString DestinationPlanner::assumedCurrency()
+{
+    if (m_context.currency.isEmpty())
+        m_report.notices += tr("The file names no currency. Enter one as the unit of the amounts.");
+    else
+        m_report.notices += tr("The file names no currency, so %1 is assumed. If that is wrong, enter the "
+                               "unit of the amounts.")
+                                .arg(m_context.currency);
+    return m_context.currency;
+}
+
+/// Lets \p field of a tracker without entries follow the unit of \p source, and the kind that the user has
+/// chosen.
+void DestinationPlanner::adapt(Tracker &tracker, TrackerField &field, const SourceField &source)
+{
+    if (m_planned.contains(tracker.id) || tracker.stored.latestEntryAt)
+        return;
+    if (source.choice.kind && source.choice.kind != tracker.aggregationOf(field)) {
+        field.aggregation = source.choice.kind;
+        if (const QString name = ColumnName::parse(source.rule->headers.first()).name; !name.isEmpty())
+            field.name = fitTrackerName(name);
+    }
+    if (canGetUnit(tracker, field) && !source.definition.isDuration())
+        field.unit = canonicalUnit(source.definition.unit);
 }
 
 /// Plans to add the missing \p fields to \p tracker. Returns false if it does not suit them.
 bool DestinationPlanner::assign(const SourceFields &fields, Tracker tracker, SeriesDestination &destination)
 {
     const Tracker stored = m_trackers.forId(tracker.id);
-    const QList<qsizetype> positions = matchFields(fields, tracker);
+    const bool isNewTracker = !stored.isInUse() && stored.id != defaultTracker().id;
+    QList<qsizetype> positions = matchFields(fields, tracker);
     for (qsizetype i = 0; i < fields.size(); ++i) {
-        TrackerField added = newField(fields[i].definition);
-        if (positions[i] < 0 && fields[i].values->count == 0)
-            continue;
-        if (positions[i] < 0) {
-            added.aggregation =
-                added.aggregation == tracker.aggregationOf(TrackerField{.key = {}, .type = added.type})
-                    ? std::nullopt
-                    : added.aggregation;
-            // Devices that add the same field must choose the same key.
-            SeededRandom random(seedOf((tracker.id.toString() + added.name + added.unit).toUtf8()));
-            if (!tracker.isInUse() && !added.key.isEmpty() && added.key == standardFieldKey(added.name) &&
-                !tracker.field(added.key))
-                tracker.fields += added;
-            else
-                tracker.addField(added, random);
+        if (positions[i] >= 0) {
+            adapt(tracker, tracker.fields[positions[i]], fields[i]);
+        } else if (fields[i].values->count > 0) {
+            positions[i] = tracker.fields.size();
+            addField(tracker, newField(fields[i]));
         }
-        const TrackerField &field =
-            tracker.fields.at(positions[i] < 0 ? tracker.fields.size() - 1 : positions[i]);
+    }
+    if (isNewTracker || !stored.stored.latestEntryAt)
+        completeCurrencies(tracker, isNewTracker);
+    for (qsizetype i = 0; i < fields.size(); ++i) {
+        if (positions[i] < 0)
+            continue;
+        const TrackerField &field = tracker.fields.at(positions[i]);
         const auto unit = unitIn(fields[i].definition, field);
         if (!unit)
             return false;
-        destination.fields[fields[i].index] = {field.key, *unit, 1,
-                                               (!stored.isInUse() && stored.id != defaultTracker().id) ||
-                                                   !stored.field(field.key)};
+        destination.fields[fields[i].index] = {field.key, *unit, 1, isNewTracker || !stored.field(field.key)};
     }
     if (tracker.visibleFields().size() > maximumTrackerFields)
         return false;
-    if (positions.contains(0))
-        m_primaryNames.insert(tracker.id, fields[positions.indexOf(0)].definition.name);
     destination.trackerId = tracker.id;
     m_planned.insert(tracker.id, tracker);
     m_plannedIds.insert(foldCase(tracker.title()), tracker.id);
     return true;
 }
 
-/// Returns a new tracker with the first of \p fields. Its id starts with \p time, which must come from the
-/// file, so that all devices derive the same id.
-Tracker DestinationPlanner::define(const SourceFields &fields, const QString &name, Instant time) const
+/// Gives the fields for spending and income of a template one currency.
+void DestinationPlanner::completeCurrencies(Tracker &tracker, bool isNew)
 {
-    TrackerField primary = newField(fields.first().definition);
-    Tracker tracker{.name = name, .kind = *primary.aggregation};
-    primary.aggregation.reset();
-    if (tracker.kind == TrackerKind::Meter || (tracker.kind == TrackerKind::Amount && primary.decimals))
-        tracker.targetPeriod = PeriodUnit::Month;
-    if (!primary.key.isEmpty() && !primary.key.contains(randomKeySeparator) && Phrase(primary.key).isKnown())
-        tracker.fields += primary;
-    else
-        tracker.addField(primary);
-    if (Phrase(primary.name).has(Term::Value))
-        tracker.fields.first().key = defaultTracker().fields.first().key;
-    SeededRandom random(seedOf(m_seed + name.toUtf8() + encodeFields(encodeTracker(tracker))));
-    while (tracker.id.isNull() || m_trackers.forId(tracker.id).stored.record)
-        tracker = newTracker(tracker, time, random);
-    return tracker;
+    const TrackerField *spending = tracker.spendingField();
+    if (!spending || m_planned.contains(tracker.id) || tracker.declaredSubject == Subject::Other)
+        return;
+    const QString currency = spending->unit.isEmpty() && isNew ? assumedCurrency() : spending->unit;
+    for (TrackerField &field : tracker.fields) {
+        if (field.spendingSign != 0 && field.unit.isEmpty() && !field.hasTarget())
+            field.unit = currency;
+        if (field.spendingSign != 0 && isNew)
+            field.decimals = currencyDecimals(field.unit);
+    }
+}
+
+// --- Checks ----------------------------------------------------------------------------------------------
+
+/// Asks if a field would get an ambiguous currency, or if the unit of the values is unclear or would be lost.
+void DestinationPlanner::checkUnit(const SourceField &source, const SeriesDestination &destination,
+                                   bool isConfirmed)
+{
+    const Tracker planned = tracker(destination.trackerId);
+    const SeriesDestination::Target &target = destination.fields[source.index];
+    const TrackerField &field = *planned.field(target.key);
+    const QString unit = source.definition.displayUnit();
+    const auto fileHas = [&source](const QString &text, const QString &other) {
+        return ImportAnswer{text, u"unit"_s, source.column.toString() + u'=' + other};
+    };
+
+    const Tracker stored = m_trackers.forId(planned.id);
+    const bool isNewUnit = target.isNew || stored.field(target.key)->unit != field.unit;
+    if (const QStringList codes = currencyCandidates(field.unit);
+        isNewUnit && !codes.isEmpty() && !source.choice.unit) {
+        ImportQuestion question{ImportQuestion::Topic::Unit,
+                                tr("Which currency does “%1” stand for?").arg(unit)};
+        for (const QString &code : codes)
+            question.answers += fileHas(code, code);
+        if (codes.size() == 1) // The symbol is also the abbreviation of another unit.
+            question.answers += fileHas(tr("Keep “%1”").arg(unit), unit);
+        m_report.ask(question);
+    }
+
+    constexpr qint64 hoursOfDay = 24'000; // in thousandths
+    if (field.isDuration() && unit.isEmpty() && field.displayUnit() == u"h" &&
+        source.values->maximum > hoursOfDay &&
+        source.values->positiveSum > double(hoursOfDay * source.values->count))
+        m_report.ask({ImportQuestion::Topic::Unit,
+                      tr("The numbers in the column “%1” are too large for hours. Choose their unit, or "
+                         "another column.")
+                          .arg(source.rule->headers.first()),
+                      {fileHas(tr("Minutes"), u"min"_s), fileHas(tr("Seconds"), u"s"_s),
+                       fileHas(tr("Hours"), u"h"_s)}});
+
+    const bool isAllowed =
+        (m_options.overruledChecks & ImportOptions::NoUnit) != 0 || isConfirmed || target.isNew;
+    if (unit.isEmpty() || !target.unit.isEmpty() || scoreMaximum(unit) > 0 || isAllowed)
+        return;
+    const QString other = fitTrackerName(planned.name, u" (%1)"_s.arg(unit));
+    m_report.ask({ImportQuestion::Topic::Unit,
+                  tr("The file has values in %1, but the field “%2” of the tracker “%3” has no unit.")
+                      .arg(unit, field.name, planned.title()),
+                  {{tr("Import Into “%1”").arg(other), u"map"_s, destination.name + u'=' + other},
+                   {tr("Import Without Unit"), u"allow"_s, u"no-unit"_s}}});
+}
+
+/// Asks if consumption would become meter readings, or if meter readings would be added up.
+void DestinationPlanner::checkKind(const SourceField &source, const SeriesDestination &destination)
+{
+    const Tracker planned = tracker(destination.trackerId);
+    const TrackerField &field = *planned.field(destination.fields[source.index].key);
+    const TrackerKind kind = planned.aggregationOf(field);
+    const QString header = source.rule->headers.first();
+    const bool isOwnDefinition =
+        destination.fields[source.index].isNew && planned.declaredSubject == Subject::Other;
+    if (isOwnDefinition || source.rule->kind == kind || source.values->count == 0 ||
+        (kind != TrackerKind::Meter && kind != TrackerKind::Amount))
+        return;
+    // A few large amounts can rise by chance, so they need more evidence than readings for a meter.
+    const bool isMeter = source.rule->kind ? source.rule->kind == TrackerKind::Meter
+                                           : areReadings(*source.values, header) &&
+                                                 (kind == TrackerKind::Meter || source.values->rises > 2);
+    if (isMeter == (kind == TrackerKind::Meter))
+        return;
+    ImportQuestion question{ImportQuestion::Topic::Kind, {}};
+    const auto chooseKind = [&source](const QString &text, TrackerKind chosen) {
+        return ImportAnswer{text, u"kind"_s, source.column.toString() + u'=' + trackerKindName(chosen)};
+    };
+    const bool canChange = !planned.stored.latestEntryAt;
+    if (kind == TrackerKind::Meter) {
+        question.text =
+            tr("“%1” in “%2” has meter readings, but the column “%3” seems to have the amounts used.")
+                .arg(field.name, planned.title(), header);
+        if (canChange)
+            question.answers += chooseKind(tr("Change the Field to Amounts"), TrackerKind::Amount);
+    } else {
+        question.text =
+            tr("“%1” in “%2” adds up its values, but the column “%3” seems to have meter readings.")
+                .arg(field.name, planned.title(), header);
+    }
+    question.answers += newTrackerAnswer(m_trackers, destination.name, planned);
+    if (!source.choice.kind)
+        question.answers += chooseKind(
+            kind == TrackerKind::Meter ? tr("They Are Meter Readings") : tr("They Are Amounts"), kind);
+    m_report.ask(question);
 }
 
 } // namespace daybook

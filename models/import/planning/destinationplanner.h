@@ -1,7 +1,7 @@
 #pragma once
 
+#include "models/import/planning/tablemapper.h"
 #include "models/import/profile/profilereader.h"
-#include "models/tracker/trackerlist.h"
 
 namespace daybook {
 
@@ -24,22 +24,19 @@ struct SeriesDestination
     bool isGuessed = false; ///< neither the user nor the name of the series has selected the tracker
 };
 
-/// Chooses an existing or a new tracker for each series of a file, and adds the fields that it lacks. See
-/// "Destinations" in import.md.
+/// Creates the trackers and the fields that the series of a file need, and checks that each field suits its
+/// values. See "Destinations" in import.md.
 class DestinationPlanner
 {
     Q_DECLARE_TR_FUNCTIONS(DestinationPlanner)
 
 public:
-    /// The references must outlive the planner. Devices that pass the same \p seed create the same trackers.
-    DestinationPlanner(const TrackerList &trackers, const ImportOptions &options, QByteArray seed,
-                       ImportReport &report);
+    /// The references must outlive the planner. Devices with the same ImportContext::fingerprint create the
+    /// same trackers.
+    DestinationPlanner(const ImportContext &context, const ImportOptions &options, ImportReport &report);
 
-    /// Plans \p series, which must have entries, or adds a question to the report. \p earlierIds are the
-    /// trackers that have received files with the same header. \p columnTracker is the FieldChoice::tracker
-    /// of its first value.
-    SeriesDestination plan(const SourceSeries &series, const ImportProfile &profile,
-                           const QString &columnTracker, const QList<RecordId> &earlierIds);
+    /// Plans \p series of the table \p index, which must have entries, or adds a question to the report.
+    SeriesDestination plan(const SourceSeries &series, const TableMapping &mapping, int index);
     /// Returns the tracker \p id with the planned changes.
     Tracker tracker(const RecordId &id) const;
 
@@ -50,34 +47,38 @@ private:
         qsizetype index; ///< in SourceSeries::fields
         TrackerField definition;
         const SeriesField *values;
-        bool isGeneric;
+        const ColumnRule *rule;
+        ColumnIndex column;
+        ColumnChoice choice;
+        bool isMoney = false;
     };
     using SourceFields = QList<SourceField>;
 
-    SourceFields describe(const SourceSeries &series, const ImportProfile &profile,
-                          const QString &name) const;
+    static SourceFields describe(const SourceSeries &series, const TableMapping &mapping, int index);
+    Tracker chooseTracker(const SourceSeries &series, const SourceFields &fields, const MappedTracker &mapped,
+                          const QString &name);
     Tracker resolve(const QString &name) const;
-    Tracker successorOf(const Tracker &merged) const;
-    bool fits(const SourceFields &fields, const Tracker &candidate, bool acceptsAnyField) const;
-    std::optional<Tracker> suggest(const SourceSeries &series, const SourceFields &fields,
-                                   const QList<RecordId> &earlierIds, SeriesDestination &destination);
-    QString unusedName(const QString &name, const SourceFields &fields) const;
-    QList<qsizetype> matchFields(const SourceFields &fields, const Tracker &tracker) const;
-    bool assign(const SourceFields &fields, Tracker tracker, SeriesDestination &destination);
-    Tracker define(const SourceFields &fields, const QString &name, Instant time) const;
     bool isDefined(const Tracker &candidate) const;
-    void checkUnits(const SourceFields &fields, const SeriesDestination &destination, bool isEarlier);
+    bool fits(const SourceFields &fields, const Tracker &candidate) const;
+    Tracker trackerNamed(const QString &name, const SourceFields &fields) const;
+    static QList<qsizetype> matchFields(const SourceFields &fields, const Tracker &tracker);
+    Tracker define(const SourceFields &fields, Tracker tracker, Instant time);
+    TrackerField newField(const SourceField &source);
+    QString assumedCurrency();
+    void completeCurrencies(Tracker &tracker, bool isNew);
+    void adapt(Tracker &tracker, TrackerField &field, const SourceField &source);
+    bool assign(const SourceFields &fields, Tracker tracker, SeriesDestination &destination);
+    void checkUnit(const SourceField &source, const SeriesDestination &destination, bool isConfirmed);
+    void checkKind(const SourceField &source, const SeriesDestination &destination);
 
+    const ImportContext &m_context;
     const TrackerList &m_trackers;
     const ImportOptions &m_options;
-    QByteArray m_seed;
     ImportReport &m_report;
     QMap<RecordId, Tracker> m_planned;
     QHash<QString, RecordId> m_plannedIds; ///< by folded title
-    QHash<RecordId, QString>
-        m_primaryNames;                   ///< the field of the file that fills the primary field, by tracker
-    QHash<QString, QString> m_firstUnits; ///< by the name of the series
-    QString m_soleName;                   ///< the series that ImportOptions::tracker has received
+    QHash<QString, QString> m_firstUnits;  ///< by the name of the series
+    QString m_soleName;                    ///< the series that ImportOptions::tracker has received
 };
 
 } // namespace daybook

@@ -1,9 +1,6 @@
 #include "models/import/planning/importplan.h"
 
-#include "models/import/planning/profilebinding.h"
-#include "models/import/planning/profilesuggester.h"
 #include "models/tracker/valuetext.h"
-#include "sync/internal/text.h"
 
 #include <cmath>
 
@@ -71,6 +68,53 @@ QString effectOf(const SeriesField &values, const TrackerField &field, TrackerKi
                        : ImportPlan::tr("%1 to %2").arg(text(double(low)), text(double(high)));
 }
 
+/// Returns the columns of the rules for which \p matches is true. \p table is the position of their table.
+QList<ColumnIndex> columnsWhere(const ImportProfile &profile, int table,
+                                const std::function<bool(const ColumnRule &)> &matches)
+{
+    QList<ColumnIndex> columns;
+    for (const ColumnRule &rule : profile.columns) {
+        if (isValueRole(rule.role) && matches(rule))
+            columns.append({table, rule.column, rule.part});
+    }
+    return columns;
+}
+
+/// Returns true if the file or its profile states the unit and the kind of each value, and the user has
+/// corrected nothing.
+bool statesEverything(const SourceSeries &series, const TableMapping &mapping)
+{
+    return mapping.choices.isEmpty() &&
+           std::ranges::all_of(series.fields, [&mapping](const SeriesField &values) {
+               const ColumnRule &rule = mapping.profile.columns[values.rule];
+               return values.count == 0 ||
+                      (rule.kind && (rule.unit || !values.unit.isEmpty() || values.isDuration));
+           });
+}
+
+/// Copies the tracker, and the keys, kinds and units of its fields, into the rules of \p series.
+void rememberDestination(ImportProfile &profile, const SourceSeries &series,
+                         const SeriesDestination &destination, const Tracker &tracker)
+{
+    for (qsizetype i = 0; i < series.fields.size(); ++i) {
+        const SeriesField &values = series.fields[i];
+        const ColumnRule first = profile.columns[values.rule];
+        const TrackerField *field =
+            destination.fields[i].isReplacedReading ? nullptr : tracker.field(destination.fields[i].key);
+        for (ColumnRule &rule : profile.columns) {
+            if (!isValueRole(rule.role) || rule.series != first.series || rule.field != first.field)
+                continue;
+            rule.trackerId = tracker.id;
+            if (!field)
+                continue;
+            rule.key = field->key;
+            rule.kind = tracker.aggregationOf(*field);
+            if (values.unit.isEmpty() && !values.isDuration && !field->isDuration())
+                rule.unit = field->unit;
+        }
+    }
+}
+
 } // namespace
 
 ImportPlan::ImportPlan(ImportOptions options, ImportContext context, ImportReport &report)
@@ -78,7 +122,7 @@ ImportPlan::ImportPlan(ImportOptions options, ImportContext context, ImportRepor
       m_context(std::move(context)),
       m_report(report),
       m_source(*report.source),
-      m_planner(m_context.trackers, m_options, m_context.fingerprint, report)
+      m_planner(m_context, m_options, report)
 {
 }
 
@@ -92,36 +136,28 @@ Result<void> ImportPlan::build(const Progress &progress)
     for (const Table &table : m_source.tables)
         m_report.tables += describeTable(table);
     TRY(checkTableNames());
-    QList<Choice> choices;
     QStringList unselected;
     for (int i = 0; i < m_source.tables.size(); ++i) {
         TRY(progress.check());
-        if (const auto choice = chooseProfile(i)) {
-            choices += *choice;
-            m_parts.push_back({std::make_unique<ProfileReader>(m_source.tables[i], i, choice->profile)});
-        } else {
+        if (const auto mapping = mapTable(i))
+            m_parts.push_back(
+                {*mapping, std::make_unique<ProfileReader>(m_source.tables[i], i, mapping->profile)});
+        else
             unselected += m_source.tables[i].name;
-        }
     }
     if (m_parts.empty() && !m_context.givenProfiles.isEmpty() && m_unusableTables.isEmpty())
         return importFileError(tr("The profile does not suit the columns of the file. Choose another "
                                   "profile, or import without one."));
-    if (m_parts.empty() && !m_unusableTables.isEmpty()) {
-        m_report.ask(m_unusableTables.first());
-        m_report.tables[m_unusableTables.first().table].isSelected = true;
-    } else if (m_parts.empty()) {
-        ImportQuestion question{ImportQuestion::Topic::Table, tr("Choose the tables to import.")};
-        for (const QString &name : unselected.mid(0, 4))
-            question.answers.append({name, u"table"_s, name});
-        m_report.ask(question);
-    } else if (!unselected.isEmpty()) {
-        constexpr qsizetype maxListedTables = 40;
+    constexpr qsizetype maxListedTables = 40;
+    if (m_parts.empty())
+        askForTables(unselected);
+    else if (!unselected.isEmpty())
         m_report.notices +=
             tr("These tables are not selected, or have no dates or values: %1.")
                 .arg((unselected.size() > maxListedTables ? unselected.first(maxListedTables) << u"…"_s
                                                           : unselected)
                          .join(", "_L1));
-    }
+
     for (size_t i = 0; i < m_parts.size() && !m_report.question; ++i) {
         const auto report = [&](const Progress::Value &value) {
             std::ignore =
@@ -138,10 +174,14 @@ Result<void> ImportPlan::build(const Progress &progress)
                             ColumnIndex{reader.index(), rule->column}.toString() + u"=note"_s}},
                           reader.index()});
     }
-    if (m_report.question)
+    if (m_report.question) {
+        for (const Part &part : m_parts)
+            describeMapping(part.mapping, part.reader->index());
         return {};
-    for (size_t i = 0; i < m_parts.size(); ++i)
-        planTable(m_parts[i], choices[qsizetype(i)]);
+    }
+
+    for (Part &part : m_parts)
+        planTable(part);
     for (const Part &part : m_parts) {
         for (qsizetype i = 0; i < part.destinations.size(); ++i) {
             if (part.reader->series()[i].entryCount > 0)
@@ -151,10 +191,11 @@ Result<void> ImportPlan::build(const Progress &progress)
     }
     m_report.profileJson = encodeProfiles(m_profiles);
     m_report.notices.removeDuplicates();
-    QStringList names = m_options.trackers.keys();
-    names += m_options.kinds.keys();
-    for (const QString &name : std::as_const(names)) {
-        if (std::ranges::count(m_report.series, name, &ImportSeries::name) == 0)
+    for (auto key = m_options.trackers.keyBegin(); key != m_options.trackers.keyEnd(); ++key) {
+        const QString &name = *key;
+        const auto isMapped = [&name](const Part &part) { return part.mapping.trackers.contains(name); };
+        if (std::ranges::count(m_report.series, name, &ImportSeries::name) == 0 &&
+            std::ranges::none_of(m_parts, isMapped))
             return importFileError(
                 tr("The file has no series named “%1”. Preview the import to see the names.").arg(name));
     }
@@ -163,8 +204,9 @@ Result<void> ImportPlan::build(const Progress &progress)
 
 Result<void> ImportPlan::checkTableNames() const
 {
-    QList<ColumnIndex> indexes = m_options.roles.keys();
-    indexes += m_options.fields.keys();
+    QList<ColumnIndex> indexes = m_options.columns.keys();
+    for (const FieldChoice &choice : m_options.fields)
+        indexes += choice.columns;
     for (const ColumnIndex &index : std::as_const(indexes)) {
         if (index.column >= m_report.tables.value(index.table).header.size())
             return importFileError(tr("Table %1 has no column %2. Choose an existing column.")
@@ -182,249 +224,115 @@ Result<void> ImportPlan::checkTableNames() const
     return {};
 }
 
-bool ImportPlan::hasTwin(const Table &table) const
-{
-    return m_source.hasSeveralParts && std::ranges::count(m_source.tables, table.header, &Table::header) > 1;
-}
-
-/// Tables that are named after periods, such as the sheets for several months, are one variant.
-QString ImportPlan::variantOf(const Table &table) const
-{
-    const QString name = table.name.section(u'/', -1);
-    const bool isPeriod =
-        std::ranges::any_of(name, [](QChar c) { return c.isDigit(); }) || isDateText(name + " 2000"_L1);
-    return fitTrackerName(removeUnstorableCharacters(hasTwin(table) && !isPeriod ? name : table.account));
-}
-
-/// Returns the most specific profile that suits \p table.
-ImportPlan::Choice ImportPlan::chooseBase(const Table &table) const
-{
-    const auto firstBound = [&table](const QList<ImportProfile> &profiles) {
-        std::optional<ImportProfile> best;
-        const auto rank = [](const ImportProfile &profile) {
-            return std::pair(profile.match.size(), profile.columns.size());
-        };
-        for (const ImportProfile &profile : profiles) {
-            if (const auto bound = bindProfile(profile, table);
-                bound && (!best || rank(*bound) > rank(*best)))
-                best = bound;
-        }
-        return best;
-    };
-    if (const auto given = firstBound(m_context.givenProfiles); given || !m_context.givenProfiles.isEmpty())
-        return {given.value_or(ImportProfile()), Origin::Given};
-    // The profile for the chosen destination comes first. Any other one is only a suggestion.
-    QList<ConfirmedProfile> confirmed = m_context.confirmedProfiles;
-    confirmed.removeIf([signature = table.signature()](const ConfirmedProfile &other) {
-        return other.signature != signature;
-    });
-    if (std::ranges::count(confirmed, variantOf(table), &ConfirmedProfile::variant) > 0)
-        confirmed.removeIf(
-            [variant = variantOf(table)](const ConfirmedProfile &other) { return other.variant != variant; });
-    QStringList chosenNames = m_options.trackers.values();
-    chosenNames += m_options.tracker;
-    const auto isChosen = [&](const RecordId &id) {
-        return id == m_options.preferredTrackerId || chosenNames.contains(id.toString()) ||
-               chosenNames.contains(m_context.trackers.forId(id).title(), Qt::CaseInsensitive);
-    };
-    const auto others =
-        std::stable_partition(confirmed.begin(), confirmed.end(), [&](const ConfirmedProfile &other) {
-            return std::ranges::any_of(other.trackerIds, isChosen);
-        });
-    if (auto bound = confirmed.isEmpty() ? std::nullopt : bindProfile(confirmed.first().profile, table)) {
-        if (others == confirmed.begin() && !chosenNames.join(QString()).isEmpty())
-            bound->invertsSigns.reset(); // That answer belongs to another destination.
-        return {.profile = *bound,
-                .origin = Origin::Confirmed,
-                .confirmedTrackerIds = confirmed.first().trackerIds};
-    }
-    if (const auto shipped = firstBound(m_context.shippedProfiles))
-        return {*shipped, Origin::Shipped};
-    return {};
-}
-
 /// Returns no value if the table \p index is not imported.
-std::optional<ImportPlan::Choice> ImportPlan::chooseProfile(int index)
+std::optional<TableMapping> ImportPlan::mapTable(int index)
 {
     const Table &table = m_source.tables[index];
     const bool isNamed = namesTable(m_options.tables, index, table.name);
     if (namesTable(m_options.skippedTables, index, table.name) || (!isNamed && !m_options.tables.isEmpty()) ||
         table.omittedRowCount > 0)
         return {};
-    Choice choice = chooseBase(table);
-    const bool hasBase = !choice.profile.columns.isEmpty();
-    if (!hasBase && (choice.origin == Origin::Given || (table.isOptional && !isNamed)))
+    auto mapping = TableMapper(m_source, index, m_options, m_context).map(m_report.tables[index]);
+    if (!mapping)
         return {};
-    // Tables with the same header share the choices for their columns, such as the sheets for several months.
-    const auto twin =
-        table.hasHeader()
-            ? int(std::ranges::find(m_source.tables, table.header, &Table::header) - m_source.tables.begin())
-            : index;
-    ImportOptions options = m_options;
-    for (int column = 0; column < table.header.size() && twin != index; ++column) {
-        if (options.roles.contains({twin, column}) && !options.roles.contains({index, column}))
-            options.roles[{index, column}] = options.roles[{twin, column}];
-        if (options.fields.contains({twin, column}) && !options.fields.contains({index, column})) {
-            const FieldChoice shared = options.fields[{twin, column}];
-            options.fields[{index, column}] = {
-                .name = shared.name, .unit = shared.unit, .kind = shared.kind, .words = shared.words};
-        }
-    }
-    if (choice.origin == Origin::Given) {
-        options.invertsSigns = options.invertsSigns ? options.invertsSigns : choice.profile.invertsSigns;
-
-        options.format.dateOrder =
-            options.format.dateOrder ? options.format.dateOrder : choice.profile.format.dateOrder;
-        options.format.decimalPoint =
-            options.format.decimalPoint ? options.format.decimalPoint : choice.profile.format.decimalPoint;
-    }
-    reviewSavedUnits(index, options, choice);
-    auto suggestion = ProfileSuggester(table, index, options, m_context.trackers)
-                          .suggest(choice.profile, m_source.hasSeveralParts, m_context.today);
-    // Sheets for two people or accounts must not share a tracker.
-    for (ColumnRule &rule : suggestion.profile.columns) {
-        const bool isSeparate =
-            table.isOptional ? !hasBase : hasTwin(table) && variantOf(table) != table.account;
-        if (isSeparate && isValueRole(rule.role) && !rule.series.contains(u'{'))
-            rule.series =
-                table.isOptional ? tablePlaceholder : u"%1 (%2)"_s.arg(rule.series, tablePlaceholder);
-    }
-    if (choice.origin == Origin::Given && !suggestion.unassignedNumbers.isEmpty()) {
-        const QString column = ColumnIndex{index, suggestion.unassignedNumbers.first()}.toString();
-        suggestion.question = {ImportQuestion::Topic::Role,
-                               tr("The profile does not describe the numbers in the column “%1”.")
-                                   .arg(table.titleOf(suggestion.unassignedNumbers.first())),
-                               {{columnRoleTitle(ColumnRole::Value), u"role"_s, column + u"=value"_s},
-                                {columnRoleTitle(ColumnRole::Ignored), u"role"_s, column + u"=ignore"_s}},
-                               index};
-    }
-    m_report.tables[index].roles = suggestion.profile.roles(table.header.size());
-    if (auto &question = suggestion.question) {
-        if (m_source.tables.size() > 1)
+    if (auto &question = mapping->question) {
+        if (m_source.tables.size() > 1) {
             question->text = tr("%1: %2").arg(table.name, question->text);
-        if (question->answers.isEmpty() && !isNamed) {
-            m_unusableTables += *question;
+            question->answers.append({tr("Skip This Table"), u"skip-table"_s, QString::number(index + 1)});
+        }
+        if (!mapping->isUsable && !isNamed) {
+            m_unusableTables += *mapping;
             return {};
         }
-        if (m_source.tables.size() > 1)
-            question->answers.append({tr("Skip This Table"), u"skip-table"_s, QString::number(index + 1)});
         m_report.ask(*question);
     }
     m_report.tables[index].isSelected = true;
-    m_report.notices += suggestion.notices;
+    m_report.notices += mapping->notices;
+    const ImportProfile &profile = mapping->profile;
     if (m_parts.empty()) {
-        const CsvFormat &format = suggestion.profile.format;
-        m_report.format = {m_source.format.encoding, m_source.format.separator, format.decimalPoint,
-                           format.dateOrder, format.timeZone};
-        m_report.profileName = suggestion.profile.name;
-        m_report.invertsSigns = suggestion.profile.invertsSigns;
+        m_report.format = {m_source.format.encoding, m_source.format.separator, profile.format.decimalPoint,
+                           profile.format.dateOrder, profile.format.timeZone};
+        m_report.profileName = profile.name;
+        m_report.invertsSigns = profile.invertsSigns;
     }
-    m_report.usedSavedProfile |= choice.origin == Origin::Confirmed;
-    return Choice{suggestion.profile, choice.origin, suggestion.isChanged || !hasBase, options.fields};
+    m_report.usedSavedProfile |= mapping->origin == TableMapping::Origin::Confirmed;
+    return mapping;
 }
 
-/// Finds the units that only the saved profile of the table \p index states, and that no stored value has any
-/// more, because the user has corrected them. Drops such a unit if its field cannot convert it, and otherwise
-/// asks.
-void ImportPlan::reviewSavedUnits(int index, const ImportOptions &options, Choice &choice)
+/// Asks about the most promising table, or lets the user choose among the \p unselected ones.
+void ImportPlan::askForTables(const QStringList &unselected)
 {
-    const Table &table = m_source.tables[index];
-    for (ColumnRule &rule : choice.profile.columns) {
-        const ColumnIndex column{index, rule.column};
-        const QString saved = rule.unit.value_or(QString());
-        const bool isStated = options.fields.value(column).unit || !table.unit.isEmpty() ||
-                              !ColumnName::parse(table.header.value(rule.column)).unit.isEmpty();
-        if (saved.isEmpty() || isStated || !m_context.storedUnits)
-            continue;
-        QStringList units;
-        bool isConvertible = false;
-        for (const RecordId &id : std::as_const(choice.confirmedTrackerIds)) {
-            const Tracker tracker = m_context.trackers.forId(id);
-            // Durations and stones are always stored in a smaller unit.
-            if (const TrackerField *field = tracker.field(rule.key);
-                field && !field->isDuration() && saved != stonesAndPounds) {
-                units += m_context.storedUnits(id, rule.key);
-                isConvertible |= field->accepts(standardUnit(saved));
-            }
-        }
-        units.removeAll(QString());
-        if (units.isEmpty() ||
-            std::ranges::any_of(units, [&saved](const QString &unit) { return meansUnit(saved, unit); }))
-            continue;
-        if (!isConvertible) {
-            rule.unit.reset(); // The changed profile needs a confirmation.
-            continue;
-        }
-        ImportQuestion question{ImportQuestion::Topic::Unit,
-                                tr("The column “%1” was last imported in %2, but no entry has that unit now.")
-                                    .arg(table.titleOf(rule.column), saved),
-                                {},
-                                index};
-        for (const QString &unit : {units.first(), saved})
-            question.answers.append(
-                {tr("The File Has %1").arg(unit), u"unit"_s, column.toString() + u'=' + unit});
-        m_report.ask(question);
+    if (m_unusableTables.isEmpty()) {
+        constexpr qsizetype maxAnswers = 4;
+        ImportQuestion question{ImportQuestion::Topic::Table, tr("Choose the tables to import.")};
+        for (const QString &name : unselected.mid(0, maxAnswers))
+            question.answers.append({name, u"table"_s, name});
+        return m_report.ask(question);
     }
+    const TableMapping &mapping =
+        *std::ranges::max_element(m_unusableTables, {}, [](const TableMapping &other) {
+            return other.question->topic == ImportQuestion::Topic::Field;
+        });
+    m_report.ask(*mapping.question);
+    m_report.tables[mapping.question->table].isSelected = true;
+    describeMapping(mapping, mapping.question->table);
 }
 
-void ImportPlan::planTable(Part &part, const Choice &choice)
+void ImportPlan::planTable(Part &part)
 {
+    using Origin = TableMapping::Origin;
     const ProfileReader &reader = *part.reader;
-    ConfirmedProfile result{reader.table().signature(), variantOf(reader.table()), {}, reader.profile()};
-    QList<RecordId> earlierIds;
-    QList<RecordId> confirmedIds;
-    for (const ConfirmedProfile &other : m_context.confirmedProfiles) {
-        if (other.signature != result.signature || other.variant != result.variant)
-            continue;
-        earlierIds += other.trackerIds;
-        if (other.profile.columns == choice.profile.columns &&
-            other.profile.invertsSigns == choice.profile.invertsSigns)
-            confirmedIds += other.trackerIds;
-    }
-    bool isCertain = !choice.isChanged;
+    const TableMapping &mapping = part.mapping;
+    ConfirmedProfile result{reader.table().signature(), mapping.variant, {}, reader.profile()};
+    QSet<QString> plannedSeries;
+    bool isCertain = !mapping.isChanged || mapping.origin == Origin::Shipped;
     for (const SourceSeries &series : reader.series()) {
-        SeriesDestination &destination = part.destinations.emplaceBack(
-            series.entryCount == 0
-                ? SeriesDestination()
-                : m_planner.plan(series, reader.profile(),
-                                 choice.fields
-                                     .value({reader.index(),
-                                             reader.profile().columns[series.fields.first().rule].column})
-                                     .tracker,
-                                 earlierIds));
+        SeriesDestination &destination = part.destinations.emplaceBack();
         if (series.entryCount == 0)
             continue;
+        destination = m_planner.plan(series, mapping, reader.index());
         const Tracker tracker = m_planner.tracker(destination.trackerId);
-        const bool isConfirmed = confirmedIds.contains(tracker.id) && tracker.isInUse();
+        const bool isConfirmed =
+            mapping.origin == Origin::Confirmed && !mapping.isChanged && hasReceived(tracker, result);
         checkSign(series, reader.profile(), isConfirmed, destination);
         if (!result.trackerIds.contains(tracker.id))
             result.trackerIds += tracker.id;
-        isCertain &= !destination.isGuessed && (choice.origin == Origin::Shipped || isConfirmed);
-        // Copy the settings that came from the destination into the saved profile.
-        for (qsizetype i = 0; i < series.fields.size(); ++i) {
-            const TrackerField *field =
-                destination.fields[i].isReplacedReading ? nullptr : tracker.field(destination.fields[i].key);
-            ColumnRule &rule = result.profile.columns[series.fields[i].rule];
-            const bool lacksUnit = series.fields[i].unit.isEmpty() && !series.fields[i].isDuration;
-            isCertain &=
-                !field || choice.origin != Origin::Shipped || (rule.kind && (rule.unit || !lacksUnit));
-            if (field && !series.isNamedByFile && !rule.series.contains(tablePlaceholder)) {
-                rule.key = field->key;
-                rule.kind = tracker.aggregationOf(*field);
-                rule.unit = lacksUnit && !field->isDuration() ? field->unit : rule.unit;
-            }
-        }
+        isCertain &=
+            !destination.isGuessed &&
+            (isConfirmed || (mapping.origin == Origin::Shipped && statesEverything(series, mapping)));
+
+        const QString &name = reader.profile().columns[series.fields.first().rule].series;
+        const bool isNamedByFile = name.contains(u'{');
+        if (!plannedSeries.contains(name) && !isNamedByFile)
+            rememberDestination(result.profile, series, destination, tracker);
+        plannedSeries += name;
     }
-    m_report.needsConfirmation |= !isCertain && choice.origin != Origin::Given;
+    m_report.needsConfirmation |= !isCertain && mapping.origin != Origin::Given;
+
     result.profile.year = 0;
+    result.profile.filters = mapping.ownFilters;
     result.profile.format.encoding = m_source.chosenFormat.encoding;
     result.profile.format.separator = m_source.chosenFormat.separator;
-    if (!m_profiles.contains(result.profile))
-        m_profiles += result.profile;
+    ImportProfile portable = result.profile;
+    for (ColumnRule &rule : portable.columns)
+        rule.trackerId = {};
+    if (!m_profiles.contains(portable))
+        m_profiles += portable;
     std::sort(result.trackerIds.begin(), result.trackerIds.end());
     if (!result.signature.isEmpty() && !result.trackerIds.isEmpty() && !m_profilesToSave.contains(result) &&
         !m_context.confirmedProfiles.contains(result))
         m_profilesToSave += result;
+}
+
+/// Returns true if \p tracker has received a table with the header and the variant of \p profile.
+bool ImportPlan::hasReceived(const Tracker &tracker, const ConfirmedProfile &profile) const
+{
+    const QList<RecordId> origins = m_context.trackers.originsOf(tracker.id);
+    return tracker.isInUse() &&
+           std::ranges::any_of(m_context.confirmedProfiles, [&](const ConfirmedProfile &other) {
+               return other.signature == profile.signature && other.variant == profile.variant &&
+                      std::ranges::find_first_of(other.trackerIds, origins) != other.trackerIds.end();
+           });
 }
 
 /// Expenses are positive if the user enters them, but negative in a bank statement.
@@ -433,9 +341,11 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
 {
     for (SeriesDestination::Target &target : destination.fields)
         target.sign = profile.invertsSigns == true ? -1 : 1;
-    const Tracker tracker = m_context.trackers.forId(destination.trackerId);
+    const Tracker tracker = m_planner.tracker(destination.trackerId);
     SeriesDestination::Target &target = destination.fields.first();
-    const TrackerField *field = target.isNew ? nullptr : tracker.field(target.key);
+    // A new field follows the file, unless it comes from a template.
+    const bool followsFile = target.isNew && tracker.declaredSubject == Subject::Other;
+    const TrackerField *field = followsFile ? nullptr : tracker.field(target.key);
     const SeriesField &values = series.fields.first();
     const qint64 rarerSignCount = std::min(values.negativeCount, values.count - values.negativeCount);
     if (profile.invertsSigns || !field || tracker.aggregationOf(*field) != TrackerKind::Amount)
@@ -470,7 +380,28 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
          (fileSign < 0 ? tr("Payments seem to be negative in the file, but positive in the tracker “%1”.")
                        : tr("Payments seem to be positive in the file, but negative in the tracker “%1”."))
              .arg(tracker.title()),
-         {{tr("Reverse the Signs"), u"invert"_s}, {tr("Keep the Signs"), u"keep-signs"_s}}});
+         {{tr("Reverse the Signs"), u"signs"_s, u"reverse"_s},
+          {tr("Keep the Signs"), u"signs"_s, u"keep"_s}}});
+}
+
+/// Describes the fields of the destinations while a question keeps the rows from being read.
+void ImportPlan::describeMapping(const TableMapping &mapping, int table)
+{
+    for (const auto &[name, mapped] : mapping.trackers.asKeyValueRange()) {
+        const Tracker &tracker = mapped.tracker;
+        ImportSeries described{
+            .name = name, .tracker = tracker, .isNewTracker = tracker.id.isNull(), .table = table};
+        for (const QList<TrackerField> fields = tracker.visibleFields(); const TrackerField &field : fields) {
+            const auto fillsField = [&, &name = name](const ColumnRule &rule) {
+                return rule.series == name && rule.key == field.key;
+            };
+            described.fields.append({.name = field.name,
+                                     .columns = columnsWhere(mapping.profile, table, fillsField),
+                                     .kind = tracker.aggregationOf(field)});
+        }
+        if (!described.fields.isEmpty())
+            m_report.series += described;
+    }
 }
 
 ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
@@ -479,31 +410,30 @@ ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
     const ImportProfile &profile = part.reader->profile();
     const SeriesDestination &destination = part.destinations[index];
     const Tracker tracker = m_planner.tracker(destination.trackerId);
-    ImportSeries described{
-        destination.name,  tracker, !tracker.isInUse() && tracker.id != defaultTracker().id,
-        series.entryCount, {},      series.days};
-    for (qsizetype i = 0; i < series.fields.size(); ++i) {
-        const SeriesField &values = series.fields[i];
-        const ColumnRule &rule = profile.columns[values.rule];
-        const SeriesDestination::Target &target = destination.fields[i];
-        if (values.count == 0 || target.isReplacedReading)
+    const bool isNewTracker = !tracker.isInUse() && tracker.id != defaultTracker().id;
+    ImportSeries described{destination.name,    tracker, isNewTracker, series.entryCount, {}, series.days,
+                           part.reader->index()};
+    for (const QList<TrackerField> fields = tracker.visibleFields(); const TrackerField &field : fields) {
+        ImportField &own = described.fields.emplaceBack(
+            ImportField{.name = field.name, .kind = tracker.aggregationOf(field)});
+        const auto target =
+            std::ranges::find_if(destination.fields, [&field](const SeriesDestination::Target &other) {
+                return other.key == field.key && !other.isReplacedReading;
+            });
+        const qsizetype position = target - destination.fields.begin();
+        if (target == destination.fields.end() || series.fields[position].count == 0)
             continue;
-        const TrackerField field =
-            tracker.field(target.key) ? *tracker.field(target.key) : TrackerField{{}, rule.field};
-        const TrackerKind kind = tracker.aggregationOf(field);
-        const int spendingSign = field.spendingSign != 0           ? field.spendingSign * target.sign
-                                 : i == 0 && !profile.invertsSigns ? profile.spendingSign
-                                                                   : 0;
-        described.fields.append(
-            {{part.reader->index(), rule.column},
-             m_parts.size() > 1
-                 ? tr("%1: %2").arg(part.reader->table().name, part.reader->table().titleOf(rule.column))
-                 : part.reader->table().titleOf(rule.column),
-             field.name,
-             values.unit.isEmpty() && !values.isDuration ? field.unit : values.unit,
-             kind,
-             target.isNew,
-             effectOf(values, field, kind, target.sign, spendingSign)});
+        const SeriesField &values = series.fields[position];
+        const ColumnRule &first = profile.columns[values.rule];
+        own.columns = columnsWhere(profile, described.table, [&first](const ColumnRule &rule) {
+            return rule.series == first.series && rule.field == first.field;
+        });
+        own.unit = values.unit.isEmpty() && !values.isDuration ? field.displayUnit() : values.unit;
+        own.isNew = target->isNew;
+        int spendingSign = field.spendingSign * target->sign;
+        if (spendingSign == 0 && position == 0 && !profile.invertsSigns)
+            spendingSign = profile.spendingSign;
+        own.effect = effectOf(values, field, own.kind, target->sign, spendingSign);
     }
     return described;
 }
@@ -512,6 +442,8 @@ EntryFields ImportPlan::draftOf(const Part &part, const RowEntry &entry, const R
 {
     const SeriesDestination &destination = part.destinations[entry.series];
     EntryFields draft = EntryFields::from(content.texts);
+    if (!draft.payee.isEmpty())
+        draft = withPayee(draft, draft.payee);
     draft.trackerId = destination.trackerId;
     draft.recordedAt = entry.recordedAt();
     for (qsizetype i = 0; i < content.values.size(); ++i) {

@@ -7,34 +7,6 @@
 
 namespace daybook {
 
-/// A profile that the user has confirmed for a header and its destinations.
-struct ConfirmedProfile
-{
-    QString signature; ///< see Table::signature()
-    /// Distinguishes tables with one header, by their account or their name. A profile for another variant is
-    /// only a suggestion.
-    QString variant;
-    QList<RecordId> trackerIds; ///< in ascending order
-    ImportProfile profile;
-
-    bool operator==(const ConfirmedProfile &) const = default;
-};
-
-/// The state of the account and the device on which an ImportPlan depends.
-struct ImportContext
-{
-    TrackerList trackers = {};
-    QList<ImportProfile> givenProfiles = {};        ///< if not empty, no other profile applies
-    QList<ConfirmedProfile> confirmedProfiles = {}; ///< newest first
-    QList<ImportProfile> shippedProfiles = {};
-    QByteArray fingerprint = {}; ///< of the file
-    QDate today = QDate::currentDate();
-    /// Returns the sign of most recent values of the given tracker, or 0. Can be null.
-    std::function<int(const Tracker &)> usualSign = {};
-    /// Returns the units of the stored values of the given tracker and field key. Can be null.
-    std::function<QStringList(const RecordId &, const QString &)> storedUnits = {};
-};
-
 /// Converts the tables of a file to entries and trackers without accessing the database. See import.md.
 ///
 /// All tables are analyzed before the first entry is available, so an open question never leaves a partial
@@ -47,6 +19,7 @@ public:
     /// One selected table.
     struct Part
     {
+        TableMapping mapping;
         std::unique_ptr<ProfileReader> reader;
         QList<SeriesDestination> destinations = {}; ///< for each of ProfileReader::series()
     };
@@ -73,25 +46,14 @@ public:
     const QList<ConfirmedProfile> &profilesToSave() const { return m_profilesToSave; }
 
 private:
-    enum class Origin { Suggested, Shipped, Confirmed, Given };
-    struct Choice
-    {
-        ImportProfile profile;
-        Origin origin = Origin::Suggested;
-        bool isChanged = true;
-        QMap<ColumnIndex, FieldChoice> fields = {};
-        QList<RecordId> confirmedTrackerIds = {};
-    };
-
     Result<void> checkTableNames() const;
-    bool hasTwin(const Table &table) const;
-    QString variantOf(const Table &table) const;
-    Choice chooseBase(const Table &table) const;
-    std::optional<Choice> chooseProfile(int index);
-    void reviewSavedUnits(int index, const ImportOptions &options, Choice &choice);
-    void planTable(Part &part, const Choice &choice);
+    std::optional<TableMapping> mapTable(int index);
+    void askForTables(const QStringList &unselected);
+    void planTable(Part &part);
+    bool hasReceived(const Tracker &tracker, const ConfirmedProfile &profile) const;
     void checkSign(const SourceSeries &series, const ImportProfile &profile, bool isConfirmed,
                    SeriesDestination &destination);
+    void describeMapping(const TableMapping &mapping, int table);
     ImportSeries describe(const Part &part, qsizetype series) const;
 
     const ImportOptions m_options;
@@ -103,7 +65,7 @@ private:
     QHash<RecordId, Tracker> m_trackers;
     QList<ImportProfile> m_profiles;
     QList<ConfirmedProfile> m_profilesToSave;
-    QList<ImportQuestion> m_unusableTables;
+    QList<TableMapping> m_unusableTables; ///< each has a question
 };
 
 } // namespace daybook

@@ -31,7 +31,7 @@ std::optional<ImportProfile> bindProfile(ImportProfile profile, const Table &tab
     const auto add = [&](ColumnRule rule, int column) {
         if (column < 0 || column >= names.size())
             return;
-        if (isValueRole(rule.role)) {
+        if (rule.describesValue()) {
             // A profile that names the complete header knows its unit.
             if (!names[column].unit.isEmpty() && !(rule.unit && rule.headers.contains(table.header[column])))
                 rule.unit = names[column].unit;
@@ -59,6 +59,9 @@ std::optional<ImportProfile> bindProfile(ImportProfile profile, const Table &tab
         filter.header =
             table.header.value(filter.header.isEmpty() ? -1 : find({filter.header}), filter.header);
     profile.columns = rules;
+    if (!profile.identity.isEmpty())
+        profile.identity =
+            bindProfile({.columns = profile.identity}, table).value_or(ImportProfile()).columns;
     return std::ranges::any_of(rules, isValueRole, &ColumnRule::role) ? std::optional(profile) : std::nullopt;
 }
 

@@ -4,7 +4,8 @@
 #include "models/entry/fieldtext.h"
 #include "models/import/parsers/numberparser.h"
 #include "models/import/parsers/table.h"
-#include "models/import/profile/runningbalance.h"
+
+#include <QRegularExpression>
 
 #include <numeric>
 
@@ -30,68 +31,69 @@ bool hasIntegersUpTo(const ColumnSummary &column, qint64 limit)
            column.largestPlainNumber <= limit * 1000;
 }
 
+/// Returns a lower number for a column that is more suitable as the primary field.
+qsizetype rankOf(const ColumnSummary &column)
+{
+    static const QStringList leadingKeys = {u"systolic"_s, u"diastolic"_s, u"weight"_s, u"glucose"_s};
+    const qsizetype rank =
+        column.numbersPerCell > 1 ? 0 : leadingKeys.indexOf(standardFieldKey(column.name.name));
+    if (rank >= 0)
+        return rank;
+    return leadingKeys.size() + (column.isNamed({Term::Money, Term::Sum, Term::Meter}) ? 0 : 1);
+}
+
+/// Returns the number of \p rows that contradict their balance, in the order that fits better.
+qsizetype mismatchCount(const QList<BalanceRow> &rows)
+{
+    return std::min(findBalanceMismatches(rows, false).size(), findBalanceMismatches(rows, true).size());
+}
+
 } // namespace
 
-RoleDetector::RoleDetector(const Table &table, int index, const ImportOptions &options)
+bool namesTrackers(const QList<ColumnSummary> &columns)
+{
+    return std::ranges::any_of(columns,
+                               [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
+}
+
+QList<BalanceRow> balanceRows(const Table &table, const QList<ColumnSummary> &columns, int amount,
+                              int balance)
+{
+    NumberFormats formats = columns[amount].numberFormats;
+    formats.merge(columns[balance].numberFormats);
+    const QChar point = allDecimalPoints[formats.best().value_or(0)];
+    QList<BalanceRow> rows;
+    for (qsizetype i = 0; i < std::min(table.rowCount(), relationSampleSize); ++i) {
+        const CsvRow row = table.row(i);
+        const auto number = [&](int column) {
+            const auto quantity = parseQuantity(row.cell(column), point);
+            return quantity ? std::optional(quantity->value) : std::nullopt;
+        };
+        rows.append({number(amount), number(balance)});
+    }
+    return rows;
+}
+
+RoleDetector::RoleDetector(const Table &table, int index, QList<ColumnSummary> &columns)
     : m_table(table),
       m_index(index),
-      m_options(options),
-      m_columns(summarizeColumns(table)),
-      m_roles(m_columns.size())
+      m_columns(columns),
+      m_roles(columns.size())
 {
-    const QStringList leadingKeys = {u"systolic"_s, u"diastolic"_s, u"weight"_s, u"glucose"_s};
-    for (const ColumnSummary &column : std::as_const(m_columns)) {
-        const int rank =
-            column.numbersPerCell > 1 ? 0 : int(leadingKeys.indexOf(standardFieldKey(column.name.name)));
-        m_ranks += rank >= 0 ? rank : column.isNamed({Term::Money, Term::Sum, Term::Meter}) ? 4 : 5;
-    }
-}
-
-void RoleDetector::detect(QList<ColumnRule> &rules)
-{
-    applyChosenRoles(rules);
-    for (int i = 0; i < m_columns.size(); ++i) {
-        if (!m_roles[i] && m_columns[i].isNumeric() && m_columns[i].zeros < m_columns[i].filled)
-            m_unassignedNumbers += i;
-    }
+    // A column keeps its first role, so the steps with the clearest evidence come first.
     groupRepeatedColumns();
     detectTime();
-    // The name of a tracker can look like a direction ("Expenses") or a unit ("Steps").
-    assignWhere(ColumnRole::Tracker,
-                [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
+    detectNamedTexts();
     detectTimeOfDay();
+    detectSides();
     detectValues();
     detectBalance();
+    detectUnnamedSides();
     detectDirection();
-    detectTexts();
-    if (!m_roles.contains(ColumnRole::Time) &&
-        !(m_roles.contains(ColumnRole::Year) && m_roles.contains(ColumnRole::Month)))
-        m_question = {
-            ImportQuestion::Topic::TimeColumn, tr("No column has dates in a supported format."), {}, m_index};
-    else if (valueColumns().isEmpty())
-        ask({ImportQuestion::Topic::ValueColumn, tr("No column with values was found.")});
-}
-
-void RoleDetector::applyChosenRoles(QList<ColumnRule> &rules)
-{
-    QMap<int, ColumnRole> chosen;
-    for (const auto &[index, role] : m_options.roles.asKeyValueRange()) {
-        if (index.table == m_index && index.column < m_roles.size())
-            m_roles[index.column] = chosen[index.column] = role;
-    }
-    for (const ColumnRole role : m_options.undetectedRoles) {
-        if (m_roles.contains(role) || std::ranges::count(m_options.roles, role) == 0)
-            m_undetectedRoles +=
-                role == ColumnRole::Value ? QList{role, ColumnRole::Debit, ColumnRole::Credit} : QList{role};
-    }
-    rules.removeIf([&](const ColumnRule &rule) {
-        return chosen.contains(rule.column)
-                   ? chosen[rule.column] != rule.role
-                   : m_undetectedRoles.contains(rule.role) ||
-                         (!isRepeatableRole(rule.role) && std::ranges::count(chosen, rule.role) > 0);
-    });
-    for (const ColumnRule &rule : std::as_const(rules))
-        m_roles[rule.column] = m_roles[rule.column].value_or(rule.role);
+    selectAmount();
+    detectUnits();
+    detectSeriesNames();
+    detectNotes();
 }
 
 /// Finds columns that are named after a time of day, and sets of columns that repeat side by side.
@@ -146,13 +148,16 @@ void RoleDetector::detectTime()
     std::iota(candidates.begin(), candidates.end(), 0);
     std::ranges::stable_sort(candidates, std::greater(), [&](int i) { return score(m_columns[i]); });
     for (const int i : std::as_const(candidates)) {
-        if (std::get<0>(score(m_columns[i])) && !m_roles.contains(ColumnRole::Year))
+        if (std::get<0>(score(m_columns[i])))
             assign(i, ColumnRole::Time);
     }
-    if (!m_roles.contains(ColumnRole::Time)) {
-        for (const auto &[role, term] :
-             {std::pair(ColumnRole::Year, Term::Year), {ColumnRole::Month, Term::Month}})
-            assignWhere(role, [term = term](const ColumnSummary &column) { return column.isNamed({term}); });
+    const qsizetype time = m_roles.indexOf(ColumnRole::Time);
+    if (time < 0 || m_columns[time].yearlessDates > 0)
+        assignWhere(ColumnRole::Year,
+                    [](const ColumnSummary &column) { return column.isNamed({Term::Year}); });
+    if (time < 0) {
+        assignWhere(ColumnRole::Month,
+                    [](const ColumnSummary &column) { return column.isNamed({Term::Month}); });
         assignWhere(ColumnRole::Day, [](const ColumnSummary &column) {
             return column.isNamed({Term::Day, Term::Date}) && hasIntegersUpTo(column, 31);
         });
@@ -180,7 +185,7 @@ void RoleDetector::detectTimeOfDay()
     const bool hasSum = std::ranges::any_of(m_columns, [](const ColumnSummary &column) {
         return column.isNamed({Term::Sum}) && !column.isMoney();
     });
-    for (int i = 0; i < m_columns.size() && !m_undetectedRoles.contains(TimeOfDay); ++i) {
+    for (int i = 0; i < m_columns.size(); ++i) {
         const ColumnSummary &column = m_columns[i];
         const bool isNamedTime = column.isNamed({Term::TimeOfDay, Term::Date});
         const bool isClock = column.isMostly(column.timesOfDay) ||
@@ -206,162 +211,154 @@ void RoleDetector::detectTimeOfDay()
         assignWhere(Minute, [](const ColumnSummary &column) { return column.isNamed({Term::Minute}); });
 }
 
-void RoleDetector::detectValues()
+/// Assigns the roles that a column can have even if its cells are numbers.
+void RoleDetector::detectNamedTexts()
 {
-    using enum ColumnRole;
-    const auto isSide = [](Term term, Term opposite) {
-        return [=](const ColumnSummary &column) {
-            return column.isNamed({term}) && !column.isNamed({opposite, Term::Identifier, Term::Balance}) &&
-                   (column.unit.isEmpty() || isCurrency(column.unit)) &&
-                   (column.filled == 0 || !column.isText() || column.unreadableNumbers > 0);
-        };
-    };
-    if ((m_roles.contains(Debit) || std::ranges::any_of(m_columns, isSide(Term::Debit, Term::Credit))) &&
-        (m_roles.contains(Credit) || std::ranges::any_of(m_columns, isSide(Term::Credit, Term::Debit)))) {
-        assignWhere(Debit, isSide(Term::Debit, Term::Credit));
-        assignWhere(Credit, isSide(Term::Credit, Term::Debit));
-    }
-    const auto isBalance = [](const ColumnSummary &column) { return column.isNamed({Term::Balance}); };
-    // Without an amount, the balance is the measurement.
-    const bool hasBalance = std::ranges::any_of(m_columns, [&](const ColumnSummary &column) {
-        return !isBalance(column) && (column.isMoney() || (column.isNumeric() && column.canBeMoney() &&
-                                                           !column.isNamed({Term::Identifier})));
-    });
-    if (hasBalance)
-        assignWhere(Balance,
-                    [&](const ColumnSummary &column) { return isBalance(column) && column.isNumeric(); });
-    const bool hasSides = m_roles.contains(Debit) || m_roles.contains(Credit);
-    for (int i = 0; i < m_columns.size(); ++i) {
-        const bool isConverted = m_columns[i].isNamed({Term::Converted}) && m_roles.contains(Value);
-        const bool isRedundant = ((hasSides || isConverted) && m_columns[i].isNamed({Term::Money})) ||
-                                 (hasBalance && isBalance(m_columns[i]));
-        if (!isRedundant && isMeasurement(i))
-            assign(i, Value);
-    }
-    // A column that is zero throughout was not measured, unless it is the only one.
-    if (valueColumns().isEmpty())
-        assignWhere(Value, [](const ColumnSummary &column) {
-            return column.zeros > 0 && !column.isNamed({Term::Identifier});
+    assignWhere(ColumnRole::Tracker,
+                [](const ColumnSummary &column) { return column.isNamed({Term::Tracker}); });
+    for (const ColumnRole role : allColumnRoles()) {
+        const Field *field = additionalFieldOf(role);
+        assignWhere(role, [field](const ColumnSummary &column) {
+            return field && column.maxLength <= field->maximumCodePoints &&
+                   QStringList{field->name, fieldTitle(field->name)}.contains(column.name.name,
+                                                                              Qt::CaseInsensitive);
         });
-    const QList<int> values = valueColumns();
-    const bool hasMoney = std::ranges::any_of(values, [this](int i) { return m_columns[i].isMoney(); });
-    for (int i = 0; i < m_columns.size() && !m_undetectedRoles.contains(Value); ++i) {
-        const ColumnSummary &column = m_columns[i];
-        const bool isRequired =
-            column.isNamed({Term::Systolic, Term::Weight}) || (column.isNamed({Term::Money}) && !hasMoney);
-        if (!m_roles[i] && column.isText() &&
-            (isRequired || (column.isMostly(column.unreadableNumbers) && !isConstant(column))) &&
-            !column.isNamed(
-                {Term::Identifier, Term::Date, Term::TimeOfDay, Term::Note, Term::Unit, Term::Balance}))
-            askForRole(i, tr("The numbers in the column “%1” cannot be read."), {Ignored, Note, Value});
-        if (!m_roles[i] && column.hasTicks() && !hasMoney &&
-            !column.isNamed({Term::Status, Term::Identifier}))
-            assign(i, Value);
-        if (!m_roles[i] && values.isEmpty() && column.isText() && column.isNamed({Term::Score}))
-            assign(i, Value);
     }
 }
 
-bool RoleDetector::isMeasurement(int index) const
+/// Finds a named pair of columns for outgoing and incoming money.
+void RoleDetector::detectSides()
+{
+    const auto isSide = [](Term term, Term opposite) {
+        return [=](const ColumnSummary &column) {
+            return column.isNamed({term}) && !column.isNamed({opposite, Term::Balance}) &&
+                   (column.unit.isEmpty() || isCurrency(column.unit)) && !column.isMostly(column.codes) &&
+                   (!column.isText() || column.unreadableNumbers > 0);
+        };
+    };
+    const Predicate isDebit = isSide(Term::Debit, Term::Credit);
+    const Predicate isCredit = isSide(Term::Credit, Term::Debit);
+    if (std::ranges::any_of(m_columns, isDebit) && std::ranges::any_of(m_columns, isCredit)) {
+        assignWhere(ColumnRole::Debit, isDebit);
+        assignWhere(ColumnRole::Credit, isCredit);
+    }
+}
+
+void RoleDetector::detectValues()
+{
+    using enum ColumnRole;
+    for (int i = 0; i < m_columns.size(); ++i) {
+        if (hasMeasurements(i))
+            assign(i, Value);
+    }
+    const bool hasNumbers = !valueColumns().isEmpty();
+    const bool isMoney = hasMoney();
+    for (int i = 0; i < m_columns.size(); ++i) {
+        const ColumnSummary &column = m_columns[i];
+        if (m_roles[i] || !column.isText() || column.isNamed({Term::Note, Term::Unit, Term::Balance}))
+            continue;
+        const bool isRequired =
+            column.isNamed({Term::Systolic, Term::Weight}) || (column.isNamed({Term::Money}) && !isMoney);
+        if ((column.hasTicks() && !isMoney) || (!hasNumbers && column.isNamed({Term::Score})))
+            assign(i, Value);
+        else if (isRequired || (column.isMostly(column.unreadableNumbers) && !isConstant(column) && !isMoney))
+            askForRole(i, tr("The numbers in the column “%1” cannot be read."), {Ignored, Note, Value});
+    }
+}
+
+/// Returns true for a column of numbers, unless its cells show that they identify, count or date the rows.
+bool RoleDetector::hasMeasurements(int index) const
 {
     const ColumnSummary &column = m_columns[index];
-    const bool hasNumbers =
-        column.isMostly(column.numbers + column.durations) && !column.isMostly(column.dates);
     if (column.isNamed({Term::Value}))
-        return hasNumbers || column.name.name.compare("value"_L1, Qt::CaseInsensitive) == 0;
-    if (!hasNumbers || (column.zeros == column.filled && column.group.isEmpty()) ||
-        columnRoleFromName(column.name.name.toLower()) >= ColumnRole::FirstAdditionalField)
+        return column.hasValues() || column.name.name.compare("value"_L1, Qt::CaseInsensitive) == 0;
+    if (!column.hasValues() || (column.isUnused() && column.group.isEmpty()))
         return false;
-    if (isUnit(column.unit) || column.numbersPerCell > 1)
-        return !column.isMostly(column.epochs);
-    if (column.isNamed({Term::Zone, Term::Source, Term::Tracker, Term::Category, Term::Note, Term::Unit,
-                        Term::Year, Term::Month}) ||
-        ParsedDateTime::parse(column.name.name) ||
-        (column.isNamed({Term::Identifier}) && !column.isNamed({Term::Count})))
-        return false;
-    if (column.name.phrase.namesMeasurement() || column.isNamed({Term::Duration, Term::Balance}))
+    if (isUnit(column.unit) || column.numbersPerCell > 1 || column.name.phrase.namesMeasurement() ||
+        column.isNamed({Term::Duration, Term::Balance}))
         return !column.isMostly(column.epochs) || column.isNamed({Term::Meter});
     // The start or the end of an activity is not a duration.
     if (column.isMostly(column.timesOfDay))
         return !column.isNamed({Term::Date, Term::SecondaryDate, Term::TimeOfDay});
+
     const bool isAccountNumber =
         column.texts.size() == 1 && column.fractions == 0 && column.maxLength >= 6 && column.filled > 1;
-    const bool isCounter = (index == 0 && column.isSequence && m_columns.size() > 2) ||
-                           (column.isNamed({Term::Date}) && hasIntegersUpTo(column, 1000));
-    return !column.isMostly(column.codes) && !isAccountNumber && !isCounter;
+    const bool isCounter = index == 0 && column.isSequence && m_columns.size() > 2;
+    const bool isPartOfDate =
+        column.isNamed({Term::Date, Term::Year, Term::Month}) && hasIntegersUpTo(column, 2200);
+    const bool isUserNumber = column.isNamed({Term::Source}) && hasIntegersUpTo(column, 10);
+    return !column.isMostly(column.codes) && !isAccountNumber && !isCounter && !isPartOfDate && !isUserNumber;
 }
 
-/// Returns the result of signsFromBalance() for the first rows.
-QList<int> RoleDetector::signsBetween(int amount, int balance) const
-{
-    NumberFormats formats = m_columns[amount].numberFormats;
-    formats.merge(m_columns[balance].numberFormats);
-    const QChar point = m_options.format.decimalPoint.value_or(allDecimalPoints[formats.best().value_or(0)]);
-    QList<BalanceRow> rows;
-    for (qsizetype i = 0; i < std::min(m_table.rowCount(), relationSampleSize); ++i) {
-        const CsvRow row = m_table.row(i);
-        const auto number = [&](int column) {
-            const auto quantity = parseQuantity(row.cell(column), point);
-            return quantity ? std::optional(quantity->value) : std::nullopt;
-        };
-        rows.append({number(amount), number(balance)});
-    }
-    return signsFromBalance(rows);
-}
-
-/// Recognizes a balance and a pair of amount columns in an unknown language.
+/// Finds the balance by its name, or by its relation to another column. Without an amount, it is a value.
 void RoleDetector::detectBalance()
 {
-    using enum ColumnRole;
     constexpr qsizetype maxStatementValues = 6;
     QList<int> values = valueColumns();
-    values.removeIf([this](int i) {
-        return !m_columns[i].canBeMoney() || !m_unassignedNumbers.contains(i) || m_roles[i] != Value;
-    });
-    for (qsizetype i = 0; values.size() <= maxStatementValues && i < values.size() * values.size() &&
-                          !m_roles.contains(Balance);
-         ++i) {
-        const int amount = values[i / values.size()];
-        const int balance = values[i % values.size()];
-        // A single matching row can be a coincidence.
-        if (const QList<int> signs = amount == balance ? QList<int>() : signsBetween(amount, balance);
-            signs.contains(-1) && signs.size() - signs.count(0) > 1)
-            m_roles[values.takeAt(i % values.size())] = Balance;
-    }
-    if (values.size() == 1 && m_roles.contains(Debit) != m_roles.contains(Credit))
-        m_roles[values.first()] = m_roles.contains(Debit) ? Credit : Debit;
-    const auto used = [this](int i) { return m_columns[i].filled - m_columns[i].zeros; };
-    const auto isLarge = [this](int i) {
-        return m_columns[i].largestPlainNumber >= 1'000'000 || m_columns[i].isMoney();
+    values.removeIf([this](int i) { return !m_columns[i].canBeMoney(); });
+    const auto isNamedBalance = [this](int i) { return m_columns[i].isNamed({Term::Balance}); };
+    const auto followsAmount = [&](int balance) {
+        return m_roles[balance] == ColumnRole::Value && std::ranges::any_of(values, [&](int amount) {
+                   const QList<int> signs =
+                       signsFromBalance(balanceRows(m_table, m_columns, amount, balance));
+                   // A single matching row can be a coincidence.
+                   return amount != balance && signs.contains(-1) && signs.size() - signs.count(0) > 1;
+               });
     };
-    if (!namesTrackers() && values.size() == 2 && valueColumns().size() == 2 &&
-        m_columns[values[0]].group.isEmpty() &&
-        used(values[0]) + used(values[1]) == m_columns[values[0]].rowCount &&
-        (m_roles.contains(Balance) || isLarge(values[0]) || isLarge(values[1])))
-        askForRole(
-            values[0],
-            tr("Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money."),
-            {Debit, Credit, Value});
+    auto balance = std::ranges::find_if(values, isNamedBalance);
+    if (balance == values.end() && values.size() <= maxStatementValues)
+        balance = std::ranges::find_if(values, followsAmount);
+    const bool hasAmount = !std::ranges::all_of(values, isNamedBalance) ||
+                           std::ranges::any_of(m_columns, [](const ColumnSummary &column) {
+                               return column.isMoney() && !column.isNamed({Term::Balance});
+                           });
+    if (balance != values.end() && hasAmount && !namesTrackers(m_columns))
+        m_roles[*balance] = ColumnRole::Balance;
+}
+
+/// Asks about two columns that may be outgoing and incoming money in an unknown language.
+void RoleDetector::detectUnnamedSides()
+{
+    const QList<int> values = valueColumns();
+    if (values.size() != 2 || values != columnsWith(ColumnRole::Value) || namesTrackers(m_columns))
+        return;
+    const ColumnSummary &first = m_columns[values[0]];
+    const ColumnSummary &second = m_columns[values[1]];
+    const auto isLarge = [](const ColumnSummary &column) {
+        return column.largestPlainNumber >= 1'000'000 || column.isMoney();
+    };
+    const bool alternate = first.filled - first.zeros + second.filled - second.zeros == first.rowCount;
+    if (!alternate || !first.canBeMoney() || !second.canBeMoney() || !first.group.isEmpty() ||
+        !(m_roles.contains(ColumnRole::Balance) || isLarge(first) || isLarge(second)))
+        return;
+    const auto answer = [&](const QString &text, const QString &roles) {
+        return ImportAnswer{text, u"role"_s,
+                            roles.arg(ColumnIndex{m_index, values[0]}.toString(),
+                                      ColumnIndex{m_index, values[1]}.toString())};
+    };
+    m_questions[values[0]] = {
+        ImportQuestion::Topic::Role,
+        tr("Each row has a value in only one of two columns, so “%1” may be outgoing or incoming money.")
+            .arg(m_table.titleOf(values[0])),
+        {answer(columnRoleTitle(ColumnRole::Debit), u"%1=debit,%2=credit"_s),
+         answer(columnRoleTitle(ColumnRole::Credit), u"%1=credit,%2=debit"_s),
+         answer(tr("Two values"), u"%1=value,%2=value"_s)}};
 }
 
 void RoleDetector::detectDirection()
 {
     const int first = valueColumns().value(0, -1);
-    if (first < 0 || m_roles[first] != ColumnRole::Value || !m_unassignedNumbers.contains(first) ||
-        !m_columns[first].canBeMoney())
+    if (first < 0 || m_roles[first] != ColumnRole::Value || !m_columns[first].canBeMoney())
         return;
     const bool isMoney = m_columns[first].isMoney() || m_roles.contains(ColumnRole::Balance);
     // If the payments are negative already, the words add nothing.
     const auto hasUnsignedPayments = [this, first](const ColumnSummary &column) {
+        static const QRegularExpression minusSign(u"[-−(]"_s);
         qint64 balance = 0;
-        for (qsizetype i = 0;
-             m_columns[first].negatives > 0 && i < std::min(m_table.rowCount(), relationSampleSize); ++i) {
+        for (qsizetype i = 0; i < std::min(m_table.rowCount(), relationSampleSize); ++i) {
             const CsvRow row = m_table.row(i);
             if (directionOf(row.cell(&column - m_columns.constData())) < 0)
-                balance += row.cell(first).contains(u'-') || row.cell(first).contains(u'(') ||
-                                   row.cell(first).contains(u'−')
-                               ? -1
-                               : 1;
+                balance += row.cell(first).contains(minusSign) ? -1 : 1;
         }
         return m_columns[first].negatives == 0 || balance > 0;
     };
@@ -384,13 +381,77 @@ void RoleDetector::detectDirection()
         });
 }
 
-void RoleDetector::detectTexts()
+/// A statement has one amount per row. Its other numbers are references, rates or foreign amounts.
+void RoleDetector::selectAmount()
 {
     using enum ColumnRole;
     const QList<int> values = valueColumns();
-    const auto anyValueIs = [&](const Predicate &matches) {
-        return std::ranges::any_of(values, [&](int i) { return matches(m_columns[i]); });
+    const bool hasSides = m_roles.contains(Debit);
+    if (!hasMoney() || values.isEmpty() || namesTrackers(m_columns))
+        return;
+    QList<int> candidates = columnsWith(Value);
+    candidates.removeIf([this](int i) { return !m_columns[i].canBeMoney(); });
+    if (!hasSides && m_roles.contains(Balance) && candidates.size() > 1 && selectAmountByBalance(values))
+        return;
+    const bool isStatement = hasSides || m_roles.contains(Balance) || m_roles.contains(Direction) ||
+                             m_columns[values.first()].negatives > 0;
+    for (const int i : std::as_const(candidates)) {
+        const ColumnSummary &column = m_columns[i];
+        const bool isSecondary = column.isNamed({Term::Converted, Term::Balance}) ||
+                                 (isStatement && (hasSides || !column.isMoney()));
+        if (i != values.first() && isSecondary)
+            m_roles[i] = Ignored;
+    }
+}
+
+/// Keeps only the one of \p candidates, or the sum or difference of two, that explains the balance best.
+/// Returns false if none explains it.
+bool RoleDetector::selectAmountByBalance(const QList<int> &candidates)
+{
+    const int balance = int(m_roles.indexOf(ColumnRole::Balance));
+    const auto rowsOf = [&](int amount) { return balanceRows(m_table, m_columns, amount, balance); };
+    constexpr qsizetype minRowsPerMismatch = 10;
+    constexpr qsizetype maxCandidates = 8;
+    qsizetype fewest = rowsOf(balance).size() / minRowsPerMismatch + 1;
+    QList<std::pair<int, int>> best; // Columns with their factors.
+    const auto consider = [&](const QList<std::pair<int, int>> &terms) {
+        QList<BalanceRow> rows = rowsOf(terms.first().first);
+        const QList<BalanceRow> parts = terms.size() > 1 ? rowsOf(terms.last().first) : QList<BalanceRow>();
+        for (qsizetype i = 0; i < parts.size(); ++i) {
+            const auto sum = Decimal::fromThousandths(rows[i].amount.value_or(Decimal()).thousandths() +
+                                                      parts[i].amount.value_or(Decimal()).thousandths() *
+                                                          terms.last().second);
+            rows[i].amount = sum ? *sum : Decimal();
+        }
+        for (BalanceRow &row : rows)
+            row.amount = row.amount.value_or(Decimal());
+        if (const qsizetype count = mismatchCount(rows); count < fewest) {
+            fewest = count;
+            best = terms;
+        }
     };
+    const QList<int> columns = candidates.mid(0, maxCandidates);
+    for (const int amount : columns)
+        consider({{amount, 1}});
+    for (qsizetype i = 0; i < columns.size() && fewest > 0; ++i) {
+        for (const int part : columns.sliced(i + 1)) {
+            consider({{columns[i], 1}, {part, 1}});
+            consider({{columns[i], 1}, {part, -1}});
+        }
+    }
+    if (best.isEmpty())
+        return false;
+    for (const int i : candidates)
+        m_roles[i] = i == best.first().first ? ColumnRole::Value : ColumnRole::Ignored;
+    if (best.size() > 1)
+        m_amountParts.insert(best.last().first, best.last().second);
+    return true;
+}
+
+void RoleDetector::detectUnits()
+{
+    using enum ColumnRole;
+    const QList<int> values = valueColumns();
     for (int i = 0; i < m_columns.size(); ++i) {
         const ColumnSummary &column = m_columns[i];
         const bool isUnitColumn =
@@ -407,48 +468,71 @@ void RoleDetector::detectTexts()
         units.size() > 1 && values.size() == 1 && m_columns[units[0]].texts != m_columns[units[1]].texts)
         askForRole(units[1], tr("Several columns have units. Does “%1” belong to another amount?"),
                    {Ignored});
-    const bool hasMoney = m_roles.contains(Debit) || m_roles.contains(Balance) ||
-                          m_roles.contains(Direction) || anyValueIs(&ColumnSummary::isMoney);
-    const bool isGeneric = !hasMoney && !values.isEmpty() && m_columns[values.first()].isNamed({Term::Value});
-    const bool isPersonal =
-        anyValueIs([](const ColumnSummary &column) { return !standardFieldKey(column.name.name).isEmpty(); });
+}
+
+/// Finds the column that assigns each row to a measurement, a sensor or a user.
+void RoleDetector::detectSeriesNames()
+{
+    const QList<int> values = valueColumns();
+    const qsizetype time = m_roles.indexOf(ColumnRole::Time);
+    if (hasMoney() || values.isEmpty() || time < 0)
+        return;
     const auto hasNames = [](const ColumnSummary &column) {
         return isFreeText(column) && column.maxLength <= maximumTrackerNameCodePoints &&
                !column.isNamed({Term::Note});
     };
+    const bool isGeneric = m_columns[values.first()].isNamed({Term::Value});
     for (const Term term : {Term::Category, Term::SeriesName, Term::Source})
-        assignWhere(Tracker, [&](const ColumnSummary &column) {
+        assignWhere(ColumnRole::Tracker, [&](const ColumnSummary &column) {
             return isGeneric && hasNames(column) && column.isNamed({term});
         });
-    if (!m_table.hasHeader() && !hasMoney && std::ranges::count_if(m_columns, isFreeText) > 1)
-        assignWhere(Tracker, hasNames); // The first of several texts names the series.
+    if (!m_table.hasHeader() && std::ranges::count_if(m_columns, isFreeText) > 1)
+        assignWhere(ColumnRole::Tracker, hasNames); // The first of several texts names the series.
+
     // The data of one user needs no name, but a file per sensor does.
-    for (const bool isVaried : {true, false})
-        assignWhere(Tracker, [&](const ColumnSummary &column) {
-            return !hasMoney && (isPersonal ? column.namesUser() : column.isNamed({Term::Source})) &&
-                   (isVaried ? column.texts.size() > 1 : !isPersonal && hasNames(column));
-        });
-    for (const ColumnRole role : allColumnRoles()) {
-        const Field *field = additionalFieldOf(role);
-        for (const bool isCategory : {false, true})
-            assignWhere(role, [&](const ColumnSummary &column) {
-                return field && column.maxLength <= field->maximumCodePoints &&
-                       (isCategory
-                            ? field->name == u"label" && column.isText() && column.isNamed({Term::Category})
-                            : QStringList{field->name, fieldTitle(field->name)}.contains(
-                                  column.name.name, Qt::CaseInsensitive));
-            });
-    }
+    const bool isPersonal = std::ranges::any_of(
+        values, [this](int i) { return !standardFieldKey(m_columns[i].name.name).isEmpty(); });
+    assignWhere(ColumnRole::Tracker, [&](const ColumnSummary &column) {
+        return (isPersonal ? column.namesUser() : column.isNamed({Term::Source})) && column.texts.size() > 1;
+    });
+    assignWhere(ColumnRole::Tracker, [&](const ColumnSummary &column) {
+        return !isPersonal && column.isNamed({Term::Source}) && hasNames(column);
+    });
+    // One value per instant and text, such as the registers of a meter.
+    const ColumnSummary &times = m_columns[time];
+    assignWhere(ColumnRole::Tracker, [&](const ColumnSummary &column) {
+        return values.size() == 1 && times.isMostly(times.timedDates) && hasNames(column) &&
+               column.texts.size() > 1 && times.texts.first() == column.texts.size();
+    });
+}
+
+void RoleDetector::detectNotes()
+{
+    using enum ColumnRole;
+    const bool isMoney = hasMoney();
+    assignWhere(*columnRoleFromName(u"label"_s), [](const ColumnSummary &column) {
+        return column.isText() && column.maxLength <= maximumLabelCodePoints &&
+               column.isNamed({Term::Category});
+    });
     for (int i = 0; i < m_columns.size(); ++i) {
         const ColumnSummary &column = m_columns[i];
-        if (hasMoney && column.isNamed({Term::Account}) && column.isMostly(column.codes + column.numbers))
-            assign(i, Account);
         const bool isDescription = isFreeText(column) && !isConstant(column) && !column.hasTicks() &&
                                    !column.isNamed({Term::Zone, Term::Balance, Term::Status}) &&
-                                   !(isPersonal && column.namesUser());
-        if (isDescription || (column.isNamed({Term::Note}) && !column.isMostly(column.dates)))
-            assign(i, Note);
+                                   (isMoney || column.texts.size() > 1 || !column.namesUser());
+        if (isMoney && column.isNamed({Term::Account}) && column.isMostly(column.codes + column.numbers)) {
+            if (m_roles[i].value_or(Ignored) == Ignored)
+                m_roles[i] = Account;
+        } else if (isDescription || (column.isNamed({Term::Note}) && !column.isMostly(column.dates))) {
+            assign(i, isMoney && column.isNamed({Term::Payee}) ? Payee : Note);
+        }
     }
+}
+
+bool RoleDetector::hasMoney() const
+{
+    using enum ColumnRole;
+    return m_roles.contains(Debit) || m_roles.contains(Balance) || m_roles.contains(Direction) ||
+           std::ranges::any_of(columnsWith(Value), [this](int i) { return m_columns[i].isMoney(); });
 }
 
 bool RoleDetector::assign(int column, ColumnRole role)
@@ -457,8 +541,7 @@ bool RoleDetector::assign(int column, ColumnRole role)
         return m_columns[other].group == m_columns[column].group || m_columns[other].group.isEmpty() ||
                m_columns[column].group.isEmpty();
     };
-    if (m_roles[column] || m_undetectedRoles.contains(role) ||
-        (!isRepeatableRole(role) && std::ranges::any_of(columnsWith(role), isRival)))
+    if (m_roles[column] || (!isRepeatableRole(role) && std::ranges::any_of(columnsWith(role), isRival)))
         return false;
     m_roles[column] = role;
     return true;
@@ -485,20 +568,8 @@ QList<int> RoleDetector::columnsWith(ColumnRole role) const
 QList<int> RoleDetector::valueColumns() const
 {
     QList<int> columns = columnsWith(ColumnRole::Value);
-    std::ranges::stable_sort(columns, {}, [this](int i) { return m_ranks[i]; });
+    std::ranges::stable_sort(columns, {}, [this](int i) { return rankOf(m_columns[i]); });
     return columnsWith(ColumnRole::Debit) + columnsWith(ColumnRole::Credit) + columns;
-}
-
-bool RoleDetector::namesTrackers() const
-{
-    const qsizetype column = m_roles.indexOf(ColumnRole::Tracker);
-    return column >= 0 && m_columns[column].isNamed({Term::Tracker});
-}
-
-void RoleDetector::ask(const ImportQuestion &question)
-{
-    if (!m_question)
-        m_question.emplace(question).table = m_index;
 }
 
 /// \p text has a placeholder for the title of the column.
@@ -508,7 +579,7 @@ void RoleDetector::askForRole(int column, const QString &text, const QList<Colum
     for (const ColumnRole role : choices)
         question.answers.append({columnRoleTitle(role), u"role"_s,
                                  ColumnIndex{m_index, column}.toString() + u'=' + columnRoleName(role)});
-    ask(question);
+    m_questions.insert(column, question);
 }
 
 } // namespace daybook

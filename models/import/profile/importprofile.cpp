@@ -71,6 +71,7 @@ private:
         member(u"invert"_s, profile.invertsSigns);
         objects(u"columns"_s, profile.columns);
         objects(u"skip"_s, profile.filters);
+        objects(u"identity"_s, profile.identity);
         if (profile.columns.isEmpty())
             reject(u"columns"_s);
     }
@@ -106,6 +107,7 @@ private:
         member(u"hasWords"_s, rule.hasWords);
         member(u"field"_s, rule.field);
         member(u"series"_s, rule.series);
+        member(u"trackerId"_s, rule.trackerId);
         member(u"key"_s, rule.key);
         member(u"unit"_s, rule.unit);
         member(u"format"_s, rule.format);
@@ -184,6 +186,7 @@ private:
     {
         return texts.size() == 1 ? QJsonValue(texts.first()) : QJsonArray::fromStringList(texts);
     }
+    static QJsonValue toJson(const RecordId &id) { return id.toString(); }
     static QJsonValue toJson(Decimal number) { return double(number.thousandths()) / 1000; }
     static QJsonValue toJson(const WordMap &words)
     {
@@ -202,6 +205,11 @@ private:
     {
         text = json.toString();
         return json.isString();
+    }
+    static bool fromJson(const QJsonValue &json, RecordId &id)
+    {
+        id = RecordId::fromString(json.toString()).value_or(RecordId());
+        return !id.isNull();
     }
     static bool fromJson(const QJsonValue &json, bool &flag)
     {
@@ -269,6 +277,16 @@ const ColumnRule *ImportProfile::find(ColumnRole role, const QString &group) con
     return found;
 }
 
+QStringList ImportProfile::series() const
+{
+    QStringList names;
+    for (const ColumnRule &rule : columns) {
+        if (isValueRole(rule.role) && !names.contains(rule.series))
+            names += rule.series;
+    }
+    return names;
+}
+
 QList<ColumnRole> ImportProfile::roles(qsizetype count) const
 {
     QList<ColumnRole> result(count, ColumnRole::Ignored);
@@ -277,6 +295,19 @@ QList<ColumnRole> ImportProfile::roles(qsizetype count) const
             result[rule.column] = rule.role;
     }
     return result;
+}
+
+void makeFieldUnique(ColumnRule &rule, const ImportProfile &profile)
+{
+    const auto namesake = std::ranges::find_if(profile.columns, [&rule](const ColumnRule &other) {
+        return isValueRole(other.role) && other.field == rule.field && other.group == rule.group &&
+               other.column != rule.column;
+    });
+    if (namesake == profile.columns.end())
+        return;
+    const QString unit = rule.unit.value_or(QString());
+    rule.field +=
+        unit.isEmpty() || namesake->unit == unit ? u" %1"_s.arg(rule.column + 1) : u" (%1)"_s.arg(unit);
 }
 
 Result<QList<ImportProfile>> parseProfiles(const QByteArray &json)

@@ -23,8 +23,9 @@ struct ColumnRule
     /// the field that it describes, or empty for all fields.
     QString field = {};
 
-    // These members apply only to isValueRole().
+    // These members apply only to isValueRole(). An Ignored column keeps them until it is selected again.
     QString series = {};              ///< the suggested name of the tracker; empty for defaultTracker()
+    RecordId trackerId = {};          ///< the destination, in a confirmed profile
     QString key = {};                 ///< the TrackerField::key, if it is known
     std::optional<QString> unit = {}; ///< for cells without a unit; unset if the file does not state it
     QString format = {};              ///< see TrackerField::format()
@@ -33,6 +34,12 @@ struct ColumnRule
     int part = 0;              ///< from 1, the position in a cell such as `124/81`; 0 for the whole cell
     QString durationUnit = {}; ///< `h` or `min` if cells such as `7:30` are durations that start with it
     bool hasWords = false;     ///< a word that `words` lacks is a question instead of an invalid cell
+
+    /// Returns true for a value, and for an Ignored column that was one.
+    bool describesValue() const
+    {
+        return isValueRole(role) || (role == ColumnRole::Ignored && !field.isEmpty());
+    }
 
     bool operator==(const ColumnRule &) const = default;
 };
@@ -72,14 +79,22 @@ struct ImportProfile
     std::optional<bool> invertsSigns = {}; ///< see ImportOptions::invertsSigns
     QList<ColumnRule> columns = {};        ///< the first value of a series is its primary field
     QList<RowFilter> filters = {};
+    /// The rules from which rowId() derives the id of a row, if they differ from `columns`. They are the
+    /// rules before any column was selected or corrected.
+    QList<ColumnRule> identity = {};
 
     /// Returns the first rule with \p role in \p group or without a group, or null.
     const ColumnRule *find(ColumnRole role, const QString &group = {}) const;
+    /// Returns the different ColumnRule::series of the values.
+    QStringList series() const;
     /// Returns the role of each of the \p count columns. A column without a rule is Ignored.
     QList<ColumnRole> roles(qsizetype count) const;
 
     bool operator==(const ImportProfile &) const = default;
 };
+
+/// Renames the field of \p rule if a value of \p profile has that name, because their numbers would be added.
+void makeFieldUnique(ColumnRule &rule, const ImportProfile &profile);
 
 /// Parses a JSON object or an array of them. Fails with an importFileError() that names the invalid member.
 Result<QList<ImportProfile>> parseProfiles(const QByteArray &json);

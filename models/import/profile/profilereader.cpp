@@ -28,6 +28,43 @@ bool hasAnyValue(const CellValues &values)
     return std::ranges::any_of(values, &std::optional<CellValue>::has_value);
 }
 
+ImportProfile identityProfileOf(ImportProfile profile)
+{
+    profile.columns = profile.identity;
+    return profile;
+}
+
+RowEntry entryAt(const RowTime &time, qint32 row)
+{
+    return {.instant = time.recordedAt.instant,
+            .row = row,
+            .utcOffset = qint16(time.recordedAt.utcOffset.count()),
+            .writtenOffset = qint16(time.writtenOffset.count()),
+            .isOffsetWritten = time.isOffsetWritten,
+            .hasTimeOfDay = time.hasTimeOfDay};
+}
+
+QSet<int> columnsOf(const ImportProfile &profile, const EntryLayout &layout)
+{
+    QSet<int> columns;
+    for (const QList<int> &rules : layout.fields) {
+        for (const int rule : rules)
+            columns += profile.columns[rule].column;
+    }
+    return columns;
+}
+
+/// Returns the unit at the end of a name such as `Export (kWh)`, and removes it from \p name.
+QString takeUnit(QString &name)
+{
+    static const QRegularExpression pattern(uR"(\A(.+?)\s*[(\[]([^()]+)[)\]]\z)"_s);
+    const QRegularExpressionMatch match = pattern.match(name);
+    if (!isUnit(match.capturedView(2)))
+        return {};
+    name = match.captured(1);
+    return match.captured(2);
+}
+
 } // namespace
 
 void SeriesField::add(const Sample &sample)
@@ -89,7 +126,9 @@ ProfileReader::ProfileReader(const Table &table, int index, ImportProfile profil
     : m_table(table),
       m_index(index),
       m_profile(std::move(profile)),
-      m_parser(table, m_profile)
+      m_parser(table, m_profile),
+      m_identityProfile(identityProfileOf(m_profile)),
+      m_identityParser(table, m_identityProfile)
 {
     for (const EntryLayout &layout : m_parser.layouts())
         m_times.emplace_back(m_profile, layout.group);
@@ -116,6 +155,7 @@ Result<void> ProfileReader::read(ImportReport &report, bool skipsMismatches, con
     applyBalance(skipsMismatches);
     m_entries.removeIf([this](const RowEntry &entry) { return m_rejectedRows.contains(entry.row); });
     summarize();
+    prepareIdentity();
 
     QStringList &notices = report.notices;
     if (!m_roundedLines.isEmpty())
@@ -183,10 +223,10 @@ void ProfileReader::readRow(qint32 index)
         if (!isFilled(i))
             continue;
         const RowTime &time = *times[i];
-        m_entries.append({time.recordedAt.instant, index, seriesFor(row, m_parser.layouts()[i], values[i]),
-                          qint16(i), qint16(time.recordedAt.utcOffset.count()),
-                          qint16(time.writtenOffset.count()), time.isOffsetWritten, i == 0 && *isNegated,
-                          time.hasTimeOfDay});
+        RowEntry &entry = m_entries.emplaceBack(entryAt(time, index));
+        entry.series = seriesFor(row, m_parser.layouts()[i], values[i]);
+        entry.layout = qint16(i);
+        entry.isNegated = i == 0 && *isNegated;
         if (time.laterTime) {
             // Rows for different measurements can have the same time without being in different hours.
             QString key =
@@ -207,10 +247,11 @@ bool ProfileReader::isEntry(const CsvRow &row, qsizetype index, const TimeReader
                            [](QStringView a, QStringView b) { return a.trimmed() == b; }))
         return false;
     const QStringView date = row.cell(times.dateColumn());
+    const bool isAmongEntries = m_table.isBetweenDatedRows(index) && row.filledCount() > 1;
     return (hasDigit(date.left(1)) && !isNumberText(date)) || ParsedDateTime::parse(date) ||
-           (m_table.isBetweenDatedRows(index) && row.filledCount() > 1) ||
-           std::ranges::any_of(m_profile.columns, [&row](const ColumnRule &rule) {
-               return isValueRole(rule.role) && hasDigit(row.cell(rule.column));
+           std::ranges::any_of(m_profile.columns, [&](const ColumnRule &rule) {
+               const QStringView cell = row.cell(rule.column);
+               return isValueRole(rule.role) && (hasDigit(cell) || (isAmongEntries && !cell.isEmpty()));
            });
 }
 
@@ -223,13 +264,14 @@ std::optional<bool> ProfileReader::isOutgoing(const CsvRow &row, const CellValue
                amount.number > Decimal();
     const QString word = row.cell(rule->column).toString();
     const std::optional<Decimal> sign = rule->words.value(word);
+    const QString prefix = u"%1:%2="_s.arg(ColumnIndex{m_index, rule->column}.toString(), word);
     if (!rule->words.contains(word))
         m_report->ask({ImportQuestion::Topic::Direction,
                        tr("It is unknown whether “%1” in the column “%2” means outgoing or incoming money.")
                            .arg(word, m_table.titleOf(rule->column)),
-                       {{tr("Money Out"), u"outgoing"_s, u""_s + word},
-                        {tr("Money In"), u"incoming"_s, u""_s + word},
-                        {tr("Skip These Rows"), u"neutral"_s, u""_s + word},
+                       {{tr("Money Out"), u"word"_s, prefix + "-1"_L1},
+                        {tr("Money In"), u"word"_s, prefix + u'1'},
+                        {tr("Skip These Rows"), u"word"_s, prefix + "none"_L1},
                         {tr("Use Column as Note"), u"role"_s,
                          ColumnIndex{m_index, rule->column}.toString() + u"=note"_s}},
                        m_index});
@@ -271,7 +313,7 @@ void ProfileReader::askForWord(const CsvRow &row, const ColumnRule &rule)
 /// Values in different units never share a series.
 qint32 ProfileReader::seriesFor(const CsvRow &row, const EntryLayout &layout, const CellValues &values)
 {
-    const QString tracker = textOf(row, ColumnRole::Tracker);
+    QString tracker = textOf(row, ColumnRole::Tracker);
     QString key = layout.series + u'\n' + tracker;
     for (qsizetype i = 0; i < values.size(); ++i) {
         if (values[i] && !values[i]->unit.isEmpty())
@@ -280,15 +322,21 @@ qint32 ProfileReader::seriesFor(const CsvRow &row, const EntryLayout &layout, co
     if (const auto known = m_seriesIndexes.constFind(key); known != m_seriesIndexes.cend())
         return *known;
     static const QRegularExpression folderAndSuffix(uR"(\A.*/|\.\w{2,4}\z)"_s);
+    const QList<int> rules = m_parser.fieldRules(layout.series);
+    // The names of Daybook's own trackers can end in a unit too, but their columns state the units.
+    const bool lacksUnit =
+        rules.size() == 1 && m_profile.columns[rules[0]].unit.value_or(QString()).isEmpty();
+    const QString unitOfSeries = lacksUnit ? takeUnit(tracker) : QString();
     QString name = layout.series;
     name.replace(tablePlaceholder, QString(m_table.name).remove(folderAndSuffix))
         .replace(trackerPlaceholder, tracker);
     SourceSeries series{fitTrackerName(removeUnstorableCharacters(name.remove(" ()"_L1)).simplified()),
                         layout.series.contains(trackerPlaceholder)};
-    for (const int rule : m_parser.fieldRules(layout.series)) {
+    for (const int rule : rules) {
         const auto &value = values[series.fields.size()];
-        const bool hasOwnUnit = value && !value->unit.isEmpty();
-        const QString unit = hasOwnUnit ? value->unit : m_profile.columns[rule].unit.value_or(QString());
+        QString unit = lacksUnit ? unitOfSeries : m_profile.columns[rule].unit.value_or(QString());
+        if (value && !value->unit.isEmpty())
+            unit = value->unit;
         series.fields.append({rule, standardUnit(unit)});
     }
     m_series += series;
@@ -367,8 +415,8 @@ void ProfileReader::rejectMisplacedSeparators()
                 evidence.largest = std::max(evidence.largest, size());
             else if (cell.contains(groupSeparator))
                 evidence.grouped.emplaceBack(index, size());
-            else if (m_table.separator == u',' && roles.value(column + 1) == ColumnRole::Note &&
-                     hasDigit(cell) && u"%1,%2"_s.arg(cell, row.cell(column + 1)).contains(splitNumber))
+            else if (m_table.separator == u',' && isNoteRole(roles.value(column + 1)) && hasDigit(cell) &&
+                     u"%1,%2"_s.arg(cell, row.cell(column + 1)).contains(splitNumber))
                 evidence.split += index;
         }
     }
@@ -467,6 +515,49 @@ void ProfileReader::summarize()
                 m_roundedLines += row.line;
         }
     }
+}
+
+/// Finds the layouts and the times that the entries would have without the user's corrections.
+void ProfileReader::prepareIdentity()
+{
+    const bool hasOneSeries = m_identityProfile.series().size() == 1;
+    const QList<EntryLayout> &layouts = m_identityParser.layouts();
+    for (const EntryLayout &own : m_parser.layouts()) {
+        const auto found = std::ranges::find_if(layouts, [&](const EntryLayout &other) {
+            const bool sharesColumn =
+                columnsOf(m_profile, own).intersects(columnsOf(m_identityProfile, other));
+            return other.group == own.group && (hasOneSeries || sharesColumn);
+        });
+        m_identityLayouts += found == layouts.end() ? nullptr : &*found;
+    }
+
+    TimeReader times(m_identityProfile, {});
+    if (times.dateColumn() < 0 || times.hasSameColumns(TimeReader(m_profile, {})))
+        return;
+    for (qint32 row = 0; row < m_table.rowCount(); ++row) {
+        if (const auto time = times.read(m_table.row(row)))
+            m_identityTimes.insert(row, entryAt(*time, row).identityTime());
+    }
+}
+
+RowKey ProfileReader::selectedKeyOf(const RowEntry &entry, const RowContent &content) const
+{
+    return {m_profile.columns, layoutOf(entry), entry.identityTime(), content.values, content.texts};
+}
+
+RowKey ProfileReader::keyOf(const RowEntry &entry, const RowContent &content) const
+{
+    const EntryLayout *layout = m_identityLayouts.at(entry.layout);
+    if (!layout)
+        return selectedKeyOf(entry, content);
+    RowKey key{
+        m_identityProfile.columns, *layout, m_identityTimes.value(entry.row, entry.identityTime()), {}, {}};
+    if (m_identityParser.readValues(content.row, *layout, key.values) || !hasAnyValue(key.values) ||
+        m_identityParser.readTexts(content.row, *layout, key.texts))
+        return selectedKeyOf(entry, content);
+    if (auto &first = key.values[0]; first && entry.isNegated)
+        first->number = *Decimal::fromThousandths(-first->number.thousandths());
+    return key;
 }
 
 CellValues ProfileReader::valuesOf(const RowEntry &entry, const CsvRow &row) const

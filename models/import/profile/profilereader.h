@@ -73,6 +73,16 @@ struct RowContent
     Fields texts = {}; ///< the note and the additional fields
 };
 
+/// The cells from which the id of a RowEntry is derived.
+struct RowKey
+{
+    const QList<ColumnRule> &rules;
+    const EntryLayout &layout; ///< refers to `rules`
+    Instant time;              ///< see RowEntry::identityTime()
+    CellValues values;
+    Fields texts;
+};
+
 /// Applies a profile to a table. It guesses nothing, and may not include the vocabulary.
 ///
 /// A row with an invalid cell is skipped as a whole, so that it can be imported after a correction.
@@ -97,6 +107,11 @@ public:
     const QList<SourceSeries> &series() const { return m_series; }
     const QList<RowEntry> &entries() const { return m_entries; } ///< in the order of the rows
     RowContent contentOf(const RowEntry &entry) const;
+    /// Returns the cells of \p entry that the user has selected.
+    RowKey selectedKeyOf(const RowEntry &entry, const RowContent &content) const;
+    /// Returns the cells of \p entry that ImportProfile::identity selects. If they are invalid or the profile
+    /// has no such rules, returns selectedKeyOf().
+    RowKey keyOf(const RowEntry &entry, const RowContent &content) const;
     /// Returns the text of the columns with \p role, such as Id or Account.
     QString textOf(const CsvRow &row, ColumnRole role) const;
 
@@ -111,6 +126,7 @@ private:
     void applyBalance(bool skipsMismatches);
     void rejectMisplacedSeparators();
     void summarize();
+    void prepareIdentity();
     void skip(const CsvRow &row, SkippedRow::Reason reason, int column = -1);
     void reject(qint32 row, SkippedRow::Reason reason, int column);
 
@@ -118,6 +134,10 @@ private:
     const int m_index;
     const ImportProfile m_profile;
     const RowParser m_parser;
+    const ImportProfile m_identityProfile;
+    const RowParser m_identityParser;
+    QList<const EntryLayout *> m_identityLayouts; ///< for each layout of m_parser; can be null
+    QHash<qint32, Instant> m_identityTimes; ///< by row, if the user has selected other columns for the time
     ImportReport *m_report = nullptr;
     std::vector<TimeReader> m_times; ///< one for each layout
     QList<SourceSeries> m_series;

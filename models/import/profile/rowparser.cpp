@@ -180,6 +180,9 @@ std::optional<RowParser::CellError> RowParser::readValues(const CsvRow &row, con
                 sum->unit =
                     removeUnstorableCharacters(cell(row, &rule).left(maximumUnitCodePoints).toString());
         }
+        if (sum && !sum->unit.isEmpty() &&
+            meansUnit(sum->unit, m_profile.columns[rules[0]].unit.value_or(QString())))
+            sum->unit.clear();
         values += sum;
     }
     return {};
@@ -194,9 +197,10 @@ std::optional<RowParser::CellError> RowParser::readTexts(const CsvRow &row, cons
         fields.set(u"label"_s, fitTrackerName(removeUnstorableCharacters(layout.group)));
     static const Field &noteField = *entryCollection().field(u"note"_s);
     QStringList notes;
+    QStringList payees;
     for (const ColumnRule &rule : m_profile.columns) {
         const Field *field = additionalFieldOf(rule.role);
-        if ((!field && rule.role != ColumnRole::Note) || cell(row, &rule).isEmpty() ||
+        if ((!field && !isNoteRole(rule.role)) || cell(row, &rule).isEmpty() ||
             (!rule.group.isEmpty() && rule.group != layout.group))
             continue;
         const QString text = removeUnstorableCharacters(unescapeFormula(cell(row, &rule).toString()));
@@ -215,6 +219,10 @@ std::optional<RowParser::CellError> RowParser::readTexts(const CsvRow &row, cons
             if (!noteField.check(joined))
                 return CellError{invalidText, &rule};
             fields.set(u"note"_s, joined);
+        }
+        if (rule.role == ColumnRole::Payee) {
+            payees += text.simplified();
+            fields.set(u"payee"_s, payees.join(u" · "_s));
         }
     }
     return {};

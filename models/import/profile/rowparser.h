@@ -55,7 +55,7 @@ public:
     /// Sets an element of \p values for each field of \p layout. Ignores ImportProfile::signs.
     std::optional<CellError> readValues(const CsvRow &row, const EntryLayout &layout,
                                         CellValues &values) const;
-    /// Sets the note and the additional fields in \p fields.
+    /// Sets the note, the payee and the additional fields in \p fields.
     std::optional<CellError> readTexts(const CsvRow &row, const EntryLayout &layout, Fields &fields) const;
 
 private:

@@ -71,6 +71,14 @@ std::optional<ParsedDateTime> TimeReader::addYear(QStringView text)
     return {};
 }
 
+/// Returns the cell for the year. A sheet can state a year only in its first row.
+QString TimeReader::yearOf(const CsvRow &row)
+{
+    if (!row.cell(m_year).isEmpty())
+        m_lastYear = row.cell(m_year).toString();
+    return m_lastYear;
+}
+
 /// Joins the year, the month and the day of \p row, which have separate columns. Returns an empty string if
 /// the row has no date.
 QString TimeReader::composeDate(const CsvRow &row) const
@@ -112,7 +120,10 @@ std::optional<ParsedDateTime> TimeReader::parse(const CsvRow &row)
     auto parsed = dateText.isEmpty() ? ParsedDateTime() : ParsedDateTime::parse(dateText);
     if (!parsed)
         parsed = ParsedDateTime::parseEpoch(dateText);
-    if (m_profile.year > 0 && !dateText.isEmpty() && !(parsed && (parsed->hasDate || parsed->timeOfDay)))
+    const bool lacksYear = !dateText.isEmpty() && !(parsed && (parsed->hasDate || parsed->timeOfDay));
+    if (lacksYear && m_year >= 0)
+        parsed = ParsedDateTime::parse(u"%1 %2"_s.arg(dateText, yearOf(row)));
+    else if (lacksYear && m_profile.year > 0)
         parsed = addYear(dateText);
     // After an invalid date, the following rows must not get an earlier date.
     if (!parsed || parsed->hasDate || !m_profile.inheritsDate) {

@@ -36,6 +36,11 @@ public:
             return m_timeOfDay;
         return dateColumn();
     }
+    /// Returns true if \p other reads the date and the time of day from the same columns.
+    bool hasSameColumns(const TimeReader &other) const
+    {
+        return dateColumn() == other.dateColumn() && m_timeOfDay == other.m_timeOfDay;
+    }
     bool hasPassedMidnight() const { return m_hasPassedMidnight; }
     bool hasConvertedUtc() const { return m_hasConvertedUtc; }
     bool hasIgnoredZone() const { return m_hasIgnoredZone; } ///< see ParsedDateTime::hasAmbiguousZone
@@ -43,6 +48,7 @@ public:
 private:
     QStringView cell(const CsvRow &row, int column) const;
     std::optional<ParsedDateTime> parse(const CsvRow &row);
+    QString yearOf(const CsvRow &row);
     QString composeDate(const CsvRow &row) const;
     std::optional<ParsedDateTime> parseTimeOfDay(const CsvRow &row) const;
     std::optional<ParsedDateTime> addYear(QStringView text);
@@ -55,6 +61,7 @@ private:
     QDate m_lastDate;
     std::optional<Milliseconds> m_lastTimeOfDay; ///< since m_lastDate was written
     bool m_isNextDay = false;                    ///< the rows under m_lastDate have passed midnight
+    QString m_lastYear;                          ///< from the column for the year
     QDate m_lastYearless;
     int m_direction = 0; ///< 1 if the dates without a year ascend, and -1 if they descend
     bool m_hasPassedMidnight = false;

@@ -226,6 +226,17 @@ QList<CsvRow> transposeDays(const QList<CsvRow> &rows)
     return transposed;
 }
 
+/// Returns true if \p header has text above a number or a duration of \p entry.
+bool namesNumber(const CsvRow &header, const CsvRow &entry)
+{
+    for (qsizetype i = 0; i < entry.cells.size(); ++i) {
+        if (const TypedRow cell = typeOf({entry.line, {entry.cell(i)}}, 0);
+            (cell.hasNumber || cell.hasTimeOfDay) && !header.cell(i).isEmpty())
+            return true;
+    }
+    return false;
+}
+
 class TableFinder
 {
 public:
@@ -345,6 +356,9 @@ private:
         const QStringList &current = m_tables.last().header;
         if (!rows[index].canBeHeader() || (rows[index].hasTimeOfDay && row.cell(0) != current.value(0)) ||
             row.filledCount() < 2 || cellTexts(row) == current)
+            return false;
+        // A remark such as "Continued" does not reach the columns of the numbers.
+        if (index + 1 < rows.size() && rows[index + 1].isEntry() && !namesNumber(row, rows[index + 1].row))
             return false;
         const bool followsTitle = index > 0 && rows[index - 1].row.filledCount() == 1;
         return row.followsEmptyRow || followsTitle || std::ranges::any_of(row.cells, [](QStringView cell) {

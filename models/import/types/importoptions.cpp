@@ -4,6 +4,7 @@
 #include "models/entry/fieldtext.h"
 #include "models/import/parsers/numberparser.h"
 #include "models/import/parsers/textencoding.h"
+#include "models/tracker/editing/trackertemplates.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>
@@ -76,60 +77,96 @@ Result<void> setFormatOption(CsvFormat &format, const QString &name, const QStri
     return {};
 }
 
-void setRole(ImportOptions &options, ColumnIndex index, ColumnRole role)
+Result<ColumnIndex> parseColumn(const QString &text)
 {
-    if (!isRepeatableRole(role))
-        options.roles.removeIf(
-            [&](const auto &other) { return other.key().table == index.table && *other == role; });
-    if (index.column >= 0)
-        options.roles[index] = role;
+    const auto index = ColumnIndex::fromString(text);
+    return index ? Result<ColumnIndex>(*index) : unexpected(u"the number of a column"_s, text);
 }
 
-/// Applies an option of the form `COLUMN=VALUE`. `map` and `kind` also accept a series instead of a column.
+void removeFromFields(ImportOptions &options, ColumnIndex index)
+{
+    for (FieldChoice &choice : options.fields)
+        choice.columns.removeIf([index](ColumnIndex other) {
+            return other == index || ColumnIndex{other.table, other.column} == index;
+        });
+}
+
+/// Applies a list such as `2=debit,3=credit`.
+Result<void> setRoles(ImportOptions &options, const QString &text)
+{
+    for (const QStringList items = text.split(u','); const QString &item : items) {
+        TRY_ASSIGN(const ColumnIndex index, parseColumn(item.section(u'=', 0, 0)));
+        TRY_ASSIGN(const ColumnRole role, parseRole(item.section(u'=', 1)));
+        for (auto other = options.columns.begin(); other != options.columns.end(); ++other) {
+            if (other.key().table == index.table && other->role == role && !isRepeatableRole(role))
+                other->role = ColumnRole::Ignored;
+        }
+        options.columns[{index.table, index.column}].role = role;
+        removeFromFields(options, index);
+    }
+    return {};
+}
+
+/// Applies a text such as `Glucose=2,3` or `Pulse=none`.
+Result<void> setField(ImportOptions &options, const QString &text)
+{
+    FieldChoice choice{text.section(u'=', 0, -2).trimmed()};
+    if (choice.field.isEmpty())
+        return unexpected(u"the name of a field, '=' and the number of a column"_s, text);
+    const QString list = text.section(u'=', -1);
+    for (const QStringList items = list == u"none" ? QStringList() : list.split(u',');
+         const QString &item : items) {
+        TRY_ASSIGN(const ColumnIndex index, parseColumn(item));
+        removeFromFields(options, index);
+        if (const ColumnIndex whole{index.table, index.column}; options.columns.contains(whole))
+            options.columns[whole].role.reset();
+        choice.columns += index;
+    }
+    options.fields += choice;
+    return {};
+}
+
+/// Applies an option of the form `COLUMN=VALUE`. `map` also accepts a series instead of a column.
 Result<void> setColumnOption(ImportOptions &options, const QString &name, const QString &text)
 {
-    const qsizetype equals = text.lastIndexOf(u'=');
-    const QString subject = text.left(equals);
-    const QString value = text.sliced(equals + 1);
-    const QString column = name == u"word" ? subject.section(u':', 0, 0) : subject;
-    const auto index = ColumnIndex::fromString(column);
-    const bool isColumn = index && index->column >= 0;
-    const bool isSeries = !isColumn && (name == u"map" || name == u"kind");
-    const bool hasBothSides = equals > 0 && (!value.isEmpty() || name == u"unit");
-    if (isSeries && !hasBothSides)
-        return unexpected(u"a series or a column number, '=' and a value"_s, text);
-    if (!hasBothSides || (!isSeries && !isColumn))
-        return unexpected(u"a column number, '=' and a value"_s, text);
-
-    if (name == u"role") {
-        TRY_ASSIGN(const ColumnRole role, parseRole(value));
-        setRole(options, *index, role);
-    } else if (name == u"map") {
-        if (isSeries)
-            options.trackers[subject] = value;
-        else
-            options.fields[*index].tracker = value;
+    const QString subject = text.section(u'=', 0, -2);
+    const QString value = text.section(u'=', -1);
+    if (subject.isEmpty() || (value.isEmpty() && name != u"unit"))
+        return unexpected(u"the number of a column, '=' and a value"_s, text);
+    if (name == u"map" && !ColumnIndex::fromString(subject)) {
+        options.trackers[subject] = value;
+        return {};
+    }
+    TRY_ASSIGN(const ColumnIndex index, parseColumn(subject.section(u':', 0, 0)));
+    ColumnChoice &choice = options.columns[{index.table, index.column}];
+    if (name == u"map") {
+        choice.tracker = value;
     } else if (name == u"kind") {
-        const auto kind = trackerKindFromName(value);
-        if (!kind)
+        choice.kind = trackerKindFromName(value);
+        if (!choice.kind)
             return unexpected(u"measurement, amount, meter or daily-total"_s, value);
-        if (isSeries)
-            options.kinds[subject] = *kind;
-        else
-            options.fields[*index].kind = kind;
-    } else if (name == u"name") {
-        options.fields[*index].name = value;
     } else if (name == u"unit") {
         if (value.size() > maximumUnitCodePoints)
             return unexpected(u"a unit of up to %1 characters"_s.arg(maximumUnitCodePoints), value);
-        options.fields[*index].unit = value;
+        choice.unit = value;
     } else if (name == u"scale") {
-        TRY_ASSIGN(options.fields[*index].scale, parseOptionNumber(value));
-    } else if (auto &number = options.fields[*index].words[subject.section(u':', 1)]; value == u"none") {
+        TRY_ASSIGN(choice.scale, parseOptionNumber(value));
+    } else if (auto &number = choice.words[subject.section(u':', 1)]; value == u"none") {
         number.reset();
     } else {
         TRY_ASSIGN(number, parseOptionNumber(value));
     }
+    return {};
+}
+
+Result<void> setTemplate(ImportOptions &options, const QString &id)
+{
+    QStringList ids;
+    for (const TrackerTemplate &candidate : trackerTemplates())
+        ids += candidate.id;
+    if (!id.isEmpty())
+        TRY(indexOfChoice(ids, id));
+    options.templateId = id;
     return {};
 }
 
@@ -148,9 +185,9 @@ const QList<ColumnRole> &allColumnRoles()
 
 QString columnRoleName(ColumnRole role)
 {
-    static const QStringList names =
-        u"ignore time time-of-day zone value debit credit direction balance unit tracker note year month day "
-        u"minute am-pm id account"_s.split(u' ');
+    static const QStringList names = u"ignore time time-of-day zone value debit credit direction balance "
+                                     u"unit tracker note payee year month day "
+                                     u"minute am-pm id account"_s.split(u' ');
     const Field *field = additionalFieldOf(role);
     return field ? field->name : names.at(int(role));
 }
@@ -162,9 +199,9 @@ QString columnRoleTitle(ColumnRole role)
         RoleTitles::tr("Time zone"),     RoleTitles::tr("Value"),     RoleTitles::tr("Money out"),
         RoleTitles::tr("Money in"),      RoleTitles::tr("Out or in"), RoleTitles::tr("Balance"),
         RoleTitles::tr("Unit"),          RoleTitles::tr("Tracker"),   RoleTitles::tr("Note"),
-        RoleTitles::tr("Year"),          RoleTitles::tr("Month"),     RoleTitles::tr("Day"),
-        RoleTitles::tr("Minute"),        RoleTitles::tr("AM or PM"),  RoleTitles::tr("Row ID"),
-        RoleTitles::tr("Account")};
+        RoleTitles::tr("Payee"),         RoleTitles::tr("Year"),      RoleTitles::tr("Month"),
+        RoleTitles::tr("Day"),           RoleTitles::tr("Minute"),    RoleTitles::tr("AM or PM"),
+        RoleTitles::tr("Row ID"),        RoleTitles::tr("Account")};
     return titles.value(int(role), fieldTitle(columnRoleName(role)));
 }
 
@@ -183,7 +220,7 @@ const Field *additionalFieldOf(ColumnRole role)
 bool isRepeatableRole(ColumnRole role)
 {
     using enum ColumnRole;
-    return role == Ignored || role == Value || role == Unit || role == Note || role == Account;
+    return role == Ignored || role == Value || role == Unit || isNoteRole(role) || role == Account;
 }
 
 const QStringList &dateOrderNames()
@@ -200,18 +237,20 @@ const QStringList &decimalPointNames()
 
 QString ColumnIndex::toString() const
 {
+    QString text = QString::number(column + 1);
     if (table > 0)
-        return u"%1.%2"_s.arg(table + 1).arg(column + 1);
-    return QString::number(column + 1);
+        text.prepend(u"%1."_s.arg(table + 1));
+    return part > 0 ? u"%1/%2"_s.arg(text).arg(part) : text;
 }
 
 std::optional<ColumnIndex> ColumnIndex::fromString(const QString &text)
 {
-    static const QRegularExpression pattern(uR"(\A(?:([1-9]\d{0,3})\.)?(\d{1,3})\z)"_s);
+    static const QRegularExpression pattern(uR"(\A(?:([1-9]\d{0,3})\.)?([1-9]\d{0,3})(?:/([1-3]))?\z)"_s);
     const QRegularExpressionMatch match = pattern.match(text);
     if (!match.hasMatch())
         return {};
-    return ColumnIndex{std::max(match.captured(1).toInt(), 1) - 1, match.captured(2).toInt() - 1};
+    return ColumnIndex{std::max(match.captured(1).toInt(), 1) - 1, match.captured(2).toInt() - 1,
+                       match.captured(3).toInt()};
 }
 
 QList<std::pair<QString, QString>> CsvFormat::toOptions() const
@@ -235,23 +274,17 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
     const auto isOneOf = [&name](const QString &names) { return names.split(u' ').contains(name); };
     if (isOneOf(u"encoding separator decimal dates zone"_s))
         return setFormatOption(format, name, value);
-    if (isOneOf(u"role map kind name unit scale word"_s))
+    if (isOneOf(u"map kind unit scale word"_s))
         return setColumnOption(*this, name, value);
-    if (name == u"column") {
-        const auto index = ColumnIndex::fromString(value.section(u'=', 1));
-        if (!index)
-            return unexpected(u"a role and a column number, such as value=2"_s, value);
-        TRY_ASSIGN(const ColumnRole role, parseRole(value.section(u'=', 0, 0)));
-        setRole(*this, *index, role);
-        undetectedRoles += role;
-    } else if (name == u"outgoing") {
-        directions[value] = *Decimal::fromThousandths(-1000);
-    } else if (name == u"incoming") {
-        directions[value] = *Decimal::fromThousandths(1000);
-    } else if (name == u"neutral") {
-        directions[value] = std::nullopt;
-    } else if (isOneOf(u"invert keep-signs"_s)) {
-        invertsSigns = name == u"invert";
+    if (name == u"role")
+        return setRoles(*this, value);
+    if (name == u"field")
+        return setField(*this, value);
+    if (name == u"template")
+        return setTemplate(*this, value);
+    if (name == u"signs") {
+        TRY_ASSIGN(const size_t index, indexOfChoice({u"reverse"_s, u"keep"_s}, value));
+        invertsSigns = index == 0;
     } else if (name == u"tracker") {
         tracker = value;
     } else if (name == u"table") {
@@ -276,17 +309,13 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
         if (value.toLongLong() < 1)
             return unexpected(u"the number of a listed pair"_s, value);
         rejectedPairs += value.toLongLong();
-    } else if (name == u"currency") {
-        if (!isCurrency(value) || currencyCandidates(value).size() > 1)
-            return unexpected(u"the code of a currency, such as USD"_s, value);
-        currencies += value;
     } else if (isOneOf(u"income refund"_s)) {
         receipts[value] = name == u"income" ? PaymentKind::Income : PaymentKind::Refund;
     } else if (name == u"received") {
         TRY_ASSIGN(const size_t index, indexOfChoice({u"income"_s, u"refund"_s}, value));
         otherReceipts = index == 0 ? PaymentKind::Income : PaymentKind::Refund;
     } else {
-        return unexpected(u"an option of the import"_s, name);
+        return unexpected(u"a setting of the import"_s, name);
     }
     return {};
 }

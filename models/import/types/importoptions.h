@@ -19,6 +19,7 @@ enum class ColumnRole {
     Unit,
     Tracker, ///< the name of the series that the row belongs to
     Note,
+    Payee, ///< a part of the note that names the other party of a payment
     Year,
     Month,
     Day,
@@ -45,6 +46,8 @@ constexpr bool isValueRole(ColumnRole role)
     return role >= ColumnRole::Value && role <= ColumnRole::Credit;
 }
 
+constexpr bool isNoteRole(ColumnRole role) { return role == ColumnRole::Note || role == ColumnRole::Payee; }
+
 /// Return the names that options and profiles use, in the order of allDateOrders and allDecimalPoints.
 const QStringList &dateOrderNames();
 const QStringList &decimalPointNames();
@@ -54,8 +57,10 @@ struct ColumnIndex
 {
     int table = 0;
     int column = 0;
+    int part = 0; ///< see ColumnRule::part
 
-    /// Returns the form that options use: `2` for the second column, and `3.2` for that of the third table.
+    /// Returns the form that options use: `2` for the second column, `3.2` for that of the third table, and
+    /// `2/1` for the first number in its cells.
     QString toString() const;
     static std::optional<ColumnIndex> fromString(const QString &text);
 
@@ -80,15 +85,24 @@ struct CsvFormat
 /// Maps the text of a cell to its number. An empty number means that the cell has no value.
 using WordMap = QMap<QString, std::optional<Decimal>>;
 
-/// The user's choices for the values of one column. See ColumnRule.
-struct FieldChoice
+/// The user's corrections for one column. See ColumnRule.
+struct ColumnChoice
 {
-    QString name = {}; ///< for a cell such as `124/81`, the names are separated by slashes
+    std::optional<ColumnRole> role = {};
     std::optional<QString> unit = {};
     std::optional<TrackerKind> kind = {};
     std::optional<Decimal> scale = {};
-    QString tracker = {};
+    QString tracker = {}; ///< the name of a tracker that receives only this column
     WordMap words = {};
+
+    bool operator==(const ColumnChoice &) const = default;
+};
+
+/// The columns from which the user wants to fill a field.
+struct FieldChoice
+{
+    QString field;                   ///< the name of a field of the destination, or of a new field
+    QList<ColumnIndex> columns = {}; ///< of one table; empty if the field gets no values
 
     bool operator==(const FieldChoice &) const = default;
 };
@@ -103,22 +117,16 @@ struct ImportOptions
     enum Check { Balance = 1, FarValues = 2, OtherTracker = 4, Scale = 8, NoUnit = 16 };
 
     CsvFormat format = {};
-    QMap<ColumnIndex, ColumnRole> roles = {};
-    /// Roles that no further column gets. If `roles` assigns such a role in one table, it is still suggested
-    /// in the other tables.
-    QList<ColumnRole> undetectedRoles = {};
-    QMap<ColumnIndex, FieldChoice> fields = {};
-    /// For texts in the Direction column, -1 for outgoing money, 1 for incoming money, and none to skip the
-    /// row.
-    WordMap directions = {};
+    QMap<ColumnIndex, ColumnChoice> columns = {};
+    QList<FieldChoice> fields = {};
     /// If true, all values get the opposite sign, and if false, they keep it. If unset, amounts follow the
     /// TrackerField::spendingSign of their destination.
     std::optional<bool> invertsSigns = {};
-    QString tracker = {};                  ///< the name of the tracker for all entries
-    RecordId preferredTrackerId = {};      ///< this tracker receives each series that fits it
-    QMap<QString, QString> trackers = {};  ///< names of trackers, by ImportSeries::name
-    QMap<QString, TrackerKind> kinds = {}; ///< kinds of new trackers, by ImportSeries::name
-    QStringList tables = {};               ///< names or numbers; if empty, the usual tables are imported
+    QString tracker = {};                 ///< the name of the tracker for all entries
+    QString templateId = {};              ///< the TrackerTemplate for `tracker`, if that does not exist
+    RecordId preferredTrackerId = {};     ///< this tracker receives each series that fits it
+    QMap<QString, QString> trackers = {}; ///< names of trackers, by ImportSeries::name
+    QStringList tables = {};              ///< names or numbers; if empty, the usual tables are imported
     QStringList skippedTables = {};
     int year = 0;            ///< of the first row, if the dates have none
     int overruledChecks = 0; ///< a combination of Check
@@ -126,13 +134,12 @@ struct ImportOptions
     std::optional<bool> confirmsPairs =
         {};                           ///< if false, all rows of ImportReport::pairs are added separately
     QList<qint64> rejectedPairs = {}; ///< exceptions to a confirmation, by ImportPair::number
-    QStringList currencies = {};      ///< the codes that ambiguous symbols such as `$` stand for
     /// How money received counts, by words of its description. See "Income" in import.md.
     QMap<QString, PaymentKind> receipts = {};
     std::optional<PaymentKind> otherReceipts = {};
 
-    /// Applies the command-line option \p name, which has no dashes. The answers in the wizard use the same
-    /// options. Fails with InvalidArgument and describes the expected \p value.
+    /// Applies the setting \p name; see "Settings" in import.md. The command line and the wizard use the same
+    /// settings. Fails with InvalidArgument and describes the expected \p value.
     Result<void> set(const QString &name, const QString &value);
 
     bool operator==(const ImportOptions &) const = default;

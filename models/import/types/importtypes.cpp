@@ -4,6 +4,27 @@ using namespace Qt::StringLiterals;
 
 namespace daybook {
 
+QString ImportTable::titleOf(int column) const
+{
+    const QString title = header.value(column).simplified();
+    return title.isEmpty() ? tr("Column %1").arg(column + 1) : title;
+}
+
+QString ImportTable::examplesOf(int column, int part) const
+{
+    constexpr qsizetype maxExamples = 3;
+    constexpr qsizetype maxLength = 24;
+    QStringList examples;
+    for (const auto &[line, cells] : sampleRows) {
+        const QString cell =
+            part > 0 ? cells.value(column).section(u'/', part - 1, part - 1) : cells.value(column);
+        const QString text = cell.simplified().left(maxLength);
+        if (!text.isEmpty() && !examples.contains(text) && examples.size() < maxExamples)
+            examples += text;
+    }
+    return examples.join(u" · "_s);
+}
+
 void ImportReport::skip(SkippedRow row)
 {
     constexpr qsizetype maxExcerptLength = 80; // Long enough for the user to identify the row.

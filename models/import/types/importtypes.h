@@ -2,6 +2,7 @@
 
 #include "models/import/types/importoptions.h"
 
+#include <QCoreApplication>
 #include <QHash>
 
 #include <memory>
@@ -70,18 +71,30 @@ struct ImportTable
     QString name = {};
     qint64 rowCount = 0;
     bool isSelected = true;
+    QList<int> numberCounts = {}; ///< the numbers per cell for each column; 0 for text and dates
+
+    /// Returns the name of \p column, or else its translated number.
+    QString titleOf(int column) const;
+    /// Returns the first few different texts of \p column, as one line. See ColumnRule::part for \p part.
+    QString examplesOf(int column, int part = 0) const;
+
+    bool operator==(const ImportTable &) const = default;
+
+private:
+    Q_DECLARE_TR_FUNCTIONS(ImportTable)
 };
 
-/// Describes how the values of one column are imported.
+/// Describes the source of the values of one field.
 struct ImportField
 {
-    ColumnIndex column;
-    QString header;
-    QString name; ///< of the field that receives the values
-    QString unit; ///< of the numbers in the file
+    QString name;
+    QList<ColumnIndex> columns = {}; ///< empty if the field gets no values
+    QString unit = {};               ///< of the numbers in the file
     TrackerKind kind = TrackerKind::Measurement;
     bool isNew = false;  ///< the import adds the field to its tracker
     QString effect = {}; ///< a translated summary of the values, such as "145 kWh used"
+
+    bool operator==(const ImportField &) const = default;
 };
 
 /// The entries of a file that belong to one tracker.
@@ -91,8 +104,9 @@ struct ImportSeries
     Tracker tracker; ///< the destination, including any fields that the import adds
     bool isNewTracker = false;
     qint64 entryCount = 0;
-    QList<ImportField> fields = {};
+    QList<ImportField> fields = {}; ///< for each visible field of `tracker`
     DateRange days = {};
+    int table = 0;
 };
 
 /// A row, and the entry or due item that probably records the same payment. See matchPayments().
@@ -109,9 +123,9 @@ struct ImportPair
 /// One way to answer an ImportQuestion.
 struct ImportAnswer
 {
-    QString text;       ///< translated; suitable for a button
-    QString option;     ///< with `value`, the arguments for ImportOptions::set()
-    QString value = {}; ///< null for an option without a value
+    QString text;   ///< translated; suitable for a button
+    QString option; ///< with `value`, the arguments for ImportOptions::set()
+    QString value;
 };
 
 /// A decision that the user must make before anything is imported.
@@ -138,6 +152,8 @@ struct ImportQuestion
         Scale,
         Unit,
         Pairs,
+        Field,
+        Kind,
     };
 
     Topic topic = Topic::Encoding;
@@ -176,6 +192,7 @@ struct ImportReport
     qint64 duplicates = 0; ///< entries that were skipped because they already exist
     qint64 deleted = 0;    ///< entries that were skipped because the user has deleted them
     qint64 invalid = 0;
+    qint64 labeled = 0;          ///< added entries that get the label that their payee had last time
     qint64 restoredTrackers = 0; ///< definitions from an export that the account lacked in whole or in part
     QList<SkippedRow> invalidRows;
     QList<SkippedRow> skippedRows; ///< the skipped rows that are not invalid

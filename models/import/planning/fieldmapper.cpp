@@ -1,0 +1,235 @@
+#include "models/import/planning/fieldmapper.h"
+
+#include "models/import/parsers/unitspelling.h"
+#include "sync/internal/text.h"
+#include "sync/internal/textsearch.h"
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+bool isMoney(const TrackerField &field) { return field.spendingSign != 0 || isCurrency(field.unit); }
+
+/// Returns the standard key of \p field, such as `weight`, or an empty string.
+QString meaningOf(const TrackerField &field)
+{
+    const QString key = standardFieldKey(field.key);
+    return key.isEmpty() ? standardFieldKey(field.name) : key;
+}
+
+} // namespace
+
+TrackerField fieldFor(const ColumnRule &rule, const QString &unit)
+{
+    TrackerField field{rule.key, fitTrackerName(removeUnstorableCharacters(rule.field)),
+                       removeUnstorableCharacters(unit)};
+    field.setFormat(!rule.durationUnit.isEmpty() && unit.isEmpty() ? u"duration"_s : rule.format);
+    field.aggregation = rule.kind;
+    return field;
+}
+
+bool canGetUnit(const Tracker &tracker, const TrackerField &field)
+{
+    return !tracker.stored.latestEntryAt && tracker.id != defaultTracker().id &&
+           field.type == FieldType::Number && field.unit.isEmpty() && !field.hasTarget() &&
+           !field.hasHadTarget() && !tracker.defaultValue && tracker.recurrences.isEmpty();
+}
+
+std::optional<QString> unitIn(const TrackerField &source, const TrackerField &field)
+{
+    const QString own = source.displayUnit();
+    const qsizetype points = source.type == FieldType::Rating ? source.ratingWords.size() : scoreMaximum(own);
+    if (field.type == FieldType::Rating && points > 0 && points != field.ratingWords.size())
+        return {};
+    if (own.isEmpty() || (field.displayUnit().isEmpty() && !isCurrency(own)) ||
+        meansUnit(own, field.displayUnit()))
+        return field.displayUnit();
+    return field.accepts(own) ? std::optional(own) : std::nullopt;
+}
+
+FieldMapper::FieldMapper(const QList<ColumnSummary> &columns, ImportProfile &profile, QString series,
+                         Tracker tracker)
+    : m_columns(columns),
+      m_profile(profile),
+      m_series(std::move(series)),
+      m_tracker(std::move(tracker)),
+      m_fields(m_tracker.visibleFields())
+{
+}
+
+QList<FieldMapper::Source> FieldMapper::sources(bool areSelected) const
+{
+    QList<Source> found;
+    for (const ColumnRule &rule : std::as_const(m_profile.columns)) {
+        const auto isSame = [&rule](const Source &other) { return other.rule.field == rule.field; };
+        if (!rule.describesValue() || isValueRole(rule.role) != areSelected || rule.series != m_series ||
+            std::ranges::any_of(found, isSame))
+            continue;
+        QString unit = rule.unit.value_or(QString());
+        for (const ColumnRule &other : std::as_const(m_profile.columns)) {
+            const auto &texts = m_columns[other.column].texts;
+            if (other.role == ColumnRole::Unit && (other.field.isEmpty() || other.field == rule.field) &&
+                !texts.isEmpty())
+                unit = std::max_element(texts.cbegin(), texts.cend()).key();
+        }
+        found.append({rule, fieldFor(rule, standardUnit(unit))});
+    }
+    return found;
+}
+
+bool FieldMapper::acceptsUnit(const Source &source, const TrackerField &field) const
+{
+    return canGetUnit(m_tracker, field) || unitIn(source.definition, field);
+}
+
+/// Returns false if the unit, the cells or the name of \p source rule out \p field.
+bool FieldMapper::fits(const Source &source, const TrackerField &field) const
+{
+    const ColumnSummary &column = m_columns[source.rule.column];
+    const QString unit = source.definition.displayUnit();
+    const QString meaning = meaningOf(source.definition);
+    if (!acceptsUnit(source, field) ||
+        (!meaning.isEmpty() && !meaningOf(field).isEmpty() && meaning != meaningOf(field)))
+        return false;
+    switch (field.type) {
+    case FieldType::CheckMark:
+        return unit.isEmpty() && (column.largestPlainNumber <= 1000 || !source.rule.words.isEmpty());
+    case FieldType::Rating: return unit.isEmpty() || scoreMaximum(unit) > 0;
+    case FieldType::Duration:
+    case FieldType::Number: break;
+    }
+    if (source.definition.type == FieldType::CheckMark)
+        return m_tracker.isHabit();
+    return isMoney(field) ? column.canBeMoney() || source.rule.kind == TrackerKind::Amount
+                          : !isCurrency(unit);
+}
+
+bool FieldMapper::has(Evidence evidence, const Source &source, const TrackerField &field) const
+{
+    const ColumnSummary &column = m_columns[source.rule.column];
+    const bool isPrimary = field.key == m_fields.first().key;
+    const QString name = foldCase(source.definition.name);
+    if (evidence == Evidence::Name)
+        return name == foldCase(field.name) || name == field.key ||
+               (isPrimary && name == foldCase(m_tracker.name));
+    // A price per liter is not the cost, and an average is not a reading.
+    if (!fits(source, field) || column.isNamed({Term::Price, Term::Statistic}) || field.isIncome)
+        return evidence == Evidence::Meaning && source.rule.key == field.key;
+    if (evidence == Evidence::Unit)
+        return (!source.definition.displayUnit().isEmpty() && !field.displayUnit().isEmpty()) ||
+               (isPrimary && sources(true).size() == 1 && isGenericFieldName(source.rule.field));
+    if (source.rule.key == field.key ||
+        (!meaningOf(field).isEmpty() && meaningOf(source.definition) == meaningOf(field)))
+        return true;
+    if (isMoney(field))
+        return source.rule.kind == TrackerKind::Amount && (column.isMoney() || m_profile.spendingSign != 0);
+    return m_tracker.aggregationOf(field) == TrackerKind::Meter &&
+           (source.rule.kind ? source.rule.kind == TrackerKind::Meter : column.isNamed({Term::Meter}));
+}
+
+/// Returns the keys of the fields by ColumnRule::field. A field gets a source only if no other source has the
+/// same evidence for it, and no other field has the same evidence for that source.
+QHash<QString, QString> FieldMapper::match() const
+{
+    QHash<QString, QString> keys;
+    QList<Source> free = sources(true);
+    QList<TrackerField> open = m_fields;
+    for (const Evidence evidence : {Evidence::Name, Evidence::Meaning, Evidence::Unit}) {
+        for (const QList<TrackerField> fields = open; const TrackerField &field : fields) {
+            const auto isLikely = [&](const Source &source) { return has(evidence, source, field); };
+            const auto source = std::ranges::find_if(std::as_const(free), isLikely);
+            if (source == free.cend())
+                continue;
+            // A unit is too little evidence for the primary field while a column without a unit may be it.
+            const auto isRival = [&](const Source &other) {
+                const bool needsProof = evidence == Evidence::Unit && field.key == m_fields.first().key;
+                return needsProof ? fits(other, field) : isLikely(other);
+            };
+            const auto alsoClaims = [&](const TrackerField &other) { return has(evidence, *source, other); };
+            const bool isClear =
+                evidence == Evidence::Name ||
+                (std::ranges::count_if(free, isRival) <= 1 && std::ranges::count_if(fields, alsoClaims) == 1);
+            open.removeOne(field);
+            if (isClear) {
+                keys.insert(source->rule.field, field.key);
+                free.erase(source);
+            }
+        }
+    }
+    return keys;
+}
+
+QString FieldMapper::keyOfFirstValue() const
+{
+    const QList<Source> all = sources(true);
+    if (all.isEmpty())
+        return {};
+    const TrackerField *field = m_tracker.field(match().value(all.first().rule.field));
+    return field && acceptsUnit(all.first(), *field) ? field->key : QString();
+}
+
+bool FieldMapper::acceptsUnits() const
+{
+    return std::ranges::all_of(sources(true), [this](const Source &source) {
+        const TrackerField *field = m_tracker.field(source.rule.key);
+        return !field || acceptsUnit(source, *field);
+    });
+}
+
+QStringList FieldMapper::suggest()
+{
+    const QHash<QString, QString> keys = match();
+    for (ColumnRule &rule : m_profile.columns) {
+        if (!isValueRole(rule.role) || rule.series != m_series)
+            continue;
+        rule.key = keys.value(rule.field);
+        if (rule.key.isEmpty())
+            rule.role = ColumnRole::Ignored;
+    }
+    QStringList open;
+    for (const TrackerField &field : m_fields) {
+        const bool isOptional =
+            field.key != m_fields.first().key && (field.isIncome || field.type == FieldType::CheckMark);
+        if (keys.key(field.key).isNull() && !isOptional)
+            open += field.key;
+    }
+    return open;
+}
+
+std::optional<ImportQuestion> FieldMapper::question(const QString &key, const ImportTable &table, int index,
+                                                    const QList<int> &excludedColumns) const
+{
+    const TrackerField &field = *m_tracker.field(key);
+    const QList<Source> selected = sources(true);
+    if (std::ranges::any_of(selected, [&key](const Source &source) { return source.rule.key == key; }))
+        return {};
+    ImportQuestion question{
+        ImportQuestion::Topic::Field,
+        tr("Which column has the values for “%1” in “%2”?").arg(field.name, m_tracker.title())};
+    const QString prefix = field.name + u'=';
+    QStringList likely;
+    for (const QList<Source> deselected = sources(false); const Source &source : deselected) {
+        const int column = source.rule.column;
+        if (excludedColumns.contains(column) || !fits(source, field))
+            continue;
+        const QString number = ColumnIndex{index, column, source.rule.part}.toString();
+        question.answers.append(
+            {tr("%1 (%2)").arg(table.titleOf(column), table.examplesOf(column, source.rule.part)), u"field"_s,
+             prefix + number});
+        if (has(Evidence::Meaning, source, field))
+            likely += number;
+    }
+    if (question.answers.isEmpty() && !selected.isEmpty())
+        return {};
+    // Two columns of money are more often one payment in two currencies than two payments.
+    if (likely.size() > 1 && m_tracker.aggregationOf(field) == TrackerKind::Measurement)
+        question.answers.prepend(
+            {tr("Columns %1").arg(likely.join(", "_L1)), u"field"_s, prefix + likely.join(u',')});
+    if (!selected.isEmpty())
+        question.answers.append({tr("None"), u"field"_s, prefix + "none"_L1});
+    return question;
+}
+
+} // namespace daybook

@@ -1,0 +1,314 @@
+#include "ui/importexport/fieldmappingview.h"
+
+#include "sync/internal/widgets/widgetutils.h"
+#include "ui/editor/suggestionedit.h"
+#include "ui/presentation/entrytext.h"
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QHeaderView>
+#include <QScrollBar>
+#include <QWheelEvent>
+
+using namespace Qt::StringLiterals;
+
+namespace daybook {
+
+namespace {
+
+/// Each row needs several widgets. The tab Columns has all columns.
+constexpr int maxMappingRows = 100;
+
+enum MappingColumn { FieldColumn, SourceColumn, ExampleColumn, UnitColumn, KindColumn, ResultColumn };
+
+/// Ignores the wheel, so that scrolling the list does not change a choice.
+class ListComboBox final : public QComboBox
+{
+public:
+    ListComboBox() { setFocusPolicy(Qt::StrongFocus); }
+
+protected:
+    void wheelEvent(QWheelEvent *event) override { event->ignore(); }
+};
+
+/// Returns the numbers of \p columns, each followed by \p suffix, as a list for ImportOptions::set().
+QString columnList(const QList<ColumnIndex> &columns, const QString &suffix = {})
+{
+    QStringList items;
+    for (const ColumnIndex &column : columns)
+        items += column.toString() + suffix;
+    return items.join(u',');
+}
+
+} // namespace
+
+FieldMappingView::FieldMappingView(QStringList trackerNames, QWidget *parent)
+    : QTreeWidget(parent),
+      m_trackerNames(std::move(trackerNames))
+{
+    setObjectName(u"fieldList"_s);
+    setAccessibleName(tr("Fields and their columns"));
+    setHeaderLabels(
+        {tr("Field"), tr("Comes From"), tr("Examples"), tr("Unit in File"), tr("Kind"), tr("Result")});
+    setRootIsDecorated(false);
+    setSelectionMode(QAbstractItemView::NoSelection);
+    header()->setSectionsMovable(false);
+    const int width = fontMetrics().averageCharWidth();
+    for (int column = 0; const int characters : {20, 28, 25, 13, 19})
+        header()->resizeSection(column++, width * characters);
+}
+
+void FieldMappingView::setReport(const ImportReport &report)
+{
+    const QWidget *focused = window()->focusWidget();
+    const QString focusedName = m_controls.contains(focused) ? focused->objectName() : QString();
+    const auto *edit = qobject_cast<const QLineEdit *>(focused);
+    const QString unfinished = edit && edit->isModified() ? edit->text() : QString();
+    const int position = verticalScrollBar()->value();
+    for (QWidget *control : std::as_const(m_controls)) {
+        control->disconnect(this);
+        control->setObjectName({}); // The view deletes it later.
+    }
+    m_controls.clear();
+    clear();
+
+    m_tables = report.tables;
+    for (const ImportSeries &series : report.series) {
+        if (report.series.size() > 1 && topLevelItemCount() < maxMappingRows)
+            addTrackerRow(series);
+        for (const ImportField &field : series.fields.mid(0, maxMappingRows - topLevelItemCount()))
+            addFieldRow(series, field);
+    }
+    const bool hasOneTable = std::ranges::count(m_tables, true, &ImportTable::isSelected) == 1;
+    for (int table = 0; table < m_tables.size(); ++table) {
+        const ImportTable &described = m_tables.at(table);
+        if (described.isSelected && hasOneTable) {
+            addRoleRow(table, described.roles.contains(ColumnRole::Day) ? ColumnRole::Day : ColumnRole::Time);
+            addRoleRow(table, *columnRoleFromName(u"label"_s));
+            addRoleRow(table, ColumnRole::Note);
+            if (std::ranges::any_of(report.series, [](const ImportSeries &series) {
+                    return series.tracker.subject() == Subject::Money;
+                }))
+                addRoleRow(table, ColumnRole::Payee);
+        }
+        for (int column = 0; column < described.roles.size() && described.isSelected; ++column) {
+            if (described.roles[column] == ColumnRole::Ignored && topLevelItemCount() < maxMappingRows)
+                addUnselectedRow({table, column});
+        }
+    }
+
+    setEditable(m_isEditable);
+    updateGeometry();
+    doItemsLayout();
+    verticalScrollBar()->setValue(position);
+    if (QWidget *control = focusedName.isEmpty() ? nullptr : findChild<QWidget *>(focusedName)) {
+        control->setFocus();
+        if (auto *again = qobject_cast<QLineEdit *>(control); again && !unfinished.isEmpty()) {
+            again->setText(unfinished);
+            again->setModified(true);
+        }
+    }
+}
+
+void FieldMappingView::addTrackerRow(const ImportSeries &series)
+{
+    QTreeWidgetItem *item = addRow(tr("Into Tracker"), {});
+    QFont bold = font();
+    bold.setBold(true);
+    item->setFont(FieldColumn, bold);
+    auto *edit = new SuggestionEdit;
+    edit->setSuggestions(m_trackerNames);
+    edit->setText(series.tracker.title());
+    edit->setCursorPosition(0);
+    setControl(item, SourceColumn, edit, u"trackerEdit"_s);
+    edit->setAccessibleName(tr("Tracker for “%1”").arg(series.name));
+    onEdited(edit, [this, name = series.name](const QString &text) {
+        Q_EMIT optionChosen(u"map"_s, name + u'=' + text);
+    });
+}
+
+void FieldMappingView::addFieldRow(const ImportSeries &series, const ImportField &field)
+{
+    QTreeWidgetItem *item = addRow(field.name, field.columns);
+    if (field.isNew && series.tracker.declaredSubject == Subject::Other) {
+        auto *name = new QLineEdit(field.name);
+        name->setMaxLength(maximumTrackerNameCodePoints);
+        name->setCursorPosition(0);
+        setControl(item, FieldColumn, name, u"fieldEdit"_s);
+        onEdited(name, [this, field](const QString &text) {
+            Q_EMIT optionChosen(u"field"_s, text + u'=' + columnList(field.columns));
+        });
+    }
+    const auto chooseSource = [this, field](const std::optional<ColumnIndex> &column) {
+        if (column)
+            Q_EMIT optionChosen(u"field"_s, field.name + u'=' + column->toString());
+        else if (field.columns.isEmpty() || field.columns.first().part > 0)
+            Q_EMIT optionChosen(u"field"_s, field.name + "=none"_L1);
+        else
+            Q_EMIT optionChosen(u"role"_s, columnList(field.columns, u"=ignore"_s));
+    };
+    setControl(item, SourceColumn, createSourceComboBox(series.table, field.columns, chooseSource),
+               u"sourceCombo"_s);
+    if (field.columns.isEmpty())
+        return;
+
+    const QString prefix = field.columns.first().toString() + u'=';
+    auto *unit = new QLineEdit(field.unit);
+    unit->setMaxLength(maximumUnitCodePoints);
+    unit->setPlaceholderText(tr("None"));
+    setControl(item, UnitColumn, unit, u"unitEdit"_s);
+    onEdited(unit, [this, prefix](const QString &text) { Q_EMIT optionChosen(u"unit"_s, prefix + text); });
+    if (field.isNew) {
+        auto *kind = new ListComboBox;
+        kind->addItems(trackerKindTexts());
+        kind->setCurrentIndex(int(field.kind));
+        setControl(item, KindColumn, kind, u"kindCombo"_s);
+        connect(kind, &QComboBox::activated, this, [this, prefix](int index) {
+            Q_EMIT optionChosen(u"kind"_s, prefix + trackerKindName(TrackerKind(index)));
+        });
+    } else {
+        item->setText(KindColumn, trackerKindTexts().value(int(field.kind)));
+    }
+    const QString result =
+        field.isNew && !series.isNewTracker ? tr("%1, in a new field").arg(field.effect) : field.effect;
+    item->setText(ResultColumn, result);
+    item->setToolTip(ResultColumn, plainToolTip(result));
+}
+
+void FieldMappingView::addRoleRow(int table, ColumnRole role)
+{
+    const QList<ColumnRole> &roles = m_tables.at(table).roles;
+    QList<ColumnIndex> columns;
+    for (int column = 0; column < roles.size(); ++column) {
+        if (roles[column] == role || (role == ColumnRole::Note && isNoteRole(roles[column])))
+            columns.append({table, column});
+    }
+    const auto chooseSource = [this, role, columns](const std::optional<ColumnIndex> &column) {
+        // A column that no longer names the payee is still a part of the note.
+        const ColumnRole formerRole = role == ColumnRole::Payee ? ColumnRole::Note : ColumnRole::Ignored;
+        QStringList items = {columnList(columns, u'=' + columnRoleName(formerRole))};
+        if (column)
+            items += column->toString() + u'=' + columnRoleName(role);
+        items.removeAll(QString());
+        if (!items.isEmpty())
+            Q_EMIT optionChosen(u"role"_s, items.join(u','));
+    };
+    QComboBox *comboBox = createSourceComboBox(table, columns, chooseSource);
+    if (role == ColumnRole::Payee)
+        comboBox->setItemText(0, tr("The whole note"));
+    setControl(addRow(columnRoleTitle(role), columns), SourceColumn, comboBox, u"sourceCombo"_s);
+}
+
+void FieldMappingView::addUnselectedRow(ColumnIndex index)
+{
+    const ImportTable &table = m_tables.at(index.table);
+    const bool hasNumbers = table.numberCounts.value(index.column) > 0;
+    QTreeWidgetItem *item = addRow({}, {index});
+    item->setText(SourceColumn, titleOf(index));
+    item->setToolTip(SourceColumn, plainToolTip(titleOf(index)));
+    item->setText(ResultColumn, tr("Not imported"));
+    auto *checkBox = new QCheckBox(hasNumbers ? tr("New field") : tr("Add to note"));
+    setControl(item, FieldColumn, checkBox, u"selectCheckBox"_s);
+    checkBox->setAccessibleName(tr("Import “%1”").arg(titleOf(index)));
+    connect(checkBox, &QCheckBox::clicked, this, [this, index, hasNumbers] {
+        Q_EMIT optionChosen(u"role"_s, index.toString() + u'=' +
+                                           columnRoleName(hasNumbers ? ColumnRole::Value : ColumnRole::Note));
+    });
+}
+
+QTreeWidgetItem *FieldMappingView::addRow(const QString &title, const QList<ColumnIndex> &columns)
+{
+    auto *item = new QTreeWidgetItem(this, {title});
+    for (const ColumnIndex &column : columns) {
+        if (item->text(ExampleColumn).isEmpty())
+            item->setText(ExampleColumn, m_tables.at(column.table).examplesOf(column.column, column.part));
+    }
+    item->setToolTip(ExampleColumn, plainToolTip(item->text(ExampleColumn)));
+    return item;
+}
+
+/// Returns a combo box with all columns of \p table, which shows the current \p columns.
+QComboBox *FieldMappingView::createSourceComboBox(int table, const QList<ColumnIndex> &columns,
+                                                  const SourceHandler &choose)
+{
+    auto *comboBox = new ListComboBox;
+    const ImportTable &described = m_tables.at(table);
+    QList<std::optional<ColumnIndex>> choices = {std::nullopt};
+    comboBox->addItem(tr("No column"));
+    for (int column = 0; column < described.header.size(); ++column) {
+        const int count = described.numberCounts.value(column);
+        const int partCount = count > 1 ? count : 0;
+        for (int part = std::min(partCount, 1); part <= partCount; ++part) {
+            choices += ColumnIndex{table, column, part};
+            comboBox->addItem(titleOf(*choices.last()));
+            comboBox->setItemData(comboBox->count() - 1, plainToolTip(described.examplesOf(column, part)),
+                                  Qt::ToolTipRole);
+        }
+    }
+    QStringList titles;
+    for (const ColumnIndex &column : columns)
+        titles += titleOf(column);
+    if (columns.size() > 1)
+        comboBox->addItem(titles.join(u" + "_s));
+    const qsizetype current = columns.size() > 1 ? choices.size() : choices.indexOf(columns.value(0, {-1}));
+    comboBox->setCurrentIndex(int(std::max<qsizetype>(current, 0)));
+    connect(comboBox, &QComboBox::activated, this, [choices, choose](int index) {
+        if (index < choices.size())
+            choose(choices.at(index));
+    });
+    return comboBox;
+}
+
+void FieldMappingView::onEdited(QLineEdit *edit, const std::function<void(const QString &)> &apply)
+{
+    connect(edit, &QLineEdit::editingFinished, this, [edit, apply] {
+        if (!edit->isModified())
+            return;
+        edit->setModified(false);
+        apply(edit->text().trimmed());
+    });
+}
+
+void FieldMappingView::setControl(QTreeWidgetItem *item, int column, QWidget *control, const QString &name)
+{
+    control->setObjectName(name + QString::number(indexOfTopLevelItem(item)));
+    control->setAccessibleName(tr("%1: %2").arg(item->text(FieldColumn), headerItem()->text(column)));
+    item->setSizeHint(ResultColumn, ListComboBox().sizeHint());
+    setItemWidget(item, column, control);
+    setTabOrder(m_controls.isEmpty() ? this : m_controls.last(), control);
+    m_controls += control;
+}
+
+QString FieldMappingView::titleOf(ColumnIndex index) const
+{
+    const ImportTable &table = m_tables.at(index.table);
+    QString title = table.titleOf(index.column);
+    if (index.part > 0)
+        title = tr("%1, number %2").arg(title).arg(index.part);
+    if (std::ranges::count(m_tables, true, &ImportTable::isSelected) > 1)
+        title = tr("%1 in %2").arg(title, table.name.simplified());
+    return title;
+}
+
+void FieldMappingView::setEditable(bool isEditable)
+{
+    m_isEditable = isEditable;
+    for (QWidget *control : std::as_const(m_controls))
+        control->setEnabled(isEditable);
+}
+
+QSize FieldMappingView::sizeHint() const
+{
+    constexpr int maxVisibleRows = 9;
+    const int rowHeight = std::max(sizeHintForRow(0), fontMetrics().lineSpacing());
+    return {QTreeWidget::sizeHint().width(),
+            header()->sizeHint().height() + rowHeight * std::clamp(topLevelItemCount(), 1, maxVisibleRows) +
+                rowHeight / 2};
+}
+
+QSize FieldMappingView::minimumSizeHint() const
+{
+    return QTreeWidget::minimumSizeHint().boundedTo(sizeHint());
+}
+
+} // namespace daybook
