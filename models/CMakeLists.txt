@@ -39,6 +39,7 @@ add_library(daybook_tracker STATIC
   statistics/fieldscale.cpp statistics/fieldscale.h
   statistics/figuretext.cpp statistics/figuretext.h
   statistics/fillupreadings.cpp statistics/fillupreadings.h
+  statistics/labelspending.cpp statistics/labelspending.h
   statistics/meterseries.cpp statistics/meterseries.h
   statistics/reading.h
   statistics/series.h
@@ -47,6 +48,7 @@ add_library(daybook_tracker STATIC
   statistics/tally.cpp statistics/tally.h
   tracker/calculator.cpp tracker/calculator.h
   tracker/checkedentry.cpp tracker/checkedentry.h
+  tracker/labelbudget.cpp tracker/labelbudget.h
   tracker/payment.cpp tracker/payment.h
   tracker/paymentmatcher.cpp tracker/paymentmatcher.h
   tracker/storedtracker.h

@@ -129,6 +129,7 @@ add_library(daybook_ui STATIC
   trackers/changedateedit.cpp trackers/changedateedit.h
   trackers/currencydialog.cpp trackers/currencydialog.h
   trackers/formulaeditor.cpp trackers/formulaeditor.h
+  trackers/labelbudgetdialog.cpp trackers/labelbudgetdialog.h
   trackers/mappingeditor.cpp trackers/mappingeditor.h
   trackers/mergequestionlist.cpp trackers/mergequestionlist.h
   trackers/scheduleedit.cpp trackers/scheduleedit.h

@@ -5,6 +5,7 @@
 #include "models/query/entryfilter.h"
 #include "models/store/daybookschema.h"
 #include "models/tracker/calculator.h"
+#include "models/tracker/labelbudget.h"
 #include "models/tracker/trackerrecord.h"
 #include "models/tracker/valuetext.h"
 #include "sync/internal/text.h"
@@ -180,6 +181,10 @@ QStringList describeTracker(const Tracker &tracker)
         if (field.isIncome)
             line += "  income"_L1;
         lines += line;
+        for (const auto budgets = currentLabelBudgets(field); const Target &budget : budgets)
+            lines += u"  budget=%1 per %2  label=%3  %4"_s.arg(formatNumber(field, budget.maximum),
+                                                               periodUnitName(budget.period), budget.label,
+                                                               formatSettingStart(budget.from));
         for (const Tariff &tariff : field.tariffs) {
             lines += u"  price=%1 %2/%3  standing-charge=%4 per %5  %6"_s.arg(
                 tariff.price.toString(6), tariff.currency, tariff.priceUnit(),
@@ -350,6 +355,12 @@ QJsonObject toJson(const Tracker &tracker)
                 {u"standingCharge"_s, tariff.standingCharge.toDouble()},
                 {u"per"_s, periodUnitName(tariff.period)},
                 {u"currency"_s, tariff.currency}});
+        QJsonArray labelBudgets;
+        for (const auto budgets = currentLabelBudgets(field); const Target &budget : budgets)
+            labelBudgets.append(QJsonObject{{u"label"_s, budget.label},
+                                            {u"max"_s, toJsonOrNull(field, budget.maximum)},
+                                            {u"per"_s, periodUnitName(budget.period)},
+                                            {u"from"_s, toJsonOrNull(budget.from)}});
         QJsonArray sensors;
         for (const SensorUnit &sensor : field.sensors)
             sensors.append(QJsonObject{{u"name"_s, sensor.name}, {u"unit"_s, sensor.unit}});
@@ -364,6 +375,7 @@ QJsonObject toJson(const Tracker &tracker)
                                   {u"max"_s, toJsonOrNull(field, field.maximum)},
                                   {u"goal"_s, toJsonOrNull(field, field.goal().value_or(Goal()).value)},
                                   {u"income"_s, field.isIncome},
+                                  {u"budgets"_s, labelBudgets},
                                   {u"prices"_s, prices},
                                   {u"sensors"_s, sensors}});
     }

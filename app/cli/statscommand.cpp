@@ -51,6 +51,22 @@ QJsonObject costJson(const Cost &cost)
             {"lacksPrice"_L1, cost.lacksPrice}};
 }
 
+QJsonObject labelTotalJson(const LabelTotal &label)
+{
+    QJsonObject json{{"label"_L1, label.label},
+                     {"count"_L1, label.count},
+                     {"total"_L1, statsNumber(label.total)},
+                     {"percent"_L1, label.percentage}};
+    if (const auto &budget = label.budget)
+        json["budget"_L1] = QJsonObject{{"limit"_L1, statsNumber(budget->limit)},
+                                        {"spent"_L1, statsNumber(budget->spent)},
+                                        {"due"_L1, statsNumber(budget->due)},
+                                        {"left"_L1, statsNumber(budget->left())}};
+    else if (label.hasBudget())
+        json["periodsInBudget"_L1] = targetCountsJson(label.periodsInBudget);
+    return json;
+}
+
 QJsonObject bucketJson(const Tracker &tracker, const Bucket &bucket)
 {
     const QList<TrackerField> fields = tracker.visibleFields();
@@ -141,10 +157,7 @@ QJsonObject statisticsJson(const TrackerStatistics &statistics, const QList<Buck
     case TrackerKind::DailyTotal: break;
     case TrackerKind::Amount:
         for (const LabelTotal &label : statistics.labels)
-            items.append(QJsonObject{{"label"_L1, label.label},
-                                     {"count"_L1, label.count},
-                                     {"total"_L1, statsNumber(label.total)},
-                                     {"percent"_L1, label.percentage}});
+            items.append(labelTotalJson(label));
         json["labels"_L1] = items;
         break;
     case TrackerKind::Meter:
@@ -237,6 +250,17 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
                          formatPercentage(label.percentage, QLocale::c())});
         sections.append(alignedTable(rows));
     }
+    const TrackerField firstField = tracker.visibleFields().constFirst();
+    QString budgets;
+    for (const LabelTotal &label : statistics.labels) {
+        if (label.hasBudget())
+            budgets += toSingleLine(u"%1  %2 (%3)"_s.arg(label.label,
+                                                         labelAmountText(firstField, label, QLocale::c()),
+                                                         labelBudgetText(firstField, label, QLocale::c()))) +
+                       u'\n';
+    }
+    if (!budgets.isEmpty())
+        sections.append(budgets);
     // The tables already have the other figures of the window.
     static const QStringList ids =
         u"latest label goal progress rate target income balance month monthCost cost forecast dosesToday lastDose"_s

@@ -5,6 +5,7 @@
 #include "models/setup/trackersetup.h"
 #include "models/tracker/calculator.h"
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/labelbudget.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/text.h"
 #include "sync/internal/textsearch.h"
@@ -26,7 +27,8 @@ RANGE is [NAME=]MIN..MAX. Either limit can be empty, and NAME defaults to the
 first field. GOAL is 75 to start today, or 75,2026-01-01 to start on that day.
 FORMULA is NAME[:UNIT[:DECIMALS]]=TEXT, such as 'BMI::1=Weight/Height^2'.
 TIMES is 07:30, 07:30,20:00,mon,thu for certain days, or 07:30,15 for a day of
-the month. An empty RANGE, GOAL, TEXT, VALUE or TIMES removes the setting.)";
+the month. An empty RANGE, AMOUNT, GOAL, TEXT, VALUE or TIMES removes the
+setting.)";
 
 /// The arguments of `tracker add` and `tracker edit`. An empty member leaves the tracker unchanged.
 ///
@@ -59,7 +61,8 @@ struct TrackerOptions
     std::optional<int> spendingSign;
     bool keepsEntries = false; ///< in a unit that their field no longer accepts
     QList<Target> targets;
-    std::optional<QDate> targetStart; ///< a null date means for all time
+    QList<std::pair<QString, QString>> labelBudgets; ///< a label, and its budget or empty text
+    std::optional<QDate> targetStart;                ///< a null date means for all time
     std::optional<PeriodUnit> targetPeriod;
     std::optional<QString> defaultValue;             ///< empty text removes the default value
     std::optional<std::optional<Reminder>> reminder; ///< an empty inner value removes the reminder
@@ -131,6 +134,13 @@ Result<TrackerOptions::Target> parseTarget(const QString &text)
     return TrackerOptions::Target{text.section(u'=', 0, -2), limits.value(0), limits.value(1)};
 }
 
+Result<std::pair<QString, QString>> parseLabelBudget(const QString &text)
+{
+    if (const QString label = text.section(u'=', 0, -2).trimmed(); text.contains(u'=') && !label.isEmpty())
+        return std::pair(label, text.section(u'=', -1));
+    return expectedError(u"a label and an amount, such as Food=300"_s, text);
+}
+
 /// Accepts the English name of a day, or its first three or more letters.
 Result<Qt::DayOfWeek> parseWeekday(const QString &text)
 {
@@ -198,6 +208,8 @@ void addDefinitionOptions(Command command, TrackerOptions &options)
     command.addChoiceOption("--spending", "SIGN", "The sign of money spent", options.spendingSign,
                             Choices<int>{{"positive", 1}, {"negative", -1}});
     command.addListOption("--target", "RANGE", "Set the target of a field", options.targets, parseTarget);
+    command.addListOption("--budget", "LABEL=AMOUNT", "Set the budget of a label", options.labelBudgets,
+                          parseLabelBudget);
     command.addOption("--target-from", "DATE", "The first day of the target, or always", options.targetStart,
                       parseTargetStart);
     command.addChoiceOption("--per", "PERIOD", "The period of a total's target", options.targetPeriod,
@@ -408,6 +420,16 @@ Result<Tracker> withTrackerOptions(Tracker tracker, const TrackerOptions &option
     return tracker;
 }
 
+Result<void> applyLabelBudgets(Tracker &tracker, const TrackerOptions &options, QDate start)
+{
+    for (const auto &[label, amount] : options.labelBudgets) {
+        TRY_ASSIGN(const TrackerField *const field, findVisibleField(tracker, {}));
+        TRY_ASSIGN(const auto limit, parseOptionalValue(*field, amount));
+        TRY(setLabelBudget(tracker, label, limit, start));
+    }
+    return {};
+}
+
 /// Fails if \p changed cannot convert entries that \p original can.
 Result<void> checkEntryUnits(const EntryStore &store, const Tracker &original, const Tracker &changed)
 {
@@ -438,7 +460,10 @@ Result<void> saveWithOptions(EntryStore &store, const Tracker &tracker, const Tr
 {
     TRY_ASSIGN(const AccountSettings settings, store.settings());
     TRY_ASSIGN(const QDate today, store.today());
-    TRY_ASSIGN(const Tracker changed, withTrackerOptions(tracker, options, today));
+    TRY_ASSIGN(Tracker changed, withTrackerOptions(tracker, options, today));
+    const QDate budgetStart =
+        options.targetStart.value_or(labelBudgetStart(changed, Calendar(settings), today));
+    TRY(applyLabelBudgets(changed, options, budgetStart));
     if (!options.keepsEntries)
         TRY(checkEntryUnits(store, tracker, changed));
     return store.saveTracker(changed, options.targetStart.value_or(

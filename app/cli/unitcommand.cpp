@@ -90,6 +90,8 @@ Result<CorrectedEntries> selectCorrectedEntries(const EntryStore &store, const T
 QStringList settingUnits(const Tracker &tracker, const TrackerField &field)
 {
     QList<std::optional<Quantity>> values{field.minimum, field.maximum};
+    for (const QList<Target> &history : field.labelTargets)
+        values += history.last().maximum;
     for (const Goal &goal : field.goals)
         values += goal.value;
     for (const Recurrence &rule : tracker.recurrences)

@@ -947,6 +947,33 @@ QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale 
     return figures;
 }
 
+QString labelAmountText(const TrackerField &field, const LabelTotal &label, const QLocale &locale)
+{
+    if (!label.budget)
+        return exactQuantity(field, label.total, locale);
+    return FigureText::tr("%1 of %2")
+        .arg(exactQuantity(field, label.budget->spent, locale),
+             exactQuantity(field, label.budget->limit, locale));
+}
+
+QString labelBudgetText(const TrackerField &field, const LabelTotal &label, const QLocale &locale)
+{
+    if (!label.hasBudget())
+        return {};
+    if (!label.budget)
+        //: %2 is a number of periods, such as "12 months".
+        return FigureText::tr("within budget in %1 of %2")
+            .arg(locale.toString(label.periodsInBudget.within),
+                 periodCountText(label.budgetPeriod, label.periodsInBudget.total()));
+    const QString distance = exactQuantity(field, label.budget->left().abs(), locale);
+    const bool hasDueItems = label.budget->due.sign() != 0;
+    if (label.budget->isExceeded())
+        return (hasDueItems ? FigureText::tr("%1 over after due items") : FigureText::tr("%1 over"))
+            .arg(distance);
+    return (hasDueItems ? FigureText::tr("%1 left after due items") : FigureText::tr("%1 left"))
+        .arg(distance);
+}
+
 QString omissionText(const Tracker &tracker, const Omission &omission, const QLocale &locale)
 {
     const CalculatedField *calculated = tracker.calculatedField(omission.fieldKey);

@@ -27,6 +27,13 @@ constexpr qsizetype maxShownFigures = 6;
 /// Returns the figures that suit the tracker's subject and have a value, the most important first.
 QList<Figure> summaryFigures(const TrackerStatistics &statistics, const QLocale &locale = {});
 
+/// Returns the total of \p label in \p field with its unit, or its spending and its budget, such as
+/// `€260.00 of €300.00`.
+QString labelAmountText(const TrackerField &field, const LabelTotal &label, const QLocale &locale = {});
+/// Returns a text such as `€40.00 left` or `within budget in 2 of 3 months`. It is empty if \p label has no
+/// budget.
+QString labelBudgetText(const TrackerField &field, const LabelTotal &label, const QLocale &locale = {});
+
 /// Returns a sentence that names \p omission, which belongs to \p tracker or to a view of it.
 QString omissionText(const Tracker &tracker, const Omission &omission, const QLocale &locale = {});
 

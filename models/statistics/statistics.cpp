@@ -4,6 +4,7 @@
 #include "models/statistics/dailyseries.h"
 #include "models/statistics/dailytotals.h"
 #include "models/statistics/downsampler.h"
+#include "models/statistics/labelspending.h"
 #include "models/statistics/meterseries.h"
 #include "sync/internal/textsearch.h"
 
@@ -673,6 +674,15 @@ QList<int> TargetCounts::percentages() const
     return percentagesOf({Rational(below), Rational(within), Rational(above)});
 }
 
+int LabelBudget::percentage() const
+{
+    if (spent >= limit)
+        return 100;
+    if (spent.sign() <= 0)
+        return 0;
+    return static_cast<int>((spent * Rational(100) / limit).rounded().toDouble());
+}
+
 Rational GoalProgress::remaining() const
 {
     const Rational distance = goal - current;
@@ -809,14 +819,17 @@ Result<TrackerStatistics> computeStatistics(ReadingSource &entries, const Tracke
     Downsampler downsampler(clockOf(std::max(first.at, EntryTime(days.from.addDays(-1)))),
                             clockOf(std::min(last.at, EntryTime(datesFor(days).to))));
     Breakdown breakdown(tracker, series->scales(), calendar.dayStartHour());
+    LabelSpending labelSpending(tracker, calendar);
     TRY(series->read(source, neededDays, days, [&](const Reading &reading) {
         if (reading.hasValues())
             downsampler.add(reading);
         breakdown.add(reading);
+        labelSpending.add(reading);
     }));
     TRY_ASSIGN(statistics.points, source.readings(downsampler.finish()));
     statistics.hasValueAfterNoonToday = totals.hasValueAfterNoon(today);
     breakdown.writeTo(statistics);
+    labelSpending.writeTo(statistics, history.from);
 
     statistics.overall = bucketOf(*series, period, days);
     for (const Period &bucketPeriod : bucketPeriods)

@@ -94,6 +94,20 @@ struct MovingAverage
     bool operator==(const MovingAverage &) const = default;
 };
 
+/// The budget of one label in one period. Spending is positive, even if the tracker stores it as negative.
+struct LabelBudget
+{
+    Rational limit;
+    Rational spent;    ///< less the refunds
+    Rational due = {}; ///< the sum of the due items; set by ReadingQuery
+
+    Rational left() const { return limit - spent - due; } ///< negative if the budget is exceeded
+    bool isExceeded() const { return left().sign() < 0; }
+    int percentage() const; ///< the share of `limit` that is spent, from 0 to 100
+
+    bool operator==(const LabelBudget &) const = default;
+};
+
 /// The primary values that have one label. Labels that differ only in case are combined.
 struct LabelTotal
 {
@@ -103,6 +117,11 @@ struct LabelTotal
     int percentage = 0; ///< the share of all positive totals; these shares add up to 100
     std::optional<Rational> mean =
         {}; ///< only of a measurement, for which `total` and `percentage` mean nothing
+    std::optional<LabelBudget> budget = {}; ///< only if the statistics cover exactly one period of the budget
+    TargetCounts periodsInBudget = {};      ///< the periods that lie in any other range
+    PeriodUnit budgetPeriod = PeriodUnit::Month;
+
+    bool hasBudget() const { return budget || periodsInBudget.total() > 0; }
 
     bool operator==(const LabelTotal &) const = default;
 };
@@ -257,7 +276,8 @@ struct TrackerStatistics
     int averageStep = 1;
     std::optional<GoalProgress> goal = {}; ///< of the first field, at the end of the period
 
-    QList<LabelTotal> labels = {}; ///< of an amount or of glucose; largest total first
+    /// Of an amount or of glucose. The labels with a budget come first, and then the largest totals.
+    QList<LabelTotal> labels = {};
 
     // Amounts only:
     /// The start of the previous period, with as many days as have begun in this period. Set only while this

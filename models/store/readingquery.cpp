@@ -93,6 +93,20 @@ Tracker withUniqueFieldNames(const Tracker &tracker)
     return renamed;
 }
 
+/// Returns the entries of the due items of \p tracker in \p days. Omits an item that has a similar entry,
+/// because that entry is already in the totals.
+Result<QList<EntryFields>> readDueEntries(const RecordReader &reader, const Tracker &tracker,
+                                          const DateRange &days)
+{
+    TRY_ASSIGN(const QList<DueItem> items, dueItems(reader, tracker, days.to));
+    QList<EntryFields> entries;
+    for (const DueItem &item : items) {
+        if (!item.similar && days.contains(item.day()))
+            entries += item.entry;
+    }
+    return entries;
+}
+
 /// Returns the sum of the due items of \p tracker in \p period, or 0 unless its \p view has a budget for that
 /// period.
 Result<Rational> readDueTotal(const RecordReader &reader, const Tracker &tracker, const TrackerView &view,
@@ -104,12 +118,29 @@ Result<Rational> readDueTotal(const RecordReader &reader, const Tracker &tracker
     Rational total;
     if (!hasBudget || period.unit != view.targetPeriod)
         return total;
-    TRY_ASSIGN(const QList<DueItem> items, dueItems(reader, tracker, period.range.to));
-    for (const DueItem &item : items) {
-        if (!item.similar && period.range.contains(item.day()))
-            total = total + field.toDisplay(item.entry.value(field.key)).value_or(Rational());
-    }
+    TRY_ASSIGN(const QList<EntryFields> entries, readDueEntries(reader, tracker, period.range));
+    for (const EntryFields &entry : entries)
+        total = total + field.toDisplay(entry.value(field.key)).value_or(Rational());
     return total;
+}
+
+/// Sets LabelBudget::due for the labels of \p statistics.
+Result<void> addDueItemsToLabels(const RecordReader &reader, const Tracker &tracker,
+                                 TrackerStatistics &statistics)
+{
+    if (std::ranges::none_of(statistics.labels,
+                             [](const LabelTotal &total) { return total.budget.has_value(); }))
+        return {};
+    const TrackerField field = statistics.tracker.visibleFields().constFirst();
+    TRY_ASSIGN(const QList<EntryFields> entries, readDueEntries(reader, tracker, statistics.period.range));
+    for (const EntryFields &entry : entries) {
+        const Rational due = field.spentIn(field.toDisplay(entry.value(field.key)).value_or(Rational()));
+        for (LabelTotal &total : statistics.labels) {
+            if (total.budget && foldCase(total.label) == foldCase(entry.label))
+                total.budget->due = total.budget->due + due;
+        }
+    }
+    return {};
 }
 
 /// Returns the notes to mark in the chart of \p statistics. See "Notes" in statistics.md.
@@ -164,6 +195,11 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
             if (label && view.kind == TrackerKind::Amount) { // The target is for the total of all labels.
                 field.minimum = field.maximum = std::nullopt;
                 field.targetHistory.clear();
+                const QString labelKey = foldCase(*label);
+                const QList<Target> budgets = field.labelTargets.value(labelKey);
+                field.labelTargets.clear();
+                if (!budgets.isEmpty())
+                    field.labelTargets.insert(labelKey, budgets);
             }
         }
         ViewReadings readings(m_reader, view, m_progress, label);
@@ -203,6 +239,7 @@ Result<TrackerStatistics> ReadingQuery::statistics(const StatisticsRequest &requ
         TRY_ASSIGN(statistics.usedLabels, recentLabels(m_reader, tracker.id, maxLabels));
     }
     TRY_ASSIGN(statistics.dueTotal, readDueTotal(m_reader, tracker, statistics.tracker, request.period));
+    TRY(addDueItemsToLabels(m_reader, tracker, statistics));
     TRY_ASSIGN(statistics.notes, readNotes(m_reader, statistics));
     return statistics;
 }

@@ -44,6 +44,7 @@ struct Target
     std::optional<Quantity> maximum = {};
     PeriodUnit period = PeriodUnit::Day;
     Schedule days = {}; ///< the days on which a daily target applies
+    QString label = {}; ///< as the user has typed it; only in TrackerField::labelTargets
 
     bool operator==(const Target &) const = default;
 };
@@ -132,6 +133,9 @@ struct TrackerField
     QList<Tariff> tariffs = {};             ///< of a meter, oldest first
     bool isIncome = false;                  ///< the values are money received, and never count as spending
     QMap<QString, SensorUnit> sensors = {}; ///< by a key that the server derives from the token
+    /// The budgets for the spending with one label, by the foldCase() of that label. Each list is sorted like
+    /// `targetHistory`, and is not empty. A target without a maximum ends a budget. See setLabelBudget().
+    QMap<QString, QList<Target>> labelTargets = {};
 
     /// Returns the name with the display unit, such as `Weight (kg)`.
     QString title() const;
@@ -179,6 +183,8 @@ struct TrackerField
     /// Returns the factor that makes a total comparable with the target. It is -1 for a positive budget if
     /// spending is negative, and otherwise 1.
     Rational targetFactor() const;
+    /// Returns the money that was spent in \p total of this field. It is negative if refunds predominate.
+    Rational spentIn(const Rational &total) const { return spendingSign < 0 ? Rational() - total : total; }
     /// Returns -1 if \p value, which is in the display unit, is below the target range, 1 if it is above, and
     /// 0 otherwise. Differences of up to targetTolerance come from conversions, and are ignored.
     int compareWithTarget(const Rational &value) const;

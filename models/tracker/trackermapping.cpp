@@ -187,6 +187,7 @@ TrackerMapping TrackerMapping::completed(Random &random) const
         TrackerField added = from;
         added.minimum = added.maximum = std::nullopt; // Only a merge copies settings.
         added.targetHistory.clear();
+        added.labelTargets.clear();
         added.goals.clear();
         added.tariffs.clear();
         added.sensors.clear();

@@ -3,6 +3,7 @@
 #include "models/tracker/trackersettings.h"
 
 #include "models/tracker/trackerrecord.h"
+#include "sync/internal/textsearch.h"
 
 #include <DaybookSync/Collection>
 
@@ -25,6 +26,8 @@ RecordId settingIdOf(const RecordId &trackerId, const Fields &setting)
     QStringList parts;
     for (const QString &name : {u"kind"_s, u"field"_s, u"from"_s, u"sensor"_s})
         parts += setting.get<QString>(name);
+    if (setting.contains(u"label"_s))
+        parts += setting.get<QString>(u"label"_s);
     return RecordId(QUuid::createUuidV5(trackerId.uuid(), parts.join(u' ')));
 }
 
@@ -62,6 +65,14 @@ std::optional<Rational> exactNumber(const Fields &value, const QString &name)
     return Rational::fromUserText(value.get<QString>(name), QLocale::c());
 }
 
+Fields encodeTarget(const Target &target)
+{
+    return {{u"minimum"_s, encodeQuantity(target.minimum)},
+            {u"maximum"_s, encodeQuantity(target.maximum)},
+            {u"period"_s, periodUnitName(target.period)},
+            {u"days"_s, target.days.toString()}};
+}
+
 Fields encodeGoal(const Goal &goal)
 {
     Fields value = membersOf(encodeQuantity(goal.value));
@@ -93,10 +104,12 @@ bool decodeSetting(const Fields &setting, Tracker &tracker)
     if (kind == settingkind::skippedDay && from.isValid()) {
         tracker.skippedDays += from;
     } else if (kind == settingkind::target && field && hasPeriod) {
-        insertSetting(field->targetHistory,
+        const auto labelKey = setting.get<QString>(u"label"_s);
+        insertSetting(labelKey.isEmpty() ? field->targetHistory : field->labelTargets[labelKey],
                       {from, decodeQuantity(value.value(u"minimum"_s)),
                        decodeQuantity(value.value(u"maximum"_s)), *period,
-                       Schedule::fromString(value.get<QString>(u"days"_s)).value_or(Schedule())});
+                       Schedule::fromString(value.get<QString>(u"days"_s)).value_or(Schedule()),
+                       settingLabel(setting)});
     } else if (kind == settingkind::goal && field) {
         insertSetting(field->goals, decodeGoal(from, value));
     } else if (kind == settingkind::sensor && field) {
@@ -132,6 +145,7 @@ const Collection &trackerSettingCollection()
                    {.name = u"field"_s},
                    {.name = u"from"_s, .type = Field::Date},
                    {.name = u"sensor"_s},
+                   {.name = u"label"_s},
                    {.name = u"value"_s, .type = Field::Json, .mergeGroup = 1},
                    {.name = u"copied"_s, .type = Field::Boolean, .mergeGroup = 1}},
         .implicitState = inactiveSetting};
@@ -141,6 +155,13 @@ const Collection &trackerSettingCollection()
 RecordId sensorSettingId(const RecordId &trackerId, const QString &fieldKey, const QString &sensorKey)
 {
     return settingIdOf(trackerId, sensorSetting(fieldKey, sensorKey));
+}
+
+QString settingLabel(const Fields &setting)
+{
+    const auto key = setting.get<QString>(u"label"_s);
+    const auto name = membersOf(setting.value(u"value"_s)).get<QString>(u"name"_s);
+    return foldCase(name) == key ? name : key;
 }
 
 bool isStoredGoal(const Tracker &tracker, const QString &fieldKey, const Goal &goal)
@@ -158,11 +179,12 @@ QMap<RecordId, Fields> encodeSettings(const Tracker &tracker, QDate targetStart)
     };
     for (const TrackerField &field : tracker.fields) {
         for (const Target &target : editedTargets(tracker, field, targetStart))
-            add(datedSetting(settingkind::target, field.key, target.from),
-                {{u"minimum"_s, encodeQuantity(target.minimum)},
-                 {u"maximum"_s, encodeQuantity(target.maximum)},
-                 {u"period"_s, periodUnitName(target.period)},
-                 {u"days"_s, target.days.toString()}});
+            add(datedSetting(settingkind::target, field.key, target.from), encodeTarget(target));
+        for (const auto &[labelKey, history] : field.labelTargets.asKeyValueRange()) {
+            for (const Target &target : history)
+                add(datedSetting(settingkind::target, field.key, target.from).set(u"label"_s, labelKey),
+                    encodeTarget(target).set(u"name"_s, target.label));
+        }
         for (const Goal &goal : field.goals)
             add(datedSetting(settingkind::goal, field.key, goal.from), encodeGoal(goal));
         for (const Tariff &tariff : field.tariffs)

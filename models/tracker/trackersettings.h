@@ -20,6 +20,10 @@ inline constexpr QLatin1StringView sensor("sensor");
 /// Returns the id of the record for TrackerField::sensors, so that the server need not read other settings.
 RecordId sensorSettingId(const RecordId &trackerId, const QString &fieldKey, const QString &sensorKey);
 
+/// Returns the label whose budget is \p setting, or an empty string. The label is case-folded if the setting
+/// has no value.
+QString settingLabel(const Fields &setting);
+
 /// Adds \p setting, a record of trackerSettingCollection() or recurrenceCollection(), to \p tracker and to
 /// its merge bases. Ignores an invalid record.
 void addStoredSetting(Tracker &tracker, const Record &setting);

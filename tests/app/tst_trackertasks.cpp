@@ -22,6 +22,7 @@
 #include "ui/pages/trackernotice.h"
 #include "ui/report/reportdialog.h"
 #include "ui/sidebar/sidebar.h"
+#include "ui/trackers/labelbudgetdialog.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -340,6 +341,29 @@ private Q_SLOTS:
         QCOMPARE(labels->count(), 2);
         QCOMPARE(labels->item(0)->text(), u"food"_s);
         QVERIFY(labels->item(0)->data(Qt::AccessibleTextRole).toString().contains(u"$37.50"));
+    }
+
+    void labelBudgetIsSetAndRemoved()
+    {
+        enterExpenses();
+        const auto *labels = childNamed<QListWidget>(m_home->window(), "labelBreakdown");
+        WAIT_COMPARE(labels->count(), 2);
+        const auto firstRow = [labels] { return labels->item(0)->data(Qt::AccessibleTextRole).toString(); };
+
+        m_home->trigger("labelBudgetsAction");
+        childNamed<QLineEdit>(m_home->window(), "budgetLabelEdit")->setText(u"Bus"_s);
+        m_home->type(u"\t0\n"_s);
+        QVERIFY(
+            m_home->driver().showsText(u"The budget for “Bus” is not positive. Enter an amount above 0."_s));
+        m_home->replaceText(u"10\n"_s);
+        WAIT_COMPARE(firstRow(), u"bus: $12.50 of $10.00 ($2.50 over)"_s);
+
+        WindowDriver::click(m_home->window(), "labelBudgetsButton");
+        const auto *dialog = m_home->driver().dialog<LabelBudgetDialog>();
+        QVERIFY(dialog);
+        dialog->findChildren<QLineEdit *>(u"budgetAmountEdit"_s).constFirst()->clear();
+        WindowDriver::click(*dialog, "acceptButton");
+        WAIT_COMPARE(firstRow(), u"food: $37.50 (75%)"_s);
     }
 
     void meterReplacementKeepsConsumptionPerMonth()

@@ -36,6 +36,16 @@ constexpr Feature features[] = {
         A: add 78 --tracker NAME --at 2026-03-02)x",
      R"x(
         AB: stats NAME => target: 0 below, 1 within, 1 above)x"},
+    // February has 100 - 120 = -20 left. March has 200 - (50 + 30) = 120 left, and no budget for Fun.
+    {"Budgets", "--template money --field Amount:UNIT", "EUR", "USD", R"x(
+        A: tracker edit NAME --budget Food=100 --budget Fun=40 --target-from 2026-02-01
+        A: tracker edit NAME --budget food=200 --budget Fun=
+        A: add 120 --tracker NAME --at 2026-02-10 --label Food
+        A: add 50 --tracker NAME --at 2026-03-02 --label Food
+        A: add 30 --tracker NAME --at 2026-03-03 --label FOOD)x",
+     R"x(
+        AB: stats NAME --from 2026-02-01 --to 2026-02-28 --json => "left": -20, "limit": 100, "spent": 120\s.*"left": 40, "limit": 40, "spent": 0\s
+        AB: stats NAME --from 2026-03-01 --to 2026-03-31 --json => ^(?!.*Fun).*"left": 120, "limit": 200, "spent": 80\s)x"},
     // (85 - 84) / (85 - 78) = 14%. The reading before the goal does not count.
     {"Goals", "--template weight --field Weight:UNIT", "kg", "lb", R"x(
         A: tracker edit NAME --goal 78,2026-03-01

@@ -1059,6 +1059,24 @@ private Q_SLOTS:
             A: stats Sleep --compare Mood --next-day --json => "days": 15, "pairs": .*"day": "2026-03-01", "first": 7, "second": 2\b
             A: stats Sleep --compare Mood --to 2026-03-13 => 2026-03-13 7\S* 2\S* Both values are known for 13 days?\S*\. Other days are left out\.$
             A: stats Sleep --compare Mood --from 2026-03-17 => Mood.* has no values to compare)");
+        row("budgets by label", R"x(
+            sign in B
+            today is 2026-03-10
+            A: tracker add Home --template money --field Amount:EUR --month-start 25
+            A: add 60 --tracker Home --at 2026-02-25 --label Food
+            sync
+            A: tracker edit Home --budget Food=100 => budget=100\S* per month label=Food .*2026-02-25
+            B: tracker edit Home --budget Fun=40
+            sync
+            AB: stats Home --from 2026-02-25 --to 2026-03-24 => Food [^(]*60\.00[^(]* of [^(]*100\.00[^(]*\([^(]*40\.00[^(]* left\) Fun [^(]* of [^(]*40\.00
+            A: tracker edit Home --budget Food=0 => not positive
+            A: tracker edit Home --budget 300 => a label and an amount
+            A: tracker add Steps --kind amount --budget Food=5 => Only a tracker for money
+            A: tracker add Other --template money --field Amount:EUR --budget FOOD=150
+            A: tracker merge Other Home => Budget for .FOOD. --keep budget:amount:food=target
+            A: tracker merge Other Home --keep budget:amount:food=source
+            sync
+            AB: stats Home --from 2026-02-25 --to 2026-03-24 --json => "left": 90, "limit": 150, "spent": 60\s)x");
         row("glucose by label", R"(
             sign in B
             A: tracker add Glucose --template glucose --field Glucose:mg/dL

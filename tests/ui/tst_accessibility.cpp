@@ -37,6 +37,7 @@
 #include "ui/report/reportdialog.h"
 #include "ui/settings/settingsdialog.h"
 #include "ui/trackers/currencydialog.h"
+#include "ui/trackers/labelbudgetdialog.h"
 #include "ui/trackers/tariffdialog.h"
 #include "ui/trackers/trackeractions.h"
 #include "ui/trackers/trackerchoicedialog.h"
@@ -440,6 +441,12 @@ private Q_SLOTS:
             auto *dialog = new TariffDialog(tracker, today, &f.window);
             dialog->open();
             childNamed<QPushButton>(*dialog, "addPriceButton")->click();
+        });
+        add("budgets by label", LabelBudgetDialog::staticMetaObject, [](WindowFixture &f) {
+            const Tracker tracker = testtrackers::predefined(QStringLiteral("money"), QLocale());
+            auto *dialog = new LabelBudgetDialog(tracker, today, {QStringLiteral("Food")}, &f.window);
+            dialog->open();
+            childNamed<QPushButton>(*dialog, "addBudgetButton")->click();
         });
         add("recurring entries", RecurrenceListDialog::staticMetaObject,
             [](WindowFixture &f) { (new RecurrenceListDialog(&f.window))->open(); });

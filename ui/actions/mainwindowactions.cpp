@@ -128,6 +128,8 @@ MainWindowActions::MainWindowActions(QMainWindow *window)
       markAsMenu(new QMenu(Menus::tr("Mark &As"), window)),
       recurringEntries(createAction(window, "", Menus::tr("Recurr&ing Entries…"),
                                     Menus::tr("List entries as due on a schedule, such as the rent"))),
+      labelBudgets(createAction(window, "", Menus::tr("&Budgets by Label…"),
+                                Menus::tr("Limit the spending with a label, such as groceries"))),
       prices(createAction(window, "", Menus::tr("&Prices…"),
                           Menus::tr("Set the price and the standing charge of this meter"))),
       compare(createAction(window, "", Menus::tr("&Compare…"),
@@ -238,6 +240,7 @@ void MainWindowActions::setObjectNames() const
     enterDays->setObjectName(u"enterDaysAction"_s);
     markAsMenu->setObjectName(u"markAsMenu"_s);
     recurringEntries->setObjectName(u"recurringEntriesAction"_s);
+    labelBudgets->setObjectName(u"labelBudgetsAction"_s);
     prices->setObjectName(u"pricesAction"_s);
     compare->setObjectName(u"compareAction"_s);
     importEntries->setObjectName(u"importEntriesAction"_s);
@@ -365,6 +368,7 @@ void MainWindowActions::updateForTracker(const std::optional<Tracker> &tracker) 
     markAsMenu->menuAction()->setVisible(tracker && tracker->spendingField());
     recurringEntries->setVisible(tracker && ((hasKind(TrackerKind::Amount) && !tracker->isHabit()) ||
                                              !tracker->recurrences.isEmpty()));
+    labelBudgets->setVisible(tracker && tracker->subject() == Subject::Money);
     prices->setVisible(hasKind(TrackerKind::Meter));
 }
 

@@ -55,6 +55,7 @@ struct MainWindowActions
     QAction *correctUnit;
     QMenu *markAsMenu; ///< the data of each action is a PaymentKind
     QAction *recurringEntries;
+    QAction *labelBudgets;
     QAction *prices;
     QAction *compare;
     QAction *resolveConflict;

@@ -1,7 +1,7 @@
 #include "ui/chart/labelbreakdown.h"
 
 #include "models/statistics/figuretext.h"
-#include "models/tracker/valuetext.h"
+#include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/presentation/theme.h"
 
@@ -17,19 +17,24 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int labelTotalRole = Qt::UserRole;
-constexpr int labelShareRole = Qt::UserRole + 1; ///< in percent
+constexpr int labelShareRole = Qt::UserRole + 1; ///< the length of the bar in percent
 constexpr int labelColorRole = Qt::UserRole + 2;
-constexpr int labelFilterRole = Qt::UserRole + 3; ///< the label; empty if the row cannot be activated
+constexpr int labelFilterRole = Qt::UserRole + 3;    ///< the label; empty if the row cannot be activated
+constexpr int labelShareTextRole = Qt::UserRole + 4; ///< empty if the bar shows a budget
+constexpr int labelBudgetRole = Qt::UserRole + 5;    ///< see labelBudgetText()
+constexpr int labelExceededRole = Qt::UserRole + 6;
 
-/// Paints the label, the total and the share in one line, and the bar below them.
+/// Paints the label, the total and the share in one line, and the bar below them. The state of a budget
+/// follows in another line.
 class LabelShareDelegate final : public QStyledItemDelegate
 {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
 
-    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const override
+    QSize sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const override
     {
-        return {0, option.fontMetrics.height() + 15};
+        const int lineCount = index.data(labelBudgetRole).toString().isEmpty() ? 1 : 2;
+        return {0, lineCount * option.fontMetrics.height() + 15};
     }
 
     void paint(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index) const override
@@ -51,16 +56,24 @@ public:
         }
         QRect line(option.rect.left() + 4, option.rect.top() + 3, option.rect.width() - 8, metrics.height());
         QRectF bar(line.left(), line.bottom() + 4, line.width(), 4);
-        painter->setPen(option.palette.placeholderText().color());
-        painter->drawText(line, Qt::AlignRight, formatPercentage(share, option.locale));
-        line.setWidth(line.width() - metrics.horizontalAdvance(u' ' + formatPercentage(100, option.locale)));
+        const bool isExceeded = index.data(labelExceededRole).toBool();
+        const QColor warningColor = severityColor(Severity::Warning, option.palette);
+        painter->setPen(isExceeded ? warningColor : option.palette.placeholderText().color());
+        painter->drawText(
+            line.translated(0, metrics.height() + 9), Qt::AlignRight,
+            metrics.elidedText(index.data(labelBudgetRole).toString(), Qt::ElideRight, line.width()));
+        if (const QString shareText = index.data(labelShareTextRole).toString(); !shareText.isEmpty()) {
+            painter->drawText(line, Qt::AlignRight, shareText);
+            line.setWidth(line.width() -
+                          metrics.horizontalAdvance(u' ' + formatPercentage(100, option.locale)));
+        }
         painter->setPen(option.palette.text().color());
         painter->drawText(line, Qt::AlignRight, total);
         const int labelWidth = line.width() - metrics.horizontalAdvance(total + u"  "_s);
         painter->drawText(line, Qt::AlignLeft,
                           metrics.elidedText(index.data().toString(), Qt::ElideRight, labelWidth));
 
-        auto color = index.data(labelColorRole).value<QColor>();
+        QColor color = isExceeded ? warningColor : index.data(labelColorRole).value<QColor>();
         painter->setPen(Qt::NoPen);
         for (const auto &[percentage, alpha] : {std::pair(100, 30), std::pair(share, 200)}) {
             color.setAlpha(alpha);
@@ -80,7 +93,6 @@ LabelBreakdown::LabelBreakdown(QWidget *parent) : QListWidget(parent)
     setFrameShape(QFrame::NoFrame);
     setFocusPolicy(Qt::TabFocus);
     setSelectionMode(NoSelection);
-    setUniformItemSizes(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Expanding);
     viewport()->setAutoFillBackground(false);
@@ -116,9 +128,12 @@ void LabelBreakdown::setStatistics(const TrackerStatistics &statistics, const QC
     for (int row = 0; row < rowCount; ++row) {
         const TrackerField field = statistics.tracker.visibleFields().constFirst();
         const LabelTotal &label = statistics.labels[row];
-        const QString total = withUnit(formatExact(field, label.total, locale()), field.unit, locale());
-        const QString text =
-            tr("%1: %2 (%3)").arg(labelText(label), total, formatPercentage(label.percentage, locale()));
+        const QString total = labelAmountText(field, label, locale());
+        const QString share = label.budget ? QString() : formatPercentage(label.percentage, locale());
+        const QString budget = labelBudgetText(field, label, locale());
+        QStringList details{share, budget};
+        details.removeAll(QString());
+        const QString text = tr("%1: %2 (%3)").arg(labelText(label), total, details.join(u", "_s));
         if (row == count())
             addItem(QString());
         QListWidgetItem *shown = item(row);
@@ -129,9 +144,13 @@ void LabelBreakdown::setStatistics(const TrackerStatistics &statistics, const QC
         shown->setData(labelFilterRole, filterLabel);
         shown->setData(Qt::AccessibleTextRole, text);
         shown->setData(labelTotalRole, total);
-        shown->setData(labelShareRole, label.percentage);
+        shown->setData(labelShareRole, label.budget ? label.budget->percentage() : label.percentage);
+        shown->setData(labelShareTextRole, share);
+        shown->setData(labelBudgetRole, budget);
+        shown->setData(labelExceededRole, label.budget && label.budget->isExceeded());
         shown->setData(labelColorRole, color);
     }
+    scheduleDelayedItemsLayout(); // A budget changes the height of its row.
 }
 
 QSize LabelBreakdown::sizeHint() const { return QSize(15, 5) * fontMetrics().height(); }

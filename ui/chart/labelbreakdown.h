@@ -6,7 +6,8 @@
 
 namespace daybook {
 
-/// Lists the totals of an amount by label, each with a bar for its share.
+/// Lists the totals of an amount by label, each with a bar for its share, or for the spent part of its
+/// budget.
 class LabelBreakdown final : public QListWidget
 {
     Q_OBJECT

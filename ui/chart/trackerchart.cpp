@@ -12,6 +12,7 @@
 #include <QCheckBox>
 #include <QEvent>
 #include <QPainter>
+#include <QPushButton>
 
 namespace daybook {
 
@@ -89,12 +90,16 @@ TrackerChart::TrackerChart(QWidget *parent)
       m_view(new ChartView),
       m_calendar(new HabitCalendar),
       m_doses(new DoseTable),
-      m_labels(new LabelBreakdown)
+      m_labels(new LabelBreakdown),
+      m_budgetsButton(new QPushButton(tr("Budgets…"))),
+      m_labelPanel(new QWidget)
 {
     m_view->setObjectName(u"chartView"_s);
     m_calendar->setObjectName(u"habitCalendar"_s);
     m_doses->setObjectName(u"doseTable"_s);
     m_labels->setObjectName(u"labelBreakdown"_s);
+    m_budgetsButton->setObjectName(u"labelBudgetsButton"_s);
+    m_budgetsButton->setToolTip(tr("Set a budget for each label"));
     for (QLabel *label : {m_fieldLabel, m_caption}) {
         label->setTextFormat(Qt::PlainText);
         label->setForegroundRole(QPalette::PlaceholderText);
@@ -111,17 +116,24 @@ TrackerChart::TrackerChart(QWidget *parent)
     column->addWidget(m_view, 1);
     column->addWidget(m_calendar, 1);
     column->addWidget(m_doses, 1);
+    auto *labelColumn = new QVBoxLayout(m_labelPanel);
+    labelColumn->setContentsMargins(0, 0, 0, 0);
+    labelColumn->setSpacing(2);
+    labelColumn->addWidget(m_labels, 1);
+    labelColumn->addWidget(m_budgetsButton, 0, Qt::AlignRight);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(fontMetrics().height());
     row->addLayout(column, 3);
-    row->addWidget(m_labels, 1);
+    row->addWidget(m_labelPanel, 1);
     setTabOrder(m_view, m_calendar);
     setTabOrder(m_calendar, m_doses);
     setTabOrder(m_doses, m_labels);
+    setTabOrder(m_labels, m_budgetsButton);
 
     connect(m_view, &ChartView::entryActivated, this, &TrackerChart::entryActivated);
     connect(m_labels, &LabelBreakdown::labelActivated, this, &TrackerChart::labelActivated);
+    connect(m_budgetsButton, &QPushButton::clicked, this, &TrackerChart::labelBudgetsRequested);
     updateLegend();
 }
 
@@ -187,7 +199,8 @@ void TrackerChart::updateLegend()
     else
         m_caption->setText(chart.caption());
     m_labels->setStatistics(chart.statistics(), chart.color(0, palette()));
-    m_labels->setVisible(LabelBreakdown::appliesTo(chart.statistics()));
+    m_labelPanel->setVisible(LabelBreakdown::appliesTo(chart.statistics()));
+    m_budgetsButton->setVisible(chart.statistics().tracker.subject() == Subject::Money);
 }
 
 void TrackerChart::changeEvent(QEvent *event)

@@ -7,6 +7,7 @@
 #include <optional>
 
 class QLabel;
+class QPushButton;
 
 namespace daybook {
 
@@ -42,6 +43,7 @@ Q_SIGNALS:
     void entryActivated(const daybook::RecordId &id);
     /// Emitted when the user clicks \p label in the totals by label, or presses Enter on it.
     void labelActivated(const QString &label);
+    void labelBudgetsRequested(); ///< Emitted when the user clicks the button below the totals by label.
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -57,6 +59,8 @@ private:
     HabitCalendar *m_calendar;
     DoseTable *m_doses;
     LabelBreakdown *m_labels;
+    QPushButton *m_budgetsButton;
+    QWidget *m_labelPanel;                               ///< contains `m_labels` and `m_budgetsButton`
     QHash<RecordId, QHash<QString, bool>> m_shownFields; ///< by tracker id and field key
 };
 

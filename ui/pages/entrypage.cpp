@@ -1,5 +1,6 @@
 #include "ui/pages/entrypage.h"
 
+#include "models/tracker/labelbudget.h"
 #include "models/tracker/trackerview.h"
 #include "models/units/unit.h"
 #include "sync/internal/textsearch.h"
@@ -53,6 +54,8 @@ PeriodSelector::Length defaultLengthOf(const Tracker &tracker)
     const bool isMonthly = view.targetPeriod == PeriodUnit::Month;
     if (fields.at(targetFieldIndex(view).value_or(0)).maximum && view.targetPeriod != PeriodUnit::Day)
         return isMonthly ? PeriodSelector::Month : PeriodSelector::Week;
+    if (const auto budgets = currentLabelBudgets(fields.first()); !budgets.isEmpty())
+        return budgets.first().period == PeriodUnit::Week ? PeriodSelector::Week : PeriodSelector::Month;
     // Meter readings and monthly quantities, such as fuel, have too few entries for 30 days.
     const bool isSparse = view.kind == TrackerKind::Meter || (isMonthly && !isCurrency(fields.first().unit));
     return isSparse ? PeriodSelector::Last365Days : PeriodSelector::Last30Days;
@@ -129,6 +132,7 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     connect(m_fieldBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
     connect(m_labelBox, &QComboBox::activated, this, &EntryPage::applyPeriod);
     connect(m_chart, &TrackerChart::labelActivated, this, &EntryPage::setLabelFilter);
+    connect(m_chart, &TrackerChart::labelBudgetsRequested, actions.labelBudgets, &QAction::trigger);
     connect(&m_browser->table(), &EntryTableView::labelClicked, this, &EntryPage::setLabelFilter);
     connect(m_allLabelsButton, &QPushButton::clicked, this, [this] {
         m_labelBox->setFocus(); // The button disappears.
@@ -140,8 +144,8 @@ EntryPage::EntryPage(const Clock &clock, const AccountState &state, const MainWi
     connect(m_moreButton, &QToolButton::clicked, this, [this] {
         auto *menu = new QMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
-        menu->addActions(
-            {m_actions.enterDays, m_actions.recurringEntries, m_actions.prices, m_actions.compare});
+        menu->addActions({m_actions.enterDays, m_actions.recurringEntries, m_actions.labelBudgets,
+                          m_actions.prices, m_actions.compare});
         menu->popup(m_moreButton->mapToGlobal(m_moreButton->rect().bottomLeft()));
     });
     connect(m_browser, &EntryBrowser::detailsRequested, m_notice, &TrackerNotice::setSelectedEntry);
@@ -342,6 +346,14 @@ void EntryPage::updateLabelBox(const QStringList &labels)
         m_labelBox->setCurrentIndex(selected ? int(texts.lastIndexOf(*selected)) : 0);
     }
     m_labelBox->setVisible(!spellings.isEmpty());
+}
+
+QStringList EntryPage::usedLabels() const
+{
+    QStringList labels;
+    for (int index = 1; index < m_labelBox->count(); ++index)
+        labels += m_labelBox->itemText(index);
+    return labels;
 }
 
 std::optional<QString> EntryPage::labelFilter() const

@@ -49,6 +49,7 @@ public:
     void focusFirstInput();
     void focusSearch();
 
+    QStringList usedLabels() const; ///< the labels that the filter offers
     const Period &period() const;
     /// Selects a period that contains \p entries, ignoring the entries of other trackers.
     /// \returns false if no entry belongs to this page.

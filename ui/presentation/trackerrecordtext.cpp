@@ -133,6 +133,11 @@ QStringList settingValueTexts(const Tracker &tracker, const QLocale &locale)
         return {settingNumberText(constants.first().number, constants.first().unit, locale)};
     if (const auto goal = field.goals.value(0).value)
         return {formatQuantity(field, *goal, locale)};
+    if (!field.labelTargets.isEmpty()) {
+        const Target &budget = field.labelTargets.first().first();
+        if (budget.maximum)
+            return {formatQuantity(field, *budget.maximum, locale), targetPeriodText(budget.period)};
+    }
     if (!field.sensors.isEmpty()) {
         const SensorUnit &sensor = field.sensors.first();
         return {sensor.name, unitSymbol(sensor.unit, locale)};
@@ -295,6 +300,8 @@ QString definitionText(const Fields &record, const QString &key, const QString &
 
 QString settingKindTitle(const Fields &setting)
 {
+    if (const QString label = settingLabel(setting); !label.isEmpty())
+        return TrackerRecord::tr("Budget for “%1”").arg(label);
     const QMap<QString, QString> titles{{settingkind::target, TrackerRecord::tr("Target")},
                                         {settingkind::tariff, TrackerRecord::tr("Price")},
                                         {settingkind::skippedDay, TrackerRecord::tr("Skipped day")},

@@ -21,6 +21,8 @@ constexpr qreal tableLineHeight = 15;
 constexpr qreal tableRowPadding = 3;
 constexpr qreal tableColumnGap = 18;
 constexpr qreal maxColumnPadding = 48; ///< keeps the columns of a narrow table together
+constexpr qreal tableBarWidth = 120;
+constexpr qreal tableBarHeight = 7;
 
 PageLayout::PaintFunction pageTextItem(const QRectF &rect, const QString &text, const PageTextStyle &style,
                                        Qt::Alignment alignment)
@@ -34,6 +36,16 @@ PageLayout::PaintFunction pageTextItem(const QRectF &rect, const QString &text, 
             indent = rect.width() - QFontMetricsF(style.font()).horizontalAdvance(text);
         drawPrintableText(painter, QPointF(rect.left() + indent, rect.center().y() + style.pixelSize * 0.36),
                           text);
+    };
+}
+
+PageLayout::PaintFunction pageBarItem(const QRectF &rect, int percentage, const QColor &color)
+{
+    const QRectF track(rect.left(), rect.center().y() - tableBarHeight / 2, rect.width(), tableBarHeight);
+    return [track, percentage, color](QPainter &painter) {
+        painter.fillRect(track, QColor(0xe3, 0xe7, 0xe7));
+        painter.fillRect(QRectF(track.topLeft(), QSizeF(track.width() * percentage / 100, track.height())),
+                         color);
     };
 }
 
@@ -130,9 +142,13 @@ QList<qreal> PageLayout::columnWidths(const PageTable &table) const
     for (qsizetype column = 0; column < table.columns.size(); ++column) {
         const QString &title = table.columns[column].title;
         QSet<QString> texts;
-        for (const auto &row : table.rows)
+        qreal barWidth = 0;
+        for (const auto &row : table.rows) {
             texts.insert(row[column].text);
-        compactWidths += std::max(widthOf(texts), widthOf(title.split(u' ')));
+            if (row[column].barPercentage)
+                barWidth = tableBarWidth;
+        }
+        compactWidths += std::max({barWidth, widthOf(texts), widthOf(title.split(u' '))});
         widths += std::max(compactWidths.last(), widthOf(QStringList{title}));
     }
     auto columnCount = static_cast<qreal>(widths.size());
@@ -181,6 +197,8 @@ void PageLayout::addTable(const PageTable &table, const Progress &progress)
             if (const QString text = linesOf(row, column).value(line); !text.isEmpty())
                 addItem(pageTextItem(rect, text, {tableTextSize, QFont::Normal, color},
                                      table.columns[column].alignment));
+            if (const auto &percentage = row[column].barPercentage; percentage && line == 0)
+                addItem(pageBarItem(rect, *percentage, color));
             rect.translate(widths[column] + tableColumnGap, 0);
         }
     };

@@ -8,6 +8,7 @@
 #include <QRectF>
 
 #include <functional>
+#include <optional>
 
 class QPainter;
 
@@ -36,7 +37,8 @@ struct PageTable
     struct Cell
     {
         QString text;
-        QColor color = {}; ///< the normal text color if invalid
+        QColor color = {};                     ///< the normal text color if invalid
+        std::optional<int> barPercentage = {}; ///< from 0 to 100; the cell shows a bar and has no text
     };
 
     QString title;

@@ -195,6 +195,27 @@ PageTable labelTotalTable(const ChartData &chart, const QLocale &locale)
     return table;
 }
 
+PageTable labelBudgetTable(const ChartData &chart, const QLocale &locale)
+{
+    PageTable table{ReportTables::tr("Budgets by Label"),
+                    {{ReportTables::tr("Label")},
+                     {ReportTables::tr("Spending"), Qt::AlignRight},
+                     {},
+                     {ReportTables::tr("Budget")}}};
+    const TrackerField &field = chart.definition(0);
+    for (const LabelTotal &label : chart.statistics().labels) {
+        if (!label.hasBudget())
+            continue;
+        const bool isExceeded = label.budget && label.budget->isExceeded();
+        const PageTable::Cell state = markedCell(labelBudgetText(field, label, locale), isExceeded ? 1 : 0);
+        PageTable::Cell bar{QString(), isExceeded ? state.color : chart.color(0, lightPalette())};
+        if (label.budget)
+            bar.barPercentage = label.budget->percentage();
+        table.rows.append({{label.label}, {labelAmountText(field, label, locale)}, bar, state});
+    }
+    return table;
+}
+
 } // namespace
 
 QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const QLocale &locale)
@@ -207,8 +228,10 @@ QList<PageTable> reportSummaryTables(const TrackerStatistics &statistics, const 
         tables += dayPartTable(chart, locale);
     if (chart.hasBars() && statistics.bucketUnit != PeriodUnit::Day)
         tables += periodTotalTable(chart, locale);
-    if (LabelBreakdown::appliesTo(statistics))
+    if (LabelBreakdown::appliesTo(statistics)) {
+        tables += labelBudgetTable(chart, locale);
         tables += labelTotalTable(chart, locale);
+    }
     tables.removeIf([](const PageTable &table) { return table.rows.isEmpty(); });
     return tables;
 }

@@ -1,10 +1,12 @@
 #include "ui/trackers/trackeractions.h"
 
 #include "models/tracker/editing/trackertemplates.h"
+#include "models/tracker/labelbudget.h"
 #include "models/tracker/trackerrecord.h"
 #include "sync/internal/widgets/themedicon.h"
 #include "sync/internal/widgets/widgetutils.h"
 #include "ui/trackers/currencydialog.h"
+#include "ui/trackers/labelbudgetdialog.h"
 #include "ui/trackers/mappingeditor.h"
 #include "ui/trackers/mergequestionlist.h"
 #include "ui/trackers/tariffdialog.h"
@@ -231,6 +233,15 @@ void TrackerActions::editPrices()
 {
     auto *dialog = new TariffDialog(currentTracker(), today(), m_window);
     connect(dialog, &TariffDialog::saveRequested, this, &TrackerActions::saveAnswer);
+    openDialog(dialog);
+}
+
+void TrackerActions::editLabelBudgets(const QStringList &labels)
+{
+    const Tracker tracker = currentTracker();
+    auto *dialog = new LabelBudgetDialog(tracker, labelBudgetStart(tracker, m_state.calendar(), today()),
+                                         labels, m_window);
+    connect(dialog, &LabelBudgetDialog::saveRequested, this, &TrackerActions::saveAnswer);
     openDialog(dialog);
 }
 

@@ -36,6 +36,8 @@ public:
     void createFromTemplate(const QString &templateId);
     void edit();       ///< opens the editor for the current tracker
     void editPrices(); ///< opens the dialog for the tariffs of the current tracker
+    /// Opens the dialog for the budgets by label of the current tracker. It suggests \p labels.
+    void editLabelBudgets(const QStringList &labels);
     /// Sets the function that returns the number of entries of a tracker. It may be empty.
     void setEntryCounter(const std::function<std::optional<qint64>(const RecordId &id)> &counter)
     {

@@ -191,6 +191,15 @@ void SettingMerger::mergeField(const TrackerField &from)
     mergeHistory("target:"_L1 + from.key, tr("Target for %1").arg(to.name), to.targetHistory, targets,
                  [&](const Target &target) { return targetText(to, target); });
 
+    for (const auto &[labelKey, history] : from.labelTargets.asKeyValueRange()) {
+        QList<Target> budgets;
+        for (const Target &budget : history)
+            budgets += converted(from, budget);
+        mergeHistory(u"budget:%1:%2"_s.arg(from.key, labelKey),
+                     tr("Budget for “%1”").arg(history.last().label), to.labelTargets[labelKey], budgets,
+                     [&](const Target &budget) { return targetText(to, budget); });
+    }
+
     QList<Goal> goals = from.goals;
     for (Goal &goal : goals) {
         if (goal.value)

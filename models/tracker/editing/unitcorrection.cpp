@@ -25,6 +25,10 @@ Result<void> correctTargets(const UnitCorrection &correction, Tracker &tracker, 
     QList<std::optional<Quantity> *> values{&field.minimum, &field.maximum};
     for (Target &target : field.targetHistory)
         values += {&target.minimum, &target.maximum};
+    for (QList<Target> &history : field.labelTargets) {
+        for (Target &target : history)
+            values += &target.maximum;
+    }
     for (Goal &goal : field.goals)
         values += &goal.value;
     if (field.key == tracker.fields.constFirst().key)

@@ -1,5 +1,6 @@
 #include "models/statistics/figuretext.h"
 #include "models/store/readingquery.h"
+#include "models/tracker/labelbudget.h"
 #include "models/tracker/trackerrecord.h"
 #include "tests/support/inspectedreader.h"
 #include "tests/support/readinglist.h"
@@ -135,6 +136,91 @@ private Q_SLOTS:
                 summaryFigures(unwrap(query().statistics({money.id, april}, now())), english).first().value,
                 u"€20"_s);
         }
+    }
+
+    void comparesLabelsWithBudgets_data()
+    {
+        QTest::addColumn<int>("sign");
+        QTest::addColumn<QDate>("from");
+        QTest::addColumn<QDate>("to");
+        QTest::addColumn<QString>("filter");
+        QTest::addColumn<QString>("expected");
+        for (const int sign : {1, -1}) {
+            const auto row = [sign](const char *name, QDate from, QDate to, const QString &expected,
+                                    const QString &filter = {}) {
+                QTest::addRow("%s, sign %d", name, sign) << sign << from << to << filter << expected;
+            };
+            row("before the budgets", {2025, 12, 25}, {2026, 1, 24}, {});
+            row("exceeded", {2026, 1, 25}, {2026, 2, 24},
+                u"Food: €120 of €100, €20 over, 100; Fun: €0 of €40, €40 left, 0"_s);
+            // 70 + 50 - 20 = 100. The income does not count.
+            row("exactly spent", {2026, 2, 25}, {2026, 3, 24},
+                u"Food: €100 of €100, €0 left, 100; Fun: €10 of €40, €30 left, 25"_s);
+            row("filtered", {2026, 2, 25}, {2026, 3, 24}, u"Fun: €10 of €40, €30 left, 25"_s, u"FUN"_s);
+            // 200 - 50 - 30 = 120
+            row("changed, removed and due", {2026, 3, 25}, {2026, 4, 24},
+                u"Food: €50 of €200, €120 left after due items, 25"_s);
+            row("calendar month", {2026, 3, 1}, {2026, 3, 31}, {});
+            // The running month is still open.
+            row("year", {2026, 1, 1}, {2026, 12, 31}, u"Food: 1 within, 1 above; Fun: 2 within, 0 above"_s);
+            row("all time", {}, {}, u"Food: 1 within, 1 above; Fun: 2 within, 0 above"_s);
+        }
+    }
+
+    void comparesLabelsWithBudgets()
+    {
+        QFETCH(const int, sign);
+        QFETCH(const QDate, from);
+        QFETCH(const QDate, to);
+        QFETCH(const QString, filter);
+        QFETCH(const QString, expected);
+        Tracker money = simple("Money", TrackerKind::Amount);
+        money.fields = {{.key = u"value"_s, .name = u"Amount"_s, .unit = u"EUR"_s, .spendingSign = sign},
+                        {.key = u"income"_s, .name = u"Income"_s, .unit = u"EUR"_s, .isIncome = true}};
+        money.monthStartDay = 25;
+        const auto payment = [&](QDate day, int spent, const QString &label) {
+            EntryFields entry = entryOf(money, day, {QByteArray::number(spent * sign).constData()});
+            entry.label = label;
+            return entry;
+        };
+        const auto setBudget = [&](const QString &label, const std::optional<Quantity> &limit, QDate today) {
+            unwrap(setLabelBudget(money, label, limit, labelBudgetStart(money, Calendar(), today)));
+        };
+        setBudget(u"Food"_s, quantity("100", "EUR"), {2026, 2, 1});
+        setBudget(u"Fun"_s, quantity("40", "EUR"), {2026, 2, 1});
+        setBudget(u"FOOD"_s, quantity("200", "EUR"), {2026, 4, 6});
+        setBudget(u"Fun"_s, std::nullopt, {2026, 4, 6});
+        const QDate dueDay(2026, 4, 20);
+        money.recurrences.append(
+            {idOf("box"), {{payment(dueDay, 30, u"food"_s), {.dayOfMonth = 20}, dueDay}}});
+        unwrap(m_fixture->store->saveTracker(money));
+        EntryFields income = entryOf(money, QDate(2026, 3, 5), {nullptr, "500"});
+        income.label = u"Food"_s;
+        for (const EntryFields &entry :
+             {payment({2026, 1, 24}, 999, u"Food"_s), payment({2026, 1, 25}, 120, u"Food"_s),
+              payment({2026, 2, 25}, 70, u"Food"_s), payment({2026, 3, 2}, 50, u"food"_s),
+              payment({2026, 3, 3}, -20, u"Food"_s), payment({2026, 3, 24}, 10, u"Fun"_s),
+              payment({2026, 3, 4}, 800, u"Rent"_s), payment({2026, 3, 25}, 50, u"Food"_s), income})
+            m_fixture->add(entry);
+
+        StatisticsRequest request{money.id, Period{DateRange{from, to}}};
+        if (!filter.isEmpty())
+            request.label = filter;
+        const TrackerStatistics statistics = unwrap(query().statistics(request, now())); // on April 6
+        const TrackerField &field = statistics.tracker.fields.first();
+        const QLocale english(QLocale::English);
+        QStringList texts;
+        for (const LabelTotal &label : statistics.labels) {
+            if (label.budget)
+                texts += u"%1: %2, %3, %4"_s.arg(label.label, labelAmountText(field, label, english),
+                                                 labelBudgetText(field, label, english),
+                                                 QString::number(label.budget->percentage()));
+            else if (label.hasBudget())
+                texts += u"%1: %2 within, %3 above"_s.arg(label.label)
+                             .arg(label.periodsInBudget.within)
+                             .arg(label.periodsInBudget.above);
+        }
+        QCOMPARE(texts.join(u"; "_s), expected);
     }
 
     void findsUnlikelyEntryInEarlierPeriod()
