@@ -137,6 +137,7 @@ EntryController::~EntryController()
     m_editor.reset(); // It uses this object as its EntryLookup.
     m_conflictDialog.reset();
     m_pages.setLookup(nullptr);
+    withdrawLabelOffer();    // Its button refers to this object.
     dismissPrompt(m_window); // It may refer to m_entryActions.
 }
 
@@ -201,11 +202,7 @@ void EntryController::connectEntryActions()
     connect(actions, &EntryActions::conflictDialogRequested, this, &EntryController::openConflictDialog);
     connect(actions, &EntryActions::deleteRequested, this, &EntryController::deleteEntries);
     connect(actions, &EntryActions::moveRequested, this, &EntryController::moveEntries);
-    connect(actions, &EntryActions::labelChangeRequested, this,
-            [this](const QList<RecordId> &ids, const QString &label) {
-                applyEdit(ids.size(),
-                          [ids, label](EntryStore &target) { return target.setLabel(ids, label); });
-            });
+    connect(actions, &EntryActions::labelChangeRequested, this, &EntryController::changeLabel);
     connect(
         actions, &EntryActions::unitCorrectionRequested, this,
         [this](const QList<RecordId> &ids, const Tracker &tracker, const QList<UnitCorrection> &corrections) {
@@ -233,6 +230,7 @@ void EntryController::connectWindowActions()
         connect(action, &QAction::triggered, this,
                 [this, action] { setPaymentKind(PaymentKind(action->data().toInt())); });
     connect(&store(), &EntryStore::recordsChanged, &m_message, &ResultMessage::withdrawUndoOffer);
+    connect(&store(), &EntryStore::recordsChanged, this, &EntryController::withdrawLabelOffer);
     connect(m_actions.recentlyDeleted, &QAction::triggered, this, &EntryController::openRecentlyDeleted);
 }
 
@@ -345,6 +343,8 @@ void EntryController::openEditorWithTrackers(const Entry &entry, const TrackerLi
         m_message.clear();
         if (edited.fields().recordedAt != entry.fields.recordedAt)
             m_pages.entryPage().showPeriodOf({edited.fields()});
+        if (edited.fields().label != entry.fields.label)
+            findPaymentsToLabel(edited.fields());
         editor->accept();
     });
     editor->open();
@@ -404,6 +404,61 @@ void EntryController::confirmEntries(const QList<RecordId> &ids)
     applyUndoable(
         ids.size(), [ids](EntryStore &target) { return target.confirmEntries(ids); },
         tr("%Ln entry(s) kept as correct.", nullptr, static_cast<int>(ids.size())));
+}
+
+void EntryController::changeLabel(const QList<RecordId> &ids, const QString &label)
+{
+    applyEdit(
+        ids.size(), [ids, label](EntryStore &target) { return target.setLabel(ids, label); },
+        [this, ids](const Result<void> &result) {
+            if (!reportIfFailed(result) || ids.size() != 1)
+                return;
+            if (const auto entry = store().entry(ids.first()))
+                findPaymentsToLabel(entry->fields);
+        });
+}
+
+/// Searches in the background for unlabeled payments to the payee of \p labeled, and offers its label for
+/// them.
+void EntryController::findPaymentsToLabel(const EntryFields &labeled)
+{
+    withdrawLabelOffer();
+    const Tracker tracker = m_state.trackers().forId(labeled.trackerId);
+    if (labeled.label.isEmpty() || !tracker.spendingField() || payeeKey(labeled).isEmpty())
+        return;
+    m_payeeJobs.run(
+        [database = store().handle(), labeled](const Progress &progress) -> Result<QList<RecordId>> {
+            TRY_ASSIGN(const auto reader, RecordReader::open(database));
+            return unlabeledPaymentsLike(*reader, labeled, progress);
+        },
+        [this, labeled](const Result<QList<RecordId>> &ids, bool) {
+            // The user has not asked for this search, so its failure needs no message.
+            if (ids && !ids->isEmpty())
+                offerLabel(*ids, labeled);
+        });
+}
+
+void EntryController::offerLabel(const QList<RecordId> &ids, const EntryFields &labeled)
+{
+    const QString payee = payeeOf(labeled).simplified().left(maxQuotedInputLength);
+    const QString label = labeled.label;
+    m_labelOfferText =
+        tr("Label %Ln other payment(s) to “%1” as “%2”?", nullptr, static_cast<int>(ids.size()))
+            .arg(payee, label);
+    m_message.showWithButton(m_labelOfferText, tr("Label All"), [this, ids, payee, label] {
+        applyUndoable(
+            ids.size(), [ids, label](EntryStore &target) { return target.setMissingLabel(ids, label); },
+            tr("The other payments to “%1” were labeled as “%2”.").arg(payee, label));
+    });
+}
+
+/// Cancels the search and removes the offer. After another change, such as an undo, both may be out of date.
+void EntryController::withdrawLabelOffer()
+{
+    m_payeeJobs.abandonAll();
+    const QString text = std::exchange(m_labelOfferText, {});
+    if (!text.isEmpty() && m_message.text() == text)
+        m_message.clear();
 }
 
 void EntryController::setPaymentKind(PaymentKind kind)

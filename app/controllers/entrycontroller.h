@@ -88,6 +88,10 @@ private:
     void resolveConflict(const ConflictResolution &resolution);
     void resolveAllConflicts(KeptVersion kept);
     void deleteEntries(const QList<RecordId> &ids);
+    void changeLabel(const QList<RecordId> &ids, const QString &label);
+    void findPaymentsToLabel(const EntryFields &labeled);
+    void offerLabel(const QList<RecordId> &ids, const EntryFields &labeled);
+    void withdrawLabelOffer();
     void setPaymentKind(PaymentKind kind);
     void moveEntries(const QList<RecordId> &ids, const QList<TrackerMapping> &mappings);
     void revert(UndoHistory::Direction direction);
@@ -121,6 +125,7 @@ private:
     QList<ResultHandler> m_bulkEditHandlers; ///< One for each queued bulk edit, oldest first.
     QString m_revertedText;                  ///< The last message of showReverted().
     UndoState m_undoState;                   ///< The state to which that message refers.
+    QString m_labelOfferText;                ///< The last message of offerLabel().
     bool m_isResolving = false;              ///< The resolution from the conflict dialog is being stored.
     DialogPointer<EntryEditDialog> m_editor;
     DialogPointer<ConflictDialog> m_conflictDialog;
@@ -132,6 +137,7 @@ private:
     QList<LargeList<RecordChange>> m_nextSteps;
     BulkEditJob m_bulkEdit;
     JobQueue m_deletedEntryJobs;
+    JobQueue m_payeeJobs; ///< See findPaymentsToLabel().
 };
 
 } // namespace daybook

@@ -637,6 +637,15 @@ Result<void> EntryStore::setLabel(const QList<RecordId> &ids, const QString &lab
     });
 }
 
+Result<void> EntryStore::setMissingLabel(const QList<RecordId> &ids, const QString &label)
+{
+    return editEntries({}, ids, [&label](EntryFields &fields) {
+        if (fields.label.isEmpty())
+            fields.label = label;
+        return Result<void>();
+    });
+}
+
 Result<void> EntryStore::setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind)
 {
     const TrackerField *spending = tracker.spendingField();
@@ -696,6 +705,25 @@ Result<void> EntryStore::checkAndEditEntries(const QList<RecordChange> &changes,
             TRY(edit(entry.fields));
     }
     return editEntries(changes, ids, edit, lastChanges);
+}
+
+Result<QList<RecordId>> unlabeledPaymentsLike(const RecordReader &reader, const EntryFields &payment,
+                                              const Progress &progress)
+{
+    const Query unlabeled =
+        EntryFilter{.trackerId = payment.trackerId}.toQuery().where(u"label"_s, Query::Equal, QString());
+    TRY_ASSIGN(auto rows, reader.cursor(unlabeled));
+    const QString key = payeeKey(payment);
+    QList<RecordId> ids;
+    for (;;) {
+        TRY(progress.check());
+        TRY_ASSIGN(const bool hasRow, rows.next());
+        if (!hasRow)
+            return ids;
+        TRY_ASSIGN(const Record record, rows.record());
+        if (payeeKey(EntryFields::from(record.fields)) == key)
+            ids += record.id;
+    }
 }
 
 Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &trackerId, int limit)

@@ -129,6 +129,8 @@ public:
 
     /// Sets the label of the entries \p ids as one undo step. An empty \p label removes it.
     Result<void> setLabel(const QList<RecordId> &ids, const QString &label);
+    /// Works like setLabel(), but skips the entries that have a label.
+    Result<void> setMissingLabel(const QList<RecordId> &ids, const QString &label);
     /// Applies withPaymentKind() to those entries \p ids that belong to \p tracker, as one undo step. Adds
     /// the field for income if it is needed, and sets an unknown sign of spending to the usualSign().
     Result<void> setPaymentKind(const QList<RecordId> &ids, Tracker tracker, PaymentKind kind);
@@ -174,5 +176,9 @@ Result<QList<Record>> trackerRecords(const RecordReader &reader);
 Result<QList<EntryFields>> latestEntries(const RecordReader &reader);
 /// Returns up to \p limit labels of the newest entries of the tracker \p trackerId, most frequent first.
 Result<QStringList> recentLabels(const RecordReader &reader, const RecordId &trackerId, int limit);
+/// Returns the entries without a label that have the tracker and the payeeKey() of \p payment, which must
+/// have a payee. Reads all unlabeled entries of that tracker, so call it in a worker thread.
+Result<QList<RecordId>> unlabeledPaymentsLike(const RecordReader &reader, const EntryFields &payment,
+                                              const Progress &progress = {});
 
 } // namespace daybook

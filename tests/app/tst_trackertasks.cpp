@@ -7,6 +7,7 @@
 #include "tests/support/files.h"
 #include "tests/support/serverprocess.h"
 #include "tests/support/testtrackers.h"
+#include "tests/ui/textchecks.h"
 #include "ui/chart/chartview.h"
 #include "ui/chart/habitcalendar.h"
 #include "ui/conflict/conflictdialog.h"
@@ -364,6 +365,59 @@ private Q_SLOTS:
         dialog->findChildren<QLineEdit *>(u"budgetAmountEdit"_s).constFirst()->clear();
         WindowDriver::click(*dialog, "acceptButton");
         WAIT_COMPARE(firstRow(), u"food: $37.50 (75%)"_s);
+    }
+
+    void labelIsOfferedForUnlabeledPaymentsToSamePayee()
+    {
+        Tracker money = simple("Money", TrackerKind::Amount);
+        money.fields[0].unit = u"USD"_s;
+        EntryStore &store = m_home->store();
+        QVERIFY(store.saveTracker(money));
+        QList<RecordId> ids;
+        const auto add = [&](const char *amount, const QString &note, const QString &label) {
+            EntryFields entry = entryOf(money, QDate::currentDate(), {amount});
+            entry.note = note;
+            entry.label = label;
+            ids += store.addEntry(checked(entry)).value();
+        };
+        add("3", u"BAKERY"_s, {});
+        add("5", u"Bakery"_s, {});
+        add("8", u"BAKERY"_s, {});
+        add("13", u"BAKERY"_s, u"Gift"_s);
+        add("21", u"CINEMA"_s, {});
+        const auto labels = [&] {
+            QStringList texts;
+            for (const RecordId &id : std::as_const(ids))
+                texts += store.entry(id).value().fields.label;
+            return texts.join(u',');
+        };
+        const auto labelAllButton = [this]() -> QPushButton * {
+            for (const auto buttons = visibleChildren<QPushButton>(m_home->window());
+                 QPushButton * button : buttons) {
+                if (button->text() == u"Label All"_s)
+                    return button;
+            }
+            return nullptr;
+        };
+
+        m_home->openTracker(u"Money"_s);
+        m_home->driver().selectEntry(ids[0]);
+        m_home->driver().trigger("changeLabelAction");
+        const auto *dialog = m_home->driver().dialog<QDialog>("bulkEditDialog");
+        QVERIFY(dialog);
+        childNamed<QLineEdit>(*dialog, "textEdit")->setText(u"Food"_s);
+        WindowDriver::click(*dialog, "acceptButton");
+        WAIT_VERIFY(labelAllButton() != nullptr);
+        const QString offer = labelAllButton()->parentWidget()->accessibleName();
+        VERIFY_CONTAINS(offer, "2 other", "BAKERY", "Food");
+        QCOMPARE(labels(), u"Food,,,Gift,"_s);
+
+        // Another process labels one of the offered payments.
+        QVERIFY(EntryStore::open(store.handle()).value()->setLabel({ids[2]}, u"Party"_s));
+        labelAllButton()->click();
+        QCOMPARE(labels(), u"Food,Food,Party,Gift,"_s);
+        QVERIFY(store.undo());
+        QCOMPARE(labels(), u"Food,,Party,Gift,"_s);
     }
 
     void meterReplacementKeepsConsumptionPerMonth()
