@@ -158,8 +158,8 @@ QJsonArray describeSeries(const ImportReport &report, QString &text)
                 sources += u"column %1 '%2'"_s.arg(numbers.last(),
                                                    report.tables[column.table].header[column.column]);
             }
-            if (numbers.isEmpty()) {
-                text += toSingleLine(u"  %1: no column"_s.arg(field.name)) + u'\n';
+            if (field.effect.isEmpty()) {
+                text += toSingleLine(u"  %1: no values"_s.arg(field.name)) + u'\n';
                 continue;
             }
             const QString kind = trackerKindName(field.kind);

@@ -252,15 +252,19 @@ private:
         }
     }
 
-    /// Returns true if the file has added an entry that still exists.
+    /// Returns true if the file has added an entry that still exists unchanged.
     bool isImported() const
     {
         const auto digests = m_history.addedBy(m_input.fingerprint);
         if (!digests)
             return false;
         constexpr qsizetype maxCheckedIds = 100;
-        const auto states = m_store->idStates(digests->keys().mid(0, maxCheckedIds));
-        return states && states->contains(IdState::Present);
+        const auto records =
+            m_store->recordsById(entryCollection().name, digests->keys().mid(0, maxCheckedIds));
+        return records && std::ranges::any_of(*records, [&digests](const Record &record) {
+                   return !record.deleted &&
+                          ImportHistory::digestOf(record.fields) == digests->value(record.id);
+               });
     }
 
     void saveProfiles(const ImportPlan &plan)

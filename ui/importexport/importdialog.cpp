@@ -119,27 +119,25 @@ void ImportDialog::setupDestinations()
          const TrackerTemplate &offered : templates) {
         if (offered.tracker.declaredSubject != Subject::Other &&
             !m_trackers.findByTitle(offered.tracker.name))
-            m_destinations->addItem(themedIcon("add"_L1), offered.tracker.name, offered.id);
+            m_destinations->addItem(tr("New from template: %1").arg(offered.tracker.name), offered.id);
     }
     m_destinations->setCurrentIndex(-1);
     m_destination = m_destinations->lineEdit();
     m_destination->setObjectName(u"destinationEdit"_s);
     m_destination->setMaxLength(maximumTrackerNameCodePoints);
-    // The text does not change if the user selects the template whose name is suggested.
-    connect(m_destinations, &QComboBox::textActivated, this, [this](const QString &text) {
-        if (text != m_options.tracker && m_destinations->currentData().isValid() &&
-            !m_destination->hasSelectedText())
-            chooseDestination(text);
-    });
 }
 
-/// The name of a template selects that template.
+/// A template stays selected while the user changes the name of the new tracker.
 void ImportDialog::chooseDestination(const QString &text)
 {
-    const QString name = text.trimmed();
+    QString name = text.trimmed();
+    if (const QVariant id = m_destinations->itemData(m_destinations->findText(name)); id.isValid()) {
+        m_options.templateId = id.toString();
+        name = templateTracker(m_options.templateId).value_or(Tracker()).name;
+    } else if (name.isEmpty()) {
+        m_options.templateId.clear();
+    }
     m_options.preferredTrackerId = {};
-    m_options.templateId =
-        m_destinations->itemData(m_destinations->findText(name, Qt::MatchFixedString)).toString();
     m_options.fields.clear(); // They name the fields of the previous destination.
     for (ColumnChoice &choice : m_options.columns) {
         choice.tracker.clear();
@@ -382,6 +380,8 @@ void ImportDialog::showDestination()
             names += u", …"_s;
         sentences += tr("%n new tracker(s): %1.", nullptr, int(newTitles.size())).arg(names);
     }
+    if (const auto created = templateTracker(m_options.templateId); created && !newTitles.isEmpty())
+        sentences += tr("Template: %1.").arg(created->name);
     if (!m_report.profileName.isEmpty())
         sentences += tr("Layout: %1.").arg(m_report.profileName);
     m_destinationHint->setText(sentences.join(u' '));

@@ -471,7 +471,7 @@ void DestinationPlanner::checkKind(const SourceField &source, const SeriesDestin
                 .arg(field.name, planned.title(), header);
     }
     question.answers += newTrackerAnswer(m_trackers, destination.name, planned);
-    if (!source.choice.kind)
+    if (!source.rule->kind)
         question.answers += chooseKind(
             kind == TrackerKind::Meter ? tr("They Are Meter Readings") : tr("They Are Amounts"), kind);
     m_report.ask(question);

@@ -102,8 +102,11 @@ bool FieldMapper::fits(const Source &source, const TrackerField &field) const
     }
     if (source.definition.type == FieldType::CheckMark)
         return m_tracker.isHabit();
-    return isMoney(field) ? column.canBeMoney() || source.rule.kind == TrackerKind::Amount
-                          : !isCurrency(unit);
+    if (!isMoney(field))
+        return !isCurrency(unit);
+    if (source.rule.kind)
+        return source.rule.kind == TrackerKind::Amount && (unit.isEmpty() || isCurrency(unit));
+    return column.canBeMoney();
 }
 
 bool FieldMapper::has(Evidence evidence, const Source &source, const TrackerField &field) const
@@ -210,13 +213,17 @@ std::optional<ImportQuestion> FieldMapper::question(const QString &key, const Im
         tr("Which column has the values for “%1” in “%2”?").arg(field.name, m_tracker.title())};
     const QString prefix = field.name + u'=';
     QStringList likely;
-    for (const QList<Source> deselected = sources(false); const Source &source : deselected) {
+    QList<Source> deselected = sources(false);
+    std::ranges::stable_sort(deselected, std::greater(), [&](const Source &source) {
+        return std::pair(has(Evidence::Meaning, source, field), has(Evidence::Unit, source, field));
+    });
+    for (const Source &source : std::as_const(deselected)) {
         const int column = source.rule.column;
         if (excludedColumns.contains(column) || !fits(source, field))
             continue;
         const QString number = ColumnIndex{index, column, source.rule.part}.toString();
         question.answers.append(
-            {tr("%1 (%2)").arg(table.titleOf(column), table.examplesOf(column, source.rule.part)), u"field"_s,
+            {tr("%1: %2").arg(table.titleOf(column), table.examplesOf(column, source.rule.part)), u"field"_s,
              prefix + number});
         if (has(Evidence::Meaning, source, field))
             likely += number;

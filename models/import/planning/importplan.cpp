@@ -421,8 +421,13 @@ ImportSeries ImportPlan::describe(const Part &part, qsizetype index) const
                 return other.key == field.key && !other.isReplacedReading;
             });
         const qsizetype position = target - destination.fields.begin();
-        if (target == destination.fields.end() || series.fields[position].count == 0)
+        if (target == destination.fields.end() || series.fields[position].count == 0) {
+            own.columns = columnsWhere(profile, described.table, [&](const ColumnRule &rule) {
+                return rule.key == field.key &&
+                       rule.series == profile.columns[series.fields.first().rule].series;
+            });
             continue;
+        }
         const SeriesField &values = series.fields[position];
         const ColumnRule &first = profile.columns[values.rule];
         own.columns = columnsWhere(profile, described.table, [&first](const ColumnRule &rule) {

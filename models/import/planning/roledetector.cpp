@@ -42,10 +42,24 @@ qsizetype rankOf(const ColumnSummary &column)
     return leadingKeys.size() + (column.isNamed({Term::Money, Term::Sum, Term::Meter}) ? 0 : 1);
 }
 
-/// Returns the number of \p rows that contradict their balance, in the order that fits better.
+/// Returns the number of \p rows whose amount is not the change of the balance. The rows can have either
+/// order, and the balance can be a debt.
 qsizetype mismatchCount(const QList<BalanceRow> &rows)
 {
-    return std::min(findBalanceMismatches(rows, false).size(), findBalanceMismatches(rows, true).size());
+    qsizetype fewest = rows.size();
+    for (const auto &[step, sign] : {std::pair(-1, 1), {1, 1}, {-1, -1}, {1, -1}}) {
+        qsizetype count = 0;
+        for (qsizetype i = 0; i < rows.size(); ++i) {
+            const auto &[amount, balance] = rows[i];
+            if (const auto before = rows.value(i + step).balance; balance && before)
+                count += balance->thousandths() - before->thousandths() !=
+                                 amount.value_or(Decimal()).thousandths() * sign
+                             ? 1
+                             : 0;
+        }
+        fewest = std::min(fewest, count);
+    }
+    return fewest;
 }
 
 } // namespace
@@ -423,8 +437,7 @@ bool RoleDetector::selectAmountByBalance(const QList<int> &candidates)
                                                           terms.last().second);
             rows[i].amount = sum ? *sum : Decimal();
         }
-        for (BalanceRow &row : rows)
-            row.amount = row.amount.value_or(Decimal());
+
         if (const qsizetype count = mismatchCount(rows); count < fewest) {
             fewest = count;
             best = terms;
