@@ -230,7 +230,7 @@ if(DAYBOOK_FUZZ)
 endif()
 
 # tests/run leaves the tests with these labels to tests/run --all.
-daybook_label_tests(slow tst_accountlifecycle tst_diskfailures tst_featureactions tst_household tst_importer tst_shareddevice tst_typingproperties)
+daybook_label_tests(slow tst_accountlifecycle tst_diskfailures tst_featureactions tst_household tst_importcases tst_importer tst_shareddevice tst_typingproperties)
 set_tests_properties(tst_featureactions tst_household tst_minimalexample tst_trackertasks PROPERTIES COST 500) # Start long tests first.
 get_directory_property(postgresql_tests TESTS)
 list(FILTER postgresql_tests INCLUDE REGEX "^tst_.+_(postgresql|citus)")

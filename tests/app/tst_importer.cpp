@@ -631,6 +631,7 @@ void TestImporter::undoRevertsPairing()
     QCOMPARE(report.changed, 1);
     EntryFields paired = storedFields(paths()).first();
     QVERIFY(std::exchange(paired.importedRow, {}).isDerived());
+    QCOMPARE(std::exchange(paired.payee, {}), u"PIZZERIA ROMA"_s);
     QCOMPARE(std::exchange(paired.bookingDate, {}), QDate(2026, 2, 5));
     QCOMPARE(std::exchange(paired.values, typed.values).first(), quantity("22", "EUR"));
     QCOMPARE(paired, typed);
@@ -728,8 +729,7 @@ void TestImporter::partThenWholeEqualsWhole_data()
 void TestImporter::partThenWholeEqualsWhole()
 {
     QFETCH(QString, sample);
-    ImportRequest request{
-        .path = sample, .options = {.currencies = {u"USD"_s}}, .writeEntries = true, .isAccepted = true};
+    ImportRequest request{.path = sample, .writeEntries = true, .isAccepted = true};
     const auto run = [&](const char *name, const QString &file) {
         if (!QFile::exists(paths(name).databasePath()) &&
             QDir().mkpath(paths(name).path())) // Faster than creating it.
@@ -738,7 +738,12 @@ void TestImporter::partThenWholeEqualsWhole()
         return importFile(paths(name).database(accountOf(paths(name))), request, {});
     };
     QVERIFY(storedFields(paths()).isEmpty());
-    const ImportReport whole = run("whole", sample);
+    ImportReport whole = run("whole", sample);
+    while (whole.question) { // Each sample needs at most the currency for its symbol.
+        QVERIFY2(whole.question->topic == ImportQuestion::Topic::Unit, qPrintable(whole.question->text));
+        unwrap(request.options.set(u"unit"_s, whole.question->answers.constFirst().value));
+        whole = run("whole", sample);
+    }
     QVERIFY(whole.added > 0);
     request.profileJson = whole.profileJson;
     request.options.format = {whole.format.encoding, whole.format.separator};
@@ -921,13 +926,13 @@ void TestImporter::cliImportsAndExports()
                  "date,time,tracker,values.amount,values.amount.unit,note\r\n2026-03-04,,Food,45.85,,\r\n"));
     QCOMPARE(installation.runCli(exporting).exitCode, 2); // The file already exists.
     QCOMPARE(run("import nowhere.csv").exitCode, 2);
-    QCOMPARE(run("import x --column size=2").exitCode, 2);
-    QCOMPARE(run("import x --separator dot").exitCode, 2);
+    QCOMPARE(run("import x --role 2=size").exitCode, 2);
+    QCOMPARE(run("import x --set separator=dot").exitCode, 2);
 
-    // The printed options reproduce the result, and --undo removes it.
+    // The import has the result of its dry run, and --undo removes it.
     write("Date,Weight,No\n2026-02-14,80,7\n\nDate,Steps\n2026-02-14,900\n");
     const QJsonObject detected = import({u"--dry-run"_s}).json();
-    result = import(detected["rules"_L1].toString().split(u' '));
+    result = import({});
     QVERIFY2(result.exitCode == 0 && result.json()["series"_L1] == detected["series"_L1],
              result.description());
     QCOMPARE(import({u"--undo"_s}).json()["removed"_L1].toInt(), 2);

@@ -291,7 +291,7 @@ private Q_SLOTS:
         QCOMPARE(mismatches(run(laptop(), command),
                             QJsonObject{{u"added"_s, 0}, {u"known"_s, 3}, {u"deleted"_s, 1}}, {}),
                  QStringList());
-        run(laptop(), command + " --restore-deleted"_L1);
+        run(laptop(), command + " --set again=deleted"_L1);
         sync(laptop());
         QCOMPARE(entryWithNote(laptop(), u"imported-deleted"_s).sync.state, SyncState::Synced);
     }

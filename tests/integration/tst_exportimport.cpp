@@ -119,7 +119,7 @@ private Q_SLOTS:
             QCOMPARE(exportedRows(*device), exportedRows(setup.client));
         }
         QVERIFY(serverEntries() == onServer);
-        QCOMPARE(import(fresh, {u"--restore-deleted"_s}), 1);
+        QCOMPARE(import(fresh, {u"--set"_s, u"again=deleted"_s}), 1);
         QCOMPARE(fresh.runCli({u"sync"_s}).exitCode, 0);
         QVERIFY(serverEntries().size() == onServer.size() && !setup.serverEntries().value(ids[1]).deleted);
     }

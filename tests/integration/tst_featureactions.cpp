@@ -102,9 +102,9 @@ constexpr Feature features[] = {
     {"Imports", "--template money --field Amount:UNIT", "EUR", "USD", R"x(
         file bank.csv: Date,Payee,Amount|2026-01-12,Shop,-45|2026-01-20,Cinema,-12|2026-01-25,Bakery,-3
         A: add 45 --tracker NAME --at 2026-01-10 --note Shop
-        A: import FOLDER/bank.csv --tracker NAME --accept --invert --pairs confirm)x",
+        A: import FOLDER/bank.csv --tracker NAME --accept --set signs=reverse --pairs confirm)x",
      R"x(
-        B: import FOLDER/bank.csv --tracker NAME --accept --invert => added: 0, changed: 0, duplicates: 3,
+        B: import FOLDER/bank.csv --tracker NAME --accept --set signs=reverse => added: 0, changed: 0, duplicates: 3,
         AB: stats NAME --json => "exactTotal": "60")x"},
     // The sensor keeps sending pounds while the tracker displays stones.
     {"Sensors", "--template weight --field Weight:UNIT", "lb", "kg", R"x(

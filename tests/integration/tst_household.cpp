@@ -300,11 +300,13 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --dates month-first --tracker Mom --accept
             sync
             B: import FOLDER/2.csv --tracker Mom
-            B: import FOLDER/3.csv --tracker Mom => add --accept.* new field Pain
+            B: import FOLDER/3.csv --tracker Mom => does not describe .* --role 3=value
+            B: import FOLDER/3.csv --tracker Mom --role 3=value => add --accept.* new field Pain
             B: import FOLDER/4.csv --tracker Mom => add --accept
-            B: import FOLDER/2.csv --tracker Dad => add --accept
-            B: import FOLDER/2.csv --tracker Dad --accept
-            B: import FOLDER/3.csv --accept => Several trackers fit
+            B: import FOLDER/2.csv --tracker Dad --accept => ambiguous
+            B: import FOLDER/2.csv --tracker Dad --dates month-first => add --accept
+            B: import FOLDER/2.csv --tracker Dad --dates month-first --accept
+            B: import FOLDER/3.csv --accept => Several trackers have received .* --tracker Mom
             B: list --tracker Mom => ^\S+ 2026-03-04 2 \S+ Mom \S+ 2026-03-02 1 \S+ Mom$)");
         row("a given profile needs no confirmation", R"(
             file 1.csv: Date,Mass|2026-02-14,160
@@ -335,7 +337,7 @@ private Q_SLOTS:
         row("values without a unit", R"(
             A: import SAMPLES/weight-kg.csv --accept
             A: import SAMPLES/weight-no-unit.csv --accept => Nothing was imported. Add --unit 2=lb
-            A: import SAMPLES/weight-no-unit.csv --accept --unit 2=lb
+            A: import SAMPLES/weight-no-unit.csv --accept --unit 2=lb --role 3=value
             A: list => 2026-02-17 73.84/23.3 .* 2026-02-16 74.12/23.4 )");
         row("ratings of another scale", R"(
             file 1.csv: Date,Mood|2026-02-14,4|2026-02-15,7|2026-02-16,9
@@ -343,13 +345,13 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --tracker Mood --accept => rating 7,.* from 1 to 5.* Nothing was imported. Add --map 'Mood=Mood 2'
             A: list --json => "entries": \[ ?\]
             A: import FOLDER/1.csv --tracker Mood --accept --map "Mood=Mood 2" => added: 3,
-            B: import FOLDER/1.csv --tracker Mood --accept --allow off-scale => added: 1, changed: 0, duplicates: 0, invalid: 2)");
+            B: import FOLDER/1.csv --tracker Mood --accept --set allow=off-scale => added: 1, changed: 0, duplicates: 0, invalid: 2)");
         row("an ambiguous currency is asked about once", R"(
             file 1.csv: Date,Amount|2026-02-14,-$5
             file 2.csv: Date,Amount|2026-02-15,-$7
             file 3.csv: Date,Amount|2026-02-16,-9 USD
-            A: import FOLDER/1.csv --accept => Add --currency USD .* --currency CAD
-            A: import FOLDER/1.csv --accept --currency CAD
+            A: import FOLDER/1.csv --accept => Add --unit 2=USD .* --unit 2=CAD
+            A: import FOLDER/1.csv --accept --unit 2=CAD
             A: import FOLDER/2.csv
             A: import FOLDER/3.csv --tracker Amount --accept => do not match
             A: export - => ,-5,CAD,.*,-7,CAD,)");
@@ -374,8 +376,8 @@ private Q_SLOTS:
             A: import FOLDER/bank.csv --tracker Expenses --accept
             A: list => 2026-02-14 5.00
             B: import FOLDER/bank.csv --tracker Bank --accept
-            B: import FOLDER/card.csv --tracker Bank --accept => Nothing was imported. Add --invert
-            B: import FOLDER/card.csv --tracker Bank --accept --invert
+            B: import FOLDER/card.csv --tracker Bank --accept => Nothing was imported. Add --set signs=reverse
+            B: import FOLDER/card.csv --tracker Bank --accept --set signs=reverse
             B: list => 2026-02-15 -7 )");
         row("typed entries and corrected rows", R"(
             file 1.csv: Date,Weight,Note|2026-02-14,70,|2026-02-15,71,|2026-02-16,72,
@@ -402,9 +404,9 @@ private Q_SLOTS:
             file 3.csv: Account;DE11 1111||Date;Payee;Amount|2026-03-02;Tea;2|2026-03-03;Bus;3|2026-03-04;Cake;4
             A: import FOLDER/1.csv --accept
             A: import FOLDER/2.csv => resemble
-            A: import FOLDER/3.csv => Add --invert)");
+            A: import FOLDER/3.csv => Add --set signs=reverse)");
         row("each sheet keeps its profile", R"x(
-            A: import SAMPLES/sheets-with-one-header.ods --scale 2.2=10 --accept => added: 4,
+            A: import SAMPLES/sheets-with-one-header.ods --set scale=2.2=10 --accept => added: 4,
             A: import SAMPLES/sheets-with-one-header.ods => added: 0, changed: 0, duplicates: 4,
             A: list --tracker "Weight (Dog)" => ^\S+ 2026-02-14 45 )x");
         row("a spreadsheet export has replaced meters and other zones", R"(
@@ -553,17 +555,17 @@ private Q_SLOTS:
             sign in B
             sync
             A: add 900 --tracker Home --at 2026-02-01
-            B: import FOLDER/rent.csv --tracker Home --accept --invert
+            B: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse
             sync
             AB: stats Home => Entry of 2026-02-01: A payment of .* is already recorded)"_s);
         row("a rejected pair is not questioned again", uR"(
             A: add 900 --tracker Home --at 2026-02-01
-            A: import FOLDER/rent.csv --tracker Home --accept --invert --pairs keep-both => added: 1,
+            A: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse --pairs keep-both => added: 1,
             A: stats Home => ^(?!.*already recorded))"_s);
         row("a salary varies", uR"(
             file pay.csv: Date,Payee,Amount|2026-02-03,Acme,3100
             A: recurring add Home /3000 --on 1 --note Salary --from 2026-02-01
-            A: import FOLDER/pay.csv --tracker Home --accept --invert --pairs confirm
+            A: import FOLDER/pay.csv --tracker Home --accept --set signs=reverse --pairs confirm
             A: list => ^\S+ 2026-02-01 /3100.00 \S+ Home Salary$
             A: due list => ^$)"_s);
         row("two coffees remain two on every device and after a merge", uR"(
@@ -591,28 +593,28 @@ private Q_SLOTS:
             A: add 3 --tracker Home --at 2026-02-02
             A: add 3 --tracker Home --at 2026-02-03
             A: import FOLDER/cafe.csv --tracker Home --accept --pairs keep-both --dry-run => added: 2, changed: 0,
-            A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --unpair 3 => has no pair 3
-            A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --unpair 2 => added: 1, changed: 1,
+            A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --set unpair=3 => has no pair 3
+            A: import FOLDER/cafe.csv --tracker Home --accept --pairs confirm --set unpair=2 => added: 1, changed: 1,
             A: import FOLDER/cafe.csv --tracker Home => added: 0, changed: 0, duplicates: 2,)"_s);
         row("undo reverts a pair, and keeps a later edit", uR"(
             A: add 880 --tracker Home --at 2026-02-01 --note Landlord
             A: import FOLDER/rent.csv --tracker Home --accept --pairs confirm
             A: edit NEWEST --note "My landlord"
-            A: import FOLDER/rent.csv --undo => Deleted 0 entries. Unpaired 1 entry.
+            A: import FOLDER/rent.csv --undo => Deleted 0 entries. Reverted 1 entry.
             A: list => ^\S+ 2026-02-01 880.00 \S+ Home My landlord$
             A: import FOLDER/rent.csv --tracker Home => Add --pairs confirm)"_s);
         row("the same statement arrives in another format", uR"(
             file rent.ofx: OFXHEADER:100|<OFX><CURDEF>EUR<ACCTID>1<STMTTRN><DTPOSTED>20260203<TRNAMT>-900<FITID>7</STMTTRN></OFX>
             A: add 900 --tracker Home --at 2026-01-30 --note Rent
             A: import FOLDER/rent.ofx --tracker Home --pairs confirm => added: 0, changed: 1,
-            A: import FOLDER/rent.csv --tracker Home --accept --invert => already has .*Rent
-            A: import FOLDER/rent.csv --tracker Home --accept --invert --similar update
+            A: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse => already has .*Rent
+            A: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse --similar update
             A: list => ^\S+ 2026-01-30 900.00 \S+ Home Rent$)"_s);
         row("two offline devices import a row, and one pairs it", uR"(
             sign in B
             sync
             A: add 900 --tracker Home --at 2026-02-01 --note Rent
-            AB: import FOLDER/rent.csv --tracker Home --accept --invert --pairs confirm
+            AB: import FOLDER/rent.csv --tracker Home --accept --set signs=reverse --pairs confirm
             sync
             AB: stats Home => Entry of 2026-02-03: A payment of .* is already recorded)"_s);
         row("the source corrects a paired row", uR"(
@@ -730,7 +732,7 @@ private Q_SLOTS:
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Shop,10|2026-01-24,Work,3000
             A: tracker add Home --template money
             A: import FOLDER/bank.csv --tracker Home --accept => Payments seem to be negative
-            A: import FOLDER/bank.csv --tracker Home --accept --invert --received income
+            A: import FOLDER/bank.csv --tracker Home --accept --set signs=reverse --set received=income
             A: list => 2026-01-02 900.00 \S+ Home Landlord$)");
         row("a bank import settles a period, even before it is due", R"(
             sign in B
@@ -756,10 +758,10 @@ private Q_SLOTS:
             file 2.csv: Date,Payee,Amount|2026-02-02,Landlord,-900|2026-02-10,Shop,-50|2026-02-24,Work 02/26,3100
             A: tracker add Home --template money
             sync
-            AB: import FOLDER/1.csv --tracker Home --accept => Nothing was imported. Add --income work\b
-            AB: import FOLDER/1.csv --tracker Home --accept --income work => --refund workwear
-            A: import FOLDER/1.csv --tracker Home --accept --income work --refund workwear
-            B: import FOLDER/1.csv --tracker Home --accept --income Work --received refund
+            AB: import FOLDER/1.csv --tracker Home --accept => Nothing was imported. Add --set income=work\b
+            AB: import FOLDER/1.csv --tracker Home --accept --set income=work => --set refund=workwear
+            A: import FOLDER/1.csv --tracker Home --accept --set income=work --set refund=workwear
+            B: import FOLDER/1.csv --tracker Home --accept --set income=Work --set received=refund
             sync
             B: import FOLDER/2.csv --tracker Home
             sync
@@ -779,12 +781,12 @@ private Q_SLOTS:
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-24,Work,3000
             A: tracker add Home --template money
             A: add /3000 --tracker Home --at 2026-01-24
-            A: import FOLDER/bank.csv --tracker Home --accept --invert --pairs confirm => added: 2, changed: 1,
+            A: import FOLDER/bank.csv --tracker Home --accept --set signs=reverse --pairs confirm => added: 2, changed: 1,
             A: list => ^\S+ 2026-01-24 /3000.00 \S+ Home Work \S+ 2026-01-10 )");
         row("a corrected salary stays income", R"(
             file 1.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>2000<FITID>7</STMTTRN></OFX>
             file 2.ofx: OFXHEADER:100|<OFX><CURDEF>USD<ACCTID>1<STMTTRN><DTPOSTED>20260214<TRNAMT>2100<FITID>7</STMTTRN></OFX>
-            A: import FOLDER/1.ofx --received income
+            A: import FOLDER/1.ofx --set received=income
             A: import FOLDER/1.ofx => added: 0, changed: 0, duplicates: 1,
             A: import FOLDER/2.ofx --similar update
             A: list => ^\S+ 2026-02-14 /2100.00 \S+ Amount$)");

@@ -290,13 +290,13 @@ private Q_SLOTS:
         });
         add("import", ImportDialog::staticMetaObject, [](WindowFixture &f) {
             ImportReport report;
-            report.tables = {
-                {{QStringLiteral("Date"), QStringLiteral("Amount")}, {ColumnRole::Time, ColumnRole::Value}}};
+            report.tables = {{{QStringLiteral("Date"), QStringLiteral("Amount"), QStringLiteral("Fee")},
+                              {ColumnRole::Time, ColumnRole::Value, ColumnRole::Ignored}}};
             report.series = {{QStringLiteral("Amount"),
                               testtrackers::simple("Amount"),
                               true,
                               1,
-                              {{{0, 1}, QStringLiteral("Amount"), QStringLiteral("Amount"), {}}}}};
+                              {{.name = QStringLiteral("Amount"), .columns = {{0, 1}}, .isNew = true}}}};
             report.question = {
                 ImportQuestion::Topic::DecimalPoint,
                 QStringLiteral("1.234"),

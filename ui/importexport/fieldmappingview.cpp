@@ -18,6 +18,7 @@ namespace {
 
 /// Each row needs several widgets. The tab Columns has all columns.
 constexpr int maxMappingRows = 100;
+constexpr int maxVisibleChoices = 25;
 
 enum MappingColumn { FieldColumn, SourceColumn, ExampleColumn, UnitColumn, KindColumn, ResultColumn };
 
@@ -25,7 +26,11 @@ enum MappingColumn { FieldColumn, SourceColumn, ExampleColumn, UnitColumn, KindC
 class ListComboBox final : public QComboBox
 {
 public:
-    ListComboBox() { setFocusPolicy(Qt::StrongFocus); }
+    ListComboBox()
+    {
+        setFocusPolicy(Qt::StrongFocus);
+        setMaxVisibleItems(maxVisibleChoices);
+    }
 
 protected:
     void wheelEvent(QWheelEvent *event) override { event->ignore(); }
@@ -139,15 +144,15 @@ void FieldMappingView::addFieldRow(const ImportSeries &series, const ImportField
             Q_EMIT optionChosen(u"field"_s, text + u'=' + columnList(field.columns));
         });
     }
-    const auto chooseSource = [this, field](const std::optional<ColumnIndex> &column) {
-        if (column)
-            Q_EMIT optionChosen(u"field"_s, field.name + u'=' + column->toString());
+    const auto chooseSource = [this, field](const QList<ColumnIndex> &chosen) {
+        if (!chosen.isEmpty())
+            Q_EMIT optionChosen(u"field"_s, field.name + u'=' + columnList(chosen));
         else if (field.columns.isEmpty() || field.columns.first().part > 0)
             Q_EMIT optionChosen(u"field"_s, field.name + "=none"_L1);
         else
             Q_EMIT optionChosen(u"role"_s, columnList(field.columns, u"=ignore"_s));
     };
-    setControl(item, SourceColumn, createSourceComboBox(series.table, field.columns, chooseSource),
+    setControl(item, SourceColumn, createSourceComboBox(series.table, field.columns, true, chooseSource),
                u"sourceCombo"_s);
     if (field.columns.isEmpty())
         return;
@@ -183,17 +188,16 @@ void FieldMappingView::addRoleRow(int table, ColumnRole role)
         if (roles[column] == role || (role == ColumnRole::Note && isNoteRole(roles[column])))
             columns.append({table, column});
     }
-    const auto chooseSource = [this, role, columns](const std::optional<ColumnIndex> &column) {
+    const auto chooseSource = [this, role, columns](const QList<ColumnIndex> &chosen) {
         // A column that no longer names the payee is still a part of the note.
         const ColumnRole formerRole = role == ColumnRole::Payee ? ColumnRole::Note : ColumnRole::Ignored;
-        QStringList items = {columnList(columns, u'=' + columnRoleName(formerRole))};
-        if (column)
-            items += column->toString() + u'=' + columnRoleName(role);
+        QStringList items = {columnList(columns, u'=' + columnRoleName(formerRole)),
+                             columnList(chosen, u'=' + columnRoleName(role))};
         items.removeAll(QString());
         if (!items.isEmpty())
             Q_EMIT optionChosen(u"role"_s, items.join(u','));
     };
-    QComboBox *comboBox = createSourceComboBox(table, columns, chooseSource);
+    QComboBox *comboBox = createSourceComboBox(table, columns, false, chooseSource);
     if (role == ColumnRole::Payee)
         comboBox->setItemText(0, tr("The whole note"));
     setControl(addRow(columnRoleTitle(role), columns), SourceColumn, comboBox, u"sourceCombo"_s);
@@ -227,35 +231,37 @@ QTreeWidgetItem *FieldMappingView::addRow(const QString &title, const QList<Colu
     return item;
 }
 
-/// Returns a combo box with all columns of \p table, which shows the current \p columns.
+/// Returns a combo box with all columns of \p table, which shows the current \p columns. If \p canCombine is
+/// true, it also offers to add a column of numbers to them.
 QComboBox *FieldMappingView::createSourceComboBox(int table, const QList<ColumnIndex> &columns,
-                                                  const SourceHandler &choose)
+                                                  bool canCombine, const SourceHandler &choose)
 {
-    auto *comboBox = new ListComboBox;
     const ImportTable &described = m_tables.at(table);
-    QList<std::optional<ColumnIndex>> choices = {std::nullopt};
-    comboBox->addItem(tr("No column"));
+    QList<QList<ColumnIndex>> choices(1);
+    QList<QList<ColumnIndex>> combinations;
+    if (columns.size() > 1)
+        combinations += columns;
     for (int column = 0; column < described.header.size(); ++column) {
         const int count = described.numberCounts.value(column);
         const int partCount = count > 1 ? count : 0;
-        for (int part = std::min(partCount, 1); part <= partCount; ++part) {
-            choices += ColumnIndex{table, column, part};
-            comboBox->addItem(titleOf(*choices.last()));
-            comboBox->setItemData(comboBox->count() - 1, plainToolTip(described.examplesOf(column, part)),
-                                  Qt::ToolTipRole);
-        }
+        for (int part = std::min(partCount, 1); part <= partCount; ++part)
+            choices.append(QList{ColumnIndex{table, column, part}});
+        if (canCombine && count == 1 && !columns.isEmpty() && !columns.contains(choices.last().first()))
+            combinations += columns + choices.last();
     }
-    QStringList titles;
-    for (const ColumnIndex &column : columns)
-        titles += titleOf(column);
-    if (columns.size() > 1)
-        comboBox->addItem(titles.join(u" + "_s));
-    const qsizetype current = columns.size() > 1 ? choices.size() : choices.indexOf(columns.value(0, {-1}));
-    comboBox->setCurrentIndex(int(std::max<qsizetype>(current, 0)));
-    connect(comboBox, &QComboBox::activated, this, [choices, choose](int index) {
-        if (index < choices.size())
-            choose(choices.at(index));
-    });
+    choices += combinations;
+
+    auto *comboBox = new ListComboBox;
+    for (const QList<ColumnIndex> &choice : std::as_const(choices)) {
+        QStringList titles;
+        for (const ColumnIndex &column : choice)
+            titles += titleOf(column);
+        comboBox->addItem(choice.isEmpty() ? tr("No column") : titles.join(u" + "_s));
+    }
+    comboBox->setCurrentIndex(int(std::max<qsizetype>(choices.indexOf(columns), 0)));
+    comboBox->view()->setMinimumWidth(comboBox->view()->sizeHintForColumn(0) + comboBox->sizeHint().height());
+    connect(comboBox, &QComboBox::activated, this,
+            [choices, choose](int index) { choose(choices.at(index)); });
     return comboBox;
 }
 

@@ -29,14 +29,14 @@ Q_SIGNALS:
     void optionChosen(const QString &name, const QString &value); ///< see ImportOptions::set()
 
 private:
-    using SourceHandler = std::function<void(const std::optional<ColumnIndex> &)>;
+    using SourceHandler = std::function<void(const QList<ColumnIndex> &)>;
 
     void addTrackerRow(const ImportSeries &series);
     void addFieldRow(const ImportSeries &series, const ImportField &field);
     void addRoleRow(int table, ColumnRole role);
     void addUnselectedRow(ColumnIndex index);
     QTreeWidgetItem *addRow(const QString &title, const QList<ColumnIndex> &columns);
-    QComboBox *createSourceComboBox(int table, const QList<ColumnIndex> &columns,
+    QComboBox *createSourceComboBox(int table, const QList<ColumnIndex> &columns, bool canCombine,
                                     const SourceHandler &choose);
     void onEdited(QLineEdit *edit, const std::function<void(const QString &)> &apply);
     void setControl(QTreeWidgetItem *item, int column, QWidget *control, const QString &name);

@@ -96,7 +96,8 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Tab
         if (!this->tracker(destination.trackerId).field(destination.fields[source.index].key))
             continue;
         checkUnit(source, destination, mapping.origin == TableMapping::Origin::Confirmed);
-        checkKind(source, destination);
+        if (!profile.importsNotes) // Daybook's own layout names the tracker of each row.
+            checkKind(source, destination);
     }
 
     // The last reading of a replaced meter has no field of its own.
@@ -138,7 +139,8 @@ DestinationPlanner::SourceFields DestinationPlanner::describe(const SourceSeries
         if ((values.count == 0 && (i > 0 || series.isNamedByFile)) ||
             (!fields.isEmpty() && rule.field.endsWith(replacedMeterSuffix)))
             continue;
-        TrackerField definition = fieldFor(rule, values.isDuration ? QString() : values.unit);
+        TrackerField definition =
+            fieldFor(rule, values.isDuration ? QString() : values.unit, values.isDuration);
         // The suffix of makeFieldUnique() is needed only if both fields have values.
         if (const QString suffix = u" (%1)"_s.arg(rule.unit.value_or(QString()));
             rule.field.endsWith(suffix) && !hasValues(rule.field.chopped(suffix.size())))
@@ -295,8 +297,12 @@ Tracker DestinationPlanner::define(const SourceFields &fields, Tracker tracker, 
         if (Phrase(primary.name).has(Term::Value))
             tracker.fields.first().key = defaultTracker().fields.first().key;
     }
+    // An assumed currency can differ between two devices, which must not get two trackers with the same rows.
+    Tracker stated = tracker;
+    if (fields.first().isMoney && fields.first().definition.unit.isEmpty())
+        stated.fields.first().unit.clear();
     SeededRandom random(
-        seedOf(m_context.fingerprint + tracker.name.toUtf8() + encodeFields(encodeTracker(tracker))));
+        seedOf(m_context.fingerprint + tracker.name.toUtf8() + encodeFields(encodeTracker(stated))));
     while (tracker.id.isNull() || m_trackers.forId(tracker.id).stored.record)
         tracker = newTracker(tracker, time, random);
     return tracker;
@@ -359,8 +365,10 @@ bool DestinationPlanner::assign(const SourceFields &fields, Tracker tracker, Ser
             continue;
         const TrackerField &field = tracker.fields.at(positions[i]);
         const auto unit = unitIn(fields[i].definition, field);
-        if (!unit)
+        if (!unit) {
+            askForUnit(fields[i], field);
             return false;
+        }
         destination.fields[fields[i].index] = {field.key, *unit, 1, isNewTracker || !stored.field(field.key)};
     }
     if (tracker.visibleFields().size() > maximumTrackerFields)
@@ -387,6 +395,17 @@ void DestinationPlanner::completeCurrencies(Tracker &tracker, bool isNew)
 }
 
 // --- Checks ----------------------------------------------------------------------------------------------
+
+/// Asks if the unit of \p source has several meanings that \p field can convert.
+void DestinationPlanner::askForUnit(const SourceField &source, const TrackerField &field)
+{
+    const QString &unit = source.definition.unit;
+    ImportQuestion question{ImportQuestion::Topic::Unit, tr("Which unit does “%1” stand for?").arg(unit)};
+    for (const QStringList candidates = unitCandidates(unit, field); const QString &candidate : candidates)
+        question.answers.append({candidate, u"unit"_s, source.column.toString() + u'=' + candidate});
+    if (question.answers.size() > 1)
+        m_report.ask(question);
+}
 
 /// Asks if a field would get an ambiguous currency, or if the unit of the values is unclear or would be lost.
 void DestinationPlanner::checkUnit(const SourceField &source, const SeriesDestination &destination,

@@ -21,11 +21,11 @@ QString meaningOf(const TrackerField &field)
 
 } // namespace
 
-TrackerField fieldFor(const ColumnRule &rule, const QString &unit)
+TrackerField fieldFor(const ColumnRule &rule, const QString &unit, bool isDuration)
 {
     TrackerField field{rule.key, fitTrackerName(removeUnstorableCharacters(rule.field)),
                        removeUnstorableCharacters(unit)};
-    field.setFormat(!rule.durationUnit.isEmpty() && unit.isEmpty() ? u"duration"_s : rule.format);
+    field.setFormat(isDuration ? u"duration"_s : rule.format);
     field.aggregation = rule.kind;
     return field;
 }
@@ -47,6 +47,15 @@ std::optional<QString> unitIn(const TrackerField &source, const TrackerField &fi
         meansUnit(own, field.displayUnit()))
         return field.displayUnit();
     return field.accepts(own) ? std::optional(own) : std::nullopt;
+}
+
+QStringList unitCandidates(const QString &unit, const TrackerField &field)
+{
+    QStringList units = field.convertibleUnits();
+    units.removeIf([&unit](const QString &other) {
+        return !other.contains(u' ') || !isSameUnit(other.section(u' ', 1), unit);
+    });
+    return units;
 }
 
 FieldMapper::FieldMapper(const QList<ColumnSummary> &columns, ImportProfile &profile, QString series,
@@ -74,14 +83,16 @@ QList<FieldMapper::Source> FieldMapper::sources(bool areSelected) const
                 !texts.isEmpty())
                 unit = std::max_element(texts.cbegin(), texts.cend()).key();
         }
-        found.append({rule, fieldFor(rule, standardUnit(unit))});
+        found.append(
+            {rule, fieldFor(rule, standardUnit(unit), !rule.durationUnit.isEmpty() && unit.isEmpty())});
     }
     return found;
 }
 
 bool FieldMapper::acceptsUnit(const Source &source, const TrackerField &field) const
 {
-    return canGetUnit(m_tracker, field) || unitIn(source.definition, field);
+    return canGetUnit(m_tracker, field) || unitIn(source.definition, field) ||
+           unitCandidates(source.definition.unit, field).size() > 1;
 }
 
 /// Returns false if the unit, the cells or the name of \p source rule out \p field.
@@ -122,6 +133,7 @@ bool FieldMapper::has(Evidence evidence, const Source &source, const TrackerFiel
         return evidence == Evidence::Meaning && source.rule.key == field.key;
     if (evidence == Evidence::Unit)
         return (!source.definition.displayUnit().isEmpty() && !field.displayUnit().isEmpty()) ||
+               (field.type == FieldType::CheckMark && source.definition.type == field.type && isPrimary) ||
                (isPrimary && sources(true).size() == 1 && isGenericFieldName(source.rule.field));
     if (source.rule.key == field.key ||
         (!meaningOf(field).isEmpty() && meaningOf(source.definition) == meaningOf(field)))

@@ -26,6 +26,12 @@ int columnWith(const ImportProfile &profile, ColumnRole role)
     return rule == profile.columns.end() ? -1 : rule->column;
 }
 
+int dateColumn(const ImportProfile &profile)
+{
+    const int column = columnWith(profile, ColumnRole::Time);
+    return column >= 0 ? column : columnWith(profile, ColumnRole::Year);
+}
+
 int firstValueColumn(const ImportProfile &profile)
 {
     const auto rule = std::ranges::find_if(profile.columns, isValueRole, &ColumnRule::role);
@@ -169,7 +175,7 @@ QList<RowFilter> findOtherRows(const Table &table, const QList<ColumnSummary> &c
 {
     constexpr qsizetype maxFilters = 100;
     const int value = firstValueColumn(profile);
-    const int time = TimeReader(profile, {}).dateColumn();
+    const int time = dateColumn(profile);
     const bool isMoney = columns[value].isMoney() || profile.spendingSign != 0;
     QList<RowFilter> filters = isMoney ? findFailedPayments(table, columns) : QList<RowFilter>();
     double subtotal = 0;
@@ -207,7 +213,7 @@ QList<RowFilter> findOtherRows(const Table &table, const QList<ColumnSummary> &c
 void suggestInheritedDates(const Table &table, const QList<ColumnSummary> &columns, ImportProfile &profile)
 {
     const int value = firstValueColumn(profile);
-    const int time = TimeReader(profile, {}).dateColumn();
+    const int time = dateColumn(profile);
     const RowParser parser(table, profile);
     qint64 undatedCount = 0;
     for (qsizetype index = 0; index < table.rowCount(); ++index) {

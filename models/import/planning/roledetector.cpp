@@ -443,7 +443,9 @@ bool RoleDetector::selectAmountByBalance(const QList<int> &candidates)
             best = terms;
         }
     };
-    const QList<int> columns = candidates.mid(0, maxCandidates);
+    QList<int> columns = candidates.mid(0, maxCandidates);
+    // An amount without signs can fit by chance if all checked rows are payments.
+    std::ranges::stable_partition(columns, [this](int i) { return m_columns[i].negatives > 0; });
     for (const int amount : columns)
         consider({{amount, 1}});
     for (qsizetype i = 0; i < columns.size() && fewest > 0; ++i) {

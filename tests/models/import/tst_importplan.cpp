@@ -86,7 +86,7 @@ QStringList describe(const PlannedFile &file)
 {
     const ImportReport &report = file.report;
     const QStringList topics =
-        u"encoding decimal dates time value role direction word balance sign tracker far copies similar income table year scale unit"_s
+        u"encoding decimal dates time value role direction word balance sign tracker far copies similar income table year scale unit pairs field kind"_s
             .split(u' ');
     if (report.error || report.question)
         return {report.error ? u"error"_s : u"question: "_s + topics.value(int(report.question->topic))};
@@ -177,7 +177,18 @@ void TestImportPlan::readsSampleFiles()
     const QString name = QString::fromUtf8(QTest::currentDataTag());
     const QString path = QFINDTESTDATA(u"samples/"_s + name);
     QFETCH(QStringList, lines);
-    QCOMPARE(describe(PlannedFile(fileContents(path), u"currency=USD"_s, {}, path)).join(u'\n'),
+    // The symbol $ means USD in all samples.
+    QStringList answers;
+    for (int round = 0; round < 2; ++round) {
+        const auto question = PlannedFile(fileContents(path), answers.join(u' '), {}, path).report.question;
+        for (const ImportAnswer &answer : question.value_or(ImportQuestion()).answers) {
+            if (answer.text == u"USD")
+                answers += answer.option + u'=' + answer.value;
+        }
+        if (!question)
+            break;
+    }
+    QCOMPARE(describe(PlannedFile(fileContents(path), answers.join(u' '), {}, path)).join(u'\n'),
              lines.join(u'\n'));
 }
 
@@ -500,17 +511,17 @@ void TestImportPlan::appliesOptions_data()
         QTest::newRow(name) << text << QString::fromUtf8(options) << QString::fromUtf8(result);
     };
     const char *twoSeries = "Date,Weight,Steps\n2026-02-03,70,900\n";
-    row("one value column", "7,1.5,03/02/2026,Lunch\n", "dates=month-first column=value=2 tracker=Weight",
+    row("one value column", "7,1.5,03/02/2026,Lunch\n", "dates=month-first role=1=ignore tracker=Weight",
         "03-02 Weight: 1.5 | Lunch");
     row("missing column", twoSeries, "role=4=value", "error");
     row("one tracker for two series", twoSeries, "tracker=All", "02-03 All: Weight 70, Steps 900");
     row("one tracker for two sensors", sampleFile(u"sensor-two-series.csv"_s), "tracker=Room",
         "question: tracker");
-    row("tracker and kind of a series", twoSeries, "map=Steps=Walk kind=Weight=amount",
+    row("tracker and kind of a series", twoSeries, "map=Steps=Walk kind=2=amount",
         "02-03 Weight (amount): 70; 02-03 Walk (amount): 900");
     row("tracker of a column", "Date,Mood,Pain\n2026-02-03,1,2\n", "map=3=Back",
         "02-03 Mood: 1; 02-03 Back: 2");
-    row("names of unnamed columns", "20260214\t134\t88\n", "tracker=BP name=2=High name=3=Low unit=2=mmHg",
+    row("names of unnamed columns", "20260214\t134\t88\n", "tracker=BP field=High=2 field=Low=3 unit=2=mmHg",
         "02-14 BP: High 134 mmHg, Low 88");
     row("scale", "Date,Weight\n2026-02-03,71400\n", "scale=2=0.001 unit=2=kg", "02-03 Weight: 71.4 kg");
     row("unknown word", "full_date,weekday,time,mood,activities\n2026-02-03,Tuesday,21:00,sleepy,\n", "",
@@ -522,16 +533,16 @@ void TestImportPlan::appliesOptions_data()
     row("gap between dates without a year", "Date,Weight\n14 Jan,80\n20 Feb,81\n15 Oct,82\n3 Mar,83\n",
         "year=2025", "2025-01-14 Weight: 80; 2025-02-20 Weight: 81; 2025-10-15 Weight: 82; 03-03 Weight: 83");
     row("numeric dates without a year", "Datum;Gewicht\n03.02.;70\n", "year=2026", "02-03 Gewicht: 70");
-    row("reversed signs", "Date,Amount\n2026-02-03,-5\n", "invert", "02-03 Amount (amount): 5");
-    row("one of two amount columns", "Pvm,Aa,Bb\n2026-02-03,5.25,\n2026-02-04,,7\n", "role=2=debit",
+    row("reversed signs", "Date,Amount\n2026-02-03,-5\n", "signs=reverse", "02-03 Amount (amount): 5");
+    row("one of two amount columns", "Pvm,Aa,Bb\n2026-02-03,5.25,\n2026-02-04,,7\n", "role=2=debit,3=credit",
         "02-03 Amount (amount): -5.25; 02-04 Amount (amount): 7");
     row("ambiguous currency", "Date,Amount\n2026-02-03,-$5\n", "", "question: unit");
-    row("chosen currency", "Date,Amount\n2026-02-03,-$5\n", "currency=CAD", "02-03 Amount (amount): -5 CAD");
+    row("chosen currency", "Date,Amount\n2026-02-03,-$5\n", "unit=2=CAD", "02-03 Amount (amount): -5 CAD");
     row("symbol of the currency in the header", "Date,Amount (CAD)\n2026-02-03,-$5\n", "",
         "02-03 Amount (amount): -5 CAD");
     row("missing series", twoSeries, "map=Other=Back", "error");
     row("directions", "Date,Amount,Irány\n2026-02-03,5,T\n2026-02-04,7,J\n2026-02-05,1,T\n",
-        "outgoing=T neutral=J", "02-03 Amount (amount): -5; 02-05 Amount (amount): -1");
+        "word=3:T=-1 word=3:J=none", "02-03 Amount (amount): -5; 02-05 Amount (amount): -1");
     row("skipped mismatch", sampleFile(u"bank-balance-mismatch.csv"_s), "allow=mismatches role=2=ignore",
         "02-14 Amount (amount): -20; 02-15 Amount (amount): -8; 02-17 Amount (amount): -3; 02-18 Amount "
         "(amount): -4.5; invalid: line 4");

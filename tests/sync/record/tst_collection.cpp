@@ -44,6 +44,7 @@ private Q_SLOTS:
                                 Occurrence{RecordId::derived({}, "rule"), u"2027-01"_s},
                                 RecordId::derived({}, "row"),
                                 QDate(2026, 2, 5),
+                                QStringLiteral("Payee"),
                                 true};
         QCOMPARE(Fields(entry).names().size(), entryCollection().fields.size());
         QCOMPARE(EntryFields::from(withField(entry, "unknown", true)), entry);

@@ -53,16 +53,22 @@ private Q_SLOTS:
     void assignsRoles()
     {
         m_dialog->setReport(report(1, 0));
+        using Roles = QMap<ColumnIndex, ColumnRole>;
         const auto choose = [this](const char *name, ColumnRole role) {
             Q_EMIT comboBox(name)->activated(int(allColumnRoles().indexOf(role)));
-            return m_requests.last().options.roles;
+            Roles roles;
+            for (const auto &[index, choice] :
+                 std::as_const(m_requests.last().options.columns).asKeyValueRange())
+                roles.insert(index, choice.role.value());
+            return roles;
         };
-        using Roles = QMap<ColumnIndex, ColumnRole>;
+
         const ColumnRole label = *columnRoleFromName(QStringLiteral("label"));
         QCOMPARE(comboBox("roleCombo1")->currentIndex(), allColumnRoles().indexOf(ColumnRole::Value));
         QVERIFY(choose("roleCombo0", label) == (Roles{{{0, 0}, label}}));
-        QVERIFY(choose("roleCombo1", label) ==
-                (Roles{{{0, 1}, label}})); // Only one column can have this role.
+        QVERIFY(
+            choose("roleCombo1", label) ==
+            (Roles{{{0, 0}, ColumnRole::Ignored}, {{0, 1}, label}})); // Only one column can have this role.
         QVERIFY(choose("roleCombo0", ColumnRole::Note) ==
                 (Roles{{{0, 0}, ColumnRole::Note}, {{0, 1}, label}}));
     }
@@ -71,10 +77,11 @@ private Q_SLOTS:
     {
         m_dialog->setReport(report(1, 0));
         QCOMPARE(childNamed<QLineEdit>(*m_dialog, "destinationEdit")->text(), u"Amount"_s);
-        QCOMPARE(childNamed<QTreeWidget>(*m_dialog, "effectList")->topLevelItem(0)->text(5), u"effect"_s);
+        const QTreeWidgetItem *row = childNamed<QTreeWidget>(*m_dialog, "fieldList")->topLevelItem(0);
+        QCOMPARE((QStringList{comboBox("sourceCombo0")->currentText(), row->text(2), row->text(5)}),
+                 (QStringList{u"Amount"_s, u"45,85"_s, u"effect"_s}));
         QVERIFY(comboBox("encodingCombo")->isHidden());
-        for (const auto &[name, text] :
-             {std::pair("unitEdit0", u"EUR"_s), {"fieldEdit0", u"Price"_s}, {"trackerEdit0", u"Food"_s}}) {
+        for (const auto &[name, text] : {std::pair("unitEdit0", u"EUR"_s), {"fieldEdit0", u"Price"_s}}) {
             auto *edit = childNamed<QLineEdit>(*m_dialog, name);
             edit->selectAll();
             QTest::keyClicks(edit, text);
@@ -82,9 +89,38 @@ private Q_SLOTS:
         }
         QTest::keyClick(comboBox("kindCombo0"), Qt::Key_Down);
         const ImportOptions &options = m_requests.last().options;
-        QVERIFY((options.fields.value({0, 1}) == FieldChoice{u"Price"_s, u"EUR"_s, TrackerKind::Meter}));
-        QCOMPARE(options.trackers.value(u"Amount"_s), u"Food"_s);
+        QVERIFY(
+            (options.columns.value({0, 1}) == ColumnChoice{.unit = u"EUR"_s, .kind = TrackerKind::Meter}));
+        QVERIFY((options.fields == QList{FieldChoice{u"Price"_s, {{0, 1}}}}));
         QVERIFY(std::ranges::none_of(m_requests, &ImportRequest::isAccepted));
+    }
+
+    void mapsFieldsOfTemplate()
+    {
+        QComboBox *destinations = comboBox("destinationCombo");
+        destinations->setCurrentIndex(destinations->findData(u"sleep"_s));
+        QCOMPARE(m_requests.last().options.templateId, u"sleep"_s);
+        QCOMPARE(m_requests.last().options.tracker, u"Sleep"_s);
+
+        ImportReport asked;
+        asked.tables = {{.header = {u"Date"_s, u"Light"_s, u"Deep"_s},
+                         .roles = {ColumnRole::Time, ColumnRole::Ignored, ColumnRole::Ignored},
+                         .numberCounts = {0, 1, 1}}};
+        asked.series = {{.name = u"Light"_s, .tracker = simple("Sleep"), .fields = {{u"Duration"_s}}}};
+        m_dialog->setReport(asked);
+        const auto choose = [this](const QString &text) {
+            Q_EMIT comboBox("sourceCombo0")->activated(comboBox("sourceCombo0")->findText(text));
+            return m_requests.last().options.fields.constLast();
+        };
+        QVERIFY((choose(u"Light"_s) == FieldChoice{u"Duration"_s, {{0, 1}}}));
+        asked.series.first().fields.first().columns = {{0, 1}};
+        m_dialog->setReport(asked);
+        QVERIFY((choose(u"Light + Deep"_s) == FieldChoice{u"Duration"_s, {{0, 1}, {0, 2}}}));
+
+        // The rows for the date, the label and the note come before the unselected columns.
+        QVERIFY(!button("selectCheckBox5")->isChecked());
+        button("selectCheckBox5")->click();
+        QCOMPARE(m_requests.last().options.columns.value({0, 2}).role, ColumnRole::Value);
     }
 
     void previewNamesSeveralValues()
@@ -173,7 +209,7 @@ private Q_SLOTS:
         QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
         QVERIFY(!options().format.decimalPoint); // The decimal point is still auto-detected.
         QTest::keyClick(comboBox("roleCombo0"), Qt::Key_Down);
-        QCOMPARE(options().roles.value({0, 0}), ColumnRole::TimeOfDay);
+        QCOMPARE(options().columns.value({0, 0}).role, ColumnRole::TimeOfDay);
         QCOMPARE(options().format.dateOrder, DateOrder::MonthFirst);
         auto *tracker = childNamed<QLineEdit>(*m_dialog, "destinationEdit");
         tracker->selectAll();
@@ -185,7 +221,7 @@ private Q_SLOTS:
         QVERIFY(!m_requests.last().skipDuplicates);
         selectItem("separatorCombo", QStringLiteral("tab")); // A new separator resets the roles.
         QCOMPARE(options().format.separator, QLatin1Char('\t'));
-        QVERIFY(options().roles.isEmpty());
+        QVERIFY(options().columns.isEmpty());
         m_dialog->setReport(report(2, 0));
         selectItem("datesCombo", QStringLiteral("month-first"));
         QVERIFY(!button("importButton")->isEnabled()); // The user has not seen the effect yet.
@@ -288,7 +324,7 @@ private:
                           simple("Amount"),
                           true,
                           added,
-                          {{{0, 1}, amount, amount, {}, TrackerKind::Amount, true, u"effect"_s}}}};
+                          {{amount, {{0, 1}}, {}, TrackerKind::Amount, true, u"effect"_s}}}};
         result.added = added;
         result.invalid = invalid;
         if (invalid > 0)

@@ -1,0 +1,245 @@
+#include "tests/integration/scriptrunner.h"
+#include "tests/support/testing.h"
+
+namespace daybook::tst_importcases {
+
+using namespace Qt::StringLiterals;
+
+/// Tests imports into trackers that are in use. See ScriptRunner for the language of the scripts.
+class TestImportCases : public QObject
+{
+    Q_OBJECT
+
+private Q_SLOTS:
+    void fillsFieldsOfDestination_data()
+    {
+        QTest::addColumn<QString>("script");
+        row("a score is no duration", R"x(
+            file 1.csv: Date,Score,Asleep (min),Awake (min)|2026-02-14,82,450,31|2026-02-15,67,375,58
+            file 2.csv: Date,Score,Asleep (min),Awake (min)|2026-02-16,90,495,22
+            B: tracker add Sleep --template sleep
+            B: add 7:00 --tracker Sleep --at 2026-02-01
+            B: import FOLDER/1.csv --tracker Sleep --accept => Which column .*Nothing was imported. Add --field Duration=3
+            B: import FOLDER/1.csv --tracker Sleep --accept --field Duration=2 => too large for hours
+            B: import FOLDER/1.csv --tracker Sleep --accept --field Duration=3
+            B: import FOLDER/2.csv
+            B: export - --spreadsheet => Tracker,Duration,Note \S+,7:00, \S+,7:30, \S+,6:15, \S+,8:15,$)x");
+        row("a template fills a new tracker", R"x(
+            file 1.csv: Date,Efficiency %,Asleep (min)|2026-02-14,93,435|2026-02-15,88,390
+            B: import FOLDER/1.csv --template sleep --accept => added: 2,.*daily-total.* 6:30 to 7:15
+            B: import FOLDER/1.csv --template sleep => added: 0, changed: 0, duplicates: 2,)x");
+        row("the stages of sleep are added", R"x(
+            file 1.csv: Date,Light (s),Deep (s),Awake (s)|2026-02-14,18000,9000,600
+            B: import FOLDER/1.csv --template sleep --accept --field Duration=2,3 => added: 1,.*: 7:30 )x");
+        row("two columns of readings are not added", R"x(
+            file 1.csv: Time,Sensor Glucose (mg/dL),Finger Glucose (mg/dL)|2026-02-14 08:00,104,|2026-02-14 08:07,,117|2026-02-14 08:15,121,125
+            B: tracker add Glucose --template glucose
+            B: import FOLDER/1.csv --tracker Glucose --accept => Add --field Glucose=2,3
+            B: import FOLDER/1.csv --tracker Glucose --accept --field Glucose=2,3 => added: 4,.* 104 mg/dL to 125 mg/dL)x");
+        row("calculated columns stay unselected", R"x(
+            file 1.csv: Date,Weight (kg),Trend,Lost|2026-02-14,84.6,84.6,0|2026-02-15,84.2,#DIV/0!,0.4
+            A: tracker add Weight --template weight
+            A: import FOLDER/1.csv --accept => added: 2, changed: 0, duplicates: 0, invalid: 0
+            A: tracker list => ^(?!.*(Trend|Lost)))x");
+        row("the only number is not a weight", R"x(
+            file 1.csv: Date,Steps|2026-02-14,8120
+            A: tracker add Weight --template weight
+            A: import FOLDER/1.csv --tracker Weight --accept => Which column .*Nothing was imported)x");
+        row("consumption is no meter reading", R"x(
+            file 1.csv: Start,Used (kWh)|2026-02-14 17:00,0.31|2026-02-14 17:30,0.46|2026-02-14 18:00,0.73
+            B: tracker add Electricity --template electricity
+            B: add 1200 --tracker Electricity --at 2026-02-01
+            B: import FOLDER/1.csv --tracker Electricity --accept => amounts used. Nothing was imported. Add --map 'Used=Electricity 2'
+            B: import FOLDER/1.csv --tracker Electricity --accept --map "Used=Electricity 2" => 1.5 kWh in total)x");
+        row("meter readings are not added up", R"x(
+            file 1.csv: Date,Energy (kWh)|2026-02-01,31204|2026-02-08,31251|2026-02-15,31302|2026-02-22,31349
+            B: tracker add Power --kind amount --field Energy:kWh
+            B: import FOLDER/1.csv --tracker Power --accept => seems to have meter readings. Nothing was imported)x");
+        row("trips instead of an odometer", R"x(
+            file 1.csv: Date,Trip (km),Filled (L),Paid|2026-02-03,500,35.0,59.50|2026-02-17,600,39.0,68.25
+            A: tracker add Fuel --template car
+            A: import FOLDER/1.csv --tracker Fuel --accept --field Odometer=2 --field Cost=4 => Add --set kind=2=amount
+            A: import FOLDER/1.csv --tracker Fuel --accept --field Odometer=2 --field Cost=4 --set kind=2=amount => ^(?!.*new field).*127,75 . spent
+            A: stats Fuel => Economy.* 6.50? 7(.00)? )x");
+        row("shipped profiles fill the car", R"x(
+            A: import SAMPLES/fuel-fuelio.csv --template car --accept => Odometer .* 1.190 km used Fuel .* 110,27 L in total Cost .*193,38 . spent
+            A: tracker list => ^(?!.*Volume)
+            B: tracker add Car --template car
+            B: import SAMPLES/fuel-fuelly.csv --tracker Car --accept => Add --unit '6=US gal'
+            B: import SAMPLES/fuel-fuelly.csv --tracker Car --accept --unit "6=US gal" => 288 mi used Fuel .* 19.80 US gal in total Cost: no values)x");
+        row("a table of habits fills existing and new trackers", R"x(
+            B: tracker add Stretch --template habit
+            B: tracker add Sugar --template habit
+            B: import SAMPLES/habits-named-no.csv --accept --map "No Sugar=Sugar" => tracker 'Stretch' Done .* 2 in total .* tracker 'Sugar' Done .* 3 in total .* new tracker 'Tire Check'
+            B: import SAMPLES/habits-named-no.csv => added: 0, changed: 0, duplicates: 9,)x");
+        row("glucose in the other unit", R"x(
+            file 1.csv: Date,Glucose|2026-02-14,5.4|2026-02-15,6.1
+            B: import FOLDER/1.csv --template glucose --accept => Nothing was imported. Add --unit 2=mmol/L)x");
+    }
+
+    void fillsFieldsOfDestination() { runScript(); }
+
+    void suggestsOnce_data()
+    {
+        QTest::addColumn<QString>("script");
+        row("a pending row gets no date", R"x(
+            file 1.csv: Posted,Bought,Payee,Amount|2026-01-27,2026-01-26,Florist,-18.00|2026-01-29,2026-01-27,Garage,-64.30
+            file 2.csv: Posted,Bought,Payee,Amount|2026-01-29,2026-01-27,Garage,-64.30|,2026-02-13,Optician,-91.45
+            file 3.csv: Posted,Bought,Payee,Amount|2026-02-16,2026-02-13,Optician,-91.45
+            B: import FOLDER/1.csv --accept
+            B: import FOLDER/2.csv --accept => added: 0, changed: 0, duplicates: 1, invalid: 1
+            B: import FOLDER/3.csv => added: 1,
+            B: stats Amount --json => "total": -173.75)x");
+        row("the date order belongs to one destination", R"x(
+            file 1.csv: Date,Description,Amount|02/16/2026,Diner,-14.25
+            file 2.csv: Date,Description,Amount|03/04/2026,Chemist,-12.90|05/04/2026,Coach,-21.75
+            B: import FOLDER/1.csv --tracker Home --accept
+            B: import FOLDER/2.csv --tracker Abroad --accept => ambiguous
+            B: import FOLDER/2.csv --tracker Abroad --accept --dates day-first => from 2026-04-03 to 2026-04-05)x");
+        row("a correction changes one column", R"x(
+            file 1.csv: 02/14/2026,Bookshop,17.40,,2482.60|02/15/2026,Pharmacy,8.15,,2474.45|02/16/2026,Garden center,52.00,,2422.45
+            B: import FOLDER/1.csv --role 3=debit --accept => added: 3, changed: 0, duplicates: 0, invalid: 0.*77.55 spent, \$0.00 received)x");
+        row("a column that gets numbers is a question", R"x(
+            file 1.csv: Date,Text,Amount,Fee|2026-02-13,Grocer,-26.80,
+            file 2.csv: Date,Text,Amount,Fee|2026-02-14,Transfer,-200,-1.50
+            B: import FOLDER/1.csv --accept
+            B: import FOLDER/2.csv --accept => does not describe the numbers in the column .Fee.)x");
+        row("currencies stay apart", R"x(
+            file 1.csv: Date,Payee,Amount|2026-02-13,Grocer,-26.80
+            file 2.csv: Date,Payee,Amount,Currency|2026-02-16,Cable car,-31.40,CHF
+            file 3.csv: Date,Payee,Amount,Currency|2026-02-17,Ferry,-145.00,SEK
+            A: import FOLDER/1.csv --accept => EUR is assumed
+            A: import FOLDER/2.csv --accept => new tracker 'Amount \(CHF\)'
+            A: import FOLDER/3.csv --accept => new tracker 'Amount \(SEK\)'
+            A: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 1,
+            A: tracker add Plain --kind amount --field Amount
+            A: add 5 --tracker Plain
+            A: import FOLDER/2.csv --tracker Plain --accept --set allow=no-unit => do not match)x");
+    }
+
+    void suggestsOnce() { runScript(); }
+
+    void countsEachRowOnce_data()
+    {
+        QTest::addColumn<QString>("script");
+        // The bank's total is 900 + 43.17 + 3 * 3.20 + 25 + 61.05 + 12.99 = 1,051.81.
+        row("a typed month and three overlapping statements", R"x(
+            today is 2026-03-05
+            sign in B
+            file 1.csv: Date,Text,Amount|2026-02-02,LANDLORD LTD,-900.00|2026-02-06,HARDWARE 0417,-43.17|2026-02-09,BAKERY,-3.20
+            file 2.csv: Date,Text,Amount|2026-02-06,HARDWARE 0417,-43.17|2026-02-09,BAKERY,-3.20|2026-02-09,BAKERY,-3.20|2026-02-17,PIZZERIA ROMA,-25.00
+            file 3.csv: Date,Text,Amount|2026-02-17,PIZZERIA ROMA,-25.00|2026-02-20,BAKERY,-3.20|2026-02-24,STREAMING,-12.99|2026-03-02,GROCER,-61.05
+            A: tracker add Home --template money
+            A: recurring add Home 900 --on 1 --note Rent --from 2026-02-01 --until 2026-02-28
+            A: due add --all
+            A: add 43.17 --tracker Home --at 2026-02-03 --label House
+            A: add 3.20 --tracker Home --at 2026-02-07 --label Food --note Bread
+            A: add 22 --tracker Home --at 2026-02-14 --note Pizzeria
+            A: add 61.05 --tracker Home --at 2026-02-27
+            A: import FOLDER/1.csv --accept --pairs confirm => added: 0, changed: 3,
+            sync
+            B: import FOLDER/2.csv --pairs confirm => added: 1, changed: 1, duplicates: 2,
+            sync
+            A: import FOLDER/3.csv --pairs confirm => added: 2, changed: 1, duplicates: 1,
+            sync
+            AB: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 4,
+            AB: stats Home --from 2026-02-01 --to 2026-02-28 --json => "spending": 1051.81,
+            AB: stats Home --from 2026-02-01 --to 2026-02-28 => Food 3 9.60 )x");
+        row("other columns of a deleted row", R"x(
+            file 1.csv: Date,Bought,Payee,Memo,Amount|2026-02-16,2026-02-13,Optician,Lenses,-91.45|2026-02-17,2026-02-14,Garage,Oil,-64.30
+            B: import FOLDER/1.csv --accept
+            B: delete NEWEST
+            B: import FOLDER/1.csv --accept --role 4=ignore => added: 0, changed: 0, duplicates: 1,.*have deleted
+            B: import FOLDER/1.csv --accept --role 2=time --similar update => added: 0, changed: 1, duplicates: 0,.*have deleted
+            B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 1,)x");
+        row("a column that was left out is added to the entries", R"x(
+            file 1.csv: Date,Weight (kg),Waist (cm)|2026-02-14,68.4,79|2026-02-14,68.9,80
+            A: tracker add Weight --template weight
+            A: import FOLDER/1.csv --accept => added: 2,
+            A: import FOLDER/1.csv --accept --role 3=value => resemble an existing entry: 2
+            A: import FOLDER/1.csv --accept --role 3=value --similar update => added: 0, changed: 2,
+            A: import FOLDER/1.csv --accept --role 2=ignore => added: 0, changed: 0, duplicates: 2,)x");
+        row("undo reverts updates and hides their field", R"x(
+            file 1.csv: Date,Weight (kg)|2026-02-14,71.2|2026-02-15,71.0
+            file 2.csv: Date,Weight (kg),Waist (cm)|2026-02-14,68.4,79|2026-02-15,68.3,79|2026-02-16,68.1,78.5
+            B: import FOLDER/1.csv --accept
+            B: import FOLDER/2.csv --similar update --role 3=value --accept => added: 1, changed: 2,
+            B: import FOLDER/2.csv --undo => Deleted 1 entry. Reverted 2 entries.
+            B: export - --spreadsheet => Weight \(kg\),Note \S+,71.2, \S+,71,$
+            B: tracker list => ^(?!.*Waist)
+            B: import FOLDER/1.csv --undo => Deleted 2 entries.)x");
+    }
+
+    void countsEachRowOnce() { runScript(); }
+
+    void labelsPaymentsLikeLastTime_data()
+    {
+        QTest::addColumn<QString>("script");
+        row("the latest label of the payee applies", R"x(
+            file 1.csv: Date,Payee,Memo,Amount|2026-02-02,BAKERY 0417,rolls,-3|2026-02-03,Garage,oil,-60
+            file 2.csv: Date,Payee,Memo,Amount|2026-02-02,BAKERY 0417,rolls,-3|2026-02-10,Bakery 0533,cake,-7|2026-02-11,Cinema,rolls,-9
+            B: tracker add Home --template money
+            B: add 2 --tracker Home --at 2026-01-02 --note Bakery --label Snacks
+            B: add 4 --tracker Home --at 2026-01-09 --note bakery --label Food
+            B: import FOLDER/1.csv --accept => added: 2,.*payee had last time: 1\.
+            B: import FOLDER/2.csv => added: 2, changed: 0, duplicates: 1,
+            B: stats Home => Food 3 14.00 )x");
+        row("a learned label is no part of the identity", R"x(
+            sign in B
+            file 1.csv: Date,Payee,Amount|2026-02-10,Bakery,-7
+            A: tracker add Home --template money
+            sync
+            A: add 4 --tracker Home --at 2026-01-09 --note Bakery --label Food
+            AB: import FOLDER/1.csv --tracker Home --accept => added: 1,
+            sync
+            AB: stats Home --json => "spending": 11,)x");
+        row("a label in the file stays", R"x(
+            file 1.csv: Date,Payee,Label,Amount|2026-02-10,Market,Gifts,-7
+            B: tracker add Home --template money
+            B: add 4 --tracker Home --at 2026-01-09 --note Market --label Food
+            B: import FOLDER/1.csv --accept
+            B: stats Home => Gifts 1 7.00 )x");
+    }
+
+    void labelsPaymentsLikeLastTime() { runScript(); }
+
+    void readsOwnSpreadsheet_data()
+    {
+        QTest::addColumn<QString>("script");
+        row("durations with and without seconds", R"x(
+            A: tracker add Sleep --template sleep
+            A: add 7:30 --tracker Sleep --at 2026-02-01
+            A: add 6:45:18 --tracker Sleep --at 2026-02-02
+            A: export FOLDER/sheet.csv --spreadsheet
+            B: import FOLDER/sheet.csv --accept => 6:45:18 to 7:30 )x");
+        row("one name for two currencies", R"x(
+            A: tracker add Home --kind amount --field Amount:EUR
+            A: tracker add Trip --kind amount --field Amount:USD
+            A: add 5 --tracker Home --at 2026-02-01
+            A: add 7 --tracker Trip --at 2026-02-02
+            A: export FOLDER/sheet.csv --spreadsheet
+            B: import FOLDER/sheet.csv --accept => 'Home' Amount \(amount, EUR\).* 'Trip' Amount \(amount, USD\)
+            A: export FOLDER/entries.xlsx => cannot export a file of the type .xlsx)x");
+    }
+
+    void readsOwnSpreadsheet() { runScript(); }
+
+private:
+    static void row(const char *name, const char *script)
+    {
+        QTest::newRow(name) << QString::fromUtf8(script);
+    }
+
+    static void runScript()
+    {
+        QFETCH(const QString, script);
+        const QByteArray failure = ScriptRunner().run(script);
+        QVERIFY2(failure.isEmpty(), failure);
+    }
+};
+
+DAYBOOK_TEST(TestImportCases)
+
+} // namespace daybook::tst_importcases
+
+#include "tst_importcases.moc"
