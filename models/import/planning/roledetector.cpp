@@ -286,7 +286,8 @@ bool RoleDetector::hasMeasurements(int index) const
     const ColumnSummary &column = m_columns[index];
     if (column.isNamed({Term::Value}))
         return column.hasValues() || column.name.name.compare("value"_L1, Qt::CaseInsensitive) == 0;
-    if (!column.hasValues() || (column.isUnused() && column.group.isEmpty()))
+    const bool isNote = column.isNamed({Term::Note}) && column.numbers < column.filled;
+    if (!column.hasValues() || isNote || (column.isUnused() && column.group.isEmpty()))
         return false;
     if (isUnit(column.unit) || column.numbersPerCell > 1 || column.name.phrase.namesMeasurement() ||
         column.isNamed({Term::Duration, Term::Balance}))
@@ -445,7 +446,8 @@ bool RoleDetector::selectAmountByBalance(const QList<int> &candidates)
     };
     QList<int> columns = candidates.mid(0, maxCandidates);
     // An amount without signs can fit by chance if all checked rows are payments.
-    std::ranges::stable_partition(columns, [this](int i) { return m_columns[i].negatives > 0; });
+    std::stable_partition(columns.begin(), columns.end(),
+                          [this](int i) { return m_columns[i].negatives > 0; });
     for (const int amount : columns)
         consider({{amount, 1}});
     for (qsizetype i = 0; i < columns.size() && fewest > 0; ++i) {

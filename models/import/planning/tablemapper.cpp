@@ -466,6 +466,7 @@ void TableMapper::applyCorrections()
         if (!m_result.trackers.contains(series) && signedBefore.isEmpty() && !chosenNameOf({}).isEmpty())
             chooseTracker(series);
     }
+    mapChosenSides();
     applyWordsOfRatings();
     for (const auto &[column, choice] : std::as_const(m_result.choices).asKeyValueRange())
         editor.describe(column, choice);
@@ -519,6 +520,22 @@ void TableMapper::applyFieldChoice(const FieldChoice &choice)
         series = choice.field;
     }
     editor.setField(series, {{}, choice.field}, choice.columns, column >= 0 && m_columns[column].isMoney());
+}
+
+/// Columns that the user has declared as outgoing and incoming money fill the field for spending.
+void TableMapper::mapChosenSides()
+{
+    for (ColumnRule &rule : m_profile.columns) {
+        if (!m_result.choices.value(rule.column).role || !isValueRole(rule.role) ||
+            rule.role == ColumnRole::Value)
+            continue;
+        const Tracker tracker = m_result.trackers.value(rule.series).tracker;
+        if (tracker.spendingField())
+            rule.key = tracker.spendingField()->key;
+        else if (!m_result.trackers.contains(rule.series) && m_result.origin == Origin::Suggested &&
+                 !rule.series.contains(u'{'))
+            rule.series = rule.field;
+    }
 }
 
 /// A column of words uses the words and the scale of its rating.

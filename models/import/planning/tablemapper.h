@@ -68,6 +68,7 @@ private:
     std::optional<MappedTracker> guessTracker(const QString &series);
     void applyCorrections();
     void applyFieldChoice(const FieldChoice &choice);
+    void mapChosenSides();
     void applyWordsOfRatings();
     void askAboutColumns(const ImportTable &described);
     void completeForFile();

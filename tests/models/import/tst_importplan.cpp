@@ -567,13 +567,11 @@ void TestImportPlan::usesExistingTrackers_data()
     const auto row = [](const char *name, const char *text, const char *tracker, const char *result) {
         QTest::newRow(name) << QByteArray(text) << QString::fromUtf8(tracker) << QString::fromUtf8(result);
     };
-    row("same meaning and unit", "Datum;Gewicht (kg);Fett\n03.02.2026;80;20\n", "",
-        "02-03 Scale: Weight 80 kg, Fett 20");
+    row("same meaning and unit", "Datum;Gewicht (kg);Fett\n03.02.2026;80;20\n", "", "02-03 Scale: 80 kg");
     row("tracker with a qualified name", "Date,Mood\n2026-02-03,1\n", "", "02-03 Mood: 1");
-    row("consumption and a meter", "Date,Gas\n2026-02-03,9\n2026-02-04,7\n", "",
-        "02-03 Gas (2): 9; 02-04 Gas (2): 7");
+    row("consumption and a meter", "Date,Gas\n2026-02-03,9\n2026-02-04,7\n", "", "question: kind");
     row("one reading of a meter", "Date,Gas\n2026-02-03,900\n", "", "02-03 Gas (meter): 900 m³");
-    row("minutes and a duration", "Date,Sleep\n2026-02-03,450\n", "", "02-03 Sleep (2): 450");
+    row("minutes and a duration", "Date,Sleep\n2026-02-03,450\n", "", "question: unit");
     row("payments and positive expenses", "Date,Amount\n2026-02-03,-5\n", "Expenses",
         "02-03 Expenses (amount): 5");
     row("other unit", "Date,Weight (lb)\n2026-02-03,176\n", "", "02-03 Scale: 176 lb kg");
@@ -586,11 +584,11 @@ void TestImportPlan::usesExistingTrackers_data()
     row("code of the currency", "Date,Amount (JPY)\n2026-02-03,5\n", "Cash", "02-03 Cash: 5 JPY");
     row("symbol of the currency", "Date,Amount (¥)\n2026-02-03,5\n", "Cash", "02-03 Cash: 5 JPY");
     row("other currency with that symbol", "Date,Amount (CNY)\n2026-02-03,5\n", "Cash", "question: tracker");
-    row("currency for a field without a unit", "Date,Amount (EUR)\n2026-02-03,-5\n", "Expenses",
-        "question: unit");
+    row("currency for an unused field without a unit", "Date,Amount (EUR)\n2026-02-03,-5\n", "Expenses",
+        "02-03 Expenses (amount): 5 EUR");
     row("pulse alone", "Date,Pulse\n2026-02-03,60\n", "혈압", "02-03 혈압: 맥박 60");
     row("another measurement in the chosen tracker", "Date,Pulse\n2026-02-03,60\n", "Scale",
-        "02-03 Scale: Pulse 60");
+        "question: field");
     row("other order and language", "Date,Pulse,DIA,SYS\n2026-02-03,60,80,120\n", "",
         "02-03 혈압: 수축기 120, 이완기 80, 맥박 60");
     row("row without the primary value", "Date,Sys,Dia,Pulse\n2026-02-03,120,80,60\n2026-02-04,,,70\n", "",
@@ -631,7 +629,7 @@ void TestImportPlan::usesLocalZone()
 void TestImportPlan::reportsEverythingLeftOut()
 {
     const PlannedFile file(
-        "Title\nDate,Serial,Mood,Unused\n2026-02-03,7,1.23456,0\n2026-02-04,7,--,0\nTotal,,1,\n");
+        "Title\nDate,Serial,Mood,Unused\n2026-02-03,007,1.23456,0\n2026-02-04,007,--,0\nTotal,,1,\n");
     const ImportReport &report = file.report;
     QList<std::pair<qint64, SkippedRow::Reason>> rows;
     for (const SkippedRow &row : std::as_const(report.skippedRows))
