@@ -45,6 +45,9 @@ private Q_SLOTS:
             file 1.csv: Date,Steps|2026-02-14,8120
             A: tracker add Weight --template weight
             A: import FOLDER/1.csv --tracker Weight --accept => Which column .*Nothing was imported)x");
+        row("a statement is no sleep", R"x(
+            file 1.csv: Date,Text,Amount|2026-02-14,Kiosk,-2.50
+            B: import FOLDER/1.csv --template sleep --accept => Which column .*Nothing was imported. Add --map)x");
         row("consumption is no meter reading", R"x(
             file 1.csv: Start,Used (kWh)|2026-02-14 17:00,0.31|2026-02-14 17:30,0.46|2026-02-14 18:00,0.73
             B: tracker add Electricity --template electricity

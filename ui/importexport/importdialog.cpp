@@ -444,8 +444,10 @@ QString ImportDialog::summaryText() const
     const auto isLeftOut = [](const SkippedRow &row) {
         return row.reason >= SkippedRow::Reason::NoValues && row.reason < SkippedRow::Reason::Existing;
     };
-    if (!report.notices.isEmpty() || std::ranges::any_of(report.skippedRows, isLeftOut))
-        sentences << tr("Some data is left out or changed; see the Skipped tab.");
+    if (std::ranges::any_of(report.skippedRows, isLeftOut))
+        sentences << tr("Some rows are left out; see the Skipped tab.");
+    if (!report.notices.isEmpty())
+        sentences << tr("See the Notices tab too.");
     return sentences.join(QLatin1Char(' '));
 }
 

@@ -70,6 +70,9 @@ ImportResultView::ImportResultView(const TrackerList &trackers, QWidget *parent)
     m_skippedList = addList(tr("Skipped"), u"skippedList"_s, {tr("Line"), tr("Reason"), tr("Content")});
     m_pairList = addList(tr("Pairs"), u"pairList"_s, {tr("Line"), tr("In the File"), tr("In Daybook")});
     setTabVisible(indexOf(m_pairList), false);
+    m_noticeList = addList(tr("Notices"), u"noticeList"_s, {tr("Notice")});
+    m_noticeList->setHeaderHidden(true);
+    setTabVisible(indexOf(m_noticeList), false);
     connect(m_pairList, &QTreeWidget::itemChanged, this, [this] {
         QList<qint64> numbers;
         for (int i = 0; i < m_pairList->topLevelItemCount(); ++i) {
@@ -202,12 +205,15 @@ void ImportResultView::showSkipped(const ImportReport &report)
 {
     m_skippedText.clear();
     m_skippedList->clear();
-    QList<QTreeWidgetItem *> items;
+    m_noticeList->clear();
     for (const QString &notice : report.notices) {
-        items += new QTreeWidgetItem({notice.simplified()});
-        items.last()->setToolTip(0, plainToolTip(notice));
+        (new QTreeWidgetItem(m_noticeList, {notice.simplified()}))->setToolTip(0, plainToolTip(notice));
         m_skippedText += notice.simplified() + u'\n';
     }
+    setTabText(indexOf(m_noticeList), tr("Notices (%L1)").arg(report.notices.size()));
+    setTabVisible(indexOf(m_noticeList), !report.notices.isEmpty());
+
+    QList<QTreeWidgetItem *> items;
     const QIcon warning = themedIcon("needs-attention"_L1, Severity::Error);
     for (const SkippedRow &row : report.invalidRows + report.skippedRows) {
         QString location = QString::number(row.line);
@@ -220,14 +226,12 @@ void ImportResultView::showSkipped(const ImportReport &report)
         m_skippedText += cells.join(u'\t') + u'\n';
     }
     m_skippedList->addTopLevelItems(items);
-    for (qsizetype i = 0; i < report.notices.size(); ++i)
-        items[i]->setFirstColumnSpanned(true);
+
     const auto unremarkable = std::ranges::count_if(
         report.skippedRows, [](const SkippedRow &row) { return row.reason < SkippedRow::Reason::Existing; });
     const int tab = indexOf(m_skippedList);
-    setTabText(tab, tr("Skipped (%L1)")
-                        .arg(report.notices.size() + report.invalid + report.duplicates + report.deleted +
-                             unremarkable));
+    setTabText(tab,
+               tr("Skipped (%L1)").arg(report.invalid + report.duplicates + report.deleted + unremarkable));
     setTabIcon(tab, report.invalid > 0 ? warning : QIcon());
 }
 

@@ -10,8 +10,8 @@ class QTreeWidget;
 
 namespace daybook {
 
-/// Shows the entries, the tables, the pairs and the skipped rows of an import, and lets the user select the
-/// tables and the pairs.
+/// Shows the entries, the tables, the pairs, the skipped rows and the notices of an import, and lets the user
+/// select the tables and the pairs.
 class ImportResultView final : public QTabWidget
 {
     Q_OBJECT
@@ -45,6 +45,7 @@ private:
     QTreeWidget *m_tableList;
     QTreeWidget *m_skippedList;
     QTreeWidget *m_pairList;
+    QTreeWidget *m_noticeList;
     QLabel *m_entryPlaceholder;
     QLabel *m_skippedPlaceholder;
 };

@@ -113,6 +113,10 @@ bool FieldMapper::fits(const Source &source, const TrackerField &field) const
     }
     if (source.definition.type == FieldType::CheckMark)
         return m_tracker.isHabit();
+    // The amounts of a statement are neither measurements nor quantities in another unit.
+    const bool isBooked = m_profile.spendingSign != 0 && source.rule.kind == TrackerKind::Amount;
+    if (!isMoney(field) && isBooked)
+        return m_tracker.aggregationOf(field) == TrackerKind::Amount && field.displayUnit().isEmpty();
     if (!isMoney(field))
         return !isCurrency(unit);
     if (source.rule.kind)
@@ -131,10 +135,14 @@ bool FieldMapper::has(Evidence evidence, const Source &source, const TrackerFiel
     // A price per liter is not the cost, and an average is not a reading.
     if (!fits(source, field) || column.isNamed({Term::Price, Term::Statistic}) || field.isIncome)
         return evidence == Evidence::Meaning && source.rule.key == field.key;
-    if (evidence == Evidence::Unit)
-        return (!source.definition.displayUnit().isEmpty() && !field.displayUnit().isEmpty()) ||
-               (field.type == FieldType::CheckMark && source.definition.type == field.type && isPrimary) ||
-               (isPrimary && sources(true).size() == 1 && isGenericFieldName(source.rule.field));
+    if (evidence == Evidence::Unit) {
+        if (!source.definition.displayUnit().isEmpty() && !field.displayUnit().isEmpty())
+            return true;
+        const bool isAmount = m_tracker.aggregationOf(field) == TrackerKind::Amount;
+        const bool isUnnamed = isGenericFieldName(source.rule.field) && (isAmount || !column.isMoney());
+        const bool isCheckMark = field.type == FieldType::CheckMark && source.definition.type == field.type;
+        return isPrimary && (isCheckMark || (isUnnamed && sources(true).size() == 1));
+    }
     if (source.rule.key == field.key ||
         (!meaningOf(field).isEmpty() && meaningOf(source.definition) == meaningOf(field)))
         return true;

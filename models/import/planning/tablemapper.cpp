@@ -422,7 +422,8 @@ std::optional<MappedTracker> TableMapper::guessTracker(const QString &series)
         };
         if (!field || tracker.isRemoved() || std::ranges::any_of(m_result.trackers, isTaken))
             continue;
-        if (tracker.id == m_options.preferredTrackerId)
+        if (tracker.id == m_options.preferredTrackerId &&
+            (m_profile.spendingSign == 0 || tracker.subject() == Subject::Money))
             return MappedTracker{tracker};
         const QString name = foldCase(tracker.name);
         if (name == foldCase(series) || name == foldCase(u"%1 (%2)"_s.arg(series, field->unit)))
