@@ -253,11 +253,17 @@ QString statisticsText(const TrackerStatistics &statistics, const QList<Bucket> 
     const TrackerField firstField = tracker.visibleFields().constFirst();
     QString budgets;
     for (const LabelTotal &label : statistics.labels) {
-        if (label.hasBudget())
-            budgets += toSingleLine(u"%1  %2 (%3)"_s.arg(label.label,
-                                                         labelAmountText(firstField, label, QLocale::c()),
-                                                         labelBudgetText(firstField, label, QLocale::c()))) +
-                       u'\n';
+        if (!label.hasBudget())
+            continue;
+        // The command line loads no translation, so it has no plural forms.
+        const QString status = label.budget
+                                   ? labelBudgetText(firstField, label, QLocale::c())
+                                   : u"%1s within budget: %2 of %3"_s.arg(periodUnitName(label.budgetPeriod))
+                                         .arg(label.periodsInBudget.within)
+                                         .arg(label.periodsInBudget.total());
+        budgets += toSingleLine(u"%1  %2 (%3)"_s.arg(
+                       label.label, labelAmountText(firstField, label, QLocale::c()), status)) +
+                   u'\n';
     }
     if (!budgets.isEmpty())
         sections.append(budgets);

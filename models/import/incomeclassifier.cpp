@@ -8,6 +8,11 @@ namespace daybook {
 
 namespace {
 
+bool containsWords(const QString &description, const QString &words)
+{
+    return u" %1 "_s.arg(description).contains(u" %1 "_s.arg(words));
+}
+
 QString noteOrLabel(const EntryFields &entry) { return entry.note.isEmpty() ? entry.label : entry.note; }
 
 } // namespace
@@ -28,6 +33,15 @@ QString IncomeClassifier::descriptionOf(const EntryFields &entry) const
     return words.isEmpty() ? paymentOf(m_tracker, entry).value_or(Payment()).amount.toString() : words;
 }
 
+bool IncomeClassifier::isTransfer(const EntryFields &row, const QStringList &transfers) const
+{
+    if (transfers.isEmpty() || paymentOf(m_tracker, row).value_or(Payment()).kind != PaymentKind::Refund)
+        return false;
+    return std::ranges::any_of(transfers, [description = descriptionOf(row)](const QString &text) {
+        return containsWords(description, descriptionWords(text));
+    });
+}
+
 bool IncomeClassifier::classify(const EntryFields &row)
 {
     if (paymentOf(m_tracker, row).value_or(Payment()).kind != PaymentKind::Refund)
@@ -40,7 +54,7 @@ bool IncomeClassifier::classify(const EntryFields &row)
     qsizetype matchedLength = 0;
     for (const auto &[text, chosen] : m_options.receipts.asKeyValueRange()) {
         const QString words = descriptionWords(text);
-        if (words.size() > matchedLength && u" %1 "_s.arg(description).contains(u" %1 "_s.arg(words))) {
+        if (words.size() > matchedLength && containsWords(description, words)) {
             matchedLength = words.size();
             kind = chosen;
         }
@@ -85,10 +99,13 @@ void IncomeClassifier::addTo(ImportReport &report) const
         withUnit(formatNumber(spending, Rational(amountOf(largest).thousandths(), 1000), 3, locale),
                  spending.unit, locale),
         noteOrLabel(largest).simplified().left(maxTextLength)};
-    ImportQuestion question{
-        ImportQuestion::Topic::Income,
-        tr("Is “%1” income, or a refund that reduces your spending?").arg(summary.join(u' ').trimmed()),
-        {{tr("Income"), u"income"_s, description}, {tr("Refund"), u"refund"_s, description}}};
+    ImportQuestion question{ImportQuestion::Topic::Income,
+                            tr("Is “%1” income, a refund that reduces your spending, or a transfer from your "
+                               "own account, which is skipped?")
+                                .arg(summary.join(u' ').trimmed()),
+                            {{tr("Income"), u"income"_s, description},
+                             {tr("Refund"), u"refund"_s, description},
+                             {tr("Transfer"), u"transfer"_s, description}}};
     if (m_undecided.size() > 1) {
         question.text += u' ' + tr("Rows left to decide: %L1.").arg(m_undecided.size());
         question.answers.append(

@@ -17,6 +17,8 @@ public:
     /// \p options must outlive the classifier.
     IncomeClassifier(Tracker tracker, const QList<Entry> &entries, const ImportOptions &options);
 
+    /// Returns true if \p row is money received, and its description has one of the texts \p transfers.
+    bool isTransfer(const EntryFields &row, const QStringList &transfers) const;
     /// Counts the new entry \p row, and returns true if it must be changed from a refund to income.
     bool classify(const EntryFields &row);
     /// Adds the counts to the notices of \p report, or asks about the largest row that is undecided.

@@ -174,8 +174,10 @@ Result<void> RowMatcher::match(const Progress &progress)
     for (const RecordId &id : comparedIds) {
         if (m_plan.tracker(id).stored.latestEntryAt)
             TRY(matchContents(id, progress));
-        if (m_plan.tracker(id).stored.record)
+        if (m_plan.tracker(id).stored.record) {
+            TRY(matchMovedRows(id));
             TRY(matchPairs(id));
+        }
     }
 
     std::map<const SeriesDestination *, QList<qsizetype>> newRows;
@@ -451,6 +453,52 @@ Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const RecordId &
     return candidates;
 }
 
+/// Finds the payments whose date the bank has changed since an earlier export. The file then overlaps that
+/// export, but lacks the earlier row, and has a new row with the same payee and amount a few days later.
+Result<void> RowMatcher::matchMovedRows(const RecordId &trackerId)
+{
+    const Tracker &tracker = m_plan.tracker(trackerId);
+    QDate firstKnownDay;
+    for (qsizetype i = 0; i < entryCount() && tracker.spendingField(); ++i) {
+        const QDate day = rowAt(i).entry->recordedAt().date();
+        if (m_outcomes[i] == Outcome::Existing && rowAt(i).destination().trackerId == trackerId &&
+            (firstKnownDay.isNull() || day < firstKnownDay))
+            firstKnownDay = day;
+    }
+    const QList<qsizetype> rows = firstKnownDay.isNull() ? QList<qsizetype>() : newRowsOf(trackerId);
+    if (rows.isEmpty())
+        return {};
+    // An export can start within a day, so a missing row of that day proves nothing.
+    TRY_ASSIGN(QList<RecordId> ids,
+               m_store.entryIds({.trackerId = trackerId, .from = firstKnownDay.addDays(1)}));
+    ids.removeIf([this](const RecordId &id) { return !id.isDerived() || m_matchedIds.contains(id); });
+    TRY_ASSIGN(const auto records, m_store.recordsById(entryCollection().name, ids));
+    const auto keyOf = [&tracker](const EntryFields &entry) {
+        return std::pair(payeeKey(entry), paymentOf(tracker, entry).value_or(Payment()).outflow());
+    };
+    std::multimap<std::pair<QString, qint64>, Candidate> missing;
+    for (const Record &record : records) {
+        if (const Candidate candidate{record.id, record.fields};
+            !record.deleted && !payeeKey(candidate.entry).isEmpty())
+            missing.emplace(keyOf(candidate.entry), candidate);
+    }
+    for (const qsizetype i : missing.empty() ? QList<qsizetype>() : rows) {
+        const EntryFields row = draftAt(i);
+        const auto [first, last] = missing.equal_range(keyOf(row));
+        const auto found = std::find_if(first, last, [&row](const auto &other) {
+            const qint64 delay = other.second.entry.recordedAt.date().daysTo(row.recordedAt.date());
+            return delay > 0 && delay <= maxBookingDelay;
+        });
+        if (found == last)
+            continue;
+        m_matchedIds += found->second.id;
+        m_outcomes[i] = Outcome::Existing;
+        resolveSimilar(i, row, found->second);
+        missing.erase(found);
+    }
+    return {};
+}
+
 /// Lists the new rows that repeat a typed payment, a recurring entry or a due item, and applies the pairs
 /// that the user has not rejected.
 Result<void> RowMatcher::matchPairs(const RecordId &trackerId)
@@ -658,7 +706,7 @@ void RowMatcher::rejectInvalidValues()
                      .arg(QString::number(row.content().row.line),
                           draftAt(index).values.value(key).number.toUserText(QLocale()), tracker.title()),
                  {otherTrackerAnswer(row.destination()),
-                  {tr("Skip Other Numbers Than 0 and 1"), u"allow"_s, u"off-scale"_s}}});
+                  {tr("Skip Numbers Other Than 0 and 1"), u"allow"_s, u"off-scale"_s}}});
         if (field.type != FieldType::Rating)
             continue;
         m_report.ask({ImportQuestion::Topic::Scale,
@@ -691,12 +739,20 @@ Result<void> RowMatcher::learnLabels(const RecordId &trackerId)
     }
     m_labels.insert(trackerId, labels);
 
-    qint64 count = 0;
+    qint64 differingCount = 0;
     for (const qsizetype i : labels.isEmpty() ? QList<qsizetype>() : newRowsOf(trackerId)) {
-        if (const EntryFields draft = draftAt(i); draft.label.isEmpty() && !labels.labelFor(draft).isEmpty())
-            ++count;
+        const EntryFields draft = draftAt(i);
+        const QString label = labels.labelFor(draft);
+        if (!label.isEmpty() && draft.label.isEmpty())
+            ++m_report.labeled;
+        else if (!label.isEmpty() && label != draft.label)
+            ++differingCount;
     }
-    m_report.labeled += count;
+    if (differingCount > 0)
+        m_report.notices +=
+            tr("Rows that keep the label of the file, although their payee had another label last time: %L1. "
+               "To use your own labels, do not import the column of labels.")
+                .arg(differingCount);
     return {};
 }
 
@@ -710,8 +766,12 @@ Result<void> RowMatcher::classifyIncome(const RecordId &trackerId)
     IncomeClassifier classifier(tracker, recent, m_plan.options());
     const Tracker extended = withIncomeField(tracker);
     for (const qsizetype i : newRowsOf(trackerId)) {
-        // The rule of a due item states the kind of the payment.
-        if (const EntryFields draft = draftAt(i); !draft.occurrence && classifier.classify(draft)) {
+        const EntryFields draft = draftAt(i);
+        if (draft.occurrence) // The rule of a due item states the kind of the payment.
+            continue;
+        if (classifier.isTransfer(draft, rowAt(i).part->mapping.profile.transfers)) {
+            m_outcomes[i] = Outcome::Transfer;
+        } else if (classifier.classify(draft)) {
             m_drafts.insert(i, withPaymentKind(extended, draft, PaymentKind::Income));
             m_destinations.insert(trackerId, extended);
         }
@@ -856,6 +916,8 @@ void RowMatcher::count()
         const SkippedRow::Reason reason = outcome == Outcome::Deleted ? Deleted : Existing;
         if (outcome == Outcome::Invalid)
             m_report.skip({rowAt(i).content().row.line, InvalidValue, rowAt(i).content().row.excerpt(u' ')});
+        else if (outcome == Outcome::Transfer)
+            m_report.skip(rowAt(i).content().row.line, Filtered, draftAt(i));
         else if (m_report.skippedRows.size() < ImportReport::maxListedRows)
             m_report.skip(rowAt(i).content().row.line, reason, draftAt(i));
         else

@@ -32,7 +32,7 @@ public:
     const QHash<RecordId, Tracker> &destinations() const { return m_destinations; }
 
 private:
-    enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid };
+    enum class Outcome : quint8 { New, Existing, Deleted, Updated, Invalid, Transfer };
 
     /// An entry of the plan.
     struct Row
@@ -60,6 +60,7 @@ private:
     Result<void> matchIds(const Progress &progress);
     void rejectInvalidValues();
     Result<void> compareKnownRow(qsizetype index, const RecordId &id);
+    Result<void> matchMovedRows(const RecordId &trackerId);
     Result<void> matchPairs(const RecordId &trackerId);
     Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
     Result<QList<Candidate>> loadCandidates(const RecordId &trackerId, const QSet<QDate> &days) const;

@@ -505,6 +505,13 @@
             <numerusform>%Ln entries kept as correct.</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>Label %Ln other payment(s) to “%1” as “%2”?</source>
+        <translation>
+            <numerusform>Label %Ln other payment to “%1” as “%2”?</numerusform>
+            <numerusform>Label %Ln other payments to “%1” as “%2”?</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>daybook::ExportScopeDialog</name>
@@ -634,6 +641,13 @@
         <translation>
             <numerusform>%Ln entry can be updated.</numerusform>
             <numerusform>%Ln entries can be updated.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) get the label that their payee had last time.</source>
+        <translation>
+            <numerusform>%Ln entry gets the label that its payee had last time.</numerusform>
+            <numerusform>%Ln entries get the label that their payee had last time.</numerusform>
         </translation>
     </message>
 </context>

@@ -508,10 +508,6 @@
         <translation>“%1”의 필드 또는 단위가 “%2” 트래커와 맞지 않습니다.</translation>
     </message>
     <message>
-        <source>Several trackers fit “%1”.</source>
-        <translation>“%1”에 맞는 트래커가 여러 개입니다.</translation>
-    </message>
-    <message>
         <source>Which currency does “%1” stand for?</source>
         <translation>“%1”은(는) 어느 통화입니까?</translation>
     </message>
@@ -526,6 +522,58 @@
     <message>
         <source>Import Without Unit</source>
         <translation>단위 없이 가져오기</translation>
+    </message>
+    <message>
+        <source>The file names no currency. Enter one as the unit of the amounts.</source>
+        <translation>파일에 통화가 지정되어 있지 않습니다. 금액의 단위로 통화를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The file names no currency, so %1 is assumed. If that is wrong, enter the unit of the amounts.</source>
+        <translation>파일에 통화가 지정되어 있지 않아 %1(으)로 간주합니다. 맞지 않으면 금액의 단위를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Which unit does “%1” stand for?</source>
+        <translation>“%1”은(는) 어느 단위입니까?</translation>
+    </message>
+    <message>
+        <source>The numbers in the column “%1” are too large for hours. Choose their unit, or another column.</source>
+        <translation>“%1” 열의 숫자는 시간 단위로 보기에는 너무 큽니다. 단위를 선택하거나 다른 열을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Minutes</source>
+        <translation>분</translation>
+    </message>
+    <message>
+        <source>Seconds</source>
+        <translation>초</translation>
+    </message>
+    <message>
+        <source>Hours</source>
+        <translation>시간</translation>
+    </message>
+    <message>
+        <source>“%1” in “%2” has meter readings, but the column “%3” seems to have the amounts used.</source>
+        <translation>“%2”의 “%1” 필드에는 검침값을 기록하지만 “%3” 열의 값은 사용량인 것 같습니다.</translation>
+    </message>
+    <message>
+        <source>Change the Field to Amounts</source>
+        <translation>사용량 필드로 변경</translation>
+    </message>
+    <message>
+        <source>“%1” in “%2” adds up its values, but the column “%3” seems to have meter readings.</source>
+        <translation>“%2”의 “%1” 필드는 값을 합산하지만 “%3” 열의 값은 검침값인 것 같습니다.</translation>
+    </message>
+    <message>
+        <source>They Are Meter Readings</source>
+        <translation>검침값이 맞음</translation>
+    </message>
+    <message>
+        <source>They Are Amounts</source>
+        <translation>합산할 값이 맞음</translation>
+    </message>
+    <message>
+        <source>The file has amounts in %1, but the tracker “%2” has no currency. If its entries are in %1 too, edit the tracker, give “%3” that unit, and import the file again.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -703,6 +751,10 @@
     <message>
         <source>Conversion from Daybook 2.0</source>
         <translation>Daybook 2.0에서 변환</translation>
+    </message>
+    <message>
+        <source>Payee</source>
+        <translation>거래처</translation>
     </message>
 </context>
 <context>
@@ -1209,6 +1261,10 @@
         <source>The file %1 already exists. Choose another name.</source>
         <translation>%1 파일이 이미 있습니다. 다른 이름을 선택하세요.</translation>
     </message>
+    <message>
+        <source>Daybook cannot export a file of the type .%1. Choose a name that ends in .csv or .json. Spreadsheets open CSV files.</source>
+        <translation>.%1 형식의 파일로는 내보낼 수 없습니다. .csv 또는 .json으로 끝나는 이름을 선택하세요. CSV 파일은 스프레드시트에서 열 수 있습니다.</translation>
+    </message>
 </context>
 <context>
     <name>FaultText</name>
@@ -1370,6 +1426,29 @@
         <translation>
             <numerusform>두 값이 모두 있는 날은 %Ln일입니다. 다른 날은 제외됩니다.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>FieldMapper</name>
+    <message>
+        <source>Which column has the values for “%1” in “%2”?</source>
+        <translation>“%2”의 “%1” 필드에 넣을 값은 어느 열에 있습니까?</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>Columns %1</source>
+        <translation>%1번 열</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>No column has values that suit “%1” in “%2”.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -1907,6 +1986,11 @@
         <source>%1 below goal</source>
         <translation>목표보다 %1 부족</translation>
     </message>
+    <message>
+        <source>within budget in %1 of %2</source>
+        <extracomment>%2 is a number of periods, such as &quot;12 months&quot;.</extracomment>
+        <translation>%2 중 %1회 예산 내</translation>
+    </message>
 </context>
 <context>
     <name>ImportPlan</name>
@@ -1955,10 +2039,6 @@
         <translation>파일에 “%1” 표가 없습니다. 가져오기를 미리 보고 이름을 확인하세요.</translation>
     </message>
     <message>
-        <source>The profile does not describe the numbers in the column “%1”.</source>
-        <translation>프로필에 “%1” 열의 숫자에 대한 설명이 없습니다.</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <translation>%1: %2</translation>
     </message>
@@ -1975,28 +2055,16 @@
         <translation>트래커 “%1”에서는 지출이 음수이므로 부호를 반대로 바꿉니다.</translation>
     </message>
     <message>
-        <source>Payments seem to be negative in the file, but positive in the tracker “%1”.</source>
-        <translation>지출이 파일에서는 음수이지만 트래커 “%1”에서는 양수인 것 같습니다.</translation>
+        <source>Spending Is Negative</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Payments seem to be positive in the file, but negative in the tracker “%1”.</source>
-        <translation>지출이 파일에서는 양수이지만 트래커 “%1”에서는 음수인 것 같습니다.</translation>
+        <source>Spending Is Positive</source>
+        <translation type="unfinished"></translation>
     </message>
     <message>
-        <source>Reverse the Signs</source>
-        <translation>부호 바꾸기</translation>
-    </message>
-    <message>
-        <source>Keep the Signs</source>
-        <translation>부호 유지</translation>
-    </message>
-    <message>
-        <source>The column “%1” was last imported in %2, but no entry has that unit now.</source>
-        <translation>“%1” 열을 지난번에는 %2 단위로 가져왔지만 지금은 그 단위의 기록이 없습니다.</translation>
-    </message>
-    <message>
-        <source>The File Has %1</source>
-        <translation>파일의 단위는 %1</translation>
+        <source>Which sign does spending have in the file? The amounts must get the signs of the tracker “%1”.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -2071,6 +2139,13 @@
     </message>
 </context>
 <context>
+    <name>ImportTable</name>
+    <message>
+        <source>Column %1</source>
+        <translation>%1번 열</translation>
+    </message>
+</context>
+<context>
     <name>Importer</name>
     <message>
         <source>not a regular file</source>
@@ -2104,10 +2179,6 @@
         <translation>“%3”에서 수입으로 계산되는 행: %L1개. 환불로 계산되는 행: %L2개.</translation>
     </message>
     <message>
-        <source>Is “%1” income, or a refund that reduces your spending?</source>
-        <translation>“%1” 항목은 수입입니까, 아니면 지출을 줄이는 환불입니까?</translation>
-    </message>
-    <message>
         <source>Income</source>
         <translation>수입</translation>
     </message>
@@ -2130,6 +2201,33 @@
     <message>
         <source>The total of “%1” includes the money received. To show income separately, right-click its entries in the window and choose Mark As &gt; Income.</source>
         <translation>“%1”의 합계에는 받은 돈이 포함됩니다. 수입을 따로 표시하려면 창에서 해당 기록을 마우스 오른쪽 버튼으로 클릭하고 다음으로 표시 &gt; 수입을 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Is “%1” income, a refund that reduces your spending, or a transfer from your own account, which is skipped?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Transfer</source>
+        <translation type="unfinished"></translation>
+    </message>
+</context>
+<context>
+    <name>LabelBudgetText</name>
+    <message>
+        <source>Only a tracker for money has budgets by label. Choose another tracker.</source>
+        <translation>라벨별 예산은 가계부 트래커에만 설정할 수 있습니다. 다른 트래커를 선택하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the label to which the budget applies.</source>
+        <translation>예산을 적용할 라벨을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>The label is too long. Shorten it to %1 characters.</source>
+        <translation>라벨이 너무 깁니다. %1자 이하로 줄이세요.</translation>
+    </message>
+    <message>
+        <source>The budget for “%1” is not positive. Enter an amount above 0.</source>
+        <translation>“%1”의 예산이 양수가 아닙니다. 0보다 큰 금액을 입력하세요.</translation>
     </message>
 </context>
 <context>
@@ -2689,6 +2787,49 @@
         <source>Current Period</source>
         <translation>현재 기간</translation>
     </message>
+    <message>
+        <source>&amp;Budgets by Label…</source>
+        <translation>라벨별 예산(&amp;B)…</translation>
+    </message>
+    <message>
+        <source>Limit the spending with a label, such as groceries</source>
+        <translation>식료품 등 특정 라벨의 지출 한도를 설정합니다</translation>
+    </message>
+</context>
+<context>
+    <name>Notation</name>
+    <message>
+        <source>The number “%1” is ambiguous.</source>
+        <translation>숫자 “%1”의 형식이 모호합니다.</translation>
+    </message>
+    <message>
+        <source>1,234.5</source>
+        <translation>1,234.5</translation>
+    </message>
+    <message>
+        <source>1.234,5</source>
+        <translation>1.234,5</translation>
+    </message>
+    <message>
+        <source>The date “%1” is ambiguous.</source>
+        <translation>날짜 “%1”의 형식이 모호합니다.</translation>
+    </message>
+    <message>
+        <source>Day, Month, Year</source>
+        <translation>일, 월, 연도</translation>
+    </message>
+    <message>
+        <source>Month, Day, Year</source>
+        <translation>월, 일, 연도</translation>
+    </message>
+    <message>
+        <source>Year, Month, Day</source>
+        <translation>연도, 월, 일</translation>
+    </message>
+    <message>
+        <source>The dates have no year. In which year is the first row?</source>
+        <translation>날짜에 연도가 없습니다. 첫 행은 몇 년입니까?</translation>
+    </message>
 </context>
 <context>
     <name>PasswordError</name>
@@ -3124,14 +3265,6 @@
 <context>
     <name>ProfileSuggester</name>
     <message>
-        <source>column %1</source>
-        <translation>%1번 열</translation>
-    </message>
-    <message>
-        <source>These columns are not imported: %1.</source>
-        <translation>다음 열은 가져오지 않습니다: %1.</translation>
-    </message>
-    <message>
         <source>Amount</source>
         <translation>수량</translation>
     </message>
@@ -3150,46 +3283,6 @@
     <message>
         <source>Pulse</source>
         <translation>맥박</translation>
-    </message>
-    <message>
-        <source>A row without a date gets the date of the row above.</source>
-        <translation>날짜가 없는 행에는 윗행의 날짜를 적용합니다.</translation>
-    </message>
-    <message>
-        <source>The number “%1” is ambiguous.</source>
-        <translation>숫자 “%1”의 형식이 모호합니다.</translation>
-    </message>
-    <message>
-        <source>1,234.5</source>
-        <translation>1,234.5</translation>
-    </message>
-    <message>
-        <source>1.234,5</source>
-        <translation>1.234,5</translation>
-    </message>
-    <message>
-        <source>The date “%1” is ambiguous.</source>
-        <translation>날짜 “%1”의 형식이 모호합니다.</translation>
-    </message>
-    <message>
-        <source>Day, Month, Year</source>
-        <translation>일, 월, 연도</translation>
-    </message>
-    <message>
-        <source>Month, Day, Year</source>
-        <translation>월, 일, 연도</translation>
-    </message>
-    <message>
-        <source>Year, Month, Day</source>
-        <translation>연도, 월, 일</translation>
-    </message>
-    <message>
-        <source>The times are read as clock times in the zone of the column “%1”. If the application writes UTC, set the time zone to UTC.</source>
-        <translation>시간은 “%1” 열에 있는 시간대의 현지 시간으로 읽습니다. 앱이 UTC로 기록한다면 시간대를 UTC로 설정하세요.</translation>
-    </message>
-    <message>
-        <source>The dates have no year. In which year is the first row?</source>
-        <translation>날짜에 연도가 없습니다. 첫 행은 몇 년입니까?</translation>
     </message>
 </context>
 <context>
@@ -3356,17 +3449,21 @@
         <source>Cost</source>
         <translation>비용</translation>
     </message>
+    <message>
+        <source>Budgets by Label</source>
+        <translation>라벨별 예산</translation>
+    </message>
+    <message>
+        <source>Spending</source>
+        <translation>지출</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>예산</translation>
+    </message>
 </context>
 <context>
     <name>RoleDetector</name>
-    <message>
-        <source>No column has dates in a supported format.</source>
-        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
-    </message>
-    <message>
-        <source>No column with values was found.</source>
-        <translation>값이 있는 열을 찾지 못했습니다.</translation>
-    </message>
     <message>
         <source>The column “%1” can contain times of day or durations.</source>
         <translation>“%1” 열의 내용은 시각일 수도 있고 지속 시간일 수도 있습니다.</translation>
@@ -3382,6 +3479,10 @@
     <message>
         <source>Several columns have units. Does “%1” belong to another amount?</source>
         <translation>단위가 있는 열이 여러 개입니다. “%1”은(는) 다른 금액의 단위입니까?</translation>
+    </message>
+    <message>
+        <source>Two values</source>
+        <translation>별개의 두 값</translation>
     </message>
 </context>
 <context>
@@ -3462,6 +3563,10 @@
         <source>Account</source>
         <translation>계정</translation>
     </message>
+    <message>
+        <source>Payee</source>
+        <translation>거래처</translation>
+    </message>
 </context>
 <context>
     <name>RowMatcher</name>
@@ -3528,6 +3633,18 @@
     <message>
         <source>Skip Ratings Outside the Scale</source>
         <translation>척도를 벗어난 평점 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Line %1 has the number %2, but “%3” is either checked or not.</source>
+        <translation>%1행의 숫자는 %2이지만 “%3”에는 체크 여부만 기록할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Skip Numbers Other Than 0 and 1</source>
+        <translation>0과 1 이외의 숫자 건너뛰기</translation>
+    </message>
+    <message>
+        <source>Rows that keep the label of the file, although their payee had another label last time: %L1. To use your own labels, do not import the column of labels.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -4169,6 +4286,53 @@
     </message>
 </context>
 <context>
+    <name>TableMapper</name>
+    <message>
+        <source>Import Into New Tracker “%1”</source>
+        <translation>새 트래커 “%1”(으)로 가져오기</translation>
+    </message>
+    <message>
+        <source>Several trackers have received files with these columns.</source>
+        <translation>같은 열이 있는 파일을 가져온 트래커가 여러 개입니다.</translation>
+    </message>
+    <message>
+        <source>The column “%1” was last imported in %2, but no entry has that unit now.</source>
+        <translation>“%1” 열을 지난번에는 %2 단위로 가져왔지만 지금은 그 단위의 기록이 없습니다.</translation>
+    </message>
+    <message>
+        <source>The File Has %1</source>
+        <translation>파일의 단위는 %1</translation>
+    </message>
+    <message>
+        <source>Several trackers fit “%1”.</source>
+        <translation>“%1”에 맞는 트래커가 여러 개입니다.</translation>
+    </message>
+    <message>
+        <source>No column has dates in a supported format.</source>
+        <translation>지원되는 형식의 날짜가 있는 열이 없습니다.</translation>
+    </message>
+    <message>
+        <source>No column with values was found.</source>
+        <translation>값이 있는 열을 찾지 못했습니다.</translation>
+    </message>
+    <message>
+        <source>The profile does not describe the numbers in the column “%1”.</source>
+        <translation>프로필에 “%1” 열의 숫자에 대한 설명이 없습니다.</translation>
+    </message>
+    <message>
+        <source>These columns are not imported: %1.</source>
+        <translation>다음 열은 가져오지 않습니다: %1.</translation>
+    </message>
+    <message>
+        <source>A row without a date gets the date of the row above.</source>
+        <translation>날짜가 없는 행에는 윗행의 날짜를 적용합니다.</translation>
+    </message>
+    <message>
+        <source>The times are read as clock times in the zone of the column “%1”. If the application writes UTC, set the time zone to UTC.</source>
+        <translation>시간은 “%1” 열에 있는 시간대의 현지 시간으로 읽습니다. 앱이 UTC로 기록한다면 시간대를 UTC로 설정하세요.</translation>
+    </message>
+</context>
+<context>
     <name>TimeText</name>
     <message>
         <source>%1 s</source>
@@ -4315,6 +4479,10 @@
     <message>
         <source>Recurring entry</source>
         <translation>반복 기록</translation>
+    </message>
+    <message>
+        <source>Budget for “%1”</source>
+        <translation>“%1” 예산</translation>
     </message>
 </context>
 <context>
@@ -4620,6 +4788,10 @@
     <message>
         <source>Start</source>
         <translation>시작일</translation>
+    </message>
+    <message>
+        <source>Budget for “%1”</source>
+        <translation>“%1” 예산</translation>
     </message>
 </context>
 <context>
@@ -6968,6 +7140,20 @@ Write above and press Ctrl+Enter.</source>
         <source>Added an entry to %1.</source>
         <translation>%1에 기록을 추가했습니다.</translation>
     </message>
+    <message numerus="yes">
+        <source>Label %Ln other payment(s) to “%1” as “%2”?</source>
+        <translation>
+            <numerusform>거래처가 “%1”인 다른 결제 %Ln건에도 “%2” 라벨을 지정하시겠습니까?</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Label All</source>
+        <translation>모두 라벨 지정</translation>
+    </message>
+    <message>
+        <source>The other payments to “%1” were labeled as “%2”.</source>
+        <translation>거래처가 “%1”인 다른 결제에 “%2” 라벨을 지정했습니다.</translation>
+    </message>
 </context>
 <context>
     <name>daybook::EntryEditDialog</name>
@@ -7459,6 +7645,89 @@ Write above and press Ctrl+Enter.</source>
     </message>
 </context>
 <context>
+    <name>daybook::FieldMappingView</name>
+    <message>
+        <source>Fields and their columns</source>
+        <translation>필드와 해당 열</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>필드</translation>
+    </message>
+    <message>
+        <source>Comes From</source>
+        <translation>가져올 열</translation>
+    </message>
+    <message>
+        <source>Examples</source>
+        <translation>예시</translation>
+    </message>
+    <message>
+        <source>Unit in File</source>
+        <translation>파일의 단위</translation>
+    </message>
+    <message>
+        <source>Kind</source>
+        <translation>종류</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>Into Tracker</source>
+        <translation>대상 트래커</translation>
+    </message>
+    <message>
+        <source>Tracker for “%1”</source>
+        <translation>“%1”의 대상 트래커</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>없음</translation>
+    </message>
+    <message>
+        <source>%1, in a new field</source>
+        <translation>%1, 새 필드에 저장</translation>
+    </message>
+    <message>
+        <source>The whole note</source>
+        <translation>메모 전체</translation>
+    </message>
+    <message>
+        <source>Not imported</source>
+        <translation>가져오지 않음</translation>
+    </message>
+    <message>
+        <source>New field</source>
+        <translation>새 필드</translation>
+    </message>
+    <message>
+        <source>Add to note</source>
+        <translation>메모에 추가</translation>
+    </message>
+    <message>
+        <source>Import “%1”</source>
+        <translation>“%1” 가져오기</translation>
+    </message>
+    <message>
+        <source>No column</source>
+        <translation>열 없음</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>%1, number %2</source>
+        <translation>%1, %2번째 숫자</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%2의 %1</translation>
+    </message>
+</context>
+<context>
     <name>daybook::FormulaEditor</name>
     <message>
         <source>Calculated fields</source>
@@ -7700,10 +7969,6 @@ Write above and press Ctrl+Enter.</source>
         <translation>건너뛴 목록 복사(&amp;L)</translation>
     </message>
     <message>
-        <source>Some data is left out or changed; see the Skipped tab.</source>
-        <translation>일부 데이터가 제외되거나 변경됩니다. 건너뜀 탭을 확인하세요.</translation>
-    </message>
-    <message>
         <source>Columns</source>
         <translation>열</translation>
     </message>
@@ -7771,48 +8036,31 @@ Write above and press Ctrl+Enter.</source>
         <source>Uncheck the pairs that are different payments.</source>
         <translation>서로 다른 결제인 짝은 선택을 해제하세요.</translation>
     </message>
-</context>
-<context>
-    <name>daybook::ImportEffectView</name>
     <message>
-        <source>Imported values</source>
-        <translation>가져오는 값</translation>
+        <source>New from template: %1</source>
+        <translation>템플릿으로 새로 만들기: %1</translation>
     </message>
     <message>
-        <source>Column</source>
-        <translation>열</translation>
+        <source>Template: %1.</source>
+        <translation>템플릿: %1.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln entry(s) get the label that their payee had last time.</source>
+        <translation>
+            <numerusform>기록 %Ln개에는 같은 거래처에 마지막으로 사용한 라벨이 지정됩니다.</numerusform>
+        </translation>
     </message>
     <message>
-        <source>Tracker</source>
-        <translation>트래커</translation>
+        <source>Some rows are left out; see the Skipped tab.</source>
+        <translation>일부 행은 제외됩니다. 건너뜀 탭을 확인하세요.</translation>
     </message>
     <message>
-        <source>Field</source>
-        <translation>필드</translation>
+        <source>See the Notices tab too.</source>
+        <translation>참고 사항 탭도 확인하세요.</translation>
     </message>
     <message>
-        <source>Unit in File</source>
-        <translation>파일의 단위</translation>
-    </message>
-    <message>
-        <source>Kind</source>
-        <translation>종류</translation>
-    </message>
-    <message>
-        <source>Result</source>
-        <translation>결과</translation>
-    </message>
-    <message>
-        <source>%1, in a new field</source>
-        <translation>%1, 새 필드에 저장</translation>
-    </message>
-    <message>
-        <source>None</source>
-        <translation>없음</translation>
-    </message>
-    <message>
-        <source>%1 of value %2</source>
-        <translation>값 %2의 %1</translation>
+        <source>Choose it in the list of fields.</source>
+        <translation>필드 목록에서 열을 선택하세요.</translation>
     </message>
 </context>
 <context>
@@ -8032,6 +8280,18 @@ Write above and press Ctrl+Enter.</source>
         <source>Pairs (%L1 of %L2)</source>
         <translation>짝(%L2개 중 %L1개)</translation>
     </message>
+    <message>
+        <source>Notices</source>
+        <translation>참고 사항</translation>
+    </message>
+    <message>
+        <source>Notice</source>
+        <translation>참고 사항</translation>
+    </message>
+    <message>
+        <source>Notices (%L1)</source>
+        <translation>참고 사항(%L1)</translation>
+    </message>
 </context>
 <context>
     <name>daybook::InlineMessage</name>
@@ -8108,6 +8368,49 @@ Write above and press Ctrl+Enter.</source>
     <message>
         <source>Click to show only this label.</source>
         <translation>이 라벨만 표시하려면 클릭하세요.</translation>
+    </message>
+</context>
+<context>
+    <name>daybook::LabelBudgetDialog</name>
+    <message>
+        <source>Budgets by Label</source>
+        <translation>라벨별 예산</translation>
+    </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>저장(&amp;S)</translation>
+    </message>
+    <message>
+        <source>Changes apply from %1, and earlier periods keep their budgets. To remove a budget, clear its amount.</source>
+        <translation>변경 사항은 %1부터 적용되며 이전 기간의 예산은 유지됩니다. 예산을 제거하려면 금액을 비우세요.</translation>
+    </message>
+    <message>
+        <source>Label</source>
+        <translation>라벨</translation>
+    </message>
+    <message>
+        <source>Budget</source>
+        <translation>예산</translation>
+    </message>
+    <message>
+        <source>&amp;Add Budget</source>
+        <translation>예산 추가(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Add a budget for another label</source>
+        <translation>다른 라벨의 예산을 추가합니다</translation>
+    </message>
+    <message>
+        <source>per week</source>
+        <translation>주 기준</translation>
+    </message>
+    <message>
+        <source>per month</source>
+        <translation>월 기준</translation>
+    </message>
+    <message>
+        <source>“%1” has two budgets. Clear the amount of one of them.</source>
+        <translation>“%1”의 예산이 두 개입니다. 둘 중 하나의 금액을 비우세요.</translation>
     </message>
 </context>
 <context>
@@ -10670,6 +10973,14 @@ Select a single entry to see its sync details.</source>
     <message>
         <source>Click a day on which you did not avoid it</source>
         <translation>참지 못한 날을 클릭하세요</translation>
+    </message>
+    <message>
+        <source>Budgets…</source>
+        <translation>예산…</translation>
+    </message>
+    <message>
+        <source>Set a budget for each label</source>
+        <translation>라벨별로 예산을 설정합니다</translation>
     </message>
 </context>
 <context>

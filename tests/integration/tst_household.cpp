@@ -496,7 +496,7 @@ private Q_SLOTS:
             AB: import SAMPLES/pressure-and-lone-pulse.csv --tracker Two --accept => added: 0, changed: 0, duplicates: 3,)");
         row("undo keeps the entries of another device", R"(
             sign in B
-            AB: import SAMPLES/again-first.csv --accept
+            AB: import SAMPLES/again-first.csv --accept --unit 4=EUR
             sync
             B: import SAMPLES/again-first.csv --undo => Deleted 0 entries
             sync
@@ -731,7 +731,7 @@ private Q_SLOTS:
         row("a short statement raises the question of its signs", R"(
             file bank.csv: Date,Payee,Amount|2026-01-02,Landlord,-900|2026-01-10,Shop,-45|2026-01-12,Shop,10|2026-01-24,Work,3000
             A: tracker add Home --template money
-            A: import FOLDER/bank.csv --tracker Home --accept => Payments seem to be negative
+            A: import FOLDER/bank.csv --tracker Home --accept => Which sign does spending have
             A: import FOLDER/bank.csv --tracker Home --accept --set signs=reverse --set received=income
             A: list => 2026-01-02 900.00 \S+ Home Landlord$)");
         row("a bank import settles a period, even before it is due", R"(

@@ -47,7 +47,7 @@ private Q_SLOTS:
             A: import FOLDER/1.csv --tracker Weight --accept => Which column .*Nothing was imported)x");
         row("a statement is no sleep", R"x(
             file 1.csv: Date,Text,Amount|2026-02-14,Kiosk,-2.50
-            B: import FOLDER/1.csv --template sleep --accept => Which column .*Nothing was imported. Add --map)x");
+            B: import FOLDER/1.csv --template sleep --accept => No column .*Nothing was imported. Add --map)x");
         row("consumption is no meter reading", R"x(
             file 1.csv: Start,Used (kWh)|2026-02-14 17:00,0.31|2026-02-14 17:30,0.46|2026-02-14 18:00,0.73
             B: tracker add Electricity --template electricity
@@ -107,6 +107,30 @@ private Q_SLOTS:
             file 2.csv: Date,Text,Amount,Fee|2026-02-14,Transfer,-200,-1.50
             B: import FOLDER/1.csv --accept
             B: import FOLDER/2.csv --accept => does not describe the numbers in the column .Fee.)x");
+        row("more credits than payments", R"x(
+            file 1.csv: Date,Text,Amount|2026-02-01,Rent,-900|2026-02-03,Grocer,-40|2026-02-10,Salary,2500
+            file 2.csv: Date,Text,Amount|2026-03-01,Grocer,-12|2026-03-10,Salary,2500|2026-03-11,Interest,1.20
+            file 3.csv: Date,Text,Amount|2026-04-01,Rent,-900|2026-04-03,Grocer,-30|2026-04-04,Kiosk,-2
+            AB: tracker add Home --template money
+            A: import FOLDER/1.csv --accept --set received=income
+            AB: import FOLDER/2.csv --accept => Which sign .* --set signs=reverse \(Spending Is Negative\)
+            AB: import FOLDER/2.csv --accept --set signs=reverse --set received=income
+            AB: import FOLDER/3.csv => added: 3,
+            B: stats Home --json => "spending": 944,)x");
+        row("the repayment of a card is skipped from then on", R"x(
+            file 1.csv: Date,Text,Amount|2026-02-13,Taxi,20|2026-02-14,Hotel,100|2026-02-16,PAYMENT 0216 THANK YOU,-132
+            file 2.csv: Date,Text,Amount|2026-03-13,Taxi,15|2026-03-16,PAYMENT 0316 THANK YOU,-120
+            B: tracker add Home --template money
+            B: import FOLDER/1.csv --accept --set signs=keep => --set 'transfer=payment thank you'
+            B: import FOLDER/1.csv --accept --set signs=keep --set "transfer=payment thank you" => added: 2,.*line 4: excluded
+            B: import FOLDER/2.csv => added: 1,
+            B: stats Home --json => "spending": 135,)x");
+        row("only the foreign currency needs another tracker", R"x(
+            file 1.csv: Date,Text,Betrag,Currency|2026-02-13,Taxi,-20,USD|2026-02-13,Bus,-2,USD|2026-02-14,Hotel,-100,EUR
+            A: tracker add Home --template money
+            A: import FOLDER/1.csv --tracker Home --accept => Add --map 'Betrag \(USD\)=Home \(USD\)'
+            A: import FOLDER/1.csv --tracker Home --accept --map "Betrag (USD)=Home (USD)" => added: 3,
+            A: stats Home --json => "spending": 100,)x");
         row("currencies stay apart", R"x(
             file 1.csv: Date,Payee,Amount|2026-02-13,Grocer,-26.80
             file 2.csv: Date,Payee,Amount,Currency|2026-02-16,Cable car,-31.40,CHF
@@ -117,7 +141,7 @@ private Q_SLOTS:
             A: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 1,
             A: tracker add Plain --kind amount --field Amount
             A: add 5 --tracker Plain
-            A: import FOLDER/2.csv --tracker Plain --accept --set allow=no-unit => do not match)x");
+            A: import FOLDER/2.csv --tracker Plain --accept --set allow=no-unit => has no currency)x");
     }
 
     void suggestsOnce() { runScript(); }
@@ -148,6 +172,20 @@ private Q_SLOTS:
             AB: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 4,
             AB: stats Home --from 2026-02-01 --to 2026-02-28 --json => "spending": 1051.81,
             AB: stats Home --from 2026-02-01 --to 2026-02-28 => Food 3 9.60 )x");
+        row("the bank moves a booking", R"x(
+            file 1.csv: Date,Text,Amount|2026-02-01,Kiosk,-1|2026-02-05,Cinema,-30
+            file 2.csv: Date,Text,Amount|2026-02-01,Kiosk,-1|2026-02-07,Cinema,-30|2026-02-08,Kiosk,-1
+            B: import FOLDER/1.csv --accept
+            B: import FOLDER/2.csv => resemble an existing entry: 1
+            B: import FOLDER/2.csv --similar update => added: 1, changed: 1, duplicates: 1,
+            B: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 3,
+            B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 2,)x");
+        row("two devices assume different currencies", R"x(
+            sign in B
+            AB: import SAMPLES/again-first.csv --accept
+            A: sync
+            B: sync => conflicts: 1
+            B: list => ^(?!.*Cinema.*Cinema).*Cinema.*Kiosk.*Bakery)x");
         row("other columns of a deleted row", R"x(
             file 1.csv: Date,Bought,Payee,Memo,Amount|2026-02-16,2026-02-13,Optician,Lenses,-91.45|2026-02-17,2026-02-14,Garage,Oil,-64.30
             B: import FOLDER/1.csv --accept
@@ -196,11 +234,17 @@ private Q_SLOTS:
             AB: import FOLDER/1.csv --tracker Home --accept => added: 1,
             sync
             AB: stats Home --json => "spending": 11,)x");
+        row("the payee has a name in another language", R"x(
+            file 1.csv: Tag;Empfänger;Verwendungszweck;Betrag|14.02.2026;Markt;Einkauf;-43,17|15.02.2026;Kino;Karten;-18,00|16.02.2026;Stadtwerke;Abschlag Feb;-80,00
+            file 2.csv: Tag;Empfänger;Verwendungszweck;Betrag|16.03.2026;Stadtwerke;Abschlag März;-80,00
+            A: import FOLDER/1.csv --template money --accept
+            A: edit NEWEST --label Strom
+            A: import FOLDER/2.csv => payee had last time: 1\.)x");
         row("a label in the file stays", R"x(
             file 1.csv: Date,Payee,Label,Amount|2026-02-10,Market,Gifts,-7
             B: tracker add Home --template money
             B: add 4 --tracker Home --at 2026-01-09 --note Market --label Food
-            B: import FOLDER/1.csv --accept
+            B: import FOLDER/1.csv --accept => keep the label of the file
             B: stats Home => Gifts 1 7.00 )x");
     }
 

@@ -232,9 +232,11 @@ void ImportDialog::chooseOption(const QString &name, const QString &value)
         m_options.overruledChecks &= ImportOptions::Balance;
         m_options.similarRows.reset();
         m_options.receipts.clear();
+        m_options.transfers.clear();
         m_options.otherReceipts.reset();
     }
-    if (!QStringList{u"pairs"_s, u"income"_s, u"refund"_s, u"received"_s, u"allow"_s}.contains(name))
+    if (!QStringList{u"pairs"_s, u"income"_s, u"refund"_s, u"transfer"_s, u"received"_s, u"allow"_s}.contains(
+            name))
         resetPairs();
     std::ignore = m_options.set(name, value); // After an empty name, the preview restores the text.
     requestPreview();

@@ -69,13 +69,16 @@ SeriesDestination DestinationPlanner::plan(const SourceSeries &series, const Tab
     SeriesDestination destination{series.name.isEmpty() ? primary.rule->field : series.name};
     destination.fields.resize(series.fields.size());
     // Amounts in different currencies need different trackers.
+    const MappedTracker mapped = mapping.trackers.value(primary.rule->series);
     const QString &unit = primary.values->unit;
+    if (const TrackerField *field = mapped.tracker.field(primary.rule->key);
+        field && isCurrency(field->unit) && isCurrency(unit))
+        m_firstUnits.insert(destination.name, field->unit);
     const QString firstUnit =
         *m_firstUnits.insert(destination.name, m_firstUnits.value(destination.name, unit));
     if (!conversionBetween(unit, firstUnit) && !isSameUnit(unit, firstUnit))
         destination.name = fitTrackerName(destination.name, u" (%1)"_s.arg(unit));
 
-    const MappedTracker mapped = mapping.trackers.value(primary.rule->series);
     Tracker tracker = chooseTracker(series, fields, mapped, destination.name);
     destination.isGuessed = mapped.isGuessed && tracker.id == mapped.tracker.id;
     if (!isDefined(tracker))
@@ -366,7 +369,7 @@ bool DestinationPlanner::assign(const SourceFields &fields, Tracker tracker, Ser
         const TrackerField &field = tracker.fields.at(positions[i]);
         const auto unit = unitIn(fields[i].definition, field);
         if (!unit) {
-            askForUnit(fields[i], field);
+            askForUnit(fields[i], tracker, field, destination.name);
             return false;
         }
         destination.fields[fields[i].index] = {field.key, *unit, 1, isNewTracker || !stored.field(field.key)};
@@ -396,10 +399,19 @@ void DestinationPlanner::completeCurrencies(Tracker &tracker, bool isNew)
 
 // --- Checks ----------------------------------------------------------------------------------------------
 
-/// Asks if the unit of \p source has several meanings that \p field can convert.
-void DestinationPlanner::askForUnit(const SourceField &source, const TrackerField &field)
+/// Asks if \p field lacks a currency, or if the unit of \p source has several meanings that it can convert.
+void DestinationPlanner::askForUnit(const SourceField &source, const Tracker &tracker,
+                                    const TrackerField &field, const QString &series)
 {
     const QString &unit = source.definition.unit;
+    if (field.displayUnit().isEmpty() && isCurrency(unit)) {
+        const QString other = fitTrackerName(tracker.name, u" (%1)"_s.arg(unit));
+        m_report.ask({ImportQuestion::Topic::Unit,
+                      tr("The file has amounts in %1, but the tracker “%2” has no currency. If its entries "
+                         "are in %1 too, edit the tracker, give “%3” that unit, and import the file again.")
+                          .arg(unit, tracker.title(), field.name),
+                      {{tr("Import Into “%1”").arg(other), u"map"_s, series + u'=' + other}}});
+    }
     ImportQuestion question{ImportQuestion::Topic::Unit, tr("Which unit does “%1” stand for?").arg(unit)};
     for (const QStringList candidates = unitCandidates(unit, field); const QString &candidate : candidates)
         question.answers.append({candidate, u"unit"_s, source.column.toString() + u'=' + candidate});

@@ -68,7 +68,8 @@ private:
     void completeCurrencies(Tracker &tracker, bool isNew);
     void adapt(Tracker &tracker, TrackerField &field, const SourceField &source);
     bool assign(const SourceFields &fields, Tracker tracker, SeriesDestination &destination);
-    void askForUnit(const SourceField &source, const TrackerField &field);
+    void askForUnit(const SourceField &source, const Tracker &tracker, const TrackerField &field,
+                    const QString &series);
     void checkUnit(const SourceField &source, const SeriesDestination &destination, bool isConfirmed);
     void checkKind(const SourceField &source, const SeriesDestination &destination);
 

@@ -70,6 +70,7 @@ FieldMapper::FieldMapper(const QList<ColumnSummary> &columns, ImportProfile &pro
 
 QList<FieldMapper::Source> FieldMapper::sources(bool areSelected) const
 {
+    const QString currency = m_tracker.spendingField() ? m_tracker.spendingField()->unit : QString();
     QList<Source> found;
     for (const ColumnRule &rule : std::as_const(m_profile.columns)) {
         const auto isSame = [&rule](const Source &other) { return other.rule.field == rule.field; };
@@ -81,7 +82,8 @@ QList<FieldMapper::Source> FieldMapper::sources(bool areSelected) const
             const auto &texts = m_columns[other.column].texts;
             if (other.role == ColumnRole::Unit && (other.field.isEmpty() || other.field == rule.field) &&
                 !texts.isEmpty())
-                unit = std::max_element(texts.cbegin(), texts.cend()).key();
+                unit = texts.contains(currency) ? currency
+                                                : std::max_element(texts.cbegin(), texts.cend()).key();
         }
         found.append(
             {rule, fieldFor(rule, standardUnit(unit), !rule.durationUnit.isEmpty() && unit.isEmpty())});
@@ -101,7 +103,9 @@ bool FieldMapper::fits(const Source &source, const TrackerField &field) const
     const ColumnSummary &column = m_columns[source.rule.column];
     const QString unit = source.definition.displayUnit();
     const QString meaning = meaningOf(source.definition);
-    if (!acceptsUnit(source, field) ||
+    // DestinationPlanner explains how a field of money gets its missing currency.
+    const bool lacksCurrency = isMoney(field) && field.unit.isEmpty() && isCurrency(unit);
+    if ((!acceptsUnit(source, field) && !lacksCurrency) ||
         (!meaning.isEmpty() && !meaningOf(field).isEmpty() && meaning != meaningOf(field)))
         return false;
     switch (field.type) {
@@ -250,6 +254,9 @@ std::optional<ImportQuestion> FieldMapper::question(const QString &key, const Im
     }
     if (question.answers.isEmpty() && !selected.isEmpty())
         return {};
+    if (question.answers.isEmpty())
+        question.text =
+            tr("No column has values that suit “%1” in “%2”.").arg(field.title(), m_tracker.title());
     // Two columns of money are more often one payment in two currencies than two payments.
     if (likely.size() > 1 && m_tracker.aggregationOf(field) == TrackerKind::Measurement)
         question.answers.prepend(

@@ -294,7 +294,7 @@ void ImportPlan::planTable(Part &part)
         const Tracker tracker = m_planner.tracker(destination.trackerId);
         const bool isConfirmed =
             mapping.origin == Origin::Confirmed && !mapping.isChanged && hasReceived(tracker, result);
-        checkSign(series, reader.profile(), isConfirmed, destination);
+        checkSign(series, mapping, isConfirmed, destination);
         if (!result.trackerIds.contains(tracker.id))
             result.trackerIds += tracker.id;
         isCertain &=
@@ -336,9 +336,10 @@ bool ImportPlan::hasReceived(const Tracker &tracker, const ConfirmedProfile &pro
 }
 
 /// Expenses are positive if the user enters them, but negative in a bank statement.
-void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &profile, bool isConfirmed,
+void ImportPlan::checkSign(const SourceSeries &series, const TableMapping &mapping, bool isConfirmed,
                            SeriesDestination &destination)
 {
+    const ImportProfile &profile = mapping.profile;
     for (SeriesDestination::Target &target : destination.fields)
         target.sign = profile.invertsSigns == true ? -1 : 1;
     const Tracker tracker = m_planner.tracker(destination.trackerId);
@@ -347,24 +348,24 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
     const bool followsFile = target.isNew && tracker.declaredSubject == Subject::Other;
     const TrackerField *field = followsFile ? nullptr : tracker.field(target.key);
     const SeriesField &values = series.fields.first();
-    const qint64 rarerSignCount = std::min(values.negativeCount, values.count - values.negativeCount);
-    if (profile.invertsSigns || !field || tracker.aggregationOf(*field) != TrackerKind::Amount)
+    if (profile.invertsSigns || !field || tracker.aggregationOf(*field) != TrackerKind::Amount ||
+        values.count == 0)
         return;
-    const bool isKnown = profile.spendingSign != 0 &&
-                         !std::any_of(profile.columns.begin(), profile.columns.begin() + values.rule,
-                                      [](const ColumnRule &rule) { return isValueRole(rule.role); });
-    // Without a clear majority, assume the sign that raises the question.
-    const int fileSign = isKnown ? profile.spendingSign
-                         : field->spendingSign != 0 && rarerSignCount * 3 > values.count
-                             ? -field->spendingSign
-                         : values.negativeCount * 2 > values.count ? -1
-                                                                   : 1;
-    const int trackerSign = field->spendingSign != 0 ? field->spendingSign
-                            : m_context.usualSign && field == tracker.fields.constData()
-                                ? m_context.usualSign(tracker)
-                                : 0;
-    if (values.count == 0 || fileSign * trackerSign >= 0 ||
-        (isKnown && isConfirmed && field->spendingSign == 0))
+    int trackerSign = field->spendingSign;
+    if (trackerSign == 0 && m_context.usualSign && field == tracker.fields.constData())
+        trackerSign = m_context.usualSign(tracker);
+    const bool isFirstValue = std::none_of(profile.columns.begin(), profile.columns.begin() + values.rule,
+                                           [](const ColumnRule &rule) { return isValueRole(rule.role); });
+    const bool isKnown = profile.spendingSign != 0 && isFirstValue;
+    const int majority = values.negativeCount * 2 > values.count ? -1 : 1;
+    const int fileSign = isKnown ? profile.spendingSign : majority;
+
+    // A month can have more credits than payments, so a majority of positive amounts proves nothing. In
+    // Daybook's own layout, the signs are those of the tracker.
+    const bool hasBothSigns = values.negativeCount > 0 && values.negativeCount < values.count;
+    const bool isUnclear = !isKnown && field->spendingSign != 0 && !profile.importsNotes &&
+                           (hasBothSigns || mapping.hasDoubtfulSigns);
+    if (!isUnclear && (fileSign * trackerSign >= 0 || (isKnown && isConfirmed && field->spendingSign == 0)))
         return;
     if (isKnown && field->spendingSign != 0) {
         target.sign = -1;
@@ -375,13 +376,14 @@ void ImportPlan::checkSign(const SourceSeries &series, const ImportProfile &prof
                 .arg(tracker.title());
         return;
     }
+    const QString negative = tr("Spending Is Negative");
+    const QString positive = tr("Spending Is Positive");
     m_report.ask(
         {ImportQuestion::Topic::Sign,
-         (fileSign < 0 ? tr("Payments seem to be negative in the file, but positive in the tracker “%1”.")
-                       : tr("Payments seem to be positive in the file, but negative in the tracker “%1”."))
+         tr("Which sign does spending have in the file? The amounts must get the signs of the tracker “%1”.")
              .arg(tracker.title()),
-         {{tr("Reverse the Signs"), u"signs"_s, u"reverse"_s},
-          {tr("Keep the Signs"), u"signs"_s, u"keep"_s}}});
+         {{trackerSign > 0 ? negative : positive, u"signs"_s, u"reverse"_s},
+          {trackerSign > 0 ? positive : negative, u"signs"_s, u"keep"_s}}});
 }
 
 /// Describes the fields of the destinations while a question keeps the rows from being read.

@@ -51,7 +51,7 @@ private:
     void askForTables(const QStringList &unselected);
     void planTable(Part &part);
     bool hasReceived(const Tracker &tracker, const ConfirmedProfile &profile) const;
-    void checkSign(const SourceSeries &series, const ImportProfile &profile, bool isConfirmed,
+    void checkSign(const SourceSeries &series, const TableMapping &mapping, bool isConfirmed,
                    SeriesDestination &destination);
     void describeMapping(const TableMapping &mapping, int table);
     ImportSeries describe(const Part &part, qsizetype series) const;

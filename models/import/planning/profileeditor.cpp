@@ -63,7 +63,7 @@ void ProfileEditor::setField(const QString &series, const TrackerField &field,
     QList<ColumnRule> &rules = m_profile.columns;
     const qsizetype position = std::ranges::find_if(rules, fillsField) - rules.begin();
 
-    // A column stands for all columns of its value, such as those for the morning and the evening.
+    // Choosing a column also chooses the other columns of its value, such as the column for the evening.
     QList<QList<ColumnRule *>> values;
     for (const ColumnIndex &source : sources) {
         const QList<ColumnRule *> parts = rulesOf(source.column);

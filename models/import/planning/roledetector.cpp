@@ -108,6 +108,7 @@ RoleDetector::RoleDetector(const Table &table, int index, QList<ColumnSummary> &
     detectUnits();
     detectSeriesNames();
     detectNotes();
+    detectPayee();
 }
 
 /// Finds columns that are named after a time of day, and sets of columns that repeat side by side.
@@ -543,6 +544,26 @@ void RoleDetector::detectNotes()
             assign(i, isMoney && column.isNamed({Term::Payee}) ? Payee : Note);
         }
     }
+}
+
+/// Beside a named note, the most varied text is the payee. A type of payment has few different texts.
+void RoleDetector::detectPayee()
+{
+    const QList<int> notes = columnsWith(ColumnRole::Note);
+    QList<int> others = notes;
+    others.removeIf([this](int i) {
+        return m_columns[i].isNamed({Term::Note, Term::Category}) ||
+               (m_columns[i].isNamed({Term::SeriesName}) && !m_columns[i].namesUser());
+    });
+    if (!hasMoney() || m_roles.contains(ColumnRole::Payee) || others.isEmpty() ||
+        others.size() == notes.size())
+        return;
+    const auto variety = [this](int i) { return m_columns[i].texts.size(); };
+    const int best = *std::ranges::max_element(others, {}, variety);
+    constexpr qsizetype minVariety = 3;
+    if (variety(best) >= minVariety &&
+        variety(best) * 2 > variety(*std::ranges::max_element(notes, {}, variety)))
+        m_roles[best] = ColumnRole::Payee;
 }
 
 bool RoleDetector::hasMoney() const

@@ -44,6 +44,7 @@ private:
     void detectUnits();
     void detectSeriesNames();
     void detectNotes();
+    void detectPayee();
 
     bool assign(int column, ColumnRole role);
     /// Assigns \p role to each free column that \p matches, as far as the role can be repeated.

@@ -301,8 +301,7 @@ void TableMapper::applyStatedUnits(ImportProfile &profile) const
     }
 }
 
-/// Finds the units that only the saved profile states, and that no stored value has any more, because the
-/// user has corrected them. Asks about each of them.
+/// Asks about a unit that only the saved profile states, if the user has corrected it in all stored values.
 void TableMapper::reviewSavedUnits()
 {
     for (ColumnRule &rule : m_profile.columns) {
@@ -342,6 +341,7 @@ void TableMapper::reviewSavedSigns()
     if (majority * m_profile.spendingSign < 0 && amount.numbers >= minConclusiveRows) {
         m_profile.spendingSign = 0;
         m_profile.invertsSigns.reset();
+        m_result.hasDoubtfulSigns = true;
     }
 }
 
@@ -474,15 +474,26 @@ void TableMapper::applyCorrections()
     if (signedColumns(m_profile) != signedBefore)
         suggestSigns(m_table, m_columns, m_profile);
 
-    if (!m_options.invertsSigns)
+    m_profile.transfers += m_options.transfers;
+    m_profile.transfers.removeDuplicates();
+    if (m_options.invertsSigns)
+        applyChosenSigns(*m_options.invertsSigns);
+}
+
+/// The choice shows the sign of spending in the file. A tracker without a convention follows most amounts.
+void TableMapper::applyChosenSigns(bool invertsSigns)
+{
+    m_profile.invertsSigns = invertsSigns;
+    const auto first = std::ranges::find_if(m_profile.columns, isValueRole, &ColumnRule::role);
+    if (first == m_profile.columns.end())
         return;
-    m_profile.invertsSigns = m_options.invertsSigns;
-    // The answer shows that most amounts of this file are payments.
-    if (const auto columns = signedColumns(m_profile); m_profile.spendingSign == 0 && !columns.isEmpty()) {
-        const ColumnSummary &amount = m_columns[columns.first().first];
-        if (amount.isMoney())
-            m_profile.spendingSign = amount.negatives * 2 > amount.numbers ? -1 : 1;
-    }
+    const Tracker tracker = m_result.trackers.value(first->series).tracker;
+    const TrackerField *field = tracker.field(first->key);
+    const ColumnSummary &amount = m_columns[first->column];
+    if (field && field->spendingSign != 0)
+        m_profile.spendingSign = invertsSigns ? -field->spendingSign : field->spendingSign;
+    else if (m_profile.spendingSign == 0 && amount.isMoney())
+        m_profile.spendingSign = amount.negatives * 2 > amount.numbers ? -1 : 1;
 }
 
 /// A name refers to a field of a destination. Any other name is that of a new field.

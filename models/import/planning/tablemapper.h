@@ -24,6 +24,7 @@ struct TableMapping
     Origin origin = Origin::Suggested;
     /// False if `profile` means the same as the shipped, confirmed or given profile that it comes from.
     bool isChanged = true;
+    bool hasDoubtfulSigns = false;    ///< most amounts contradict the confirmed sign of spending
     bool isCorrected = false;         ///< the user has chosen a role or the source of a field
     QList<RowFilter> ownFilters = {}; ///< the filters of `profile` that are not specific to this file
     QMap<QString, MappedTracker> trackers =
@@ -68,6 +69,7 @@ private:
     std::optional<MappedTracker> guessTracker(const QString &series);
     void applyCorrections();
     void applyFieldChoice(const FieldChoice &choice);
+    void applyChosenSigns(bool invertsSigns);
     void mapChosenSides();
     void applyWordsOfRatings();
     void askAboutColumns(const ImportTable &described);

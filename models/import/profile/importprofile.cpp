@@ -71,6 +71,7 @@ private:
         member(u"invert"_s, profile.invertsSigns);
         objects(u"columns"_s, profile.columns);
         objects(u"skip"_s, profile.filters);
+        member(u"transfers"_s, profile.transfers);
         objects(u"identity"_s, profile.identity);
         if (profile.columns.isEmpty())
             reject(u"columns"_s);

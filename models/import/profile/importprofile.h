@@ -79,6 +79,8 @@ struct ImportProfile
     std::optional<bool> invertsSigns = {}; ///< see ImportOptions::invertsSigns
     QList<ColumnRule> columns = {};        ///< the first value of a series is its primary field
     QList<RowFilter> filters = {};
+    /// Money received with these words comes from another account of the user, and is skipped.
+    QStringList transfers = {};
     /// The rules from which rowId() derives the id of a row, if they differ from `columns`. They are the
     /// rules before any column was selected or corrected.
     QList<ColumnRule> identity = {};

@@ -311,6 +311,8 @@ Result<void> ImportOptions::set(const QString &name, const QString &value)
         rejectedPairs += value.toLongLong();
     } else if (isOneOf(u"income refund"_s)) {
         receipts[value] = name == u"income" ? PaymentKind::Income : PaymentKind::Refund;
+    } else if (name == u"transfer") {
+        transfers += value;
     } else if (name == u"received") {
         TRY_ASSIGN(const size_t index, indexOfChoice({u"income"_s, u"refund"_s}, value));
         otherReceipts = index == 0 ? PaymentKind::Income : PaymentKind::Refund;

@@ -137,6 +137,7 @@ struct ImportOptions
     /// How money received counts, by words of its description. See "Income" in import.md.
     QMap<QString, PaymentKind> receipts = {};
     std::optional<PaymentKind> otherReceipts = {};
+    QStringList transfers = {}; ///< see ImportProfile::transfers
 
     /// Applies the setting \p name; see "Settings" in import.md. The command line and the wizard use the same
     /// settings. Fails with InvalidArgument and describes the expected \p value.
