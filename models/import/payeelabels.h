@@ -17,7 +17,7 @@ public:
 
     /// Remembers the label of \p entry, unless a later entry of its payee has one.
     void add(const EntryFields &entry);
-    bool isEmpty() const { return m_labels.isEmpty(); }
+
     /// Returns the label for the payee of \p entry, or an empty string.
     QString labelFor(const EntryFields &entry) const;
 

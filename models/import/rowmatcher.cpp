@@ -220,10 +220,8 @@ Result<void> RowMatcher::match(const Progress &progress)
                           .arg(m_report.pairs.size()),
                       {{tr("Confirm Pairs"), u"pairs"_s, u"confirm"_s},
                        {tr("Keep Both"), u"pairs"_s, u"keep-both"_s}}});
-    for (const RecordId &id : std::as_const(trackerIds)) {
-        TRY(classifyIncome(id));
-        TRY(learnLabels(id));
-    }
+    for (const RecordId &id : std::as_const(trackerIds))
+        TRY(examinePayments(id));
     count();
     return {};
 }
@@ -727,56 +725,54 @@ ImportAnswer RowMatcher::otherTrackerAnswer(const SeriesDestination &destination
 }
 
 /// Collects the labels of the payees, including those of the entries that this import pairs with a row.
-Result<void> RowMatcher::learnLabels(const RecordId &trackerId)
+Result<void> RowMatcher::learnLabels(const Tracker &tracker)
 {
-    const Tracker &tracker = m_plan.tracker(trackerId);
-    if (!tracker.spendingField() || !tracker.stored.record)
-        return {};
     TRY_ASSIGN(PayeeLabels labels, PayeeLabels::load(m_store, tracker));
     for (const EntryFields &draft : std::as_const(m_drafts)) {
-        if (draft.trackerId == trackerId && !draft.importedRow.isNull())
+        if (draft.trackerId == tracker.id && !draft.importedRow.isNull())
             labels.add(draft);
     }
-    m_labels.insert(trackerId, labels);
-
-    qint64 differingCount = 0;
-    for (const qsizetype i : labels.isEmpty() ? QList<qsizetype>() : newRowsOf(trackerId)) {
-        const EntryFields draft = draftAt(i);
-        const QString label = labels.labelFor(draft);
-        if (!label.isEmpty() && draft.label.isEmpty())
-            ++m_report.labeled;
-        else if (!label.isEmpty() && label != draft.label)
-            ++differingCount;
-    }
-    if (differingCount > 0)
-        m_report.notices +=
-            tr("Rows that keep the label of the file, although their payee had another label last time: %L1. "
-               "To use your own labels, do not import the column of labels.")
-                .arg(differingCount);
+    m_labels.insert(tracker.id, labels);
     return {};
 }
 
-/// Finds the income among the new rows, which would otherwise reduce the spending.
-Result<void> RowMatcher::classifyIncome(const RecordId &trackerId)
+/// Finds the income and the transfers among the new rows, which would otherwise reduce the spending, and
+/// counts the rows that get a label.
+Result<void> RowMatcher::examinePayments(const RecordId &trackerId)
 {
     const Tracker &tracker = m_plan.tracker(trackerId);
-    if (!tracker.spendingField() || (tracker.spendingField()->spendingSign == 0 && !tracker.hasIncome()))
+    if (!tracker.spendingField())
         return {};
+    TRY(learnLabels(tracker));
+    const PayeeLabels labels = m_labels.value(trackerId);
+    const bool knowsSigns = tracker.spendingField()->spendingSign != 0 || tracker.hasIncome();
     TRY_ASSIGN(const auto recent, m_store.entries({.trackerId = trackerId}, {}, maxCheckedEntries));
     IncomeClassifier classifier(tracker, recent, m_plan.options());
     const Tracker extended = withIncomeField(tracker);
+    qint64 otherLabelCount = 0;
     for (const qsizetype i : newRowsOf(trackerId)) {
         const EntryFields draft = draftAt(i);
-        if (draft.occurrence) // The rule of a due item states the kind of the payment.
-            continue;
-        if (classifier.isTransfer(draft, rowAt(i).part->mapping.profile.transfers)) {
+        // The rule of a due item states the kind of the payment.
+        const bool needsKind = knowsSigns && !draft.occurrence;
+        if (needsKind && classifier.isTransfer(draft, rowAt(i).part->mapping.profile.transfers)) {
             m_outcomes[i] = Outcome::Transfer;
-        } else if (classifier.classify(draft)) {
+            continue;
+        }
+        if (needsKind && classifier.classify(draft)) {
             m_drafts.insert(i, withPaymentKind(extended, draft, PaymentKind::Income));
             m_destinations.insert(trackerId, extended);
         }
+        if (const QString label = labels.labelFor(draft); !label.isEmpty() && draft.label.isEmpty())
+            ++m_report.labeled;
+        else if (!label.isEmpty() && label != draft.label)
+            ++otherLabelCount;
     }
     classifier.addTo(m_report);
+    if (otherLabelCount > 0)
+        m_report.notices +=
+            tr("Rows that keep the label of the file, although their payee had another label last time: %L1. "
+               "To use your own labels, do not import the column of labels.")
+                .arg(otherLabelCount);
     for (ImportSeries &series : m_report.series)
         series.tracker = m_destinations.value(series.tracker.id);
     return {};

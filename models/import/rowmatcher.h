@@ -65,8 +65,8 @@ private:
     Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
     Result<QList<Candidate>> loadCandidates(const RecordId &trackerId, const QSet<QDate> &days) const;
     void resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate);
-    Result<void> learnLabels(const RecordId &trackerId);
-    Result<void> classifyIncome(const RecordId &trackerId);
+    Result<void> learnLabels(const Tracker &tracker);
+    Result<void> examinePayments(const RecordId &trackerId);
     Result<void> checkOtherTrackers(const QList<qsizetype> &rows);
     Result<void> checkFarValues(const QList<qsizetype> &rows);
     void addPlausibilityNotices(const QList<qsizetype> &rows);

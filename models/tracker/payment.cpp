@@ -1,7 +1,6 @@
 #include "models/tracker/payment.h"
 
 #include <QCoreApplication>
-#include <QRegularExpression>
 
 namespace daybook {
 
@@ -62,11 +61,23 @@ QString payeeKey(const EntryFields &entry) { return descriptionWords(payeeOf(ent
 
 QString descriptionWords(const QString &text)
 {
-    static const QRegularExpression separators(QStringLiteral(R"([^\p{L}\p{M}\p{N}]+)"));
-    QStringList words = text.toCaseFolded().split(separators, Qt::SkipEmptyParts);
-    words.removeIf(
-        [](const QString &word) { return std::ranges::any_of(word, [](QChar c) { return c.isDigit(); }); });
-    return words.isEmpty() ? text.simplified() : words.join(u' ');
+    // An import calls this for each row, which takes too long with a regular expression.
+    QString words;
+    qsizetype start = 0; // of the last word
+    bool hasDigit = false;
+    for (const QString folded = text.toCaseFolded() + u' '; const QChar c : folded) {
+        if (c.isLetterOrNumber() || c.isMark() || c.isSurrogate()) {
+            words += c;
+            hasDigit |= c.isDigit();
+            continue;
+        }
+        if (std::exchange(hasDigit, false))
+            words.truncate(start);
+        else if (words.size() > start)
+            words += u' ';
+        start = words.size();
+    }
+    return words.isEmpty() ? text.simplified() : words.trimmed();
 }
 
 EntryFields withPaymentKind(const Tracker &tracker, EntryFields entry, PaymentKind kind)

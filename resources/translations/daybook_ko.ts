@@ -573,7 +573,7 @@
     </message>
     <message>
         <source>The file has amounts in %1, but the tracker “%2” has no currency. If its entries are in %1 too, edit the tracker, give “%3” that unit, and import the file again.</source>
-        <translation type="unfinished"></translation>
+        <translation>파일의 금액은 %1 단위이지만 트래커 “%2”에는 통화가 없습니다. 기존 기록도 %1 단위라면 트래커를 편집하여 “%3”에 그 단위를 지정한 다음 파일을 다시 가져오세요.</translation>
     </message>
 </context>
 <context>
@@ -1448,7 +1448,7 @@
     </message>
     <message>
         <source>No column has values that suit “%1” in “%2”.</source>
-        <translation type="unfinished"></translation>
+        <translation>“%2”의 “%1”에 맞는 값이 있는 열이 없습니다.</translation>
     </message>
 </context>
 <context>
@@ -2056,15 +2056,15 @@
     </message>
     <message>
         <source>Spending Is Negative</source>
-        <translation type="unfinished"></translation>
+        <translation>지출이 음수임</translation>
     </message>
     <message>
         <source>Spending Is Positive</source>
-        <translation type="unfinished"></translation>
+        <translation>지출이 양수임</translation>
     </message>
     <message>
         <source>Which sign does spending have in the file? The amounts must get the signs of the tracker “%1”.</source>
-        <translation type="unfinished"></translation>
+        <translation>파일에서 지출의 부호는 무엇입니까? 금액의 부호를 트래커 “%1”에 맞춰야 합니다.</translation>
     </message>
 </context>
 <context>
@@ -2204,11 +2204,11 @@
     </message>
     <message>
         <source>Is “%1” income, a refund that reduces your spending, or a transfer from your own account, which is skipped?</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”은(는) 수입입니까, 지출을 줄이는 환불입니까, 아니면 건너뛸 본인 계좌 간 이체입니까?</translation>
     </message>
     <message>
         <source>Transfer</source>
-        <translation type="unfinished"></translation>
+        <translation>이체</translation>
     </message>
 </context>
 <context>
@@ -3644,7 +3644,7 @@
     </message>
     <message>
         <source>Rows that keep the label of the file, although their payee had another label last time: %L1. To use your own labels, do not import the column of labels.</source>
-        <translation type="unfinished"></translation>
+        <translation>거래처의 지난번 라벨과 다르지만 파일의 라벨을 유지하는 행: %L1개. 직접 지정한 라벨을 사용하려면 라벨 열을 가져오지 마세요.</translation>
     </message>
 </context>
 <context>
