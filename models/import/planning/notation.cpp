@@ -215,8 +215,10 @@ void suggestInheritedDates(const Table &table, const QList<ColumnSummary> &colum
     const int value = firstValueColumn(profile);
     const int time = dateColumn(profile);
     const RowParser parser(table, profile);
+    constexpr qsizetype maxSampleSize = 1000;
+    const qsizetype sampleSize = std::min(table.rowCount(), maxSampleSize);
     qint64 undatedCount = 0;
-    for (qsizetype index = 0; index < table.rowCount(); ++index) {
+    for (qsizetype index = 0; index < sampleSize; ++index) {
         const CsvRow row = table.row(index);
         const bool isInside =
             row.isDated || !table.hasDatedRows() || (index > 0 && index + 1 < table.rowCount());
@@ -226,7 +228,7 @@ void suggestInheritedDates(const Table &table, const QList<ColumnSummary> &colum
             ++undatedCount;
     }
     constexpr qint64 maxRowsPerUndatedRow = 10;
-    profile.inheritsDate = (undatedCount > 0 && undatedCount * maxRowsPerUndatedRow >= table.rowCount()) ||
+    profile.inheritsDate = (undatedCount > 0 && undatedCount * maxRowsPerUndatedRow >= sampleSize) ||
                            columns[time].timesOfDay > 0;
     profile.passesMidnight = profile.inheritsDate && !isNewestFirst(table, profile);
 }
