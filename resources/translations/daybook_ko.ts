@@ -575,6 +575,10 @@
         <source>The file has amounts in %1, but the tracker “%2” has no currency. If its entries are in %1 too, edit the tracker, give “%3” that unit, and import the file again.</source>
         <translation>파일의 금액은 %1 단위이지만 트래커 “%2”에는 통화가 없습니다. 기존 기록도 %1 단위라면 트래커를 편집하여 “%3”에 그 단위를 지정한 다음 파일을 다시 가져오세요.</translation>
     </message>
+    <message>
+        <source>Give “%1” Its Own Tracker</source>
+        <translation>“%1”에 별도 트래커 사용</translation>
+    </message>
 </context>
 <context>
     <name>DiagnosticRows</name>

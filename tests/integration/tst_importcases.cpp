@@ -75,6 +75,18 @@ private Q_SLOTS:
             B: tracker add Sugar --template habit
             B: import SAMPLES/habits-named-no.csv --accept --map "No Sugar=Sugar" => tracker 'Stretch' Done .* 2 in total .* tracker 'Sugar' Done .* 3 in total .* new tracker 'Tire Check'
             B: import SAMPLES/habits-named-no.csv => added: 0, changed: 0, duplicates: 9,)x");
+        row("the credits are income", R"x(
+            file 1.csv: Date,Debit,Credit,Text|2026-02-03,12,,Lunch|2026-02-04,,100,Wages
+            B: import FOLDER/1.csv --template money --accept --field Income=3
+            B: stats Money --json => "income": 100,.*"spending": 12,)x");
+        row("a column leaves the unit of its former field", R"x(
+            file 1.csv: Date,Sys,Dia,Pulse|2026-02-01,120,80,60
+            B: import FOLDER/1.csv --template blood-pressure --accept --field Diastolic=4
+            B: import FOLDER/1.csv --accept --field Diastolic=3 --field Pulse=4 --similar update => added: 0, changed: 1,
+            B: list => 120/80/60)x");
+        row("a journal gets the days without a mood", R"x(
+            file 1.csv: Date,Mood,Text|2026-02-03,4,Sunny|2026-02-04,,Rain
+            B: import FOLDER/1.csv --template journal --accept => added: 2,)x");
         row("glucose in the other unit", R"x(
             file 1.csv: Date,Glucose|2026-02-14,5.4|2026-02-15,6.1
             B: import FOLDER/1.csv --template glucose --accept => Nothing was imported. Add --unit 2=mmol/L)x");

@@ -184,11 +184,14 @@ Tracker DestinationPlanner::chooseTracker(const SourceSeries &series, const Sour
         return resolve(chosen);
     if (mapped.isChosen && chosen.isEmpty() && series.isNamedByFile) {
         m_soleName = m_soleName.isEmpty() ? series.name : m_soleName;
+        const auto ownTracker = [](const QString &other) {
+            return ImportAnswer{tr("Give “%1” Its Own Tracker").arg(other), u"map"_s, other + u'=' + other};
+        };
         if (m_soleName != series.name)
             m_report.ask({ImportQuestion::Topic::Tracker,
                           tr("“%1” and “%2” are different series, which cannot share one tracker.")
                               .arg(m_soleName, series.name),
-                          {{tr("Import Into “%1”").arg(name), u"map"_s, name + u'=' + name}}});
+                          {ownTracker(name), ownTracker(m_soleName)}});
     }
     if (mapped.isChosen) {
         const Tracker existing =

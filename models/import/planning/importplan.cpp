@@ -340,16 +340,18 @@ void ImportPlan::checkSign(const SourceSeries &series, const TableMapping &mappi
                            SeriesDestination &destination)
 {
     const ImportProfile &profile = mapping.profile;
-    for (SeriesDestination::Target &target : destination.fields)
-        target.sign = profile.invertsSigns == true ? -1 : 1;
     const Tracker tracker = m_planner.tracker(destination.trackerId);
+    for (SeriesDestination::Target &target : destination.fields) {
+        const bool isIncome = tracker.field(target.key) && tracker.field(target.key)->isIncome;
+        target.sign = profile.invertsSigns == true && !isIncome ? -1 : 1;
+    }
     SeriesDestination::Target &target = destination.fields.first();
     // A new field follows the file, unless it comes from a template.
     const bool followsFile = target.isNew && tracker.declaredSubject == Subject::Other;
     const TrackerField *field = followsFile ? nullptr : tracker.field(target.key);
     const SeriesField &values = series.fields.first();
-    if (profile.invertsSigns || !field || tracker.aggregationOf(*field) != TrackerKind::Amount ||
-        values.count == 0)
+    if (profile.invertsSigns || !field || field->isIncome ||
+        tracker.aggregationOf(*field) != TrackerKind::Amount || values.count == 0)
         return;
     int trackerSign = field->spendingSign;
     if (trackerSign == 0 && m_context.usualSign && field == tracker.fields.constData())

@@ -69,7 +69,7 @@ void ProfileEditor::setField(const QString &series, const TrackerField &field,
         const QList<ColumnRule *> parts = rulesOf(source.column);
         ColumnRule *rule = parts.value(source.part - 1, parts.first());
         if (std::ranges::none_of(values, [rule](const auto &value) { return value.contains(rule); }))
-            values += rulesOfSameField(*rule);
+            values += rulesInOtherGroups(*rule) << rule;
     }
     for (ColumnRule &rule : rules) {
         if (fillsField(rule) &&
@@ -78,6 +78,8 @@ void ProfileEditor::setField(const QString &series, const TrackerField &field,
     }
     for (qsizetype i = 0; i < values.size(); ++i) {
         for (ColumnRule *rule : std::as_const(values[i])) {
+            if (!field.key.isEmpty() && !rule->key.isEmpty() && rule->key != field.key)
+                detachFromField(*rule);
             renameField(*rule, field.name);
             rule->role = isValueRole(rule->role) ? rule->role : ColumnRole::Value;
             rule->series = series;
@@ -87,8 +89,8 @@ void ProfileEditor::setField(const QString &series, const TrackerField &field,
         }
     }
     // The signs of a statement apply to the first value, so a replacement keeps the position.
-    if (!values.isEmpty() && position < values.first().first() - rules.data())
-        rules.move(values.first().first() - rules.data(), position);
+    if (!values.isEmpty() && position < values.first().last() - rules.data())
+        rules.move(values.first().last() - rules.data(), position);
 }
 
 void ProfileEditor::describe(int column, const ColumnChoice &choice)
@@ -150,6 +152,30 @@ QList<ColumnRule *> ProfileEditor::rulesOfSameField(const ColumnRule &rule)
             rules += &other;
     }
     return rules;
+}
+
+QList<ColumnRule *> ProfileEditor::rulesInOtherGroups(const ColumnRule &rule)
+{
+    QList<ColumnRule *> rules = rulesOfSameField(rule);
+    // A numbered group only keeps two chosen columns from being added.
+    rules.removeIf([&](const ColumnRule *other) {
+        return other->group == rule.group ||
+               m_columns[other->column].name.name != m_columns[rule.column].name.name;
+    });
+    return rules;
+}
+
+/// Removes the properties that \p rule has only as a part of its former field.
+void ProfileEditor::detachFromField(ColumnRule &rule) const
+{
+    if (rule.role == ColumnRole::Debit || rule.role == ColumnRole::Credit) {
+        rule.role = ColumnRole::Value;
+        rule.scale.reset();
+    }
+    if (!rule.trackerId.isNull() && rule.durationUnit.isEmpty()) {
+        rule.unit = m_columns[rule.column].unit;
+        rule.kind.reset();
+    }
 }
 
 void ProfileEditor::replaceRules(int column, const QList<ColumnRule> &rules)

@@ -27,6 +27,8 @@ public:
 private:
     QList<ColumnRule *> rulesOf(int column);
     QList<ColumnRule *> rulesOfSameField(const ColumnRule &rule);
+    QList<ColumnRule *> rulesInOtherGroups(const ColumnRule &rule);
+    void detachFromField(ColumnRule &rule) const;
     void replaceRules(int column, const QList<ColumnRule> &rules);
     void ensureValueRules(int column);
     void renameField(ColumnRule &rule, const QString &name);

@@ -400,6 +400,7 @@ void TableMapper::chooseTracker(const QString &series)
     if (!mapped)
         return;
     m_result.trackers.insert(series, *mapped);
+    m_profile.importsNotes |= mapped->tracker.isJournal();
     const bool isApplied = m_result.origin == Origin::Given ||
                            (m_result.origin == Origin::Confirmed && (isConfirmed || mapped->isChosen));
     if (!mapped->tracker.fields.isEmpty() && !isApplied)
