@@ -17,7 +17,7 @@ namespace daybook {
 namespace {
 
 /// Each row needs several widgets. The tab Columns has all columns.
-constexpr int maxMappingRows = 100;
+constexpr int maxListedSources = 100;
 constexpr int maxVisibleChoices = 25;
 
 enum MappingColumn { FieldColumn, SourceColumn, ExampleColumn, UnitColumn, KindColumn, ResultColumn };
@@ -79,9 +79,9 @@ void FieldMappingView::setReport(const ImportReport &report)
 
     m_tables = report.tables;
     for (const ImportSeries &series : report.series) {
-        if (report.series.size() > 1 && topLevelItemCount() < maxMappingRows)
+        if (report.series.size() > 1 && topLevelItemCount() < maxListedSources)
             addTrackerRow(series);
-        for (const ImportField &field : series.fields.mid(0, maxMappingRows - topLevelItemCount()))
+        for (const ImportField &field : series.fields.mid(0, maxListedSources - topLevelItemCount()))
             addFieldRow(series, field);
     }
     const bool hasOneTable = std::ranges::count(m_tables, true, &ImportTable::isSelected) == 1;
@@ -97,7 +97,7 @@ void FieldMappingView::setReport(const ImportReport &report)
                 addRoleRow(table, ColumnRole::Payee);
         }
         for (int column = 0; column < described.roles.size() && described.isSelected; ++column) {
-            if (described.roles[column] == ColumnRole::Ignored && topLevelItemCount() < maxMappingRows)
+            if (described.roles[column] == ColumnRole::Ignored && topLevelItemCount() < maxListedSources)
                 addUnselectedRow({table, column});
         }
     }

@@ -516,7 +516,7 @@ void TableMapper::applyFieldChoice(const FieldChoice &choice)
     for (const QStringList names = QStringList(series) + m_result.trackers.keys();
          const QString &name : names) {
         const Tracker tracker = m_result.trackers.value(name).tracker;
-        for (const QList<TrackerField> fields = tracker.visibleFields(); TrackerField field : fields) {
+        for (const QList<TrackerField> fields = tracker.visibleFields(); const TrackerField &field : fields) {
             if (foldCase(field.name) != foldCase(choice.field) && field.key != choice.field)
                 continue;
             editor.setField(name, field, choice.columns,
