@@ -110,6 +110,8 @@ public:
     void openTracker(const QString &name) const
     {
         const QAbstractItemModel *model = sidebar().model(); // It is filled in the background.
+        // An outdated list can have the name too, and would change while the keys are pressed.
+        WAIT_VERIFY(window().state().trackers() == *store().trackers());
         WAIT_VERIFY(!model->match(model->index(0, 0), Qt::DisplayRole, name, 1, Qt::MatchExactly).isEmpty());
         trigger("sidebarAction");
         press(Qt::Key_Home);
@@ -354,10 +356,15 @@ private Q_SLOTS:
         m_home->trigger("labelBudgetsAction");
         childNamed<QLineEdit>(m_home->window(), "budgetLabelEdit")->setText(u"Bus"_s);
         m_home->type(u"\t0\n"_s);
-        QVERIFY(
-            m_home->driver().showsText(u"The budget for “Bus” is not positive. Enter an amount above 0."_s));
+        QVERIFY(m_home->driver().showsText(
+            QCoreApplication::translate("LabelBudgetText",
+                                        "The budget for “%1” is not positive. Enter an amount above 0.")
+                .arg(u"Bus"_s)));
         m_home->replaceText(u"10\n"_s);
-        WAIT_COMPARE(firstRow(), u"bus: $12.50 of $10.00 ($2.50 over)"_s);
+        const QString amounts =
+            QCoreApplication::translate("FigureText", "%1 of %2").arg(u"$12.50"_s, u"$10.00"_s);
+        const QString excess = QCoreApplication::translate("FigureText", "%1 over").arg(u"$2.50"_s);
+        WAIT_COMPARE(firstRow(), u"bus: %1 (%2)"_s.arg(amounts, excess));
 
         WindowDriver::click(m_home->window(), "labelBudgetsButton");
         const auto *dialog = m_home->driver().dialog<LabelBudgetDialog>();
@@ -394,7 +401,7 @@ private Q_SLOTS:
         const auto labelAllButton = [this]() -> QPushButton * {
             for (const auto buttons = visibleChildren<QPushButton>(m_home->window());
                  QPushButton * button : buttons) {
-                if (button->text() == u"Label All"_s)
+                if (button->text() == QCoreApplication::translate("daybook::EntryController", "Label All"))
                     return button;
             }
             return nullptr;
@@ -409,7 +416,7 @@ private Q_SLOTS:
         WindowDriver::click(*dialog, "acceptButton");
         WAIT_VERIFY(labelAllButton() != nullptr);
         const QString offer = labelAllButton()->parentWidget()->accessibleName();
-        VERIFY_CONTAINS(offer, "2 other", "BAKERY", "Food");
+        VERIFY_CONTAINS(offer, "2", "BAKERY", "Food");
         QCOMPARE(labels(), u"Food,,,Gift,"_s);
 
         // Another process labels one of the offered payments.

@@ -32,7 +32,7 @@ void ProfileEditor::setRole(int column, ColumnRole role)
             rule->role = role;
         return;
     }
-    ColumnRule rule = suggestRules(m_table, m_columns, column, role).first();
+    ColumnRule rule = suggestRules(m_table, m_columns, column, role).constFirst();
     for (ColumnRule &other : m_profile.columns) {
         if (other.role == role && other.group == rule.group && !isRepeatableRole(role))
             other = {other.headers, other.column};
@@ -117,7 +117,7 @@ QString ProfileEditor::separate(int column)
 {
     if (const QList<ColumnRule *> own = rulesOf(column); own.isEmpty() || !isValueRole(own.first()->role))
         setRole(column, ColumnRole::Value);
-    const ColumnRule first = *rulesOf(column).first();
+    const ColumnRule first = *rulesOf(column).constFirst();
     const auto isOtherValue = [&](const ColumnRule &rule) {
         return isValueRole(rule.role) && rule.series == first.field && rule.field != first.field &&
                rule.column != column;

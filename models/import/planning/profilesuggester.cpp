@@ -67,7 +67,9 @@ void describeAmount(ColumnRule &rule, const ColumnSummary &column)
 WordMap directionWords(const ColumnSummary &column)
 {
     WordMap words;
-    for (const QStringList texts = column.texts.keys() + column.missingTexts; const QString &text : texts) {
+    QStringList texts = column.texts.keys();
+    texts += column.missingTexts;
+    for (const QString &text : std::as_const(texts)) {
         if (Phrase(text).has(Term::Neutral))
             words[text] = std::nullopt;
         else if (directionOf(text) != 0)
@@ -214,7 +216,8 @@ private:
             if (std::ranges::count(m_profile.columns, i, &ColumnRule::column) > 0 ||
                 (!role && column.isUnused()))
                 continue;
-            ColumnRule rule = suggestRules(m_table, m_columns, i, role.value_or(ColumnRole::Ignored)).first();
+            ColumnRule rule =
+                suggestRules(m_table, m_columns, i, role.value_or(ColumnRole::Ignored)).constFirst();
             if (std::ranges::none_of(m_values,
                                      [&](int value) { return m_columns[value].group == column.group; }))
                 rule.group.clear();

@@ -546,7 +546,8 @@ void RoleDetector::detectNotes()
     }
 }
 
-/// Beside a named note, the most varied text is the payee. A type of payment has few different texts.
+/// If another column is named as the note, the most varied text is the payee. A type of payment has few
+/// different texts.
 void RoleDetector::detectPayee()
 {
     const QList<int> notes = columnsWith(ColumnRole::Note);
