@@ -2,11 +2,41 @@
 
 #include "models/store/dueitems.h"
 #include "models/store/entrystore.h"
+#include "models/tracker/payment.h"
 #include "models/tracker/paymentmatcher.h"
 
 using namespace Qt::StringLiterals;
 
 namespace daybook {
+
+namespace {
+
+QDate bookingDayOf(const Entry &entry)
+{
+    return entry.fields.bookingDate.isValid() ? entry.fields.bookingDate : entry.fields.recordedAt.date();
+}
+
+/// Returns the \p entries whose date the bank may have changed. \p file then overlaps the earlier export, but
+/// has a new row with the same payee and amount.
+QList<Entry> movedPayments(const Tracker &tracker, QList<Entry> entries, const NewRows &file)
+{
+    const auto keyOf = [&tracker](const Entry &entry) {
+        return std::pair(payeeKey(entry.fields),
+                         paymentOf(tracker, entry.fields).value_or(Payment()).outflow());
+    };
+    if (file.firstKnownDay.isNull())
+        return {};
+    QSet<std::pair<QString, qint64>> keys;
+    for (const Entry &row : file.rows)
+        keys += keyOf(row);
+    entries.removeIf([&](const Entry &entry) {
+        const auto key = keyOf(entry);
+        return bookingDayOf(entry) <= file.firstKnownDay || key.first.isEmpty() || !keys.contains(key);
+    });
+    return entries;
+}
+
+} // namespace
 
 Result<QHash<RecordId, RecordId>> pairedEntryIds(const EntryStore &store)
 {
@@ -56,6 +86,45 @@ Result<QList<Entry>> expectedPayments(const EntryStore &store, const Tracker &tr
             expected.append({{}, item.entry});
     }
     return expected;
+}
+
+Result<QList<Entry>> importedPayments(const EntryStore &store, const Tracker &tracker, DateRange days,
+                                      const QSet<RecordId> &knownIds)
+{
+    TRY_ASSIGN(auto ids, store.entryIds({.trackerId = tracker.id,
+                                         .from = days.from.addDays(-maxBookingDelay),
+                                         .to = days.to.addDays(maxBookingDelay)}));
+    ids.removeIf([&knownIds](const RecordId &id) { return knownIds.contains(id); });
+    std::sort(ids.begin(), ids.end());
+    TRY_ASSIGN(QList<Entry> entries, readEntries(store, ids));
+    entries.removeIf([&tracker](const Entry &entry) {
+        return !entry.hasImportedRow() || !paymentOf(tracker, entry.fields);
+    });
+    return entries;
+}
+
+QList<Entry> repeatedImports(const Tracker &tracker, QList<Entry> entries, const NewRows &file)
+{
+    // The previous export of the same bank can end on the first day of the file.
+    const auto isOutside = [&file](const Entry &entry) {
+        return bookingDayOf(entry) <= file.days.from || bookingDayOf(entry) >= file.days.to;
+    };
+    QList<Entry> inside = entries;
+    inside.removeIf(isOutside);
+    // Some payments of two accounts are equal by chance, and a spreadsheet also has cash.
+    const qsizetype pairCount = matchImportedPayments(tracker, inside, file.rows).size();
+    if (pairCount * 3 <= std::min(inside.size(), file.rows.size()))
+        return movedPayments(tracker, inside, file);
+    // Outside the file, an entry that is paired or has the text of a row is from an adjacent export.
+    QSet<QString> payees;
+    for (const Entry &row : file.rows)
+        payees += payeeOf(row.fields);
+    payees.remove({});
+    entries.removeIf([&](const Entry &entry) {
+        return isOutside(entry) &&
+               (!entry.fields.importedRow.isNull() || payees.contains(payeeOf(entry.fields)));
+    });
+    return entries;
 }
 
 } // namespace daybook

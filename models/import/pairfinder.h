@@ -20,4 +20,21 @@ Result<QHash<RecordId, RecordId>> pairedEntryIds(const EntryStore &store);
 /// A due item has a null id.
 Result<QList<Entry>> expectedPayments(const EntryStore &store, const Tracker &tracker, DateRange days);
 
+/// Returns the imported payments of \p tracker near \p days, except for \p knownIds, in the order of their
+/// ids.
+Result<QList<Entry>> importedPayments(const EntryStore &store, const Tracker &tracker, DateRange days,
+                                      const QSet<RecordId> &knownIds);
+
+/// The rows of a file for one tracker.
+struct NewRows
+{
+    QList<Entry> rows;   ///< whose ids the account does not know
+    DateRange days;      ///< of all rows
+    QDate firstKnownDay; ///< of the other rows; null if there are none
+};
+
+/// Returns those of the imported \p entries that \p file may repeat in another form, for
+/// matchImportedPayments().
+QList<Entry> repeatedImports(const Tracker &tracker, QList<Entry> entries, const NewRows &file);
+
 } // namespace daybook

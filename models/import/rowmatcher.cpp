@@ -33,6 +33,12 @@ bool isSameTime(const EntryTime &a, const EntryTime &b)
     return floor<seconds>(a.time()->instant) == floor<seconds>(b.time()->instant);
 }
 
+/// Returns true if a user may have typed the measurement of \p row at the time \p typed.
+bool isWithinTypingTime(const EntryTime &row, const EntryTime &typed)
+{
+    return row.time() && typed.time() && abs(row.time()->instant - typed.time()->instant) <= 1h;
+}
+
 /// Returns true if \p a and \p b are equal to three decimal places of the display unit. \p field can be null.
 bool isSameValue(const TrackerField *field, const Quantity &a, const Quantity &b)
 {
@@ -172,12 +178,11 @@ Result<void> RowMatcher::match(const Progress &progress)
     }
     const QList<RecordId> comparedIds = m_request.skipDuplicates ? trackerIds : QList<RecordId>();
     for (const RecordId &id : comparedIds) {
+        TRY(findRepeatedImports(id));
         if (m_plan.tracker(id).stored.latestEntryAt)
             TRY(matchContents(id, progress));
-        if (m_plan.tracker(id).stored.record) {
-            TRY(matchMovedRows(id));
+        if (m_plan.tracker(id).stored.record)
             TRY(matchPairs(id));
-        }
     }
 
     std::map<const SeriesDestination *, QList<qsizetype>> newRows;
@@ -280,6 +285,14 @@ QList<qsizetype> RowMatcher::newRowsOf(const RecordId &trackerId) const
     return rows;
 }
 
+QList<Entry> RowMatcher::entriesOf(const QList<qsizetype> &rows) const
+{
+    QList<Entry> entries;
+    for (const qsizetype i : rows)
+        entries.append({m_ids[i], draftAt(i)});
+    return entries;
+}
+
 // --- Ids -------------------------------------------------------------------------------------------------
 
 Result<void> RowMatcher::deriveIds(const Progress &progress)
@@ -346,10 +359,7 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
         for (const RecordId &id : m_trackers.originsOf(series.tracker.id))
             scopes.emplaceBack(id);
     }
-    QHash<RecordId, RecordId> pairedIds;
-    if (!std::ranges::all_of(m_report.series, &ImportSeries::isNewTracker)) {
-        TRY_ASSIGN(pairedIds, pairedEntryIds(m_store));
-    }
+    TRY_ASSIGN(m_pairedIds, pairedEntryIds(m_store));
     for (qsizetype start = 0; start < entryCount(); start += lookUpSize) {
         TRY(progress.check());
         QList<RecordId> ids;
@@ -366,8 +376,8 @@ Result<void> RowMatcher::matchIds(const Progress &progress)
         TRY_ASSIGN(const QList<IdState> states, importedIdStates(m_store, ids));
         for (qsizetype k = 0; k < ids.size(); ++k) {
             const qsizetype i = rows[k];
-            const RecordId entryId = states[k] == IdState::Present ? ids[k] : pairedIds.value(ids[k]);
-            const bool isDeleted = states[k] == IdState::Deleted || pairedIds.contains(ids[k]);
+            const RecordId entryId = states[k] == IdState::Present ? ids[k] : m_pairedIds.value(ids[k]);
+            const bool isDeleted = states[k] == IdState::Deleted || m_pairedIds.contains(ids[k]);
             if (!m_request.skipDuplicates) {
                 if (!entryId.isNull()) // The copy needs a new id.
                     m_ids[i] = RecordId();
@@ -451,95 +461,83 @@ Result<QList<RowMatcher::Candidate>> RowMatcher::loadCandidates(const RecordId &
     return candidates;
 }
 
-/// Finds the payments whose date the bank has changed since an earlier export. The file then overlaps that
-/// export, but lacks the earlier row, and has a new row with the same payee and amount a few days later.
-Result<void> RowMatcher::matchMovedRows(const RecordId &trackerId)
+Result<void> RowMatcher::findRepeatedImports(const RecordId &trackerId)
 {
+    m_repeatedImports.clear();
     const Tracker &tracker = m_plan.tracker(trackerId);
-    QDate firstKnownDay;
-    for (qsizetype i = 0; i < entryCount() && tracker.spendingField(); ++i) {
-        const QDate day = rowAt(i).entry->recordedAt().date();
-        if (m_outcomes[i] == Outcome::Existing && rowAt(i).destination().trackerId == trackerId &&
-            (firstKnownDay.isNull() || day < firstKnownDay))
-            firstKnownDay = day;
-    }
-    const QList<qsizetype> rows = firstKnownDay.isNull() ? QList<qsizetype>() : newRowsOf(trackerId);
-    if (rows.isEmpty())
+    if (!tracker.spendingField() || !tracker.stored.latestEntryAt)
         return {};
-    // An export can start within a day, so a missing row of that day proves nothing.
-    TRY_ASSIGN(QList<RecordId> ids,
-               m_store.entryIds({.trackerId = trackerId, .from = firstKnownDay.addDays(1)}));
-    ids.removeIf([this](const RecordId &id) { return !id.isDerived() || m_matchedIds.contains(id); });
-    TRY_ASSIGN(const auto records, m_store.recordsById(entryCollection().name, ids));
-    const auto keyOf = [&tracker](const EntryFields &entry) {
-        return std::pair(payeeKey(entry), paymentOf(tracker, entry).value_or(Payment()).outflow());
-    };
-    std::multimap<std::pair<QString, qint64>, Candidate> missing;
-    for (const Record &record : records) {
-        if (const Candidate candidate{record.id, record.fields};
-            !record.deleted && !payeeKey(candidate.entry).isEmpty())
-            missing.emplace(keyOf(candidate.entry), candidate);
-    }
-    for (const qsizetype i : missing.empty() ? QList<qsizetype>() : rows) {
-        const EntryFields row = draftAt(i);
-        const auto [first, last] = missing.equal_range(keyOf(row));
-        const auto found = std::find_if(first, last, [&row](const auto &other) {
-            const qint64 delay = other.second.entry.recordedAt.date().daysTo(row.recordedAt.date());
-            return delay > 0 && delay <= maxBookingDelay;
-        });
-        if (found == last)
+    NewRows file;
+    for (qsizetype i = 0; i < entryCount(); ++i) {
+        if (rowAt(i).destination().trackerId != trackerId)
             continue;
-        m_matchedIds += found->second.id;
-        m_outcomes[i] = Outcome::Existing;
-        resolveSimilar(i, row, found->second);
-        missing.erase(found);
+        const QDate day = rowAt(i).entry->recordedAt().date();
+        file.days = {file.days.from.isNull() ? day : std::min(file.days.from, day),
+                     std::max(file.days.to, day)};
+        if (m_outcomes[i] == Outcome::Existing && (file.firstKnownDay.isNull() || day < file.firstKnownDay))
+            file.firstKnownDay = day;
     }
+    TRY_ASSIGN(const QList<Entry> imported, importedPayments(m_store, tracker, file.days, m_matchedIds));
+    if (imported.isEmpty())
+        return {};
+    file.rows = entriesOf(newRowsOf(trackerId));
+    for (const QList<Entry> entries = repeatedImports(tracker, imported, file); const Entry &entry : entries)
+        m_repeatedImports.insert(entry.id, entry);
     return {};
 }
 
-/// Lists the new rows that repeat a typed payment, a recurring entry or a due item, and applies the pairs
-/// that the user has not rejected.
+/// Pairs the new rows that repeat an imported payment, a typed payment, a recurring entry or a due
+/// item.
 Result<void> RowMatcher::matchPairs(const RecordId &trackerId)
 {
     const Tracker &tracker = m_plan.tracker(trackerId);
-    const QList<qsizetype> indexes = newRowsOf(trackerId);
-    if (indexes.isEmpty())
+    QList<qsizetype> rows = newRowsOf(trackerId);
+    if (rows.isEmpty())
         return {};
+    QMap<qsizetype, Entry> partners;
+    const auto pairWith = [&](QList<Entry> entries, const auto &match) {
+        entries.removeIf([this](const Entry &entry) { return m_matchedIds.contains(entry.id); });
+        if (entries.isEmpty())
+            return;
+        for (const QList<PaymentPair> pairs = match(tracker, entries, entriesOf(rows));
+             const PaymentPair &pair : pairs)
+            partners.insert(rows.at(pair.actual), entries.at(pair.expected));
+        rows.removeIf([&partners](qsizetype i) { return partners.contains(i); });
+    };
     const auto dateAt = [this](qsizetype i) { return rowAt(i).entry->recordedAt().date(); };
-    const auto [first, last] = std::ranges::minmax(indexes, {}, dateAt);
-    TRY_ASSIGN(QList<Entry> expected, expectedPayments(m_store, tracker, {dateAt(first), dateAt(last)}));
-    expected.removeIf([this](const Entry &entry) { return m_matchedIds.contains(entry.id); });
-    if (expected.isEmpty())
-        return {};
-    QList<Entry> rows;
-    for (const qsizetype i : indexes)
-        rows.append({m_ids[i], draftAt(i)});
-    QList<PaymentPair> pairs = matchPayments(tracker, expected, rows);
-    std::ranges::sort(pairs, {}, &PaymentPair::actual);
+    const auto [first, last] = std::ranges::minmax(rows, {}, dateAt);
+    TRY_ASSIGN(const QList<Entry> expected,
+               expectedPayments(m_store, tracker, {dateAt(first), dateAt(last)}));
+    pairWith(m_repeatedImports.values(), matchImportedPayments);
+    pairWith(expected, matchPayments);
+    for (const auto &[index, other] : std::as_const(partners).asKeyValueRange())
+        TRY(addPair(index, other));
+    return {};
+}
 
+/// Lists the row \p index with \p other, and applies that pair unless the user has rejected it.
+Result<void> RowMatcher::addPair(qsizetype index, const Entry &other)
+{
+    const Entry row{m_ids[index], draftAt(index)};
+    const Tracker &tracker = m_plan.tracker(row.fields.trackerId);
     const ImportOptions &options = m_plan.options();
-    for (const PaymentPair &pair : std::as_const(pairs)) {
-        const qsizetype index = indexes[pair.actual];
-        const Entry &row = rows.at(pair.actual);
-        const Entry &other = expected.at(pair.expected);
-        const bool isDueItem = other.id.isNull();
-        const bool isRejected = options.confirmsPairs == false || options.rejectedPairs.contains(index + 1);
-        m_report.pairs.append({index + 1, rowAt(index).content().row.line,
-                               entrySummary(tracker, countedLike(tracker, row.fields, other.fields)),
-                               entrySummary(tracker, other.fields), isDueItem, isRejected});
-        if (isRejected) { // The window must not ask about this pair again.
-            m_drafts.insert(index, row.fields)->isConfirmed = true;
-        } else if (isDueItem) {
-            // An offline device that adds the item uses this id too.
-            m_ids[index] = other.fields.occurrence->entryId();
-            m_drafts.insert(index, pairedWithRow(tracker, other.fields, row));
-        } else {
-            TRY_ASSIGN(const Record record, m_store.record(other.id));
-            const Candidate typed{record.id, record.fields};
-            m_outcomes[index] = Outcome::Updated;
-            m_updated.insert(index, typed);
-            m_drafts.insert(index, pairedWithRow(tracker, typed.entry, row));
-        }
+    const bool isDueItem = other.id.isNull();
+    const bool isRejected = options.confirmsPairs == false || options.rejectedPairs.contains(index + 1);
+    m_report.pairs.append({index + 1, rowAt(index).content().row.line,
+                           entrySummary(tracker, countedLike(tracker, row.fields, other.fields)),
+                           entrySummary(tracker, other.fields), isDueItem, isRejected});
+    if (isRejected) { // The window must not ask about this pair again.
+        m_drafts.insert(index, row.fields)->isConfirmed = true;
+    } else if (isDueItem) {
+        // An offline device that adds the item uses this id too.
+        m_ids[index] = other.fields.occurrence->entryId();
+        m_drafts.insert(index, pairedWithRow(tracker, other.fields, row));
+    } else {
+        TRY_ASSIGN(const Record record, m_store.record(other.id));
+        const Candidate typed{record.id, record.fields};
+        m_outcomes[index] = Outcome::Updated;
+        m_updated.insert(index, typed);
+        m_drafts.insert(index, pairedWithRow(tracker, typed.entry, row));
     }
     return {};
 }
@@ -559,14 +557,19 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
     if (days.isEmpty())
         return {};
     TRY_ASSIGN(const QList<Candidate> candidates, loadCandidates(trackerId, days));
+    const Tracker &tracker = m_plan.tracker(trackerId);
+    const bool isAmount = tracker.aggregationOf(tracker.fields.first()) == TrackerKind::Amount;
     // The keys are true and a minute, or false and a day.
     QMultiHash<std::pair<bool, qint64>, const Candidate *> byTime;
     QMultiHash<QDate, const Candidate *> timedByDay;
+    QMultiHash<QDate, const Candidate *> typedByDay; // Measurements with a time.
     for (const Candidate &candidate : candidates) {
         const EntryTime &time = candidate.entry.recordedAt;
         byTime.insert(slotOf(time), &candidate);
         if (time.time())
             timedByDay.insert(time.date(), &candidate);
+        if (time.time() && !isAmount && !candidate.isRevision && !candidate.id.isDerived())
+            typedByDay.insert(time.date(), &candidate);
         if (const QDate booked = candidate.entry.bookingDate; booked.isValid() && booked != time.date())
             byTime.insert(slotOf(booked), &candidate);
     }
@@ -575,18 +578,16 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
     for (qsizetype i = 0; i < entryCount() && !candidates.isEmpty(); ++i) {
         const EntryTime time = rowAt(i).entry->recordedAt();
         if (!isInTracker(i) || !(byTime.contains(slotOf(time)) || byTime.contains(slotOf(time.date())) ||
-                                 (!time.time() && timedByDay.contains(time.date()))))
+                                 (time.time() ? typedByDay : timedByDay).contains(time.date())))
             continue;
         rowsByTime.insert(slotOf(time), i);
         if (m_outcomes[i] == Outcome::New)
             rows += i;
     }
 
-    const Tracker &tracker = m_plan.tracker(trackerId);
-    const bool isAmount = tracker.aggregationOf(tracker.fields.first()) == TrackerKind::Amount;
     // An entry goes to the row that resembles it most.
-    enum Resemblance { Same, SameValues, SameText, SameTime };
-    for (const Resemblance resemblance : {Same, SameValues, SameText, SameTime}) {
+    enum Resemblance { Same, SameValues, SameText, SameTime, TypedLater };
+    for (const Resemblance resemblance : {Same, SameValues, SameText, SameTime, TypedLater}) {
         for (const qsizetype i : std::as_const(rows)) {
             TRY(progress.check());
             if (m_outcomes[i] != Outcome::New)
@@ -598,7 +599,13 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                                    !rowAt(i).part->reader->table().account.isEmpty();
             const auto sameDay =
                 time.time() ? byTime.values(slotOf(time.date())) : timedByDay.values(time.date());
-            const QList<const Candidate *> near = byTime.values(slotOf(time)) + sameDay;
+            QList<const Candidate *> near = byTime.values(slotOf(time)) + sameDay;
+            if (resemblance == TypedLater) {
+                near = typedByDay.values(time.date());
+                near.removeIf([&time](const Candidate *other) {
+                    return !isWithinTypingTime(time, other->entry.recordedAt);
+                });
+            }
             const bool isNamedByFile = rowAt(i).part->reader->series()[rowAt(i).entry->series].isNamedByFile;
             const auto isAtTime = [&time](const Candidate *other) {
                 return !other->isRevision && isSameTime(time, other->entry.recordedAt);
@@ -611,7 +618,9 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                        std::ranges::count_if(rowsByTime.values(slotOf(time)), isRowAtTime) == 1;
             };
             const auto found = std::ranges::find_if(near, [&](const Candidate *other) {
-                if (m_matchedIds.contains(other->id) || (other->isRevision && resemblance != Same))
+                const bool isLeftToPairs = resemblance == SameValues && m_repeatedImports.contains(other->id);
+                if (m_matchedIds.contains(other->id) || isLeftToPairs ||
+                    (other->isRevision && resemblance != Same))
                     return false;
                 const EntryFields &stored = other->entry;
                 const ValueComparison values(tracker, entry, stored);
@@ -647,8 +656,7 @@ Result<void> RowMatcher::matchContents(const RecordId &trackerId, const Progress
                 };
                 const bool isSameLabel = isAmount || stored.label == entry.label || stored.label.isEmpty() ||
                                          entry.label.isEmpty();
-                return isSameLabel &&
-                       (resemblance == SameValues || (!values.hasAdditional && hasFittingNote()));
+                return isSameLabel && (resemblance != Same || (!values.hasAdditional && hasFittingNote()));
             });
             if (found == near.end())
                 continue;
@@ -778,16 +786,18 @@ Result<void> RowMatcher::examinePayments(const RecordId &trackerId)
     return {};
 }
 
-/// Asks if nearly all \p rows, which belong to one series, are in another tracker.
+/// Asks if many \p rows, which belong to one series, are in another tracker.
 Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
 {
     constexpr qsizetype sampleSize = 40;
-    constexpr qsizetype minMatchingPercent = 90;
     const QList<qsizetype> sample = spreadSample(rows, sampleSize);
     if ((m_plan.options().overruledChecks & ImportOptions::OtherTracker) != 0 || !m_request.skipDuplicates ||
         sample.size() < 2)
         return {};
     const SeriesDestination &destination = rowAt(rows.first()).destination();
+    // Statements overlap in part, and their amounts are rarely equal by chance.
+    const qsizetype minMatchingPercent = m_plan.tracker(destination.trackerId).spendingField() ? 33 : 90;
+    const QList<Tracker> trackers = m_trackers.listed();
     QMap<RecordId, qsizetype> counts;
     for (const qsizetype i : sample) {
         const Row row = rowAt(i);
@@ -798,6 +808,13 @@ Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
         const Rational number = Rational((*filled)->number).abs();
         TRY_ASSIGN(const auto records, entriesAt(m_store, row.entry->recordedAt()));
         QSet<RecordId> trackerIds;
+        // A paired entry has another date than its row.
+        for (const Tracker &other : trackers) {
+            if (other.id != destination.trackerId &&
+                !m_pairedIds.value(IdScope(other.id).apply(IdScope(destination.trackerId).apply(m_ids[i])))
+                     .isNull())
+                trackerIds += other.id;
+        }
         for (const Record &record : records) {
             const EntryFields other = EntryFields::from(record.fields);
             // The unit of the file may be unknown. A duration is stored in seconds, but read in hours.
@@ -813,14 +830,14 @@ Result<void> RowMatcher::checkOtherTrackers(const QList<qsizetype> &rows)
             ++counts[id];
     }
     if (const auto most = std::max_element(counts.cbegin(), counts.cend());
-        most != counts.cend() && *most * 100 >= sample.size() * minMatchingPercent) {
+        most != counts.cend() && *most > 1 && *most * 100 >= sample.size() * minMatchingPercent) {
         const Tracker other = m_trackers.forId(most.key());
-        m_report.ask({ImportQuestion::Topic::OtherTracker,
-                      tr("The tracker “%1” already has nearly all values of “%2”.")
-                          .arg(other.title(), destination.name),
-                      {{tr("Import Into “%1”").arg(other.title()), u"map"_s,
-                        destination.name + u'=' + m_trackers.uniqueNameOf(other)},
-                       {tr("Import Anyway"), u"allow"_s, u"copies"_s}}});
+        m_report.ask(
+            {ImportQuestion::Topic::OtherTracker,
+             tr("The tracker “%1” already has many values of “%2”.").arg(other.title(), destination.name),
+             {{tr("Import Into “%1”").arg(other.title()), u"map"_s,
+               destination.name + u'=' + m_trackers.uniqueNameOf(other)},
+              {tr("Import Anyway"), u"allow"_s, u"copies"_s}}});
     }
     return {};
 }

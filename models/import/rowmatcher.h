@@ -55,13 +55,15 @@ private:
     Row rowAt(qsizetype index) const;
     EntryFields draftAt(qsizetype index) const;
     QList<qsizetype> newRowsOf(const RecordId &trackerId) const;
+    QList<Entry> entriesOf(const QList<qsizetype> &rows) const;
     Result<void> deriveIds(const Progress &progress);
     void numberOccurrences();
     Result<void> matchIds(const Progress &progress);
     void rejectInvalidValues();
     Result<void> compareKnownRow(qsizetype index, const RecordId &id);
-    Result<void> matchMovedRows(const RecordId &trackerId);
+    Result<void> findRepeatedImports(const RecordId &trackerId);
     Result<void> matchPairs(const RecordId &trackerId);
+    Result<void> addPair(qsizetype index, const Entry &other);
     Result<void> matchContents(const RecordId &trackerId, const Progress &progress);
     Result<QList<Candidate>> loadCandidates(const RecordId &trackerId, const QSet<QDate> &days) const;
     void resolveSimilar(qsizetype index, const EntryFields &entry, const Candidate &candidate);
@@ -82,7 +84,9 @@ private:
     QList<qsizetype> m_partEnds;
     QList<RecordId> m_ids; ///< for each entry of each part
     QList<Outcome> m_outcomes;
-    QSet<RecordId> m_matchedIds; ///< the existing entries that belong to a row
+    QSet<RecordId> m_matchedIds;             ///< the existing entries that belong to a row
+    QHash<RecordId, RecordId> m_pairedIds;   ///< see pairedEntryIds()
+    QMap<RecordId, Entry> m_repeatedImports; ///< see repeatedImports(); for one tracker at a time
     QMap<qsizetype, QString>
         m_invalidKeys; ///< a field whose value checkValue() rejects, by the index of the entry
     QHash<qsizetype, EntryFields>

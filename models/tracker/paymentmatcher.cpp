@@ -42,10 +42,14 @@ struct MatchCandidate
     }
 
     QDate date() const { return entry->fields.recordedAt.date(); }
+    qint64 outflow() const { return payment ? payment->outflow() : 0; }
 };
 
 /// From the strongest evidence to the weakest.
-enum class Similarity { AmountAndText, Amount, PlannedAmount, TextAndNearAmount, NearIncome };
+enum class Similarity { AmountAndText, Amount, PlannedAmount, TextAndNearAmount, NearIncome, TypedLate };
+
+/// The evidence for a pair, and then the distance of its dates and amounts. The least rank is the best.
+using PairRank = std::tuple<Similarity, qint64, qint64, QDate, QDate>;
 
 bool haveEqualValues(const Tracker &tracker, const EntryFields &a, const EntryFields &b)
 {
@@ -73,7 +77,7 @@ std::optional<Similarity> similarityOf(const Tracker &tracker, const MatchCandid
     }
     if (expected.payment->currency != actual.payment->currency)
         return {};
-    const qint64 difference = std::abs(expected.payment->outflow() - actual.payment->outflow());
+    const qint64 difference = std::abs(expected.outflow() - actual.outflow());
     if (difference == 0)
         return ifEqual;
     if (expected.plannedPayment && expected.plannedPayment->outflow() == actual.payment->outflow())
@@ -104,43 +108,34 @@ DateRange usualDays(const MatchCandidate &expected)
     return {std::min(period.from, date.addDays(-margin)), std::max(period.to, date.addDays(margin))};
 }
 
-} // namespace
-
-QList<PaymentPair> matchPayments(const Tracker &tracker, const QList<Entry> &expected,
-                                 const QList<Entry> &actual)
+/// Returns the rank of a typed entry or due item and a record that may repeat it, or no value if it cannot.
+std::optional<PairRank> rankOf(const Tracker &tracker, const MatchCandidate &expected, const DateRange &usual,
+                               const MatchCandidate &actual)
 {
-    if (expected.isEmpty())
+    const qint64 delay = expected.date().daysTo(actual.date());
+    const bool isRow = expected.payment && actual.entry->hasImportedRow();
+    const bool isBooking = isRow && delay >= 0 && delay <= maxBookingDelay;
+    const bool isUsual = isBooking || usual.contains(actual.date());
+    const bool isTypedLate = isRow && delay < 0 && -delay <= maxTypingDelay;
+    const auto similarity = isUsual || isTypedLate ? similarityOf(tracker, expected, actual) : std::nullopt;
+    if (!similarity || (!isUsual && similarity > Similarity::Amount))
         return {};
+    // A bank books equal payments in their order. The nearest date would leave the first without a row.
+    return PairRank(isUsual ? *similarity : Similarity::TypedLate, isBooking ? 0 : std::abs(delay),
+                    std::abs(expected.outflow() - actual.outflow()), expected.date(), actual.date());
+}
+
+std::multimap<QDate, MatchCandidate> candidatesByDate(const Tracker &tracker, const QList<Entry> &entries)
+{
     std::multimap<QDate, MatchCandidate> byDate;
-    for (const Entry &entry : actual)
+    for (const Entry &entry : entries)
         byDate.emplace(entry.fields.recordedAt.date(), MatchCandidate(tracker, entry));
+    return byDate;
+}
 
-    using Rank = std::tuple<Similarity, qint64, qint64, QDate, QDate>;
-    std::multimap<Rank, PaymentPair> possible;
-    for (qsizetype index = 0; index < expected.size(); ++index) {
-        const MatchCandidate first(tracker, expected[index]);
-        const DateRange usual = usualDays(first);
-        const int bookingDelay = first.payment ? maxBookingDelay : 0;
-        const DateRange booking{first.date(), first.date().addDays(bookingDelay)};
-        const auto end = byDate.upper_bound(std::max(usual.to, booking.to));
-        for (auto other = byDate.lower_bound(usual.from); other != end; ++other) {
-            const auto &[date, second] = *other;
-            const bool isBooking = second.entry->hasImportedRow() && booking.contains(date);
-            if (!isBooking && !usual.contains(date))
-                continue;
-            const auto similarity = similarityOf(tracker, first, second);
-            if (!similarity)
-                continue;
-            // A bank books equal payments in their order. The nearest date would leave the first without a
-            // row.
-            const qint64 distance = isBooking ? 0 : std::abs(first.date().daysTo(date));
-            const qint64 difference = std::abs(first.payment.value_or(Payment()).outflow() -
-                                               second.payment.value_or(Payment()).outflow());
-            possible.emplace(Rank(*similarity, distance, difference, first.date(), date),
-                             PaymentPair{index, second.entry - actual.constData()});
-        }
-    }
-
+/// Returns the best of the \p possible pairs in which each entry occurs only once.
+QList<PaymentPair> bestPairs(const std::multimap<PairRank, PaymentPair> &possible)
+{
     QMap<qsizetype, PaymentPair> pairs;
     QSet<qsizetype> used;
     for (const auto &[rank, pair] : possible) {
@@ -150,6 +145,52 @@ QList<PaymentPair> matchPayments(const Tracker &tracker, const QList<Entry> &exp
         used += pair.actual;
     }
     return pairs.values();
+}
+
+} // namespace
+
+QList<PaymentPair> matchPayments(const Tracker &tracker, const QList<Entry> &expected,
+                                 const QList<Entry> &actual)
+{
+    if (expected.isEmpty())
+        return {};
+    const auto byDate = candidatesByDate(tracker, actual);
+    std::multimap<PairRank, PaymentPair> possible;
+    for (qsizetype index = 0; index < expected.size(); ++index) {
+        const MatchCandidate first(tracker, expected[index]);
+        const DateRange usual = usualDays(first);
+        const auto begin = byDate.lower_bound(std::min(usual.from, first.date().addDays(-maxTypingDelay)));
+        const auto end = byDate.upper_bound(std::max(usual.to, first.date().addDays(maxBookingDelay)));
+        for (auto other = begin; other != end; ++other) {
+            if (const auto rank = rankOf(tracker, first, usual, other->second))
+                possible.emplace(*rank, PaymentPair{index, other->second.entry - actual.constData()});
+        }
+    }
+    return bestPairs(possible);
+}
+
+QList<PaymentPair> matchImportedPayments(const Tracker &tracker, const QList<Entry> &entries,
+                                         const QList<Entry> &rows)
+{
+    if (entries.isEmpty())
+        return {};
+    const auto byDate = candidatesByDate(tracker, rows);
+    std::multimap<PairRank, PaymentPair> possible;
+    for (qsizetype index = 0; index < entries.size(); ++index) {
+        const MatchCandidate first(tracker, entries[index]);
+        const auto end = byDate.upper_bound(first.date().addDays(maxBookingDelay));
+        for (auto other = byDate.lower_bound(first.date().addDays(-maxBookingDelay)); other != end; ++other) {
+            const auto &[date, second] = *other;
+            if (!first.payment || !second.payment || first.outflow() != second.outflow() ||
+                first.payment->currency != second.payment->currency)
+                continue;
+            const bool sharesText = first.words.intersects(second.words);
+            possible.emplace(PairRank(sharesText ? Similarity::AmountAndText : Similarity::Amount, 0, 0,
+                                      first.date(), date),
+                             PaymentPair{index, second.entry - rows.constData()});
+        }
+    }
+    return bestPairs(possible);
 }
 
 EntryFields pairedWithRow(const Tracker &tracker, EntryFields typed, const Entry &row)

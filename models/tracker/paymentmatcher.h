@@ -6,6 +6,8 @@ namespace daybook {
 
 /// A bank can book a payment this many days after the purchase.
 constexpr int maxBookingDelay = 7;
+/// A user can type a payment this many days after its booking without correcting the date.
+constexpr int maxTypingDelay = 3;
 
 /// Two entries that probably record the same event, as indexes into the arguments of matchPayments().
 struct PaymentPair
@@ -24,6 +26,11 @@ struct PaymentPair
 /// both settle a period. \returns the pairs in the order of \p expected.
 QList<PaymentPair> matchPayments(const Tracker &tracker, const QList<Entry> &expected,
                                  const QList<Entry> &actual);
+
+/// Works like matchPayments() for the imported \p entries and the \p rows of another source, such as a
+/// spreadsheet and a statement. Either can be the bank, so the amounts must be equal.
+QList<PaymentPair> matchImportedPayments(const Tracker &tracker, const QList<Entry> &entries,
+                                         const QList<Entry> &rows);
 
 /// Returns \p typed after the user has paired it with \p row. It gets the row's identity and values, and
 /// keeps its date, label and note.

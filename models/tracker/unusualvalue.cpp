@@ -282,8 +282,8 @@ QHash<RecordId, UnusualValue> findRepeatedPayments(const Tracker &tracker, const
     for (const Entry &entry : std::as_const(payments)) {
         const auto &occurrence = entry.fields.occurrence;
         const RecordId period = occurrence ? occurrence->entryId() : RecordId();
-        const RecordId row = entry.id.isDerived() ? entry.id : entry.fields.importedRow;
-        for (const RecordId &identity : {period, row}) {
+        const RecordId row = entry.id.isDerived() ? entry.id : RecordId();
+        for (const RecordId &identity : {period, row, entry.fields.importedRow}) {
             if (owners.contains(identity))
                 mark(entry, owners[identity]);
             else if (!identity.isNull())

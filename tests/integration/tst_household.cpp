@@ -325,7 +325,7 @@ private Q_SLOTS:
             A: import SAMPLES/again-longer.csv --accept => added: 1,
             A: import SAMPLES/again-longer.csv --undo => Deleted 1 entry
             A: import SAMPLES/again-longer.csv => added: 1,
-            A: import SAMPLES/again-first.csv --tracker Other --accept => already has nearly all)");
+            A: import SAMPLES/again-first.csv --tracker Other --accept => already has many)");
         row("longer exports", R"(
             A: import SAMPLES/sleep-first.csv --accept
             A: import SAMPLES/sleep-longer.csv --accept => added: 1, changed: 0, duplicates: 2,
@@ -427,7 +427,7 @@ private Q_SLOTS:
             A: add 22 --tracker Expenses --at 2026-01-02T09:00:02.500Z
             A: export FOLDER/sheet.csv --spreadsheet
             A: import FOLDER/sheet.csv --accept => added: 0, changed: 0, duplicates: 2,
-            A: import FOLDER/sheet.csv --tracker Other --accept => already has nearly all
+            A: import FOLDER/sheet.csv --tracker Other --accept => already has many
             B: import FOLDER/sheet.csv --accept => added: 2,
             B: list --tracker Expenses => ^\S+ \S+ 22.00 .* 11.00
             B: import FOLDER/1.csv --accept => new tracker 'Steps')");
@@ -436,7 +436,7 @@ private Q_SLOTS:
             A: tracker add Steps
             A: add 11 --tracker Steps --at 2026-01-01T17:00:00+09:00
             A: add 22 --tracker Steps --at 2026-01-02T17:00:00+09:00
-            A: import FOLDER/1.csv --tracker Other --accept => already has nearly all)");
+            A: import FOLDER/1.csv --tracker Other --accept => already has many)");
         row("each tracker in a file keeps its signs", R"(
             file 1.csv: Date,Tracker,Amount,Income|2026-01-01,Bank,-1,|2026-01-02,Bank,-2,|2026-01-03,Cash,3,|2026-01-04,Cash,,900
             A: tracker add Cash --template money

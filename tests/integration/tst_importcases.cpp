@@ -188,10 +188,60 @@ private Q_SLOTS:
             file 1.csv: Date,Text,Amount|2026-02-01,Kiosk,-1|2026-02-05,Cinema,-30
             file 2.csv: Date,Text,Amount|2026-02-01,Kiosk,-1|2026-02-07,Cinema,-30|2026-02-08,Kiosk,-1
             B: import FOLDER/1.csv --accept
-            B: import FOLDER/2.csv => resemble an existing entry: 1
-            B: import FOLDER/2.csv --similar update => added: 1, changed: 1, duplicates: 1,
+            B: import FOLDER/2.csv => recorded or due already: 1
+            B: import FOLDER/2.csv --pairs confirm => added: 1, changed: 1, duplicates: 1,
             B: import FOLDER/2.csv => added: 0, changed: 0, duplicates: 3,
             B: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 2,)x");
+        // The total is 43.17 + 8 + 3.20 + 25 + 61.05 + 12.99 = 153.41.
+        row("a spreadsheet and the statements of its bank", R"x(
+            sign in B
+            file own.csv: Date,What,Category,Cost|2026-02-03,Paint,House,-43.17|2026-02-05,Market in cash,Food,-8|2026-02-09,Bread,Food,-3.20|2026-02-14,Pizza,Food,-25|2026-02-27,Grocer,Food,-61.05
+            file 1.csv: Booked,Text,Amount|2026-02-06,HARDWARE 0417,-43.17|2026-02-09,BAKERY,-3.20|2026-02-17,PIZZERIA ROMA,-25.00|2026-02-24,STREAMING,-12.99|2026-03-02,GROCER,-61.05
+            A: tracker add Home --template money
+            A: import FOLDER/own.csv --tracker Home --accept => added: 5,
+            sync
+            B: import FOLDER/1.csv --tracker Home --accept => recorded or due already: 4\..*Nothing was imported
+            B: import FOLDER/1.csv --tracker Home --accept --pairs confirm => added: 1, changed: 4,
+            sync
+            AB: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 5,
+            AB: import FOLDER/own.csv => added: 0, changed: 0, duplicates: 5,
+            AB: stats Home --from 2026-02-01 --to 2026-02-28 --json => "spending": 153.41,
+            B: import FOLDER/1.csv --undo => Deleted 1 entry. Reverted 4 entries.
+            B: import FOLDER/1.csv --accept --pairs keep-both => added: 5,)x");
+        row("a statement, and then the spreadsheet with the labels", R"x(
+            file 1.csv: Booked,Text,Amount|2026-02-06,HARDWARE 0417,-43.17|2026-02-10,BAKERY,-3.20|2026-02-17,PIZZERIA ROMA,-25.00
+            file own.csv: Date,What,Category,Cost|2026-02-03,Paint,House,-43.17|2026-02-09,Bread,Food,-3.20|2026-02-14,Pizza,Food,-25
+            B: import FOLDER/1.csv --template money --accept
+            B: import FOLDER/own.csv --tracker Money --accept --pairs confirm => added: 0, changed: 3,
+            B: stats Money => Food 2 28.20 )x");
+        row("the next statement and another account repeat no payment", R"x(
+            file 1.csv: Date,Text,Amount|2026-01-27,CAFE 0127,-3|2026-01-29,CAFE 0129,-3|2026-02-01,CAFE 0201,-3
+            file 2.csv: Date,Text,Amount|2026-02-01,KIOSK,-2|2026-02-02,CAFE 0202,-3|2026-02-03,CAFE 0203,-3|2026-02-09,RENT,-900
+            file card.csv: Day,Shop,Amount|2026-01-26,Books,-14|2026-01-30,Bus,-3|2026-02-04,Fuel,-50|2026-02-12,Shoes,-70
+            B: import FOLDER/1.csv --template money --accept
+            B: import FOLDER/2.csv => added: 4, changed: 0,
+            B: import FOLDER/card.csv --tracker Money --accept => added: 4, changed: 0,)x");
+        row("a payment is typed after its booking", R"x(
+            file 1.csv: Date,Text,Amount|2026-02-06,HARDWARE,-43.17|2026-02-07,KIOSK,-2
+            B: tracker add Home --template money
+            B: add 43.17 --tracker Home --at 2026-02-09 --label House
+            B: import FOLDER/1.csv --accept --pairs confirm => added: 1, changed: 1,)x");
+        row("a paired statement goes to a second tracker", R"x(
+            file 1.csv: Date,Text,Amount|2026-02-06,HARDWARE,-43.17|2026-02-09,PIZZERIA,-25
+            file 2.csv: Date,Text,Amount|2026-02-06,HARDWARE,-43.17|2026-02-09,PIZZERIA,-25|2026-02-11,KIOSK,-2|2026-02-12,BUS,-3
+            B: tracker add Home --template money
+            B: add 43.17 --tracker Home --at 2026-02-03
+            B: add 25 --tracker Home --at 2026-02-07
+            B: import FOLDER/1.csv --accept --pairs confirm => added: 0, changed: 2,
+            B: import FOLDER/2.csv --tracker Card --accept => .Home. already has .*Nothing was imported)x");
+        row("a weight is typed some minutes after the scale has stored it", R"x(
+            file 1.csv: Date,Weight (kg)|2026-02-14 07:02,80.2|2026-02-14 19:00,80.2|2026-02-15 07:01,80.4
+            A: tracker add Weight --template weight
+            A: add 80.2 --tracker Weight --at 2026-02-14T07:05
+            A: add 79.9 --tracker Weight --at 2026-02-15T07:20
+            A: import FOLDER/1.csv --accept => resemble an existing entry: 1\.
+            A: import FOLDER/1.csv --accept --similar update => added: 2, changed: 1,
+            A: import FOLDER/1.csv => added: 0, changed: 0, duplicates: 3,)x");
         row("two devices assume different currencies", R"x(
             sign in B
             AB: import SAMPLES/again-first.csv --accept

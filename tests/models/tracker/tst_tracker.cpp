@@ -367,7 +367,10 @@ private Q_SLOTS:
         };
         row("a week late", "2 12.5 lunch", "9 12.5 CARD", "00");
         row("too late", "2 12.5 lunch", "10 12.5 lunch", "");
-        row("before the purchase", "4 12.5 lunch", "2 12.5 lunch", "");
+        row("typed after the weekend", "5 12.5 lunch", "2 12.5 CARD", "00");
+        row("before the purchase", "6 12.5 lunch", "2 12.5 lunch", "");
+        row("a later booking is more likely", "4 3 cafe", "3 3 CAFE,8 3 CARD", "01");
+        row("another amount before the purchase", "4 40 trattoria", "3 44 TRATTORIA", "");
         row("second coffee was not typed", "2 3 coffee", "3 3 CAFE,3 3 CAFE", "00");
         row("second coffee was paid in cash", "2 3 coffee,2 3 coffee", "3 3 CAFE", "00");
         row("booked in order", "2 3 coffee,4 3 coffee", "4 3 CAFE,10 3 CAFE", "00 11");
